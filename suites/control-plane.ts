@@ -221,8 +221,12 @@ const withoutCache = everything.filter(({ vocabulary }) => vocabulary !== 'cache
 /** When the power fails again: the database takes writes some 25 s after the first time. */
 const AGAIN_AFTER_MS = seconds(35);
 
+/**
+ * The last, with the primary of Redis, is back well before two sentinels have missed it for 5 s. At 4 s it would
+ * return just as they replace it, and chance would decide the run: docs/systems/control-plane.md.
+ */
 const darkness = [
-  powerCycle({ offFor: seconds(5), backEveryMs: seconds(4), backIn: 'reverse' }),
+  powerCycle({ offFor: seconds(5), backEveryMs: seconds(2), backIn: 'reverse' }),
   all({ of: 'edge' }),
 ] as const;
 
