@@ -3,6 +3,7 @@ import { compare } from './comparison.ts';
 import { conclude, mustBeShown } from './conclude.ts';
 import type { GateJudgement } from './gate-judgement.ts';
 import { type GatePlan, looksOf } from './plan.ts';
+import type { PredictedTime } from './predicted-times.ts';
 import { rateOf } from './rate.ts';
 import { brokenByBoth, countsOf, timesOf } from './series.ts';
 import type { GateTrial } from './trial.ts';
@@ -13,6 +14,7 @@ import { violationsOf } from './violations.ts';
 export interface GateRuns {
   readonly plan: GatePlan;
   readonly trials: readonly GateTrial[];
+  readonly predictions?: readonly PredictedTime[];
   /** Whether there will be no more runs: the pairs or the time are used up. */
   readonly isOver: boolean;
 }

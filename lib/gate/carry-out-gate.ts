@@ -23,7 +23,7 @@ export async function carryOutGate(
   { clock = monotonicClock, ...told }: CarryOutOptions = {},
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
   const { plan, budgetMs, predictions } = outlook;
-  const result = await runGate({ plan, clock, budgetMs, run, ...told });
+  const result = await runGate({ plan, predictions, clock, budgetMs, run, ...told });
   const report = { ...outlook, ...result, surprises: surprisesIn(predictions, result.trials) };
   return { report, files: writeGateReports(report, folder) };
 }

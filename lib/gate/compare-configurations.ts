@@ -24,6 +24,7 @@ export async function compareConfigurations(
   const { outlook, folder } = prepared;
   const { progress, signal } = options;
   const run = gateTrials(prepared, options);
+  let told = '';
   const { report, files } = await carryOutGate(
     {
       ...{ outlook, folder },
@@ -36,7 +37,9 @@ export async function compareConfigurations(
     {
       onTrial: ({ scenario, arm, verdict, because }, { kind, because: why, pairs }) => {
         progress(`${scenario}, ${arm}: ${verdict}: ${because}`);
-        if (pairs > 0) progress(`so far ${kind}: ${why}`);
+        const soFar = `so far ${kind}: ${why}`;
+        if (pairs > 0 && soFar !== told) progress(soFar);
+        told = soFar;
       },
       onSetAside: (trial) => progress(setAsideWords(trial)),
     },

@@ -2,20 +2,25 @@ import { products } from '../systems/index.ts';
 import { aboutOf, isSame } from './claims.ts';
 import { farMoreLost } from './far-more-lost.ts';
 import type { Conclusion } from './gate-judgement.ts';
+import { mayBeChance } from './may-be-chance.ts';
+import type { PredictedTime } from './predicted-times.ts';
 import type { GateTrial, TrialFinding } from './trial.ts';
-import { violationOf } from './violations.ts';
+import { violationsOf } from './violations.ts';
 
 /**
  * What single runs decide, whatever others show; undefined where none does. A harness that broke says
  * nothing of anybody; a candidate that breaks an expectation fails, also where the baseline is no good
  * in other ways; and with a baseline that does not run, or is not steady, nothing can be compared.
  */
-export function fewRuns(trials: readonly GateTrial[]): Conclusion | undefined {
+export function fewRuns(
+  trials: readonly GateTrial[],
+  predictions: readonly PredictedTime[] = [],
+): Conclusion | undefined {
   return (
     brokenHarness(trials) ??
     skipped(trials) ??
     ofOtherVersion(trials) ??
-    candidateFails(trials) ??
+    candidateFails(trials, predictions) ??
     badBaseline(trials)
   );
 }
@@ -69,7 +74,10 @@ function ofOtherVersion(trials: readonly GateTrial[]): Conclusion | undefined {
 const unknownSettingIn = (words: string): string | undefined =>
   products.flatMap(({ unknownSetting }) => unknownSetting?.exec(words)?.[1] ?? [])[0];
 
-function candidateFails(trials: readonly GateTrial[]): Conclusion | undefined {
+function candidateFails(
+  trials: readonly GateTrial[],
+  predictions: readonly PredictedTime[],
+): Conclusion | undefined {
   for (const trial of trials.filter(({ arm }) => arm === 'candidate')) {
     const failure = refusal(trial, trials) ?? newLoss(trial, trials);
     if (failure !== undefined) return failed(trial.scenario, failure, [trial]);
@@ -81,7 +89,10 @@ function candidateFails(trials: readonly GateTrial[]): Conclusion | undefined {
     if (unsteady.length > 0) return failed(scenario, unsteadyWords(unsteady), unsteady);
     const more = farMoreLost(trials, scenario);
     if (more !== undefined) return failed(scenario, more.words, more.runs);
-    const violation = violationOf('candidate', trials, scenario);
+    const own = trials.filter((trial) => trial.scenario === scenario);
+    const violation = violationsOf('candidate', own, scenario).find(
+      (one) => !mayBeChance(one, own, predictions),
+    );
     if (violation === undefined) continue;
     return failed(scenario, `under the candidate ${violation.words}`, violation.runs);
   }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Random, seededRandom } from '../core/random.ts';
+import { fewRuns } from './few-runs.ts';
 import { judgeGate } from './judge-gate.ts';
 import { defaultMargin, withMargin } from './margin.ts';
 import { type GatePlan, orderOf } from './plan.ts';
@@ -144,4 +145,32 @@ test.each([
   const all = gateOf(steady, { workloads: 1, change: (ms) => ms + 500, driftMs: 0 });
   const trials = all.filter(({ pair }) => pair < pairs);
   expect(judgeGate({ plan, trials, isOver: true }).next).toContain(words);
+});
+
+describe('a bound that lies in the midst of the baseline’s own times', () => {
+  const BOUND_MS = 5_750;
+  const foretold = { minMs: 4_900, maxMs: 6_600, parts: [] };
+  const of = { baseline: foretold, candidate: foretold };
+  const predictions = [{ scenario: 'a-blow', blow: 0, workload: 'load-0', of }];
+  const bounded = (trial: GateTrial): GateTrial => {
+    const verdict = (trial.findings[0]?.span?.atLeast ?? 0) > BOUND_MS ? 'fail' : 'pass';
+    return { ...trial, claims: trial.claims.map((one) => ({ ...one, atMost: BOUND_MS, verdict })) };
+  };
+  /** After how many runs single ones fail each gate, which asks after every one; 0 where they never do. */
+  const failedAfter = (change: typeof same) => {
+    const random = seededRandom(1, 'bound');
+    return Array.from({ length: 100 }, () => {
+      const trials = gateOf(random, { workloads: 1, change, driftMs: 0 }).map(bounded);
+      return 1 + trials.findIndex((_, run) => fewRuns(trials.slice(0, run + 1), predictions));
+    });
+  };
+
+  test('fails a candidate that is the same in less than 5 of 100', () => {
+    expect(failedAfter(same).filter((runs) => runs > 0).length).toBeLessThan(5);
+  });
+
+  test('fails one that is far beyond it after three runs, where the baseline has kept it', () => {
+    const far = failedAfter((drawn) => drawn * 3);
+    expect(far.filter((runs) => runs === 3).length).toBeGreaterThan(40);
+  });
 });

@@ -169,6 +169,7 @@ describe('what can not be known is unknown', () => {
     const { judgement, endedBy, trials } = await toyGate({ budgetMs: 3.5 * 2 * RUN_MS });
     expect({ kind: judgement.kind, endedBy }).toEqual({ kind: 'unknown', endedBy: 'budget' });
     expect(trials).toHaveLength(6);
+    expect(judgement.next).toMatch(/^The time was up after 3 of 10 pairs.*a larger --budget\.$/);
   });
 });
 

@@ -3,11 +3,13 @@ import { failedToBegin } from '../core/errors.ts';
 import type { GateJudgement } from './gate-judgement.ts';
 import { judgeGate } from './judge-gate.ts';
 import { FEWEST_PAIRS, type GatePlan, orderOf } from './plan.ts';
+import type { PredictedTime } from './predicted-times.ts';
 import { pairRunner, type RunTrial } from './run-pair.ts';
 import { brokenTrial, type GateTrial } from './trial.ts';
 
 export interface RunGateOptions {
   readonly plan: GatePlan;
+  readonly predictions?: readonly PredictedTime[];
   readonly run: RunTrial;
   readonly clock: Clock;
   /** No pair is begun that would probably end later than this after the gate's begin; ms. */
@@ -33,21 +35,27 @@ export interface GateResult {
  */
 export async function runGate(options: RunGateOptions): Promise<GateResult> {
   const { plan, run, clock, budgetMs = Number.POSITIVE_INFINITY } = options;
-  const { onTrial = () => {}, onSetAside = () => {} } = options;
+  const { predictions = [], onTrial = () => {}, onSetAside = () => {} } = options;
   const trials: GateTrial[] = [];
   const setAside: GateTrial[] = [];
   const runPair = pairRunner(unbroken(run), (trial) => {
     setAside.push(trial);
     onSetAside(trial);
   });
-  const end = (endedBy: GateResult['endedBy']): GateResult => ({
-    ...{ trials, setAside, endedBy },
-    judgement: judgeGate({ plan, trials, isOver: true }),
-  });
+  const runs = { plan, predictions, trials };
+  const end = (endedBy: GateResult['endedBy']): GateResult => {
+    const last = judgeGate({ ...runs, isOver: true });
+    return {
+      trials,
+      setAside,
+      endedBy,
+      judgement: endedBy === 'budget' ? cutShort(last, plan) : last,
+    };
+  };
   const beganAt = clock.now();
   const done = new Map(plan.scenarios.map((scenario) => [scenario, 0]));
   let longestMs = 0;
-  let judgement = judgeGate({ plan, trials, isOver: false });
+  let judgement = judgeGate({ ...runs, isOver: false });
   for (;;) {
     const scenario = nextScenario({ plan, done, trials, ...judgement });
     if (scenario === undefined) return end('pairs');
@@ -56,17 +64,25 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
     const pair = done.get(scenario) ?? 0;
     const keys = orderOf(pair).map((arm) => ({ scenario, arm, pair, seed: plan.seed + pair }));
     for await (const ended of runPair(keys)) {
-      for (const trial of ended) {
-        trials.push(trial);
-        // What is sure of a scenario stays so: time is better spent on the others.
-        judgement = judgeGate({ plan, trials, isOver: false });
-        onTrial(trial, judgement);
-      }
+      trials.push(...ended);
+      // What is sure of a scenario stays so: time is better spent on the others.
+      judgement = judgeGate({ ...runs, isOver: false });
+      for (const trial of ended) onTrial(trial, judgement);
       if (judgement.isSure) return { trials, setAside, judgement, endedBy: 'sure' };
     }
     done.set(scenario, pair + 1);
     longestMs = Math.max(longestMs, clock.now() - pairBeganAt);
   }
+}
+
+/** More pairs are no advice where there was no time for those that were planned. */
+function cutShort(judgement: GateJudgement, plan: GatePlan): GateJudgement {
+  if (judgement.isSure || judgement.evidence.length > 0) return judgement;
+  const needed = judgement.enough?.pairs;
+  const estimate = needed === undefined ? '' : `, and about ${needed} would be enough`;
+  const more = needed !== undefined && needed > plan.pairs ? `, with --trials ${needed}` : '';
+  const next = `The time was up after ${judgement.pairs} of ${plan.pairs} pairs${estimate}: give it a larger --budget${more}.`;
+  return { ...judgement, next };
 }
 
 interface SoFar extends Pick<GateResult, 'trials'>, Pick<GateJudgement, 'open' | 'comparisons'> {

@@ -17,14 +17,7 @@ export interface Violation {
  */
 const TIMES = 2;
 
-/** The first expectation of a scenario that an arm breaks often enough to be held against it. */
-export const violationOf = (
-  arm: Arm,
-  trials: readonly GateTrial[],
-  scenario: string,
-): Violation | undefined => violationsOf(arm, trials, scenario)[0];
-
-/** All of them. */
+/** The expectations of a scenario that an arm breaks often enough to be held against it. */
 export function violationsOf(
   arm: Arm,
   trials: readonly GateTrial[],

@@ -4,9 +4,9 @@ import type { ConsoleOptions } from '../../reporters/console.ts';
 import type { Comparison } from '../comparison.ts';
 import type { GateVerdict } from '../gate-judgement.ts';
 import type { GateReport } from '../gate-report.ts';
+import { predictedFor } from '../predicted-for.ts';
 import type { Rate } from '../rate.ts';
 import { differenceWords } from './difference-words.ts';
-import { predictedFor } from './predicted-for.ts';
 import {
   aboutWords,
   againWords,

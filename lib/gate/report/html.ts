@@ -4,10 +4,10 @@ import { documentOf } from '../../reporters/html/document.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
 import type { GateReport } from '../gate-report.ts';
 import { describeMargin } from '../margin.ts';
+import { predictedFor } from '../predicted-for.ts';
 import { movedParts } from '../predicted-times.ts';
 import { differenceWords } from './difference-words.ts';
 import { dots } from './dots.ts';
-import { predictedFor } from './predicted-for.ts';
 import {
   aboutWords,
   againWords,

@@ -4,9 +4,9 @@ import { escapeMarkdown, fenced } from '../../reporters/escape-markdown.ts';
 import type { Comparison } from '../comparison.ts';
 import type { GateReport } from '../gate-report.ts';
 import { describeMargin } from '../margin.ts';
+import { predictedFor } from '../predicted-for.ts';
 import { movedParts } from '../predicted-times.ts';
 import { differenceWords } from './difference-words.ts';
-import { predictedFor } from './predicted-for.ts';
 import {
   aboutWords,
   againWords,

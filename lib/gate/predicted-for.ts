@@ -1,11 +1,10 @@
-import type { Comparison } from '../comparison.ts';
-import type { GateOutlook } from '../gate-report.ts';
-import type { PredictedTime } from '../predicted-times.ts';
+import type { Comparison } from './comparison.ts';
+import type { PredictedTime } from './predicted-times.ts';
 
 /** What was predicted of the recovery time that is compared; undefined where nothing was. */
 export function predictedFor(
   { scenario, measure, subject }: Pick<Comparison, 'scenario' | 'measure' | 'subject'>,
-  { predictions }: Pick<GateOutlook, 'predictions'>,
+  { predictions }: { readonly predictions: readonly PredictedTime[] },
 ): PredictedTime | undefined {
   if (measure.name !== 'rto.all') return undefined;
   return predictions.find(
