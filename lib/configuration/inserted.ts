@@ -31,13 +31,22 @@ export function withInserted(file: LayerFile, { folder, paths }: Given): WithIns
   const names = paths.map((path) => posix.relative(home, path));
   const main = posix.basename(file.path);
   const inserted = new Set<string>();
+  const isFolder = (path: string) =>
+    path.includes('*') && posix.resolve(inserts.home, path).startsWith(`${inserts.home}/`);
+  // Who gives one folder that is included has given all: git keeps no empty ones.
+  const hasFolders = inserts
+    .find(file.text)
+    .some(
+      ({ path }) =>
+        isFolder(path) && filesAt(path, { names, within: '.', home: inserts.home }).length > 0,
+    );
   const lines = readWithIncludes<Line>([main], names, (name, include) => {
     if (name !== main) inserted.add(name);
     const text = name === main ? file.text : textAt(join(folder, home), name, inserts.home);
     let next = 0;
     const before = inserts.find(text).flatMap(({ from, to, path }) => {
       const found = filesAt(path, { names, within: dirname(name), home: inserts.home });
-      if (found.length === 0) return [];
+      if (found.length === 0 && !(hasFolders && isFolder(path))) return [];
       const begin = next;
       next = to;
       return [...linesOf(name, text, begin, from), ...found.flatMap(include)];

@@ -4,6 +4,8 @@ import { beyondRuns } from './beyond-runs.ts';
 test.each<[where: string, before: string | undefined, after: string, why: string]>([
   ['keystone: fernet_tokens: max_active_keys', '5', '1', 'no keys of a run rotate'],
   ['keystone: ldap: url', 'ldap://a', 'ldap://b', 'all users of a run are Keystone’s own'],
+  ['keystone: security_compliance: password_expires_days', undefined, '90', 'an old password'],
+  ['ceph: osd: osd_deep_scrub_interval', '604800', '6048000', 'no disk of a run returns'],
   ['memcached: -M', undefined, 'M', 'no run fills a cache'],
   ['redis: maxmemory-policy', 'noeviction', 'allkeys-lru', 'no run fills a server'],
   ['rabbitmq: consumer_timeout', '1800000', '60000', 'no consumer of a run keeps a message'],
@@ -17,6 +19,8 @@ test.each<[where: string, before: string | undefined, after: string, why: string
 
 test.each<[where: string, before: string, after: string]>([
   ['keystone: fernet_tokens: max_active_keys', '3', '5'],
+  ['keystone: security_compliance: lockout_duration', '1800', '900'],
+  ['ceph: osd: osd_scrub_begin_hour', '0', '22'],
   ['memcached: -m', '64', '128'],
   ['redis: maxmemory', '0', '1073741824'],
   ['ceph: mon: mon_osd_down_out_interval', '600', '900'],

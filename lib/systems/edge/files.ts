@@ -10,6 +10,7 @@ import { readKeepalivedInEffect } from './keepalived-in-effect.ts';
 import { keepalivedNames } from './keepalived-names.ts';
 import { SPARE_ADDRESS } from './names.ts';
 import { readNginxInEffect } from './nginx-in-effect.ts';
+import { nginxDecisions } from './nginx-lacks.ts';
 import { nginxNames } from './nginx-names.ts';
 import { includesOfKeepalived } from './read-keepalived.ts';
 import { includesOfNginx } from './read-nginx.ts';
@@ -127,6 +128,7 @@ const nginx: FileKind = {
   inOrder: orderOfNginx,
   values: nginxValues,
   caveats: nginxCaveats,
+  siteDecisions: nginxDecisions,
   caveatsBeside: sharedLimits,
   doors: (_, texts) => nginxDoors(texts),
   // 'no "events" section in configuration' (1.22.1, `nginx -t`).

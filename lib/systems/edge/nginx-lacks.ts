@@ -1,4 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
+import type { SiteDecisions } from '../../core/file-kind.ts';
 import type { Texts } from '../../core/found-setting.ts';
 import { type Statement, statementsIn } from './nginx-statements.ts';
 
@@ -10,9 +11,28 @@ const HARMLESS = /(mime\.types|_params|modules-enabled\/\*\.conf)$/;
 /** What something needs, and no line says: servers, a certificate, a format (1.22.1, `nginx -t`). */
 export function nginxLacks(texts: Texts): readonly Caveat[] {
   const all = statementsIn(texts.get(FILE) ?? '') ?? [];
-  const everything = everyOf(all);
-  // A file that was not given may have it.
-  if (everything.some(({ name, value }) => name === 'include' && !HARMLESS.test(value))) return [];
+  return isWhole(all)
+    ? lacksIn(all).map(({ setting, words }) => ({
+        setting,
+        words: `nginx does not start: ${words}`,
+        stops: true,
+      }))
+    : [];
+}
+
+/** The same where a file that was not given may have it: nobody knows whether nginx starts. */
+export const nginxDecisions: SiteDecisions = (_, texts) => {
+  const all = statementsIn(texts.get(FILE) ?? '') ?? [];
+  const lacks = isWhole(all) ? [] : lacksIn(all).map(({ words }) => words);
+  return {
+    'what nginx needs of included files that were not given': [...new Set(lacks)].join('\n'),
+  };
+};
+
+const isWhole = (all: readonly Statement[]): boolean =>
+  everyOf(all).every(({ name, value }) => name !== 'include' || HARMLESS.test(value));
+
+function lacksIn(all: readonly Statement[]): readonly Caveat[] {
   const http = all.find(({ name }) => name === 'http')?.inner ?? [];
   const formats = http.flatMap(({ name, value }) =>
     name === 'log_format' ? value.split(' ')[0] : [],
@@ -22,7 +42,7 @@ export function nginxLacks(texts: Texts): readonly Caveat[] {
     if (why === undefined) return [];
     const { line, name, value } = one;
     const setting = { file: FILE, line, section: '', written: name, name, value };
-    return [{ setting, words: `nginx does not start: ${why}`, stops: true }];
+    return [{ setting, words: why }];
   });
 }
 

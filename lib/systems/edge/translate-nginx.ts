@@ -35,7 +35,7 @@ export function translateNginx(text: string, own: Texts): ForAll {
   }
   const given = nginxInEffect(said);
   const servers = serversIn(given);
-  const server = servers.find((one) => !sendsOn(one)) ?? servers[0];
+  const server = servers.find((one) => !sendsOn(one) && !isStatus(one)) ?? servers[0];
   const ofSite = given.flatMap((one) => editsOf(one, server));
   const unused = unusedZones(given, new Set(ofSite.map(({ of }) => of)));
   const edits = [...ofSite, ...unused.map((of) => ({ of, becomes: '' }))];
@@ -53,7 +53,12 @@ export function translateNginx(text: string, own: Texts): ForAll {
     text: `${replaced(text, pieces)}${place === undefined ? `\nhttp {\n${added}\n}\n` : ''}`,
     changed: edits.map((edit) => toldOf(edit, listen)),
     unheld: new Map(
-      [...Map.groupBy(edits, ({ of }) => partOf(of))]
+      [
+        ...Map.groupBy(
+          edits.filter(({ of }) => !isStatus(of)),
+          ({ of }) => partOf(of),
+        ),
+      ]
         .map(([part, all]) => [part, all.flatMap(({ of }) => decisionsOf(of)).join('\n')] as const)
         .filter(([part, said]) => part !== ANSWERED || said !== ''),
     ),
@@ -81,6 +86,13 @@ const serversIn = (all: readonly Statement[] = []): readonly Statement[] =>
 /** To another address, mostly that with TLS. */
 const sendsOn = ({ inner = [] }: Statement): boolean =>
   inner.some(({ name, value }) => name === 'return' && /^(30\d|https?:)/.test(value));
+
+/** A location with nginx's own counters, or a server that has no other: nobody is served there. */
+function isStatus({ name, value, inner = [] }: Statement): boolean {
+  if (name === 'location') return value !== '/' && inner.some((one) => one.name === 'stub_status');
+  const locations = inner.filter((one) => one.name === 'location');
+  return name === 'server' && locations.length > 0 && locations.every(isStatus);
+}
 
 const bodyOf = ({ inner = [], to }: Statement, text: string): string =>
   `\n        ${text.slice(inner[0]?.from, to - 1).trim()}\n    `;
