@@ -40,6 +40,8 @@ export interface GateOutlook {
   /** Recovery times of which the files tell nothing, whatever differs in them. */
   readonly notForetold: readonly BlowOf[];
   readonly durability: readonly DurabilityChange[];
+  /** Scenarios that the gate has made itself, each with what happens in it. */
+  readonly added?: readonly string[];
   /** The command that does it again. */
   readonly again: string;
 }

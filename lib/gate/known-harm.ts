@@ -17,7 +17,7 @@ export const knownHarm = ({
 ];
 
 /** From nothing to some, or from some to all: what lies between can't be compared. */
-function losesMore({ before, after }: DurabilityChange): boolean {
+export function losesMore({ before, after }: DurabilityChange): boolean {
   const [was, is] = [rankOf(before.loses), rankOf(after.loses)];
   return was !== undefined && is !== undefined && is > was;
 }

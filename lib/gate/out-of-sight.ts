@@ -1,8 +1,13 @@
 import type { FoundCaveat } from '../configuration/caveats.ts';
+import type { ChangedSetting } from '../configuration/settings-in.ts';
 import { formatMs } from '../core/duration.ts';
 import { foundOutMs } from '../core/prediction.ts';
+import { areBeyondRuns } from './beyond-runs.ts';
+import type { DurabilityChange } from './durability-changes.ts';
+import { losesMore } from './known-harm.ts';
 import { type Margin, withMargin } from './margin.ts';
 import type { PredictedTime } from './predicted-times.ts';
+import { durabilityWords } from './report/words.ts';
 
 /**
  * What should be found out later under the candidate, and by nobody under either before the blow is over: both cost
@@ -30,3 +35,12 @@ export const unseenStops = (caveats: readonly FoundCaveat[]): readonly string[] 
   caveats
     .filter(({ stops }) => stops)
     .map(({ where, words }) => `${words} (${where}), and no run has shown it`);
+
+/** What may be lost from now on, unless it is said already that no run shows it. A few runs that lose nothing do not disprove it. */
+export const unseenLosses = (
+  durability: readonly DurabilityChange[],
+  settings: readonly ChangedSetting[],
+): readonly string[] =>
+  areBeyondRuns(settings)
+    ? []
+    : durability.filter(losesMore).map((one) => `${durabilityWords(one)}, and no run has shown it`);

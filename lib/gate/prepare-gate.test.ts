@@ -5,6 +5,8 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readLayer } from '../configuration/layer.ts';
 import { chaos } from '../core/chaos.ts';
 import type { Topology } from '../core/topology.ts';
+import { at, objects, pause, role, service } from '../index.ts';
+import { readScenario } from '../scenarios/read-scenario.ts';
 import { ceph } from '../systems/ceph/index.ts';
 import { controlPlane } from '../systems/control-plane/index.ts';
 import { edge } from '../systems/edge/index.ts';
@@ -22,8 +24,10 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 function layerOf(name: string, files: Readonly<Record<string, string>>) {
-  mkdirSync(join(folder, name));
-  for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, name, file), text);
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(join(folder, name, file, '..'), { recursive: true });
+    writeFileSync(join(folder, name, file), text);
+  }
   return readLayer(`--${name}`, join(folder, name));
 }
 
@@ -121,4 +125,73 @@ test('a site’s way into RabbitMQ’s management API does not lock the watch ou
     'management.path_prefix',
     'management.disable_basic_auth',
   ]);
+});
+
+test('what may lose writes does not pass, whichever scenarios are run', () => {
+  const site = (flush: number) => ({
+    'my.cnf': `[mysqld]\ninnodb_flush_log_at_trx_commit = ${flush}\n`,
+  });
+  expect(outlookOf([galera()], site(1), site(2)).plan.outOfSight).toEqual([
+    expect.stringMatching(
+      /^innodb_flush_log_at_trx_commit 1 -> 2: may lose .* no run has shown it$/,
+    ),
+  ]);
+});
+
+const withGrace = (before: number, after: number) => {
+  const site = (grace: number) => ({ 'ceph.conf': `[global]\nosd heartbeat grace = ${grace}\n` });
+  return prepareGate({
+    scenarios: [
+      chaos('hangs', {
+        ...{ title: '', topology: ceph(), workloads: [objects()], expect: [] },
+        schedule: [at(0, pause({ lasts: 10_000 }), service('osd', role('replica')))],
+      }),
+    ],
+    baseline: { kind: 'folder', layer: layerOf('baseline', site(before)) },
+    candidate: layerOf('candidate', site(after)),
+    ...{ budgetMs: undefined, reports: folder, again: '', pairs: 1, seed: 1 },
+    margin: defaultMargin,
+  });
+};
+
+test('a blow that is over before a site notices it is run first, for longer than that site needs', () => {
+  const { outlook, arms } = withGrace(20, 90);
+  expect(outlook.plan.scenarios).toEqual(['hangs-blow-1', 'hangs']);
+  // 35.4 s are foretold at most, and the margin is a tenth.
+  expect(readScenario(arms[0]?.scenario.file ?? '')).toMatchObject({
+    schedule: [{ fault: { kind: 'pause', lastsMs: 42_000 } }],
+    expect: [{ measure: 'rto.all', atMost: 38_940, workload: 'objects' }],
+  });
+});
+
+test.each([
+  ['is faster', 90, 20],
+  ['would take too long to show', 600, 900],
+])('no blow is added for a candidate that %s', (_, before, after) => {
+  expect(withGrace(before, after).outlook.plan.scenarios).toEqual(['hangs']);
+});
+
+const nginx = (more = '') =>
+  `events { }\nhttp {\n${more}\ninclude /etc/nginx/conf.d/*.conf;\ninclude /etc/nginx/sites-enabled/*;\n}\n`;
+const nginxSite = (more = '') => ({
+  'etc/nginx/nginx.conf': nginx(more),
+  'etc/nginx/sites-enabled/api': 'server { listen 5000; location / { uwsgi_pass 127.0.0.1:1; } }\n',
+});
+
+test('a format that none of nginx’s files has ends its start, though one of its folders is empty', () => {
+  expect(() => outlookOf([edge()], nginxSite(), nginxSite('access_log /a main;'))).toThrow(
+    /files alone tell harm.*names log_format main/s,
+  );
+});
+
+test('without those folders it is not judged', () => {
+  expect(() =>
+    outlookOf([edge()], { 'nginx.conf': nginx() }, { 'nginx.conf': nginx('access_log /a main;') }),
+  ).toThrow(/not judged.*names log_format main/s);
+});
+
+test('a server for nginx’s own counters does not take the place of the one that serves', () => {
+  const status = 'server { listen 127.0.0.1:8081; location /status { stub_status; } }\n';
+  const after = { ...nginxSite('server_tokens off;'), 'etc/nginx/conf.d/status.conf': status };
+  expect(outlookOf([edge()], nginxSite(), after).plan.outOfSight).toEqual([]);
 });

@@ -8,14 +8,13 @@ import { type Baseline, describeBaseline } from './baseline.ts';
 import { beyondRuns } from './beyond-runs.ts';
 import { durabilityChanges } from './durability-changes.ts';
 import type { GateOutlook } from './gate-report.ts';
+import { layOut, layOutFitted } from './lay-out.ts';
 import { mostTellingFirst } from './most-telling-first.ts';
 import { newCaveats } from './new-caveats.ts';
-import { outOfSightOf, unseenStops } from './out-of-sight.ts';
+import { outOfSightOf, unseenLosses, unseenStops } from './out-of-sight.ts';
 import type { GatePlan } from './plan.ts';
 import type { FolderOf } from './predict-blow.ts';
-import { foretell } from './predicted-times.ts';
 import { unreadFiles } from './unread-files.ts';
-import { writeArms } from './write-arms.ts';
 
 export interface PrepareGateOptions extends Omit<GatePlan, 'scenarios' | 'outOfSight'> {
   readonly scenarios: readonly Scenario[];
@@ -44,19 +43,17 @@ export interface PreparedGate {
 /** Holds both configurations against each other, writes their files down, and predicts. */
 export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const { baseline, candidate, budgetMs, again, reports, pairs, seed, margin } = options;
-  const arms = armsOf(options.scenarios, { baseline, candidate });
+  const changed = armsOf(options.scenarios, { baseline, candidate });
   const startedAt = new Date();
   const id = newRunId(startedAt);
   const folder = resolve(reports, `gate-${id}`);
-  const written = arms.map((one) => ({ one, own: writeArms(one, `${folder}/files`) }));
-  const foretold = written.map(({ one, own }) => ({
-    scenario: one.scenario,
-    ...foretell(one, own),
-  }));
+  const chosen = changed.map((one) => layOut(one, `${folder}/files`));
+  const fitted = baseline.kind === 'folder' ? layOutFitted(chosen, margin, `${folder}/files`) : [];
+  const arms = [...fitted, ...chosen];
   const durability = distinct(
-    written.flatMap(({ one, own }) => durabilityChanges(systemsOf(one.files.candidate), own)),
+    chosen.flatMap(({ files, folders }) => durabilityChanges(systemsOf(files.candidate), folders)),
   );
-  const scenarios = mostTellingFirst(foretold, durability);
+  const scenarios = mostTellingFirst(arms, durability);
   const caveats = newCaveats(candidate, baseline.kind === 'folder' ? baseline.layer : undefined);
   const settings = distinct(arms.flatMap((one) => one.settings));
   const unheld = distinct(arms.flatMap((one) => one.unheld));
@@ -65,8 +62,9 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
     baseline.kind === 'folder' ? [...unheld, ...unreadFiles(candidate, baseline.layer)] : [];
   const outOfSight = [
     ...unseenStops(caveats),
-    ...foretold.flatMap(({ times }) => outOfSightOf(times, margin)),
+    ...arms.flatMap(({ times }) => outOfSightOf(times, margin)),
     ...beyondRuns(settings),
+    ...unseenLosses(durability, settings),
     ...unseen.map((part) => `a part of the change is not judged: ${part}`),
   ];
   const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
@@ -82,11 +80,12 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
     notRead: distinct([...unheld, ...layers.flatMap(({ passedOver }) => passedOver)]),
     kept: distinct(arms.flatMap(({ kept }) => kept)),
     gone: distinct(arms.flatMap(({ gone }) => gone)),
-    predictions: foretold.flatMap(({ times }) => times),
-    notForetold: foretold.flatMap((one) => one.notForetold),
+    predictions: arms.flatMap(({ times }) => times),
+    notForetold: arms.flatMap((one) => one.notForetold),
     durability,
+    added: fitted.map(({ scenario: { name, title } }) => `${name}: ${title}`),
   };
-  const folders = new Map(written.map(({ one, own }) => [one.scenario.name, own]));
+  const folders = new Map(arms.map((one) => [one.scenario.name, one.folders]));
   return { outlook, arms, folders, folder, baseline, systems: broughtAlong(baseline, candidate) };
 }
 

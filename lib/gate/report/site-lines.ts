@@ -4,12 +4,13 @@ import { type Translation, translationWords } from '../../configuration/translat
 export function siteLines(translations: readonly Translation[]): readonly string[] {
   const files = Map.groupBy(translations, ({ where }) => where.replace(/ line \d+$/, ''));
   return [...files].flatMap(([file, own]) => {
-    const left = new Set(
-      own.flatMap(({ setting, becomes }) => (becomes === undefined ? setting : [])),
-    );
+    const left = new Set(own.flatMap((one) => (isLeft(one) ? one.setting : [])));
     return [
-      ...own.filter(({ becomes }) => becomes !== undefined).map(translationWords),
+      ...own.filter((one) => !isLeft(one)).map(translationWords),
       ...(left.size === 0 ? [] : [`${file}: ${[...left].join(', ')} -> left to the harness`]),
     ];
   });
 }
+
+/** A secret looks the same before and after. */
+const isLeft = ({ said, becomes = said }: Translation): boolean => becomes === said;

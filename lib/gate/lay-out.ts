@@ -1,0 +1,33 @@
+import { join, relative } from 'node:path';
+import { keepScenario } from '../harness/keep-scenario.ts';
+import type { Arm, Arms } from './arms.ts';
+import { fittedBlow } from './fitted-blow.ts';
+import type { Margin } from './margin.ts';
+import type { FolderOf } from './predict-blow.ts';
+import { type Foretold, foretell } from './predicted-times.ts';
+import { writeArms } from './write-arms.ts';
+
+/** A scenario whose files are on the disk, with what they foretell. */
+export interface LaidOut extends Arms, Foretold {
+  readonly folders: Readonly<Record<Arm, FolderOf>>;
+}
+
+export function layOut(arms: Arms, folder: string): LaidOut {
+  const folders = writeArms(arms, folder);
+  return { ...arms, folders, ...foretell(arms, folders) };
+}
+
+/** The blow that is fitted to the baseline, as a file that can be run again; none where no file can say it. */
+export function layOutFitted(
+  all: readonly LaidOut[],
+  margin: Margin,
+  folder: string,
+): readonly LaidOut[] {
+  const fitted = fittedBlow(all, margin);
+  const from = all.find(({ scenario }) => scenario.name === fitted?.from);
+  if (fitted === undefined || from === undefined) return [];
+  const path = join(folder, `${fitted.scenario.name}.yaml`);
+  if (!keepScenario(path, fitted.scenario)) return [];
+  const scenario = { ...fitted.scenario, file: relative(process.cwd(), path) };
+  return [layOut({ ...from, scenario }, folder)];
+}
