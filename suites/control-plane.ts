@@ -245,6 +245,18 @@ export const controlPlaneBlackStart = chaos('control-plane-black-start', {
 });
 
 /**
+ * The same for the gate, where one lost write fails a candidate: the primary of Redis is back before two sentinels
+ * are, so that they never replace it, however slow the host is.
+ */
+export const controlPlaneAllPower = chaos('control-plane-all-power', {
+  ...controlPlaneBlackStart,
+  title: 'All controllers of a control plane lose power at once, and come back in their order',
+  schedule: [
+    at(0, powerCycle({ offFor: seconds(5), backEveryMs: seconds(2) }), all({ of: 'edge' })),
+  ],
+});
+
+/**
  * Ground truth: the same as Kolla-Ansible deploys it. Acknowledged rows are lost: it must be red. Twice, as a node
  * that has flushed in that very moment spares them all; at a time of its own, as Redis may not be back before it.
  */

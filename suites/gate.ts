@@ -1,5 +1,5 @@
 import { cephBlackout, cephCrash, cephSilence } from './ceph.ts';
-import { controlPlaneBlackStart, controlPlaneKills, controlPlanePower } from './control-plane.ts';
+import { controlPlaneAllPower, controlPlaneKills, controlPlanePower } from './control-plane.ts';
 import { edgeBlackStart, edgeLosses } from './edge.ts';
 import { galeraKill, galeraOneNode } from './galera.ts';
 import { galeraBlackStart } from './galera-power.ts';
@@ -25,6 +25,6 @@ export const gateSets = {
   memcached: [memcachedLosses],
   messaging: [messagingSynRetries],
   ceph: [cephCrash, cephSilence, cephBlackout],
-  keystone: [controlPlanePower, controlPlaneBlackStart],
-  'control-plane': [controlPlanePower, controlPlaneKills, controlPlaneBlackStart],
+  keystone: [controlPlanePower, controlPlaneAllPower],
+  'control-plane': [controlPlanePower, controlPlaneKills, controlPlaneAllPower],
 };
