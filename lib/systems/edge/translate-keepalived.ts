@@ -1,24 +1,20 @@
 import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
 import type { FoundSetting, Texts } from '../../core/found-setting.ts';
-import { ASKS_NOBODY, looksForAbsent, programsBeside } from './absent-programs.ts';
+import { ASKS_NOBODY, programsBeside } from './absent-programs.ts';
 import { asKeepalivedReads } from './as-keepalived-reads.ts';
 import { renameInstances } from './instance-names.ts';
-import { CLOSE_PRIORITY, SPARE_ADDRESS } from './names.ts';
+import { CLOSE_PRIORITY } from './names.ts';
 import { leaveOutPassedOver } from './passed-over.ts';
 import { includesOfKeepalived, readKeepalived } from './read-keepalived.ts';
 import { routerIdsIn } from './router-ids.ts';
 import { renameScripts } from './script-names.ts';
 import { speakToPeers } from './strict-vrrp.ts';
 import { hasWeightedProcess, scriptsForProcesses } from './track-process.ts';
+import { missingIn, sharedChecksIn, strangersIn } from './translate-checks.ts';
+import { changesIn, instancesIn, nameOf, notifyOf, wordsOf } from './translate-instance.ts';
 
 const FILE = 'keepalived.conf';
 const INCLUDE = 'include /run/keepalived/machine.conf';
-
-/** Programs that come with a machine of a run. */
-const OF_A_MACHINE =
-  /^(?:(?:\/usr)?\/s?bin\/)?(?:true|false|test|\[|(?:ba|da)?sh|killall|pidof|pgrep|pkill|ps|curl|busybox|socat|ss|ip|grep|awk|sed|cat|timeout|perl|haproxy|nginx|kill|ls|head|tail|cut|wc|echo|expr|find|stat|sleep)$|^</;
-/** Who asks a service manager: a container has none. */
-const MANAGERS = /^(?:\/usr)?(?:\/s?bin\/)?(?:systemctl|service|rc-service)$/;
 
 /**
  * keepalived.conf of one machine, as all can have it: what differs from machine to machine (address, peers, priority, who
@@ -170,18 +166,6 @@ const isWeighted = (settings: readonly FoundSetting[]): boolean =>
   hasWeightedProcess(settings) ||
   settings.some(({ name, value }) => /\bweight -?[1-9]/.test(`${name} ${value}`));
 
-type Instance = readonly FoundSetting[];
-
-const instancesIn = (settings: readonly FoundSetting[]): readonly Instance[] => {
-  const nameOf = ({ section }: FoundSetting) =>
-    /^vrrp_instance [^/]*?(?= \/ |$)/.exec(section)?.[0];
-  const names = [...new Set(settings.flatMap((setting) => nameOf(setting) ?? []))];
-  return names.map((name) => settings.filter((setting) => nameOf(setting) === name));
-};
-
-const nameOf = ([first]: Instance): readonly string[] =>
-  first?.section.split(' / ')[0]?.split(' ').slice(1) ?? [];
-
 /** What a group of instances runs lies on the machines that it was written for. */
 const groupsIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
   settings
@@ -196,47 +180,6 @@ const namesIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
     )
     .map((setting) => ({ line: setting.line, key: setting.name, value: wordsOf(setting) }));
 
-/** Checks by scripts that lie elsewhere, of which both configurations have the same: the scenario's own asks HAProxy. */
-function sharedChecksIn(
-  settings: readonly FoundSetting[],
-  others: readonly FoundSetting[],
-  meant: readonly FoundSetting[],
-): readonly ChangedLine[] {
-  const own = checksIn(meant)[0];
-  if (own === undefined) return [];
-  const shared = checksIn(others).map(({ value }) => value);
-  return checksIn(settings)
-    .filter((check) => missingIn([check]).length > 0 && shared.includes(check.value))
-    .map((check) => ({
-      ...{ line: check.line, key: check.name, value: wordsOf(check) },
-      becomes: `script "${own.value}"`,
-    }));
-}
-
-const checksIn = (settings: readonly FoundSetting[]): readonly FoundSetting[] =>
-  settings.filter(({ section, name }) => section.startsWith('vrrp_script ') && name === 'script');
-
-/** A check that asks somebody else, such as a router, or looks for a program of the site's: nobody of a site is in a run. */
-function strangersIn(
-  settings: readonly FoundSetting[],
-  programs: readonly string[],
-): readonly ChangedLine[] {
-  const own = settings.flatMap(({ name, value }) => (name === 'unicast_src_ip' ? [value] : []));
-  return checksIn(settings).flatMap((setting): readonly ChangedLine[] => {
-    const { line, name: key, value: script } = setting;
-    const addresses = script.match(/\b(?!127\.|0\.0\.0\.0)\d+\.\d+\.\d+\.\d+\b/g) ?? [];
-    const asksOthers = addresses.some((address) => !own.includes(address));
-    const pings = /^(\S*\/)?(f|arp|http)?ping6?\b/.test(script);
-    if (asksOthers || pings || looksForAbsent(script, programs)) {
-      return [{ line, key, value: wordsOf(setting), becomes: ASKS_NOBODY }];
-    }
-    const here = addresses.reduce((text, one) => text.replaceAll(one, '127.0.0.1'), script);
-    return here === script
-      ? []
-      : [{ line, key, value: wordsOf(setting), becomes: `script "${here}"` }];
-  });
-}
-
 /** Scripts run as somebody whom every machine has. */
 const usersIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
   settings
@@ -246,93 +189,8 @@ const usersIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
       becomes: `${setting.name} root`,
     }));
 
-const blockOf = ({ section }: FoundSetting): string => section.split(' / ')[1] ?? '';
-
-const wordsOf = ({ name, value }: FoundSetting): string => `${name} ${value}`.trim();
-
-const addressesOf = (instances: readonly Instance[]): readonly string[] =>
-  instances.length === 0
-    ? [SPARE_ADDRESS]
-    : instances
-        .flat()
-        .filter((one) => blockOf(one) === 'virtual_ipaddress')
-        .map(wordsOf);
-
-/** Each instance has a page for its state; that of a spare one is nobody's business. */
-function notifyOf(instance: Instance | undefined): string {
-  const value = instance?.find(({ name }) => name === 'notify')?.value;
-  const page = instance === undefined ? ' spare' : '';
-  return `notify "${value ?? `/usr/local/bin/edge-state${page}`}"`;
-}
-
-/** What each line of an instance becomes, of those that are for one machine or one site. */
-function changesIn(
-  instance: Instance,
-  meant: readonly Instance[],
-  priority: string,
-): readonly ChangedLine[] {
-  const first = new Set<string>();
-  return instance.flatMap((setting): readonly ChangedLine[] => {
-    const block = blockOf(setting);
-    const lists: Readonly<Record<string, string>> = {
-      unicast_peer: '$PEERS',
-      virtual_ipaddress: addressesOf(meant).join('\n        '),
-      // Its own interface is watched without being named.
-      track_interface: '',
-      virtual_ipaddress_excluded: '',
-      virtual_routes: '',
-      virtual_rules: '',
-    };
-    const list = lists[block];
-    if (list !== undefined) {
-      const becomes = first.has(block) ? '' : list;
-      first.add(block);
-      return changeOf(setting, block, wordsOf(setting), becomes);
-    }
-    const said = wordsOf(setting);
-    const single: Readonly<Record<string, string>> = {
-      interface: 'interface eth0',
-      unicast_src_ip: 'unicast_src_ip $ADDRESS',
-      mcast_src_ip: '',
-      priority,
-      state: 'state BACKUP',
-      notify: notifyOf(meant[0]),
-      notify_master: '',
-      notify_backup: '',
-      notify_fault: '',
-      notify_stop: '',
-    };
-    // All machines of a run have the same.
-    if (setting.name === 'auth_pass') return changeOf(setting, 'auth_pass', said, 'auth_pass run');
-    const isAgain = block === '' && setting.name === 'notify' && first.has(setting.name);
-    if (block === '') first.add(setting.name);
-    // keepalived takes the first, and calls a second one a mistake.
-    if (isAgain) return changeOf(setting, setting.name, said, '');
-    const becomes = block === '' ? single[setting.name] : undefined;
-    return becomes === undefined ? [] : changeOf(setting, setting.name, said, becomes);
-  });
-}
-
-const changeOf = (
-  { line }: FoundSetting,
-  key: string,
-  value: string,
-  becomes: string,
-): readonly ChangedLine[] =>
-  value === becomes ? [] : [{ line, key, value, ...(becomes === '' ? {} : { becomes }) }];
-
 /** Words may be in quotes, and any blanks apart. */
 function rewritten(line: string, { value, becomes = '' }: ChangedLine): string {
   const words = value.split(' ').map((word) => word.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return line.replace(new RegExp(`["']?${words.join(`["']?\\s+["']?`)}["']?`), () => becomes);
 }
-
-/** Scripts that lie on the operator's machines alone. */
-const missingIn = (settings: readonly FoundSetting[]): ForAll['missing'] =>
-  checksIn(settings).flatMap(({ line, value }) => {
-    const [program = ''] = value.split(' ');
-    if (MANAGERS.test(program))
-      return [{ line, what: `${program}: containers have no service manager` }];
-    // What keepalived can't read is told as such.
-    return program === '' || OF_A_MACHINE.test(program) ? [] : [{ line, what: program }];
-  });

@@ -1,0 +1,62 @@
+// What the scripts of keepalived's checks become in a run.
+import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
+import type { FoundSetting } from '../../core/found-setting.ts';
+import { ASKS_NOBODY, looksForAbsent } from './absent-programs.ts';
+import { wordsOf } from './translate-instance.ts';
+
+/** Programs that come with a machine of a run. */
+const OF_A_MACHINE =
+  /^(?:(?:\/usr)?\/s?bin\/)?(?:true|false|test|\[|(?:ba|da)?sh|killall|pidof|pgrep|pkill|ps|curl|busybox|socat|ss|ip|grep|awk|sed|cat|timeout|perl|haproxy|nginx|kill|ls|head|tail|cut|wc|echo|expr|find|stat|sleep)$|^</;
+/** Who asks a service manager: a container has none. */
+const MANAGERS = /^(?:\/usr)?(?:\/s?bin\/)?(?:systemctl|service|rc-service)$/;
+
+/** Checks by scripts that lie elsewhere, of which both configurations have the same: the scenario's own asks HAProxy. */
+export function sharedChecksIn(
+  settings: readonly FoundSetting[],
+  others: readonly FoundSetting[],
+  meant: readonly FoundSetting[],
+): readonly ChangedLine[] {
+  const own = checksIn(meant)[0];
+  if (own === undefined) return [];
+  const shared = checksIn(others).map(({ value }) => value);
+  return checksIn(settings)
+    .filter((check) => missingIn([check]).length > 0 && shared.includes(check.value))
+    .map((check) => ({
+      ...{ line: check.line, key: check.name, value: wordsOf(check) },
+      becomes: `script "${own.value}"`,
+    }));
+}
+
+const checksIn = (settings: readonly FoundSetting[]): readonly FoundSetting[] =>
+  settings.filter(({ section, name }) => section.startsWith('vrrp_script ') && name === 'script');
+
+/** A check that asks somebody else, such as a router, or looks for a program of the site's: nobody of a site is in a run. */
+export function strangersIn(
+  settings: readonly FoundSetting[],
+  programs: readonly string[],
+): readonly ChangedLine[] {
+  const own = settings.flatMap(({ name, value }) => (name === 'unicast_src_ip' ? [value] : []));
+  return checksIn(settings).flatMap((setting): readonly ChangedLine[] => {
+    const { line, name: key, value: script } = setting;
+    const addresses = script.match(/\b(?!127\.|0\.0\.0\.0)\d+\.\d+\.\d+\.\d+\b/g) ?? [];
+    const asksOthers = addresses.some((address) => !own.includes(address));
+    const pings = /^(\S*\/)?(f|arp|http)?ping6?\b/.test(script);
+    if (asksOthers || pings || looksForAbsent(script, programs)) {
+      return [{ line, key, value: wordsOf(setting), becomes: ASKS_NOBODY }];
+    }
+    const here = addresses.reduce((text, one) => text.replaceAll(one, '127.0.0.1'), script);
+    return here === script
+      ? []
+      : [{ line, key, value: wordsOf(setting), becomes: `script "${here}"` }];
+  });
+}
+
+/** Scripts that lie on the operator's machines alone. */
+export const missingIn = (settings: readonly FoundSetting[]): ForAll['missing'] =>
+  checksIn(settings).flatMap(({ line, value }) => {
+    const [program = ''] = value.split(' ');
+    if (MANAGERS.test(program))
+      return [{ line, what: `${program}: containers have no service manager` }];
+    // What keepalived can't read is told as such.
+    return program === '' || OF_A_MACHINE.test(program) ? [] : [{ line, what: program }];
+  });

@@ -1,0 +1,91 @@
+// What the lines of a vrrp_instance become in a run.
+import type { ChangedLine } from '../../core/file-kind.ts';
+import type { FoundSetting } from '../../core/found-setting.ts';
+import { SPARE_ADDRESS } from './names.ts';
+
+type Instance = readonly FoundSetting[];
+
+export const instancesIn = (settings: readonly FoundSetting[]): readonly Instance[] => {
+  const nameOf = ({ section }: FoundSetting) =>
+    /^vrrp_instance [^/]*?(?= \/ |$)/.exec(section)?.[0];
+  const names = [...new Set(settings.flatMap((setting) => nameOf(setting) ?? []))];
+  return names.map((name) => settings.filter((setting) => nameOf(setting) === name));
+};
+
+export const nameOf = ([first]: Instance): readonly string[] =>
+  first?.section.split(' / ')[0]?.split(' ').slice(1) ?? [];
+
+const blockOf = ({ section }: FoundSetting): string => section.split(' / ')[1] ?? '';
+
+export const wordsOf = ({ name, value }: FoundSetting): string => `${name} ${value}`.trim();
+
+const addressesOf = (instances: readonly Instance[]): readonly string[] =>
+  instances.length === 0
+    ? [SPARE_ADDRESS]
+    : instances
+        .flat()
+        .filter((one) => blockOf(one) === 'virtual_ipaddress')
+        .map(wordsOf);
+
+/** Each instance has a page for its state; that of a spare one is nobody's business. */
+export function notifyOf(instance: Instance | undefined): string {
+  const value = instance?.find(({ name }) => name === 'notify')?.value;
+  const page = instance === undefined ? ' spare' : '';
+  return `notify "${value ?? `/usr/local/bin/edge-state${page}`}"`;
+}
+
+/** What each line of an instance becomes, of those that are for one machine or one site. */
+export function changesIn(
+  instance: Instance,
+  meant: readonly Instance[],
+  priority: string,
+): readonly ChangedLine[] {
+  const first = new Set<string>();
+  return instance.flatMap((setting): readonly ChangedLine[] => {
+    const block = blockOf(setting);
+    const lists: Readonly<Record<string, string>> = {
+      unicast_peer: '$PEERS',
+      virtual_ipaddress: addressesOf(meant).join('\n        '),
+      // Its own interface is watched without being named.
+      track_interface: '',
+      virtual_ipaddress_excluded: '',
+      virtual_routes: '',
+      virtual_rules: '',
+    };
+    const list = lists[block];
+    if (list !== undefined) {
+      const becomes = first.has(block) ? '' : list;
+      first.add(block);
+      return changeOf(setting, block, wordsOf(setting), becomes);
+    }
+    const said = wordsOf(setting);
+    const single: Readonly<Record<string, string>> = {
+      interface: 'interface eth0',
+      unicast_src_ip: 'unicast_src_ip $ADDRESS',
+      mcast_src_ip: '',
+      priority,
+      state: 'state BACKUP',
+      notify: notifyOf(meant[0]),
+      notify_master: '',
+      notify_backup: '',
+      notify_fault: '',
+      notify_stop: '',
+    };
+    // All machines of a run have the same.
+    if (setting.name === 'auth_pass') return changeOf(setting, 'auth_pass', said, 'auth_pass run');
+    const isAgain = block === '' && setting.name === 'notify' && first.has(setting.name);
+    if (block === '') first.add(setting.name);
+    // keepalived takes the first, and calls a second one a mistake.
+    if (isAgain) return changeOf(setting, setting.name, said, '');
+    const becomes = block === '' ? single[setting.name] : undefined;
+    return becomes === undefined ? [] : changeOf(setting, setting.name, said, becomes);
+  });
+}
+
+const changeOf = (
+  { line }: FoundSetting,
+  key: string,
+  value: string,
+  becomes: string,
+): readonly ChangedLine[] =>
+  value === becomes ? [] : [{ line, key, value, ...(becomes === '' ? {} : { becomes }) }];
