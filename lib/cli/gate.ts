@@ -7,6 +7,7 @@ import { inShell } from '../core/in-shell.ts';
 import { compareConfigurations } from '../gate/compare-configurations.ts';
 import type { GateReport } from '../gate/gate-report.ts';
 import { gateScenarios, loadGateSets } from '../gate/gate-sets.ts';
+import { harmBeyondRuns } from '../gate/harm-beyond-runs.ts';
 import { knownHarm } from '../gate/known-harm.ts';
 import { defaultMargin, type Margin, parseMargin } from '../gate/margin.ts';
 import { NothingToTell } from '../gate/nothing-to-tell.ts';
@@ -196,6 +197,8 @@ async function gate(flags: CandidateFlags): Promise<{ report: GateReport; files:
   const said = outlookReport(prepared.outlook, { colour: useColour(process.stdout) });
   if (flags.json === true || flags.format !== undefined) console.error(said);
   else console.log(said);
+  const harm = prepared.baseline.kind === 'folder' ? harmBeyondRuns(prepared.outlook) : undefined;
+  if (harm !== undefined) throw harm;
   using interruption = onInterruption((words) => console.error(`\n${words}`));
   using activity = showActivity();
   const { progress, confirm } = activity;

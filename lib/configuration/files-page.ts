@@ -16,11 +16,11 @@ In the folder that is given, below an \`/etc\` in it, or in a folder named after
 const SITE = `## What becomes of lines that belong to a site
 
 Where something is, who logs in, and what lies on other machines say nothing for or against a configuration: a change in them alone passes at once, unless other machines no longer reach a product
-with it. Whether a new address or password is the right one the gate can't know. Below are all such lines of [fixtures/site](../fixtures/site); the others count as they are.
+with it, or data moves into memory. Whether a new address or password is the right one the gate can't know. Below are all such lines of [fixtures/site](../fixtures/site); the others count as they are.
 \`npx blackstart gate --candidate <folder> --dry-run\` says it of your files.
 
 *Not judged*, and so never a pass, is a change of a proxy, a section or a size that is left out; of the database's driver, or of what replicas may do; and of a port, a virtual address or a network that
-the other files do not follow.
+the other files do not follow. A page of status or metrics that is added is the site’s, and passes.
 `;
 
 /** Names by which files are known by themselves, and those that they need a folder for. */

@@ -59,7 +59,7 @@ function aloneOf({ scenario, time: { blow, workload }, boundMs }: Slower): Scena
   return {
     ...scenario,
     name: `${scenario.name}-blow-${blow + 1}`,
-    title: `Blow ${blow + 1} of ${scenario.name} alone, for ${formatMs(lastsMs)}: longer than the baseline should need`,
+    title: `Blow ${blow + 1} of ${scenario.name} (${scenario.schedule[blow]?.fault.kind}) alone, for ${formatMs(lastsMs)}: longer than the baseline should need`,
     schedule: scenario.schedule
       .slice(blow, blow + 1)
       .map((one) => ({ ...one, when: { atMs: 0 }, fault: { ...one.fault, lastsMs } })),

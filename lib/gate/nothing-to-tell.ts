@@ -1,3 +1,4 @@
+import type { FoundCaveat } from '../configuration/caveats.ts';
 import { systemsOf } from '../configuration/files.ts';
 import type { Layer, LayerFile } from '../configuration/layer.ts';
 import { UsageError } from '../core/errors.ts';
@@ -15,15 +16,8 @@ export function whyNothingRuns(
 ): NothingToTell | UsageError {
   const layer = baseline.kind === 'folder' ? baseline.layer : undefined;
   const caveats = newCaveats(candidate, layer);
-  const linesOf = (some: typeof caveats) =>
-    some.map(({ where, words }) => `\n  ${where}: ${words}`).join('');
-  const stops = caveats.filter((one) => one.stops);
-  if (stops.length > 0) {
-    return new NothingToTell(
-      'fail',
-      `the files alone tell harm, in lines that no run has:${linesOf(stops)}`,
-    );
-  }
+  const harm = harmByFiles(caveats);
+  if (harm !== undefined) return harm;
   if (unheld.length > 0) {
     const parts = unheld.map((part) => `\n  ${part}`).join('');
     const isOne = arms.every(({ files }) => systemsOf(files.baseline).length < 2);
@@ -71,6 +65,16 @@ export function whyNothingRuns(
     },
   );
 }
+
+/** The verdict on lines that no run has, where a product does not do its work with one of them. */
+export function harmByFiles(caveats: readonly FoundCaveat[]): NothingToTell | undefined {
+  const stops = caveats.filter((one) => one.stops);
+  const words = `the files alone tell harm, in lines that no run has:${linesOf(stops)}`;
+  return stops.length === 0 ? undefined : new NothingToTell('fail', words);
+}
+
+const linesOf = (caveats: readonly FoundCaveat[]): string =>
+  caveats.map(({ where, words }) => `\n  ${where}: ${words}`).join('');
 
 /**
  * Files differ, and no machine of a run could tell. The change is as safe as what is there, harmful by the files alone,

@@ -12,6 +12,7 @@ import { controlPlane } from '../systems/control-plane/index.ts';
 import { edge } from '../systems/edge/index.ts';
 import { galera } from '../systems/galera/index.ts';
 import { rabbitmq } from '../systems/rabbitmq/index.ts';
+import { harmBeyondRuns } from './harm-beyond-runs.ts';
 import { defaultMargin } from './margin.ts';
 import { prepareGate } from './prepare-gate.ts';
 import { outlookReport } from './report/outlook.ts';
@@ -194,4 +195,25 @@ test('a server for nginx’s own counters does not take the place of the one tha
   const status = 'server { listen 127.0.0.1:8081; location /status { stub_status; } }\n';
   const after = { ...nginxSite('server_tokens off;'), 'etc/nginx/conf.d/status.conf': status };
   expect(outlookOf([edge()], nginxSite(), after).plan.outOfSight).toEqual([]);
+});
+
+test.each([
+  ['/dev/shm/mysql', 'fail'],
+  ['/runs/mysql', undefined],
+])('data that moves to %s beside another change: %s at once', (datadir, verdict) => {
+  const site = (path: string, most: number) => ({
+    'my.cnf': `[mysqld]\ndatadir = ${path}\nmax_connections = ${most}\n`,
+  });
+  const outlook = outlookOf([galera()], site('/srv/mysql', 60), site(datadir, 70));
+  expect(harmBeyondRuns(outlook)?.verdict).toBe(verdict);
+});
+
+test('a cache that each Keystone has for itself does not pass', () => {
+  const site = (backend: string) => ({ 'keystone.conf': `[cache]\nbackend = ${backend}\n` });
+  const { plan } = outlookOf(
+    [controlPlane()],
+    site('oslo_cache.memcache_pool'),
+    site('dogpile.cache.memory'),
+  );
+  expect(plan.outOfSight).toContainEqual(expect.stringContaining('other machines do not share'));
 });

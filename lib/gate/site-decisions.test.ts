@@ -75,3 +75,7 @@ test.each([
 ])('%s -> %s in all files passes', (was, is, words) => {
   expect(said(was, is)).toMatch(words);
 });
+
+test('a Redis whose files move into memory fails', () => {
+  expect(said('masteruser repl', 'dir /run/redis\nmasteruser repl')).toContain('/run is in memory');
+});

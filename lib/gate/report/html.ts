@@ -65,7 +65,7 @@ const differences = ({
 <h2>What differs</h2>
 <ul>${settings.map((one) => html`<li>${settingWords(one)}</li>`)}</ul>
 ${durability.map((one) => html`<p><b>Durability:</b> ${durabilityWords(one)}</p>`)}
-${notRead.length === 0 ? undefined : html`<p>Not judged, as no system or scenario here has it:</p><ul>${notRead.map((path) => html`<li>${path}</li>`)}</ul>`}
+${notRead.length === 0 ? undefined : html`<p>Passed over, as no system or scenario here has it:</p><ul>${notRead.map((path) => html`<li>${path}</li>`)}</ul>`}
 ${translations.length === 0 ? undefined : html`<p>Of a site, and no part of the comparison:</p><ul>${translations.map((one) => html`<li>${translationWords(one)}</li>`)}</ul>`}
 ${changes.map(({ patch }) => html`<pre>${patch.split('\n').map(patchLine)}</pre>`)}
 </section>`;

@@ -74,7 +74,7 @@ export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions):
         ]
       : []),
     ...siteLines(outlook.translations).map((line) => `of a site: ${shortLine(line, LONGEST)}`),
-    ...namesIn('not judged, as no system or scenario here has it', outlook.notRead),
+    ...namesIn('passed over, as no system or scenario here has it', outlook.notRead),
     ...namesIn('kept from the baseline, as the candidate has no such file', outlook.kept),
     ...namesIn('gone, as the candidate has its product’s main file and not these', outlook.gone),
     ...(isFirstLook ? [NO_BASELINE] : []),

@@ -1,4 +1,6 @@
 import { type FileKind, ownedNames } from '../../core/file-kind.ts';
+import { lastOf } from '../../core/found-setting.ts';
+import { inMemoryOnly } from '../../core/in-memory-only.ts';
 import { beyondCephRuns } from './beyond-runs.ts';
 import { cephDoors } from './doors.ts';
 import { cephNames } from './known-names.ts';
@@ -21,7 +23,10 @@ const ceph: FileKind = {
   read: (texts) => withLeastCopies(readCephConf(texts)),
   values: cephValues,
   names: cephNames,
-  caveats: unreadSections,
+  caveats: (settings) => [
+    ...unreadSections(settings),
+    ...inMemoryOnly('ceph', lastOf(settings, 'mon_data')),
+  ],
   doors: cephDoors,
   siteDecisions: cephDecisions,
   inFolder: /^ceph\.conf$/,

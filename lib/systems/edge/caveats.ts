@@ -20,6 +20,7 @@ import { modeCaveats } from './proxy-modes.ts';
 import { repeatedCaveats } from './repeated-blocks.ts';
 import { scriptCaveats } from './script-names.ts';
 import { strictCaveats } from './strict-vrrp.ts';
+import { versionLists } from './version-lists.ts';
 import { weakWeights } from './weak-weights.ts';
 import { weakerChecks } from './weaker-checks.ts';
 
@@ -35,6 +36,7 @@ export const haproxyCaveats: Caveats = (settings, texts, beside) => [
   ...ignoredLines(texts),
   ...bareTimes(settings, texts, beside),
   ...misdirectedChecks(texts),
+  ...versionLists(texts),
   ...cutTimes(texts),
   ...weakerChecks(texts, beside.before),
 ];

@@ -1,5 +1,6 @@
 import { type FileKind, ownedNames } from '../../core/file-kind.ts';
 import { advertsAmong } from './advert-times.ts';
+import { beyondNginxRuns } from './beyond-runs.ts';
 import { haproxyCaveats, keepalivedCaveats, nginxCaveats } from './caveats.ts';
 import { haproxyDoors, nginxDoors } from './doors.ts';
 import { readHaproxyInEffect } from './haproxy-in-effect.ts';
@@ -128,6 +129,7 @@ const nginx: FileKind = {
   inOrder: orderOfNginx,
   values: nginxValues,
   caveats: nginxCaveats,
+  beyondRuns: beyondNginxRuns,
   siteDecisions: nginxDecisions,
   caveatsBeside: sharedLimits,
   doors: (_, texts) => nginxDoors(texts),

@@ -1,5 +1,6 @@
 import { type FileKind, ownedNames } from '../../core/file-kind.ts';
 import { lastOf } from '../../core/found-setting.ts';
+import { inMemoryOnly } from '../../core/in-memory-only.ts';
 import { beyondGaleraRuns } from './beyond-runs.ts';
 import { galeraCaveats } from './caveats.ts';
 import { galeraDoors } from './doors.ts';
@@ -16,6 +17,13 @@ import { galeraValues } from './value-kinds.ts';
 /** Of Debian and of others. */
 const DEPLOYED =
   /^(?:mysql\/|mariadb\/)?(?:((?:conf|mariadb\.conf|mysql\.conf|my\.cnf)\.d)\/)?([^/]+\.cnf)$/;
+
+const OF_DATA = [
+  'datadir',
+  'innodb_data_home_dir',
+  'innodb_log_group_home_dir',
+  'innodb_undo_directory',
+];
 
 const ofSite = ownedNames(
   ...['bind_address', '(?:extra_)?port', 'socket', 'datadir', 'log_error', 'wsrep_cluster_address'],
@@ -53,6 +61,7 @@ export const galeraFiles: readonly FileKind[] = [
       ...galeraCaveats(settings),
       ...lostProvider(settings, texts, beside),
       ...unreadGroups(texts),
+      ...OF_DATA.flatMap((name) => inMemoryOnly('galera', lastOf(settings, name))),
     ],
     doors: galeraDoors,
     siteDecisions: galeraDecisions,

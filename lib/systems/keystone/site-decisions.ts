@@ -1,5 +1,8 @@
 import type { SiteDecisions } from '../../core/file-kind.ts';
 
+/** Backends in the memory of a process, or in a file of its machine. */
+const UNSHARED = /\.(memory|memory_pickle|dict|dbm)$/;
+
 /** The beginning of `connection` says what database it is, and by which driver it is asked. */
 export const keystoneDecisions: SiteDecisions = (settings) => {
   const url = settings.findLast(
@@ -8,7 +11,13 @@ export const keystoneDecisions: SiteDecisions = (settings) => {
   const { value = '' } = url ?? {};
   // oslo.config fails where there is no such option; `$$` is the sign itself.
   const names = /\$\{?[_a-z]/i.test(value.replaceAll('$$', ''));
+  const cache = settings.findLast(({ section, name }) => section === 'cache' && name === 'backend');
   return {
+    'a cache that other machines do not share, and that keeps what they revoke': UNSHARED.test(
+      cache?.value ?? '',
+    )
+      ? 'yes'
+      : 'no',
     'database and driver': /^[\w+-]+(?=:\/\/)/.exec(value)?.[0] ?? 'none',
     'a $ in connection that stands for another option': names ? 'yes' : 'no',
   };

@@ -1,5 +1,6 @@
 import type { Caveat } from '../../core/caveat.ts';
 import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { inMemoryOnly } from '../../core/in-memory-only.ts';
 import { knownLines } from '../../core/known-lines.ts';
 
 /** What ends a server's start, or its replication, though each line by itself is right. */
@@ -7,11 +8,15 @@ export const serverCaveats = (settings: readonly FoundSetting[]): readonly Cavea
   ...foreignReplicas(settings),
   ...renamedInVain(settings),
   ...quietReplicas(settings),
+  ...(keepsNothing(settings) ? [] : inMemoryOnly('redis', lastOf(settings, 'dir'))),
   ...ALONE.flatMap(({ name, words }) => {
     const setting = lastOf(settings, name);
     return setting?.value === 'yes' ? [{ setting, words, stops: true } as const] : [];
   }),
 ];
+
+const keepsNothing = (settings: readonly FoundSetting[]): boolean =>
+  lastOf(settings, 'appendonly')?.value !== 'yes' && lastOf(settings, 'save')?.value === '';
 
 const ALONE = [
   {

@@ -1,0 +1,16 @@
+import type { Caveat } from './caveat.ts';
+import type { FoundSetting } from './found-setting.ts';
+
+/** Empty after every boot: file-hierarchy(7). */
+const VOLATILE = /^\/(?:(?:var\/)?run|dev\/shm)(?=\/|$)/;
+
+/** Where data lies is a site's business, unless that is no disk. */
+export function inMemoryOnly(
+  product: string,
+  setting: FoundSetting | undefined,
+): readonly Caveat[] {
+  const [folder] = VOLATILE.exec(setting?.value ?? '') ?? [];
+  if (setting === undefined || folder === undefined) return [];
+  const words = `${product} loses what is in ${setting.written} whenever its machine starts: ${folder} is in memory`;
+  return [{ setting, words, stops: true }];
+}

@@ -1,0 +1,24 @@
+import type { Caveat } from '../../core/caveat.ts';
+import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { withOneCheckRequest } from './check-requests.ts';
+import { proxySettings } from './proxy-settings.ts';
+import { readHaproxy } from './read-haproxy.ts';
+
+/** APIs whose root answers 300 Multiple Choices, with their versions: docs.openstack.org/api-ref. */
+const LISTS_VERSIONS = /keystone|glance|cinder/i;
+
+/** Checks that want 200 of such a root. No run shows it: its checks ask what its own services answer. */
+export function versionLists(texts: Texts): readonly Caveat[] {
+  const reading = readHaproxy(texts);
+  const settingsOf = proxySettings(reading);
+  return [...reading.begins.keys()].flatMap((section): readonly Caveat[] => {
+    const [api] = LISTS_VERSIONS.exec(section) ?? [];
+    const settings = withOneCheckRequest(settingsOf(section));
+    const [setting, ...more] = settings.filter(({ name }) => name === 'http-check');
+    const asksRoot = /^(GET|HEAD) \/( |$)/.test(lastOf(settings, 'option httpchk')?.value ?? '');
+    const wants200 = setting?.value === 'expect status 200' && more.length === 0;
+    if (api === undefined || !asksRoot || !wants200) return [];
+    const words = `haproxy takes every server of ${section} for dead: it expects status 200, and ${api} answers / with 300`;
+    return [{ setting, words, stops: true }];
+  });
+}
