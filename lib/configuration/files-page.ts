@@ -19,8 +19,12 @@ Where something is, who logs in, and what lies on other machines say nothing for
 with it, or data moves into memory. Whether a new address or password is the right one the gate can't know. Below are all such lines of [fixtures/site](../fixtures/site); the others count as they are.
 \`npx blackstart gate --candidate <folder> --dry-run\` says it of your files.
 
-*Not judged*, and so never a pass, is a change of a proxy, a section or a size that is left out; of the database's driver, or of what replicas may do; and of a port, a virtual address or a network that
-the other files do not follow. A page of status or metrics that is added is the site’s, and passes.
+*Not judged*, and so never a pass, is:
+
+- a change of a proxy, a section or a size that is left out; a page of status or metrics that is added passes, as does a plugin of RabbitMQ's that only watches;
+- a port, a virtual address or a network that the other files do not follow; one address where there were several; a loopback address that others are told;
+- another way of getting in: the database's driver, what replicas may do, a login or TLS that is newly demanded;
+- what must fit the data that is there: the names of Redis' files, InnoDB's layout, Ceph's fsid.
 `;
 
 /** Names by which files are known by themselves, and those that they need a folder for. */

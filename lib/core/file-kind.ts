@@ -34,6 +34,8 @@ export interface FileKind {
   readonly owned: (setting: FoundSetting) => Owned | undefined;
   /** Files that decide how its program is started, such as where it listens, and that nothing here reads. */
   readonly startedBy?: RegExp;
+  /** What such a file says that matters, where that is less than its whole text. */
+  readonly decidedAtStart?: (text: string) => string;
   /** Where its program waits for others: an address is a site's, but a door that is closed to them is not. */
   readonly doors?: (settings: readonly FoundSetting[], texts: Texts) => readonly Door[];
   /** What its lines of a site decide beyond where and who: a difference in that is not judged. */
@@ -120,11 +122,11 @@ export interface FileKind {
   readonly required?: readonly Required[];
 }
 
-/** In words for people, by what is decided; `texts` are all files of its product. */
+/** By what is decided: in words for people, or whether a risk is there; `texts` are all files of its product. */
 export type SiteDecisions = (
   settings: readonly FoundSetting[],
   texts: Texts,
-) => Readonly<Record<string, string>>;
+) => Readonly<Record<string, string | boolean>>;
 
 /** What a file can be held against. */
 export interface Beside {

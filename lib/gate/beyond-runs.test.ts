@@ -9,6 +9,8 @@ test.each<[where: string, before: string | undefined, after: string, why: string
   ['nginx.conf: http: limit_req', undefined, 'zone=a', 'no run has a site’s traffic'],
   ['nginx.conf: http: proxy_read_timeout', '1m', '1s', 'nothing is behind the nginx'],
   ['nginx.conf: http: client_max_body_size', '1g', '10m', 'no request of a run has a body'],
+  ['galera: wait_timeout', '28800', '5', 'no connection of a run is idle'],
+  ['rabbitmq: max_message_size', '134217728', '1024', 'no message of a run is large'],
   ['memcached: -M', undefined, 'M', 'no run fills a cache'],
   ['redis: maxmemory-policy', 'noeviction', 'allkeys-lru', 'no run fills a server'],
   ['rabbitmq: consumer_timeout', '1800000', '60000', 'no consumer of a run keeps a message'],

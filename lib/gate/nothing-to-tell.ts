@@ -6,7 +6,7 @@ import { shortList } from '../core/short-list.ts';
 import type { Arms, ArmsOptions } from './arms.ts';
 import { describeBaseline } from './baseline.ts';
 import { newCaveats } from './new-caveats.ts';
-import { unreadFiles } from './unread-files.ts';
+import { changedStartFiles, unreadFiles } from './unread-files.ts';
 
 /** The answer for a candidate that changes no run: a verdict by the files alone, or wrong usage where none differs. */
 export function whyNothingRuns(
@@ -38,11 +38,16 @@ export function whyNothingRuns(
   }
   const than = describeBaseline(baseline);
   // What nobody reads may differ as well, and nothing is said of it.
-  const { passedOver } = candidate;
+  const started = changedStartFiles(candidate, layer).map(({ path }) => path);
+  const passedOver = candidate.passedOver.filter((path) => !started.includes(path));
   const notRead =
     passedOver.length === 0 ? '' : `; not read, and not judged: ${shortList(passedOver)}`;
-  if (arms.some(({ changes }) => changes.length > 0) || !isTheSame(candidate, layer)) {
-    const moved = [...new Set(arms.flatMap((one) => one.moved ?? []))];
+  if (
+    started.length > 0 ||
+    arms.some(({ changes }) => changes.length > 0) ||
+    !isTheSame(candidate, layer)
+  ) {
+    const moved = [...new Set(arms.flatMap((one) => one.moved ?? [])), ...started];
     const ofSite =
       moved.length === 0
         ? ''

@@ -217,3 +217,16 @@ test('a cache that each Keystone has for itself does not pass', () => {
   );
   expect(plan.outOfSight).toContainEqual(expect.stringContaining('other machines do not share'));
 });
+
+test('what a site’s location / adds to its answers is in the runs', () => {
+  const site = (line: string) => ({
+    'nginx.conf': nginx(`server { listen 80; location / { proxy_pass http://10.0.0.1; ${line} } }`),
+  });
+  const { plan, settings } = outlookOf(
+    [edge()],
+    site(''),
+    site('add_header X-Frame-Options DENY;'),
+  );
+  expect(plan.outOfSight).toEqual([]);
+  expect(settings).toMatchObject([{ after: expect.stringContaining('X-Frame-Options') }]);
+});

@@ -13,12 +13,22 @@ export function changedDecisions(candidate: Layer, baseline: Layer | undefined):
   const after = inReadingOrder(candidate.files, leftOut(before, candidate.files).stay);
   const ofEachProgram = new Map(before.map((file) => [file.kind.program, file]));
   return [...ofEachProgram.values()].flatMap((file) => [
-    ...unheldParts(decisionsOf(file, before), decisionsOf(file, after)),
+    ...decidedOtherwise(decisionsOf(file, before), decisionsOf(file, after)),
     ...portMovedAlone(file, before, after),
   ]);
 }
 
-function decisionsOf(file: LayerFile, files: Files): ReadonlyMap<string, string> {
+type Decisions = ReadonlyMap<string, string | boolean>;
+
+/** A risk counts where it is new, not where it goes away. */
+const decidedOtherwise = (before: Decisions, after: Decisions): readonly string[] =>
+  [...after].flatMap(([what, is]) => {
+    const was = before.get(what);
+    if (typeof is === 'boolean') return is && !was ? [`${what}: no -> yes`] : [];
+    return unheldParts(new Map([[what, String(was)]]), new Map([[what, is]]));
+  });
+
+function decisionsOf(file: LayerFile, files: Files): Decisions {
   const { system, kind } = file;
   const beside = files.filter((one) => one.system === system);
   const texts = new Map(beside.map(({ name, text }) => [name, text]));

@@ -12,5 +12,13 @@ export const cephDecisions: SiteDecisions = (settings) => {
   }
   const monitors = wordsOf(/^mon_(host|addr)$/, /[\d.]+/g).filter(isIPv4);
   const isApart = networks.rules.length > 0 && monitors.some((one) => !networks.check(one));
-  return { 'monitors outside public_network': isApart ? 'some' : 'none' };
+  return {
+    'monitors outside public_network': isApart ? 'some' : 'none',
+    'clients know one monitor alone': new Set(monitors).size === 1,
+    'a protocol that clients may speak is off (ms_bind_msgr1, ms_bind_msgr2)':
+      wordsOf(/^ms_bind_msgr[12]$/, /^(false|0)$/g).length > 0,
+    'the fsid, which its disks have as well': wordsOf(/^fsid$/, /\S+/g)
+      .join()
+      .toLowerCase(),
+  };
 };

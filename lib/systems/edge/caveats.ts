@@ -13,6 +13,7 @@ import { missingCertificates } from './missing-certificates.ts';
 import { missingTimeouts } from './missing-timeouts.ts';
 import { blockCaveats } from './misspelt-blocks.ts';
 import { blockErrors } from './nginx-blocks.ts';
+import { nginxBuffers } from './nginx-buffers.ts';
 import { nginxForms } from './nginx-forms.ts';
 import { nginxLacks } from './nginx-lacks.ts';
 import { clearedCaveats } from './passed-over.ts';
@@ -63,4 +64,5 @@ export const nginxCaveats: Caveats = (_, texts) => [
   ...blockErrors(texts),
   ...nginxForms(texts),
   ...nginxLacks(texts),
+  ...nginxBuffers(texts),
 ];

@@ -1,6 +1,6 @@
 import type { Caveat } from '../../core/caveat.ts';
 import type { Texts } from '../../core/found-setting.ts';
-import { type Statement, statementsIn } from './nginx-statements.ts';
+import { everyOf, type Statement, statementsIn } from './nginx-statements.ts';
 import { SWITCHES } from './nginx-switches.ts';
 
 const FILE = 'nginx.conf';
@@ -42,6 +42,3 @@ function whyNot({ name, value, inner }: Statement, zones: ReadonlySet<string>): 
   const [, zone = ''] = /^limit_(?:req|conn) .*?(?:zone=)?(\w+)/.exec(`${name} ${value}`) ?? [];
   return zone !== '' && !zones.has(zone) ? 'there is no such zone' : undefined;
 }
-
-const everyOf = (all: readonly Statement[]): readonly Statement[] =>
-  all.flatMap((one) => [one, ...everyOf(one.inner ?? [])]);

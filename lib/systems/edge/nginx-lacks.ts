@@ -1,7 +1,6 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { SiteDecisions } from '../../core/file-kind.ts';
 import type { Texts } from '../../core/found-setting.ts';
-import { type Statement, statementsIn } from './nginx-statements.ts';
+import { everyOf, type Statement, statementsIn } from './nginx-statements.ts';
 
 const FILE = 'nginx.conf';
 
@@ -21,13 +20,8 @@ export function nginxLacks(texts: Texts): readonly Caveat[] {
 }
 
 /** The same where a file that was not given may have it: nobody knows whether nginx starts. */
-export const nginxDecisions: SiteDecisions = (_, texts) => {
-  const all = statementsIn(texts.get(FILE) ?? '') ?? [];
-  const lacks = isWhole(all) ? [] : lacksIn(all).map(({ words }) => words);
-  return {
-    'what nginx needs of included files that were not given': [...new Set(lacks)].join('\n'),
-  };
-};
+export const perhapsLacking = (all: readonly Statement[]): readonly string[] =>
+  isWhole(all) ? [] : [...new Set(lacksIn(all).map(({ words }) => words))];
 
 const isWhole = (all: readonly Statement[]): boolean =>
   everyOf(all).every(({ name, value }) => name !== 'include' || HARMLESS.test(value));
@@ -45,9 +39,6 @@ function lacksIn(all: readonly Statement[]): readonly Caveat[] {
     return [{ setting, words: why }];
   });
 }
-
-const everyOf = (all: readonly Statement[]): readonly Statement[] =>
-  all.flatMap((one) => [one, ...everyOf(one.inner ?? [])]);
 
 const has = (all: readonly Statement[] | undefined, name: string): boolean =>
   all?.some((one) => one.name === name) === true;

@@ -39,3 +39,14 @@ export function statementsIn(text: string): readonly Statement[] | undefined {
   }
   return open.length === 1 ? open[0]?.found : undefined;
 }
+
+/** With all that is within them. */
+export const everyOf = (all: readonly Statement[]): readonly Statement[] =>
+  all.flatMap((one) => [one, ...everyOf(one.inner ?? [])]);
+
+/** A location with nginx's own counters, or a server that has no other: nobody is served there. */
+export function isStatus({ name, value, inner = [] }: Statement): boolean {
+  if (name === 'location') return value !== '/' && inner.some((one) => one.name === 'stub_status');
+  const locations = inner.filter((one) => one.name === 'location');
+  return name === 'server' && locations.length > 0 && locations.every(isStatus);
+}

@@ -1,7 +1,7 @@
 import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
 import type { Texts } from '../../core/found-setting.ts';
 import { nginxInEffect } from './nginx-in-effect.ts';
-import { type Statement, statementsIn } from './nginx-statements.ts';
+import { isStatus, type Statement, statementsIn } from './nginx-statements.ts';
 import { readNginx } from './read-nginx.ts';
 import { unusedZones } from './unused-zones.ts';
 
@@ -40,8 +40,10 @@ export function translateNginx(text: string, own: Texts): ForAll {
   const unused = unusedZones(given, new Set(ofSite.map(({ of }) => of)));
   const edits = [...ofSite, ...unused.map((of) => ({ of, becomes: '' }))];
   const listen = ours.inner?.find(({ name }) => name === 'listen')?.value;
+  const lifted = liftedIn(server);
+  const lines = lifted.map(({ from, to }) => `\n        ${text.slice(from, to)}`).join('');
   // Where a site logs says nothing, and nobody reads it in a run.
-  const news = `${bodyOf(ours, ownText).trimEnd()}\n        access_log off;\n    `;
+  const news = `${bodyOf(ours, ownText).trimEnd()}${lines}\n        access_log off;\n    `;
   const http = given.find(({ name }) => name === 'http');
   const place = server ?? http;
   const added = server === undefined ? `    server {${news}}\n` : news;
@@ -59,7 +61,10 @@ export function translateNginx(text: string, own: Texts): ForAll {
           ({ of }) => partOf(of),
         ),
       ]
-        .map(([part, all]) => [part, all.flatMap(({ of }) => decisionsOf(of)).join('\n')] as const)
+        .map(
+          ([part, all]) =>
+            [part, all.flatMap(({ of }) => decisionsOf(without(lifted, of))).join('\n')] as const,
+        )
         .filter(([part, said]) => part !== ANSWERED || said !== ''),
     ),
     missing: [],
@@ -87,12 +92,23 @@ const serversIn = (all: readonly Statement[] = []): readonly Statement[] =>
 const sendsOn = ({ inner = [] }: Statement): boolean =>
   inner.some(({ name, value }) => name === 'return' && /^(30\d|https?:)/.test(value));
 
-/** A location with nginx's own counters, or a server that has no other: nobody is served there. */
-function isStatus({ name, value, inner = [] }: Statement): boolean {
-  if (name === 'location') return value !== '/' && inner.some((one) => one.name === 'stub_status');
-  const locations = inner.filter((one) => one.name === 'location');
-  return name === 'server' && locations.length > 0 && locations.every(isStatus);
+/** What a location says of answers and bodies needs nothing behind it. */
+const OF_ANY_ANSWER = /^(add_header|charset|gzip\w*|client_max_body_size) /;
+
+/** What the server of a run says for its `location /`, unless it says that itself. */
+function liftedIn(server: Statement | undefined): readonly Statement[] {
+  const own = server?.inner ?? [];
+  const root = own.find(({ name, value }) => name === 'location' && value === '/');
+  return (root?.inner ?? []).filter(
+    ({ name, value }) =>
+      OF_ANY_ANSWER.test(`${name} ${value}`) && own.every((one) => one.name !== name),
+  );
 }
+
+const without = (lifted: readonly Statement[], block: Statement): Statement =>
+  block.inner === undefined
+    ? block
+    : { ...block, inner: block.inner.filter((one) => !lifted.includes(one)) };
 
 const bodyOf = ({ inner = [], to }: Statement, text: string): string =>
   `\n        ${text.slice(inner[0]?.from, to - 1).trim()}\n    `;

@@ -1,6 +1,7 @@
 import { type FileKind, ownedNames } from '../../core/file-kind.ts';
 import { lastOf } from '../../core/found-setting.ts';
 import { inMemoryOnly } from '../../core/in-memory-only.ts';
+import { againstToday } from './against-today.ts';
 import { beyondGaleraRuns } from './beyond-runs.ts';
 import { galeraCaveats } from './caveats.ts';
 import { galeraDoors } from './doors.ts';
@@ -61,6 +62,7 @@ export const galeraFiles: readonly FileKind[] = [
       ...galeraCaveats(settings),
       ...lostProvider(settings, texts, beside),
       ...unreadGroups(texts),
+      ...againstToday(settings, beside.before),
       ...OF_DATA.flatMap((name) => inMemoryOnly('galera', lastOf(settings, name))),
     ],
     doors: galeraDoors,

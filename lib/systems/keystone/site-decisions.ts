@@ -1,4 +1,5 @@
 import type { SiteDecisions } from '../../core/file-kind.ts';
+import { lastOf } from '../../core/found-setting.ts';
 
 /** Backends in the memory of a process, or in a file of its machine. */
 const UNSHARED = /\.(memory|memory_pickle|dict|dbm)$/;
@@ -15,10 +16,11 @@ export const keystoneDecisions: SiteDecisions = (settings) => {
   return {
     'a cache that other machines do not share, and that keeps what they revoke': UNSHARED.test(
       cache?.value ?? '',
-    )
-      ? 'yes'
-      : 'no',
+    ),
+    'its only cache is on its own machine': /^(inet:)?(localhost|127\.[\d.]+)(:\d+)?$/.test(
+      lastOf(settings, 'memcache_servers')?.value ?? 'localhost',
+    ),
     'database and driver': /^[\w+-]+(?=:\/\/)/.exec(value)?.[0] ?? 'none',
-    'a $ in connection that stands for another option': names ? 'yes' : 'no',
+    'a $ in connection that stands for another option': names,
   };
 };

@@ -5,6 +5,7 @@ import { memcachedDoors } from './doors.ts';
 import { itemSizeCaveats } from './item-size.ts';
 import { memcachedNames } from './known-names.ts';
 import { lostLines } from './lost-lines.ts';
+import { newLocks } from './new-locks.ts';
 import { readMemcachedFiles } from './read-options.ts';
 import { strayWords } from './stray-words.ts';
 import { translateOptions } from './translate-options.ts';
@@ -30,7 +31,8 @@ const memcached: FileKind = {
   values: memcachedValues,
   beyondRuns: beyondMemcachedRuns,
   names: memcachedNames,
-  caveats: (settings, texts) => [
+  caveats: (settings, texts, { before }) => [
+    ...newLocks(settings, before),
     ...itemSizeCaveats(settings),
     ...lostLines(settings),
     ...strayWords(settings, texts),

@@ -10,4 +10,9 @@ export const beyondRabbitmqRuns = whyBeyondRuns([
     ...{ names: /^vm_memory_high_watermark\..+/, isRisky: isLess },
     why: 'no run fills a node’s memory: from there on publishers are blocked',
   },
+  {
+    names: /^max_message_size$/,
+    isRisky: isLess,
+    why: 'no message of a run is large: larger ones are refused',
+  },
 ]);

@@ -18,7 +18,9 @@ export const rabbitmqCaveats = (settings: readonly FoundSetting[]): readonly Cav
       const words = `rabbitmq does not start with ${written} in ${setting.file}: it is a term of advanced.config`;
       return [{ setting, words, stops: true }];
     }
-    return blocksPublishers(setting) ? [{ setting, words: blockedWords(setting) }] : [];
+    return blocksPublishers(setting)
+      ? [{ setting, words: blockedWords(setting), stops: true }]
+      : [];
   }),
 ];
 

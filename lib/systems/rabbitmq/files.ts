@@ -5,6 +5,8 @@ import { asksForLargeDisk } from './disk-limit.ts';
 import { rabbitmqDoors } from './doors.ts';
 import { rabbitmqNames } from './known-names.ts';
 import { LEFT_OUT, readRabbitmqFiles } from './read-files.ts';
+import { rabbitmqDecisions } from './site-decisions.ts';
+import { decidedAtStart } from './start-files.ts';
 import { translateNodes } from './translate-nodes.ts';
 import { translateTerms } from './translate-terms.ts';
 import { rabbitmqValues } from './value-kinds.ts';
@@ -39,7 +41,10 @@ const rabbitmq: FileKind = {
   names: rabbitmqNames,
   caveats: rabbitmqCaveats,
   doors: rabbitmqDoors,
-  startedBy: /(^|\/)(rabbitmq-env\.conf|default\/rabbitmq-server)$/,
+  startedBy:
+    /(^|\/)(rabbitmq-env\.conf|default\/rabbitmq-server|enabled_plugins|definitions\.json)$/,
+  decidedAtStart,
+  siteDecisions: rabbitmqDecisions,
   inFolder: /^((?!rabbitmq(?:-env|admin)\.)[^/]+\.conf|(rabbitmq|advanced)\.config)$/,
   alone: /^((?!rabbitmq-env\.)rabbitmq([-_.][^/]*)?\.conf|(rabbitmq|advanced)\.config)$/,
   deployed: (path, all) => {

@@ -9,7 +9,7 @@ import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 import { untoldSentinels } from './renamed-commands.ts';
 import { sentinelCaveats } from './sentinel-caveats.ts';
 import { serverCaveats } from './server-caveats.ts';
-import { redisDecisions } from './site-decisions.ts';
+import { redisDecisions, sentinelDecisions } from './site-decisions.ts';
 import { includesIn, translateRedis } from './translate-redis.ts';
 import { translateSentinel } from './translate-sentinel.ts';
 import { redisValues, sentinelValues } from './value-kinds.ts';
@@ -93,6 +93,7 @@ const sentinel: FileKind = {
   names: sentinelNames,
   caveats: sentinelCaveats,
   doors: sentinelDoors,
+  siteDecisions: sentinelDecisions,
   caveatsBeside: (texts) => [...foreignSentinels(texts), ...untoldSentinels(texts)],
   inFolder: /^sentinel(-[^/]+)?\.conf$/,
   alone: /^sentinel(-[^/]+)?\.conf$/,

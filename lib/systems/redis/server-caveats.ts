@@ -8,6 +8,7 @@ export const serverCaveats = (settings: readonly FoundSetting[]): readonly Cavea
   ...foreignReplicas(settings),
   ...renamedInVain(settings),
   ...quietReplicas(settings),
+  ...withoutCertificate(settings),
   ...(keepsNothing(settings) ? [] : inMemoryOnly('redis', lastOf(settings, 'dir'))),
   ...ALONE.flatMap(({ name, words }) => {
     const setting = lastOf(settings, name);
@@ -79,4 +80,14 @@ function quietReplicas(settings: readonly FoundSetting[]): readonly Caveat[] {
   if (setting === undefined || !(Number(pingS) >= Number(waitS))) return [];
   const words = `redis loses its replicas whenever nobody writes: they wait ${waitS} s (repl-timeout) for a ping that comes every ${pingS} s (repl-ping-replica-period)`;
   return [{ setting, words }];
+}
+
+/** "No tls-cert-file configured!": tlsConfigure, src/tls.c. */
+function withoutCertificate(settings: readonly FoundSetting[]): readonly Caveat[] {
+  const setting = ['tls-port', 'tls-replication']
+    .map((name) => lastOf(settings, name))
+    .find((one) => one !== undefined && !/^(0|no)$/.test(one.value));
+  if (setting === undefined || lastOf(settings, 'tls-cert-file') !== undefined) return [];
+  const words = `redis does not start with ${setting.name} and no tls-cert-file`;
+  return [{ setting, words, stops: true }];
 }
