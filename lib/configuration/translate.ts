@@ -40,6 +40,8 @@ export interface Translated {
   readonly translations: readonly Translation[];
   /** Parts of files that the scenario has nothing of, by file and name. */
   readonly unheld: ReadonlyMap<string, string>;
+  /** Of those, the ones that only come beside what the other configuration has. */
+  readonly besides: readonly string[];
 }
 
 /**
@@ -112,6 +114,9 @@ export function asFarAsPossible(
       (all?.missing ?? []).map(({ line, what }) => `${placeIn(file, line)} runs ${what}`),
     ),
     translations: files.flatMap(translationsOf),
+    besides: files.flatMap(({ file, all }) =>
+      (all?.besides ?? []).map((part) => `${file.system}/${file.name}: ${part}`),
+    ),
     unheld: new Map(
       files.flatMap(({ file, all, strange }) =>
         [

@@ -132,7 +132,11 @@ function stacked(
       partsInForce(inReadingOrder(theirs), known?.unheld ?? new Map()),
       partsInForce(
         inReadingOrder(given, stay),
-        new Map([...partsOf(stay, known), ...wanted.unheld]),
+        new Map(
+          [...partsOf(stay, known), ...wanted.unheld].filter(
+            ([part]) => !wanted.besides.includes(part),
+          ),
+        ),
       ),
     ),
     translations: wanted.translations,

@@ -27,6 +27,7 @@ test.each<[where: string, before: string, after: string]>([
   ['keystone: security_compliance: lockout_duration', '1800', '900'],
   ['ceph: osd: osd_scrub_begin_hour', '0', '22'],
   ['nginx.conf: http: client_max_body_size', '10m', '1g'],
+  ['ceph: osd: osd_deep_scrub_interval', '604800', '1209600'],
   ['memcached: -m', '64', '128'],
   ['redis: maxmemory', '0', '1073741824'],
   ['ceph: mon: mon_osd_down_out_interval', '600', '900'],

@@ -230,3 +230,19 @@ test('what a site’s location / adds to its answers is in the runs', () => {
   expect(plan.outOfSight).toEqual([]);
   expect(settings).toMatchObject([{ after: expect.stringContaining('X-Frame-Options') }]);
 });
+
+const one = {
+  'haproxy.cfg': `defaults\n  timeout client 1m\n  timeout server 1m\n  timeout connect 5s\n${web(':80', 'roundrobin')}`,
+};
+const withApi = (options: string) => ({
+  'haproxy.cfg': `${one['haproxy.cfg']}listen api\n  bind :9311\n  server a 10.0.0.2:9311 ${options}\n`,
+});
+
+test.each([
+  ['comes at a new port', one, withApi('check'), 'pass'],
+  ['comes with a word that HAProxy does not know', one, withApi('chekc'), 'fail'],
+  ['goes', withApi('check'), one, 'unknown'],
+  ['begins to send its header', withApi('check'), withApi('check send-proxy'), 'fail'],
+])('a proxy that no run has %s', (_, before, after, verdict) => {
+  expect(() => outlookOf([edge()], before, after)).toThrow(expect.objectContaining({ verdict }));
+});

@@ -12,6 +12,7 @@ import { misdirectedChecks } from './misdirected-checks.ts';
 import { missingCertificates } from './missing-certificates.ts';
 import { missingTimeouts } from './missing-timeouts.ts';
 import { blockCaveats } from './misspelt-blocks.ts';
+import { newHeaders } from './new-headers.ts';
 import { blockErrors } from './nginx-blocks.ts';
 import { nginxBuffers } from './nginx-buffers.ts';
 import { nginxForms } from './nginx-forms.ts';
@@ -38,6 +39,7 @@ export const haproxyCaveats: Caveats = (settings, texts, beside) => [
   ...bareTimes(settings, texts, beside),
   ...misdirectedChecks(texts),
   ...versionLists(texts),
+  ...newHeaders(texts, beside.before),
   ...cutTimes(texts),
   ...weakerChecks(texts, beside.before),
 ];

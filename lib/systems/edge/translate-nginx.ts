@@ -13,6 +13,8 @@ const OF_SITE =
   /^(ssl_\w+|server_name|root|index|error_log|allow|deny|return|rewrite|try_files|error_page|auth_\w+|resolver|set_real_ip_from|load_module|daemon|\w+_temp_path|(proxy|fastcgi|uwsgi|scgi)_cache(_path)?)$/;
 /** Of these, what decides how people are answered there, whatever clients of a run are told. */
 const ANSWERS = /^(return|rewrite|try_files|error_page|\w+_cache)$/;
+/** How a site's own files are packed, and how long browsers keep them. */
+const OF_FILES = /^(expires|etag|gzip\w*|log_not_found)$/;
 /** What of a site is elsewhere, or leads there. */
 const BLOCK_OF_SITE = /^(upstream|location|if|stream|mail)$/;
 /** Files that come with nginx. */
@@ -164,6 +166,7 @@ const decisionsIn = ({ inner = [] }: Statement): readonly string[] =>
     if (one.inner !== undefined) return [`${name} ${value} {`, ...decisionsIn(one), '}'];
     if (ANSWERS.test(name)) return [`${name} ${value.replaceAll(/\/\/[^\s/]+/g, '//')}`];
     if (lineFor(name, value) !== undefined) return [];
+    if (OF_FILES.test(name) && inner.some((other) => /^(alias|root)$/.test(other.name))) return [];
     const leads = name === 'server' || name.endsWith('_pass');
     return [`${name} ${leads ? value.split(' ').slice(1).join(' ') : value}`];
   });

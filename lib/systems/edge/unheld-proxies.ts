@@ -3,6 +3,7 @@ import { withOneCheckRequest } from './check-requests.ts';
 import { decisionsIn } from './haproxy-decisions.ts';
 import { isByDefault, settingsIn } from './haproxy-in-effect.ts';
 import { inOneOrder } from './in-order.ts';
+import { portOf } from './listeners.ts';
 import { proxySettings } from './proxy-settings.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
 import { isNotInRun } from './server-options.ts';
@@ -24,6 +25,22 @@ export function unheldProxies(reading: HaproxyReading, dropped: ReadonlySet<stri
     .filter((section) => /^(resolvers|peers) /.test(section))
     .map((section) => [section, decided(section).filter(isNoServer)] as const);
   return partsOf([...proxies, ...others]);
+}
+
+/** Proxies with names and ports that the other file does not have: none of its clients comes to them. */
+export function furtherProxies(reading: HaproxyReading, other: HaproxyReading): readonly string[] {
+  const portsIn = (settings: readonly FoundSetting[]) =>
+    settings.filter(({ name }) => name === 'bind').map(portOf);
+  const taken = new Set(['', ...portsIn(other.settings)]);
+  const settingsOf = proxySettings(reading);
+  return servicesIn(reading, settingsOf)
+    .filter(
+      ({ clients, servers = '' }) =>
+        clients !== undefined &&
+        ![clients, servers].some((section) => other.begins.has(section)) &&
+        !portsIn(settingsOf(clients)).some((port) => taken.has(port)),
+    )
+    .map(({ name }) => name);
 }
 
 /**
