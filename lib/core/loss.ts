@@ -13,6 +13,8 @@ export interface Loss {
   readonly role: 'primary' | 'replica' | 'any';
   /** The only service that is gone; absent for all. */
   readonly service?: string;
+  /** The system whose clients are meant, where they come through this one. */
+  readonly clientsOf?: string | undefined;
 }
 
 /** What a blow takes away at several machines at once. */

@@ -145,7 +145,9 @@ function stacked(
         ({ setting, said }) =>
           !known?.translations.some((one) => one.setting === setting && one.said === said),
       )
-      .map(({ setting }) => setting),
+      .map(({ setting, said, becomes }) =>
+        becomes?.startsWith('left out') ? `${setting} ${said}`.trim() : setting,
+      ),
     whole: wanted.whole,
   };
 }

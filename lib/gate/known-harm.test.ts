@@ -14,6 +14,7 @@ const change = (before: string, after: string) => {
 test.each([
   ['some where nothing was', NOTHING_LOST, SOME, 1],
   ['all where some were', SOME, ALL, 1],
+  ['the same and more', SOME, `${SOME}, and half a minute of writes`, 1],
   ['as much as before', SOME, 'half a minute of writes', 0],
   ['less than before', SOME, `${NOTHING_LOST} and on the disk`, 0],
   ['what nobody can tell', NOTHING_LOST, UNKNOWN_LOSS, 0],

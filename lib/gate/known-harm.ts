@@ -16,8 +16,9 @@ export const knownHarm = ({
   ...(isForetold(caveats) ? durability.filter(losesMore).map(durabilityWords) : []),
 ];
 
-/** From nothing to some, or from some to all: what lies between can't be compared. */
+/** From nothing to some, from some to all, or the same and more: what lies between can't be compared. */
 export function losesMore({ before, after }: DurabilityChange): boolean {
+  if (after.loses.startsWith(`${before.loses}, and `)) return true;
   const [was, is] = [rankOf(before.loses), rankOf(after.loses)];
   return was !== undefined && is !== undefined && is > was;
 }

@@ -54,7 +54,7 @@ export function whyNothingRuns(
         : `\n  of a site, and changed (secrets are not compared): ${shortList(moved, 20)}`;
     return new NothingToTell(
       'pass',
-      `${candidate.folder} says what ${than === candidate.folder ? 'is there' : `${than} ${baseline.kind === 'own' ? 'say' : 'says'}`}: what differs belongs to a site, is written otherwise, is overridden by what is read later, or is what the product takes anyway${notRead}${ofSite}${linesOf(caveats)}`,
+      `no run could tell ${candidate.folder} from ${than}: what differs belongs to a site, only comes beside the rest, is written otherwise, is overridden by what is read later, or is what the product takes anyway${notRead}${ofSite}${linesOf(caveats)}`,
     );
   }
   const kept = [...new Set(arms.flatMap((one) => one.kept))];

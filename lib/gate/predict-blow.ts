@@ -35,7 +35,7 @@ export function predictBlow(
   if (blow.target.order.order !== 'together') return undefined;
   const costs = productNamed(system)?.costs;
   if (costs?.exempts?.(settings ?? {}) === true) return undefined;
-  const found = predictionsOf(blow, topology, folderOf);
+  const found = predictionsOf(blow, topology, folderOf, system);
   const of = (name: string): Foretold | undefined => {
     const one = found.find(({ system, about }) => system === name && about === 'service');
     if (one === undefined) return undefined;

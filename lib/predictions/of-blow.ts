@@ -31,18 +31,20 @@ type LayersOf = (system: string) => Layers;
  * once, where that is known.
  *
  * @param layersOf where other files than the topology's own are meant
+ * @param clientsOf the system whose clients are meant: a proxy checks each service by timers of its own
  */
 export function predictionsOf(
   blow: Blow,
   topology: Topology,
   layersOf: LayersOf = (system) => ownLayers(topology, system),
+  clientsOf?: string,
 ): readonly BlowPrediction[] {
   const gone = howGone(blow, topology);
   return topology.systems.flatMap(({ name }) => {
     const found =
       gone === undefined
         ? costOfMany(name, blow, topology, layersOf)
-        : costOfOne(name, blow, gone, topology, layersOf);
+        : costOfOne(name, blow, { ...gone, clientsOf }, topology, layersOf);
     if (found === undefined) return [];
     const { about = 'service', sure = true, outlasts = false, prediction: uncut } = found;
     return [{ system: name, about, sure, outlasts, uncut, ...inTime(found, blow, gone) }];

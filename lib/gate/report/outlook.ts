@@ -26,9 +26,6 @@ import {
 /** Of a longer difference of texts nobody reads the lines: a page and `candidate.diff` have them. */
 const PATCH_LINES = 40;
 
-/** What is left of a line of a site. */
-const LEFT_OUT = /\n[+-][ \t]*(?=\n|$)/g;
-
 /** Longer than any sentence of ours. */
 const LONGEST = 1_000;
 
@@ -36,7 +33,7 @@ const LONGEST = 1_000;
 export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions): string {
   const { baseline, candidate, changes, settings, caveats, plan, budgetMs } = outlook;
   const patches = changes
-    .map(({ patch }) => shortLines(patch.replaceAll(LEFT_OUT, '')))
+    .map(({ patch }) => shortLines(patch))
     .map((patch) => (colour === 'yes' ? painted(patch) : patch));
   const isLong = changes.flatMap(({ patch }) => patch.split('\n')).length > PATCH_LINES;
   const limit = budgetMs === undefined ? '' : `, for at most ${limitWords(budgetMs)}`;

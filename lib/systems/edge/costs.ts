@@ -2,6 +2,9 @@ import { type Costs, costOfLeader, type Loss } from '../../core/loss.ts';
 import { HAPROXY, KEEPALIVED, NGINX } from './names.ts';
 import { type EdgeLoss, predictEdgeLoss } from './prediction.ts';
 
+/** Where clients of other systems come to the proxy. */
+const PORTS: Readonly<Record<string, number>> = { galera: 3306, keystone: 5000 };
+
 export const edgeCosts: Costs = {
   // Requests to each machine by itself are away with it.
   exempts: ({ to }) => to !== undefined,
@@ -9,7 +12,11 @@ export const edgeCosts: Costs = {
     const what = edgeLossOf(loss);
     if (what === undefined) return undefined;
     const preempt = (settings['preempt'] ?? settings['edge preempt']) !== false;
-    const prediction = predictEdgeLoss(what, { folders: [layers()].flat(), preempt });
+    const prediction = predictEdgeLoss(what, {
+      folders: [layers()].flat(),
+      preempt,
+      port: PORTS[loss.clientsOf ?? ''],
+    });
     const of = what.replace('-', ' ');
     if (what.startsWith('backend')) return { of, prediction };
     const cost = costOfLeader(of, loss, prediction);

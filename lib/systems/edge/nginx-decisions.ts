@@ -25,6 +25,9 @@ export const nginxDecisions: SiteDecisions = (_, texts) => {
       ? 'yes'
       : 'no',
     'clients of nginx must speak HTTP/2 without TLS': anySays(/^listen (?!.*\bssl\b).*\bhttp2\b/),
+    'what is behind nginx is not told X-Forwarded-Proto': !anySays(
+      /^proxy_set_header X-Forwarded-Proto /i,
+    ),
     'an upstream of nginx to which nothing leads': !upstreams.every(isUsed),
   };
 };

@@ -29,6 +29,8 @@ export interface EdgePredictionOptions {
   readonly backupPriority?: number;
   /** Whether $PREEMPT lets machines take the address of one with a lower priority; yes if it is not given. */
   readonly preempt?: boolean;
+  /** The port of the proxy whose checks count; 80 if it is not given. */
+  readonly port?: number | undefined;
 }
 
 /** Those of the first two machines: plan.ts. */
@@ -59,7 +61,7 @@ export function predictEdgeLoss(loss: EdgeLoss, options: EdgePredictionOptions =
     : (options.backupPriority ?? SECOND_PRIORITY);
   const timers = {
     ...vrrpTimers(keepalived, { priority: backupPriority, preempt: options.preempt ?? true }),
-    ...checkTimers(readHaproxy(texts)),
+    ...checkTimers(readHaproxy(texts), options.port),
     backupPriority,
   };
   // Whatever is lost, clients reach nobody.

@@ -4,6 +4,7 @@ import {
   unexpectedValue,
   wholeNumber,
 } from '../../core/found-setting.ts';
+import { listenersIn, portOf } from './listeners.ts';
 import { proxySettings, type Server, serversIn } from './proxy-settings.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
 import { amountOf, HAPROXY_TIMES } from './units.ts';
@@ -28,11 +29,12 @@ const NEVER: CheckTimers = {
 };
 
 /**
- * The checks of the servers that clients come to first: those behind the first frontend, or of the first section
- * that has any. Of servers that differ, the one that is found out last.
+ * The checks of the servers behind a port; without a proxy there, those behind the first frontend, or of the first
+ * section that has any. Of servers that differ, the one that is found out last.
  */
-export function checkTimers(reading: HaproxyReading): CheckTimers {
-  const section = publicSection(reading.settings);
+export function checkTimers(reading: HaproxyReading, port = 80): CheckTimers {
+  const proxy = listenersIn(reading).find(({ binds }) => binds.map(portOf).includes(`${port}`));
+  const section = proxy?.backends[0] ?? publicSection(reading.settings);
   const settings = proxySettings(reading)(section);
   const ofAll = settings.filter(({ name }) => !/^(default-)?server /.test(name));
   const [first = NEVER, ...more] = [...serversIn(settings).values()].map((server) =>

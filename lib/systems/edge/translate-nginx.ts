@@ -95,7 +95,7 @@ const sendsOn = ({ inner = [] }: Statement): boolean =>
   inner.some(({ name, value }) => name === 'return' && /^(30\d|https?:)/.test(value));
 
 /** What a location says of answers and bodies needs nothing behind it. */
-const OF_ANY_ANSWER = /^(add_header|charset|gzip\w*|client_max_body_size) /;
+const OF_ANY_ANSWER = /^(add_header|charset|gzip\w*|client_max_body_size|proxy_set_header X-\S+) /;
 
 /** What the server of a run says for its `location /`, unless it says that itself. */
 function liftedIn(server: Statement | undefined): readonly Statement[] {

@@ -51,7 +51,7 @@ const BESIDE = [
   {
     ...{ name: 'no-appendfsync-on-rewrite', value: 'yes' },
     ...{ knob: 'appendfsync', of: /^(always|everysec)$/ },
-    loses: 'half a minute of them while a dump or a new file is written',
+    loses: 'half a minute of writes while a dump or a new file is written',
   },
   {
     ...{ name: 'aof-load-truncated', value: 'no' },
@@ -74,7 +74,8 @@ const withOthers = (
   );
   if (found === undefined) return one;
   const value = `${one.value} with ${found.name} ${found.value || '""'}`;
-  return { ...one, value, loses: `${one.loses}, and ${found.loses}` };
+  const anyway = one.loses.startsWith(NOTHING_LOST) ? '' : `${one.loses}, and `;
+  return { ...one, value, loses: `${anyway}${found.loses}` };
 };
 
 const amountOf = ({ acknowledgesForMs }: ReplicaCheck): string =>
