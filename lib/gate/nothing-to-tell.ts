@@ -40,8 +40,7 @@ export function whyNothingRuns(
   // What nobody reads may differ as well, and nothing is said of it.
   const started = changedStartFiles(candidate, layer).map(({ path }) => path);
   const passedOver = candidate.passedOver.filter((path) => !started.includes(path));
-  const notRead =
-    passedOver.length === 0 ? '' : `; not read, and not judged: ${shortList(passedOver)}`;
+  const notRead = passedOver.length === 0 ? '' : `; not read: ${shortList(passedOver)}`;
   if (
     started.length > 0 ||
     arms.some(({ changes }) => changes.length > 0) ||

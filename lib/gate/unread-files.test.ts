@@ -33,3 +33,13 @@ test('a file that decides how a product is started is named where it is not what
   expect(unreadFiles(change, change)).toEqual([]);
   expect(unreadFiles(change, undefined)).toEqual([]);
 });
+
+test.each([
+  'keepalived/check_haproxy.sh',
+  'keystone/keystone-uwsgi.ini',
+  'rabbitmq/definitions.json',
+  'redis/users.acl',
+])('so is %s', (path) => {
+  const today = layerWith('today', { [path]: 'a\n' });
+  expect(unreadFiles(layerWith('change', { [path]: 'b\n' }), today)).toEqual([`etc/${path}`]);
+});

@@ -11,6 +11,7 @@ import { chooseScenarios, loadScenarios } from '../../harness/scenarios.ts';
 import { measures } from '../../measures/index.ts';
 import { checkSchedule } from '../../run/check-schedule.ts';
 import { readScenario } from '../../scenarios/read-scenario.ts';
+import { defaultMargin } from '../margin.ts';
 import { foretell } from '../predicted-times.ts';
 import { writeArms } from '../write-arms.ts';
 import { catchTable } from './catch-table.ts';
@@ -19,6 +20,7 @@ import { holdMutation, mutationArms } from './hold-mutation.ts';
 import { DOES_NOT_FORM, DOES_NOT_START, NOT_STEADY } from './measures-against.ts';
 import { mutationKinds, publishedMutationSchema } from './mutation.ts';
 import { mutationsPage } from './mutations-page.ts';
+import { prepareMutation } from './prepare-mutation.ts';
 import { readMutations } from './read-mutations.ts';
 import { readResults } from './results-file.ts';
 
@@ -121,6 +123,25 @@ describe('one change each', () => {
     },
   );
 });
+
+// A record outlives changes of the gate's rules.
+test.each(harmless.filter((one) => ofFiles.includes(one)))(
+  'nothing in the files of $name keeps it from passing',
+  (mutation) => {
+    const { outlook } = prepareMutation(holdMutation(mutation, known), {
+      ...{
+        pairs: 1,
+        seed: 1,
+        margin: defaultMargin,
+        budgetMs: undefined,
+        again: '',
+        reports: folder,
+        run: {},
+      },
+    });
+    expect(outlook.plan.outOfSight).toEqual([]);
+  },
+);
 
 type Options = Readonly<Record<string, unknown>>;
 

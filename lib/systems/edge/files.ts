@@ -31,7 +31,8 @@ const haproxy: FileKind = {
   values: haproxyValues,
   caveats: haproxyCaveats,
   doors: (_, texts) => haproxyDoors(texts),
-  startedBy: /(^|\/)(default|sysconfig)\/(haproxy|keepalived|nginx)$/,
+  startedBy:
+    /(^|\/)((default|sysconfig)\/(haproxy|keepalived|nginx)|keepalived\/.*(check|chk)[^/]*)$/,
   beyondRuns: idleTimes,
   isOneWhole: true,
   // "will not start (no listener)" (2.6.12, `haproxy -c`).

@@ -6,7 +6,7 @@ import { readNginx } from './read-nginx.ts';
 import { unusedZones } from './unused-zones.ts';
 
 const FILE = 'nginx.conf';
-const LEFT_OUT = 'left out: clients of a run ask nginx for nothing of the kind';
+const LEFT_OUT = 'left out: the nginx of a run answers by itself';
 
 /** Addresses, names, places, certificates, and who may come: whatever they say, clients of a run are answered. */
 const OF_SITE =

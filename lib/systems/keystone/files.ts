@@ -57,6 +57,7 @@ const uwsgi: FileKind = {
   program: 'uwsgi.ini',
   read: (texts) => readUwsgi(texts),
   doors: uwsgiDoors,
+  startedBy: /(^|\/)(keystone-uwsgi\.ini|wsgi-keystone\.conf|keystone\/policy\.(yaml|json))$/,
   inFolder: /^uwsgi\.ini$/,
   alone: /^uwsgi\.ini$/,
   telltale: /^\s*\[uwsgi\]/m,

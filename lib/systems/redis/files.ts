@@ -49,7 +49,7 @@ const redis: FileKind = {
   doors: serverDoors,
   siteDecisions: redisDecisions,
   port: (settings) => lastOf(settings, 'port')?.value ?? '6379',
-  startedBy: /(^|\/)default\/redis-(server|sentinel)$/,
+  startedBy: /(^|\/)(default\/redis-(server|sentinel)|redis\/[^/]+\.acl)$/,
   inFolder: /^(redis(-(?!sentinel\.)[^/]+)?\.conf|included\/.+|before-start)$/,
   alone: /^redis(-(?!sentinel\.)[^/]+)?\.conf$/,
   // What a redis.conf includes that was given before: of those given with it, it says itself which.
