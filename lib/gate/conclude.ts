@@ -56,7 +56,7 @@ export function conclude(
     because:
       one === undefined
         ? (first?.why ?? '')
-        : `${counted(pairs)} can't tell whether ${named(one)} is worse by more than the margin${open.length > 1 ? `, and ${open.length - 1} more` : ''}`,
+        : `${counted(Math.min(one.of.baseline.length, one.of.candidate.length))} can't tell whether ${named(one)} is worse by more than the margin${open.length > 1 ? `, and ${open.length - 1} more` : ''}`,
     next: nextFor(enough, pairs),
   };
 }

@@ -25,3 +25,7 @@ export function durabilityChanges(
     });
   });
 }
+
+/** Whether it takes a partition to lose it. */
+export const isOfPartition = ({ after }: DurabilityChange): boolean =>
+  /partition|cut off/.test(after.loses);

@@ -6,7 +6,7 @@ import type { Foretold } from './most-telling-first.ts';
 import { type PredictedTime, timeOf } from './predicted-times.ts';
 
 /** Beyond it a pair of runs would take most of a gate's time. */
-const LONGEST_MS = seconds(180);
+export const LONGEST_MS = seconds(180);
 
 /** By which a candidate that waits for the end of the blow is clearly late. */
 const CLEARLY_MS = seconds(3);
@@ -54,7 +54,13 @@ function slowerIn(scenario: Scenario, time: PredictedTime, margin: Margin): read
     : [];
 }
 
-function aloneOf({ scenario, time: { blow, workload }, boundMs }: Slower): Scenario {
+const aloneOf = ({ scenario, time: { blow, workload }, boundMs }: Slower): Scenario => ({
+  ...aloneFor(scenario, blow, boundMs),
+  expect: [{ measure: 'rto.all', atMost: boundMs, workload }],
+});
+
+/** One blow of a scenario, by its position, for clearly longer than so many ms. */
+export function aloneFor(scenario: Scenario, blow: number, boundMs: number): Scenario {
   const lastsMs = seconds(Math.ceil((boundMs + CLEARLY_MS) / 1_000));
   return {
     ...scenario,
@@ -63,6 +69,5 @@ function aloneOf({ scenario, time: { blow, workload }, boundMs }: Slower): Scena
     schedule: scenario.schedule
       .slice(blow, blow + 1)
       .map((one) => ({ ...one, when: { atMs: 0 }, fault: { ...one.fault, lastsMs } })),
-    expect: [{ measure: 'rto.all', atMost: boundMs, workload }],
   };
 }

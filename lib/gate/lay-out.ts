@@ -1,7 +1,10 @@
 import { join, relative } from 'node:path';
 import { keepScenario } from '../harness/keep-scenario.ts';
 import type { Arm, Arms } from './arms.ts';
+import { type DurabilityChange, isOfPartition } from './durability-changes.ts';
 import { fittedBlow } from './fitted-blow.ts';
+import { fittedCut } from './fitted-cut.ts';
+import { losesMore } from './known-harm.ts';
 import type { Margin } from './margin.ts';
 import type { FolderOf } from './predict-blow.ts';
 import { type Foretold, foretell } from './predicted-times.ts';
@@ -17,13 +20,21 @@ export function layOut(arms: Arms, folder: string): LaidOut {
   return { ...arms, folders, ...foretell(arms, folders) };
 }
 
+interface Fitting {
+  readonly margin: Margin;
+  readonly durability: readonly DurabilityChange[];
+}
+
 /** The blow that is fitted to the baseline, as a file that can be run again; none where no file can say it. */
 export function layOutFitted(
   all: readonly LaidOut[],
-  margin: Margin,
+  { margin, durability }: Fitting,
   folder: string,
 ): readonly LaidOut[] {
-  const fitted = fittedBlow(all, margin);
+  const cuts = durability.filter(losesMore).some(isOfPartition)
+    ? all.flatMap(({ scenario, folders }) => fittedCut(scenario, folders.baseline) ?? [])
+    : [];
+  const fitted = fittedBlow(all, margin) ?? cuts[0];
   const from = all.find(({ scenario }) => scenario.name === fitted?.from);
   if (fitted === undefined || from === undefined) return [];
   const path = join(folder, `${fitted.scenario.name}.yaml`);

@@ -1,5 +1,5 @@
 import type { Scenario } from '../core/scenario.ts';
-import type { DurabilityChange } from './durability-changes.ts';
+import { type DurabilityChange, isOfPartition } from './durability-changes.ts';
 import type { PredictedTime } from './predicted-times.ts';
 
 export interface Foretold {
@@ -17,7 +17,9 @@ export function mostTellingFirst(
 ): readonly string[] {
   const rank = ({ scenario, times }: Foretold): number => {
     if (times.some(isLonger)) return 0;
-    return durability.length > 0 && losesWhatIsNotSafe(scenario) ? 1 : 2;
+    const cuts = scenario.schedule.some(({ fault }) => fault.kind === 'partition');
+    if (cuts && durability.some(isOfPartition)) return 1;
+    return durability.length > 0 && losesWhatIsNotSafe(scenario) ? 2 : 3;
   };
   return foretold
     .toSorted((one, other) => rank(one) - rank(other))

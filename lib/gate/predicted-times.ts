@@ -46,13 +46,7 @@ export function foretell(
     if (blow.fault.kind === 'none') continue;
     for (const workload of scenario.workloads) {
       const about = { scenario: scenario.name, blow: index, workload: workload.name };
-      const predict = (arm: Arm): Found | undefined => {
-        try {
-          return predictBlow({ blow, workload, scenario }, folders[arm]);
-        } catch (error) {
-          return { why: messageOf(error) };
-        }
-      };
+      const predict = (arm: Arm) => predictOrWhyNot({ blow, workload, scenario }, folders[arm]);
       const [baseline, candidate] = [predict('baseline'), predict('candidate')];
       if (baseline === undefined && candidate === undefined) notForetold.push(about);
       else if (!isOverFirstInBoth(baseline, candidate)) {
@@ -63,6 +57,15 @@ export function foretell(
   }
   return { times, notForetold };
 }
+
+/** A value that a formula can't read is a reason, and ends nothing. */
+export const predictOrWhyNot: typeof predictBlow = (what, folderOf) => {
+  try {
+    return predictBlow(what, folderOf);
+  } catch (error) {
+    return { why: messageOf(error) };
+  }
+};
 
 /** It has a formula with the files of the other arm. */
 const NO_FORMULA: Unpredicted = { why: 'no formula is known' };

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readLayer } from '../configuration/layer.ts';
 import { chaos } from '../core/chaos.ts';
 import type { Topology } from '../core/topology.ts';
-import { at, objects, pause, role, service } from '../index.ts';
+import { at, nothingLost, objects, partition, pause, queue, role, service } from '../index.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
 import { ceph } from '../systems/ceph/index.ts';
 import { controlPlane } from '../systems/control-plane/index.ts';
@@ -245,4 +245,26 @@ test.each([
   ['begins to send its header', withApi('check'), withApi('check send-proxy'), 'fail'],
 ])('a proxy that no run has %s', (_, before, after, verdict) => {
   expect(() => outlookOf([edge()], before, after)).toThrow(expect.objectContaining({ verdict }));
+});
+
+test('a partition in which the candidate may lose writes lasts until a site’s nodes have found it out', () => {
+  const site = (handling: string) => ({
+    'rabbitmq.conf': `net_ticktime = 60\ncluster_partition_handling = ${handling}\n`,
+  });
+  const { outlook, arms } = prepareGate({
+    scenarios: [
+      chaos('cut', {
+        ...{ title: '', topology: rabbitmq(), workloads: [queue()], expect: [nothingLost] },
+        schedule: [at(0, partition({ lasts: 18_000 }), role('primary'))],
+      }),
+    ],
+    baseline: { kind: 'folder', layer: layerOf('baseline', site('pause_minority')) },
+    candidate: layerOf('candidate', site('autoheal')),
+    ...{ budgetMs: undefined, reports: folder, again: '', pairs: 1, seed: 1 },
+    margin: defaultMargin,
+  });
+  expect(outlook.plan.scenarios).toEqual(['cut-blow-1', 'cut']);
+  const added = readScenario(arms[0]?.scenario.file ?? '');
+  expect(added.expect).toEqual([nothingLost]);
+  expect(added.schedule[0]?.fault.lastsMs).toBeGreaterThan(75_000);
 });

@@ -48,11 +48,14 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const id = newRunId(startedAt);
   const folder = resolve(reports, `gate-${id}`);
   const chosen = changed.map((one) => layOut(one, `${folder}/files`));
-  const fitted = baseline.kind === 'folder' ? layOutFitted(chosen, margin, `${folder}/files`) : [];
-  const arms = [...fitted, ...chosen];
   const durability = distinct(
     chosen.flatMap(({ files, folders }) => durabilityChanges(systemsOf(files.candidate), folders)),
   );
+  const fitted =
+    baseline.kind === 'folder'
+      ? layOutFitted(chosen, { margin, durability }, `${folder}/files`)
+      : [];
+  const arms = [...fitted, ...chosen];
   const scenarios = mostTellingFirst(arms, durability);
   const caveats = newCaveats(candidate, baseline.kind === 'folder' ? baseline.layer : undefined);
   const settings = distinct(arms.flatMap((one) => one.settings));

@@ -81,7 +81,11 @@ function cutShort(judgement: GateJudgement, plan: GatePlan): GateJudgement {
   const needed = judgement.enough?.pairs;
   const estimate = needed === undefined ? '' : `, and about ${needed} would be enough`;
   const more = needed !== undefined && needed > plan.pairs ? `, with --trials ${needed}` : '';
-  const next = `The time was up after ${judgement.pairs} of ${plan.pairs} pairs${estimate}: give it a larger --budget${more}.`;
+  const when =
+    judgement.pairs === 0
+      ? 'before every scenario had run'
+      : `after ${judgement.pairs} of ${plan.pairs} pairs${estimate}`;
+  const next = `The time was up ${when}: give it a larger --budget${more}.`;
   return { ...judgement, next };
 }
 
