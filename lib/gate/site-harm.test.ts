@@ -24,7 +24,8 @@ const SITE = {
   'sentinel.conf': 'sentinel monitor a 10.0.0.1 6379 2\n@\n',
   'memcached.conf': '-m 64\n@\n',
   'ceph.conf': '[global]\nosd pool default size = 3\n@\n',
-  'keystone.conf': '[cache]\nmemcache_servers = a:11211,b:11211\n@\n',
+  'keystone.conf':
+    '[cache]\nbackend = oslo_cache.memcache_pool\nmemcache_servers = a:11211,b:11211\n@\n',
   'nginx.conf':
     'events { }\nhttp { server { listen 80; @ location / { proxy_pass http://10.0.0.1; } } }\n',
 };

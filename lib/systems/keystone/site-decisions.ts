@@ -17,9 +17,11 @@ export const keystoneDecisions: SiteDecisions = (settings) => {
     'a cache that other machines do not share, and that keeps what they revoke': UNSHARED.test(
       cache?.value ?? '',
     ),
-    'its only cache is on its own machine': /^(inet:)?(localhost|127\.[\d.]+)(:\d+)?$/.test(
-      lastOf(settings, 'memcache_servers')?.value ?? 'localhost',
-    ),
+    'its only cache is on its own machine':
+      /memcache|pylibmc/.test(cache?.value ?? '') &&
+      /^(inet:)?(localhost|127\.[\d.]+)(:\d+)?$/.test(
+        lastOf(settings, 'memcache_servers')?.value ?? 'localhost',
+      ),
     'database and driver': /^[\w+-]+(?=:\/\/)/.exec(value)?.[0] ?? 'none',
     'a $ in connection that stands for another option': names,
   };
