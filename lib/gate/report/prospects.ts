@@ -20,7 +20,7 @@ export function prospects({
   return [
     ...(slower.length === 0 ? [] : [`foretold to be slower: ${blowsWords(slower)}`]),
     ...added.map((one) => `added to show it: ${one}`),
-    ...(outOfSight.length === 0 || added.length > 0
+    ...(outOfSight.length === 0
       ? []
       : [`runs can fail it, but not pass it: ${outOfSight[0]}${more}`]),
   ];

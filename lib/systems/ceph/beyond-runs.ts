@@ -4,9 +4,6 @@ import { ofClientsDeath } from './client-cache.ts';
 /** An hour more or less hardly makes the loss of a second disk likelier. */
 const LONG_S = 3_600;
 
-/** Up to which large sites space their scrubs. */
-const MONTH_S = 31 * 86_400;
-
 /** docs.ceph.com/en/pacific/rados/configuration, and OSDMonitor::tick (src/mon/OSDMonitor.cc). */
 const ofDisks = whyBeyondRuns([
   {
@@ -24,18 +21,12 @@ const ofDisks = whyBeyondRuns([
     why: 'no run copies a whole disk anew',
   },
   {
-    names: /^(mon_osd_(backfillfull|full)|osd_failsafe_full)_ratio$/,
+    names: /^(mon_osd_(nearfull|backfillfull|full)|osd_failsafe_full)_ratio$/,
     why: 'no run fills a disk',
-  },
-  {
-    names: /^osd_(deep_)?scrub_(min_|max_)?interval$/,
-    isRisky: (after) => !(after <= MONTH_S),
-    why: 'no disk of a run returns what was not written',
   },
   // At what hours and how fast it is done does not decide whether it is.
   {
-    names:
-      /^osd_(deep_)?scrub_(?!(begin|end)_|sleep|stride|chunk_|priority|load_|(min_|max_)?interval$)\w+$/,
+    names: /^osd_(deep_)?scrub_(?!(begin|end)_|sleep|stride|chunk_|priority)\w+$/,
     why: 'no disk of a run returns what was not written',
   },
 ]);

@@ -10,11 +10,11 @@ export const beyondKeystoneRuns = whyBeyondRuns([
     ...{ names: /^allow_expired_window$/, isRisky: isLess },
     why: 'no work of a run outlives its token: for so long services take it after its end',
   },
-  // Lockouts and rules for new passwords begin with what a user does; the others begin by themselves, days later.
+  // Rules for new passwords keep nobody out.
   {
-    names: /^(?!lockout_|password_regex|unique_last_password_count|minimum_password_age)/,
+    names: /^(?!password_regex|unique_last_password_count|minimum_password_age)/,
     sections: /^security_compliance$/,
-    why: 'no user of a run has an old password',
+    why: 'no user of a run has a wrong or an old password',
   },
   {
     ...{ names: /./, sections: /^(ldap|federation|saml|mapped|openid|oauth1|oauth2)$/ },

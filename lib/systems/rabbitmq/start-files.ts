@@ -1,5 +1,5 @@
 /** Plugins that only watch a broker, and come with it: www.rabbitmq.com/docs/3.13/plugins. */
-const WATCHERS = /^rabbitmq_(prometheus|management(_agent)?|top)$/;
+const WATCHERS = /^rabbitmq_(prometheus|top)$/;
 
 /** Where logs lie. */
 const OF_SITE = /^(export\s+)?(RABBITMQ_)?(LOG_BASE|LOGS)=/;
