@@ -16,17 +16,18 @@ interface Claim extends Waiting {
 
 interface Running extends Claim {
   readonly begunAt: number;
+  isMeasured: boolean;
 }
 
 export interface Desk extends AsyncDisposable {
-  /** A socket: a worker writes what it would begin there, as a line of JSON, and reads the answer. */
+  /** A socket: a worker writes what it would begin there, as a line of JSON, and reads the answer. A second line says that its times are taken. */
   readonly address: string;
 }
 
 export interface DeskOptions {
   readonly endsAt: number;
-  /** Claims at a time. */
-  readonly atMost?: number;
+  /** What claims may demand at a time: processors-carried.ts. */
+  readonly carried: number;
 }
 
 const LOOK_EVERY_MS = 1_000;
@@ -37,7 +38,7 @@ const ALL_ASK_WITHIN_MS = 1_000;
  * Where the workers of a test run ask whether their next claim may begin. A claim is under way for as
  * long as its connection is open: nobody waits for one whose worker died.
  */
-export async function openDesk({ endsAt, atMost = Infinity }: DeskOptions): Promise<Desk> {
+export async function openDesk({ endsAt, carried }: DeskOptions): Promise<Desk> {
   const waiting = new Set<Claim>();
   const running = new Set<Running>();
   const done: Done[] = [];
@@ -53,7 +54,7 @@ export async function openDesk({ endsAt, atMost = Infinity }: DeskOptions): Prom
         forMs: performance.now() - begunAt,
         remainingMs: begunAt + expectedMs - performance.now(),
       })),
-      atMost,
+      carried,
       processors: availableParallelism(),
       idleProcessors: idleProcessors(),
       leftMs: Math.max(0, endsAt - Date.now()) / pace,
@@ -64,7 +65,7 @@ export async function openDesk({ endsAt, atMost = Infinity }: DeskOptions): Prom
     if (next === undefined) return;
     const idle = `${situation.idleProcessors.toFixed(1)} processors idle`;
     console.log(`begins beside ${running.size} others, ${idle}: ${next.name}`);
-    running.add({ ...next, begunAt: performance.now() });
+    running.add({ ...next, begunAt: performance.now(), isMeasured: false });
     answer(next, 'begin');
   };
   const answer = (claim: Claim, word: Answer): void => {
@@ -72,7 +73,12 @@ export async function openDesk({ endsAt, atMost = Infinity }: DeskOptions): Prom
     claim.socket.write(`${word}\n`);
   };
   const server = createServer((socket) => {
-    createInterface({ input: socket }).once('line', (line) => {
+    createInterface({ input: socket }).on('line', (line) => {
+      const begun = [...running].find((claim) => claim.socket === socket);
+      if (begun !== undefined) {
+        begun.isMeasured = true;
+        return;
+      }
       lastNewsAt = performance.now();
       waiting.add({ ...JSON.parse(line), socket });
     });
