@@ -15,6 +15,8 @@ import type { Topology } from '../../core/topology.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/set-up.ts';
 import { galera } from '../galera/index.ts';
+import { memcached } from '../memcached/index.ts';
+import { MEMCACHED_PORT } from '../memcached/port.ts';
 import { classifyAnswer } from './errors.ts';
 import { keystone } from './index.ts';
 import { API_PORT, HARNESS_USER, KEYSTONE } from './names.ts';
@@ -25,12 +27,17 @@ const OPERATIONS = 30;
 const forming = { clock: monotonicClock, progress: silent };
 const kept = new AsyncDisposableStack();
 const databases = galera();
-const services = keystone();
+const caches = memcached();
+/** With caches, as in a control plane: without them, each answer takes ten times the processor time. */
+const services = keystone({
+  memcached: (_, all) => all.map(({ address }) => `${address}:${MEMCACHED_PORT}`),
+});
 let machines: readonly Machine[] = [];
 
 beforeAll(async () => {
-  machines = await provision(kept, 'all', machineByMachine(databases, services));
-  for (const { form } of [...databases.systems, ...services.systems]) await form(machines, forming);
+  const all = [databases, caches, services];
+  machines = await provision(kept, 'all', all.reduce(machineByMachine));
+  for (const { form } of all.flatMap(({ systems }) => systems)) await form(machines, forming);
 });
 afterAll(() => kept.disposeAsync());
 
@@ -49,7 +56,7 @@ async function provision(
   topology: Topology,
 ): Promise<readonly Machine[]> {
   const { images, ...ready } = await setUp({
-    images: ['machine', 'galera', KEYSTONE],
+    images: ['machine', 'galera', 'memcached', KEYSTONE],
     folder: join(packageFolder, 'images'),
     env: process.env,
     progress: silent,
@@ -151,7 +158,9 @@ test('the database that is loaded from seed.sql is what `keystone-manage db_sync
   const machine = numbered(1);
   const prepare = "CREATE DATABASE made; GRANT ALL PRIVILEGES ON made.* TO 'keystone'@'%'";
   await run(machine, 'galera', inSql(prepare));
-  const make = 'OS_DATABASE__CONNECTION=$(dirname "$OS_DATABASE__CONNECTION")/made make-seed';
+  // What it makes there must not get into the caches of those that serve.
+  const make =
+    'OS_CACHE__ENABLED=false OS_DATABASE__CONNECTION=$(dirname "$OS_DATABASE__CONNECTION")/made make-seed';
   expect(await run(machine, KEYSTONE, ['bash', '-c', make])).toContain('CREATE TABLE `local_user`');
   expect(await contents(machine, 'keystone')).toEqual(await contents(machine, 'made'));
 });
