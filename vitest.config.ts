@@ -66,6 +66,8 @@ export default defineConfig({
           globalSetup: 'lib/bench/ensure-chromium.ts',
           // A browser on a busy machine takes its time.
           expect: { poll: { timeout: 15_000 } },
+          maxWorkers: '100%',
+          sequence: { groupOrder: 4 },
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },

@@ -44,6 +44,8 @@ function compile(target) {
       join(modules, 'typescript', 'bin', 'tsc'),
       '--project',
       join(root, 'tsconfig.build.json'),
+      // Each further thread works out the same types again.
+      '--singleThreaded',
       '--outDir',
       target,
     ],
