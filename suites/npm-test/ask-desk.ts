@@ -7,8 +7,6 @@ import type { Waiting } from './next-claim.ts';
 /** A place at the desk: given back when it is disposed of. */
 export interface Turn extends Disposable {
   readonly answer: Answer;
-  /** Tells that all times of the claim are taken. */
-  measured(): void;
 }
 
 /** Waits until a claim may begin, or is told that there is no time left for it. */
@@ -17,9 +15,5 @@ export async function askDesk(address: string, claim: Waiting): Promise<Turn> {
   await once(socket, 'connect');
   socket.write(`${JSON.stringify(claim)}\n`);
   const [answer] = await once(createInterface({ input: socket }), 'line');
-  return {
-    answer,
-    measured: () => socket.write('measured\n'),
-    [Symbol.dispose]: () => socket.destroy(),
-  };
+  return { answer, [Symbol.dispose]: () => socket.destroy() };
 }

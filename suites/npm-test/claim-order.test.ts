@@ -35,14 +35,14 @@ test('claims of what has changed come first on every day', () => {
   }
 });
 
-test('where all run, what demands most of the machine is first, then the suite that takes longest', () => {
-  const large = { demand: 1.3, aheadMs: 60_000 };
+test('where all run, what needs the machine alone is first, then the suite that takes longest', () => {
+  const alone = { alone: true, aheadMs: 60_000 };
   const [long, short] = [
-    { demand: 0.5, aheadMs: 600_000 },
-    { demand: 0.5, aheadMs: 90_000 },
+    { alone: false, aheadMs: 600_000 },
+    { alone: false, aheadMs: 90_000 },
   ];
-  const order = [short, long, large].toSorted((one, other) => rankOfAll(one) - rankOfAll(other));
-  expect(order).toEqual([large, long, short]);
+  const order = [short, long, alone].toSorted((one, other) => rankOfAll(one) - rankOfAll(other));
+  expect(order).toEqual([alone, long, short]);
 });
 
 test('no suites that are neighbours by name run side by side, and none is left out', () => {

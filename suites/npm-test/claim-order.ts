@@ -30,11 +30,11 @@ export function rankOf(place: Place, { day, changed }: Today): number {
 }
 
 /**
- * Where all claims run, those first that demand more than a processor, then those of the suite that has most before it: its
+ * Where all claims run, those first that need the whole machine, then those of the suite that has most before it: its
  * claims run one after another, and the last suite should not be left to run by itself.
  */
-export function rankOfAll(suite: { readonly demand: number; readonly aheadMs: number }): number {
-  return suite.demand > 1 ? -DAY_MS - suite.aheadMs : -suite.aheadMs;
+export function rankOfAll(suite: { readonly alone: boolean; readonly aheadMs: number }): number {
+  return suite.alone ? -DAY_MS - suite.aheadMs : -suite.aheadMs;
 }
 
 /**

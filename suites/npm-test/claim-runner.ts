@@ -2,18 +2,15 @@ import { basename } from 'node:path';
 import { type RunnerTask, type RunnerTestCase, type RunnerTestFile, TestRunner } from 'vitest';
 import { askDesk, type Turn } from './ask-desk.ts';
 import { rankOf, rankOfAll } from './claim-order.ts';
-import { measured } from './measured.ts';
 import type { Waiting } from './next-claim.ts';
 import { NOT_RUN } from './test-result.ts';
 import type { Turns } from './turns.ts';
 import { usualMs } from './usual-duration.ts';
 
-/** Processors that a claim takes while it is measured, by the first word of its suite: what histories of a whole run say. */
-const DEMANDS: Readonly<Record<string, number>> = {
-  ...{ control: 1.3, messaging: 0.6, rabbitmq: 0.45, ceph: 0.4, etcd: 0.4, galera: 0.4 },
-  ...{ edge: 0.2, redis: 0.2, ledger: 0.15, memcached: 0.15 },
-};
-const USUAL_DEMAND = 0.5;
+/** Suites whose clusters need the whole machine. */
+const ALONE = ['control-plane'];
+/** Suites whose nodes take little processor time to start, unlike RabbitMQ's and Ceph's. */
+const LIGHT = ['edge', 'etcd', 'galera', 'galera-power', 'ledger', 'memcached', 'redis'];
 
 /** Runs the claims of a suite, each when it is its turn among those of all suites. */
 // biome-ignore lint/style/noDefaultExport: where vitest looks for a runner
@@ -22,7 +19,6 @@ export default class ClaimRunner extends TestRunner {
   #turn: Turn | undefined;
 
   onBeforeRunFiles(files: RunnerTestFile[]): void {
-    measured.subscribe(() => this.#turn?.measured());
     const turns: Turns = this.injectValue('turns');
     for (const { filepath, tasks } of files) {
       const claims = claimsOf(basename(filepath, '.test.ts'), tasks, turns);
@@ -60,7 +56,7 @@ function claimsOf(
   tests: readonly RunnerTask[],
   { limited, day, suites, changed }: Turns,
 ): ReadonlyMap<string, Waiting> {
-  const demand = DEMANDS[suite.split('-')[0] ?? suite] ?? USUAL_DEMAND;
+  const alone = ALONE.includes(suite);
   const durations = tests.map(({ name }) => usualMs(suite, name));
   const place = { suite: suites.indexOf(suite), suites: suites.length, claims: tests.length };
   const today = { day, changed: changed.includes(suite) };
@@ -71,10 +67,10 @@ function claimsOf(
         name: `${suite}: ${name}`,
         rank: limited
           ? rankOf({ ...place, claim }, today)
-          : rankOfAll({ demand, aheadMs: sum(durations.slice(claim)) }),
+          : rankOfAll({ alone, aheadMs: sum(durations.slice(claim)) }),
         expectedMs: durations[claim] ?? 0,
-        alone: false,
-        demand,
+        alone,
+        demand: LIGHT.includes(suite) ? 'light' : 'heavy',
       },
     ]),
   );

@@ -16,18 +16,17 @@ interface Claim extends Waiting {
 
 interface Running extends Claim {
   readonly begunAt: number;
-  isMeasured: boolean;
 }
 
 export interface Desk extends AsyncDisposable {
-  /** A socket: a worker writes what it would begin there, as a line of JSON, and reads the answer. A second line says that its times are taken. */
+  /** A socket: a worker writes what it would begin there, as a line of JSON, and reads the answer. */
   readonly address: string;
 }
 
 export interface DeskOptions {
   readonly endsAt: number;
-  /** What claims may demand at a time: processors-carried.ts. */
-  readonly carried: number;
+  /** Claims at a time. */
+  readonly atMost?: number;
 }
 
 const LOOK_EVERY_MS = 1_000;
@@ -38,7 +37,7 @@ const ALL_ASK_WITHIN_MS = 1_000;
  * Where the workers of a test run ask whether their next claim may begin. A claim is under way for as
  * long as its connection is open: nobody waits for one whose worker died.
  */
-export async function openDesk({ endsAt, carried }: DeskOptions): Promise<Desk> {
+export async function openDesk({ endsAt, atMost = Infinity }: DeskOptions): Promise<Desk> {
   const waiting = new Set<Claim>();
   const running = new Set<Running>();
   const done: Done[] = [];
@@ -54,7 +53,7 @@ export async function openDesk({ endsAt, carried }: DeskOptions): Promise<Desk> 
         forMs: performance.now() - begunAt,
         remainingMs: begunAt + expectedMs - performance.now(),
       })),
-      carried,
+      atMost,
       processors: availableParallelism(),
       idleProcessors: idleProcessors(),
       leftMs: Math.max(0, endsAt - Date.now()) / pace,
@@ -65,7 +64,7 @@ export async function openDesk({ endsAt, carried }: DeskOptions): Promise<Desk> 
     if (next === undefined) return;
     const idle = `${situation.idleProcessors.toFixed(1)} processors idle`;
     console.log(`begins beside ${running.size} others, ${idle}: ${next.name}`);
-    running.add({ ...next, begunAt: performance.now(), isMeasured: false });
+    running.add({ ...next, begunAt: performance.now() });
     answer(next, 'begin');
   };
   const answer = (claim: Claim, word: Answer): void => {
@@ -73,12 +72,7 @@ export async function openDesk({ endsAt, carried }: DeskOptions): Promise<Desk> 
     claim.socket.write(`${word}\n`);
   };
   const server = createServer((socket) => {
-    createInterface({ input: socket }).on('line', (line) => {
-      const begun = [...running].find((claim) => claim.socket === socket);
-      if (begun !== undefined) {
-        begun.isMeasured = true;
-        return;
-      }
+    createInterface({ input: socket }).once('line', (line) => {
       lastNewsAt = performance.now();
       waiting.add({ ...JSON.parse(line), socket });
     });

@@ -1,8 +1,8 @@
 import { cpus } from 'node:os';
 
-const LOOKS = 4;
+const LOOKS = 10;
 
-/** Watches how many processors nobody uses: each call looks, and tells the average over the last four looks. */
+/** Watches how many processors nobody uses: each call looks, and tells the average over the last ten looks. */
 export function watchIdleProcessors(): () => number {
   const looks = [look()];
   return () => {

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { nextClaim, type Situation, tooLate, type UnderWay, type Waiting } from './next-claim.ts';
 
 const claim = (rank: number, more: Partial<Waiting> = {}): Waiting => ({
-  ...{ name: `claim ${rank}`, rank, expectedMs: 60_000, alone: false, demand: 0.5 },
+  ...{ name: `claim ${rank}`, rank, expectedMs: 60_000, alone: false, demand: 'heavy' },
   ...more,
 });
 
 const underWay = (more: Partial<UnderWay> = {}): UnderWay => ({
-  ...{ alone: false, demand: 0.5, forMs: 60_000, remainingMs: 30_000, isMeasured: false },
+  ...{ alone: false, demand: 'heavy', forMs: 60_000, remainingMs: 30_000 },
   ...more,
 });
 
@@ -18,7 +18,7 @@ const situation = (more: Partial<Situation<Waiting>>): Situation<Waiting> => ({
   running: [10_000, 30_000].map((remainingMs) => underWay({ remainingMs })),
   processors: 2,
   idleProcessors: 1,
-  carried: 1.5,
+  atMost: 3,
   leftMs: Infinity,
   ...more,
 });
@@ -27,43 +27,35 @@ test('the first in order begins beside others where there is room', () => {
   expect(nextClaim(situation({}))).toBe(first);
 });
 
-test('none begins beside others where processors are busy, or a new cluster is not felt yet', () => {
+test('none begins beside others where processors are busy, or a new cluster has not shown what it takes', () => {
   expect(nextClaim(situation({ idleProcessors: 0.3 }))).toBeUndefined();
   expect(
     nextClaim(situation({ running: [underWay(), underWay({ forMs: 2_000 })] })),
   ).toBeUndefined();
 });
 
-test('a light cluster needs less room, and goes first where it should end before those that stand', () => {
-  const long = claim(3, { demand: 0.2 });
-  const short = claim(4, { demand: 0.2, expectedMs: 20_000 });
-  for (const tight of [{ idleProcessors: 0.3 }, { carried: 1.3 }]) {
-    expect(nextClaim(situation({ ...tight, waiting: [long] }))).toBe(long);
-    expect(nextClaim(situation({ ...tight, waiting: [first, long] }))).toBeUndefined();
-    expect(nextClaim(situation({ ...tight, waiting: [first, long, short] }))).toBe(short);
-  }
-});
-
-test('a cluster whose times are taken leaves its room to others, unless it has most of the host', () => {
-  const done = underWay({ isMeasured: true });
-  expect(nextClaim(situation({ running: [underWay(), underWay(), done] }))).toBe(first);
-  expect(nextClaim(situation({ running: [done], idleProcessors: 0 }))).toBe(first);
-  expect(nextClaim(situation({ running: [done, done], idleProcessors: 0 }))).toBeUndefined();
-  expect(nextClaim(situation({ running: [{ ...done, demand: 1.3 }] }))).toBeUndefined();
+test('a light cluster needs less room, shows sooner what it takes, and overtakes nobody', () => {
+  const light = claim(3, { demand: 'light' });
+  expect(nextClaim(situation({ waiting: [light], idleProcessors: 0.6 }))).toBe(light);
+  expect(nextClaim(situation({ waiting: [light, first], idleProcessors: 0.6 }))).toBeUndefined();
+  expect(nextClaim(situation({ running: [underWay({ demand: 'light', forMs: 8_000 })] }))).toBe(
+    first,
+  );
+  expect(nextClaim(situation({ running: [underWay({ forMs: 8_000 })] }))).toBeUndefined();
 });
 
 test('tests that measure no time run side by side on a busy host too, but not beside one that does', () => {
   const untimed = claim(1, { demand: 'untimed' });
   const one = underWay({ demand: 'untimed', forMs: 0 });
-  const busy = { waiting: [untimed], idleProcessors: 0 };
+  const busy = { waiting: [untimed], idleProcessors: 0, atMost: 9 };
   expect(nextClaim(situation({ ...busy, running: [one, one] }))).toBe(untimed);
   expect(nextClaim(situation({ ...busy, running: [one, one, one] }))).toBeUndefined();
   expect(nextClaim(situation({ ...busy, running: [underWay()] }))).toBeUndefined();
   expect(nextClaim(situation({ ...busy, waiting: [first], running: [one] }))).toBeUndefined();
 });
 
-test('none begins in a lull of as much as the host carries', () => {
-  expect(nextClaim(situation({ carried: 1.4, idleProcessors: 1.9 }))).toBeUndefined();
+test('none begins in a lull of as many as the host carries', () => {
+  expect(nextClaim(situation({ atMost: 2, idleProcessors: 1.9 }))).toBeUndefined();
 });
 
 test('one always runs, however busy the machine is', () => {

@@ -1,8 +1,8 @@
 /**
- * Processors that a cluster takes while it is measured, on average and with its harness: it must not wait for them. A
- * test that measures no time can wait.
+ * What it asks of the processors. Clusters that are measured must not wait for them, and some take far more than others
+ * when their nodes start. A test that measures no time can wait.
  */
-export type Demand = number | 'untimed';
+export type Demand = 'heavy' | 'light' | 'untimed';
 
 /** A claim that is ready to begin, as soon as it may. */
 export interface Waiting {
@@ -24,8 +24,6 @@ export interface UnderWay extends Pick<Waiting, 'alone' | 'demand' | 'apartFrom'
   readonly forMs: number;
   /** How much longer it should take. */
   readonly remainingMs: number;
-  /** Whether all its times are taken: its cluster gives way to others from then on. */
-  readonly isMeasured: boolean;
 }
 
 /** How things stand on this machine. */
@@ -35,14 +33,20 @@ export interface Situation<Claim extends Waiting> {
   readonly processors: number;
   /** Processors that nobody used of late, on average. */
   readonly idleProcessors: number;
-  /** So much may be demanded at a time, however idle the processors are. */
-  readonly carried: number;
+  /** So many may run at a time, however idle the processors are. */
+  readonly atMost: number;
   /** Until everything must have ended; Infinity without a limit. */
   readonly leftMs: number;
 }
 
-/** As long as a new cluster needs to be felt. */
-const FELT_WITHIN_MS = 5_000;
+/** What a cluster takes at its busiest, in processors, as when its nodes start again. */
+const ROOM: Readonly<Record<Demand, number>> = { heavy: 0.8, light: 0.5, untimed: 0.5 };
+/** As long as a new cluster needs to show what it takes. */
+const SHOWS_WITHIN_MS: Readonly<Record<Demand, number>> = {
+  heavy: 15_000,
+  light: 6_000,
+  untimed: 6_000,
+};
 
 /** Claims that can't end in time any more. */
 export const tooLate = <Claim extends Waiting>({
@@ -53,42 +57,32 @@ export const tooLate = <Claim extends Waiting>({
 /**
  * The claim that begins now, if one does. One always may; another cluster is started beside those that
  * stand when there is room for it, so that it does not take the time that they are measured by. While the first in
- * order waits for room, others may begin that should end before those that stand.
+ * order waits for the whole machine, others may begin that should end before it can.
  */
 export function nextClaim<Claim extends Waiting>(situation: Situation<Claim>): Claim | undefined {
   const { waiting, running } = situation;
-  const isKeptApart = ({ apartFrom }: Claim) =>
-    apartFrom !== undefined && running.some((one) => one.apartFrom === apartFrom);
-  const inOrder = waiting
-    .filter((claim) => !isKeptApart(claim))
-    .toSorted((one, other) => one.rank - other.rank);
+  const inOrder = waiting.toSorted((one, other) => one.rank - other.rank);
   const [first] = inOrder;
   if (first === undefined || running.length === 0) return first;
+  if (running.length >= situation.atMost) return undefined;
   if (running.some(({ alone }) => alone)) return undefined;
-  const endsInMs = Math.max(0, ...running.map(({ remainingMs }) => remainingMs));
-  return inOrder.find(
-    (claim) =>
-      !claim.alone &&
-      (claim === first || claim.expectedMs <= endsInMs) &&
-      hasRoom(claim, situation),
-  );
+  const endsInMs = Math.max(...running.map(({ remainingMs }) => remainingMs));
+  const fits = ({ alone, expectedMs, apartFrom }: Claim) =>
+    !alone &&
+    (!first.alone || expectedMs <= endsInMs) &&
+    (apartFrom === undefined || !running.some((one) => one.apartFrom === apartFrom));
+  const next = inOrder.find(fits);
+  // A light one does not overtake: the heavy ones would be left to run beside each other.
+  return next !== undefined && hasRoom(next, situation) ? next : undefined;
 }
 
 /** Tests that measure no time keep every processor at work, also where other programs leave none idle. */
 function hasRoom(
   { demand }: Waiting,
-  { running, processors, idleProcessors, carried }: Situation<Waiting>,
+  { running, processors, idleProcessors }: Situation<Waiting>,
 ): boolean {
-  if (demand === 'untimed')
-    return running.length <= processors && running.every((one) => one.demand === 'untimed');
-  if (running.some(({ forMs }) => forMs < FELT_WITHIN_MS)) return false;
-  if (running.length === 1 && running.every((one) => demandOf(one, carried) === 0)) return true;
-  const demanded = running.reduce((sum, one) => sum + demandOf(one, carried), demand);
-  return demanded <= carried && idleProcessors >= demand;
-}
-
-/** One that takes most of the host keeps its room to its end: the next of its suite would wait long to get it back. */
-function demandOf({ demand, isMeasured }: UnderWay, carried: number): number {
-  if (demand === 'untimed') return Infinity;
-  return isMeasured && demand <= carried / 2 ? 0 : demand;
+  const isUntimed = [demand, ...running.map((one) => one.demand)].every((one) => one === 'untimed');
+  if (isUntimed && running.length <= processors) return true;
+  const haveShown = running.every((one) => one.forMs >= SHOWS_WITHIN_MS[one.demand]);
+  return haveShown && idleProcessors >= ROOM[demand];
 }

@@ -1,15 +1,14 @@
 import { readdirSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { measureHost, REFERENCE_PIECE_MS } from '../../lib/engine/host-work.ts';
+import { measureHost } from '../../lib/engine/host-work.ts';
 import { setUp } from '../../lib/engine/set-up.ts';
 import { changedFiles } from './changed-files.ts';
 import { apart } from './claim-order.ts';
+import { clustersCarried } from './clusters-carried.ts';
 import { openDesk } from './desk.ts';
 import { isAbout } from './is-about.ts';
 import { limitFrom } from './limit.ts';
-import { processorsCarried } from './processors-carried.ts';
 
 /** What workers must know so that their claims take turns. */
 export interface Turns {
@@ -45,12 +44,9 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
   // What every worker needs: two of them must not install an engine side by side.
   const folder = join(root, 'images');
   await setUp({ images: ['machine'], folder, env: process.env, progress: console.log });
-  const unmeasured = { processors: availableParallelism(), pieceMs: REFERENCE_PIECE_MS };
-  const carried = processorsCarried((await measureHost()) ?? unmeasured);
-  console.log(
-    `for clusters at a time, by the speed of this host: ${carried.toFixed(1)} processors`,
-  );
-  const desk = await openDesk({ endsAt: limit?.endsAt ?? Infinity, carried });
+  const atMost = clustersCarried(await measureHost());
+  console.log(`clusters at a time, by the speed of this host: at most ${atMost}`);
+  const desk = await openDesk({ endsAt: limit?.endsAt ?? Infinity, atMost });
   const suites = apart(
     readdirSync(join(root, 'suites'))
       .filter((file) => file.endsWith('.test.ts'))

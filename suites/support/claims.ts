@@ -1,5 +1,4 @@
 import { expect, test as register, type TestContext, TestRunner } from 'vitest';
-import type { Recorder } from '../../lib/core/history.ts';
 import {
   consoleReport,
   heldUpByHost,
@@ -7,7 +6,6 @@ import {
   runScenario,
   type Scenario,
 } from '../../lib/index.ts';
-import { measured } from '../npm-test/measured.ts';
 import { meanwhile } from './meanwhile.ts';
 
 /** What a test demands of a scenario, as data: the control matrix is made of it, too (suites/controls.ts). */
@@ -54,22 +52,13 @@ export function test(sentence: string, claim: Claim, look?: (report: Report) => 
  * alone keeps it from showing either, the test is skipped, with a note that `npm test` counts.
  */
 async function runClaim(scenario: Scenario, mustFail: readonly string[]): Promise<Report> {
-  const { report } = await runScenario(scenario, {
-    progress: console.error,
-    watch: tellWhenMeasured,
-  });
+  const { report } = await runScenario(scenario, { progress: console.error });
   const why = heldUpByHost(report, mustFail);
   if (why !== undefined) {
     TestRunner.getCurrentTest()?.context.skip(`not shown: ${scenario.name}: ${why}`);
   }
   return report;
 }
-
-const tellWhenMeasured = (): Recorder => ({
-  record: (event) => {
-    if (event.type === 'phase' && event.phase === 'final') measured.publish(event);
-  },
-});
 
 function expectVerdict(report: Report, failsBy: readonly string[]): void {
   const words = consoleReport(report, { colour: 'no' }) + meanwhile(report);
