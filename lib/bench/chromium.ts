@@ -2,8 +2,11 @@ import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type Browser, chromium } from 'playwright-core';
 
+/** Debian's Chromium without windows: it opens a page in less than half of the processor time. */
+export const HEADLESS = 'chromium-headless-shell';
+
 /** What a Chromium is called where it is installed. */
-const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+const names = [HEADLESS, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
 /** Why a test of the report page was skipped, and the cure. */
 export const NO_CHROMIUM = `no Chromium here; install one, or name it in BLACKSTART_CHROMIUM`;

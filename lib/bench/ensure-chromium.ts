@@ -2,7 +2,7 @@ import { messageOf } from '../core/errors.ts';
 import { planEngine } from '../engine/engine-plan.ts';
 import { installerFacts } from '../engine/ensure-engine.ts';
 import { aptInstall } from '../engine/install-engine.ts';
-import { findChromium } from './chromium.ts';
+import { findChromium, HEADLESS } from './chromium.ts';
 
 /**
  * For vitest's `globalSetup`: a Chromium for tests of the report page, installed where an engine would be without
@@ -20,7 +20,10 @@ export async function setup(): Promise<void> {
     console.error(`no Chromium is installed for the report page: ${plan.why}`);
     return;
   }
-  await aptInstall(['chromium'], 'no Chromium for the report page yet', console.error).catch(
-    (error: unknown) => console.error(messageOf(error)),
-  );
+  const install = (name: string) =>
+    aptInstall([name], 'no Chromium for the report page yet', console.error);
+  // Not every distribution has the first.
+  await install(HEADLESS)
+    .catch(() => install('chromium'))
+    .catch((error: unknown) => console.error(messageOf(error)));
 }
