@@ -22,7 +22,11 @@ import {
 
 const load = {
   workloads: [rpc()],
-  timing: { steadyMs: seconds(2), stabilityMs: seconds(2), recoverWithinMs: seconds(150) },
+  timing: {
+    ...{ steadyMs: seconds(2), stabilityMs: seconds(2), recoverWithinMs: seconds(150) },
+    // Servers are pinged twice a second: more looks would only keep the broker busy.
+    observeEveryMs: 250,
+  },
 };
 
 const sound = [nothingLost, noPhantoms];
