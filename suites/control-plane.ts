@@ -267,4 +267,6 @@ export const controlPlaneKollaBlackStart = chaos('control-plane-kolla-black-star
   schedule: [at(0, ...darkness), at(AGAIN_AFTER_MS, ...darkness)],
   // Often enough that something has been acknowledged since the last flush of any node.
   workloads: [...withoutCache.slice(1), set({ name: 'database', ratePerSecond: 200 })],
+  // Its Redis does not come back at all, and everything else some 10 s after the last controller.
+  timing: { ...timing, recoverWithinMs: seconds(30) },
 });
