@@ -10,7 +10,7 @@ const measured = {
   ...native,
   // As the command line does: see lib/engine/punctuality.ts.
   execArgv: ['--semi-space-growth-factor=1', '--no-parallel-scavenge', '--no-concurrent-sparkplug'],
-  // Each file has a worker of its own: one of them compiles the source for all.
+  // Each file has a worker of its own: the source is compiled once for all (suites/npm-test/turns.ts).
   setupFiles: 'lib/cli/compile-cache.ts',
   testTimeout: 600_000,
   hookTimeout: 600_000,

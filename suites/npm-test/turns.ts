@@ -1,5 +1,7 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { TestProject } from 'vitest/node';
 import { measureHost } from '../../lib/engine/host-work.ts';
 import { setUp } from '../../lib/engine/set-up.ts';
@@ -44,6 +46,7 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
   // What every worker needs: two of them must not install an engine side by side.
   const folder = join(root, 'images');
   await setUp({ images: ['machine'], folder, env: process.env, progress: console.log });
+  compileForWorkers(project);
   const atMost = clustersCarried(await measureHost());
   console.log(`clusters at a time, by the speed of this host: at most ${atMost}`);
   const desk = await openDesk({ endsAt: limit?.endsAt ?? Infinity, atMost });
@@ -69,4 +72,10 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
     delete process.env[OPEN];
     await desk[Symbol.asyncDispose]();
   };
+}
+
+/** Workers start together: each would compile the source anew, as Node keeps what it has compiled only when it ends. */
+function compileForWorkers({ config: { root, execArgv, setupFiles } }: TestProject): void {
+  const imports = setupFiles.map((file) => `--import=${pathToFileURL(file)}`);
+  execFileSync(process.execPath, [...execArgv, ...imports, join(root, 'lib', 'index.ts')]);
 }
