@@ -10,8 +10,8 @@ import { findChromium, HEADLESS } from './chromium.ts';
  */
 export async function setup(): Promise<void> {
   const { env } = process;
-  // One that is named, or an empty name, is somebody's decision.
-  if (env['BLACKSTART_CHROMIUM'] !== undefined || findChromium(env) !== undefined) return;
+  // An empty name is somebody's decision.
+  if (findChromium(env) !== undefined || env['BLACKSTART_CHROMIUM'] === '') return;
   const plan = planEngine({
     ...installerFacts(env),
     ...{ answers: false, explicit: false, installed: false, terminal: false },
