@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { limitFrom } from './limit.ts';
+import { limitFrom, timeoutOf } from './limit.ts';
 
 test('the limit counts from when npm test started', () => {
   const env = { BLACKSTART_TEST_MINUTES: '60', BLACKSTART_TEST_STARTED_AT: '1000' };
@@ -15,4 +15,10 @@ test.for(['an hour', '0', '-5'])('%s is no limit, and is refused', (wanted) => {
   expect(() => limitFrom({ BLACKSTART_TEST_MINUTES: wanted })).toThrow(
     `BLACKSTART_TEST_MINUTES is ${wanted}; expected a number of minutes above 0`,
   );
+});
+
+test('whatever is left of a limit is a time-out that Node takes', () => {
+  const left = Array.from({ length: 1_000 }, (_, ms) => (680_000 + ms) / 60_000 + 5);
+  expect(left.map(timeoutOf).filter((ms) => !Number.isInteger(ms))).toEqual([]);
+  expect([0, -2, 1.5].map(timeoutOf)).toEqual([1, 1, 90_000]);
 });

@@ -22,3 +22,6 @@ export function limitFrom(env: NodeJS.ProcessEnv): Limit | undefined {
   }
   return { minutes, endsAt: Number(startedAt ?? Date.now()) + minutes * 60_000 };
 }
+
+/** So many minutes as Node takes them for a program: whole milliseconds, and not 0, which is no limit. */
+export const timeoutOf = (minutes: number): number => Math.max(1, Math.round(minutes * 60_000));

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { UsageError } from '../../lib/core/errors.ts';
 import { closing, type Outcome } from './closing.ts';
-import { type Limit, limitFrom } from './limit.ts';
+import { type Limit, limitFrom, timeoutOf } from './limit.ts';
 import { type Step, steps } from './steps.ts';
 import { RESULTS_FILE, type TestResult } from './test-result.ts';
 import { measuredDurations } from './usual-duration.ts';
@@ -39,7 +39,7 @@ function take({ name, minutes, command, results }: Step, limit: Limit | undefine
     stdio: 'inherit',
     env: { ...process.env, [RESULTS_FILE]: file },
     shell: process.platform === 'win32',
-    timeout: Math.max(1, allowed * 60_000),
+    timeout: timeoutOf(allowed),
     killSignal: 'SIGKILL',
   });
   const why = error === undefined ? `ended with ${status}` : stopped(error, allowed);
