@@ -74,8 +74,12 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
   };
 }
 
+const COMPILES_WITHIN_MS = 120_000;
+
 /** Workers start together: each would compile the source anew, as Node keeps what it has compiled only when it ends. */
 function compileForWorkers({ config: { root, execArgv, setupFiles } }: TestProject): void {
   const imports = setupFiles.map((file) => `--import=${pathToFileURL(file)}`);
-  execFileSync(process.execPath, [...execArgv, ...imports, join(root, 'lib', 'index.ts')]);
+  execFileSync(process.execPath, [...execArgv, ...imports, join(root, 'lib', 'index.ts')], {
+    timeout: COMPILES_WITHIN_MS,
+  });
 }
