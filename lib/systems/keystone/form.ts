@@ -10,6 +10,7 @@ import type { Machine } from '../../core/machine.ts';
 import { assertRunning, complaintIn, logName } from '../../core/running.ts';
 import type { Service } from '../../core/service.ts';
 import type { FormOptions, Observation, Redundancy } from '../../core/system.ts';
+import { lastException } from './last-exception.ts';
 import { KEYSTONE } from './names.ts';
 import { keystoneRedundancy } from './redundancy.ts';
 import { warmUp } from './warm.ts';
@@ -68,10 +69,9 @@ async function assertLoads(service: Service): Promise<void> {
   const lines = await service.lastLines();
   const deaths = lines.filter((line) => DEATH.test(line)).length;
   if (deaths < DEATHS && !lines.some((line) => WITHOUT.test(line))) return;
-  const words = lines.findLast((line) => /^[\w.]+(Error|Exception)\b/.test(line));
   throw new HarnessError(
     'SERVICE_ENDED',
-    `${service.machine}/${service.name} can't be loaded: ${words ?? complaintIn(lines)}`,
+    `${service.machine}/${service.name} can't be loaded: ${lastException(lines) ?? complaintIn(lines)}`,
     { hint: `See ${logName(service)} in the folder of this run.` },
   );
 }
