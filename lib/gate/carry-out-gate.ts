@@ -13,7 +13,8 @@ export interface ReadyGate {
   readonly run: RunTrial;
 }
 
-export interface CarryOutOptions extends Pick<RunGateOptions, 'onTrial' | 'onSetAside'> {
+export interface CarryOutOptions
+  extends Pick<RunGateOptions, 'onTrial' | 'onSetAside' | 'onShortBudget'> {
   readonly clock?: Clock;
 }
 

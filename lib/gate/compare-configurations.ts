@@ -6,7 +6,7 @@ import type { GateReport } from './gate-report.ts';
 import { gateTrials } from './gate-trials.ts';
 import { orderOf } from './plan.ts';
 import type { PreparedGate } from './prepare-gate.ts';
-import { setAsideWords } from './report/words.ts';
+import { setAsideWords, shortBudgetWords } from './report/words.ts';
 import type { GateFiles } from './report/write-gate-reports.ts';
 import type { TrialKey } from './trial.ts';
 
@@ -42,6 +42,7 @@ export async function compareConfigurations(
         told = soFar;
       },
       onSetAside: (trial) => progress(setAsideWords(trial)),
+      onShortBudget: (short) => progress(shortBudgetWords(short)),
     },
   );
   const { GITHUB_STEP_SUMMARY } = process.env;

@@ -31,7 +31,10 @@ export const FEWEST_PAIRS = 3;
 export const orderOf = (pair: number): readonly Arm[] =>
   pair % 2 === 0 ? ['baseline', 'candidate'] : ['candidate', 'baseline'];
 
-const FIRST_LOOKS = [4, 7, 10];
+/** After so many pairs times are compared for the first time. */
+export const FIRST_LOOK = 4;
+
+const FIRST_LOOKS = [FIRST_LOOK, 7, 10];
 
 /**
  * After how many pairs recovery times are compared: 4, 7, 10, then half as many again each time, and the

@@ -9,6 +9,7 @@ import { runInMemory } from '../memory/run-in-memory.ts';
 import type { Dials } from '../memory/toy-cluster.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { defaultMargin } from './margin.ts';
+import { shortBudgetWords } from './report/words.ts';
 import { runGate } from './run-gate.ts';
 import type { RunTrial } from './run-pair.ts';
 import { gateTrialOf, type TrialKey } from './trial.ts';
@@ -39,8 +40,12 @@ async function toyGate({ pairs = 10, noiseMs = 200, budgetMs, ...dials }: ToyGat
     return gateTrialOf(reportOf(history, measures), key);
   };
   const plan = { scenarios: ['toy-kill'], pairs, seed: 7, margin: defaultMargin };
-  const result = await runGate({ plan, run, clock, budgetMs });
-  return { ...result, ran };
+  const warned: string[] = [];
+  const result = await runGate({
+    ...{ plan, run, clock, budgetMs },
+    onShortBudget: (short) => warned.push(`after ${ran.length} runs: ${shortBudgetWords(short)}`),
+  });
+  return { ...result, ran, warned };
 }
 
 test('baseline and candidate take turns, under the same seeds: A B B A A B B A', async () => {
@@ -178,6 +183,14 @@ describe('what can not be known is unknown', () => {
     expect({ kind: judgement.kind, endedBy }).toEqual({ kind: 'unknown', endedBy: 'budget' });
     expect(trials).toHaveLength(6);
     expect(judgement.next).toMatch(/^The time was up after 3 of 10 pairs.*a larger --budget\.$/);
+  });
+
+  test('a budget that holds too few pairs for a pass is named after the first, and once', async () => {
+    expect((await toyGate({ budgetMs: 3.5 * 2 * RUN_MS })).warned).toEqual([
+      'after 2 runs: --budget may be too short for a pass: at this pace 4 pairs of each scenario take about 4 min, and all that are planned 10 min',
+    ]);
+    const enough = await toyGate({ budgetMs: 4 * 2 * RUN_MS });
+    expect([enough.judgement.kind, enough.warned]).toEqual(['pass', []]);
   });
 });
 

@@ -7,6 +7,7 @@ import { judgeGate } from './judge-gate.ts';
 import { FEWEST_PAIRS, type GatePlan, orderOf } from './plan.ts';
 import type { PredictedTime } from './predicted-times.ts';
 import { pairRunner, type RunTrial } from './run-pair.ts';
+import { type ShortBudget, shortBudget } from './short-budget.ts';
 import { brokenTrial, type GateTrial } from './trial.ts';
 
 export interface RunGateOptions {
@@ -20,6 +21,8 @@ export interface RunGateOptions {
   readonly onTrial?: (trial: GateTrial, judgement: GateJudgement) => void;
   /** Told of every run that does not count: `setAside` of the result. */
   readonly onSetAside?: (trial: GateTrial) => void;
+  /** Told once, as soon as the pairs so far show it. */
+  readonly onShortBudget?: (short: ShortBudget) => void;
 }
 
 export interface GateResult {
@@ -53,6 +56,7 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
   const beganAt = clock.now();
   const done = new Map(plan.scenarios.map((scenario) => [scenario, 0]));
   let longestMs = 0;
+  let short: ShortBudget | undefined;
   let judgement = judgeGate({ ...runs, isOver: false });
   for (;;) {
     const scenario = nextScenario({ plan, done, trials, ...judgement });
@@ -70,6 +74,10 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
     }
     done.set(scenario, pair + 1);
     longestMs = Math.max(longestMs, clock.now() - pairBeganAt);
+    if (short !== undefined) continue;
+    const usedMs = clock.now() - beganAt;
+    short = shortBudget({ budgetMs, usedMs, planned: plan.pairs, done, open: judgement.open });
+    if (short !== undefined) options.onShortBudget?.(short);
   }
 }
 

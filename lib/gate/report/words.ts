@@ -16,6 +16,7 @@ import type { GateVerdict } from '../gate-judgement.ts';
 import type { Unpredicted } from '../predict-blow.ts';
 import type { BlowOf, MovedPart, PredictedTime } from '../predicted-times.ts';
 import type { Rate } from '../rate.ts';
+import type { ShortBudget } from '../short-budget.ts';
 import type { Surprise } from '../surprises.ts';
 import type { GateTrial } from '../trial.ts';
 
@@ -79,6 +80,12 @@ export function againWords(setAside: readonly GateTrial[]): readonly string[] {
 /** While the gate goes on. */
 export const setAsideWords = ({ scenario, arm, pair, heldUp }: GateTrial): string =>
   `${scenario}, ${arm}, pair ${pair + 1}: run again: ${heldUp ?? 'this host was too slow for the run beside it'}`;
+
+/** While the gate goes on, so that nobody waits for an unknown. */
+export function shortBudgetWords({ pairs, neededMs, plannedMs }: ShortBudget): string {
+  const minutes = (ms: number): string => `${Math.ceil(ms / 60_000)} min`;
+  return `--budget may be too short for a pass: at this pace ${pairs} pairs of each scenario take about ${minutes(neededMs)}, and all that are planned ${minutes(plannedMs)}`;
+}
 
 /** `2 of 10`, by arm. */
 export const rateWords = ({ of }: Rate, arm: Arm): string => `${of[arm].events} of ${of[arm].n}`;
