@@ -19,4 +19,7 @@ npx blackstart gate --mutations my-changes --suites my-suites   # changes of you
 Exit codes: 0 all as they should be, 1 some missed or mistaken, 2 some open or not run, 3 a gate broke. Each change has a manifest in [fixtures/mutations](../fixtures/mutations), which names the
 source of what it costs ([how to add one](../CONTRIBUTING.md#add-a-mutation)); what was measured is in [reports/sample/mutations.jsonl](../reports/sample/mutations.jsonl). A test holds this page equal
 to both.
+
+A result is kept for as long as its files and scenario are the same, **also when the gate has changed since**: \`startedAt\` in that file says when each was measured. With \`--results\` and a new file
+all are measured anew, which takes four hours or more on two cores.
 `;
