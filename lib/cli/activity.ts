@@ -5,6 +5,8 @@ import { ask, type Confirm } from './ask.ts';
 /** Shows what is being done: one moving line on a terminal, one line an activity elsewhere. */
 export interface Activity extends Disposable {
   readonly progress: Progress;
+  /** A line that stays, also on a terminal. */
+  readonly warn: (words: string) => void;
   /** Undefined where there is no terminal to ask at. */
   readonly confirm: Confirm | undefined;
 }
@@ -23,7 +25,7 @@ export function plainLines(): Activity {
     if (activity !== last) console.error(`${stamp()}  ${activity}`);
     last = activity;
   };
-  return { progress, confirm: undefined, [Symbol.dispose]: () => undefined };
+  return { progress, warn: progress, confirm: undefined, [Symbol.dispose]: () => undefined };
 }
 
 function movingLine(): Activity {
@@ -46,6 +48,11 @@ function movingLine(): Activity {
   };
   return {
     progress,
+    warn: (words) => {
+      spinner.stop();
+      console.error(`${stamp()}  ${words}`);
+      spinner.start();
+    },
     confirm: process.stdin.isTTY === true ? askAtRest : undefined,
     [Symbol.dispose]: () => {
       clearInterval(timer);

@@ -224,10 +224,10 @@ async function gate(flags: CandidateFlags): Promise<{ report: GateReport; files:
   if (harm !== undefined) throw harm;
   using interruption = onInterruption((words) => console.error(`\n${words}`));
   using activity = showActivity();
-  const { progress, confirm } = activity;
+  const { progress, warn, confirm } = activity;
   const { signal } = interruption;
   // Without `await`, what is `using` would end here.
-  return await compareConfigurations(prepared, { suites, progress, confirm, signal });
+  return await compareConfigurations(prepared, { suites, progress, warn, confirm, signal });
 }
 
 function againOf(flags: CandidateFlags, seed: number): string {

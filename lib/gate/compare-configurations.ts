@@ -12,6 +12,8 @@ import type { TrialKey } from './trial.ts';
 
 export interface CompareOptions extends Pick<RunOptions, 'suites' | 'confirm'> {
   readonly progress: Progress;
+  /** Told what must stay in sight; `progress` where it is not given. */
+  readonly warn?: (words: string) => void;
   /** Ends it before the next run. */
   readonly signal: AbortSignal;
 }
@@ -22,7 +24,7 @@ export async function compareConfigurations(
   options: CompareOptions,
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
   const { outlook, folder } = prepared;
-  const { progress, signal } = options;
+  const { progress, warn = progress, signal } = options;
   const run = gateTrials(prepared, options);
   let told = '';
   const { report, files } = await carryOutGate(
@@ -42,7 +44,7 @@ export async function compareConfigurations(
         told = soFar;
       },
       onSetAside: (trial) => progress(setAsideWords(trial)),
-      onShortBudget: (short) => progress(shortBudgetWords(short)),
+      onShortBudget: (short) => warn(shortBudgetWords(short)),
     },
   );
   const { GITHUB_STEP_SUMMARY } = process.env;

@@ -187,7 +187,7 @@ describe('what can not be known is unknown', () => {
 
   test('a budget that holds too few pairs for a pass is named after the first, and once', async () => {
     expect((await toyGate({ budgetMs: 3.5 * 2 * RUN_MS })).warned).toEqual([
-      'after 2 runs: --budget may be too short for a pass: at this pace 4 pairs of each scenario take about 4 min, and all that are planned 10 min',
+      'after 2 runs: --budget may be too short for a pass: at this pace 4 pairs of each scenario take about 4 min, and all that are planned 10 min; to begin again with a larger one, press Ctrl-C',
     ]);
     const enough = await toyGate({ budgetMs: 4 * 2 * RUN_MS });
     expect([enough.judgement.kind, enough.warned]).toEqual(['pass', []]);

@@ -84,7 +84,7 @@ export const setAsideWords = ({ scenario, arm, pair, heldUp }: GateTrial): strin
 /** While the gate goes on, so that nobody waits for an unknown. */
 export function shortBudgetWords({ pairs, neededMs, plannedMs }: ShortBudget): string {
   const minutes = (ms: number): string => `${Math.ceil(ms / 60_000)} min`;
-  return `--budget may be too short for a pass: at this pace ${pairs} pairs of each scenario take about ${minutes(neededMs)}, and all that are planned ${minutes(plannedMs)}`;
+  return `--budget may be too short for a pass: at this pace ${pairs} pairs of each scenario take about ${minutes(neededMs)}, and all that are planned ${minutes(plannedMs)}; to begin again with a larger one, press Ctrl-C`;
 }
 
 /** `2 of 10`, by arm. */
