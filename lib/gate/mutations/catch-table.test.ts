@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { catchTable, outcomeOf } from './catch-table.ts';
+import { catchTable, isKept, outcomeOf } from './catch-table.ts';
 import type { Mutation } from './mutation.ts';
 import type { MutationResult } from './mutation-result.ts';
 
@@ -58,3 +58,18 @@ test('a later try that came to no end takes nothing back, and one that did count
   expect(outcome(open)).toBe('open');
   expect(outcome(measured({}), measured({ verdict: 'pass', against: [] }))).toBe('missed');
 });
+
+test.each<[MutationResult['endedBy'], string, boolean]>([
+  ['pairs', 'open', false],
+  ['budget', 'passed', true],
+])(
+  'a pass, and then a gate that ends by its %s without a verdict: %s',
+  (endedBy, outcome, kept) => {
+    const held = { mutation: harmless, digest: 'one' };
+    const passed = measured({ mutation: 'good', verdict: 'pass', against: [] });
+    const results = [passed, { ...passed, verdict: 'unknown' as const, endedBy }];
+    expect(catchTable([held], results).rows[0]?.outcome).toBe(outcome);
+    expect(isKept(held, results)).toBe(kept);
+    expect(isKept(held, [...results, passed])).toBe(true);
+  },
+);

@@ -42,9 +42,9 @@ export function catchTable(
   held: readonly HeldMutation[],
   results: readonly MutationResult[],
 ): CatchTable {
-  const rows = held.map(({ mutation, digest }): CatchRow => {
-    const own = results.filter((one) => one.mutation === mutation.name && one.digest === digest);
-    const result = own.findLast(isSettled) ?? own.at(-1);
+  const rows = held.map((one): CatchRow => {
+    const { mutation } = one;
+    const result = standingResult(one, results);
     return { mutation, result, outcome: outcomeOf(mutation, result) };
   });
   const of = (effect: Mutation['effect']) =>
@@ -53,7 +53,21 @@ export function catchTable(
 }
 
 /** Whether running it again would be for nothing. */
-export const isSettled = ({ verdict }: Pick<MutationResult, 'verdict'>): boolean =>
+export function isKept(held: HeldMutation, results: readonly MutationResult[]): boolean {
+  const result = standingResult(held, results);
+  return result !== undefined && isSettled(result);
+}
+
+/** A gate that had all of its pairs and could not tell takes an earlier verdict back; one that was cut short does not. */
+function standingResult(
+  { mutation, digest }: HeldMutation,
+  results: readonly MutationResult[],
+): MutationResult | undefined {
+  const own = results.filter((one) => one.mutation === mutation.name && one.digest === digest);
+  return own.findLast((one) => isSettled(one) || one.endedBy === 'pairs') ?? own.at(-1);
+}
+
+const isSettled = ({ verdict }: MutationResult): boolean =>
   verdict === 'pass' || verdict === 'fail';
 
 /** By the gate's verdict and what it rests on, never by what was foretold. */

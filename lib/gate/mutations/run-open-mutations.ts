@@ -3,7 +3,7 @@ import { newSeed } from '../../harness/run-id.ts';
 import type { CompareOptions } from '../compare-configurations.ts';
 import type { Margin } from '../margin.ts';
 import { setAsideWords } from '../report/words.ts';
-import { type HeldMutation, isSettled } from './catch-table.ts';
+import { isKept } from './catch-table.ts';
 import type { Held } from './hold-mutation.ts';
 import { prepareMutation } from './prepare-mutation.ts';
 import { addResult, readResults } from './results-file.ts';
@@ -58,8 +58,6 @@ export async function runOpenMutations(
 }
 
 function unsettled(held: readonly Held[], results: string): readonly Held[] {
-  const kept = readResults(results).filter(isSettled);
-  const isKept = ({ mutation, digest }: HeldMutation): boolean =>
-    kept.some((one) => one.mutation === mutation.name && one.digest === digest);
-  return held.filter((one) => !isKept(one));
+  const known = readResults(results);
+  return held.filter((one) => !isKept(one, known));
 }
