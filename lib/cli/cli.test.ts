@@ -113,6 +113,7 @@ describe('wrong usage ends with 64 and one message that names the value and the 
       ['gate', '--mutations', '--candidate', fixtureFolder('redis')],
       ['--mutations', '--candidate'],
     ],
+    ['a dry run of mutations', ['gate', '--mutations', '--dry-run'], ['--dry-run', '--table-only']],
     ['a folder without suites', ['list', '--suites', '/nonexistent'], ['/nonexistent', 'next:']],
     [
       'a history that is not there',

@@ -20,6 +20,7 @@ export interface MutationFlags {
   readonly system?: readonly string[];
   readonly results: string;
   readonly tableOnly?: true;
+  readonly dryRun?: true;
   readonly trials: number;
   readonly budget?: number;
   readonly margin: Margin;
@@ -35,6 +36,11 @@ export async function gateMutations(flags: MutationFlags): Promise<number> {
   if (flags.format === 'html') {
     throw new UsageError('--format: expected console, json or markdown of mutations, found html', {
       hint: 'The gate of each mutation has a page of its own, below reports.',
+    });
+  }
+  if (flags.dryRun === true) {
+    throw new UsageError('--dry-run: expected it beside --candidate, found it beside --mutations', {
+      hint: '--table-only starts nothing, and shows which of them are open or not run.',
     });
   }
   const scenarios = await loadScenarios(flags.suites);
