@@ -1,6 +1,7 @@
 import { defineConfig } from 'vitest/config';
 
 const CONTROL_PLANE = 'suites/control-plane.test.ts';
+const OPENSTACK = 'suites/openstack*.test.ts';
 const CONTROLS = 'suites/controls-alone.test.ts';
 
 /** Node runs the source, as it does for users: through Vite, each use of an import costs a call. */
@@ -100,10 +101,12 @@ export default defineConfig({
           name: 'suites',
           ...claims,
           include: ['suites/*.test.ts'],
-          exclude: [CONTROL_PLANE, CONTROLS],
+          exclude: [CONTROL_PLANE, CONTROLS, OPENSTACK],
         },
       },
       { test: { name: 'control-plane', ...claims, include: [CONTROL_PLANE] } },
+      // Each claim has the whole machine for minutes: not part of `npm test`.
+      { test: { name: 'openstack', ...claims, include: [OPENSTACK], testTimeout: 900_000 } },
       {
         test: {
           // Rows of the control matrix (docs/controls.md) that no suite holds.

@@ -59,8 +59,10 @@ export {
   noBankErrors,
   noDuplicates,
   noFlicker,
+  noLostDisks,
   noMisrouted,
   noPhantoms,
+  noRefusedTokens,
   noStaleReads,
   nothingCorrupt,
   nothingDiverged,
@@ -68,6 +70,7 @@ export {
   nothingVanished,
   rpo,
   rto,
+  twoCopies,
   twoPrimaries,
   unheardAnswers,
 } from './measures/expectations.ts';
@@ -118,9 +121,12 @@ export { predictRedisLoss, predictRedisLossWindow } from './systems/redis/predic
 export { bank } from './workloads/bank.ts';
 export { block } from './workloads/block.ts';
 export { cache } from './workloads/cache.ts';
+export { guests } from './workloads/guests.ts';
+export { heldTokens } from './workloads/held-tokens.ts';
 export { listAppend } from './workloads/list-append.ts';
 export { logins } from './workloads/logins.ts';
 export { objects } from './workloads/objects.ts';
+export { images, ports, servers, volumes } from './workloads/orders.ts';
 export { projects } from './workloads/projects.ts';
 export { queue } from './workloads/queue.ts';
 export { register } from './workloads/register.ts';

@@ -71,6 +71,6 @@ function moreGoesWrong(report: Report): boolean {
 }
 
 test(
-  'the same as Kolla-Ansible deploys it: acknowledged rows of the database are lost',
+  'the same by Kolla-Ansible, flushed once a second: acknowledged rows of the database are lost',
   fails(controlPlaneKollaBlackStart, ['lost-writes'], { unless: moreGoesWrong }),
 );

@@ -257,13 +257,18 @@ export const controlPlaneAllPower = chaos('control-plane-all-power', {
 });
 
 /**
- * Ground truth: the same as Kolla-Ansible deploys it. Acknowledged rows are lost: it must be red. Twice, as a node
- * that has flushed in that very moment spares them all; at a time of its own, as Redis may not be back before it.
+ * Ground truth: the same as Kolla-Ansible deploys it, and with a database that flushes once a second. Acknowledged rows
+ * are lost: it must be red. Twice, as a node that has flushed in that very moment spares them all; at a time of its
+ * own, as Redis may not be back before it.
  */
 export const controlPlaneKollaBlackStart = chaos('control-plane-kolla-black-start', {
   ...controlPlaneBlackStart,
-  title: 'All controllers of a control plane as Kolla-Ansible deploys it lose power at once, twice',
-  topology: controlPlane({ profile: 'kolla' }),
+  title:
+    'All controllers of a control plane by Kolla-Ansible that flushes once a second lose power at once, twice',
+  topology: controlPlane({
+    profile: 'kolla',
+    overlays: { galera: [fixtureFolder('variants/galera-flush-0')] },
+  }),
   schedule: [at(0, ...darkness), at(AGAIN_AFTER_MS, ...darkness)],
   // Often enough that something has been acknowledged since the last flush of any node.
   workloads: [...withoutCache.slice(1), set({ name: 'database', ratePerSecond: 200 })],

@@ -53,7 +53,7 @@ const lastCopyDestroyed = (test: string): TestCell => ({
 export const controls: readonly Control[] = [
   {
     truth: 'Galera that flushes at every commit or not: all nodes lose power within a second',
-    source: 'MDEV-38974; Kolla-Ansible deploys innodb_flush_log_at_trx_commit = 0',
+    source: 'MDEV-38974',
     red: [
       cell('galera-power', 'galera-flush-0-black-start'),
       cell('galera-power', 'galera-flush-2-black-start'),
@@ -146,6 +146,43 @@ export const controls: readonly Control[] = [
     source: 'https://www.rabbitmq.com/docs/nettick',
     red: [cell('messaging', 'messaging-not-missed')],
     green: [cell('messaging', 'messaging-syn-retries')],
+  },
+  {
+    truth:
+      'A silent cut from its node of the broker makes nova-compute deaf, while the list of services still says "up"',
+    source: 'Nova 26.2.2, service_down_time: the list goes by reports, and not by answers',
+    red: [cell('openstack', 'openstack-deaf')],
+    green: [cell('openstack', 'openstack-broker-silent')],
+  },
+  {
+    truth:
+      'Idle connections to a database address that has moved hold their service for as long as tcp_retries2 says',
+    source:
+      'https://docs.openstack.org/kolla-ansible/zed/reference/high-availability/haproxy-guide.html',
+    red: [cell('openstack', 'openstack-idle-pools')],
+    green: [cell('openstack', 'openstack-idle-pools-bounded')],
+  },
+  {
+    truth: 'The servers of a host that is evacuated without a fence run twice',
+    source:
+      'Nova 26.2.2, ComputeManager.init_host: evacuated guests are destroyed at its next start',
+    red: [cell('compute-host', 'openstack-unfenced')],
+    green: [cell('openstack-hosts', 'openstack-fenced')],
+  },
+  {
+    truth: 'An evacuated server keeps its volume, and loses a disk that was on its host',
+    source: 'Nova 26.2.2, ComputeManager._do_rebuild_instance',
+    red: [cell('openstack-hosts', 'openstack-masakari')],
+    green: [cell('openstack-hosts', 'openstack-fenced')],
+  },
+  {
+    truth: 'Keystone refuses a valid token whose Fernet key it never had, or has rotated away',
+    source: 'Keystone 22, [fernet_tokens] key_repository and max_active_keys',
+    red: [
+      cell('openstack-keys', 'keystone-keys-differ'),
+      cell('openstack-keys', 'keystone-keys-too-few'),
+    ],
+    green: [cell('openstack-keys', 'keystone-keys-enough')],
   },
   {
     truth:

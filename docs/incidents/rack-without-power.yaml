@@ -1,6 +1,6 @@
 name: rack-without-power
 title: All machines lose power at once, for 5 s
-topology: { galera: { overlays: [blackstart:fixtures/profiles/kolla/galera, cured/galera] } }
+topology: { galera: { overlays: [cured/galera] } }
 workloads:
   - set: { ratePerSecond: 300 }
 schedule:

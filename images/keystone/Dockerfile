@@ -28,7 +28,7 @@ ENV OS_FERNET_TOKENS__KEY_REPOSITORY=/var/lib/keystone/fernet-keys \
     OS_CREDENTIAL__KEY_REPOSITORY=/var/lib/keystone/credential-keys
 
 COPY seed.sql /usr/share/keystone-seed/
-COPY keystone-node keystone-seed make-keys make-seed /usr/local/bin/
+COPY keystone-node keystone-seed make-keys make-seed rotate-keys /usr/local/bin/
 # Each start computes for a second less: the XML schemas of SAML are read when a document comes, and the
 # processes share what their master has imported. Python keeps what it compiles here.
 COPY saml-schemas-later.sed import-keystone.py /usr/local/share/

@@ -35,7 +35,7 @@ import { trendSpeed } from './trend-speed.ts';
 
 /**
  * `npm run bench`: what takes how long here, beside the plain way to do the same.
- * `npm run bench -- processors [topology...]`: only what formed clusters take of the processors.
+ * `npm run bench -- processors [topology...] [setting=value...]`: only what formed clusters take of the processors.
  */
 const warm = () =>
   setUp({

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { settingsIn } from '../by-hand/plain-words.ts';
 import { UsageError } from '../core/errors.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { type Progress, silent } from '../core/progress.ts';
@@ -18,7 +19,7 @@ const every = (): readonly string[] =>
 const settings: Readonly<Record<string, object>> = { [LEDGER]: { flush: 'before' } };
 
 /** In the words of files of scenarios; a topology may be called as its product is, too. */
-function inWords(name: string): Named {
+function inWords(name: string, told: object): Named {
   const product = productNamed(name);
   if (product?.standsIn !== undefined) {
     throw new UsageError(`${name} does not stand by itself`, {
@@ -26,18 +27,20 @@ function inWords(name: string): Named {
     });
   }
   const word = product?.topology.recipe.word ?? name;
-  return nameOf(word, settings[word] ?? {});
+  return nameOf(word, { ...settings[word], ...told });
 }
 
 export interface ProcessorReportOptions {
-  /** Topologies by the names that files of scenarios have for them; none are all. */
+  /** Topologies by the names that files of scenarios have for them; none are all. `setting=value` is for each. */
   readonly chosen: readonly string[];
   readonly note: Progress;
 }
 
 /** Forms one cluster after another, and says which services take how much of the processors. */
 export async function processorReport({ chosen, note }: ProcessorReportOptions): Promise<string> {
-  const topologies = (chosen.length === 0 ? every() : chosen).map(inWords);
+  const names = chosen.filter((word) => !word.includes('='));
+  const told = settingsIn(chosen.filter((word) => word.includes('=')));
+  const topologies = (names.length === 0 ? every() : names).map((name) => inWords(name, told));
   const services = topologies
     .flatMap((topology) => topologyInWords(topology).machines)
     .flatMap((machine) => machine.services);

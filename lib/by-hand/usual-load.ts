@@ -7,6 +7,7 @@ import { workloads } from '../workloads/index.ts';
 /** What is asked where nobody says what: those that show losses before those that keep nothing. */
 const USUALLY = [
   ...['set', 'queue', 'objects', 'cache', 'projects', 'requests', 'rpc'],
+  ...['servers', 'volumes', 'ports', 'images', 'guests'],
   ...['register', 'list-append', 'bank'],
 ];
 
@@ -21,7 +22,7 @@ export function usualLoad({ name, systems }: Topology): readonly [Named, ...Name
     const own = taken.has(made.name) ? { name: system } : {};
     taken.add(made.name);
     const pace =
-      loads.length === 1 ? {} : { ratePerSecond: Math.ceil(made.ratePerSecond / loads.length) };
+      loads.length === 1 ? {} : { ratePerSecond: shareOf(made.ratePerSecond, loads.length) };
     return nameOf(word, { ...told, ...own, ...pace });
   });
   if (first !== undefined) return [first, ...more];
@@ -29,6 +30,10 @@ export function usualLoad({ name, systems }: Topology): readonly [Named, ...Name
     hint: 'Bring up another topology: docs/scenario-settings.md has them.',
   });
 }
+
+/** A whole number, unless the pace is less than one a second as it is. */
+const shareOf = (ratePerSecond: number, loads: number): number =>
+  Math.min(ratePerSecond, Math.ceil(ratePerSecond / loads));
 
 function loadFor({ name, vocabularies }: System) {
   const usual = USUALLY.flatMap((word) => workloads.filter((recipe) => recipe.word === word)).map(

@@ -1,6 +1,7 @@
 import { configFiles } from '../core/config-files.ts';
 import { readBeside } from '../core/config-texts.ts';
 import type { Scenario } from '../core/scenario.ts';
+import { configuredAs } from '../core/topology.ts';
 
 /** Every configuration file of a scenario's systems, as text, by `system/name`. */
 export type Files = ReadonlyMap<string, string>;
@@ -9,9 +10,9 @@ export type Files = ReadonlyMap<string, string>;
 export function ownFiles({ topology }: Scenario): Files {
   const services = topology.machines.flatMap((machine) => machine.services);
   return new Map(
-    services.flatMap(({ system, config }) =>
-      configFiles(config).map(({ source, target }) => [
-        `${system}/${target.slice((config?.target ?? '').length + 1)}`,
+    services.flatMap((service) =>
+      configFiles(service.config).map(({ source, target }) => [
+        `${configuredAs(service)}/${target.slice((service.config?.target ?? '').length + 1)}`,
         readBeside(source),
       ]),
     ),

@@ -14,10 +14,13 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { configFiles } from '../core/config-files.ts';
 import { configTexts } from '../core/config-texts.ts';
+import { withProfile } from '../core/profile.ts';
+import { controlPlane } from '../systems/control-plane/index.ts';
 import { edge } from '../systems/edge/index.ts';
 import { galera } from '../systems/galera/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
 import { readSentinelFiles } from '../systems/redis/read-directives.ts';
+import { ownFiles } from './files.ts';
 import { translatedIn, withOperatorsFiles } from './operators-files.ts';
 
 let folder: string;
@@ -167,4 +170,31 @@ test.each([
   const files = configFiles(topology.machines[0]?.services[0]?.config);
   const texts = files.map(({ source }) => readFileSync(source, 'utf8'));
   expect(texts).toContain('[mysqld]\nmax_connections = 300\n');
+});
+
+const cloud = () => ({
+  ...scenario(),
+  topology: controlPlane({ services: 'all', profile: 'hardened' }),
+});
+
+test('OpenStack’s services get the files that they read as plain text, and the others are named', () => {
+  const openstack = own({
+    'nova/nova.conf': Buffer.from('\ufeff[DEFAULT]\r\nreport_interval = 5\r\n', 'utf16le'),
+    'nova/cinder.conf': '',
+  });
+  const configured = withOperatorsFiles(withProfile(cloud(), 'kolla'), { openstack });
+  const files = ownFiles(configured);
+  expect(files.get('openstack/nova/nova.conf')).toBe('[DEFAULT]\nreport_interval = 5\n');
+  expect([...files.keys()].filter((path) => path.includes('common.conf.d'))).toEqual([
+    'openstack/common.conf.d/kolla.conf',
+  ]);
+  expect(translatedIn(configured.topology.settings)).toEqual([
+    'of a site in openstack: nobody reads nova/cinder.conf',
+  ]);
+});
+
+test('a folder of which they read nothing is refused', () => {
+  expect(() => withOperatorsFiles(cloud(), { openstack: own({ 'mine.conf': '' }) })).toThrow(
+    /expected a file that it reads in .*, found mine.conf/,
+  );
 });

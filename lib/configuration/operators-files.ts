@@ -14,7 +14,8 @@ import { dirname, join, relative } from 'node:path';
 import { assertFewFiles, assertFolderSize, notReadable, readConfig } from '../core/config-texts.ts';
 import { complain, inOneMessage } from '../core/in-one-message.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Topology } from '../core/topology.ts';
+import { shortList } from '../core/short-list.ts';
+import { configuredAs, type Topology } from '../core/topology.ts';
 import { type Configs, withConfig } from '../core/with-config.ts';
 import { knownSystems } from './file-kinds.ts';
 import { filesOf, ownFiles } from './files.ts';
@@ -24,6 +25,7 @@ import { joined, type LayerFile } from './layer.ts';
 import { onTop } from './on-top.ts';
 import { pathsIn } from './paths-in.ts';
 import { isInCapitals, type Place, placeByText, placeOf } from './place-of.ts';
+import { readByName } from './read-by-name.ts';
 import { isMisnamed, readableFiles } from './readable-files.ts';
 import { inReadingOrder } from './reading-order.ts';
 import { ofOneMachine } from './several-machines.ts';
@@ -41,6 +43,16 @@ export const withOperatorsFiles = (scenario: Scenario, configs: Configs): Scenar
 function withFiles(scenario: Scenario, configs: Configs): Scenario {
   const told = new Map<string, string>();
   const configured = withConfig(scenario, configs, (system, folder) => {
+    const services = scenario.topology.machines.flatMap((machine) => machine.services);
+    const reads = services.find((one) => configuredAs(one) === system)?.config?.reads;
+    if (reads !== undefined) {
+      const { texts, passedOver } = readByName(system, folder, reads);
+      if (passedOver.length > 0)
+        told.set(`${TRANSLATED}${system}`, `nobody reads ${shortList(passedOver)}`);
+      return written(
+        [...texts].map(([name, text]) => ({ name, bytes: Buffer.from(text), mode: READABLE })),
+      );
+    }
     const own = new Map([...ownFiles(scenario)].filter(([path]) => path.startsWith(`${system}/`)));
     const paths = pathsIn('--config', folder);
     const places = placesOf(system, paths);

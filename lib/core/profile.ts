@@ -3,7 +3,7 @@ import { join, sep } from 'node:path';
 import { UsageError } from './errors.ts';
 import { fixtureFolder } from './package-folder.ts';
 import type { Scenario } from './scenario.ts';
-import type { ServicePlan } from './topology.ts';
+import { configuredAs, type ServicePlan } from './topology.ts';
 
 const PROFILES = fixtureFolder('profiles');
 
@@ -41,12 +41,12 @@ export function withProfile(scenario: Scenario, profile: string): Scenario {
 }
 
 function replaced(service: ServicePlan, profile: string): ServicePlan {
-  const { config, system } = service;
+  const { config } = service;
   if (config === undefined) return service;
   const others = (config.overlays ?? []).filter(
     (folder) => !folder.startsWith(`${PROFILES}${sep}`),
   );
-  const overlays = [...others, ...profileLayers(profile, system)];
+  const overlays = [...others, ...profileLayers(profile, configuredAs(service))];
   return { ...service, config: { ...config, overlays } };
 }
 

@@ -1,6 +1,6 @@
 import type { Clock } from './clock.ts';
 import type { Fact, Json, OperationError } from './history.ts';
-import type { Machine } from './machine.ts';
+import type { Host, Machine } from './machine.ts';
 import type { Progress } from './progress.ts';
 
 /** What one machine says of itself. */
@@ -103,11 +103,13 @@ export interface System {
   form(machines: readonly Machine[], options: FormOptions): Promise<void>;
   /** Stops every service cleanly, in the order that lets `form` start them again. */
   stop(machines: readonly Machine[], options: FormOptions): Promise<void>;
-  /** Watches one machine; `all` are those of the system, to name its peers. */
-  watch(machine: Machine, all: readonly Machine[]): Watcher;
+  /** Watches one machine; `all` are those of the system, to name its peers, `everybody` those of a run under load. */
+  watch(machine: Machine, all: readonly Machine[], everybody?: readonly Host[]): Watcher;
   /** From one look at a machine to the next at least, in ms: of a system without roles that pays much for each. */
   readonly looksApartMs?: number;
   /** What its redundancy is, from what each of its machines says of itself. */
   redundancy(observations: ReadonlyMap<string, Observation>): Redundancy;
+  /** The same in a run without a workload of its own, where that lacks what a workload would have made. */
+  readonly redundancyWithoutLoad?: System['redundancy'];
   readonly vocabularies: Readonly<Record<string, Vocabulary>>;
 }

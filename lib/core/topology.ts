@@ -37,7 +37,14 @@ export interface ServiceConfig {
   /** Folders whose files come on top, one after another: new ones, or in place of those before. */
   readonly overlays?: readonly string[];
   readonly target: string;
+  /** Of files that several systems share: the name under which profiles and `--config` have them. */
+  readonly of?: string;
+  /** Of a product without a reader: the paths that it reads, and the same in words. */
+  readonly reads?: { readonly paths: RegExp; readonly inWords: string };
 }
+
+/** The name under which profiles and `--config` have a service's files. */
+export const configuredAs = ({ system, config }: ServicePlan): string => config?.of ?? system;
 
 export interface MachinePlan {
   readonly name: string;

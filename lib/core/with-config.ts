@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { messageOf, UsageError } from './errors.ts';
 import type { Scenario } from './scenario.ts';
-import type { Topology } from './topology.ts';
+import { configuredAs, type Topology } from './topology.ts';
 
 /** Folders of configuration by the system that they are for. */
 export type Configs = Readonly<Record<string, string>>;
@@ -40,7 +40,7 @@ export function withConfig(
   const machines = topology.machines.map((machine) => ({
     ...machine,
     services: machine.services.map((service) => {
-      const folder = folders.get(service.system);
+      const folder = folders.get(configuredAs(service));
       if (folder === undefined || service.config === undefined) return service;
       const overlays = [...(service.config.overlays ?? []), folder];
       return { ...service, config: { ...service.config, overlays } };
@@ -74,7 +74,7 @@ const hint = 'For example --config galera=my-change/galera; fixtures/ has the fi
 
 const configurable = ({ topology }: Scenario): readonly string[] =>
   topology.machines.flatMap(({ services }) =>
-    services.filter(({ config }) => config !== undefined).map(({ system }) => system),
+    services.filter(({ config }) => config !== undefined).map(configuredAs),
   );
 
 function assertFolder(system: string, folder: string): void {

@@ -4,7 +4,16 @@ import type { Proof } from '../core/history.ts';
 import type { Instant } from '../core/instant.ts';
 import type { Machine } from '../core/machine.ts';
 import { proofOfEnd } from './deaths.ts';
-import { directionsOf, proofOfHearing, proofsOfCut, vantagesOf, whoHearsWhom } from './hearing.ts';
+import {
+  type Direction,
+  directionsOf,
+  type Hearing,
+  key,
+  proofOfHearing,
+  proofsOfCut,
+  vantagesOf,
+  whoHearsWhom,
+} from './hearing.ts';
 import { pidsOf, proofOfLife, proofsOfHavingRun } from './proofs.ts';
 
 /**
@@ -17,9 +26,9 @@ export async function powerless(
 ): Promise<Harm> {
   const services = machines.flatMap((machine) => machine.services);
   const vantages = vantagesOf([...machines, ...others], clients);
-  const cut = directionsOf(machines, vantages);
   const pids = await pidsOf(services);
   const before = await whoHearsWhom(vantages, clock);
+  const cut = machines.flatMap((machine) => leftToCut(directionsOf([machine], vantages), before));
   const instant = await off(machines);
   const proveEnds = (): Promise<readonly Proof[]> =>
     allEnded(
@@ -39,4 +48,13 @@ export async function powerless(
       )),
     ],
   };
+}
+
+/**
+ * A fence takes the power of a machine that is cut off already: its silence shows in the directions that were still open.
+ * Where none was, nothing can show it, and all stay to be proven.
+ */
+function leftToCut(all: readonly Direction[], before: Hearing): readonly Direction[] {
+  const open = all.filter((direction) => before.has(key(direction)));
+  return open.length > 0 ? open : all;
 }

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -60,7 +60,7 @@ test('a change is shown as a unified diff, file by file', () => {
         '--- /dev/null',
         '+++ candidate/galera/zz-durability.cnf',
         '@@ -0,0 +1,3 @@',
-        '+# What Kolla-Ansible deploys: a commit is acknowledged before it is written, and flushed once a second.',
+        '+# A commit is acknowledged before it is written, and flushed once a second.',
         '+[mariadbd]',
         '+innodb_flush_log_at_trx_commit = 0',
       ].join('\n'),
@@ -498,20 +498,18 @@ describe('our own files pass', () => {
     ['rabbitmq', rabbitmq({ queue: 'quorum' })],
     ['redis', redisSentinel()],
     ['edge', edge()],
+    ['keystone', controlPlane()],
   ];
-  /** The gate reads no files of oslo.messaging, and definitions are a site's. */
+  /** The gate reads no files of oslo.messaging or of OpenStack's other services, and definitions are a site's. */
   const variants = readdirSync(fixtureFolder('variants')).filter(
-    (name) => !/^messaging|scratch|pause-minority|mirror-policy/.test(name),
+    (name) => !/^messaging|^openstack|scratch|pause-minority|mirror-policy/.test(name),
   );
 
   test.each(variants)('variant %s', (name) => {
     const found = topologies.find(([system]) => name.startsWith(system));
     if (found === undefined) throw new RangeError(`no topology for ${name}`);
     const [system, topology] = found;
-    mkdirSync(join(folder, system));
-    for (const file of readdirSync(fixtureFolder(`variants/${name}`))) {
-      copyFileSync(fixtureFolder(`variants/${name}/${file}`), join(folder, system, file));
-    }
+    cpSync(fixtureFolder(`variants/${name}`), join(folder, system), { recursive: true });
     expect(armsIn(topology, folder)).toHaveLength(1);
   });
 

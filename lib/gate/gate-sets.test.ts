@@ -5,12 +5,16 @@ import { gateSet, loadGateSets } from './gate-sets.ts';
 const sets = await loadGateSets();
 const scenarios = await loadScenarios();
 
-test('every scenario of a set can be run by its name, and every topology has one but the ledger', () => {
+// A whole OpenStack loses orders by chance, and one lost write fails a candidate.
+test('every scenario of a set can be run by its name, and every topology has one but two', () => {
   const names = scenarios.map(({ name }) => name);
   const named = Object.values(sets).flatMap((set) => set.map(({ name }) => name));
   expect(named.filter((name) => !names.includes(name))).toEqual([]);
   const topologies = new Set(scenarios.map(({ topology }) => topology.name));
-  expect([...topologies].filter((name) => sets[name] === undefined)).toEqual(['ledger']);
+  expect([...topologies].filter((name) => sets[name] === undefined)).toEqual([
+    'ledger',
+    'openstack',
+  ]);
 });
 
 test('a set is of the topology that it is named after', () => {

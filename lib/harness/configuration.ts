@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { configFiles } from '../core/config-files.ts';
-import type { ServicePlan, Topology } from '../core/topology.ts';
+import { configuredAs, type ServicePlan, type Topology } from '../core/topology.ts';
 
 /** A file of more lines than this is data, and no configuration that anybody reads. */
 const LINES = 400;
@@ -42,8 +42,8 @@ interface ConfigFile {
 
 /** Each file once, on however many machines it lies, in an order that nothing else decides. */
 function filesOf(services: readonly ServicePlan[]): readonly ConfigFile[] {
-  const all = services.flatMap(({ system, config }) =>
-    configFiles(config).map(({ source, target }) => ({ system, target, source })),
+  const all = services.flatMap((service) =>
+    configFiles(service.config).map((file) => ({ ...file, system: configuredAs(service) })),
   );
   const once = new Map(all.map((file) => [`${file.system} ${file.target} ${file.source}`, file]));
   return [...once]

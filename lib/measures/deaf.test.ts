@@ -81,3 +81,30 @@ test('the harness’s own restart of everything counts for nothing', () => {
     { value: 0 },
   ]);
 });
+
+test('each service of a machine is told apart, beside what its own list said, whatever else is not whole', () => {
+  const state = { through: 'rabbitmq', listed: 'up', pingedEveryMs: 4_000 };
+  const of = (system: string, said: readonly Said[]) =>
+    looks(said).map((look) => ({ ...look, system, state }));
+  const database: HistoryEvent = {
+    t: 0,
+    type: 'redundancy',
+    system: 'galera',
+    full: false,
+    detail: '',
+  };
+  expect(
+    measure(
+      broker(0, true),
+      database,
+      ...of('conductor', [true, false, false]),
+      ...of('scheduler', [true, true, true]),
+    ),
+  ).toMatchObject([
+    {
+      ...{ subject: { system: 'conductor' }, value: 1_000, resolution: 4_000 },
+      note: '1.0 s to 2.0 s; it did not answer again; the list of services said "up" in 2 of 2 looks',
+    },
+    { subject: { system: 'scheduler' }, value: 0 },
+  ]);
+});

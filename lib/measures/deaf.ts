@@ -1,4 +1,4 @@
-import type { EventOf, History } from '../core/history.ts';
+import type { EventOf, Fact, History } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import { probesOf } from './probes.ts';
 
@@ -26,14 +26,13 @@ export const deaf: Measure = {
       .recorded('observation')
       .map(({ event, position }) => ({ ...event, position }))
       .filter(({ t }) => t < (final?.t ?? Number.POSITIVE_INFINITY));
-    const asked = looks.filter(({ answers }) => answers !== undefined);
-    const names = new Map(asked.map(({ machine, system }) => [machine, system]));
-    return [...names].map(([machine, system]) =>
-      deafnessOf(
-        looks.filter((look) => look.machine === machine && look.system === system),
-        { machine, system, history },
-      ),
-    );
+    const servers = Map.groupBy(looks, ({ machine, system }) => `${system} ${machine}`);
+    return [...servers]
+      .toSorted(([one], [other]) => one.localeCompare(other))
+      .flatMap(([, own]) => {
+        const asked = own.find(({ answers }) => answers !== undefined);
+        return asked === undefined ? [] : [deafnessOf(own, { ...asked, history })];
+      });
   },
 };
 
@@ -53,11 +52,13 @@ interface Server {
 
 function deafnessOf(looks: readonly Look[], { machine, system, history }: Server): Finding {
   const subject = { system, machine };
-  const isWhole = wholeness(history, system);
+  const isWhole = wholeness(history, system, saidIn(looks, 'through'));
   if (isWhole === undefined) {
     const reason = 'nobody watched what it is asked through';
     return { status: 'unknown', subject, evidence: [], note: '', reason };
   }
+  const pingedEveryMs = Number(saidIn(looks, 'pingedEveryMs') ?? 0);
+  const resolution = Math.max(history.header.observeEveryMs, pingedEveryMs);
   const hasAnswered = callsAnsweredBy(machine, system, history);
   const lives = (look: Look): boolean =>
     look.reachable && isWhole(look.t) && !hasAnswered(look.t - ANSWER_COUNTS_MS, look.t);
@@ -68,15 +69,12 @@ function deafnessOf(looks: readonly Look[], { machine, system, history }: Server
   if (silent === undefined) {
     const base = { subject, evidence: [], note: '' };
     return isTold
-      ? { ...base, status: 'known', value: 0, resolution: history.header.observeEveryMs }
+      ? { ...base, status: 'known', value: 0, resolution }
       : { ...base, status: 'unknown', reason };
   }
   const { from, until } = silent;
-  const base = {
-    ...{ subject, evidence: [from.position, until.position] },
-    resolution: history.header.observeEveryMs,
-  };
-  const note = `${at(from)} to ${at(until)}; ${endOf(silent, looks, history)}`;
+  const base = { subject, evidence: [from.position, until.position], resolution };
+  const note = `${at(from)} to ${at(until)}; ${endOf(silent, looks, history)}${listedAs(silent, looks)}`;
   return isTold
     ? { ...base, status: 'known', value: lengthOf(silent), note }
     : { ...base, status: 'censored', atLeast: lengthOf(silent), note: `${note}; ${reason}` };
@@ -109,10 +107,25 @@ function longest(looks: readonly Look[], holds: (look: Look) => boolean): Stretc
 const lengthOf = (stretch: Stretch | undefined): number =>
   stretch === undefined ? 0 : Math.round(stretch.until.t - stretch.from.t);
 
-/** Whether every other system had its full redundancy at a time, by what was last said of it; undefined without any. */
-function wholeness({ events }: History, system: string): ((t: number) => boolean) | undefined {
+/** What its watch says of itself: `through` which system it is asked, and how often. */
+const saidIn = (looks: readonly Look[], word: 'through' | 'pingedEveryMs'): Fact | undefined =>
+  looks.find(({ state }) => word in state)?.state[word];
+
+/**
+ * Whether its broker, or else every other system, had its full redundancy at a time, by what was last said of it;
+ * undefined without any.
+ */
+function wholeness(
+  { events }: History,
+  system: string,
+  broker: Fact | undefined,
+): ((t: number) => boolean) | undefined {
   const others = Map.groupBy(
-    events.of('redundancy').filter((event) => event.system !== system),
+    events
+      .of('redundancy')
+      .filter((event) =>
+        broker === undefined ? event.system !== system : event.system === broker,
+      ),
     (event) => event.system,
   );
   if (others.size === 0) return undefined;
@@ -129,6 +142,16 @@ function endOf({ until }: Stretch, looks: readonly Look[], { events }: History):
   const restarted = looks.some(({ t, reachable }) => t > until.t && t < back.t && !reachable);
   if (restarted) return 'its restart ended that';
   return healed.length > 0 ? 'the end of the harm ended that' : 'it ended by itself';
+}
+
+/** What the product's own list of services said of it meanwhile, where its watch has read one. */
+function listedAs({ from, until }: Stretch, looks: readonly Look[]): string {
+  const said = looks
+    .filter(({ t }) => t >= from.t && t <= until.t)
+    .flatMap(({ state: { listed } }) => listed ?? []);
+  if (said.length === 0) return '';
+  const up = said.filter((state) => state === 'up').length;
+  return `; the list of services said "up" in ${up} of ${said.length} looks`;
 }
 
 /** A server may need a moment after a harm is over. */

@@ -70,6 +70,17 @@ export const twoPrimaries = {
 /** How long a server may answer nobody, though it lives and its broker is whole, in ms. */
 export const deaf = bounds('deaf');
 
+/** At no time does a server run on two hosts. */
+export const twoCopies = {
+  never: { measure: 'two-copies', atMost: 0 } satisfies Expectation,
+};
+
+/** Every server runs from the disk that it began with, wherever it runs. */
+export const noLostDisks: Expectation = { measure: 'lost-disks', atMost: 0 };
+
+/** No token is refused before it expires. */
+export const noRefusedTokens: Expectation = { measure: 'refused-tokens', atMost: 0 };
+
 /** Every cast and fanout that the broker took was carried out by whom it was for. */
 export const nothingVanished: Expectation = { measure: 'vanished-messages', atMost: 0 };
 

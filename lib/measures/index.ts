@@ -10,18 +10,21 @@ import { flicker } from './flicker.ts';
 import { latencyAfter, latencyBefore, latencyDuring } from './latency.ts';
 import { linearizability } from './linearizability.ts';
 import { longestOutage } from './longest-outage.ts';
+import { lostDisks } from './lost-disks.ts';
 import { lostWrites } from './lost-writes.ts';
 import { misrouted } from './misrouted.ts';
 import { operatorLateness } from './operator-lateness.ts';
 import { outOfOrder } from './out-of-order.ts';
 import { outages } from './outages.ts';
 import { phantoms } from './phantoms.ts';
+import { refusedTokens } from './refused-tokens.ts';
 import { rpo } from './rpo.ts';
 import { rtoAll, rtoAny, rtoServers } from './rto.ts';
 import { rtoPerformance } from './rto-performance.ts';
 import { rtoRedundancy } from './rto-redundancy.ts';
 import { staleReads } from './stale-reads.ts';
 import { transactionAnomalies } from './transaction-anomalies.ts';
+import { twoCopies } from './two-copies.ts';
 import { twoPrimaries } from './two-primaries.ts';
 import { unavailability } from './unavailability.ts';
 import { unheardAnswers } from './unheard-answers.ts';
@@ -50,6 +53,9 @@ export const measures: readonly Measure[] = [
   transactionAnomalies,
   bankErrors,
   twoPrimaries,
+  twoCopies,
+  lostDisks,
+  refusedTokens,
   deaf,
   longestOutage,
   outages,

@@ -327,6 +327,19 @@ test.each([
   expect(doubt).toContain("can't be told from");
 });
 
+test.each([
+  ['is proven where clients still heard it', 'everywhere', true],
+  ['is not where nobody did', 'with-others', false],
+] as const)('the power cut of a machine that is cut off %s', async (_, clients, proven) => {
+  const { history } = await runInMemory({
+    schedule: [
+      at(0, partition({ lasts: seconds(8), clients }), machine(1)),
+      at(seconds(2), powerCycle({ offFor: seconds(2) }), machine(1)),
+    ],
+  });
+  expect(history.events.of('injected')[1]?.proofs.every(({ holds }) => holds)).toBe(proven);
+});
+
 test('a rolling fault meets every machine in turn, each healed before the next', async () => {
   const { history, verdict } = await runInMemory({
     schedule: [at(seconds(1), kill({ downFor: seconds(4) }), rolling(all()))],

@@ -31,11 +31,16 @@ export function consoleReport(report: Report, { colour }: ConsoleOptions): strin
   const paint = (kind: VerdictKind, text: string) =>
     colour === 'yes' ? styleText([colours[kind], 'bold'], text, { validateStream: false }) : text;
   const mark = (kind: VerdictKind) => paint(kind, `${symbols[kind]} ${kind}`);
+  // A name is not cut short: `cinder-scheduler,` and a blank on each side.
+  const subjects = verdict.judgements.flatMap(({ finding }) =>
+    formatSubject(finding.subject).split(' '),
+  );
+  const ofWidth = Math.min(22, Math.max(16, ...subjects.map(({ length }) => length + 2)));
   const table = new Table({
     head: ['', 'measure', 'of', 'found', 'expected'],
     style: { head: [], border: [], compact: true },
     wordWrap: true,
-    colWidths: [11, 17, 16, 36, 18],
+    colWidths: [11, 17, ofWidth, 52 - ofWidth, 18],
   });
   const isExpected = verdict.judgements.length > 0;
   table.push(

@@ -2,6 +2,7 @@ import { formatMs } from '../core/duration.ts';
 import type { Finding } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { type BlowFacts, blowsOf } from './blows.ts';
+import { deafClauses } from './deaf-services.ts';
 import { boundOf, findingsOf, worstOf } from './findings.ts';
 import { lossClauses } from './losses.ts';
 import { otherFailures } from './other-failures.ts';
@@ -16,6 +17,7 @@ export function sentenceOf(report: Report): string {
   const clauses = [
     ...awayClauses(report),
     ...redundancyClauses(report),
+    ...deafClauses(report),
     ...lossClauses(report),
     ...otherFailures(report),
   ];

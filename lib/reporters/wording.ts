@@ -67,6 +67,9 @@ const vocabularies: Readonly<Record<string, string>> = {
   block: 'blocks',
   register: 'register operations',
   'list-append': 'transactions',
+  orders: 'orders',
+  guests: 'guests',
+  'held-tokens': 'token checks',
 };
 
 /** What the operations of a vocabulary are called, in the plural. */

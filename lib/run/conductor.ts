@@ -14,7 +14,7 @@ import { capabilitiesFor, checkSchedule } from './check-schedule.ts';
 import { readEveryNode, restartEverything } from './final.ts';
 import { health, steadyAtMostMs, wellForMs } from './health.ts';
 import { startLoading } from './loading.ts';
-import { loadsOf, type PlacedSystem } from './loads.ts';
+import { asLoaded, loadsOf, type PlacedSystem } from './loads.ts';
 import { startObserver } from './observer.ts';
 import { forward } from './order.ts';
 import { startPreparing } from './preparing.ts';
@@ -134,8 +134,9 @@ async function sixPhases(
   ]);
   await allEnded(machines.map((machine) => machine.giveWay(false)));
   const everyMs = timing.observeEveryMs;
+  const watching = { clock, timeline, recorder, everyMs, everybody: machines };
   const observers = systems.map((placed) =>
-    cleanUp.use(startObserver({ clock, timeline, recorder, everyMs, ...placed })),
+    cleanUp.use(startObserver({ ...watching, ...asLoaded(placed, [...workloads, ...idle]) })),
   );
 
   const told = settings.length === 0 ? {} : { settings: [...settings] };

@@ -40,3 +40,10 @@ export function loadsOf(
   });
   return { systems: placed, loads };
 }
+
+/** The system, with the redundancy that it can have under these workloads. */
+export function asLoaded(placed: PlacedSystem, workloads: readonly Workload[]): PlacedSystem {
+  const { name, redundancyWithoutLoad: redundancy } = placed.system;
+  if (redundancy === undefined || workloads.some(({ system }) => system === name)) return placed;
+  return { ...placed, system: { ...placed.system, redundancy } };
+}

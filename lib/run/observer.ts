@@ -13,6 +13,8 @@ export interface ObserverOptions {
   readonly recorder: Recorder;
   readonly system: System;
   readonly machines: readonly Machine[];
+  /** The machines of all systems. */
+  readonly everybody?: readonly Machine[];
   /** From one look at a machine to the next, where it answers within that; ms. */
   readonly everyMs: number;
 }
@@ -97,13 +99,17 @@ export function startObserver(options: ObserverOptions): Observer {
 
   const watchers = machines.map((machine) => ({
     machine,
-    watcher: system.watch(machine, machines),
+    watcher: system.watch(machine, machines, options.everybody),
   }));
   const watching = watchers.map(({ machine, watcher }) => watch(machine.name, watcher));
   return {
     system: system.name,
     latest,
-    fullForMs: () => (reported?.full === true ? clock.now() - reported.since : 0),
+    fullForMs: () => {
+      if (reported?.full !== true) return 0;
+      // Where looks are seldom, the recording must not end before one of them has shown it.
+      return (system.looksApartMs === undefined ? clock.now() : reported.saidAt) - reported.since;
+    },
     detail: () => reported?.detail,
     [Symbol.asyncDispose]: async () => {
       stopping.abort();

@@ -42,3 +42,25 @@ test('what is long over is not told', async () => {
   expect(await errorsOf((id) => (id < 10 ? noAnswer : refused))).toEqual(['a standby']);
   expect(await errorsOf(() => ({ type: 'ok', machine: 'toy-1' }))).toEqual([]);
 });
+
+test('the silence between two seldom probes that fail is no good time', async () => {
+  const clock = virtualClock();
+  const client = {
+    invoke: async (): Promise<Outcome> =>
+      clock.now() < mendedAt ? refused : { type: 'ok', machine: 'a' },
+    [Symbol.asyncDispose]: async () => undefined,
+  };
+  const mendedAt = clock.now() + 15_000;
+  await clock.run(async () => {
+    await using operator = startOperator({
+      ...{ clock, timeline: startTimeline(clock), machines: [] },
+      vocabulary: { prepare: async () => undefined, open: () => client },
+      recorder: { record: () => undefined },
+      workload: set({ on: 'toy', ratePerSecond: 0.1 }),
+    });
+    await clock.sleep(19_000);
+    expect(operator.goodForMs()).toBe(0);
+    await clock.sleep(16_000);
+    expect(operator.goodForMs()).toBe(5_000);
+  });
+});

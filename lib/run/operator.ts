@@ -5,6 +5,9 @@ import type { Client, Vocabulary } from '../core/system.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { Workload } from '../core/workload.ts';
 
+/** Probes that are further apart don't fit into the margin with which a recovery is waited for (health.ts). */
+const SELDOM_MS = 1_000;
+
 export interface OperatorOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
@@ -102,7 +105,9 @@ export function startOperator(options: OperatorOptions): Operator {
       const [oldest] = underWay.values();
       const now = clock.now();
       if (oldest !== undefined && now - oldest.due > deadlineMs) return 0;
-      return now - notGoodAt;
+      if (intervalMs <= SELDOM_MS) return now - notGoodAt;
+      // Silence between two probes is no good answer: only the time from the first good one to the last counts.
+      return Math.max(0, (oldest?.due ?? now) - notGoodAt - 2 * intervalMs);
     },
     lastErrors: () => {
       const told = [errors.get('info'), errors.get('fail')].filter((one) => one !== undefined);

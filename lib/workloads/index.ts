@@ -3,9 +3,12 @@ import type { Workload } from '../core/workload.ts';
 import { bank } from './bank.ts';
 import { block } from './block.ts';
 import { cache } from './cache.ts';
+import { guests } from './guests.ts';
+import { heldTokens } from './held-tokens.ts';
 import { listAppend } from './list-append.ts';
 import { logins } from './logins.ts';
 import { objects } from './objects.ts';
+import { images, ports, servers, volumes } from './orders.ts';
 import { projects } from './projects.ts';
 import { queue } from './queue.ts';
 import { register } from './register.ts';
@@ -20,15 +23,21 @@ export const workloads: readonly Recipe<Workload>[] = [
   bank,
   block,
   cache,
+  guests,
+  heldTokens,
+  images,
   listAppend,
   logins,
   objects,
+  ports,
   projects,
   queue,
   register,
   requests,
   rpc,
+  servers,
   set,
   tcp,
   tokens,
+  volumes,
 ].map(({ recipe }) => recipe);

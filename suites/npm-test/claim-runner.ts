@@ -8,7 +8,7 @@ import type { Turns } from './turns.ts';
 import { usualMs } from './usual-duration.ts';
 
 /** Suites whose clusters need the whole machine. */
-const ALONE = ['control-plane'];
+const ALONE = ['control-plane', 'compute-host', 'openstack', 'openstack-hosts', 'openstack-keys'];
 /** Suites whose nodes take little processor time to start, unlike RabbitMQ's and Ceph's. */
 const LIGHT = ['edge', 'etcd', 'galera', 'galera-power', 'ledger', 'memcached', 'redis'];
 

@@ -3,6 +3,7 @@ import type { Account, Count, Question } from './account.ts';
 import { block } from './block.ts';
 import { cache } from './cache.ts';
 import { objects } from './objects.ts';
+import { orders } from './orders.ts';
 import { queue } from './queue.ts';
 import { requests } from './requests.ts';
 import { rpc } from './rpc.ts';
@@ -10,7 +11,17 @@ import { set } from './set.ts';
 import { tcp } from './tcp.ts';
 
 /** Every account. A new vocabulary is a file beside this one, and a name in this list. */
-const accounts: readonly Account[] = [set, queue, objects, block, requests, cache, tcp, rpc];
+const accounts: readonly Account[] = [
+  set,
+  queue,
+  objects,
+  block,
+  requests,
+  cache,
+  tcp,
+  rpc,
+  orders,
+];
 
 /** What each workload answers whose vocabulary knows the question. */
 export function answersOf(

@@ -2,6 +2,7 @@ import type { Report } from '../../core/report.ts';
 import { symbols } from '../format.ts';
 import { readAssets } from './assets.ts';
 import { blowSection } from './blow-section.ts';
+import { deafSection } from './deaf-section.ts';
 import { documentOf } from './document.ts';
 import { evidence } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
@@ -21,7 +22,7 @@ export function htmlReport(report: Report): string {
     ...readAssets(),
     title: `${symbols[kind]} ${kind}: ${header.title} (seed ${header.seed})`,
     body: html`${summary(report)}
-${servicesSection(report)}
+${servicesSection(report)}${deafSection(report)}
 ${evidence(report)}
 ${timelineSection(data)}
 ${expectations(report)}

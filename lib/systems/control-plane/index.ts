@@ -1,6 +1,4 @@
-import { z } from 'zod';
 import { UsageError } from '../../core/errors.ts';
-import { folders } from '../../core/folder-schema.ts';
 import type { Host } from '../../core/machine.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { profileLayers } from '../../core/profile.ts';
@@ -15,44 +13,14 @@ import { keystone } from '../keystone/index.ts';
 import { API_PORT } from '../keystone/names.ts';
 import { memcached } from '../memcached/index.ts';
 import { MEMCACHED_PORT } from '../memcached/port.ts';
+import { OPENSTACK, openstack } from '../openstack/index.ts';
 import { rabbitmq } from '../rabbitmq/index.ts';
 import { redisSentinel } from '../redis/index.ts';
+import { ground } from './ground.ts';
+import { type ControlPlaneOptions, optionsSchema } from './options.ts';
+import { withRetries } from './with-retries.ts';
 
-const optionsSchema = z.strictObject({
-  controllers: z
-    .literal(3)
-    .exactOptional()
-    .describe(
-      'Machines, each with every service of the control plane. The images hold clusters of three.',
-    ),
-  storage: z
-    .enum(['ceph', 'none'])
-    .exactOptional()
-    .describe('Three machines beside them that keep objects and blocks, and one of their clients.'),
-  profile: z
-    .string()
-    .optional()
-    .describe('A folder of fixtures/profiles whose files come on top: kolla, hardened.'),
-  overlays: z
-    .record(z.string(), folders)
-    .exactOptional()
-    .describe('Folders whose files come on top of those, by system.'),
-  database: z
-    .enum(['virtual-address', 'each-node'])
-    .exactOptional()
-    .describe('How clients reach the database: through HAProxy, or directly.'),
-  preempt: z
-    .boolean()
-    .exactOptional()
-    .describe('Whether the first controller takes the addresses back when it returns.'),
-});
-
-/**
- * `preempt` is no by default: an address that goes back is a second outage, at the worst of times, as the
- * services of the first controller are just starting; and whoever on the machine that gives them up has a
- * connection to such an address waits on it for ever.
- */
-export type ControlPlaneOptions = z.output<typeof optionsSchema>;
+export type { ControlPlaneOptions };
 
 /**
  * The control plane of a cloud: machines that each run MariaDB with Galera, RabbitMQ, Redis with
@@ -68,16 +36,33 @@ export const controlPlane = recipe({
 function controllersTogether({
   controllers = 3,
   storage = 'none',
+  services = 'keystone',
   profile,
   overlays = {},
   database = 'virtual-address',
   preempt = false,
+  instanceHa = 'none',
+  synRetries,
+  tcpRetries2,
+  ...rotation
 }: ControlPlaneOptions): Topology {
   assertControllers(controllers);
+  if (instanceHa !== 'none' && services !== 'all') {
+    throw new UsageError(
+      `controlPlane instanceHa: ${instanceHa} needs Nova, and there is Keystone alone`,
+      {
+        hint: "Add services: 'all'.",
+      },
+    );
+  }
   const layers = (system: string): readonly string[] => [
     ...profileLayers(profile, system),
     ...(overlays[system] ?? []),
   ];
+  const cloud =
+    services === 'all'
+      ? [openstack({ controllers, overlays: layers(OPENSTACK), ground, instanceHa })]
+      : [];
   const controllersAlone = together(
     { name: 'control-plane', machine: 'controller' },
     after(
@@ -94,6 +79,7 @@ function controllersTogether({
     after(
       ['galera', 'memcached'],
       keystone({
+        ...rotation,
         overlays: layers('keystone'),
         database: (self) => virtualAddress(self, 'database'),
         memcached: (_, all) => all.map(({ address }) => `${address}:${MEMCACHED_PORT}`),
@@ -107,13 +93,27 @@ function controllersTogether({
       edge({
         addresses: ['business', 'database'],
         preempt,
-        overlays: [fixtureFolder('control-plane'), ...layers('edge')],
+        overlays: [
+          fixtureFolder('control-plane'),
+          ...cloud.flatMap(({ proxies }) => proxies.folders),
+          ...layers('edge'),
+        ],
+        later: cloud.flatMap(({ proxies }) => proxies.names),
       }),
     ),
+    ...cloud.map(({ onControllers }) => onControllers),
   );
   const settings = { ...controllersAlone.settings, ...(profile === undefined ? {} : { profile }) };
   const plane = { ...controllersAlone, settings };
-  return storage === 'none' ? plane : beside(plane.name, plane, after([], ceph()));
+  const others = [
+    ...cloud.map(({ elsewhere }) => elsewhere),
+    ...(storage === 'none' ? [] : [after([], ceph())]),
+  ];
+  const whole =
+    others.length === 0
+      ? plane
+      : beside(cloud.length === 0 ? plane.name : OPENSTACK, plane, ...others);
+  return withRetries(whole, { tcp_syn_retries: synRetries, tcp_retries2: tcpRetries2 });
 }
 
 /** Where users log in. */

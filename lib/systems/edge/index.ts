@@ -35,7 +35,13 @@ const optionsSchema = z.strictObject({
   overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
 });
 
-export type EdgeOptions = z.output<typeof optionsSchema>;
+/** What no file can say. */
+interface Further {
+  /** Backends of HAProxy whose servers start only when the edge stands: it is formed without them. */
+  readonly later: readonly string[];
+}
+
+export type EdgeOptions = z.output<typeof optionsSchema> & Partial<Further>;
 
 const SERVERS_OF_FIXTURES = 3;
 
@@ -49,11 +55,13 @@ function edgeMachines({
   addresses = ['business'],
   config,
   overlays = [],
+  later = [],
 }: EdgeOptions): Topology {
   assertMachines(machines, config);
   const files = config ?? fixtureFolder(EDGE);
   assertFiles(files);
   const watch: System['watch'] = (machine, all) => watchEdge(machine, all, addresses);
+  const atFirst: System['watch'] = (machine, all) => watchEdge(machine, all, addresses, later);
   const redundancy: System['redundancy'] = (seen) => edgeRedundancy(seen, addresses);
   const layers = [...(balance === 'tcp' ? [fixtureFolder('variants/edge-tcp')] : []), ...overlays];
   return {
@@ -78,7 +86,7 @@ function edgeMachines({
     systems: [
       {
         name: EDGE,
-        form: (placed, options) => formEdge(placed, { watch, redundancy }, options),
+        form: (placed, options) => formEdge(placed, { watch: atFirst, redundancy }, options),
         stop: stopEdge,
         watch,
         redundancy,

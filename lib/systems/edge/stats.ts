@@ -7,8 +7,8 @@ export interface BackendServer {
 
 const SUMMARIES = ['FRONTEND', 'BACKEND'];
 
-/** The servers in HAProxy's statistics in CSV. Rejects what are no statistics. */
-export function serversIn(csv: string): readonly BackendServer[] {
+/** The servers in HAProxy's statistics in CSV, but those of some backends. Rejects what are no statistics. */
+export function serversIn(csv: string, except: readonly string[] = []): readonly BackendServer[] {
   const [head = '', ...rows] = csv.trim().split('\n');
   const columns = head.replace(/^# /, '').split(',');
   const nameAt = columns.indexOf('svname');
@@ -18,6 +18,7 @@ export function serversIn(csv: string): readonly BackendServer[] {
   }
   return rows
     .map((row) => row.split(','))
+    .filter(([backend = '']) => !except.includes(backend))
     .map((values) => ({ name: values[nameAt] ?? '', status: values[statusAt] ?? '' }))
     .filter(({ name }) => !SUMMARIES.includes(name));
 }

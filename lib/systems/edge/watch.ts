@@ -17,6 +17,7 @@ export function watchEdge(
   machine: Machine,
   all: readonly Machine[],
   addresses: readonly VirtualAddress[],
+  exceptBackends: readonly string[] = [],
 ): Watcher {
   const holds = addresses.map((which) => ({ which, hold: watchHold(machine, all, which) }));
   const agent = keptConnection();
@@ -28,7 +29,9 @@ export function watchEdge(
   return {
     observe: async () => {
       const [servers, keepalived] = await Promise.all([
-        ask(STATS_PORT, '/stats;csv', serversIn).catch(() => undefined),
+        ask(STATS_PORT, '/stats;csv', (csv) => serversIn(csv, exceptBackends)).catch(
+          () => undefined,
+        ),
         Promise.all(
           addresses.map((which) => ask(STATE_PORT, statePage(which), (body) => body.trim())),
         ).catch(() => undefined),

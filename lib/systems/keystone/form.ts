@@ -6,11 +6,11 @@ import {
   stopIfRunning,
   untilRedundant,
 } from '../../core/forming.ts';
+import { lastException } from '../../core/last-exception.ts';
 import type { Machine } from '../../core/machine.ts';
 import { assertRunning, complaintIn, logName } from '../../core/running.ts';
 import type { Service } from '../../core/service.ts';
 import type { FormOptions, Observation, Redundancy } from '../../core/system.ts';
-import { lastException } from './last-exception.ts';
 import { KEYSTONE } from './names.ts';
 import { keystoneRedundancy } from './redundancy.ts';
 import { warmUp } from './warm.ts';

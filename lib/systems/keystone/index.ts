@@ -7,6 +7,8 @@ import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { recipe } from '../../core/recipe.ts';
 import type { Topology } from '../../core/topology.ts';
 import { formKeystone, stopKeystone } from './form.ts';
+import { keystoneHeldTokens } from './held-tokens.ts';
+import { keyRotationOptions } from './key-rotation.ts';
 import { KEYSTONE } from './names.ts';
 import { keystonePlan } from './plan.ts';
 import { keystoneProjects } from './projects.ts';
@@ -18,6 +20,7 @@ const optionsSchema = z.strictObject({
   nodes: z.int().exactOptional().describe('How many machines run one.'),
   config: folder.optional().describe('Folder with keystone.conf and uwsgi.ini.'),
   overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
+  ...keyRotationOptions.shape,
 });
 
 /** What no file can say. */
@@ -48,15 +51,18 @@ function keystones({
   memcached = () => [],
   endpoints = (machines) => machines.map(({ address }) => address),
   copy = ({ address }) => address,
+  ...rotation
 }: KeystoneOptions): Topology {
   assertNodes(nodes);
   const files = config ?? fixtureFolder(KEYSTONE);
   return {
     name: KEYSTONE,
-    settings: { nodes, config: [files, ...overlays].map(fromHere).join(' + ') },
+    settings: { nodes, ...rotation, config: [files, ...overlays].map(fromHere).join(' + ') },
     machines: Array.from({ length: nodes }, (_, index) => ({
       name: `${KEYSTONE}-${index + 1}`,
-      services: [keystonePlan({ config: files, overlays, database, memcached, number: index + 1 })],
+      services: [
+        keystonePlan({ config: files, overlays, database, memcached, number: index + 1, rotation }),
+      ],
     })),
     systems: [
       {
@@ -68,6 +74,7 @@ function keystones({
         redundancy: keystoneRedundancy,
         vocabularies: {
           set: keystoneProjects({ endpoints, copy }),
+          'held-tokens': keystoneHeldTokens(endpoints),
           requests: keystoneTokens({ endpoints }),
         },
       },

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { UsageError } from '../../core/errors.ts';
 import type { Host } from '../../core/machine.ts';
 import type { ServicePlan } from '../../core/topology.ts';
+import { type KeyRotation, keyEnvironment } from './key-rotation.ts';
 import { API_PORT, databaseAccount, KEYSTONE } from './names.ts';
 
 export interface KeystonePlanOptions {
@@ -15,6 +16,7 @@ export interface KeystonePlanOptions {
   readonly memcached: (self: Host, all: readonly Host[]) => readonly string[];
   /** Which node this is, counted from 1: the first fills an empty database. */
   readonly number: number;
+  readonly rotation: KeyRotation;
 }
 
 const FILES = ['keystone.conf', 'uwsgi.ini'];
@@ -26,8 +28,10 @@ export function keystonePlan({
   database,
   memcached,
   number,
+  rotation,
 }: KeystonePlanOptions): ServicePlan {
   assertFiles(config);
+  const keysOf = keyEnvironment(rotation);
   const { user, password, database: schema } = databaseAccount;
   return {
     name: KEYSTONE,
@@ -38,6 +42,7 @@ export function keystonePlan({
       KEYSTONE_ADDRESS: self.address,
       KEYSTONE_SEEDS: number === 1 ? 'yes' : 'no',
       OS_DATABASE__CONNECTION: `mysql+pymysql://${user}:${password}@${database(self, all)}/${schema}`,
+      ...keysOf(self),
       ...cacheAt(memcached(self, all)),
     }),
     config: { folder: config, overlays, target: '/etc/keystone' },

@@ -1,10 +1,7 @@
 import { z } from 'zod';
-import { monotonicClock } from '../../core/clock.ts';
-import { askGateway, type Question } from '../../core/gateway.ts';
-import { type Conversation, converse } from '../../core/json-conversation.ts';
+import { type GatewayLine, openGatewayLine } from '../../core/gateway-line.ts';
 import type { Host, Machine } from '../../core/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
-import { within } from '../../core/within.ts';
 import { CALLERS, LINES_PORT } from './names.ts';
 
 /** Who has not said what he is within this counts as unreachable. */
@@ -70,33 +67,7 @@ export function answersOf(server: string, pongs: Pongs | undefined): boolean | n
 const isFresh = (secondsAgo: number | null): boolean =>
   secondsAgo !== null && secondsAgo < SILENT_AFTER_S;
 
-/** A connection that is kept for as long as it answers in time. */
-function openLine(host: Host) {
-  let conversation: Conversation | undefined;
-  const close = (): void => {
-    conversation?.close();
-    conversation = undefined;
-  };
-  const connected = async (): Promise<Conversation> => {
-    if (conversation === undefined || conversation.closed) {
-      conversation = await converse(host, LINES_PORT, ANSWER_WITHIN_MS);
-    }
-    return conversation;
-  };
-  return {
-    close,
-    /** Undefined where there is no answer in time. */
-    ask: async <T>(question: Question, answer: z.ZodType<T>): Promise<T | undefined> => {
-      const asking = connected().then((line) => askGateway(line, question, answer));
-      const found = await within(monotonicClock, ANSWER_WITHIN_MS, asking).catch(
-        () => 'late' as const,
-      );
-      if (found !== 'late') return found.value;
-      close();
-      return undefined;
-    },
-  };
-}
+const openLine = (host: Host): GatewayLine => openGatewayLine(host, LINES_PORT, ANSWER_WITHIN_MS);
 
 /** Full: whoever is called by name answers, and the callers are there to tell. */
 export function messagingRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {

@@ -7,7 +7,7 @@ import { recipe } from '../../core/recipe.ts';
 import type { Topology } from '../../core/topology.ts';
 import { copiesOf, type Durability, mirrorPolicy } from './durability.ts';
 import { durabilityFor } from './durability-for.ts';
-import { formRabbitmq, stopRabbitmq } from './form.ts';
+import { areOneCluster, formRabbitmq, stopRabbitmq } from './form.ts';
 import { rabbitmqPlan } from './plan.ts';
 import { nodeHost, RABBITMQ } from './port.ts';
 import { rabbitmqQueue } from './queue.ts';
@@ -86,6 +86,7 @@ function queueCluster({
         stop: stopRabbitmq,
         watch: watchRabbitmq,
         redundancy: rabbitmqRedundancy(copiesOf(durability, nodes)),
+        redundancyWithoutLoad: areOneCluster,
         vocabularies: { queue: rabbitmqQueue(durability) },
       },
     ],

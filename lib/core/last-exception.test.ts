@@ -19,3 +19,8 @@ test.each([
   expect(lastException([...lines, ...ofUwsgi])).toBe(cause);
   expect(lastException([...lines.slice(0, 3), ...ofUwsgi])).toBeUndefined();
 });
+
+test('an exception of a module need not be called one', () => {
+  const last = 'openstack.exceptions.NotSupported: The placement service has no versions.';
+  expect(lastException([cause, last])).toBe(last);
+});

@@ -1,0 +1,43 @@
+import { join } from 'node:path';
+import { assertFewFiles, assertFolderSize, readConfig } from '../core/config-texts.ts';
+import { UsageError } from '../core/errors.ts';
+import type { ServiceConfig } from '../core/topology.ts';
+import { pathsIn } from './paths-in.ts';
+import { readableFiles } from './readable-files.ts';
+
+export interface ReadByName {
+  /** By their paths in the folder, as plain text however they were saved. */
+  readonly texts: ReadonlyMap<string, string>;
+  readonly passedOver: readonly string[];
+}
+
+/**
+ * The files of a folder that a product without a reader takes.
+ *
+ * @throws UsageError where it takes none: the run would test nothing of the operator's
+ */
+export function readByName(
+  system: string,
+  folder: string,
+  reads: NonNullable<ServiceConfig['reads']>,
+): ReadByName {
+  const paths = pathsIn('--config', folder);
+  const taken = paths.filter((path) => reads.paths.test(path));
+  if (taken.length === 0) {
+    const found = paths.slice(0, 5).join(', ');
+    throw new UsageError(
+      `--config ${system}: expected a file that it reads in ${folder}, found ${found}`,
+      {
+        hint: `It reads ${reads.inWords}.`,
+      },
+    );
+  }
+  assertFewFiles(folder, taken);
+  assertFolderSize(folder, taken);
+  return {
+    texts: new Map(
+      readableFiles(folder, taken, paths).map((path) => [path, readConfig(join(folder, path))]),
+    ),
+    passedOver: paths.filter((path) => !taken.includes(path)),
+  };
+}

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { duplicates } from '../duplicates.ts';
+import {
+  finalReadEvents,
+  historyOfLoad,
+  type LiteralOperation,
+  operationEvents,
+} from '../literal-history.ts';
+import { lostWrites } from '../lost-writes.ts';
+import { phantoms } from '../phantoms.ts';
+
+const order = { f: 'order', value: 0 };
+const done = { ...order, answer: { acceptedAfterMs: 5 } };
+const accepted = { ...done, type: 'info' } as const;
+
+const read = (pass: 'live' | 'restarted', states: string[] | undefined) =>
+  states === undefined
+    ? []
+    : finalReadEvents(
+        { a: states.map((state) => [0, state]) },
+        { workload: 'load', passes: [pass] },
+      );
+
+const history = (one: LiteralOperation, live: string[], restarted?: string[]) =>
+  historyOfLoad('orders', [
+    ...operationEvents([one]),
+    ...read('live', live),
+    ...read('restarted', restarted),
+  ]);
+
+test.each([
+  ['done', done, ['done'], ['done'], 0, 'of 1 accepted'],
+  ['done late', accepted, ['done'], ['done'], 0, 'of 1 accepted'],
+  ['in BUILD for ever', accepted, ['BUILD'], ['BUILD'], 1, 'of 1 accepted; 1 BUILD'],
+  ['given up', accepted, ['BUILD'], ['ERROR'], 1, 'of 1 accepted; 1 BUILD, then ERROR'],
+  ['done, and gone', done, ['done'], [], 1, 'of 1 accepted; 1 not listed'],
+  [
+    'done by the restart',
+    accepted,
+    ['BUILD'],
+    ['done'],
+    0,
+    'of 1 accepted; 1 more not done before the restart',
+  ],
+  ['never accepted', { ...order, type: 'info' as const }, ['BUILD'], ['BUILD'], 0, 'of 0 accepted'],
+])('an order that is %s', (_, one, live, restarted, value, note) => {
+  expect(lostWrites.of(history(one, live, restarted))).toMatchObject([
+    { status: 'known', value, note },
+  ]);
+});
+
+test('without the last read, what is under way is neither lost nor safe', () => {
+  expect(lostWrites.of(history(accepted, ['BUILD']))).toMatchObject([{ status: 'unknown' }]);
+});
+
+test('what is done though it was refused is a phantom, and the record of a failure is none', () => {
+  const refused = { ...order, type: 'fail' } as const;
+  expect(phantoms.of(history(refused, ['done'], ['done']))).toMatchObject([{ value: 1 }]);
+  expect(phantoms.of(history(refused, ['queued'], ['queued']))).toMatchObject([{ value: 0 }]);
+});
+
+test('two things for one order are a duplicate', () => {
+  expect(duplicates.of(history(done, ['done', 'done'], ['done', 'done']))).toMatchObject([
+    { value: 1 },
+  ]);
+});

@@ -1,0 +1,76 @@
+import { formatMs } from '../core/duration.ts';
+import type { History } from '../core/history.ts';
+import type { Measure } from '../core/measure.ts';
+import { ofVisits, type Visit } from './visits.ts';
+import type { Checked } from './vocabulary.ts';
+
+/**
+ * Servers that ran on two hosts in one visit: both copies write to one volume, or answer at one address. A host that
+ * is silent may still run what it ran last, unless it is proven to have lost its power since.
+ */
+export const twoCopies: Measure = {
+  name: 'two-copies',
+  unit: 'count',
+  kind: 'safety',
+  meaning: 'servers that ran on two hosts at one time',
+  of: (history) => ofVisits(history, (visits) => check(visits, history)),
+};
+
+function check(visits: readonly Visit[], history: History): Checked {
+  const twice = visits.flatMap((visit) =>
+    [...Map.groupBy(visit.running, ({ name }) => name)]
+      .filter(([, copies]) => copies.length > 1)
+      .map(([name, copies]) => ({
+        name,
+        visit,
+        hosts: copies.map(({ host }) => host).join(' and '),
+      })),
+  );
+  const reason = twice.length === 0 ? hiddenCopy(visits, history) : undefined;
+  if (reason !== undefined) return { status: 'unknown', reason };
+  const notes = [...Map.groupBy(twice, ({ name }) => name)].map(([name, seen]) => {
+    const times = seen.map(({ visit }) => visit.due);
+    const forMs = Math.max(...times) - Math.min(...times);
+    const end = seen.at(-1)?.visit === visits.at(-1) ? ', and still at the end' : '';
+    return `${name} on ${seen[0]?.hosts} for ${formatMs(forMs)}${end}`;
+  });
+  return {
+    status: 'known',
+    value: notes.length,
+    ids: twice.map(({ visit }) => visit.id),
+    note: notes.join('; '),
+  };
+}
+
+/** In words, a server that ran elsewhere while its last host was silent, and had its power. */
+function hiddenCopy(visits: readonly Visit[], history: History): string | undefined {
+  const cuts = powerCuts(history);
+  const lastSeen = new Map<string, { name: string; host: string; at: number }>();
+  for (const { running, silent, due, settledAt } of visits) {
+    for (const [key, { name, host, at }] of lastSeen) {
+      const isCut = cuts.some(({ machine, t }) => machine === host && t >= at && t <= settledAt);
+      if (isCut || !silent.includes(host)) lastSeen.delete(key);
+      else if (running.some((guest) => guest.name === name)) {
+        return `${name} ran elsewhere while ${host}, which had it, did not answer`;
+      }
+    }
+    for (const { name, host } of running) lastSeen.set(`${name} ${host}`, { name, host, at: due });
+  }
+  return undefined;
+}
+
+const powerCuts = ({ events }: History) =>
+  events
+    .of('blow')
+    .filter(({ fault }) => fault === 'power-cycle' || fault === 'reboot')
+    .flatMap(({ index, step, machines }) =>
+      events
+        .of('injected')
+        .filter(
+          (one) =>
+            one.index === index && one.step === step && one.proofs.every(({ holds }) => holds),
+        )
+        .flatMap(({ t, uncertaintyMs }) =>
+          machines.map((machine) => ({ machine, t: t + uncertaintyMs })),
+        ),
+    );

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import type { HistoryEvent } from '../core/history.ts';
+import { blowAt, historyOfLoad, operationEvents } from './literal-history.ts';
+import { lostDisks } from './lost-disks.ts';
+import { twoCopies } from './two-copies.ts';
+
+const on = (host: string, disk = 'volume 1') => ({ name: 'guest', host, disk });
+const visit = (running: ReturnType<typeof on>[], ...silent: string[]) => ({
+  f: 'visit',
+  value: null,
+  answer: { running, silent },
+});
+const history = (visits: ReturnType<typeof visit>[], ...more: HistoryEvent[]) =>
+  historyOfLoad('guests', [...operationEvents(visits), ...more]);
+
+const moved = [visit([on('a')]), visit([], 'a'), visit([on('b')], 'a'), visit([on('b')])];
+const powerCut = (t: number, machine = 'a'): HistoryEvent[] => [
+  {
+    t,
+    type: 'blow',
+    index: 0,
+    fault: 'power-cycle',
+    settings: {},
+    target: '',
+    machines: [machine],
+  },
+  blowAt(t),
+];
+
+test('a server that two hosts run in one visit has two copies', () => {
+  const both = visit([on('a'), on('b')]);
+  expect(twoCopies.of(history([visit([on('a')]), both, both]))).toMatchObject([
+    { status: 'known', value: 1, note: 'guest on a and b for 100 ms, and still at the end' },
+  ]);
+});
+
+test('one that moves after its host has lost power has one', () => {
+  expect(twoCopies.of(history(moved, ...powerCut(150)))).toMatchObject([
+    { status: 'known', value: 0 },
+  ]);
+});
+
+test.each([
+  ['has its power', []],
+  ['loses it too late', powerCut(250)],
+  ['is not the one that loses it', powerCut(150, 'c')],
+])('a silent host that %s may hide a copy', (_, events) => {
+  expect(twoCopies.of(history(moved, ...events))).toMatchObject([
+    { status: 'unknown', reason: 'guest ran elsewhere while a, which had it, did not answer' },
+  ]);
+});
+
+test('a disk is lost where the server runs from another one, and not where it only moves', () => {
+  expect(lostDisks.of(history(moved))).toMatchObject([{ status: 'known', value: 0 }]);
+  expect(lostDisks.of(history([visit([on('a', 'x')]), visit([on('b', 'y')])]))).toMatchObject([
+    { status: 'known', value: 1, note: 'of 1 servers; guest had x, then y' },
+  ]);
+});
+
+test('of a server that never ran, or not again, nothing is known', () => {
+  expect(lostDisks.of(history(moved.slice(0, 2)))).toMatchObject([{ status: 'unknown' }]);
+  expect(twoCopies.of(history([visit([], 'a')]))).toMatchObject([{ status: 'unknown' }]);
+});

@@ -1,0 +1,33 @@
+import { z } from 'zod';
+import type { History } from '../core/history.ts';
+import type { Finding } from '../core/measure.ts';
+import type { Probe } from './probes.ts';
+import { type Checked, ofVocabulary } from './vocabulary.ts';
+
+const answerSchema = z.object({
+  running: z.array(z.object({ name: z.string(), host: z.string(), disk: z.string() })),
+  silent: z.array(z.string()),
+});
+
+/** The vocabulary `guests`: all hosts are asked at once which servers they run. */
+const visitSchema = z.object({
+  f: z.literal('visit'),
+  value: z.null(),
+  answer: answerSchema.optional(),
+});
+
+export type Visit = z.infer<typeof answerSchema> & Pick<Probe, 'id' | 'due' | 'settledAt'>;
+
+/** A finding for each workload of guests, from its visits in their order. */
+export const ofVisits = (
+  history: History,
+  check: (visits: readonly Visit[]) => Checked,
+): readonly Finding[] =>
+  ofVocabulary(history, 'guests', visitSchema, (spoken) => {
+    const visits = spoken.flatMap(({ probe: { id, due, settledAt }, operation: { answer } }) =>
+      answer === undefined ? [] : [{ ...answer, id, due, settledAt }],
+    );
+    return visits.some(({ running }) => running.length > 0)
+      ? check(visits)
+      : { status: 'unknown', reason: 'no server was ever seen running' };
+  });

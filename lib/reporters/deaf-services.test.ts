@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { deafClauses } from './deaf-services.ts';
+import { known, literalReport } from './literal-report.ts';
+
+const of = (machine: string, ms: number) => ({
+  ...known(ms),
+  subject: { system: 'nova-compute', machine },
+});
+
+test('the sentence names who went deaf, the longest first, and nobody else', () => {
+  const deaf = [of('a', 0), of('b', 4_000), of('c', 61_000)];
+  expect(deafClauses(literalReport({ findings: { deaf } }))).toEqual([
+    'nova-compute on c (61.00 s), nova-compute on b (4.00 s) went deaf',
+  ]);
+  expect(deafClauses(literalReport({ findings: { deaf: [of('a', 0)] } }))).toEqual([]);
+});

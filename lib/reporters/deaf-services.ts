@@ -1,0 +1,22 @@
+import { formatMs } from '../core/duration.ts';
+import type { Finding } from '../core/measure.ts';
+import type { Report } from '../core/report.ts';
+import { shortList } from '../core/short-list.ts';
+import { findingsOf } from './findings.ts';
+
+/** `nova-compute on compute-1`. */
+export const whoIs = ({ subject }: Finding): string => `${subject.system} on ${subject.machine}`;
+
+/** Those that were deaf, for the sentence of a report: a service behind an API has no workload that would name it. */
+export function deafClauses(report: Report): readonly string[] {
+  const deaf = findingsOf(report, 'deaf')
+    .flatMap((finding) =>
+      finding.status === 'unknown'
+        ? []
+        : { who: whoIs(finding), ms: finding.status === 'known' ? finding.value : finding.atLeast },
+    )
+    .filter(({ ms }) => ms > 0)
+    .toSorted((one, other) => other.ms - one.ms)
+    .map(({ who, ms }) => `${who} (${formatMs(ms)})`);
+  return deaf.length === 0 ? [] : [`${shortList(deaf, 3)} went deaf`];
+}

@@ -1,0 +1,40 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Finding } from '../../core/measure.ts';
+import type { Report } from '../../core/report.ts';
+import { whoIs } from '../deaf-services.ts';
+import { asJudged } from '../findings.ts';
+import { formatFinding } from '../format.ts';
+import { type Html, html } from './markup.ts';
+import { lengthOf, markOf } from './service-cells.ts';
+
+/** One row for each process that is pinged through the broker; nothing where there is none. */
+export function deafSection(report: Report): Html | undefined {
+  const found = report.measurements.find(({ measure }) => measure.name === 'deaf');
+  if (found === undefined || found.findings.length === 0) return undefined;
+  const { measure, findings } = found;
+  const rows = findings
+    .toSorted(
+      (one, other) => lengthOf(other) - lengthOf(one) || whoIs(one).localeCompare(whoIs(other)),
+    )
+    .map(
+      (finding) => html`<tr><th scope="row">${whoIs(finding)}</th>
+<td data-head="Deaf for">${markOf(verdictOf(finding, report))}<b>${finding.status === 'unknown' ? 'unknown' : formatFinding(measure, asJudged(report, measure, finding))}</b></td>
+<td data-head="What was seen">${finding.status === 'unknown' ? finding.reason : finding.note}</td></tr>`,
+    );
+  return html`<section id="deaf"><h2>Who went deaf</h2>
+<table class="services">
+<thead><tr><th scope="col">Process</th><th scope="col">Deaf for</th><th scope="col">What was seen</th></tr></thead>
+<tbody>${rows}</tbody></table>
+<p class="hint soft">Deaf: the process lived, the broker was whole and carried the answers of others, and this one answered no ping.</p>
+</section>`;
+}
+
+function verdictOf({ subject }: Finding, { verdict }: Report) {
+  const own = verdict.judgements.filter(
+    ({ measure, finding }) =>
+      measure.name === 'deaf' && isDeepStrictEqual(finding.subject, subject),
+  );
+  return (['fail', 'unknown', 'pass'] as const).find((kind) =>
+    own.some((one) => one.verdict === kind),
+  );
+}

@@ -1,0 +1,72 @@
+import { Agent } from 'node:http';
+import { z } from 'zod';
+import { askHttp, type HttpAnswer, type HttpRequest } from '../../core/http.ts';
+import type { Host } from '../../core/machine.ts';
+import type { Client, LaneOptions, Outcome, Vocabulary } from '../../core/system.ts';
+import { endpointAt } from './address.ts';
+import { classifyAnswer, classifyError, isKeystones } from './errors.ts';
+import { API_PORT, HARNESS_USER, KEYSTONE } from './names.ts';
+import { logIn } from './token.ts';
+
+/** Fernet counts whole seconds. */
+const ROUNDING_MS = 2_000;
+
+const issuedSchema = z.object({
+  token: z.object({ issued_at: z.coerce.date(), expires_at: z.coerce.date() }),
+});
+
+interface Held {
+  readonly token: string;
+  readonly since: number;
+  readonly validForMs: number;
+}
+
+/** The vocabulary `held-tokens`. Requests go to the endpoints in turn, so that a token meets other nodes than its own. */
+export const keystoneHeldTokens = (
+  endpoints: (machines: readonly Host[]) => readonly string[],
+): Vocabulary => ({
+  prepare: async () => undefined,
+  open: (machines, options) => holder(endpoints(machines), options),
+});
+
+function holder(addresses: readonly string[], { clock, timeoutMs, settings }: LaneOptions): Client {
+  const held: Held[] = [];
+  const agent = new Agent();
+  let turn = 0;
+  const ask = (request: HttpRequest): Promise<HttpAnswer> => {
+    turn += 1;
+    const endpoint = endpointAt(addresses[turn % addresses.length] ?? '', API_PORT);
+    return askHttp({ ...endpoint, ...request }, { agent, withinMs: timeoutMs });
+  };
+  /** Once for each of three nodes behind an address, until one refuses it. */
+  const show = async (
+    { token, since, validForMs }: Held,
+    times = Math.max(3, addresses.length),
+  ): Promise<Outcome> => {
+    const answer = await ask({
+      path: '/v3/auth/tokens',
+      headers: { 'x-auth-token': token, 'x-subject-token': token },
+    });
+    const refused = [401, 404].includes(answer.status) && isKeystones(answer.headers);
+    if (!refused && answer.status !== 200) return classifyAnswer(answer);
+    if (!refused && times > 1) return show({ token, since, validForMs }, times - 1);
+    const ageMs = Math.round(clock.now() - since);
+    const judged = ageMs < validForMs - ROUNDING_MS ? { value: { refused, ageMs } } : {};
+    return { type: 'ok', machine: KEYSTONE, ...judged };
+  };
+  const invoke = async (): Promise<Outcome> => {
+    const since = clock.now();
+    const answer = await ask(logIn('none', HARNESS_USER));
+    if (answer.status !== 201) return classifyAnswer(answer);
+    const { issued_at, expires_at } = issuedSchema.parse(JSON.parse(answer.body)).token;
+    const validForMs = expires_at.getTime() - issued_at.getTime();
+    held.push({ token: `${answer.headers['x-subject-token']}`, since, validForMs });
+    const last = held.findLastIndex((one) => since - one.since >= Number(settings['heldForMs']));
+    const due = held.splice(0, last + 1).at(-1);
+    return due === undefined ? { type: 'ok', machine: KEYSTONE } : show(due);
+  };
+  return {
+    invoke: () => invoke().catch(classifyError),
+    [Symbol.asyncDispose]: async () => agent.destroy(),
+  };
+}

@@ -1,0 +1,38 @@
+import type { Clock } from '../../core/clock.ts';
+import type { Kind, Thing } from './kinds/kind.ts';
+import type { User } from './user.ts';
+
+const STILL_FOR_MS = 10_000;
+const LOOK_EVERY_MS = 2_000;
+const SETTLE_WITHIN_MS = 120_000;
+
+/**
+ * Lists all there is through a machine, once nothing is under way any more, or the same things have been for 10 s.
+ * That time counts for all machines together, and begins anew when one is asked again: after the restart.
+ */
+export function finalLists(
+  kind: Kind,
+  clock: Clock,
+): (machine: string, user: User) => Promise<readonly Thing[]> {
+  let last = { waiting: '', since: 0, listedBy: new Set<string>() };
+  return async (machine, user) => {
+    const giveUpAt = clock.now() + SETTLE_WITHIN_MS;
+    while (clock.now() < giveUpAt) {
+      const things = await kind.list(user);
+      const waiting = things
+        .flatMap(({ id, state }) => (kind.underWay.includes(state) ? id : []))
+        .join();
+      if (waiting !== last.waiting || last.listedBy.has(machine)) {
+        last = { waiting, since: clock.now(), listedBy: new Set() };
+      }
+      if (waiting === '' || clock.now() - last.since >= STILL_FOR_MS) {
+        last.listedBy.add(machine);
+        return things;
+      }
+      await clock.sleep(LOOK_EVERY_MS);
+    }
+    throw new Error(
+      `orders of ${kind.api.name} were still being worked on after ${SETTLE_WITHIN_MS / 1_000} s`,
+    );
+  };
+}

@@ -1,0 +1,80 @@
+import { allEnded } from '../../core/all-ended.ts';
+import { HarnessError } from '../../core/errors.ts';
+import type { Look } from '../../core/eventually.ts';
+import { servicesOf, startUnlessRunning, stopIfRunning, whileRunning } from '../../core/forming.ts';
+import { lastException } from '../../core/last-exception.ts';
+import type { Host, Machine } from '../../core/machine.ts';
+import { assertRunning, logName } from '../../core/running.ts';
+import type { Service } from '../../core/service.ts';
+import type { FormOptions } from '../../core/system.ts';
+import type { Daemon } from './daemons.ts';
+import { listsVersions } from './watch-api.ts';
+
+/** Twenty processes load at once. */
+const FORM_WITHIN_MS = 240_000;
+const STOP_WITHIN_MS = 45_000;
+
+/** Starts what is not running, and waits until each has opened its port. */
+export async function formDaemon(
+  name: string,
+  machines: readonly Machine[],
+  options: FormOptions,
+): Promise<void> {
+  const services = servicesOf(machines, name, [name]);
+  await allEnded(services.map(startUnlessRunning));
+  options.progress(`waiting for ${name}`);
+  const look = async (): Promise<Look<true>> => {
+    const reached = await Promise.all(services.map((service) => service.reach()));
+    const closed = services.filter((_, index) => reached[index] !== 'accepts');
+    return closed.length === 0
+      ? { done: true }
+      : { state: `not on ${closed.map(({ machine }) => machine).join(', ')}` };
+  };
+  await whileRunning(`${name} accepts`, look, { ...patience(options), services });
+}
+
+/** uWSGI opens its port before it loads: waits until an API answers on each machine, and at the address of all. */
+export async function untilServedAt(
+  addressOfAll: (machine: Host) => string,
+  daemon: Daemon,
+  machines: readonly Machine[],
+  options: FormOptions,
+): Promise<void> {
+  const services = servicesOf(machines, daemon.name, [daemon.name]);
+  const own = machines.map(({ address }) => address);
+  for (const address of new Set([...own, ...machines.map(addressOfAll)])) {
+    const look = async (): Promise<Look<true>> =>
+      (await listsVersions(address, daemon)) ? { done: true } : { state: 'no list of versions' };
+    const what = `${daemon.name} answers at ${address}`;
+    await whileRunning(what, look, { ...patience(options), services });
+  }
+}
+
+const patience = (options: FormOptions) => ({
+  ...options,
+  ...{ withinMs: FORM_WITHIN_MS, everyMs: 500, assertAlive },
+});
+
+/** Rejects for one that has ended; Python names the cause last. */
+async function assertAlive(service: Service): Promise<void> {
+  const { running, exitCode } = await service.state();
+  if (running) return;
+  const cause = lastException(await service.lastLines());
+  if (cause === undefined) return assertRunning(service);
+  throw new HarnessError(
+    'SERVICE_ENDED',
+    `${service.machine}/${service.name} ended with code ${exitCode}: ${cause}`,
+    { hint: `See the end of ${logName(service)} in the folder of this run.` },
+  );
+}
+
+export async function stopDaemon(
+  name: string,
+  machines: readonly Machine[],
+  { progress }: FormOptions,
+): Promise<void> {
+  progress(`stopping ${name}`);
+  await allEnded(
+    servicesOf(machines, name, [name]).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
+  );
+}

@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { codeOf } from '../../core/errors.ts';
+import { askOnce } from '../../core/gateway.ts';
+import type { Host } from '../../core/machine.ts';
+import type { Outcome, Vocabulary } from '../../core/system.ts';
+import { cinderApi, HYPERVISOR, HYPERVISOR_PORT } from './daemons.ts';
+import { firstOrder, firstUser } from './first-order.ts';
+import type { Ground } from './ground.ts';
+import { serversWith } from './kinds/servers.ts';
+import { volumes } from './kinds/volumes.ts';
+import type { User } from './user.ts';
+
+const stateSchema = z.object({ guests: z.array(z.object({ name: z.string(), disk: z.string() })) });
+
+/**
+ * The vocabulary `guests`: a server on each compute host, and visits that ask every hypervisor which of them it runs.
+ * Nova is not asked: it calls a server on a host without power ACTIVE.
+ */
+export const openstackGuests = (ground: Ground): Vocabulary => ({
+  prepare: async (hosts, { disk }) => {
+    for (const host of hosts) {
+      const user = firstUser(host, ground);
+      const name = guestOf(host, `${disk}`);
+      const root = disk === 'volume' ? await rootVolume(user, name) : {};
+      const kind = serversWith({ availability_zone: `nova:${host.name}`, ...root });
+      await firstOrder(name, kind, user);
+    }
+  },
+  open: (hosts, { timeoutMs, settings: { disk } }) => ({
+    // A silent host must not make the visit late.
+    invoke: () =>
+      visit(
+        hosts,
+        hosts.map((host) => guestOf(host, `${disk}`)),
+        timeoutMs / 2,
+      ),
+    [Symbol.asyncDispose]: async () => undefined,
+  }),
+});
+
+/** `volume-guest-1` begins on `compute-1`. */
+const guestOf = ({ name }: Host, disk: string): string => name.replace('compute', `${disk}-guest`);
+
+async function rootVolume(user: User, name: string) {
+  const { id } = await firstOrder(name, volumes, user);
+  await user.ask(cinderApi, {
+    ...{ path: `/v3/volumes/${id}/action`, method: 'POST' },
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ 'os-set_bootable': { bootable: true } }),
+  });
+  const root = { uuid: id, boot_index: 0, source_type: 'volume', destination_type: 'volume' };
+  return { imageRef: '', block_device_mapping_v2: [root] };
+}
+
+async function visit(
+  hosts: readonly Host[],
+  names: readonly string[],
+  withinMs: number,
+): Promise<Outcome> {
+  const said = await Promise.all(hosts.map((host) => guestsOn(host, withinMs)));
+  const running = said.flatMap((guests = []) => guests.filter(({ name }) => names.includes(name)));
+  const silent = hosts.filter((_, index) => said[index] === undefined).map(({ name }) => name);
+  const value = { running, silent };
+  const away = names.filter((name) => !running.some((guest) => guest.name === name));
+  if (away.length === 0) return { type: 'ok', machine: HYPERVISOR, value };
+  const message = `no host that answers runs ${away.join(', ')}`;
+  return { type: 'fail', value, error: { code: 'NOT_RUNNING', message } };
+}
+
+/** Undefined of a host that is silent. One without its hypervisor has no guests. */
+const guestsOn = (host: Host, withinMs: number) =>
+  askOnce(host, { do: 'state' }, stateSchema, { port: HYPERVISOR_PORT, withinMs }).then(
+    ({ guests }) => guests.map((guest) => ({ ...guest, host: host.name })),
+    (thrown: unknown) => (codeOf(thrown) === 'ECONNREFUSED' ? [] : undefined),
+  );

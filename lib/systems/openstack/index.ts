@@ -1,0 +1,110 @@
+import { relative } from 'node:path';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import type { ServicePlan, Topology } from '../../core/topology.ts';
+import {
+  COMPUTES,
+  type Daemon,
+  DEPLOYER,
+  DEPLOYER_PORT,
+  daemons,
+  HYPERVISOR,
+  HYPERVISOR_PORT,
+  masakari,
+} from './daemons.ts';
+import { environmentOf } from './environment.ts';
+import type { Ground } from './ground.ts';
+import { openstackSystems } from './systems.ts';
+
+export const OPENSTACK = 'openstack';
+
+export interface OpenstackOptions {
+  readonly controllers: number;
+  /** Folders whose files come on top of fixtures/openstack. */
+  readonly overlays: readonly string[];
+  readonly ground: Ground;
+  /** Who starts the servers of a silent compute host elsewhere. */
+  readonly instanceHa: 'none' | 'evacuate' | 'masakari';
+}
+
+/** One part goes `together` with the controllers, the other one `beside` them; that has the systems of both. */
+export interface OpenstackParts {
+  readonly onControllers: Topology;
+  readonly elsewhere: Topology;
+  /** HAProxy's backends for its APIs, and the folders that have them. */
+  readonly proxies: { readonly names: readonly string[]; readonly folders: readonly string[] };
+}
+
+const PROJECT = '(placement|nova|glance|neutron|cinder|masakari)';
+
+/** As images/openstack/openstack-service finds them. */
+const reads = {
+  paths: new RegExp(
+    String.raw`^(?:uwsgi\.ini|(?:common|${PROJECT}(?:/\1)?(?:-api)?)\.conf(?:\.d/[^/.][^/]*\.conf)?)$`,
+  ),
+  inWords:
+    'common.conf.d/*.conf for all services, and nova.conf or nova.conf.d/*.conf, also in a folder nova; the same for placement, glance, neutron, cinder and masakari',
+};
+
+/** Placement, Nova, Glance, Neutron's API and Cinder, with two compute hosts, on a control plane. */
+export function openstack({
+  controllers,
+  overlays,
+  ground,
+  instanceHa,
+}: OpenstackOptions): OpenstackParts {
+  const hasMasakari = instanceHa === 'masakari';
+  const all = hasMasakari ? [...daemons, ...masakari] : daemons;
+  const folder = fixtureFolder(OPENSTACK);
+  const planOf = (daemon: Pick<Daemon, 'name' | 'port' | 'data'>): ServicePlan => ({
+    name: daemon.name,
+    system: daemon.name,
+    image: OPENSTACK,
+    port: daemon.port,
+    environment: (self) => ({
+      ...environmentOf(daemon, self, ground),
+      OPENSTACK_INSTANCE_HA: instanceHa,
+    }),
+    config: { folder, overlays, target: '/etc/openstack', of: OPENSTACK, reads },
+    data: daemon.data ?? [],
+    arguments: () => [daemon.name],
+    memoryMiB: 180,
+  });
+  const ofController = (number: number) =>
+    all.filter(({ on }) => on !== 'computes' && on.includes(number)).map(planOf);
+  const ofComputes = [
+    { name: HYPERVISOR, port: HYPERVISOR_PORT },
+    ...all.filter(({ on }) => on === 'computes'),
+  ].map(planOf);
+  const deployer = {
+    ...planOf({ name: DEPLOYER, port: DEPLOYER_PORT }),
+    // Who looks for the deaf must leave a silent node of the broker soon.
+    sysctls: { 'net.ipv4.tcp_syn_retries': '1' },
+  };
+  return {
+    proxies: {
+      names: all.filter(({ speaks }) => speaks === 'http').map(({ name }) => name),
+      folders: ['control-plane-services', ...(hasMasakari ? ['control-plane-masakari'] : [])].map(
+        fixtureFolder,
+      ),
+    },
+    onControllers: {
+      ...{ name: OPENSTACK, settings: {}, systems: [] },
+      machines: Array.from({ length: controllers }, (_, index) => ({
+        name: `${OPENSTACK}-${index + 1}`,
+        services: ofController(index + 1),
+      })),
+    },
+    elsewhere: {
+      name: OPENSTACK,
+      settings: {
+        instanceHa,
+        config: [folder, ...overlays].map((path) => relative(packageFolder, path)).join(' + '),
+      },
+      machines: [
+        ...COMPUTES.map((name) => ({ name, services: ofComputes })),
+        { name: DEPLOYER, services: [deployer] },
+      ],
+      systems: openstackSystems(all, ground),
+    },
+  };
+}

@@ -1,0 +1,67 @@
+import { createHash } from 'node:crypto';
+import { z } from 'zod';
+import { glanceApi as api } from '../daemons.ts';
+import { Refusal } from '../refusal.ts';
+import type { User } from '../user.ts';
+import { everyPage } from './every-page.ts';
+import { DONE, type Kind, type Thing } from './kind.ts';
+
+const BYTES = 65_536;
+const NOT_READ = 'active, not read back';
+
+const image = z
+  .object({ id: z.string(), name: z.string().nullable(), status: z.string() })
+  .transform(({ id, name, status }) => ({ id, name: name ?? '', state: status }));
+
+const page = z.object({ images: z.array(image) });
+
+/** Images: 204 for its bytes accepts one, and it is done when it gives the same bytes back. */
+export const images: Kind = {
+  api,
+  underWay: [NOT_READ],
+  order: (user, name) => imageCalled(user, { name }),
+  stateOf: readBack,
+  list: async (user) => {
+    const listed = await everyPage(
+      async (query) => (await user.get(api, `/v2/images?${query}`, page)).images,
+    );
+    const read: Thing[] = [];
+    for (const one of listed) {
+      const state = one.state === 'active' ? await readBack(user, one).catch(brokenOff) : one.state;
+      read.push({ ...one, state });
+    }
+    return read;
+  },
+};
+
+/** Makes an image, with the bytes that its name stands for. */
+export async function imageCalled(
+  user: User,
+  called: { readonly name: string; readonly id?: string },
+): Promise<Thing> {
+  const wanted = { ...called, disk_format: 'raw', container_format: 'bare' };
+  const made = await user.post(api, '/v2/images', wanted, image);
+  const headers = { 'content-type': 'application/octet-stream' };
+  await user.ask(api, { path: fileOf(made), method: 'PUT', headers, body: bytesOf(made.name) });
+  return { ...made, state: NOT_READ };
+}
+
+async function readBack(user: User, thing: Thing): Promise<string> {
+  const { body } = await user.ask(api, { path: fileOf(thing) });
+  if (body === bytesOf(thing.name)) return DONE;
+  return body === '' ? 'active, without its bytes' : 'active, with other bytes';
+}
+
+/** Glance says how long an image should be, and ends the connection where its file is shorter. */
+function brokenOff(thrown: unknown): string {
+  if (thrown instanceof Refusal && thrown.code === 'ECONNRESET')
+    return 'active, with too few bytes';
+  throw thrown;
+}
+
+const fileOf = ({ id }: Thing): string => `/v2/images/${id}/file`;
+
+const bytesOf = (name: string): string =>
+  createHash('shake256', { outputLength: BYTES / 2 })
+    .update(name)
+    .digest('hex');

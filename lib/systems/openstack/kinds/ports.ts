@@ -1,0 +1,36 @@
+import { z } from 'zod';
+import { neutronApi as api } from '../daemons.ts';
+import type { User } from '../user.ts';
+import { everyPage } from './every-page.ts';
+import { DONE, type Kind } from './kind.ts';
+
+const NETWORK = 'orders';
+
+const port = z
+  .object({ id: z.string(), name: z.string() })
+  .transform(({ id, name }) => ({ id, name, state: DONE }));
+
+const one = z.object({ port });
+const page = z.object({ ports: z.array(port) });
+const networks = z.object({ networks: z.array(z.object({ id: z.string() })) });
+
+/** Ports of one network that are bound to no host: 201 accepts one, and with that it is done. */
+export const ports: Kind = {
+  api,
+  underWay: [],
+  prepare: async (user) => {
+    if ((await networkOf(user)) !== undefined) return;
+    await user.post(api, '/v2.0/networks', { network: { name: NETWORK } }, z.unknown());
+  },
+  order: async (user, name) => {
+    const wanted = { name, network_id: (await networkOf(user)) ?? null };
+    return (await user.post(api, '/v2.0/ports', { port: wanted }, one)).port;
+  },
+  stateOf: async (user, { id }) => (await user.get(api, `/v2.0/ports/${id}`, one)).port.state,
+  list: (user) =>
+    everyPage(async (query) => (await user.get(api, `/v2.0/ports?${query}`, page)).ports),
+};
+
+/** Neutron chooses the id, so a user looks it up by the name, as the command line does. */
+const networkOf = async (user: User): Promise<string | undefined> =>
+  (await user.get(api, `/v2.0/networks?name=${NETWORK}&fields=id`, networks)).networks[0]?.id;

@@ -1,0 +1,47 @@
+import { monotonicClock } from '../../core/clock.ts';
+import type { Host } from '../../core/machine.ts';
+import type { Vocabulary } from '../../core/system.ts';
+import { finalLists } from './final-lists.ts';
+import { firstOrder, firstUser } from './first-order.ts';
+import type { Ground } from './ground.ts';
+import type { Kind } from './kinds/kind.ts';
+import { placeOrder } from './place-order.ts';
+import { openUser, type User } from './user.ts';
+
+const PREFIX = 'order-';
+const ANSWER_WITHIN_MS = 20_000;
+
+/** The vocabulary `orders`, for things of one kind: ordering 7 makes one that is called `order-7`. */
+export function openstackOrders(kind: Kind, ground: Ground): Vocabulary {
+  const { api, logIn } = ground;
+  const userAt = (address: string, machine: Host, withinMs: number): User =>
+    openUser({ address, withinMs, logIn: () => logIn(api(machine), withinMs) });
+  const userOf = ([first]: readonly Host[], withinMs: number): User => {
+    if (first === undefined) throw new RangeError(`${kind.api.name} runs nowhere`);
+    return userAt(api(first), first, withinMs);
+  };
+  const finalList = finalLists(kind, monotonicClock);
+  return {
+    prepare: async (machines) => {
+      // Orders that nobody counts, one for each process of the API.
+      for (const machine of machines)
+        await firstOrder(`warm-${machine.name}`, kind, firstUser(machine, ground));
+    },
+    open: (machines, { clock, timeoutMs }) => {
+      const user = userOf(machines, timeoutMs);
+      return {
+        invoke: ({ value }) => placeOrder(`${PREFIX}${value}`, { kind, user, clock, timeoutMs }),
+        [Symbol.asyncDispose]: async () => undefined,
+      };
+    },
+    readAll: async (machine) => {
+      const things = await finalList(
+        machine.name,
+        userAt(machine.address, machine, ANSWER_WITHIN_MS),
+      );
+      return things
+        .filter(({ name }) => name.startsWith(PREFIX))
+        .map(({ name, state }) => [Number(name.slice(PREFIX.length)), state]);
+    },
+  };
+}

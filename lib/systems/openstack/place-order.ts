@@ -1,0 +1,59 @@
+import type { Clock } from '../../core/clock.ts';
+import { codeOf, messageOf } from '../../core/errors.ts';
+import type { Outcome } from '../../core/system.ts';
+import { DONE, type Kind, type Thing } from './kinds/kind.ts';
+import { Refusal } from './refusal.ts';
+import type { User } from './user.ts';
+
+/** How often a user looks whether it is done: each look costs an API a tenth of a second. */
+const LOOK_EVERY_MS = 1_000;
+
+export interface OrderOptions {
+  readonly kind: Kind;
+  readonly user: User;
+  readonly clock: Clock;
+  /** No further look is begun after this. */
+  readonly timeoutMs: number;
+}
+
+/**
+ * Orders one thing, and waits until it is done; never rejects. An order that was accepted says when, whatever
+ * becomes of it: from then on it is owed.
+ */
+export async function placeOrder(name: string, options: OrderOptions): Promise<Outcome> {
+  const { kind, user, clock, timeoutMs } = options;
+  const machine = kind.api.name;
+  const askedAt = clock.now();
+  let thing: Thing;
+  try {
+    thing = await kind.order(user, name);
+  } catch (thrown) {
+    const type = thrown instanceof Refusal ? thrown.type : 'info';
+    return { type, machine, error: { code: codeOf(thrown), message: messageOf(thrown) } };
+  }
+  const value = { acceptedAfterMs: Math.round(clock.now() - askedAt) };
+  const { state, trouble } = await endOf(thing, askedAt + timeoutMs, options);
+  if (state === DONE) return { type: 'ok', machine, value };
+  const message = `accepted, and last seen as ${state}${trouble === undefined ? '' : `; ${trouble}`}`;
+  return { type: 'info', machine, value, error: { code: 'NOT_DONE', message } };
+}
+
+/** Its last state, and why the last look failed if it did. */
+async function endOf(
+  thing: Thing,
+  giveUpAt: number,
+  { kind, user, clock }: OrderOptions,
+): Promise<{ readonly state: string; readonly trouble: string | undefined }> {
+  let { state } = thing;
+  let trouble: string | undefined;
+  while (kind.underWay.includes(state) && clock.now() + LOOK_EVERY_MS < giveUpAt) {
+    await clock.sleep(LOOK_EVERY_MS);
+    try {
+      state = await kind.stateOf(user, thing);
+      trouble = undefined;
+    } catch (thrown) {
+      trouble = messageOf(thrown);
+    }
+  }
+  return { state, trouble };
+}

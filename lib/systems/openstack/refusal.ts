@@ -1,0 +1,30 @@
+import type { HttpAnswer } from '../../core/http.ts';
+import { shortLine } from '../../core/short-line.ts';
+
+/** A request without success: `fail` where it certainly was not carried out. */
+export class Refusal extends Error {
+  readonly type: 'fail' | 'info';
+  readonly code: string;
+
+  constructor(type: Refusal['type'], code: string, message: string) {
+    super(message);
+    this.type = type;
+    this.code = code;
+  }
+}
+
+/** The request, its token and its policy are looked at before anything is made. */
+const DEFINITE = [400, 401, 403];
+
+/** A 500 may come after the row was written. A 503 without the number of a request never reached the service. */
+export function refusalOf(api: string, { status, headers, body }: HttpAnswer): Refusal {
+  const wasNotPassedOn = status === 503 && headers['x-openstack-request-id'] === undefined;
+  const type = wasNotPassedOn || DEFINITE.includes(status) ? 'fail' : 'info';
+  const words = shortLine(
+    body
+      .replaceAll(/<[^>]*>|\s+/g, ' ')
+      .replaceAll(/ +/g, ' ')
+      .trim(),
+  );
+  return new Refusal(type, `HTTP_${status}`, `${api} answered ${status}: ${words}`);
+}

@@ -1,0 +1,54 @@
+import type { System } from '../../core/system.ts';
+import { type Daemon, DEPLOYER, DEPLOYER_PORT, HYPERVISOR, HYPERVISOR_PORT } from './daemons.ts';
+import { formDaemon, stopDaemon, untilServedAt } from './form.ts';
+import type { Ground } from './ground.ts';
+import { openstackGuests } from './guests.ts';
+import { kinds } from './kinds/index.ts';
+import { openstackOrders } from './orders.ts';
+import { allAnswer } from './redundancy.ts';
+import { watchApi } from './watch-api.ts';
+import { watchLife } from './watch-life.ts';
+import { watchRpc } from './watch-rpc.ts';
+
+/** None has a role, and each look costs a process of Python milliseconds. */
+const LOOKS_APART_MS = 1_000;
+
+/** The deployer, the hypervisors, and a system for each daemon. */
+export const openstackSystems = (daemons: readonly Daemon[], ground: Ground): readonly System[] => [
+  { ...systemOf(DEPLOYER, ground.systems), watch: (machine) => watchLife(machine, DEPLOYER_PORT) },
+  {
+    ...systemOf(HYPERVISOR, []),
+    watch: (machine) => watchLife(machine, HYPERVISOR_PORT),
+    vocabularies: { guests: openstackGuests(ground) },
+  },
+  ...daemons.map((daemon) => (daemon.speaks === 'http' ? apiOf : listenerOf)(daemon, ground)),
+];
+
+function apiOf(daemon: Daemon, ground: Ground): System {
+  const system = systemOf(daemon.name, [DEPLOYER, ...(daemon.after ?? [])]);
+  const kind = kinds.find(({ api }) => api === daemon);
+  return {
+    ...system,
+    form: async (machines, options) => {
+      await system.form(machines, options);
+      await untilServedAt(ground.api, daemon, machines, options);
+    },
+    watch: (machine) => watchApi(machine, daemon),
+    vocabularies: kind === undefined ? {} : { orders: openstackOrders(kind, ground) },
+  };
+}
+
+const listenerOf = (daemon: Daemon, { broker }: Ground): System => ({
+  ...systemOf(daemon.name, [DEPLOYER, ...(daemon.after ?? [])]),
+  watch: (machine, _, everybody = []) => watchRpc(machine, { daemon, broker, everybody }),
+});
+
+const systemOf = (name: string, after: readonly string[]): Omit<System, 'watch'> => ({
+  name,
+  after,
+  form: (machines, options) => formDaemon(name, machines, options),
+  stop: (machines, options) => stopDaemon(name, machines, options),
+  looksApartMs: LOOKS_APART_MS,
+  redundancy: allAnswer,
+  vocabularies: {},
+});

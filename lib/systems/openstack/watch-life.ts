@@ -1,0 +1,18 @@
+import { z } from 'zod';
+import { openGatewayLine } from '../../core/gateway-line.ts';
+import type { Machine } from '../../core/machine.ts';
+import type { Watcher } from '../../core/system.ts';
+
+const ANSWER_WITHIN_MS = 3_000;
+
+/** Watches a program of our own, of which it only matters that it answers. */
+export function watchLife(machine: Machine, port: number): Watcher {
+  const line = openGatewayLine(machine, port, ANSWER_WITHIN_MS);
+  return {
+    observe: async () => {
+      const reachable = (await line.ask({ do: 'state' }, z.object({}))) !== undefined;
+      return { reachable, role: 'none', members: reachable ? [machine.name] : [], state: {} };
+    },
+    [Symbol.asyncDispose]: async () => line.close(),
+  };
+}

@@ -1,0 +1,62 @@
+import { z } from 'zod';
+import { openGatewayLine } from '../../core/gateway-line.ts';
+import type { Host, Machine } from '../../core/machine.ts';
+import type { Observation, Watcher } from '../../core/system.ts';
+import { type Daemon, DEPLOYER, DEPLOYER_PORT } from './daemons.ts';
+
+/** A process with green threads answers between two pieces of its work. */
+const ANSWER_WITHIN_MS = 3_000;
+
+/** Of a service that does not answer: a ping waits 3 s, and the next one goes with the next look. */
+const PINGED_EVERY_MS = 4_000;
+
+const stateSchema = z.object({
+  broker: z.string().nullable(),
+  process: z.string(),
+  target: z.object({ exchange: z.string(), topic: z.string(), server: z.string() }),
+});
+
+const pongSchema = z.object({ answers: z.boolean().nullable(), listed: z.string().nullable() });
+
+const gone: Observation = { reachable: false, role: 'none', members: [], state: {} };
+
+interface RpcOptions {
+  readonly daemon: Daemon;
+  /** The system through which it is asked. */
+  readonly broker: string;
+  /** The deployer is among them. */
+  readonly everybody: readonly Host[];
+}
+
+/**
+ * Watches one service by two questions: its own process says that it lives, and to which node of the broker it listens;
+ * the deployer says whether it answers who calls it by name and, where it does not, what its project's list says of it.
+ */
+export function watchRpc(machine: Machine, { daemon, broker, everybody }: RpcOptions): Watcher {
+  const deployer = everybody.find(({ name }) => name === DEPLOYER);
+  if (deployer === undefined) throw new RangeError(`${daemon.name} runs without ${DEPLOYER}`);
+  const own = openGatewayLine(machine, daemon.port, ANSWER_WITHIN_MS);
+  const outside = openGatewayLine(deployer, DEPLOYER_PORT, ANSWER_WITHIN_MS);
+  return {
+    observe: async () => {
+      const state = await own.ask({ do: 'state' }, stateSchema);
+      if (state === undefined) return gone;
+      const { process, target } = state;
+      const question = { do: 'pong', service: daemon.name, process, target };
+      const { answers = null, listed = null } = (await outside.ask(question, pongSchema)) ?? {};
+      return {
+        ...{ reachable: true, role: 'none', members: [machine.name], answers },
+        state: {
+          broker: state.broker,
+          through: broker,
+          pingedEveryMs: PINGED_EVERY_MS,
+          ...(listed === null ? {} : { listed }),
+        },
+      };
+    },
+    [Symbol.asyncDispose]: async () => {
+      own.close();
+      outside.close();
+    },
+  };
+}

@@ -1,0 +1,48 @@
+import {
+  at,
+  chaos,
+  controlPlane,
+  fixtureFolder,
+  named,
+  noLostDisks,
+  ofWorkload,
+  partition,
+  powerCycle,
+  rto,
+  seconds,
+  twoCopies,
+} from '../lib/index.ts';
+import { openstackUnfenced } from './compute-host.ts';
+
+/** The monitor waits 5 s; no setting says how long Nova then works. */
+const EVACUATED_MS = seconds(30);
+
+/** `rpc_response_timeout` and `wait_period_after_service_update` of the variant. */
+const MASAKARI_WAITS_MS = seconds(15 + 5);
+
+const host = named('compute-1');
+
+/** The fence is a blow of the schedule: it falls before the monitor has waited its 5 s. */
+export const openstackFenced = chaos('openstack-fenced', {
+  ...openstackUnfenced,
+  title: 'A compute host is cut off, loses its power 2 s later, and is evacuated',
+  schedule: [
+    at(0, partition({ lasts: seconds(25) }), host),
+    at(seconds(2), powerCycle({ offFor: seconds(20) }), host),
+  ],
+  expect: [twoCopies.never, rto.all.atMost(EVACUATED_MS), ofWorkload('volume', noLostDisks)],
+});
+
+/** Ground truth: without shared storage an evacuated server is built anew from its image. It must be red by that alone. */
+export const openstackMasakari = chaos('openstack-masakari', {
+  ...openstackUnfenced,
+  title: 'A compute host loses power for 40 s, and Masakari starts its servers elsewhere',
+  topology: controlPlane({
+    services: 'all',
+    profile: 'hardened',
+    instanceHa: 'masakari',
+    overlays: { openstack: [fixtureFolder('variants/openstack-prompt-masakari')] },
+  }),
+  schedule: [at(0, powerCycle({ offFor: seconds(40) }), host)],
+  expect: [twoCopies.never, rto.all.atMost(MASAKARI_WAITS_MS + EVACUATED_MS), noLostDisks],
+});
