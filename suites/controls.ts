@@ -152,7 +152,7 @@ export const controls: readonly Control[] = [
       'A silent cut from its node of the broker makes nova-compute deaf, while the list of services still says "up"',
     source: 'Nova 26.2.2, service_down_time: the list goes by reports, and not by answers',
     red: [cell('openstack', 'openstack-deaf')],
-    green: [cell('openstack', 'openstack-broker-silent')],
+    green: [cell('messaging', 'messaging-syn-retries')],
   },
   {
     truth:

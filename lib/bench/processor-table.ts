@@ -1,4 +1,4 @@
-import { productNamed } from '../systems/index.ts';
+import { processorNeeds } from '../systems/index.ts';
 import type { Shares } from './processor-shares.ts';
 import type { ProcessorTime } from './processor-time.ts';
 import { table } from './tables.ts';
@@ -22,7 +22,7 @@ export function processorTable(measured: readonly ProcessorTime[]): string {
 /** Whether an idle cluster leaves enough to others; nothing of those that have no bound. */
 export function processorClaims(measured: readonly ProcessorTime[]): readonly string[] {
   return measured.flatMap(({ topology, idle }) => {
-    const atMost = productNamed(topology)?.processor?.idleAtMostPercent;
+    const atMost = processorNeeds().get(topology)?.idleAtMostPercent;
     if (atMost === undefined) return [];
     const found = sumOf(idle);
     const verdict = found <= atMost ? 'holds' : 'DOES NOT HOLD';

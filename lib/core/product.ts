@@ -38,6 +38,8 @@ export interface Product {
   readonly standsIn?: string;
   /** Doctor, and the start of a run: whether a host is fast enough for it. */
   readonly processor?: ProcessorNeeds;
+  /** The same of what an option makes of its topology, by what that calls itself. */
+  readonly processorOfLarger?: Readonly<Record<string, ProcessorNeeds>>;
 }
 
 /**

@@ -11,7 +11,7 @@ test('every scenario of a set can be run by its name, and every topology has one
   const named = Object.values(sets).flatMap((set) => set.map(({ name }) => name));
   expect(named.filter((name) => !names.includes(name))).toEqual([]);
   const topologies = new Set(scenarios.map(({ topology }) => topology.name));
-  expect([...topologies].filter((name) => sets[name] === undefined)).toEqual([
+  expect([...topologies].filter((name) => sets[name] === undefined).toSorted()).toEqual([
     'ledger',
     'openstack',
   ]);

@@ -37,12 +37,12 @@ test('who asks is told for which topologies it is enough, and what to do if it i
     name: 'processors',
     status: 'ok',
     found:
-      '2; of their 200 % others take 4 % now, and a cluster gets about 180 %: enough for ceph, control-plane, galera, messaging, rabbitmq',
+      '2; of their 200 % others take 4 % now, and a cluster gets about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq',
   });
   expect(checkProcessors(busy)).toMatchObject({
     status: 'ok',
     found: expect.stringContaining(
-      'too little for ceph, control-plane, messaging, rabbitmq, whose runs may end unknown',
+      'too little for ceph, control-plane, openstack, messaging, rabbitmq, whose runs may end unknown',
     ),
     cure: expect.stringContaining('Stop what else runs'),
   });

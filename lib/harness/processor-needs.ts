@@ -1,23 +1,13 @@
 import type { Topology } from '../core/topology.ts';
 import { type HostWork, REFERENCE_PIECE_MS } from '../engine/host-work.ts';
 import type { Check } from '../engine/preflight.ts';
-import { products } from '../systems/index.ts';
-
-/**
- * What topologies need, by what they call themselves, in percent of one processor: measured where a piece of work takes
- * `REFERENCE_PIECE_MS`. Of others nothing is said.
- */
-const needs = (): ReadonlyMap<string, number> =>
-  new Map(
-    products.flatMap(({ name, processor }) =>
-      processor === undefined ? [] : [[name, processor.underLoadPercent] as const],
-    ),
-  );
+import { processorNeeds } from '../systems/index.ts';
 
 export const CURE =
   'Stop what else runs on this host (top shows it), or take one with more or faster processors.';
 
-export const hasKnownNeeds = ({ name }: Pick<Topology, 'name'>): boolean => needs().has(name);
+export const hasKnownNeeds = ({ name }: Pick<Topology, 'name'>): boolean =>
+  processorNeeds().has(name);
 
 /**
  * A sentence for a host on which a topology gets less processor time than it needs, at the host's own
@@ -25,7 +15,9 @@ export const hasKnownNeeds = ({ name }: Pick<Topology, 'name'>): boolean => need
  */
 export function shortageOf(work: HostWork, { name }: Pick<Topology, 'name'>): string | undefined {
   const { processors, takenPercent, givenPercent, pieceMs = REFERENCE_PIECE_MS } = work;
-  const needed = Math.round(((needs().get(name) ?? 0) * pieceMs) / REFERENCE_PIECE_MS);
+  const needed = Math.round(
+    ((processorNeeds().get(name)?.underLoadPercent ?? 0) * pieceMs) / REFERENCE_PIECE_MS,
+  );
   if (givenPercent >= needed) return undefined;
   return `this host may be too slow: ${name} needs about ${needed} % of one processor, and gets about ${givenPercent} % now, as others take ${takenPercent} % of its ${processors * 100} %`;
 }
@@ -36,7 +28,7 @@ export function checkProcessors(work: HostWork | undefined): Check {
   if (work === undefined) return { name, status: 'ok', found: 'this kernel does not tell' };
   const { processors, takenPercent, givenPercent } = work;
   const now = `${processors}; of their ${processors * 100} % others take ${takenPercent} % now, and a cluster gets about ${givenPercent} %`;
-  const all = [...needs().keys()];
+  const all = [...processorNeeds().keys()];
   const short = all.filter((topology) => shortageOf(work, { name: topology }) !== undefined);
   if (short.length === 0) {
     return { name, status: 'ok', found: `${now}: enough for ${all.join(', ')}` };

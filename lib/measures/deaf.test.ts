@@ -108,3 +108,20 @@ test('each service of a machine is told apart, beside what its own list said, wh
     { subject: { system: 'scheduler' }, value: 0 },
   ]);
 });
+
+test.each([
+  [8, { status: 'known', value: 0, resolution: 7_000 }],
+  [18, { status: 'unknown' }],
+])('where pings are seldom, %i looks without a word blur it, or are too many', (length, found) => {
+  const seen = looks([true, ...Array.from({ length }, () => null), true]);
+  const state = { pingedEveryMs: 4_000 };
+  expect(measure(broker(0, true), ...seen.map((look) => ({ ...look, state })))).toMatchObject([
+    found,
+  ]);
+});
+
+test('a broker that is never whole again clears nobody who is still silent', () => {
+  expect(measure(broker(0, false), ...looks([true, false, false]))).toMatchObject([
+    { status: 'unknown' },
+  ]);
+});

@@ -5,6 +5,9 @@ import { probesOf } from './probes.ts';
 /** For so long nobody may be able to tell whether a server answers: a caller that reconnects hears nobody. */
 const UNTOLD_AT_MOST_MS = 5_000;
 
+/** The same where pings are seldom: one hangs for two of their periods, and two must be missed before that is told. */
+const UNTOLD_PINGS = 4;
+
 /** Of an answer to a call: for so long it speaks against deafness. */
 const ANSWER_COUNTS_MS = 1_000;
 
@@ -58,14 +61,19 @@ function deafnessOf(looks: readonly Look[], { machine, system, history }: Server
     return { status: 'unknown', subject, evidence: [], note: '', reason };
   }
   const pingedEveryMs = Number(saidIn(looks, 'pingedEveryMs') ?? 0);
-  const resolution = Math.max(history.header.observeEveryMs, pingedEveryMs);
   const hasAnswered = callsAnsweredBy(machine, system, history);
   const lives = (look: Look): boolean =>
     look.reachable && isWhole(look.t) && !hasAnswered(look.t - ANSWER_COUNTS_MS, look.t);
   const silent = longest(looks, (look) => lives(look) && look.answers === false);
   const untoldMs = lengthOf(longest(looks, (look) => lives(look) && look.answers === null));
-  const reason = `for ${seconds(untoldMs)} nobody could tell whether it answers`;
-  const isTold = untoldMs <= UNTOLD_AT_MOST_MS;
+  const last = looks.at(-1);
+  const isOpen = last?.reachable === true && last.answers !== true && !isWhole(last.t);
+  const reason = isOpen
+    ? 'it did not answer in the end, and its broker was not whole again'
+    : `for ${seconds(untoldMs)} nobody could tell whether it answers`;
+  const isTold = !isOpen && untoldMs <= Math.max(UNTOLD_AT_MOST_MS, UNTOLD_PINGS * pingedEveryMs);
+  const resolution =
+    pingedEveryMs === 0 ? history.header.observeEveryMs : Math.max(pingedEveryMs, untoldMs);
   if (silent === undefined) {
     const base = { subject, evidence: [], note: '' };
     return isTold

@@ -273,3 +273,14 @@ test.each<[string, Topology, FaultSpec, Target]>([
 ])('%s: no configuration says what it costs', (_, topology, fault, target) => {
   expect(predicted(topology, fault, target)).toEqual([]);
 });
+
+test('nothing is foretold of systems that the machine does not run', () => {
+  const cloud = controlPlane({ services: 'all' });
+  const of = (target: Target) =>
+    predictionsOf(at(0, powerCycle({ offFor: seconds(20) }), target), cloud).map(
+      ({ system }) => system,
+    );
+  expect(of(named('compute-1'))).toEqual([]);
+  expect(of(machine(4))).toEqual([]);
+  expect(of(named('controller-1'))).toContain('galera');
+});

@@ -58,7 +58,7 @@ function costOfOne(
   topology: Topology,
   layersOf: LayersOf,
 ): FoundCost | undefined {
-  if (!isHit(system, gone)) return undefined;
+  if (!isHit(system, gone) || isElsewhere(system, target, topology)) return undefined;
   const { systems: _, ...loss } = gone;
   const isMeant = target.system === undefined || target.system === system;
   return costOf(system, isMeant ? loss : { ...loss, role: 'any' }, topology, layersOf);
@@ -94,6 +94,22 @@ const costOf = (
         ? costOf(other, { ...loss, role: 'primary' }, topology, layersOf)?.prediction
         : undefined,
   });
+
+/** Whether the target names machines, and none of them runs the system: a compute host has no database. */
+function isElsewhere(
+  system: string,
+  { selection }: Blow['target'],
+  { machines }: Topology,
+): boolean {
+  const meant = machines.filter(({ name }, index) =>
+    selection.select === 'named'
+      ? selection.names.includes(name)
+      : selection.select === 'machine' && selection.number === index + 1,
+  );
+  return (
+    meant.length > 0 && !meant.some(({ services }) => services.some((one) => one.system === system))
+  );
+}
 
 /** A machine that goes takes every system along; a service its own. */
 const isHit = (system: string, { service, systems }: Gone): boolean =>

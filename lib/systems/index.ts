@@ -1,5 +1,5 @@
 import { UsageError } from '../core/errors.ts';
-import type { Product } from '../core/product.ts';
+import type { ProcessorNeeds, Product } from '../core/product.ts';
 import type { Recipe } from '../core/recipe.ts';
 import type { Topology } from '../core/topology.ts';
 import { cephProduct } from './ceph/product.ts';
@@ -33,6 +33,14 @@ export let products: readonly Product[] = [
 /** The product whose system is called so; undefined of a system that belongs to another one, or to nobody. */
 export const productNamed = (system: string): Product | undefined =>
   products.find(({ name }) => name === system);
+
+/** What topologies need of the processors, by what they call themselves; of others nobody has measured it. */
+export const processorNeeds = (): ReadonlyMap<string, ProcessorNeeds> =>
+  new Map(
+    products.flatMap(({ name, processor, processorOfLarger }) =>
+      Object.entries({ ...(processor && { [name]: processor }), ...processorOfLarger }),
+    ),
+  );
 
 const recipesOf = (all: readonly Product[]): readonly Recipe<Topology>[] =>
   all.map(({ topology }) => topology.recipe);

@@ -1,4 +1,5 @@
 import type { Product } from '../../core/product.ts';
+import { OPENSTACK } from '../openstack/index.ts';
 import { controlPlane } from './index.ts';
 import { controlPlanePromise } from './promise.ts';
 
@@ -8,4 +9,6 @@ export const controlPlaneProduct: Product = {
   promise: controlPlanePromise,
   // Under the load of its suites: 115 to 125 % on a host that takes 2.2 times as long as the reference.
   processor: { underLoadPercent: 55, idleAtMostPercent: 40 },
+  // 130 % on a host that takes 1.5 times as long.
+  processorOfLarger: { [OPENSTACK]: { underLoadPercent: 88, idleAtMostPercent: 80 } },
 };

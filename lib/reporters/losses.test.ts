@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { operationEvents } from '../measures/literal-history.ts';
+import { literalReport } from './literal-report.ts';
+import { lossClauses } from './losses.ts';
+
+test('a loss is told also where a node was not read, among all orders that were accepted', () => {
+  const order = { f: 'order', value: 0, type: 'info' } as const;
+  const accepted = { ...order, answer: { acceptedAfterMs: 1 } };
+  const load = {
+    name: 'load',
+    system: 'toy',
+    vocabulary: 'orders',
+    lanes: 1,
+    intervalMs: 100,
+    deadlineMs: 500,
+  };
+  const report = literalReport({
+    header: { workloads: [load] },
+    events: operationEvents([order, accepted, { ...accepted, type: 'ok' }]),
+    findings: {
+      'lost-writes': [
+        {
+          status: 'censored',
+          atLeast: 1,
+          resolution: 0,
+          subject: { workload: 'load' },
+          evidence: [],
+          note: '',
+        },
+      ],
+    },
+  });
+  expect(lossClauses(report)).toEqual(['at least 1 of 2 acknowledged orders lost']);
+});
