@@ -28,18 +28,22 @@ export async function powerless(
   const vantages = vantagesOf([...machines, ...others], clients);
   const pids = await pidsOf(services);
   const before = await whoHearsWhom(vantages, clock);
-  const cut = machines.flatMap((machine) => leftToCut(directionsOf([machine], vantages), before));
   const instant = await off(machines);
   const proveEnds = (): Promise<readonly Proof[]> =>
     allEnded(
       services.map((service) => proofOfEnd(service, 'is gone', (code) => code !== undefined)),
     );
+  const proveSilence = (now: Hearing): readonly Proof[] => {
+    const heard = new Set([...before, ...now]);
+    const cut = machines.flatMap((machine) => leftToCut(directionsOf([machine], vantages), heard));
+    return proofsOfCut(cut, before, now);
+  };
   return {
     ...instant,
     prove: async () => [
       ...proofsOfHavingRun(pids),
       ...(await proveEnds()),
-      ...proofsOfCut(cut, before, await whoHearsWhom(vantages, clock)),
+      ...proveSilence(await whoHearsWhom(vantages, clock)),
     ],
     proveHealed: async () => [
       await proofOfHearing(before, vantages, clock),
@@ -51,10 +55,10 @@ export async function powerless(
 }
 
 /**
- * A fence takes the power of a machine that is cut off already: its silence shows in the directions that were still open.
+ * A fence takes the power of a machine that is cut off already: its silence shows in the directions that were or are open.
  * Where none was, nothing can show it, and all stay to be proven.
  */
-function leftToCut(all: readonly Direction[], before: Hearing): readonly Direction[] {
-  const open = all.filter((direction) => before.has(key(direction)));
+function leftToCut(all: readonly Direction[], heard: Hearing): readonly Direction[] {
+  const open = all.filter((direction) => heard.has(key(direction)));
   return open.length > 0 ? open : all;
 }

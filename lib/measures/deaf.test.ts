@@ -110,9 +110,9 @@ test('each service of a machine is told apart, beside what its own list said, wh
 });
 
 test.each([
-  [8, { status: 'known', value: 0, resolution: 7_000 }],
-  [18, { status: 'unknown' }],
-])('where pings are seldom, %i looks without a word blur it, or are too many', (length, found) => {
+  [4, { status: 'known', value: 0, resolution: 4_000 }],
+  [8, { status: 'unknown' }],
+])('where pings are seldom, %i looks without a word are held to the same 5 s', (length, found) => {
   const seen = looks([true, ...Array.from({ length }, () => null), true]);
   const state = { pingedEveryMs: 4_000 };
   expect(measure(broker(0, true), ...seen.map((look) => ({ ...look, state })))).toMatchObject([

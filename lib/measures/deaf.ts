@@ -5,9 +5,6 @@ import { probesOf } from './probes.ts';
 /** For so long nobody may be able to tell whether a server answers: a caller that reconnects hears nobody. */
 const UNTOLD_AT_MOST_MS = 5_000;
 
-/** The same where pings are seldom: one hangs for two of their periods, and two must be missed before that is told. */
-const UNTOLD_PINGS = 4;
-
 /** Of an answer to a call: for so long it speaks against deafness. */
 const ANSWER_COUNTS_MS = 1_000;
 
@@ -71,9 +68,8 @@ function deafnessOf(looks: readonly Look[], { machine, system, history }: Server
   const reason = isOpen
     ? 'it did not answer in the end, and its broker was not whole again'
     : `for ${seconds(untoldMs)} nobody could tell whether it answers`;
-  const isTold = !isOpen && untoldMs <= Math.max(UNTOLD_AT_MOST_MS, UNTOLD_PINGS * pingedEveryMs);
-  const resolution =
-    pingedEveryMs === 0 ? history.header.observeEveryMs : Math.max(pingedEveryMs, untoldMs);
+  const isTold = !isOpen && untoldMs <= UNTOLD_AT_MOST_MS;
+  const resolution = Math.max(history.header.observeEveryMs, pingedEveryMs);
   if (silent === undefined) {
     const base = { subject, evidence: [], note: '' };
     return isTold
