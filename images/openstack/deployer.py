@@ -48,7 +48,7 @@ def main() -> None:
     def pong(service: str, process: str, target: dict) -> dict:
         ping = pings.of(process, target)
         listed = lists.state_of(service, target['server']) if ping.misses > 0 else None
-        return {'answers': pings.verdict_of(ping), 'listed': listed}
+        return {'answers': ping.verdict(), 'listed': listed}
 
     serve(int(os.environ['OPENSTACK_PORT']), state=dict, pong=pong)
     while True:
