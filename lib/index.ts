@@ -28,6 +28,7 @@ export {
 export { after, beside, together } from './core/together.ts';
 export { clockSkew } from './faults/clock-skew.ts';
 export { cpuStarve } from './faults/cpu-starve.ts';
+export { crash } from './faults/crash.ts';
 export { degrade } from './faults/degrade.ts';
 export { diskError } from './faults/disk-error.ts';
 export { diskFull } from './faults/disk-full.ts';
@@ -51,6 +52,7 @@ export {
   cacheMisses,
   deaf,
   failedRequests,
+  fenced,
   inOrder,
   latency,
   linearizable,
@@ -108,6 +110,8 @@ export type {
   Survival,
   Wait,
 } from './systems/own/definition.ts';
+export { type PacemakerOptions, pacemaker } from './systems/pacemaker/index.ts';
+export { type PacemakerLoss, predictPacemakerLoss } from './systems/pacemaker/prediction.ts';
 export { rabbitmq } from './systems/rabbitmq/index.ts';
 export {
   predictRabbitmqKill,

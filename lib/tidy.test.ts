@@ -148,7 +148,9 @@ test('a product knows no other product', () => {
     if (ofMany.some((one) => file.startsWith(one))) return false;
     const own = file.split('/').slice(0, 2).join('/');
     const target = join(file, '..', from);
-    return target.startsWith('systems/') && !target.startsWith(own);
+    // Two products may run one server: its client is neither's, and is held to this rule itself.
+    const isShared = target.startsWith('systems/clients/');
+    return target.startsWith('systems/') && !target.startsWith(own) && !isShared;
   });
   expect(against.map(({ file, from }) => `${file} imports ${from}`)).toEqual([]);
 });

@@ -30,6 +30,7 @@ export function doubtsWithCause(history: History): readonly Doubt[] {
     ...unusableAnswers(history).map(ofRun),
     ...unsteadiness(history),
     ...unprovenBlows(history).map(ofRun),
+    ...unprovenFences(history).map(ofRun),
   ];
 }
 
@@ -132,9 +133,14 @@ function unprovenBlows({ header, events }: History): string[] {
   });
 }
 
+const unprovenFences = ({ events }: History): string[] =>
+  events
+    .of('fence')
+    .flatMap((fence) => proofDoubts(`switching ${fence.machine} ${fence.power} not proven`, fence));
+
 type Proven = EventOf<'injected'> | EventOf<'healed'>;
 
-function proofDoubts(complaint: string, event: Proven | undefined): string[] {
+function proofDoubts(complaint: string, event: Pick<Proven, 'proofs'> | undefined): string[] {
   if (event === undefined) return [`${complaint}: it did not happen`];
   if (event.proofs.length === 0) return [`${complaint}: nobody looked`];
   return event.proofs

@@ -211,6 +211,17 @@ const healed = z.object({
   proofs: z.array(proof),
 });
 
+const fence = z.object({
+  t: time.describe('When the switch took the power away, or gave it back.'),
+  type: z.literal('fence'),
+  power: z.enum(['off', 'on']),
+  machine,
+  by: machine.describe('Who ordered it. It is no blow: the cluster did it, to recover from one.'),
+  orderedAt: time,
+  uncertaintyMs: z.number().nonnegative(),
+  proofs: z.array(proof),
+});
+
 const observation = z.object({
   t: time,
   type: z.literal('observation'),
@@ -229,6 +240,10 @@ const observation = z.object({
     .describe(
       'Whether it answers who asks it by name through another system, as a message broker; null where nobody could tell.',
     ),
+  holds: z
+    .array(z.string())
+    .optional()
+    .describe('What it has of things that only one machine may have: an address, a shared disk.'),
   state: facts.describe("The product's own words."),
 });
 
@@ -328,6 +343,7 @@ export const eventSchema = z.discriminatedUnion('type', [
   load,
   injected,
   healed,
+  fence,
   observation,
   redundancy,
   steadiness,

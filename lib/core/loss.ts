@@ -48,6 +48,8 @@ export interface FoundCost {
 export interface Costs {
   /** Undefined for a loss of which no formula is known. */
   readonly of: (loss: Loss, at: LossAt) => FoundCost | undefined;
+  /** The same for one program within a service, of a product that supervises some. */
+  readonly ofCrash?: (program: string, loss: Loss, at: LossAt) => FoundCost | undefined;
   /** The same for several machines at once. */
   readonly ofMany?: (lost: ManyLost, at: LossAt) => FoundCost | undefined;
   /** The service with which a node is gone; each of its services if this is not given. */

@@ -15,6 +15,8 @@ export interface Skew {
 export interface Machine {
   readonly name: string;
   readonly address: string;
+  /** As its plan has it. */
+  readonly outOfBand?: true;
   readonly services: readonly Service[];
   readonly network: MachineNetwork;
   readonly disk: MachineDisk;

@@ -1,4 +1,5 @@
 import type { Clock } from './clock.ts';
+import type { Fencing, FencingContext } from './fencing.ts';
 import type { Fact, Json, OperationError } from './history.ts';
 import type { Host, Machine } from './machine.ts';
 import type { Progress } from './progress.ts';
@@ -18,6 +19,8 @@ export interface Observation {
    * nobody can tell at the moment, absent where nobody asks.
    */
   readonly answers?: boolean | null;
+  /** What it has of several things that only one machine may have at a time; absent where the role says it all. */
+  readonly holds?: readonly string[];
   readonly state: Readonly<Record<string, Fact>>;
 }
 
@@ -111,5 +114,7 @@ export interface System {
   redundancy(observations: ReadonlyMap<string, Observation>): Redundancy;
   /** The same in a run without a workload of its own, where that lacks what a workload would have made. */
   readonly redundancyWithoutLoad?: System['redundancy'];
+  /** Of a power switch: carries out what machines order there, for as long as the cluster stands. */
+  readonly fencing?: (context: FencingContext) => Fencing;
   readonly vocabularies: Readonly<Record<string, Vocabulary>>;
 }

@@ -128,6 +128,24 @@ export interface Candidates {
   readonly random: Random;
 }
 
+/** Names of the machines among which a target chooses: one that is out of band must be named, or its system or service. */
+export function machinesFor(
+  { selection, system, service: only }: Target,
+  machines: readonly {
+    readonly name: string;
+    readonly outOfBand?: true;
+    readonly services: readonly { readonly name: string }[];
+  }[],
+): readonly string[] {
+  const isNamed = system !== undefined || ['named', 'machine'].includes(selection.select);
+  return machines
+    .filter(
+      ({ outOfBand, services }) =>
+        isNamed || !outOfBand || services.some(({ name }) => name === only),
+    )
+    .map(({ name }) => name);
+}
+
 /** Names of the machines that a target means now, step by step; empty where nobody matches. */
 export function resolveTarget(
   { selection, order, system }: Target,

@@ -1,3 +1,4 @@
+import type { Capability } from './capability.ts';
 import type { Fact } from './history.ts';
 import type { Host } from './machine.ts';
 import type { System } from './system.ts';
@@ -26,6 +27,12 @@ export interface ServicePlan {
   readonly sysctls?: Readonly<Record<string, string>>;
   /** Folders that lie on the machine's disk; they begin with what the image has there. */
   readonly data: readonly string[];
+  /** A folder that all services which name one have in common, as a disk array: no power cut takes anything from it. */
+  readonly sharedFolder?: string;
+  /** Whether it may mount file systems that run in user space. It gets no block device, and /proc/sys stays read-only. */
+  readonly mountsFuse?: true;
+  /** The size of /dev/shm, where the engine's 64 MiB are too few. */
+  readonly sharedMemoryMiB?: number;
   /** The same, as arguments: they win over any file. */
   readonly arguments: (self: Host, all: readonly Host[]) => readonly string[];
   /** What it needs at most, for the preflight. */
@@ -50,6 +57,8 @@ export interface MachinePlan {
   readonly name: string;
   /** Further names under which every machine finds it, as a file of hosts gives them. */
   readonly aliases?: readonly string[];
+  /** Whether it has a network of its own at a site, as a power switch has: only a blow that names it meets it, or cuts the way to it. */
+  readonly outOfBand?: true;
   readonly services: readonly ServicePlan[];
 }
 
@@ -58,5 +67,7 @@ export interface Topology {
   readonly name: string;
   readonly settings: Readonly<Record<string, Fact>>;
   readonly machines: readonly MachinePlan[];
+  /** What its machines must offer, whatever the faults are. */
+  readonly needs?: readonly Capability[];
   readonly systems: readonly System[];
 }

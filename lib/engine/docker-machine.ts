@@ -20,6 +20,7 @@ import type { Addresses } from './nft-rules.ts';
 import { noDisk } from './no-disk.ts';
 import type { Rack } from './rack.ts';
 import { serviceContainerName } from './run-containers.ts';
+import { bindsOf } from './shared-folder.ts';
 import { agentVantage, HEARING_PORT } from './vantage.ts';
 
 export interface DockerMachineOptions {
@@ -31,6 +32,8 @@ export interface DockerMachineOptions {
   readonly network: Network;
   /** Where its disk lies; undefined where no fault of the run is about disks. */
   readonly rack: Promise<Rack> | undefined;
+  /** The volume of the folder that machines share, if there is one. */
+  readonly shared?: string | undefined;
   readonly degrader: LinkDegrader;
   readonly needs: ReadonlySet<Capability>;
   /** Tag of an image by its folder. */
@@ -75,6 +78,7 @@ export async function dockerMachine(
   let powered = true;
   return {
     ...self,
+    ...(options.plan.outOfBand ? { outOfBand: true } : {}),
     services,
     network,
     disk,
@@ -173,7 +177,7 @@ async function networkOf(
     image: imageOf('machine'),
     name,
     labels: marked,
-    binds: clock.binds,
+    binds: [...clock.binds, ...bindsOf(options.shared, '/shared')],
     sysctls: Object.assign({}, ...plan.services.map(({ sysctls }) => sysctls)),
     devices: degrader === 'wire' ? ['/dev/net/tun'] : [],
   });
@@ -223,7 +227,7 @@ interface Parts {
 }
 
 function servicesOf(
-  { docker, plan, self, hosts, imageOf, name, onLog, onContainer }: DockerMachineOptions,
+  { docker, plan, self, hosts, imageOf, name, shared, onLog, onContainer }: DockerMachineOptions,
   { holder, disk, marked, clock }: Parts,
 ): readonly DockerService[] {
   const volumes = [...disk.volumes];
@@ -243,6 +247,7 @@ function servicesOf(
       labels: { ...marked, [labels.service]: service.name },
       binds: [
         ...clock.binds,
+        ...bindsOf(shared, service.sharedFolder),
         ...service.data.flatMap((folder) => {
           const volume = volumes.shift();
           return volume === undefined ? [] : [`${volume}:${folder}`];

@@ -18,6 +18,7 @@ import { thisProcess } from './owner.ts';
 import { goFirst } from './punctuality.ts';
 import { type Rack, type RackMedium, startRack } from './rack.ts';
 import { machineContainerName } from './run-containers.ts';
+import { sharedVolume } from './shared-folder.ts';
 import { gatewayAddress, machineAddress } from './subnet.ts';
 import { removeRun } from './sweep.ts';
 import { hostVantage } from './vantage.ts';
@@ -129,6 +130,7 @@ async function buildMachines(
   const network = await createNetwork({ docker, run, labels, subnet });
   const clients = cleanUp.use(await hostVantage(gatewayAddress(network.subnet)));
   signal?.throwIfAborted();
+  const shared = await sharedVolume(topology, { docker, run, labels });
   const hosts = topology.machines.map(({ name, aliases = [] }, index) => ({
     name,
     aliases,
@@ -151,6 +153,7 @@ async function buildMachines(
           addresses,
           network,
           rack,
+          shared,
           degrader: needs.has('link-quality') ? degrader : 'none',
           needs,
           imageOf,

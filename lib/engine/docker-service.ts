@@ -58,6 +58,7 @@ const REACH_WITHIN_MS = 1_000;
 const GONE_WITHIN_MS = 30_000;
 const FREEZES_WITHIN_MS = 5_000;
 const LOGS_WITHIN_MS = 2_000;
+const FUSE = '/dev/fuse';
 const LAST_LINES = 100;
 const ASK_AGAIN_AFTER_MS = 1_000;
 
@@ -229,11 +230,20 @@ export function unlessEnded(error: unknown): void {
 export const statusOf = (error: unknown): unknown =>
   error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;
 
-/** testcontainers has no word for shares of the processors, nor for whose processes are seen. */
+/** testcontainers has no word for shares of the processors, for devices, nor for whose processes are seen. */
 class ServiceContainer extends GenericContainer {
   withProcessesOf(machine: Docker.Container): this {
     this.hostConfig.PidMode = `container:${machine.id}`;
     return this;
+  }
+
+  withFuse(): this {
+    this.hostConfig.Devices = [
+      { PathOnHost: FUSE, PathInContainer: FUSE, CgroupPermissions: 'rwm' },
+    ];
+    // The engine's own profile forbids every mount.
+    this.hostConfig.SecurityOpt = ['apparmor=unconfined'];
+    return this.withAddedCapabilities('SYS_ADMIN');
   }
 
   withShares(shares: number, of: string | undefined): this {
@@ -251,6 +261,9 @@ async function create(options: DockerServiceOptions, shares: number): Promise<Do
   });
   const service = new ServiceContainer(image);
   if (plan.seesProcesses === true) service.withProcessesOf(holder);
+  if (plan.mountsFuse === true) service.withFuse();
+  if (plan.sharedMemoryMiB !== undefined)
+    service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
   const started = await service
     .withShares(shares, await cgroupParent(docker))
     .withName(containerName)

@@ -1,6 +1,7 @@
 import type { AnyFault } from '../core/fault.ts';
 import { clockSkewFault } from './clock-skew.ts';
 import { cpuStarveFault } from './cpu-starve.ts';
+import { crashFault } from './crash.ts';
 import { degradeFault } from './degrade.ts';
 import { diskErrorFault } from './disk-error.ts';
 import { diskFullFault } from './disk-full.ts';
@@ -21,6 +22,7 @@ import { unplugFault } from './unplug.ts';
 /** Every fault that a schedule may name. */
 export const faults: readonly AnyFault[] = [
   killFault,
+  crashFault,
   stopFault,
   restartFault,
   pauseFault,

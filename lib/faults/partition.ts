@@ -114,7 +114,8 @@ function cutNow(
   const placeOf = (name: string) => vantages.find((vantage) => vantage.name === name);
   const meant = (name: string) =>
     placeOf(name) === undefined ? (namedBy(name, saidBy) ?? name) : name;
-  const wanted = cutOf(settings, names(machines), names(others)).map(({ from, to }) => ({
+  const rest = others.filter(({ outOfBand }) => !outOfBand);
+  const wanted = cutOf(settings, names(machines), names(rest)).map(({ from, to }) => ({
     from: meant(from),
     to: meant(to),
   }));

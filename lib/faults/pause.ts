@@ -7,7 +7,7 @@ import type { Proof } from '../core/history.ts';
 import { firstInstant } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import type { PulseWatch, Service } from '../core/service.ts';
-import { awaitProof, nameOf } from './proofs.ts';
+import { awaitProof, nameOf, pidsOf, proofOfLife } from './proofs.ts';
 
 /** Freezes every service of the target for `lasts` ms. */
 export const pause = recipe({
@@ -31,6 +31,7 @@ export const pauseFault = fault({
   needs: [],
   settings: z.strictObject({}),
   inject: async ({ clock, services }) => {
+    const pids = await pidsOf(services);
     const pulses = await allEnded(
       services.map(async (service) => ({ service, pulse: await service.watchPulse() })),
     );
@@ -46,7 +47,12 @@ export const pauseFault = fault({
         ),
       proveHealed: async () => {
         const proofs = await allEnded(
-          pulses.map(({ service, pulse }) => proofOfThaw(service, pulse, clock)),
+          pulses.map(async ({ service, pulse }) =>
+            // A frozen machine that was fenced does not thaw: it begins anew.
+            (await service.state()).pid === pids.get(service)
+              ? proofOfThaw(service, pulse, clock)
+              : proofOfLife(service, clock, pids.get(service)),
+          ),
         );
         for (const { pulse } of pulses) await pulse[Symbol.asyncDispose]();
         return proofs;

@@ -73,7 +73,7 @@ export async function planRun(
   const profiled = profile === undefined ? wanted : withProfile(wanted, profile);
   const scenario = withOperatorsFiles(profiled, config);
   const { topology, schedule } = scenario;
-  const needs = capabilitiesFor(checkSchedule(scenario, faults));
+  const needs = capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
   const header = headerOf(scenario, {
     ...{ run: 'plan', seed, startedAt: 0, versions: {} },
     ...{ suites, config, profile },

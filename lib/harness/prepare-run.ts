@@ -79,7 +79,7 @@ export async function prepareRun(
   for (const line of translatedIn(scenario.topology.settings)) note(line);
   checkWorkloads(scenario);
   checkFinalReads(scenario);
-  const needs = offer ?? capabilitiesFor(checkSchedule(scenario, faults));
+  const needs = offer ?? capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
   const medium = rackMedium(env);
   const ready = await prepare(scenario, { env, progress, confirm, signal, attached });
   signal?.throwIfAborted();

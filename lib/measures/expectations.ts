@@ -67,6 +67,9 @@ export const twoPrimaries = {
   never: { measure: 'two-primaries', atMost: 0 } satisfies Expectation,
 };
 
+/** How often the cluster may have the power of a machine cut, over the whole run. */
+export const fenced = bounds('fenced');
+
 /** How long a server may answer nobody, though it lives and its broker is whole, in ms. */
 export const deaf = bounds('deaf');
 

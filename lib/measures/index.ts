@@ -6,6 +6,7 @@ import { deaf } from './deaf.ts';
 import { divergence } from './divergence.ts';
 import { duplicates } from './duplicates.ts';
 import { failedRequests } from './failed-requests.ts';
+import { fenced } from './fenced.ts';
 import { flicker } from './flicker.ts';
 import { latencyAfter, latencyBefore, latencyDuring } from './latency.ts';
 import { linearizability } from './linearizability.ts';
@@ -53,6 +54,7 @@ export const measures: readonly Measure[] = [
   transactionAnomalies,
   bankErrors,
   twoPrimaries,
+  fenced,
   twoCopies,
   lostDisks,
   refusedTokens,

@@ -21,7 +21,7 @@ export const twoPrimaries: Measure = {
     return [...systems].map(([system, seen]) =>
       seen.every(({ role }) => role === UNKNOWN)
         ? unknowable(system)
-        : find(system, claimsOf(seen, writesOf(history, system)), history.header.observeEveryMs),
+        : find(system, overlapsIn(seen, writesOf(history, system)), history.header.observeEveryMs),
     );
   },
 };
@@ -56,6 +56,7 @@ interface Overlap {
   readonly from: number;
   readonly until: number;
   readonly claims: readonly [Claim, Claim];
+  readonly thing?: string;
 }
 
 const observations = ({ events }: History): readonly Seen[] =>
@@ -71,8 +72,27 @@ function writesOf(history: History, system: string): ReadonlyMap<string, readonl
   return Map.groupBy(writes, ({ machine }) => machine ?? '');
 }
 
-function find(system: string, claims: readonly Claim[], resolution: number): Finding {
-  const overlaps = overlapsOf(claims);
+/** Where machines say what they hold, each of those things is a role of its own: an answer does not tell whose it is. */
+function overlapsIn(
+  seen: readonly Seen[],
+  writes: ReadonlyMap<string, readonly Probe[]>,
+): readonly Overlap[] {
+  const things = new Set(seen.flatMap(({ holds = [] }) => holds));
+  if (things.size === 0) return overlapsOf(claimsOf(seen, writes));
+  return [...things]
+    .flatMap((thing) => {
+      const roles = seen.map((look) => ({
+        ...look,
+        role: look.holds?.includes(thing) ? 'primary' : 'none',
+      }));
+      return overlapsOf(claimsOf(roles, new Map())).map((overlap) => ({ ...overlap, thing }));
+    })
+    .sort((one, other) => one.from - other.from);
+}
+
+function find(system: string, overlaps: readonly Overlap[], resolution: number): Finding {
+  const things = [...new Set(overlaps.flatMap(({ thing }) => thing ?? []))];
+  const twice = things.length === 0 ? '' : `; held twice: ${things.join(', ')}`;
   const value = overlaps.length > 0 ? Math.max(resolution, coveredMs(overlaps)) : 0;
   const [first] = overlaps;
   return {
@@ -86,7 +106,7 @@ function find(system: string, claims: readonly Claim[], resolution: number): Fin
     note:
       first === undefined
         ? ''
-        : `${first.claims[0].machine} and ${first.claims[1].machine}, first at ${(first.from / 1_000).toFixed(2)} s`,
+        : `${first.claims[0].machine} and ${first.claims[1].machine}, first at ${(first.from / 1_000).toFixed(2)} s${twice}`,
   };
 }
 

@@ -47,7 +47,8 @@ const cutOff = ({ shape, direction, clients }: Blow['fault']['settings']): Way |
     ? { how: 'silent', returns: 'as it was' }
     : undefined;
 
-function roleOf({ selection, order }: Target): Loss['role'] | undefined {
+/** Which role the one machine has that a target meets at a time; undefined where it meets several. */
+export function roleOf({ selection, order }: Target): Loss['role'] | undefined {
   switch (selection.select) {
     case 'role':
       return selection.role;

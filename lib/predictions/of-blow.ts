@@ -4,7 +4,7 @@ import { foundOutMs, type Prediction } from '../core/prediction.ts';
 import type { Blow } from '../core/schedule.ts';
 import type { Topology } from '../core/topology.ts';
 import { productNamed } from '../systems/index.ts';
-import { type Gone, howGone } from './how-gone.ts';
+import { type Gone, howGone, roleOf } from './how-gone.ts';
 import { howManyGone } from './how-many-gone.ts';
 
 /** What a system's configuration predicts of a blow. */
@@ -43,7 +43,8 @@ export function predictionsOf(
   return topology.systems.flatMap(({ name }) => {
     const found =
       gone === undefined
-        ? costOfMany(name, blow, topology, layersOf)
+        ? (costOfCrash(name, blow, topology, layersOf) ??
+          costOfMany(name, blow, topology, layersOf))
         : costOfOne(name, blow, { ...gone, clientsOf }, topology, layersOf);
     if (found === undefined) return [];
     const { about = 'service', sure = true, outlasts = false, prediction: uncut } = found;
@@ -62,6 +63,21 @@ function costOfOne(
   const { systems: _, ...loss } = gone;
   const isMeant = target.system === undefined || target.system === system;
   return costOf(system, isMeant ? loss : { ...loss, role: 'any' }, topology, layersOf);
+}
+
+function costOfCrash(
+  system: string,
+  { fault, target }: Blow,
+  topology: Topology,
+  layersOf: LayersOf,
+): FoundCost | undefined {
+  const role = roleOf(target);
+  if (fault.kind !== 'crash' || role === undefined) return undefined;
+  return productNamed(system)?.costs?.ofCrash?.(
+    String(fault.settings['program']),
+    { how: 'dies', returns: 'anew', role },
+    { topology, layers: () => layersOf(system), costOf: () => undefined },
+  );
 }
 
 function costOfMany(

@@ -22,6 +22,8 @@ export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocat
       return `blow ${event.index + 1} is in effect, ± ${formatMs(event.uncertaintyMs)}`;
     case 'healed':
       return `blow ${event.index + 1} is healed`;
+    case 'fence':
+      return `${event.machine}, fenced by ${event.by}, is switched ${event.power}`;
     case 'observation':
       return `${event.system} on ${event.machine}: ${event.reachable ? `role ${event.role}, with ${event.members.join(', ') || 'nobody'}, ${JSON.stringify(event.state)}` : 'unreachable'}`;
     case 'redundancy':

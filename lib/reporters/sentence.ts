@@ -3,6 +3,7 @@ import type { Finding } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { type BlowFacts, blowsOf } from './blows.ts';
 import { deafClauses } from './deaf-services.ts';
+import { fenceClauses } from './fences.ts';
 import { boundOf, findingsOf, worstOf } from './findings.ts';
 import { lossClauses } from './losses.ts';
 import { otherFailures } from './other-failures.ts';
@@ -15,6 +16,7 @@ export function sentenceOf(report: Report): string {
   const fallen = planned.filter(({ from }) => from !== undefined);
   if (fallen.length === 0 && planned.length > 0) return noneFell(report);
   const clauses = [
+    ...fenceClauses(report.history),
     ...awayClauses(report),
     ...redundancyClauses(report),
     ...deafClauses(report),

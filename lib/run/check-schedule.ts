@@ -53,6 +53,8 @@ function bind(fault: AnyFault, { kind, settings }: FaultSpec, index: number): Bo
   }
 }
 
-/** What the faults of a schedule need of the machines. */
-export const capabilitiesFor = (checked: readonly CheckedBlow[]): ReadonlySet<Capability> =>
-  new Set(checked.flatMap(({ fault }) => fault.needs));
+/** What the faults of a schedule, and its topology, need of the machines. */
+export const capabilitiesFor = (
+  checked: readonly CheckedBlow[],
+  { needs = [] }: Pick<Topology, 'needs'> = {},
+): ReadonlySet<Capability> => new Set([...needs, ...checked.flatMap(({ fault }) => fault.needs)]);

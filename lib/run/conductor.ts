@@ -103,10 +103,15 @@ async function sixPhases(
   const cluster = cleanUp.use(
     await platform.provision(topology, {
       ...{ run, progress, signal, onLog },
-      needs: needs ?? capabilitiesFor(checked),
+      needs: needs ?? capabilitiesFor(checked, topology),
     }),
   );
-  const { machines } = cluster;
+  const fencing = cleanUp.use(
+    topology.systems
+      .find((system) => system.fencing !== undefined)
+      ?.fencing?.({ clock, timeline, recorder, progress, ...cluster }),
+  );
+  const { machines } = fencing ?? cluster;
   // What nobody measures must not take processors from another cluster, which somebody does.
   const giveWay = async (): Promise<void> => {
     if ((await cluster.hasNeighbours?.()) !== true) return;
@@ -160,7 +165,8 @@ async function sixPhases(
 
   enter('chaos', act === undefined ? 'breaking it' : 'it stands');
   const striking = {
-    ...{ run, clock, timeline, recorder, progress, cluster, undo, signal },
+    ...{ run, clock, timeline, recorder, progress, fencing, undo, signal },
+    cluster: { ...cluster, machines },
     random: seededRandom(seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
   };
@@ -190,6 +196,7 @@ async function sixPhases(
 
   enter('final', 'stopping the load and reading every node');
   for (const operator of operators) await operator.stop();
+  await fencing?.restore();
   await giveWay();
   const settling = {
     ...{ clock, timeline, recorder, progress, signal, systems, loads: loading.loads },

@@ -75,7 +75,7 @@ export function startObserver(options: ObserverOptions): Observer {
     while (!stopping.signal.aborted) {
       const observation = await watcher.observe();
       latest.set(machine, observation);
-      const { reachable, role, members, answers, state } = observation;
+      const { reachable, role, members, answers, holds, state } = observation;
       recorder.record({
         t: timeline.now(),
         type: 'observation',
@@ -85,6 +85,7 @@ export function startObserver(options: ObserverOptions): Observer {
         role,
         members: [...members],
         ...(answers === undefined ? {} : { answers }),
+        ...(holds === undefined ? {} : { holds: [...holds] }),
         state: { ...state },
       });
       report();

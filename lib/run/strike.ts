@@ -3,6 +3,7 @@ import type { Capability } from '../core/capability.ts';
 import type { Clock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import type { FaultContext } from '../core/fault.ts';
+import type { Fencing } from '../core/fencing.ts';
 import type { Proof, Recorder } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
 import { saidIn } from '../core/named-by.ts';
@@ -10,7 +11,13 @@ import type { Cluster } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import type { Random } from '../core/random.ts';
 import type { Service } from '../core/service.ts';
-import { type Candidates, describeTarget, resolveTarget, type Target } from '../core/target.ts';
+import {
+  type Candidates,
+  describeTarget,
+  machinesFor,
+  resolveTarget,
+  type Target,
+} from '../core/target.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { UndoStack } from '../core/undo.ts';
 import type { CheckedBlow } from './check-schedule.ts';
@@ -25,6 +32,7 @@ export interface StrikeOptions {
   readonly cluster: Cluster;
   /** What each system's machines last said of themselves, at the moment of asking. */
   readonly observations: () => Candidates['observations'];
+  readonly fencing?: Fencing | undefined;
   readonly undo: UndoStack;
   readonly signal?: AbortSignal | undefined;
   /** Ends the harm before its time: it is cured, and proven to be over, as at its end. */
@@ -40,7 +48,7 @@ export const whomNow = (
   { cluster, observations, random }: Pick<StrikeOptions, 'cluster' | 'observations' | 'random'>,
 ): Steps =>
   resolveTarget(target, {
-    machines: cluster.machines.map(({ name }) => name),
+    machines: machinesFor(target, cluster.machines),
     observations: observations(),
     random,
   });
@@ -156,7 +164,8 @@ async function hit(
   await heal();
   const healedAt = timeline.now();
   progress(`${spec.kind} at ${whom} healed`);
-  const proofs = [...(await looked(() => harm.proveHealed()))];
+  const look = () => looked(() => harm.proveHealed());
+  const proofs = [...(await (options.fencing?.undisturbed(look) ?? look()))];
   recorder.record({ t: healedAt, type: 'healed', ...place, proofs });
 }
 

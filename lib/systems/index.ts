@@ -11,6 +11,7 @@ import { keystoneProduct } from './keystone/product.ts';
 import { ledgerProduct } from './ledger/product.ts';
 import { memcachedProduct } from './memcached/product.ts';
 import { messagingProduct } from './messaging/product.ts';
+import { pacemakerProduct } from './pacemaker/product.ts';
 import { rabbitmqProduct } from './rabbitmq/product.ts';
 import { redisProduct } from './redis/product.ts';
 
@@ -26,6 +27,7 @@ export let products: readonly Product[] = [
   ledgerProduct,
   memcachedProduct,
   messagingProduct,
+  pacemakerProduct,
   rabbitmqProduct,
   redisProduct,
 ];

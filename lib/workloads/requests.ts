@@ -15,6 +15,14 @@ const optionsSchema = loadOptions.extend({
     .enum(['virtual-address', 'each-machine', 'each-backend'])
     .exactOptional()
     .describe('Of an edge: where clients connect; to the virtual address unless told otherwise.'),
+  address: z
+    .int()
+    .min(1)
+    .max(32)
+    .exactOptional()
+    .describe(
+      'Of Pacemaker: at which of the addresses that it moves; the first one unless told otherwise.',
+    ),
   url: z
     .url({
       protocol: /^http$/,
@@ -29,13 +37,20 @@ const optionsSchema = loadOptions.extend({
 /** Asks for one and the same thing, through a proxy, at a virtual address, or at a URL. Nothing is kept. */
 export const requests = recipe({ word: 'requests', options: optionsSchema, make: gets });
 
-function gets({ path = null, to, url, ...options }: z.output<typeof optionsSchema>): Workload {
+function gets({
+  path = null,
+  to,
+  url,
+  address,
+  ...options
+}: z.output<typeof optionsSchema>): Workload {
   if (url !== undefined) return getsOf(url, { path, ...options });
   return load(
     {
       on: 'edge',
       vocabulary: 'requests',
       ...(to === undefined ? {} : { settings: { to } }),
+      ...(address === undefined ? {} : { on: 'pacemaker', settings: { address } }),
       operation: () => ({ f: 'get', value: path }),
     },
     options,
@@ -44,7 +59,7 @@ function gets({ path = null, to, url, ...options }: z.output<typeof optionsSchem
 
 function getsOf(
   url: string,
-  { path, ...options }: Omit<z.output<typeof optionsSchema>, 'to' | 'url'>,
+  { path, ...options }: Omit<z.output<typeof optionsSchema>, 'to' | 'url' | 'address'>,
 ): Workload {
   const { username, password } = new URL(url);
   if (path !== null && path !== undefined) {

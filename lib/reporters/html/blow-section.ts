@@ -2,6 +2,7 @@ import { formatMs } from '../../core/duration.ts';
 import type { Proof } from '../../core/history.ts';
 import type { Report } from '../../core/report.ts';
 import { type BlowFacts, blowsOf } from '../blows.ts';
+import { type FenceFacts, fencesOf } from '../fences.ts';
 import { formatTime } from '../time.ts';
 import { faultWords } from '../wording.ts';
 import { formatLogs, selectLogs } from './logs.ts';
@@ -20,7 +21,18 @@ ${blows.map(
 ${proofTable(blow)}
 ${formatLogs(selectLogs(report, blow))}
 </article>`,
-)}</section>`;
+)}${fencesOf(report.history).map(fenceArticle)}</section>`;
+}
+
+function fenceArticle(fence: FenceFacts): Html {
+  const { by, machine, orderedAt, from, to } = fence;
+  const end =
+    to === undefined ? 'not switched on again' : `switched on ${formatMs(to - from)} later`;
+  return html`<article class="blow">
+<h3>${by} fenced ${machine}</h3>
+<p class="soft">the cluster’s own doing · ordered at ${formatTime(orderedAt)} · switched off at ${formatTime(from)} · ${end}</p>
+${proofTable(fence)}
+</article>`;
 }
 
 function deed({ fault, machines, target, from }: BlowFacts): string {
@@ -43,7 +55,7 @@ function facts({ target, fault, settings, lastsMs, from, to }: BlowFacts): strin
 }
 
 /** Proofs that all hold are told by their number; one that does not is seen at once. */
-function proofTable({ injectedProofs, healedProofs, from, to }: BlowFacts): Html {
+function proofTable({ injectedProofs, healedProofs, from, to }: BlowFacts | FenceFacts): Html {
   const proofs = [...injectedProofs, ...healedProofs];
   const holding = proofs.filter(({ holds }) => holds).length;
   const isProven =

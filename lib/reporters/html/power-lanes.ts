@@ -1,5 +1,6 @@
 import type { History } from '../../core/history.ts';
 import { type BlowFacts, blowsOf } from '../blows.ts';
+import { fencesOf } from '../fences.ts';
 import { faultWords } from '../wording.ts';
 import type { Span } from './spans.ts';
 
@@ -17,9 +18,21 @@ export function powerLanes(history: History): readonly PowerLane[] {
   const blows = blowsOf(history);
   return history.header.topology.machines.map((machine) => ({
     machine,
-    spans: blows
-      .filter(({ machines }) => machines.includes(machine))
-      .flatMap((blow) => spansOf(blow, history.events.endMs)),
+    spans: [
+      ...blows
+        .filter(({ machines }) => machines.includes(machine))
+        .flatMap((blow) => spansOf(blow, history.events.endMs)),
+      ...fencesOf(history)
+        .filter((fence) => fence.machine === machine)
+        .map(
+          ({ by, from, to = history.events.endMs }): Span => ({
+            from,
+            to,
+            look: 'blow',
+            label: `fenced by ${by}`,
+          }),
+        ),
+    ],
   }));
 }
 

@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../../core/errors.ts';
 import type { Vocabulary, WorkloadSettings } from '../../core/system.ts';
-import type { Sql } from './connect.ts';
+import type { Sql } from '../clients/mariadb.ts';
 import { onCaughtUp, onFirst, openClient, type Through } from './session.ts';
 import { inTransaction } from './transaction.ts';
 

@@ -10,7 +10,7 @@ import { silent } from '../../core/progress.ts';
 import type { Topology } from '../../core/topology.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/set-up.ts';
-import { connectSql, type Sql } from './connect.ts';
+import { connectSql, type Sql } from '../clients/mariadb.ts';
 import { mariadbPlan } from './plan.ts';
 import { GALERA } from './port.ts';
 

@@ -1,7 +1,7 @@
 import { answered } from '../../core/answered.ts';
 import type { Effective } from '../../core/effective.ts';
 import type { Texts } from '../../core/found-setting.ts';
-import { connectSql } from './connect.ts';
+import { connectSql } from '../clients/mariadb.ts';
 
 /** Every node has the same files: the first one is asked. */
 export const galeraEffective: Effective = {

@@ -8,8 +8,8 @@ import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { silent } from '../../core/progress.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/set-up.ts';
-import { connectSql, type Sql } from './connect.ts';
-import { classify } from './errors.ts';
+import { connectSql, type Sql } from '../clients/mariadb.ts';
+import { classify } from '../clients/mariadb-errors.ts';
 import { mariadbPlan } from './plan.ts';
 import { account, GALERA, SQL_PORT } from './port.ts';
 

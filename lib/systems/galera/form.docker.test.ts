@@ -11,7 +11,7 @@ import type { LogLine } from '../../core/platform.ts';
 import { silent } from '../../core/progress.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/set-up.ts';
-import { connectSql } from './connect.ts';
+import { connectSql } from '../clients/mariadb.ts';
 import { galeraEffective } from './effective.ts';
 import { formGalera, stopGalera } from './form.ts';
 import { galera } from './index.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Json } from '../../core/history.ts';
 import type { Vocabulary, WorkloadSettings } from '../../core/system.ts';
-import type { Sql } from './connect.ts';
+import type { Sql } from '../clients/mariadb.ts';
 import { onFirst, openClient, type Through } from './session.ts';
 import { inTransaction } from './transaction.ts';
 

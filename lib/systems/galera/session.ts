@@ -5,8 +5,8 @@ import { openLane, type Session } from '../../core/lane.ts';
 import type { Host, Machine } from '../../core/machine.ts';
 import type { Client, LaneOptions, Operation } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
-import { connectSql, type Sql } from './connect.ts';
-import { classify } from './errors.ts';
+import { connectSql, type Sql } from '../clients/mariadb.ts';
+import { classify } from '../clients/mariadb-errors.ts';
 
 const BACK_OFF_MS = 100;
 const READ_WITHIN_MS = 10_000;

@@ -1,5 +1,5 @@
 import type { Vocabulary } from '../../core/system.ts';
-import type { Sql } from './connect.ts';
+import type { Sql } from '../clients/mariadb.ts';
 import { onCaughtUp, onFirst, openClient, type Through } from './session.ts';
 
 /** The set as a table: adding is an INSERT that commits by itself. */

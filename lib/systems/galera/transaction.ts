@@ -1,5 +1,5 @@
-import type { Sql } from './connect.ts';
-import { Definite } from './errors.ts';
+import type { Sql } from '../clients/mariadb.ts';
+import { Definite } from '../clients/mariadb-errors.ts';
 
 /** As oslo.db does (wrap_db_retry, max_retries 5): a deadlock is nobody's fault, and is tried again. */
 const ATTEMPTS = 6;

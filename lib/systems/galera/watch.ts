@@ -2,7 +2,7 @@ import { monotonicClock } from '../../core/clock.ts';
 import type { Host, Machine } from '../../core/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
-import { connectSql, type Sql } from './connect.ts';
+import { connectSql, type Sql } from '../clients/mariadb.ts';
 
 /** A node that has not told its status within this counts as unreachable. */
 const ANSWER_WITHIN_MS = 500;

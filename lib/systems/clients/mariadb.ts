@@ -1,6 +1,11 @@
 import mysql, { type Connection, type RowDataPacket } from 'mysql2';
 import type { Host } from '../../core/machine.ts';
-import { account, SQL_PORT } from './port.ts';
+
+/** Where MariaDB's clients connect. */
+export const SQL_PORT = 3306;
+
+/** The account that the images make. */
+export const account = { user: 'blackstart', password: 'blackstart', database: 'blackstart' };
 
 /** A connection to one MariaDB, that rejects with the driver's own errors. */
 export interface Sql {

@@ -1,0 +1,25 @@
+# Pacemaker 2.1 on Corosync 3.1, with what its resource agents move: addresses, nginx, MariaDB, RabbitMQ, a shared disk.
+# One container is a whole node, as agents start services as their children. The first word says what it is:
+# node, power-switch, quorum-device or storage.
+#
+# By hand: docker-compose.chaos.yml, profile pacemaker. Never privileged: a node that panics would reboot the host.
+#
+# Configuration: corosync.conf, and cib.xml or *.crm, in /etc/cluster. Log: standard output. Ready: see node/node.py,
+# which answers JSON lines on port 7400.
+ARG BASE
+FROM ${BASE}
+
+COPY unpack-packages packages /usr/local/share/
+RUN /usr/local/share/unpack-packages $(grep -v '^#' /usr/local/share/packages) > /dev/null \
+ && rm -rf /var/lib/apt/lists/* /var/cache/apt /usr/bin/aria_* /usr/bin/myisam* /usr/share/qemu
+
+COPY etc /etc/
+COPY set-up /usr/local/share/
+RUN /usr/local/share/set-up
+
+COPY bin /usr/sbin/
+COPY node /usr/local/lib/node/
+# Python keeps what it compiles here.
+RUN cd /usr/local/lib/node && python3 -c 'import node, power_switch, storage, site_cib'
+
+ENTRYPOINT ["tini", "--", "cluster-service"]

@@ -1,0 +1,72 @@
+"""What Pacemaker believes. It is asked only after its log has told of a change: a look starts no process."""
+
+import re
+import subprocess
+import threading
+import time
+from xml.etree import ElementTree
+from xml.etree.ElementTree import Element
+
+from places import NAME
+
+STATE = re.compile(r'State transition \w+ -> (\w+)')
+CHANGE = re.compile(r'Calculated transition|Transition \d+ \(')
+NOT_COORDINATING = {'S_STARTING', 'S_PENDING', 'S_NOT_DC', 'S_ELECTION', 'S_STOPPING', 'S_RECOVERY', 'S_TERMINATE'}
+APART_SECONDS = 0.3
+
+
+class View:
+    def __init__(self) -> None:
+        self.controller = 'S_STARTING'
+        self.seen: dict | None = None
+        self.changes = self.seen_changes = 0
+        self.changed = threading.Event()
+        threading.Thread(target=self.follow, daemon=True).start()
+
+    def hear(self, line: str) -> None:
+        if state := STATE.search(line):
+            self.controller = state[1]
+        if state or CHANGE.search(line):
+            self.changes += 1
+            self.changed.set()
+
+    def now(self) -> dict | None:
+        """Of the node that coordinates alone: the others log nothing of what happens elsewhere."""
+        seen = self.seen
+        if seen is None or self.controller in NOT_COORDINATING:
+            return None
+        return seen | {'isSettled': self.controller == 'S_IDLE' and self.seen_changes == self.changes}
+
+    def follow(self) -> None:
+        while self.changed.wait():
+            self.changed.clear()
+            changes = self.changes
+            self.seen = None if self.controller in NOT_COORDINATING else asked()
+            self.seen_changes = changes
+            time.sleep(APART_SECONDS)
+
+
+def asked() -> dict | None:
+    told = subprocess.run(['crm_mon', '--output-as=xml', '--inactive', '--exclude=all', '--include=dc,nodes,resources'], capture_output=True)
+    if told.returncode != 0:
+        return None
+    status = ElementTree.fromstring(told.stdout)
+    if status.find(f"summary/current_dc[@name='{NAME}']") is None:
+        return None
+    nodes = status.findall('nodes/node')
+    return {
+        'online': [node.get('name') for node in nodes if node.get('online') == 'true' and node.get('pending') == 'false'],
+        'unclean': [node.get('name') for node in nodes if node.get('unclean') == 'true'],
+        'resources': [resource_of(one) for one in status.iterfind('resources//resource')],
+    }
+
+
+def resource_of(resource: Element) -> dict:
+    return {
+        'id': resource.get('id'),
+        'role': {'Master': 'Promoted', 'Slave': 'Unpromoted'}.get(resource.get('role'), resource.get('role')),
+        'on': [node.get('name') for node in resource.iter('node')],
+        'isWanted': resource.get('target_role', '').lower() != 'stopped',
+        'isFailed': resource.get('failed') == 'true',
+        'isBlocked': resource.get('blocked') == 'true',
+    }

@@ -1,0 +1,45 @@
+import type { Clock } from '../core/clock.ts';
+import { inTurns } from '../core/in-turn.ts';
+import type { Instant } from '../core/instant.ts';
+import type { Machine } from '../core/machine.ts';
+
+/** A machine behind a power switch: it has power where both the switch and the mains give it. */
+export interface Outlet {
+  /** The machine as blows meet it: they cut the mains. */
+  readonly machine: Machine;
+  switchOff(): Promise<Instant>;
+  /** Whether the machine has power then. */
+  switchOn(): Promise<boolean>;
+}
+
+type Breaker = 'mains' | 'switch';
+
+/** A reboot by the switch does not end a power cut, and the end of a power cut does not undo a fence. */
+export function outletOf(machine: Machine, clock: Clock): Outlet {
+  const open = new Set<Breaker>();
+  const inTurn = inTurns();
+  const cut = (breaker: Breaker, off: () => Promise<Instant>): Promise<Instant> =>
+    inTurn(async () => {
+      const hadPower = open.size === 0;
+      open.add(breaker);
+      return hadPower ? off() : { at: clock.now(), uncertaintyMs: 0 };
+    });
+  const close = (breaker: Breaker): Promise<boolean> =>
+    inTurn(async () => {
+      open.delete(breaker);
+      if (open.size === 0) await machine.powerOn();
+      return open.size === 0;
+    });
+  return {
+    switchOff: () => cut('switch', () => machine.powerOff()),
+    switchOn: () => close('switch'),
+    machine: {
+      ...machine,
+      powerOff: (when) => cut('mains', () => machine.powerOff(when)),
+      shutDown: () => cut('mains', () => machine.shutDown()),
+      powerOn: async () => {
+        await close('mains');
+      },
+    },
+  };
+}

@@ -1,0 +1,109 @@
+import { allEnded } from '../core/all-ended.ts';
+import type { Fencing, FencingContext } from '../core/fencing.ts';
+import { inTurns } from '../core/in-turn.ts';
+import { type Fence, fence } from './fence.ts';
+import { type Outlet, outletOf } from './outlet.ts';
+
+/** What a machine wants of the switch. */
+export interface PowerOrder {
+  readonly action: 'off' | 'on' | 'reboot';
+  readonly machine: string;
+  readonly by: string;
+  /** Tells who ordered it whether it is proven done. Never rejects. */
+  answer(outcome: { readonly isProven: boolean }): Promise<void>;
+}
+
+export interface PowerSwitchOptions {
+  /** As they come, until the signal aborts. */
+  readonly orders: (signal: AbortSignal) => AsyncIterable<PowerOrder>;
+  /** From an order to the cut. An order that was taken is carried out, also where its sender is gone by then. */
+  readonly takesMs: number;
+  /** For how long a reboot keeps a machine away. */
+  readonly rebootMs: number;
+}
+
+/** Machines that go on shooting each other leave no calm for a proof: then it does not hold. */
+const MOST_LOOKS = 3;
+
+/** Carries out the orders of machines to cut each other's power. */
+export function startPowerSwitch(context: FencingContext, options: PowerSwitchOptions): Fencing {
+  const { clock } = context;
+  const ending = new AbortController();
+  const plugs = new Map(
+    context.machines.map((one) => [one.name, plugOf(outletOf(one, clock), context)]),
+  );
+  const underWay = new Set<Promise<void>>();
+  const failures: unknown[] = [];
+  let taken = 0;
+
+  const obey = async ({ action, machine, by, answer }: PowerOrder): Promise<void> => {
+    const orderedAt = clock.now();
+    const plug = plugs.get(machine);
+    if (plug === undefined) return answer({ isProven: false });
+    await clock.sleep(options.takesMs, ending.signal);
+    if (action === 'on') return plug.on().then(() => answer({ isProven: true }));
+    await answer(await plug.off(by, orderedAt));
+    if (action === 'off') return;
+    await clock.sleep(options.rebootMs, ending.signal);
+    await plug.on();
+  };
+  const failed = (error: unknown): void => {
+    failures.push(error);
+  };
+  const listening = (async () => {
+    for await (const order of options.orders(ending.signal)) {
+      taken += 1;
+      const done: Promise<void> = obey(order)
+        .catch(failed)
+        .finally(() => underWay.delete(done));
+      underWay.add(done);
+    }
+  })().catch(failed);
+  const restore = async (): Promise<void> => {
+    await Promise.all(underWay);
+    if (failures.length > 0) throw failures[0];
+    await allEnded([...plugs.values()].map((plug) => plug.on()));
+  };
+  return {
+    machines: [...plugs.values()].map(({ machine }) => machine),
+    restore,
+    undisturbed: async (look) => {
+      for (let looks = 1; ; looks += 1) {
+        const before = taken;
+        await restore();
+        const proofs = await look();
+        if (taken === before || looks === MOST_LOOKS || proofs.every(({ holds }) => holds))
+          return proofs;
+      }
+    },
+    [Symbol.asyncDispose]: async () => {
+      ending.abort();
+      await listening;
+      await Promise.all(underWay);
+    },
+  };
+}
+
+interface Plug extends Pick<Outlet, 'machine'> {
+  off(by: string, orderedAt: number): Promise<Fence>;
+  on(): Promise<void>;
+}
+
+/** One order at a time; to switch off what is off changes nothing. */
+function plugOf(outlet: Outlet, context: FencingContext): Plug {
+  const inTurn = inTurns();
+  let inForce: Fence | undefined;
+  return {
+    machine: outlet.machine,
+    off: (by, orderedAt) =>
+      inTurn(async () => {
+        inForce ??= await fence(outlet, { by, orderedAt }, context);
+        return inForce;
+      }),
+    on: () =>
+      inTurn(async () => {
+        await inForce?.lift();
+        inForce = undefined;
+      }),
+  };
+}

@@ -1,0 +1,41 @@
+import type { History, Proof } from '../core/history.ts';
+import { shortList } from '../core/short-list.ts';
+
+/** A power cut that the cluster ordered, with all that the history tells of it. */
+export interface FenceFacts {
+  readonly machine: string;
+  readonly by: string;
+  readonly orderedAt: number;
+  readonly from: number;
+  /** Undefined where the run ended before it was switched on. */
+  readonly to: number | undefined;
+  readonly injectedProofs: readonly Proof[];
+  readonly healedProofs: readonly Proof[];
+}
+
+export function fencesOf({ events }: History): readonly FenceFacts[] {
+  const all = events.of('fence');
+  return all
+    .filter(({ power }) => power === 'off')
+    .map(({ machine, by, orderedAt, t, proofs }) => {
+      const on = all.find((one) => one.power === 'on' && one.machine === machine && one.t >= t);
+      return {
+        machine,
+        by,
+        orderedAt,
+        from: t,
+        to: on?.t,
+        injectedProofs: proofs,
+        healedProofs: on?.proofs ?? [],
+      };
+    });
+}
+
+/** Who shot whom, for the sentence of a report. */
+export const fenceClauses = (history: History): readonly string[] =>
+  [...Map.groupBy(fencesOf(history), ({ by }) => by)].map(([by, own]) => {
+    const shot = [...Map.groupBy(own, ({ machine }) => machine)].map(([machine, { length }]) =>
+      length === 1 ? machine : `${machine} ${length} times`,
+    );
+    return `${by} fenced ${shortList(shot, 4)}`;
+  });

@@ -1,0 +1,40 @@
+import { allEnded } from '../../core/all-ended.ts';
+import {
+  servicesOf,
+  startUnlessRunning,
+  stopIfRunning,
+  untilRedundant,
+} from '../../core/forming.ts';
+import { serviceOf } from '../../core/machine.ts';
+import type { System } from '../../core/system.ts';
+
+const WITHIN_MS = 20_000;
+
+/** One machine beside the nodes, of which nothing is asked but whether it accepts connections. */
+export function appliance(name: string): System {
+  const watch: System['watch'] = (machine) => ({
+    observe: async () => {
+      const reachable = (await serviceOf(machine, name).reach()) === 'accepts';
+      return { reachable, role: 'none', members: [], state: {} };
+    },
+    [Symbol.asyncDispose]: async () => undefined,
+  });
+  const redundancy: System['redundancy'] = (seen) => {
+    const full = [...seen.values()].every(({ reachable }) => reachable);
+    return { full, detail: full ? 'it answers' : 'it does not answer' };
+  };
+  return {
+    ...{ name, after: [], watch, redundancy, looksApartMs: 250, vocabularies: {} },
+    form: async (machines, options) => {
+      const services = servicesOf(machines, name, [name]);
+      await allEnded(services.map(startUnlessRunning));
+      const patience = { ...options, services, everyMs: 20, withinMs: WITHIN_MS };
+      await untilRedundant(`${name} answers`, machines, { watch, redundancy }, patience);
+    },
+    stop: async (machines) => {
+      await allEnded(
+        servicesOf(machines, name, [name]).map((one) => stopIfRunning(one, WITHIN_MS)),
+      );
+    },
+  };
+}

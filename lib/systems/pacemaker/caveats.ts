@@ -1,0 +1,29 @@
+import type { Caveat } from '../../core/caveat.ts';
+import type { FoundSetting } from '../../core/found-setting.ts';
+import { FALSE } from './values.ts';
+
+/** What gives up safety in a failure that the scenarios of a gate do not have (Pacemaker Explained 2.1, Cluster Options and Resource Operations). */
+const UNSAFE: readonly (readonly [name: string, value: RegExp, words: string])[] = [
+  [
+    'startup-fencing',
+    FALSE,
+    'a node that was never seen counts as stopped, and may still run the service',
+  ],
+  ['no-quorum-policy', /^ignore$/, 'a minority goes on, and may fence the majority'],
+  [
+    'requires',
+    /^(nothing|quorum)$/,
+    'the resource is started elsewhere before its node has been fenced',
+  ],
+];
+
+export const cibCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] =>
+  settings.flatMap((setting) =>
+    UNSAFE.filter(([name, value]) => name === setting.name && value.test(setting.value)).map(
+      ([name, , words]) => ({
+        setting,
+        words: `with ${name}=${setting.value} ${words}`,
+        isBeyondRuns: true,
+      }),
+    ),
+  );

@@ -1,0 +1,39 @@
+import { z } from 'zod';
+import {
+  type Costs,
+  costOfLeader,
+  type FoundCost,
+  type Loss,
+  type LossAt,
+} from '../../core/loss.ts';
+import { pacemakerOptions } from './options.ts';
+import { predictFrom } from './prediction.ts';
+
+const built = z.object({
+  nodes: z.int(),
+  switchTakes: z.number(),
+  service: pacemakerOptions.shape.service.unwrap(),
+});
+
+export const pacemakerCosts: Costs = {
+  of: ofNode,
+  ofCrash: (program, loss, at) => {
+    if (program === 'corosync') return ofNode(loss, at);
+    if (!['nginx', 'mariadbd'].includes(program)) return undefined;
+    const prediction = predictFrom('program', at.layers(), built.parse(at.topology.settings));
+    return { ...costOfLeader('the service', loss, prediction), outlasts: true };
+  },
+};
+
+function ofNode(loss: Loss, { topology, layers }: LossAt): FoundCost | undefined {
+  if (loss.role === 'replica' || loss.how === 'leaves') return undefined;
+  const prediction = predictFrom('node', layers(), built.parse(topology.settings));
+  // One that is only cut off serves until it is fenced, and may shoot first.
+  if (loss.returns === 'as it was')
+    return { of: 'the active node, if it loses the service', prediction, sure: false };
+  // One that begins anew has forgotten its service, however soon it is back.
+  return {
+    ...costOfLeader('the active node', loss, prediction),
+    ...(Number.isFinite(prediction.maxMs) ? { outlasts: true } : {}),
+  };
+}

@@ -1,0 +1,86 @@
+import { whyBeyondRuns } from '../../core/beyond-runs.ts';
+import type { FileKind } from '../../core/file-kind.ts';
+import { choice, ignored, refused } from '../../core/value-kind.ts';
+import { cibCaveats } from './caveats.ts';
+import { CIB_FILE, readCib } from './read-cib.ts';
+import { readCorosync } from './read-corosync.ts';
+import { FALSE, TRUE } from './values.ts';
+
+/** A node takes a site's files as they are, and puts the run's names, addresses and agents in itself: images/pacemaker/node. */
+const asTheyAre = { owned: () => undefined, endsAtBadLine: true } as const;
+
+const corosync: FileKind = {
+  ...asTheyAre,
+  program: 'corosync',
+  read: readCorosync,
+  inFolder: /^corosync\.conf$/,
+  alone: /^corosync\.conf$/,
+  homes: ['corosync'],
+  deployed: (path) => (path === 'corosync/corosync.conf' ? 'corosync.conf' : undefined),
+  telltale: /^\s*totem\s*\{/m,
+  whenEmpty: 'Corosync does not start',
+  settingsAreAll: true,
+  values: [
+    {
+      isOf: (name) =>
+        /^(token(_coefficient|_retransmit\w*)?|consensus|join|hold|two_node|wait_for_all|\w*votes|(sync_)?timeout)$/.test(
+          name,
+        ),
+      takes: /^\d+$/,
+      expected: 'a whole number without a unit',
+      otherwise: refused,
+    },
+  ],
+  beyondRuns: whyBeyondRuns([
+    {
+      names:
+        /^(ring\d_addr|name|bindnetaddr|mcast\w+|broadcast|ip_version|link_mode|rrp_mode|knet_link_priority|key|keyfile|host|port|tls)$/,
+      why: 'machines of a run have their own names, addresses and keys, and one link',
+    },
+    {
+      names: /./,
+      sections: /^(system|resources|nozzle)|heuristics/,
+      why: 'machines of a run are not told this block',
+    },
+    {
+      names: /^(token|consensus)$/,
+      isRisky: (after, before) => after < Math.min(before || 3_000, 1_000),
+      why: 'a node that stalls for so short a time is fenced, and no run has the stalls of a site',
+    },
+  ]),
+};
+
+const cib: FileKind = {
+  ...asTheyAre,
+  program: 'pacemaker',
+  read: readCib,
+  inFolder: CIB_FILE,
+  alone: CIB_FILE,
+  byText: (name, text) =>
+    !CIB_FILE.test(name) && /<crm_config/.test(text) ? 'cib.xml' : undefined,
+  telltale: /<crm_config|^(primitive|property|rsc_defaults) /m,
+  isOneWhole: true,
+  caveats: cibCaveats,
+  values: [
+    choice('no-quorum-policy', ['stop', 'freeze', 'ignore', 'demote', 'suicide'], ignored),
+    {
+      isOf: (name) =>
+        /^(stonith-enabled|startup-fencing|maintenance-mode|symmetric-cluster)$/.test(name),
+      takes: { test: (value) => TRUE.test(value) || FALSE.test(value) },
+      expected: 'true or false',
+      otherwise: ignored,
+    },
+  ],
+  beyondRuns: whyBeyondRuns([
+    {
+      names: /^(?!pcmk_(?!host_(map|check|argument))|delay$|arp_|dampen$|multiplier$|attempts$)/,
+      sections: /^primitive \S+ params/,
+      why: 'agents of a run have its addresses, paths, accounts and power switch, and not those of a site',
+    },
+    { names: /^agent$/, why: 'most agents of a site have a stand-in in a run' },
+    { names: /^stonith-watchdog-timeout$/, why: 'no machine of a run has a watchdog' },
+    { names: /./, sections: /^alerts?\b/, why: 'no machine of a run sends alerts' },
+  ]),
+};
+
+export const pacemakerFiles: readonly FileKind[] = [corosync, cib];

@@ -1,0 +1,64 @@
+import { z } from 'zod';
+import { allEnded } from '../../core/all-ended.ts';
+import { HarnessError } from '../../core/errors.ts';
+import {
+  servicesOf,
+  startUnlessRunning,
+  stopIfRunning,
+  untilRedundant,
+} from '../../core/forming.ts';
+import { askOnce } from '../../core/gateway.ts';
+import { type Machine, serviceOf } from '../../core/machine.ts';
+import { logName } from '../../core/running.ts';
+import type { Service } from '../../core/service.ts';
+import type { FormOptions } from '../../core/system.ts';
+import { NODE_PORT, PACEMAKER } from './names.ts';
+import { pacemakerRedundancy } from './redundancy.ts';
+import { watchNode } from './watch.ts';
+
+/** Starts all nodes together, and waits until every resource runs. */
+export async function formPacemaker(
+  machines: readonly Machine[],
+  options: FormOptions & Patience,
+): Promise<void> {
+  const services = servicesOf(machines, PACEMAKER, [PACEMAKER]);
+  await allEnded(services.map(startUnlessRunning));
+  options.progress(`waiting for ${machines.length} nodes to start their resources`);
+  await untilRedundant(
+    'all nodes are online, and every resource runs',
+    machines,
+    { watch: watchNode, redundancy: pacemakerRedundancy },
+    { ...options, services },
+  );
+  await allEnded(services.slice(0, 1).map(endHaste));
+}
+
+interface Patience {
+  readonly withinMs: number;
+}
+
+/** From here on elections wait as the operator's CIB says: images/pacemaker/node/site_cib.py. */
+async function endHaste(service: Service): Promise<void> {
+  const set = '<cluster_property_set id="blackstart-forming"/>';
+  const { exitCode, output } = await service.exec(['cibadmin', '--delete', '--xml-text', set]);
+  if (exitCode === 0) return;
+  throw new HarnessError('FORM', `${service.machine}: its CIB can't be changed: ${output.trim()}`, {
+    hint: `See ${logName(service)} in the folder of this run.`,
+  });
+}
+
+/** Stops all nodes together; they will wait for each other when they start again. */
+export async function stopPacemaker(
+  machines: readonly Machine[],
+  { progress, withinMs }: FormOptions & Patience,
+): Promise<void> {
+  progress('stopping every node');
+  await allEnded(
+    machines.map(async (machine) => {
+      const service = serviceOf(machine, PACEMAKER);
+      if (!(await service.state()).running) return;
+      await askOnce(machine, { do: 'together' }, z.object({}), { port: NODE_PORT, withinMs });
+      await stopIfRunning(service, withinMs);
+    }),
+  );
+}

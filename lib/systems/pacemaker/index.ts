@@ -1,0 +1,65 @@
+import { relative } from 'node:path';
+import { packageFolder } from '../../core/package-folder.ts';
+import { recipe } from '../../core/recipe.ts';
+import type { System } from '../../core/system.ts';
+import type { Topology } from '../../core/topology.ts';
+import { appliance } from './appliance.ts';
+import { formPacemaker, stopPacemaker } from './form.ts';
+import { messageSet } from './message-set.ts';
+import { PACEMAKER, QUORUM_DEVICE, STORAGE } from './names.ts';
+import { type PacemakerOptions, pacemakerOptions, type Stack } from './options.ts';
+import { pacemakerMachines } from './plan.ts';
+import { powerSwitch } from './power-switch.ts';
+import { pacemakerRedundancy } from './redundancy.ts';
+import { pageRequests } from './requests.ts';
+import { replicatedSet, sharedSet } from './row-set.ts';
+import { stackOf } from './stack.ts';
+import { watchNode } from './watch.ts';
+
+export type { PacemakerOptions } from './options.ts';
+
+/** Pacemaker on Corosync: nodes that move a service with its address, and fence each other at a power switch. */
+export const pacemaker = recipe({ word: PACEMAKER, options: pacemakerOptions, make: cluster });
+
+const vocabularies: Readonly<Record<Stack['service'], System['vocabularies']>> = {
+  web: { requests: pageRequests },
+  database: { set: sharedSet },
+  'replicated-database': { set: replicatedSet },
+  broker: { set: messageSet },
+};
+
+function cluster(options: PacemakerOptions): Topology {
+  const stack = stackOf(options);
+  const { overlays, storage, ...settings } = stack;
+  const machines = pacemakerMachines(stack);
+  // RabbitMQ's agent starts Erlang some dozen times.
+  const withinMs = stack.service === 'broker' ? 180_000 : 45_000;
+  const beside = [QUORUM_DEVICE, STORAGE].filter((one) =>
+    machines.some(({ name }) => name === one),
+  );
+  return {
+    name: PACEMAKER,
+    settings: {
+      ...settings,
+      ...(storage === undefined ? {} : { storage }),
+      config: ['fixtures/pacemaker', ...overlays.map((path) => relative(packageFolder, path))].join(
+        ' + ',
+      ),
+    },
+    machines,
+    // A fence is a power cut.
+    needs: ['network-rules', 'disks'],
+    systems: [
+      powerSwitch(stack),
+      ...beside.map(appliance),
+      {
+        name: PACEMAKER,
+        form: (nodes, how) => formPacemaker(nodes, { ...how, withinMs }),
+        stop: (nodes, how) => stopPacemaker(nodes, { ...how, withinMs }),
+        watch: watchNode,
+        redundancy: pacemakerRedundancy,
+        vocabularies: vocabularies[stack.service],
+      },
+    ],
+  };
+}

@@ -1,0 +1,64 @@
+import { z } from 'zod';
+import type { FencingContext } from '../../core/fencing.ts';
+import { askOnce } from '../../core/gateway.ts';
+import { openGatewayLine } from '../../core/gateway-line.ts';
+import type { System } from '../../core/system.ts';
+import { type PowerOrder, startPowerSwitch } from '../../faults/power-switch.ts';
+import { POWER_SWITCH } from '../../measures/fenced.ts';
+import { appliance } from './appliance.ts';
+import { SWITCH, SWITCH_PORT } from './names.ts';
+import type { Stack } from './options.ts';
+
+/** The machine at which fence agents leave their orders, and from which the harness fetches them. */
+export const powerSwitch = ({ switchTakes, rebootTakes }: Stack): System => ({
+  ...appliance(POWER_SWITCH),
+  fencing: (context) =>
+    startPowerSwitch(context, {
+      orders: (signal) => ordersAt(context, signal),
+      takesMs: switchTakes,
+      rebootMs: rebootTakes,
+    }),
+});
+
+/** The switch holds a question for a second, until there is an order. */
+const ANSWER_WITHIN_MS = 3_000;
+const ASK_AGAIN_AFTER_MS = 200;
+
+const ordersSchema = z.object({
+  orders: z.array(
+    z.object({
+      id: z.int(),
+      action: z.enum(['off', 'on', 'reboot']),
+      machine: z.string(),
+      by: z.string(),
+    }),
+  ),
+});
+
+async function* ordersAt(
+  { machines, clock }: FencingContext,
+  signal: AbortSignal,
+): AsyncGenerator<PowerOrder> {
+  const host = machines.find(({ name }) => name === SWITCH);
+  if (host === undefined) throw new RangeError(`there is no machine ${SWITCH}`);
+  const line = openGatewayLine(host, SWITCH_PORT, ANSWER_WITHIN_MS);
+  signal.addEventListener('abort', line.close);
+  using cleanUp = new DisposableStack();
+  cleanUp.defer(line.close);
+  const known: number[] = [];
+  const tell = async (id: number, isProven: boolean): Promise<void> => {
+    const how = { port: SWITCH_PORT, withinMs: ANSWER_WITHIN_MS };
+    await askOnce(host, { do: 'done', id, isProven }, z.object({}), how).catch(
+      () =>
+        'a blow has met the switch: the agent waits in vain, and the cluster takes the fence for failed',
+    );
+  };
+  while (!signal.aborted) {
+    const told = await line.ask({ do: 'orders', known }, ordersSchema);
+    if (told === undefined) await clock.sleep(ASK_AGAIN_AFTER_MS, signal);
+    for (const { id, ...order } of told?.orders ?? []) {
+      known.push(id);
+      yield { ...order, answer: ({ isProven }) => tell(id, isProven) };
+    }
+  }
+}

@@ -1,0 +1,87 @@
+import { configTexts } from '../../core/config-texts.ts';
+import type { Layers } from '../../core/layers.ts';
+import { fixtureFolder } from '../../core/package-folder.ts';
+import type { PredictedPart, Prediction } from '../../core/prediction.ts';
+import { PACEMAKER } from './names.ts';
+import type { PacemakerOptions, Stack } from './options.ts';
+import { stackOf } from './stack.ts';
+import { type Timers, timersIn } from './timers.ts';
+
+/** `node`: the one that runs the service is gone without a goodbye. `program`: the service alone has died. */
+export type PacemakerLoss = 'node' | 'program';
+
+/** For how long clients are without the service, by the files and options of `pacemaker(options)`. */
+export function predictPacemakerLoss(
+  loss: PacemakerLoss,
+  options: PacemakerOptions = {},
+): Prediction {
+  const stack = stackOf(options);
+  return predictFrom(loss, [fixtureFolder(PACEMAKER), ...stack.overlays], stack);
+}
+
+export type Built = Pick<Stack, 'nodes' | 'service' | 'switchTakes'>;
+
+/** No setting owns these: the agents' own work and sleeps, as seen on two processors, with room to spare. */
+const SERVICES: Readonly<
+  Record<Stack['service'], { readonly agent: RegExp; readonly startMs: number }>
+> = {
+  web: { agent: /:(nginx|apache2?|httpd|haproxy)\b/, startMs: 2_000 },
+  database: { agent: /:(mysqld?|mariadb)\b/, startMs: 9_000 },
+  'replicated-database': { agent: /:(mysqld?|mariadb)\b/, startMs: 9_000 },
+  broker: { agent: /:rabbitmq-cluster/, startMs: 90_000 },
+};
+const PROOF_MS = 1_500;
+const ELECTION_MS = 1_000;
+const CLIENT_MS = 1_000;
+const NEVER = Number.POSITIVE_INFINITY;
+
+export function predictFrom(loss: PacemakerLoss, layers: Layers, built: Built): Prediction {
+  const timers = timersIn(configTexts(layers), built.nodes);
+  const { agent, startMs } = SERVICES[built.service];
+  const monitorMs = timers.monitorMs(agent);
+  const isUnwatched = loss === 'program' && monitorMs === NEVER;
+  const parts = [
+    ...(loss === 'node'
+      ? takeover(timers, built)
+      : [part('detected', 'op monitor interval', isUnwatched ? NEVER : 0, monitorMs)]),
+    part('clients back', 'the agents start it', 0, startMs),
+    part('clients back', 'a client connects again', 0, CLIENT_MS),
+  ];
+  const sum = (end: 'minMs' | 'maxMs') => parts.reduce((ms, one) => ms + one[end], 0);
+  return {
+    minMs: sum('minMs'),
+    maxMs: sum('maxMs'),
+    parts,
+    ...(isUnwatched ? { ends: 'by hand' } : {}),
+  };
+}
+
+const takeover = (
+  { tokenMs, consensusMs, voteMs, survivesOne, fenceDelay }: Timers,
+  { switchTakes }: Built,
+): readonly PredictedPart[] => [
+  // An idle ring holds its token for a fifth of that time: so long ago it may have been seen last.
+  part('detected', 'token + token_coefficient x (nodes - 2)', Math.round(0.75 * tokenMs), tokenMs),
+  part('decided', 'consensus', consensusMs, consensusMs),
+  ...(voteMs > 0 ? [part('decided', 'sync_timeout of the quorum device', 0, voteMs)] : []),
+  ...(survivesOne ? [] : [part('decided', 'two_node: one vote of two is no quorum', NEVER, NEVER)]),
+  part('decided', 'the election of a coordinator', 0, ELECTION_MS),
+  ...(fenceDelay === undefined
+    ? []
+    : [
+        part(
+          'decided',
+          'priority-fencing-delay + pcmk_delay_base or pcmk_delay_max',
+          fenceDelay.minMs,
+          fenceDelay.maxMs,
+        ),
+        part('decided', 'the power switch', switchTakes, switchTakes + PROOF_MS),
+      ]),
+];
+
+const part = (
+  name: PredictedPart['part'],
+  knob: string,
+  minMs: number,
+  maxMs: number,
+): PredictedPart => ({ part: name, knob, minMs, maxMs });

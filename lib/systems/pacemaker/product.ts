@@ -1,0 +1,15 @@
+import type { Product } from '../../core/product.ts';
+import { pacemakerCosts } from './costs.ts';
+import { pacemakerFiles } from './files.ts';
+import { pacemaker } from './index.ts';
+import { PACEMAKER } from './names.ts';
+import { pacemakerPromise } from './promise.ts';
+
+export const pacemakerProduct: Product = {
+  name: PACEMAKER,
+  topology: pacemaker,
+  files: pacemakerFiles,
+  costs: pacemakerCosts,
+  promise: pacemakerPromise,
+  effective: { passesOver: /^not as in its files: (.*)/ },
+};

@@ -1,0 +1,34 @@
+import type { Promised } from '../../core/promise.ts';
+import {
+  between,
+  cuttingPower,
+  isolating,
+  killing,
+  oneMachine,
+  pausing,
+  rebooting,
+  stopping,
+  whoIs,
+} from '../../faults/moves.ts';
+import { noPhantoms, nothingLost, twoPrimaries } from '../../measures/expectations.ts';
+import { set } from '../../workloads/set.ts';
+import { pacemaker } from './index.ts';
+import { PACEMAKER } from './names.ts';
+
+/** With fencing one node may go in any way: the disk is never mounted twice, and nothing is lost. */
+export const pacemakerPromise: Promised = {
+  usual: () => ({
+    topology: pacemaker({ service: 'database' }),
+    workloads: [set({ on: PACEMAKER, ratePerSecond: 40, lanes: 2 })],
+  }),
+  moves: [
+    ...[killing, pausing, isolating, cuttingPower].map((move) =>
+      move(whoIs('primary'), between(1, 12)),
+    ),
+    ...[cuttingPower, stopping, rebooting].map((move) => move(oneMachine, between(1, 12))),
+  ],
+  expect: [nothingLost, noPhantoms, twoPrimaries.never],
+  hosts: PACEMAKER,
+  atOnce: (nodes) => Math.max(1, Math.ceil(nodes / 2) - 1),
+  without: ['harm to the power switch and the storage: nothing stands in for either'],
+};

@@ -1,0 +1,34 @@
+import type { Observation, Redundancy } from '../../core/system.ts';
+
+/** Full: all nodes see each other with all votes, every resource runs, nothing is held twice, and nothing is under way. */
+export function pacemakerRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
+  const { size } = observations;
+  const seen = [...observations.values()];
+  const whole = seen.filter(({ state: { sees, quorate } }) => sees === size && quorate).length;
+  const lacksVotes = seen.some(({ state: { votes, expectedVotes } }) => votes !== expectedVotes);
+  const held = seen.flatMap(({ holds = [] }) => holds);
+  const twice = new Set(held.filter((thing, index) => held.indexOf(thing) < index));
+  const coordinators = seen.map(({ state }) => state).filter((state) => 'runs' in state);
+  const lacks = new Set([
+    ...(whole < size ? [`${whole} of ${size} see all and have quorum`] : []),
+    ...(whole === size && lacksVotes ? ['a vote is missing'] : []),
+    ...[...twice].map((thing) => `${thing} is held twice`),
+    ...(coordinators.length === 1 ? [] : [`${coordinators.length} nodes coordinate`]),
+    ...coordinators.flatMap((state) => lacksBy(state, size)),
+    ...(seen.some(({ role }) => role === 'primary') ? [] : ['nobody has address 1']),
+  ]);
+  return lacks.size === 0
+    ? { full: true, detail: `${size} of ${size} online; ${coordinators[0]?.['runs']}` }
+    : { full: false, detail: [...lacks].join('; ') };
+}
+
+const lacksBy = (
+  { online, settled, ...state }: Observation['state'],
+  nodes: number,
+): readonly string[] => [
+  ...(online === nodes ? [] : [`${online} of ${nodes} online`]),
+  ...['unclean', 'stopped', 'failed', 'blocked'].flatMap((word) =>
+    state[word] ? `${word}: ${state[word]}` : [],
+  ),
+  ...(settled ? [] : ['a change is under way']),
+];

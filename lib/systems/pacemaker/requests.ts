@@ -1,0 +1,62 @@
+import { codeOf, messageOf } from '../../core/errors.ts';
+import { connectHttp } from '../../core/http-connection.ts';
+import { openLane, type Session } from '../../core/lane.ts';
+import type { Host } from '../../core/machine.ts';
+import type { Vocabulary } from '../../core/system.ts';
+import { movingAddress } from './names.ts';
+
+/** A client repeats a connection that nobody accepts, instead of waiting for the kernel's next SYN. */
+export const CONNECT_WITHIN_MS = 500;
+export const BACK_OFF_MS = 50;
+/** Long enough for the lane to give up first. */
+const ANSWER_WITHIN_MS = 60_000;
+
+/** GET requests at an address that moves, over a connection that each lane keeps. */
+export const pageRequests: Vocabulary = {
+  refuses: ({ url, to }) =>
+    (url ?? to) === undefined
+      ? undefined
+      : 'expected the number of an `address`, found `to` or `url`',
+  prepare: async () => undefined,
+  open: (machines, { clock, timeoutMs, settings: { address = 1 } }) =>
+    openLane({
+      ...{ clock, timeoutMs, backOffMs: BACK_OFF_MS },
+      machines: [movingAddress(machines, Number(address))],
+      connect: (host) =>
+        openSession(
+          host,
+          machines.map(({ name }) => name),
+        ),
+    }),
+};
+
+async function openSession(host: Host, expected: string[]): Promise<Session> {
+  const connection = await connectHttp({ ...host, port: 80 }, CONNECT_WITHIN_MS);
+  return {
+    get broken() {
+      return connection.closed;
+    },
+    destroy: connection.destroy,
+    execute: async ({ value: path }) => {
+      try {
+        const { status, headers } = await connection.ask(
+          { path: `${path ?? '/'}` },
+          ANSWER_WITHIN_MS,
+        );
+        const machine = `${headers['x-backend'] ?? host.name}`;
+        const value = { backend: machine, status, expected };
+        if (status === 200) return { type: 'ok', machine, value };
+        return {
+          type: 'info',
+          machine,
+          value,
+          error: { code: `HTTP_${status}`, message: `said by ${machine}` },
+        };
+      } catch (thrown) {
+        connection.destroy();
+        const error = { code: codeOf(thrown), message: messageOf(thrown) };
+        return { type: 'info', error, value: { backend: null, status: null, expected } };
+      }
+    },
+  };
+}

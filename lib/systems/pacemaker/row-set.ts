@@ -1,0 +1,89 @@
+import { monotonicClock } from '../../core/clock.ts';
+import { openLane, type Session } from '../../core/lane.ts';
+import type { Host } from '../../core/machine.ts';
+import type { Vocabulary } from '../../core/system.ts';
+import { inTime } from '../../core/within.ts';
+import { connectSql, type Sql } from '../clients/mariadb.ts';
+import { classify } from '../clients/mariadb-errors.ts';
+import { movingAddress } from './names.ts';
+import { BACK_OFF_MS, CONNECT_WITHIN_MS } from './requests.ts';
+
+const CATCH_UP_SECONDS = 10;
+const WORK_WITHIN_MS = 20_000;
+
+/** The set as a table of the MariaDB at the first address. There is one copy: every node is read there. */
+export const sharedSet: Vocabulary = {
+  prepare: async (machines) => {
+    await on(movingAddress(machines), (sql) =>
+      sql.query('CREATE TABLE elements (element BIGINT NOT NULL PRIMARY KEY)'),
+    );
+  },
+  open: (machines, { clock, timeoutMs }) =>
+    openLane({
+      clock,
+      timeoutMs,
+      backOffMs: BACK_OFF_MS,
+      machines: [movingAddress(machines)],
+      connect: openSession,
+    }),
+  readAll: (machine) => on(movingAddress([machine]), elementsIn),
+};
+
+/** The same with a copy on each node, which is read there when it has had time to catch up. */
+export const replicatedSet: Vocabulary = {
+  ...sharedSet,
+  readAll: async (machine) => {
+    const position = await on(movingAddress([machine]), (sql) =>
+      variableOf(sql, '@@gtid_binlog_pos'),
+    );
+    return on(machine, async (sql) => {
+      if ((await variableOf(sql, '@@gtid_binlog_pos')) !== position) {
+        await sql.query('SELECT MASTER_GTID_WAIT(?, ?)', [position, CATCH_UP_SECONDS]);
+      }
+      return elementsIn(sql);
+    });
+  },
+};
+
+async function openSession(host: Host): Promise<Session> {
+  const sql = await connectSql(host, CONNECT_WITHIN_MS);
+  const named = inTime(
+    monotonicClock,
+    variableOf(sql, '@@hostname'),
+    CONNECT_WITHIN_MS,
+    'its name',
+  );
+  const machine = await named.catch((error: unknown) => {
+    sql.destroy();
+    throw error;
+  });
+  return {
+    get broken() {
+      return sql.lost;
+    },
+    destroy: sql.destroy,
+    execute: async ({ f, value }) => {
+      try {
+        if (f === 'read') return { type: 'ok', machine, value: await elementsIn(sql) };
+        await sql.query('INSERT INTO elements (element) VALUES (?)', [Number(value)]);
+        return { type: 'ok', machine };
+      } catch (thrown) {
+        const { type, error } = classify(thrown);
+        return { type, error, machine };
+      }
+    },
+  };
+}
+
+async function on<T>(host: Host, work: (sql: Sql) => Promise<T>): Promise<T> {
+  const sql = await connectSql(host, WORK_WITHIN_MS);
+  return inTime(monotonicClock, work(sql), WORK_WITHIN_MS, `the MariaDB at ${host.name}`).finally(
+    sql.destroy,
+  );
+}
+
+const variableOf = async (sql: Sql, variable: `@@${string}`): Promise<string> =>
+  String((await sql.query(`SELECT ${variable}`))[0]?.[0]);
+
+const elementsIn = async (sql: Sql): Promise<number[]> =>
+  (await sql.query('SELECT element FROM elements')).map(([element]) => Number(element));

@@ -1,0 +1,74 @@
+import { type FoundSetting, lastOf, type Texts, wholeNumber } from '../../core/found-setting.ts';
+import type { Extent } from '../../core/prediction.ts';
+import { objectOf, readCib } from './read-cib.ts';
+import { hasDevice, readCorosync } from './read-corosync.ts';
+import { durationMs, FALSE } from './values.ts';
+
+/** What the files say of a recovery, with the defaults of corosync.conf(5), corosync-qdevice(8) and Pacemaker Explained. */
+export interface Timers {
+  readonly tokenMs: number;
+  readonly consensusMs: number;
+  /** For how long a new ring may wait for the vote of the quorum device; 0 without one. */
+  readonly voteMs: number;
+  /** Whether the rest goes on without one node. */
+  readonly survivesOne: boolean;
+  /** Before the node with the service is fenced; undefined where nobody is. */
+  readonly fenceDelay: Extent | undefined;
+  /** From one check of the first resource with such an agent to the next; infinite where it has none. */
+  monitorMs(agent: RegExp): number;
+}
+
+export function timersIn(texts: Texts, nodes: number): Timers {
+  const corosync = readCorosync(texts).settings;
+  const cib = readCib(texts).settings;
+  const number = (section: string, name: string) =>
+    wholeNumber(lastOf(within(corosync, section), name));
+  const property = (name: string) => lastOf(within(cib, 'property'), name)?.value;
+  const tokenMs =
+    (number('totem', 'token') || 3_000) +
+    (nodes - 2) * (number('totem', 'token_coefficient') ?? 650);
+  const breaksTie = Boolean(number('quorum', 'two_node') || number('quorum', 'auto_tie_breaker'));
+  const hasPriority =
+    nodes === 2 && cib.some(({ name, value }) => name === 'priority' && Number(value) > 0);
+  const priorityMs = hasPriority ? (durationMs(property('priority-fencing-delay')) ?? 0) : 0;
+  return {
+    tokenMs,
+    consensusMs: number('totem', 'consensus') || Math.round(1.2 * tokenMs),
+    voteMs: hasDevice(corosync) ? (number('quorum.device', 'sync_timeout') ?? 30_000) : 0,
+    survivesOne:
+      nodes > 2 || breaksTie || hasDevice(corosync) || property('no-quorum-policy') === 'ignore',
+    fenceDelay: FALSE.test(property('stonith-enabled') ?? '')
+      ? undefined
+      : fenceDelay(cib, priorityMs),
+    monitorMs: (agent) => {
+      const [resource] = withAgent(cib, agent);
+      const intervals = cib.filter(
+        ({ section, name }) => section.startsWith(`${resource} op monitor`) && name === 'interval',
+      );
+      return (
+        Math.max(0, ...intervals.map(({ value }) => durationMs(value) ?? 0)) ||
+        Number.POSITIVE_INFINITY
+      );
+    },
+  };
+}
+
+/** Which device fences that node is not known before: from the least delay of any to the greatest. */
+function fenceDelay(cib: readonly FoundSetting[], priorityMs: number): Extent {
+  const delays = withAgent(cib, /^stonith:/).flatMap((device) => {
+    const said = (name: string) => lastOf(within(cib, `${device} params`), name)?.value ?? '';
+    // `a:0s;b:5s` has none for a node that it does not name.
+    const base = said('pcmk_delay_base');
+    const bases = base.includes(':') ? ['0', ...(base.match(/(?<=:)\w+/g) ?? [])] : [base];
+    const own = [...bases, said('pcmk_delay_max') || bases[0]].map((one) => durationMs(one) ?? 0);
+    return own.map((ms) => ms + (durationMs(said('delay')) ?? 0));
+  });
+  const most = Math.max(0, ...delays);
+  return { minMs: priorityMs + Math.min(most, ...delays), maxMs: priorityMs + most };
+}
+
+const withAgent = (cib: readonly FoundSetting[], agent: RegExp): readonly string[] =>
+  cib.filter(({ name, value }) => name === 'agent' && agent.test(value)).map(objectOf);
+
+const within = (settings: readonly FoundSetting[], section: string): readonly FoundSetting[] =>
+  settings.filter((one) => one.section === section);

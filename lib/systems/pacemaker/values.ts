@@ -1,0 +1,16 @@
+/** Switches and times as Pacemaker reads them: crm_str_to_boolean and crm_get_msec, lib/common/strings.c. */
+export const TRUE = /^(true|on|yes|y|1)$/i;
+export const FALSE = /^(false|off|no|n|0)$/i;
+
+/** By how the unit begins; the first one that fits counts. */
+const UNITS_MS = Object.entries({ ms: 1, us: 0.001, s: 1_000, m: 60_000, h: 3_600_000 });
+
+/** Of `20`, `20s`, `500ms`, `2min` or `PT1M30S`; a fraction is dropped. Undefined of anything else. */
+export function durationMs(text: string | undefined): number | undefined {
+  const iso = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?$/.exec(text ?? '');
+  if (iso !== null)
+    return iso.slice(1).reduce((sum, part = '0') => sum * 60 + Number(part), 0) * 1_000;
+  const [, number, unit] = /^\s*(\d+)(?:\.\d*)?\s*([a-z]*)\s*$/i.exec(text ?? '') ?? [];
+  const [, factor] = UNITS_MS.find(([name]) => (unit || 's').toLowerCase().startsWith(name)) ?? [];
+  return number === undefined || factor === undefined ? undefined : Number(number) * factor;
+}

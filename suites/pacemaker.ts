@@ -1,0 +1,96 @@
+import {
+  all,
+  at,
+  chaos,
+  cpuStarve,
+  crash,
+  fenced,
+  nothingLost,
+  pacemaker,
+  partition,
+  powerCycle,
+  predictPacemakerLoss,
+  role,
+  rto,
+  seconds,
+  twoPrimaries,
+} from '../lib/index.ts';
+import { noReturn, pages, rows, takeoverMs, variants } from './support/pacemaker.ts';
+
+const active = role('primary');
+const inTime = rto.all.atMost(takeoverMs());
+const restartMs = predictPacemakerLoss('program').maxMs;
+const cut = (lasts: number) => [at(0, partition({ lasts }), active)];
+
+export const pacemakerPower = chaos('pacemaker-power', {
+  ...pages,
+  title: 'The active one of two nodes loses its power until the other one serves',
+  topology: pacemaker(),
+  schedule: [at(0, powerCycle({ offFor: takeoverMs() }), active)],
+  expect: [inTime, twoPrimaries.never, fenced.atMost(1)],
+});
+
+export const pacemakerCut = chaos('pacemaker-cut', {
+  ...pages,
+  title: 'Two nodes that fence with a delay lose each other for 9 s',
+  topology: pacemaker({ switchTakes: seconds(1.5) }),
+  schedule: cut(seconds(9)),
+  expect: [inTime, twoPrimaries.never, fenced.atMost(1)],
+});
+
+export const pacemakerCrash = chaos('pacemaker-crash', {
+  ...pages,
+  title: 'nginx dies on the active one of two nodes',
+  topology: pacemaker(),
+  schedule: [at(0, crash({ program: 'nginx', lasts: seconds(1) }), active)],
+  expect: [rto.all.atMost(restartMs), twoPrimaries.never, fenced.atMost(0)],
+});
+
+export const pacemakerUnmonitored = chaos('pacemaker-unmonitored', {
+  ...pacemakerCrash,
+  ...noReturn,
+  title: 'nginx dies, and has no monitor',
+  topology: pacemaker(variants('unmonitored')),
+  schedule: [at(0, crash({ program: 'nginx', lasts: restartMs }), active)],
+});
+
+export const pacemakerStrictMonitor = chaos('pacemaker-strict-monitor', {
+  ...pages,
+  title: 'The active node is short of processor time for 8 s, and the monitor of its nginx has 1 s',
+  topology: pacemaker(variants('strict-monitor')),
+  schedule: [at(0, cpuStarve({ lasts: seconds(8), cpus: 0.05 }), active)],
+  expect: [rto.all.atMost(seconds(1)), twoPrimaries.never, fenced.atMost(0)],
+});
+
+export const pacemakerCorosyncDies = chaos('pacemaker-corosync-dies', {
+  ...pages,
+  ...noReturn,
+  title: 'Corosync alone dies on the active one of two nodes without fencing',
+  topology: pacemaker(variants('unfenced')),
+  schedule: [at(0, crash({ program: 'corosync', lasts: seconds(5) }), active)],
+  expect: [twoPrimaries.never],
+});
+
+export const pacemakerFenceRace = chaos('pacemaker-fence-race', {
+  ...rows,
+  title: 'Two nodes that fence without a delay lose each other for 8 s',
+  topology: pacemaker({ service: 'database', switchTakes: seconds(3), ...variants('no-delay') }),
+  schedule: cut(seconds(8)),
+  expect: [fenced.atMost(1), twoPrimaries.never, nothingLost],
+});
+
+export const pacemakerFenceLoop = chaos('pacemaker-fence-loop', {
+  ...pages,
+  title: 'Two nodes that don’t wait for each other at a boot lose each other for 25 s',
+  topology: pacemaker({ rebootTakes: seconds(1), ...variants('no-waiting') }),
+  schedule: cut(seconds(25)),
+  expect: [fenced.atMost(1), twoPrimaries.never],
+});
+
+export const pacemakerOneReturns = chaos('pacemaker-one-returns', {
+  ...pages,
+  title: 'Two nodes lose their power, and one is back 8 s before the other',
+  topology: pacemaker(),
+  schedule: [at(0, powerCycle({ offFor: seconds(1), backEveryMs: seconds(8) }), all())],
+  expect: [twoPrimaries.never, fenced.atMost(0), rto.all.atMost(seconds(25))],
+});
