@@ -6,6 +6,8 @@ import { galeraBlackStart } from './galera-power.ts';
 import { memcachedLosses } from './memcached.ts';
 import { messagingSynRetries } from './messaging.ts';
 import { edgeNginxHangs, rabbitmqCutOff } from './mutations.ts';
+import { pacemakerCrash, pacemakerCut, pacemakerPower } from './pacemaker.ts';
+import * as pacemakerSizes from './pacemaker-sizes.ts';
 import { rabbitmqMirrored, rabbitmqQuorum } from './rabbitmq.ts';
 import { rabbitmq4Quorum } from './rabbitmq-4.ts';
 import { redisMinReplicas, redisPower, redisProcess } from './redis.ts';
@@ -24,6 +26,8 @@ export const gateSets = {
   edge: [edgeLosses, edgeNginxHangs, edgeBlackStart],
   memcached: [memcachedLosses],
   messaging: [messagingSynRetries],
+  // Of these the gate takes those with as many nodes as the files list.
+  pacemaker: [pacemakerPower, pacemakerCut, pacemakerCrash, ...Object.values(pacemakerSizes)],
   ceph: [cephCrash, cephSilence, cephBlackout],
   keystone: [controlPlanePower, controlPlaneAllPower],
   'control-plane': [controlPlanePower, controlPlaneKills, controlPlaneAllPower],

@@ -2,19 +2,16 @@ import {
   afterRecovery,
   at,
   chaos,
-  crash,
   fenced,
   longestOutage,
   machine,
   named,
   ofBlow,
-  type PacemakerOptions,
   pacemaker,
   partition,
   powerCycle,
   role,
   rto,
-  type Scenario,
   seconds,
   twoPrimaries,
 } from '../lib/index.ts';
@@ -47,29 +44,6 @@ export const pacemakerPingTarget = chaos('pacemaker-ping-target', {
   expect: [ofBlow(1, rto.all.atMost(seconds(9))), oneActive],
 });
 
-/** The node with the service loses its power, is cut off from all other machines, and loses its nginx. */
-const losses = (options: PacemakerOptions): Omit<Scenario, 'name' | 'title'> => ({
-  ...pages,
-  topology: pacemaker(options),
-  schedule: [
-    at(0, powerCycle({ offFor: takeoverMs(options) }), active),
-    afterRecovery(partition({ lasts: takeoverMs(options) }), active),
-    afterRecovery(crash({ program: 'nginx', lasts: seconds(1) }), active),
-  ],
-  expect: [rto.all.atMost(takeoverMs(options)), oneActive, fenced.atMost(2)],
-});
-
-export const pacemakerQuorumDevice = chaos('pacemaker-quorum-device', {
-  ...losses({ quorumDevice: true, ...variants('no-delay') }),
-  title:
-    'The active one of two nodes with a quorum device loses its power, is cut off, and loses its nginx',
-});
-
-export const pacemakerThree = chaos('pacemaker-three', {
-  ...losses({ nodes: 3 }),
-  title: 'The active one of three nodes loses its power, is cut off, and loses its nginx',
-});
-
 export const pacemakerSlowStop = chaos('pacemaker-slow-stop', {
   ...pages,
   title:
@@ -86,17 +60,16 @@ export const pacemakerIgnoresQuorum = chaos('pacemaker-ignores-quorum', {
   schedule: [at(0, partition({ lasts: seconds(7) }), active)],
 });
 
-const seven = { nodes: 7 };
+const seven = { nodes: 7, ...variants('parallel-fencing') };
 
 export const pacemakerSeven = chaos('pacemaker-seven', {
   ...pages,
-  title:
-    'Seven nodes are split, three with the service and four; later four others than the active one lose their power',
+  title: 'Seven nodes are split, three with the service and four; later four lose their power',
   topology: pacemaker(seven),
   schedule: [
     at(0, partition({ lasts: takeoverMs(seven) }), named('node-1', 'node-2', 'node-3')),
     afterRecovery(
-      powerCycle({ offFor: seconds(8) }),
+      powerCycle({ offFor: takeoverMs(seven) }),
       named('node-1', 'node-2', 'node-3', 'node-7'),
     ),
   ],

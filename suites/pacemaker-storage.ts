@@ -98,7 +98,7 @@ export const pacemakerReplicated = chaos('pacemaker-replicated', {
   title: 'The promoted one of two replicating MariaDB loses its power',
   topology: pacemaker({ service: 'replicated-database' }),
   schedule: [at(0, powerCycle({ offFor: seconds(14) }), active)],
-  expect: [inTime, ...sound],
+  expect: [rto.all.atMost(takeoverMs({ service: 'replicated-database' })), ...sound],
 });
 
 export const pacemakerBroker = chaos('pacemaker-broker', {

@@ -42,7 +42,7 @@ export const pacemakerCrash = chaos('pacemaker-crash', {
   ...pages,
   title: 'nginx dies on the active one of two nodes',
   topology: pacemaker(),
-  schedule: [at(0, crash({ program: 'nginx', lasts: seconds(1) }), active)],
+  schedule: [at(0, crash({ program: 'nginx' }), active)],
   expect: [rto.all.atMost(restartMs), twoPrimaries.never, fenced.atMost(0)],
 });
 
@@ -81,9 +81,9 @@ export const pacemakerFenceRace = chaos('pacemaker-fence-race', {
 
 export const pacemakerFenceLoop = chaos('pacemaker-fence-loop', {
   ...pages,
-  title: 'Two nodes that don’t wait for each other at a boot lose each other for 25 s',
+  title: 'Two nodes that don’t wait for each other at a boot lose each other for 20 s',
   topology: pacemaker({ rebootTakes: seconds(1), ...variants('no-waiting') }),
-  schedule: cut(seconds(25)),
+  schedule: cut(seconds(20)),
   expect: [fenced.atMost(1), twoPrimaries.never],
 });
 

@@ -173,7 +173,11 @@ may be lost), 2 that they can't be judged here, and 0 only that they do not: run
 async function prepare(flags: CandidateFlags): Promise<PreparedGate> {
   const { reports, trials: pairs, margin, budget: budgetMs, seed = newSeed() } = flags;
   const { candidate, baseline } = await readFolders(flags);
-  const chosen = await gateScenarios(candidate, flags);
+  const chosen = await gateScenarios(
+    candidate,
+    flags,
+    baseline.kind === 'folder' ? baseline.layer : undefined,
+  );
   const isNamed = (flags.scenario ?? flags.topology) !== undefined;
   return prepareGate({
     ...{ baseline, candidate, seed, pairs, margin, budgetMs, reports, again: againOf(flags, seed) },

@@ -20,6 +20,8 @@ export interface Product {
   readonly topology: { readonly recipe: Recipe<Topology> };
   /** Gate: the configuration files that it reads. */
   readonly files?: readonly FileKind[];
+  /** Gate: whether a topology is one for a site with these files, today's first; absent where each is. */
+  readonly fits?: (topology: Topology, configurations: readonly Texts[]) => boolean;
   /** Gate: what it says of a setting that its version does not have; the first group is the setting. */
   readonly unknownSetting?: RegExp;
   /** Report: which settings of its files are not in effect once it runs. */

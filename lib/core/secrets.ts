@@ -36,11 +36,14 @@ const TELLING = `(?:${NAMES}|key|auth|authorization)`;
 /** Where a line of a file begins, also in a difference of two, and after the file's name. */
 const BEGINS = String.raw`^[+-]?\s*(?:[^\s:]+: )?`;
 
+/** Corosync's `token` is a time: a few digits are nobody's secret under that name alone. */
+const NO_TIME = String.raw`(?!token[ \t]*[=:]?[ \t]*["']?\d{1,6}(?:m?s)?(?![\w.+/=-]))`;
+
 /** `db_password = secret`, in whatever a setting is written. */
 const assigned: Pattern = {
   what: 'a password',
   find: new RegExp(
-    String.raw`((?:\b[\w.-]*(?:${NAMES})|(?<![\w.-])pass)[ \t]*["']?[ \t]*[=:][ \t]*["']?)(?![{[]|\*\*\*)(?:(?<=")[^"\n]+|(?<=')[^'\n]+|[^\s"',;<>&\\]+)()`,
+    String.raw`((?:\b${NO_TIME}[\w.-]*(?:${NAMES})|(?<![\w.-])pass)[ \t]*["']?[ \t]*[=:][ \t]*["']?)(?![{[]|\*\*\*)(?:(?<=")[^"\n]+|(?<=')[^'\n]+|[^\s"',;<>&\\]+)()`,
     'gi',
   ),
 };
@@ -133,6 +136,20 @@ const patterns: readonly Pattern[] = [
       'gi',
     ),
   },
+  // Pacemaker: <nvpair name="passwd" value="..."/>, in either order
+  {
+    what: 'a password',
+    find: new RegExp(
+      String.raw`(<nvpair\b(?=[^<]*?\bname=["'][\w.-]*(?:${NAMES}|community)["'])[^<]*?\bvalue=["'])(?!\*\*\*)(?:(?<=")[^"]+|(?<=')[^']+)()`,
+      'gi',
+    ),
+  },
+  {
+    what: 'a password',
+    find: new RegExp(String.raw`(\bcommunity[ \t]*=[ \t]*)(?!\*\*\*)${VALUE}()`, 'g'),
+  },
+  // Corosync
+  { what: 'a key', find: new RegExp(String.raw`(${BEGINS}key:[ \t]*)\S{32,}()`, 'gm') },
   // Ceph
   { what: 'a key', find: /(^[+-]?[ \t]*key[ \t]*=[ \t]*)[^\s][^\n]*()/gim },
   // OpenStack's profiler takes a list of them.
@@ -142,7 +159,7 @@ const patterns: readonly Pattern[] = [
   {
     what: 'a password',
     find: new RegExp(
-      String.raw`(${BEGINS}(?!cookie\s)[\w.-]*(?:${NAMES})[ \t]+)(?![=:\s]|[^\n]*\*\*\*)[^\n]+()`,
+      String.raw`(${BEGINS}(?!cookie\s|token \+)${NO_TIME}[\w.-]*(?:${NAMES})[ \t]+)(?![=:\s]|[^\n]*\*\*\*)[^\n]+()`,
       'gim',
     ),
   },

@@ -15,11 +15,13 @@ const settings = z.strictObject({
 export const crash = recipe({
   word: 'crash',
   options: settings.extend({
-    lasts: duration.describe(
-      'How long it is left to the service. One that has ended with its program is started then.',
-    ),
+    lasts: duration
+      .exactOptional()
+      .describe(
+        'How long it is left to the service; 3 s if not given. One that has ended with its program is started then.',
+      ),
   }),
-  make: ({ program, lasts }): FaultSpec => ({
+  make: ({ program, lasts = 3_000 }): FaultSpec => ({
     kind: 'crash',
     settings: { program },
     lastsMs: lasts,

@@ -2,6 +2,7 @@ import type { Layer } from '../configuration/layer.ts';
 import { UsageError } from '../core/errors.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { chooseScenarios, importSuites, loadScenarios, ownSuites } from '../harness/scenarios.ts';
+import { productNamed } from '../systems/index.ts';
 
 /** Scenarios that a change of one topology's configuration is held against, by its name. */
 export type GateSets = Readonly<Record<string, readonly Scenario[]>>;
@@ -16,15 +17,39 @@ export interface GateScenariosOptions {
 
 /** The scenarios on which a candidate is compared; those of the systems that it changes if none are named. */
 export async function gateScenarios(
-  { files }: Layer,
+  candidate: Layer,
   { suites, scenario, topology }: GateScenariosOptions,
+  today?: Layer,
 ): Promise<readonly Scenario[]> {
   const scenarios = await loadScenarios(suites);
   if (scenario !== undefined) return chooseScenarios(scenarios, scenario);
   const sets = await loadGateSets(suites);
-  if (topology !== undefined) return gateSet(topology, sets, scenarios);
-  const systems = [...new Set(files.map(({ system }) => system))];
-  return systems.flatMap((system) => gateSet(system, sets, scenarios));
+  const names =
+    topology === undefined ? new Set(candidate.files.map(({ system }) => system)) : [topology];
+  const layers = [...(today === undefined ? [] : [today]), candidate];
+  return [...names].flatMap((name) => fitting(name, gateSet(name, sets, scenarios), layers));
+}
+
+/** Of a set with clusters of several sizes, the scenarios with the machines that the files speak of. */
+function fitting(
+  name: string,
+  set: readonly Scenario[],
+  layers: readonly Layer[],
+): readonly Scenario[] {
+  const configurations = layers.map(
+    ({ files }) =>
+      new Map(files.filter(({ system }) => system === name).map((one) => [one.name, one.text])),
+  );
+  const fit = set.filter(
+    ({ topology }) => productNamed(name)?.fits?.(topology, configurations) ?? true,
+  );
+  if (fit.length > 0) return fit;
+  throw new UsageError(
+    `gate: no scenario of the set ${name} has the machines that these files speak of`,
+    {
+      hint: 'Write one that has them, and name it with --scenario: docs/scenarios.md.',
+    },
+  );
 }
 
 /** What the files of a folder export as `gateSets`. */

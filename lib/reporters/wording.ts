@@ -26,7 +26,10 @@ const back = (machines: readonly string[]): string =>
 
 const faults: Readonly<Record<string, FaultWords>> = {
   kill: { noun: 'kill', done: passive('killed') },
-  crash: { noun: 'crash', done: (machines) => `A program on ${listed(machines)} was killed` },
+  crash: {
+    noun: 'crash',
+    done: (machines) => `A program on ${listed(machines)} was killed, and left to its supervisor`,
+  },
   stop: { noun: 'stop', done: passive('stopped') },
   restart: { noun: 'restart', done: passive('restarted') },
   pause: { noun: 'pause', done: passive('frozen') },

@@ -29,7 +29,7 @@ from view import View
 PORT = 7400
 CIB = Path('/var/lib/pacemaker/cib/cib.xml')
 JOINED = Path('/var/lib/node/joined')
-DAMAGE = re.compile(r'mariadbd: .*\[ERROR\] (InnoDB: .*(?:corrupt|in the future|Missing FILE_CHECKPOINT|checksum).*)', re.I)
+DAMAGE = re.compile(r'(InnoDB: .*(?:corrupt|in the future|Missing FILE_CHECKPOINT).*|e2fsck: Multiply-claimed.*)', re.I)
 
 
 class Node:
@@ -83,8 +83,8 @@ class Node:
             line = re.sub(r'^<\d+>.{16}', '', log.recv(8192).decode(errors='replace').rstrip('\n\0'))
             sys.stdout.write(f'{line}\n')
             self.view.hear(line)
-            if self.damage is None and (found := DAMAGE.match(line)):
-                self.damage = found[1]
+            if self.damage is None and (found := DAMAGE.search(line)):
+                self.damage = found[1][:160]
 
     def state(self) -> dict:
         quorum = self.quorum.now()

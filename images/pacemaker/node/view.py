@@ -7,12 +7,10 @@ import time
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 
-from places import NAME
-
 STATE = re.compile(r'State transition \w+ -> (\w+)')
 CHANGE = re.compile(r'Calculated transition|Transition \d+ \(')
-NOT_COORDINATING = {'S_STARTING', 'S_PENDING', 'S_NOT_DC', 'S_ELECTION', 'S_STOPPING', 'S_RECOVERY', 'S_TERMINATE'}
-APART_SECONDS = 0.3
+COORDINATING = {'S_INTEGRATION', 'S_FINALIZE_JOIN', 'S_POLICY_ENGINE', 'S_TRANSITION_ENGINE', 'S_IDLE'}
+APART_SECONDS = 0.5
 
 
 class View:
@@ -33,7 +31,7 @@ class View:
     def now(self) -> dict | None:
         """Of the node that coordinates alone: the others log nothing of what happens elsewhere."""
         seen = self.seen
-        if seen is None or self.controller in NOT_COORDINATING:
+        if seen is None or self.controller not in COORDINATING:
             return None
         return seen | {'isSettled': self.controller == 'S_IDLE' and self.seen_changes == self.changes}
 
@@ -41,18 +39,18 @@ class View:
         while self.changed.wait():
             self.changed.clear()
             changes = self.changes
-            self.seen = None if self.controller in NOT_COORDINATING else asked()
+            self.seen = asked() if self.controller in COORDINATING else None
+            if self.seen is None and self.controller in COORDINATING:
+                self.changed.set()
             self.seen_changes = changes
             time.sleep(APART_SECONDS)
 
 
 def asked() -> dict | None:
-    told = subprocess.run(['crm_mon', '--output-as=xml', '--inactive', '--exclude=all', '--include=dc,nodes,resources'], capture_output=True)
+    told = subprocess.run(['crm_mon', '--output-as=xml', '--inactive', '--exclude=all', '--include=nodes,resources'], capture_output=True)
     if told.returncode != 0:
         return None
     status = ElementTree.fromstring(told.stdout)
-    if status.find(f"summary/current_dc[@name='{NAME}']") is None:
-        return None
     nodes = status.findall('nodes/node')
     return {
         'online': [node.get('name') for node in nodes if node.get('online') == 'true' and node.get('pending') == 'false'],

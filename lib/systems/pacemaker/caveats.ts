@@ -2,8 +2,9 @@ import type { Caveat } from '../../core/caveat.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { FALSE } from './values.ts';
 
-/** What gives up safety in a failure that the scenarios of a gate do not have (Pacemaker Explained 2.1, Cluster Options and Resource Operations). */
+/** What gives up safety in a failure that the runs of a gate may not have (pacemaker-schedulerd(7)). */
 const UNSAFE: readonly (readonly [name: string, value: RegExp, words: string])[] = [
+  ['stonith-enabled', FALSE, 'a silent node counts as stopped, and may still run the service'],
   [
     'startup-fencing',
     FALSE,

@@ -62,8 +62,8 @@ const storageMachine = (by: 'iscsi' | 'nfs'): MachinePlan => ({
     {
       ...plan(STORAGE, STORAGE_PORT),
       environment: () => ({ CLUSTER_STORAGE: by }),
-      // Ganesha opens files by their handles.
-      capabilities: by === 'nfs' ? ['DAC_READ_SEARCH'] : [],
+      // Ganesha opens files by their handles, and Docker 20 lets only SYS_ADMIN ask for one.
+      capabilities: by === 'nfs' ? ['DAC_READ_SEARCH', 'SYS_ADMIN'] : [],
       data: [DISK],
       memoryMiB: 128,
     },

@@ -33,6 +33,8 @@ const SERVICES: Readonly<
 const PROOF_MS = 1_500;
 const ELECTION_MS = 1_000;
 const CLIENT_MS = 1_000;
+/** The agent lets a promoted MariaDB wait for a replica, also where none is left. */
+const SEMI_SYNC_MS = 10_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export function predictFrom(loss: PacemakerLoss, layers: Layers, built: Built): Prediction {
@@ -40,11 +42,13 @@ export function predictFrom(loss: PacemakerLoss, layers: Layers, built: Built): 
   const { agent, startMs } = SERVICES[built.service];
   const monitorMs = timers.monitorMs(agent);
   const isUnwatched = loss === 'program' && monitorMs === NEVER;
+  const isLastCopy = built.service === 'replicated-database' && built.nodes === 2;
   const parts = [
     ...(loss === 'node'
       ? takeover(timers, built)
       : [part('detected', 'op monitor interval', isUnwatched ? NEVER : 0, monitorMs)]),
     part('clients back', 'the agents start it', 0, startMs),
+    ...(isLastCopy ? [part('clients back', 'rpl_semi_sync_master_timeout', 0, SEMI_SYNC_MS)] : []),
     part('clients back', 'a client connects again', 0, CLIENT_MS),
   ];
   const sum = (end: 'minMs' | 'maxMs') => parts.reduce((ms, one) => ms + one[end], 0);

@@ -4,11 +4,13 @@ import { pacemakerFiles } from './files.ts';
 import { pacemaker } from './index.ts';
 import { PACEMAKER } from './names.ts';
 import { pacemakerPromise } from './promise.ts';
+import { fitsSite } from './site.ts';
 
 export const pacemakerProduct: Product = {
   name: PACEMAKER,
   topology: pacemaker,
   files: pacemakerFiles,
+  fits: fitsSite,
   costs: pacemakerCosts,
   promise: pacemakerPromise,
   effective: { passesOver: /^not as in its files: (.*)/ },

@@ -17,9 +17,14 @@ export function pacemakerRedundancy(observations: ReadonlyMap<string, Observatio
     ...coordinators.flatMap((state) => lacksBy(state, size)),
     ...(seen.some(({ role }) => role === 'primary') ? [] : ['nobody has address 1']),
   ]);
+  const damages = new Set(
+    seen.flatMap(({ state: { damage } }) =>
+      damage ? `the disk was found damaged (${damage})` : [],
+    ),
+  );
   return lacks.size === 0
     ? { full: true, detail: `${size} of ${size} online; ${coordinators[0]?.['runs']}` }
-    : { full: false, detail: [...lacks].join('; ') };
+    : { full: false, detail: [...lacks, ...damages].join('; ') };
 }
 
 const lacksBy = (

@@ -4,29 +4,24 @@ import { UsageError } from '../../core/errors.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { shortList } from '../../core/short-list.ts';
 import type { PacemakerOptions, Stack } from './options.ts';
-import { CIB_FILE, readCib } from './read-cib.ts';
-import { COROSYNC_FILE, hasDevice, listedNodes, readCorosync } from './read-corosync.ts';
+import { CIB_FILE } from './read-cib.ts';
+import { COROSYNC_FILE } from './read-corosync.ts';
+import { assertNodes, siteIn } from './site.ts';
 
 /** What is to be built. An operator's files say how many nodes there are, and whether a quorum device is. */
 export function stackOf({ config, overlays = [], ...options }: PacemakerOptions): Stack {
   const given = [...(config === undefined ? [] : [config]), ...overlays];
   for (const folder of given) assertRead(folder);
-  const texts = configTexts(given);
-  const { settings } = readCorosync(texts);
-  const inCib = readCib(texts).settings.filter(({ name }) => name === 'uname').length;
+  const site = siteIn(configTexts(given));
   const {
-    nodes = listedNodes(settings) || Math.max(inCib, 2),
+    nodes = site.nodes || 2,
     service = 'web',
     storage = service === 'database' ? 'disk' : undefined,
-    quorumDevice = hasDevice(settings),
+    quorumDevice = site.quorumDevice,
     switchTakes = seconds(1),
     rebootTakes = seconds(3),
   } = options;
-  if (!Number.isInteger(nodes) || nodes < 2 || nodes > 7) {
-    throw new UsageError(`pacemaker nodes: expected a whole number from 2 to 7, found ${nodes}`, {
-      hint: 'One node has nobody to take over; of a larger cluster, list seven in corosync.conf.',
-    });
-  }
+  assertNodes(nodes);
   const ours = [
     ...(nodes > 2 ? ['majority'] : []),
     ...(quorumDevice ? ['quorum-device'] : []),

@@ -4,7 +4,7 @@ import { objectOf, readCib } from './read-cib.ts';
 import { hasDevice, readCorosync } from './read-corosync.ts';
 import { durationMs, FALSE } from './values.ts';
 
-/** What the files say of a recovery, with the defaults of corosync.conf(5), corosync-qdevice(8) and Pacemaker Explained. */
+/** What the files say of a recovery, with the defaults of corosync.conf(5), corosync-qdevice(8) and pacemaker-fenced(7). */
 export interface Timers {
   readonly tokenMs: number;
   readonly consensusMs: number;
