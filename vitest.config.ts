@@ -2,6 +2,7 @@ import { defineConfig } from 'vitest/config';
 
 const CONTROL_PLANE = 'suites/control-plane.test.ts';
 const OPENSTACK = 'suites/openstack*.test.ts';
+const PACEMAKER_TOUR = 'suites/pacemaker-{models,pairs,services}.test.ts';
 const CONTROLS = 'suites/controls-alone.test.ts';
 
 /** Node runs the source, as it does for users: through Vite, each use of an import costs a call. */
@@ -27,7 +28,7 @@ const claims = {
   ...inTurn,
   runner: 'suites/npm-test/claim-runner.ts',
   // A worker a suite, most of which wait for their turn.
-  maxWorkers: 16,
+  maxWorkers: 24,
   // Projects of different numbers of workers run one after another.
   sequence: { groupOrder: 1 },
 };
@@ -101,10 +102,12 @@ export default defineConfig({
           name: 'suites',
           ...claims,
           include: ['suites/*.test.ts'],
-          exclude: [CONTROL_PLANE, CONTROLS, OPENSTACK],
+          exclude: [CONTROL_PLANE, CONTROLS, OPENSTACK, PACEMAKER_TOUR],
         },
       },
       { test: { name: 'control-plane', ...claims, include: [CONTROL_PLANE] } },
+      // What Pacemaker does beyond its rows of the control matrix: not part of `npm test`.
+      { test: { name: 'pacemaker-tour', ...claims, include: [PACEMAKER_TOUR] } },
       // Each claim has the whole machine for minutes: not part of `npm test`.
       { test: { name: 'openstack', ...claims, include: [OPENSTACK], testTimeout: 900_000 } },
       {

@@ -8,14 +8,11 @@ import {
   pacemaker,
   partition,
   powerCycle,
-  role,
   rto,
   type Scenario,
   twoPrimaries,
 } from '../lib/index.ts';
-import { pages, takeoverMs } from './support/pacemaker.ts';
-
-const active = role('primary');
+import { active, pages, takeoverMs } from './support/pacemaker.ts';
 
 // What the gate runs for a site of each size but a plain pair.
 

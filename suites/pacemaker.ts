@@ -5,19 +5,16 @@ import {
   cpuStarve,
   crash,
   fenced,
-  nothingLost,
   pacemaker,
   partition,
   powerCycle,
   predictPacemakerLoss,
-  role,
   rto,
   seconds,
   twoPrimaries,
 } from '../lib/index.ts';
-import { noReturn, pages, rows, takeoverMs, variants } from './support/pacemaker.ts';
+import { active, noReturn, pages, takeoverMs, variants } from './support/pacemaker.ts';
 
-const active = role('primary');
 const inTime = rto.all.atMost(takeoverMs());
 const restartMs = predictPacemakerLoss('program').maxMs;
 const cut = (lasts: number) => [at(0, partition({ lasts }), active)];
@@ -33,7 +30,7 @@ export const pacemakerPower = chaos('pacemaker-power', {
 export const pacemakerCut = chaos('pacemaker-cut', {
   ...pages,
   title: 'Two nodes that fence with a delay lose each other for 9 s',
-  topology: pacemaker({ switchTakes: seconds(1.5) }),
+  topology: pacemaker({ switchTakes: seconds(2) }),
   schedule: cut(seconds(9)),
   expect: [inTime, twoPrimaries.never, fenced.atMost(1)],
 });
@@ -67,22 +64,18 @@ export const pacemakerCorosyncDies = chaos('pacemaker-corosync-dies', {
   ...noReturn,
   title: 'Corosync alone dies on the active one of two nodes without fencing',
   topology: pacemaker(variants('unfenced')),
-  schedule: [at(0, crash({ program: 'corosync', lasts: seconds(5) }), active)],
+  schedule: [at(0, crash({ program: 'corosync', lasts: seconds(6) }), active)],
   expect: [twoPrimaries.never],
-});
-
-export const pacemakerFenceRace = chaos('pacemaker-fence-race', {
-  ...rows,
-  title: 'Two nodes that fence without a delay lose each other for 8 s',
-  topology: pacemaker({ service: 'database', switchTakes: seconds(3), ...variants('no-delay') }),
-  schedule: cut(seconds(8)),
-  expect: [fenced.atMost(1), twoPrimaries.never, nothingLost],
 });
 
 export const pacemakerFenceLoop = chaos('pacemaker-fence-loop', {
   ...pages,
   title: 'Two nodes that don’t wait for each other at a boot lose each other for 20 s',
-  topology: pacemaker({ rebootTakes: seconds(1), ...variants('no-waiting') }),
+  topology: pacemaker({
+    switchTakes: 0,
+    rebootTakes: seconds(1),
+    ...variants('no-waiting', 'no-delay'),
+  }),
   schedule: cut(seconds(20)),
   expect: [fenced.atMost(1), twoPrimaries.never],
 });

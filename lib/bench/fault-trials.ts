@@ -9,6 +9,7 @@ export interface FaultTrial {
 /** Small harms: what is measured is how soon they are there. `none` has no effect to wait for. */
 export const faultTrials: Readonly<Record<string, FaultTrial>> = {
   kill: { settings: {}, repeats: 20 },
+  crash: { settings: { program: 'ledger' }, repeats: 10 },
   stop: { settings: {}, repeats: 10 },
   restart: { settings: {}, repeats: 10 },
   pause: { settings: {}, repeats: 10 },

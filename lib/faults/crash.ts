@@ -1,11 +1,13 @@
 import { z } from 'zod';
 import { allEnded } from '../core/all-ended.ts';
+import type { Clock } from '../core/clock.ts';
 import { duration } from '../core/duration-schema.ts';
+import { HarnessError } from '../core/errors.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import { recipe } from '../core/recipe.ts';
 import type { Service } from '../core/service.ts';
-import { proofOfLife, startWhatIsDown } from './proofs.ts';
+import { awaitProof, nameOf, proofOfLife, startWhatIsDown } from './proofs.ts';
 
 const settings = z.strictObject({
   program: z.string().min(1).describe('Its name, as `ps -e` has it: nginx, corosync.'),
@@ -27,6 +29,8 @@ export const crash = recipe({
     lastsMs: lasts,
   }),
 });
+
+const GONE_WITHIN_MS = 3_000;
 
 /** The kernel keeps so much of a name. */
 const NAME_LENGTH = 15;
@@ -51,20 +55,16 @@ export const crashFault = fault({
     const victims = found.filter(({ pids }) => pids.length > 0);
     const orderedAt = clock.now();
     await allEnded(
-      victims.map(({ service, pids }) => service.exec(['sh', '-c', 'kill -9 "$@"', 'sh', ...pids])),
+      victims.map(({ service, pids }) =>
+        service.exec(['sh', '-c', 'kill -9 "$@"', 'kill', ...pids]),
+      ),
     );
     const uncertaintyMs = (clock.now() - orderedAt) / 2;
     return {
       ...{ at: orderedAt + uncertaintyMs, uncertaintyMs, orderedAt },
       prove: () =>
         allEnded(
-          machines.map(({ name }) =>
-            proofOfCrash(
-              program,
-              name,
-              victims.filter(({ service }) => service.machine === name),
-            ),
-          ),
+          machines.map(({ name }) => proofOfCrash(program, victims, { machine: name, clock })),
         ),
       proveHealed: () => allEnded(services.map((service) => proofOfLife(service, clock))),
     };
@@ -72,22 +72,23 @@ export const crashFault = fault({
   heal: ({ services }) => startWhatIsDown(services),
 });
 
-/** None in a service that has ended, also while it was asked. */
 async function pidsIn(service: Service, program: string): Promise<readonly string[]> {
-  try {
-    const { exitCode, output } = await service.exec([
-      'sh',
-      '-c',
-      FIND,
-      'sh',
-      program.slice(0, NAME_LENGTH),
-    ]);
-    if (exitCode === 0) return output.match(/^\d+$/gm) ?? [];
-    throw new Error(`the processes of ${service.name} can't be listed: ${output.trim()}`);
-  } catch (error) {
-    if ((await service.state()).running) throw error;
-    return [];
-  }
+  if (!(await service.state()).running) return [];
+  const { exitCode, output } = await service.exec([
+    'sh',
+    '-c',
+    FIND,
+    'find',
+    program.slice(0, NAME_LENGTH),
+  ]);
+  if (exitCode === 0) return output.match(/^\d+$/gm) ?? [];
+  throw new HarnessError(
+    'CRASH',
+    `the processes of ${nameOf(service)} can't be listed: ${output.trim()}`,
+    {
+      hint: 'Its image needs sh and cat; `kill` needs neither.',
+    },
+  );
 }
 
 interface Victim {
@@ -95,25 +96,31 @@ interface Victim {
   readonly pids: readonly string[];
 }
 
-async function proofOfCrash(
+/** A service that ends with its program can't be asked for a moment. */
+function proofOfCrash(
   program: string,
-  machine: string,
   victims: readonly Victim[],
+  { machine, clock }: { readonly machine: string; readonly clock: Clock },
 ): Promise<Proof> {
-  const each = await allEnded(
-    victims.map(async ({ service, pids }) =>
-      (await pidsIn(service, program)).filter((pid) => pids.includes(pid)),
-    ),
-  );
-  const left = each.flat();
-  const before = victims.flatMap(({ pids }) => pids);
-  return {
+  const there = victims.filter(({ service }) => service.machine === machine);
+  const leftOf = ({ service, pids }: Victim): Promise<readonly string[]> =>
+    pidsIn(service, program).then(
+      (now) => pids.filter((pid) => now.includes(pid)),
+      () => pids,
+    );
+  return awaitProof({
     claim: `${program} ran on ${machine}, and those processes are gone`,
     vantage: 'its table of processes',
-    observed:
-      before.length === 0
-        ? 'no program of that name ran there'
-        : `before: ${before.join(', ')}; left: ${left.join(', ') || 'none'}`,
-    holds: before.length > 0 && left.length === 0,
-  };
+    clock,
+    withinMs: GONE_WITHIN_MS,
+    look: async () => {
+      if (there.length === 0)
+        return { done: { observed: 'no program of that name ran there', holds: false } };
+      const left = (await allEnded(there.map(leftOf))).flat();
+      if (left.length > 0) return { state: `not seen gone: ${left.join(', ')}` };
+      return {
+        done: { observed: `gone: ${there.flatMap(({ pids }) => pids).join(', ')}`, holds: true },
+      };
+    },
+  });
 }

@@ -10,8 +10,12 @@ export const fenced: Measure = {
   kind: 'safety',
   meaning: 'times that one machine had the power of another one cut',
   of: ({ events }) => {
-    if (!events.of('observation').some(({ system }) => system === POWER_SWITCH)) return [];
     const cuts = events.recorded('fence').filter(({ event }) => event.power === 'off');
+    if (
+      cuts.length === 0 &&
+      !events.of('observation').some(({ system }) => system === POWER_SWITCH)
+    )
+      return [];
     const note = cuts
       .map(({ event: { machine, by, t } }) => `${machine} by ${by} at ${(t / 1_000).toFixed(1)} s`)
       .join('; ');

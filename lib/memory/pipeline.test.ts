@@ -16,6 +16,7 @@ import {
 } from '../core/target.ts';
 import { clockSkew } from '../faults/clock-skew.ts';
 import { cpuStarve } from '../faults/cpu-starve.ts';
+import { crash } from '../faults/crash.ts';
 import { degrade } from '../faults/degrade.ts';
 import { diskError } from '../faults/disk-error.ts';
 import { diskFull } from '../faults/disk-full.ts';
@@ -283,6 +284,7 @@ const everyFault: readonly (readonly [string, FaultSpec, Target])[] = [
   ['disk-slow: delay', diskSlow({ ...ms, delayMs: 20 }), one()],
   ['disk-slow: rate', diskSlow({ ...ms, kibPerSecond: 512 }), one()],
   ['disk-error', diskError(ms), one()],
+  ['crash', crash({ program: 'toyd' }), one()],
   ['cpu-starve', cpuStarve({ ...ms, cpus: 0.1 }), one()],
   ['memory-squeeze', memorySqueeze({ ...ms, memoryMiB: 64 }), one()],
 ];
@@ -297,6 +299,11 @@ const doubtsAbout = async (blow: Blow, dials: Partial<Dials> = {}) => {
   const { verdict } = await runInMemory({ schedule: [blow], expect: [], dials });
   return verdict.doubts;
 };
+
+test('the crash of a program that does not run there is not proven', async () => {
+  const [doubt] = await doubtsAbout(at(0, crash({ program: 'toy' }), one()));
+  expect(doubt).toContain('no program of that name ran there');
+});
 
 test('a process that has to be killed at the end of a stop was stopped all the same', async () => {
   const blow = at(seconds(1), stop({ downFor: seconds(5) }), role('primary'));

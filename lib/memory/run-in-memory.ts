@@ -6,6 +6,7 @@ import type { Journal } from '../core/journal.ts';
 import { silent } from '../core/progress.ts';
 import type { Scenario, Timing } from '../core/scenario.ts';
 import { at, type Blow } from '../core/schedule.ts';
+import type { System } from '../core/system.ts';
 import { role } from '../core/target.ts';
 import { judge, type Verdict } from '../core/verdict.ts';
 import { faults } from '../faults/index.ts';
@@ -34,6 +35,7 @@ export interface MemoryRunOptions {
   readonly timing?: Partial<Timing> | undefined;
   readonly journal?: Journal;
   readonly askSettings?: AskSettings;
+  readonly fencing?: System['fencing'];
 }
 
 const electionBound = seconds(2);
@@ -55,14 +57,17 @@ export async function runInMemory({
   timing = {},
   journal,
   askSettings,
+  fencing,
 }: MemoryRunOptions = {}): Promise<{ readonly history: History; readonly verdict: Verdict }> {
   const clock = virtualClock();
   const cluster = new ToyCluster(['toy-1', 'toy-2', 'toy-3'], clock, { ...soundDials, ...dials });
   const platform = toyPlatform({ cluster, clock, ...(journal === undefined ? {} : { journal }) });
+  const topology = toyTopology(cluster);
+  const systems = topology.systems.map((system) => ({ ...system, ...(fencing && { fencing }) }));
   const scenario: Scenario = {
     name: 'toy-kill',
     title: 'A toy cluster loses a node',
-    topology: toyTopology(cluster),
+    topology: { ...topology, systems },
     workloads: [set({ on: 'toy', readEvery: 99 })],
     schedule,
     expect,

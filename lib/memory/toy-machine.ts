@@ -121,7 +121,13 @@ function toyService(
       outOfMemory: false,
     }),
     lastLines: async () => [],
-    exec: async () => ({ exitCode: 0, output: `${Math.round(wallTime() * 1e6)}\n` }),
+    // The scripts of `crash` have a name; all else asks for the time.
+    exec: async ([, , , script, program]) => {
+      if (script === 'kill' && harms === 'done') cluster.kill(node);
+      if (script === 'find')
+        return { exitCode: 0, output: program === 'toyd' ? `${node.pid}\n` : '' };
+      return { exitCode: 0, output: `${Math.round(wallTime() * 1e6)}\n` };
+    },
     reach: async () => {
       if (!air.carries('clients', node.name)) return 'silent';
       return node.running && !air.resets(node.name, port) ? 'accepts' : 'refuses';

@@ -74,6 +74,7 @@ const settings: Readonly<Record<string, fc.Arbitrary<object>>> = {
     { lasts: duration, error: fc.constantFrom('read', 'write', 'all') },
     { requiredKeys: ['lasts'] },
   ),
+  crash: fc.record({ lasts: duration, program: fc.constantFrom('nginx', 'a b') }),
   'cpu-starve': fc.record({ lasts: duration, cpus: part }),
   'memory-squeeze': fc.record({ lasts: duration, memoryMiB: fc.integer({ min: 8, max: 999 }) }),
 };

@@ -1,10 +1,21 @@
 import {
+  afterRecovery,
+  at,
   fixtureFolder,
+  kill,
+  noPhantoms,
+  nothingLost,
   type PacemakerOptions,
+  partition,
+  pause,
+  powerCycle,
   predictPacemakerLoss,
+  type Report,
   requests,
+  role,
   seconds,
   set,
+  twoPrimaries,
 } from '../../lib/index.ts';
 
 /** Folders of fixtures/variants, without `pacemaker-`. */
@@ -26,3 +37,38 @@ export const rows = { workloads: [set({ ...pace, readEvery: 0 })], timing };
 
 /** Of a scenario after which nothing brings the cluster back. */
 export const noReturn = { timing: { ...timing, recoverWithinMs: seconds(2) } };
+
+export const active = role('primary');
+export const sound = [nothingLost, noPhantoms, twoPrimaries.never];
+
+/** Longer than it takes until the active one of two nodes is fenced. */
+const lasts = seconds(13);
+
+export const fourLosses = [
+  at(0, partition({ lasts: seconds(8) }), active),
+  afterRecovery(pause({ lasts }), active),
+  afterRecovery(kill({ downFor: lasts }), active),
+  afterRecovery(powerCycle({ offFor: lasts }), active),
+];
+
+/** The machines that were fenced, in that order. */
+export const shot = ({ history }: Report): readonly string[] =>
+  history.events.of('fence').flatMap(({ power, machine }) => (power === 'off' ? machine : []));
+
+/** The nodes that had an address when a blow, counted from 1, was about to be healed; or when the load ended. */
+export function holders(
+  { history: { header, events } }: Report,
+  when: number | 'in the end',
+  address = 1,
+): readonly string[] {
+  const fell = events.of('injected').find(({ index }) => index + 1 === when);
+  const until =
+    fell === undefined
+      ? events.of('phase').find(({ phase }) => phase === 'final')?.t
+      : fell.t + (header.schedule[fell.index]?.lastsMs ?? 0);
+  const looks = events.of('observation').filter(({ t }) => t < (until ?? 0));
+  const last = new Map(looks.map(({ machine, holds }) => [machine, holds]));
+  return [...last]
+    .flatMap(([machine, holds]) => (holds?.includes(`address ${address}`) ? machine : []))
+    .toSorted();
+}

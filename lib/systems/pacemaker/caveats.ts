@@ -4,7 +4,6 @@ import { FALSE } from './values.ts';
 
 /** What gives up safety in a failure that the runs of a gate may not have (pacemaker-schedulerd(7)). */
 const UNSAFE: readonly (readonly [name: string, value: RegExp, words: string])[] = [
-  ['stonith-enabled', FALSE, 'a silent node counts as stopped, and may still run the service'],
   [
     'startup-fencing',
     FALSE,

@@ -31,7 +31,8 @@ const SERVICES: Readonly<
   broker: { agent: /:rabbitmq-cluster/, startMs: 90_000 },
 };
 const PROOF_MS = 1_500;
-const ELECTION_MS = 1_000;
+/** The coordinator was seen to wait for 0, 1 or 2 s before it plans. */
+const ELECTION_MS = 2_500;
 const CLIENT_MS = 1_000;
 /** The agent lets a promoted MariaDB wait for a replica, also where none is left. */
 const SEMI_SYNC_MS = 10_000;
@@ -69,7 +70,7 @@ const takeover = (
   part('decided', 'consensus', consensusMs, consensusMs),
   ...(voteMs > 0 ? [part('decided', 'sync_timeout of the quorum device', 0, voteMs)] : []),
   ...(survivesOne ? [] : [part('decided', 'two_node: one vote of two is no quorum', NEVER, NEVER)]),
-  part('decided', 'the election of a coordinator', 0, ELECTION_MS),
+  part('decided', 'a coordinator is elected, and plans', 0, ELECTION_MS),
   ...(fenceDelay === undefined
     ? []
     : [

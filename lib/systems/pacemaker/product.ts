@@ -2,6 +2,7 @@ import type { Product } from '../../core/product.ts';
 import { pacemakerCosts } from './costs.ts';
 import { pacemakerFiles } from './files.ts';
 import { pacemaker } from './index.ts';
+import { pacemakerLosses } from './losses.ts';
 import { PACEMAKER } from './names.ts';
 import { pacemakerPromise } from './promise.ts';
 import { fitsSite } from './site.ts';
@@ -11,6 +12,7 @@ export const pacemakerProduct: Product = {
   topology: pacemaker,
   files: pacemakerFiles,
   fits: fitsSite,
+  losses: pacemakerLosses,
   costs: pacemakerCosts,
   promise: pacemakerPromise,
   effective: { passesOver: /^not as in its files: (.*)/ },

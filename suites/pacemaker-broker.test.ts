@@ -1,0 +1,18 @@
+import { expect } from 'vitest';
+import { pacemakerBroker } from './pacemaker-broker.ts';
+import { fails, test } from './support/claims.ts';
+
+test(
+  'the agent rabbitmq-cluster loses every confirmed message when all nodes were off',
+  fails(pacemakerBroker, ['lost-writes']),
+  ({ history: { events } }) => {
+    // The restart at the end of a run wipes it once more: the reads before that tell of the power cut.
+    const cutAt = events.of('injected')[0]?.t ?? 0;
+    const before = [...events.operations('set')].filter(
+      ({ outcome, settledAt }) => outcome === 'ok' && settledAt < cutAt,
+    );
+    const left = events.of('final-read').find(({ pass }) => pass === 'live')?.elements ?? [];
+    expect(Math.min(before.length, left.length)).toBeGreaterThan(0);
+    expect(before.filter(({ id }) => left.includes(id))).toEqual([]);
+  },
+);

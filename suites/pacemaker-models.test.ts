@@ -1,0 +1,56 @@
+import { expect } from 'vitest';
+import type { Report } from '../lib/index.ts';
+import {
+  pacemakerActiveActive,
+  pacemakerActivePassive,
+  pacemakerNPlus1,
+  pacemakerNPlusM,
+  pacemakerNTo1,
+  pacemakerNToN,
+} from './pacemaker-models.ts';
+import { fails, passes, test } from './support/claims.ts';
+import { holders } from './support/pacemaker.ts';
+
+/** Where each service ran while node-1 and node-2 were away. */
+const withoutTwo = (report: Report) =>
+  report.history.header.workloads.map((_, index) => holders(report, 2, index + 1).join());
+
+/** The first loss is survived, and the second one costs this service. */
+const expectSecondCosts = ({ verdict }: Report, workload: string) =>
+  expect(
+    verdict.judgements
+      .filter((one) => one.verdict === 'fail')
+      .map(({ finding }) => finding.subject),
+  ).toEqual([{ blow: 1, workload }]);
+
+test(
+  'active/passive survives one loss',
+  fails(pacemakerActivePassive, ['longest-outage']),
+  (report) => expectSecondCosts(report, 'service-1'),
+);
+
+test('active/active survives two', passes(pacemakerActiveActive), (report) =>
+  expect(withoutTwo(report)).toEqual(['node-3', 'node-3', 'node-3']),
+);
+
+test(
+  'N+1 has no place for a second service, and keeps the first one on the spare',
+  fails(pacemakerNPlus1, ['longest-outage']),
+  (report) => {
+    expectSecondCosts(report, 'service-2');
+    expect(holders(report, 'in the end')).toEqual(['node-3']);
+  },
+);
+
+test('N+M has a spare for each', passes(pacemakerNPlusM), (report) =>
+  expect(withoutTwo(report).toSorted()).toEqual(['node-3', 'node-4']),
+);
+
+test('N-to-1 is N+1 with a way back', fails(pacemakerNTo1, ['longest-outage']), (report) => {
+  expectSecondCosts(report, 'service-2');
+  expect(holders(report, 'in the end')).toEqual(['node-1']);
+});
+
+test('N-to-N puts all services on the last node', passes(pacemakerNToN), (report) =>
+  expect(withoutTwo(report)).toEqual(['node-3', 'node-3', 'node-3']),
+);

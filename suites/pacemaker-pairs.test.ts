@@ -1,0 +1,36 @@
+import { expect } from 'vitest';
+import { pacemakerCut } from './pacemaker.ts';
+import { pacemakerPingTarget, pacemakerPlainPair } from './pacemaker-pairs.ts';
+import { pacemakerDevice2 } from './pacemaker-sizes.ts';
+import { fails, firstValue, passes, test } from './support/claims.ts';
+import { holders, shot } from './support/pacemaker.ts';
+
+test(
+  'with nothing to break the tie both stop, and nobody is shot',
+  fails(pacemakerPlainPair, ['longest-outage']),
+  (report) => expect(holders(report, 1)).toEqual([]),
+);
+
+test(
+  'a ping target moves the service to who reaches the router, and breaks no tie',
+  fails(pacemakerPingTarget, ['two-primaries']),
+  (report) => {
+    expect(holders(report, 1)).toEqual(['node-2']);
+    expect(holders(report, 2)).toEqual(['node-1', 'node-2']);
+  },
+);
+
+test(
+  'with a delay the active node shoots first, and clients notice nothing',
+  passes(pacemakerCut),
+  (report) => {
+    expect(shot(report)).toEqual(['node-2']);
+    expect(firstValue(report, 'rto.all')).toBe(0);
+  },
+);
+
+test(
+  'with a quorum device the node that hears it serves, and the other one is shot',
+  passes(pacemakerDevice2),
+  (report) => expect(shot(report)).toEqual(['node-1', 'node-2']),
+);

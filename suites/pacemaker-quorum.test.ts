@@ -1,0 +1,26 @@
+import { expect } from 'vitest';
+import { pacemakerIgnoresQuorum, pacemakerSeven, pacemakerSlowStop } from './pacemaker-quorum.ts';
+import { fails, passes, test } from './support/claims.ts';
+import { holders, shot } from './support/pacemaker.ts';
+
+test(
+  'of seven nodes four shoot three and serve; three that are left alone stop',
+  passes(pacemakerSeven),
+  (report) => {
+    expect(shot(report).slice(0, 3).toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
+    expect(holders(report, 1)).toEqual([expect.stringMatching(/[4-7]/)]);
+    expect(holders(report, 2)).toEqual([]);
+  },
+);
+
+test(
+  'without fencing a minority is active until its stop is done',
+  fails(pacemakerSlowStop, ['two-primaries']),
+  (report) => expect(holders(report, 1)).toEqual([expect.stringMatching(/[23]/)]),
+);
+
+test(
+  'a minority that ignores quorum stays active',
+  fails(pacemakerIgnoresQuorum, ['two-primaries']),
+  (report) => expect(holders(report, 1)).toHaveLength(2),
+);

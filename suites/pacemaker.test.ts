@@ -1,0 +1,45 @@
+import { expect } from 'vitest';
+import {
+  pacemakerCorosyncDies,
+  pacemakerFenceLoop,
+  pacemakerOneReturns,
+  pacemakerStrictMonitor,
+  pacemakerUnmonitored,
+} from './pacemaker.ts';
+import { fails, passes, test } from './support/claims.ts';
+import { holders } from './support/pacemaker.ts';
+
+test('without a monitor a dead service stays dead', fails(pacemakerUnmonitored, ['rto.all']));
+
+test(
+  'a monitor that is too strict moves a service that was only slow',
+  fails(pacemakerStrictMonitor, ['rto.all']),
+  (report) => expect(holders(report, 'in the end')).toEqual(['node-2']),
+);
+
+test(
+  'what Corosync leaves behind runs on, and without fencing it is started a second time',
+  fails(pacemakerCorosyncDies, ['two-primaries']),
+  (report) => expect(holders(report, 'in the end')).toEqual(['node-1', 'node-2']),
+);
+
+test(
+  'without wait_for_all a node that was shot comes back and shoots',
+  fails(pacemakerFenceLoop, ['fenced']),
+  ({ history: { events } }) => {
+    const fences = events.of('fence');
+    const wasBack = (machine: string, at: number) =>
+      fences.some((one) => one.power === 'on' && one.machine === machine && one.t < at);
+    expect(fences.filter(({ by, orderedAt }) => wasBack(by, orderedAt))).not.toEqual([]);
+  },
+);
+
+test(
+  'of two nodes, one that returns alone starts nothing until it has seen the other',
+  passes(pacemakerOneReturns),
+  ({ history: { events } }) => {
+    const alone = events.of('observation').filter(({ state: { sees } }) => sees === 1);
+    expect(alone.length).toBeGreaterThan(10);
+    expect(new Set(alone.map(({ role }) => role))).toEqual(new Set(['none']));
+  },
+);
