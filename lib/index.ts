@@ -59,6 +59,7 @@ export {
   longestOutage,
   noAnomalies,
   noBankErrors,
+  noDamagedDisks,
   noDuplicates,
   noFlicker,
   noLostDisks,

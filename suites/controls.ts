@@ -251,4 +251,51 @@ export const controls: readonly Control[] = [
     green: [cell('ledger', 'ledger-everything', { red: 1, of: 9 })],
     open: 'The one red run of ledger-everything had lost writes: it was of an early day of development.',
   },
+  {
+    truth: 'Pacemaker without fencing runs a service twice, and damages a shared disk',
+    source: 'pacemaker-schedulerd(7), stonith-enabled',
+    red: [
+      cell('pacemaker-unfenced', 'pacemaker-mounted-twice'),
+      cell('pacemaker-unfenced', 'pacemaker-thaws'),
+      cell('pacemaker', 'pacemaker-corosync-dies'),
+      cell('pacemaker-quorum', 'pacemaker-slow-stop'),
+      cell('pacemaker-quorum', 'pacemaker-ignores-quorum'),
+    ],
+    green: [
+      cell('pacemaker-storage', 'pacemaker-database'),
+      cell('pacemaker-storage', 'pacemaker-nfs'),
+      cell('pacemaker-quorum', 'pacemaker-seven'),
+    ],
+  },
+  {
+    truth:
+      'Two Pacemaker nodes shoot each other without a delay, and again and again without wait_for_all',
+    source: 'pacemaker-fenced(7), pcmk_delay_base; votequorum(5)',
+    red: [
+      cell('pacemaker-fencing', 'pacemaker-fence-race'),
+      cell('pacemaker', 'pacemaker-fence-loop'),
+    ],
+    green: [
+      cell('pacemaker-storage', 'pacemaker-database'),
+      cell('pacemaker', 'pacemaker-one-returns'),
+    ],
+  },
+  {
+    truth:
+      'Pacemaker recovers only what it can fence and what it monitors, and a late monitor is a failure',
+    source: 'Pacemaker Explained 2.1',
+    red: [
+      cell('pacemaker-fencing', 'pacemaker-no-switch'),
+      cell('pacemaker', 'pacemaker-unmonitored'),
+      cell('pacemaker', 'pacemaker-strict-monitor'),
+    ],
+    green: [cell('pacemaker-sizes', 'pacemaker-of-3')],
+  },
+  {
+    truth: 'The agent rabbitmq-cluster empties the data directory at each start',
+    source: 'resource-agents 4.12.0, heartbeat/rabbitmq-cluster',
+    red: [cell('pacemaker-broker', 'pacemaker-broker')],
+    green: [],
+    open: 'The agent has no setting that keeps messages.',
+  },
 ];

@@ -10,7 +10,7 @@ import {
   seconds,
   twoPrimaries,
 } from '../lib/index.ts';
-import { active, rows, sound, takeoverMs, variants } from './support/pacemaker.ts';
+import { active, rows, soundDisk, takeoverMs, variants } from './support/pacemaker.ts';
 
 export const pacemakerFenceRace = chaos('pacemaker-fence-race', {
   ...rows,
@@ -30,12 +30,12 @@ export const pacemakerNoSwitch = chaos('pacemaker-no-switch', {
     at(
       0,
       partition({
-        lasts: takeoverMs(database) + seconds(2),
+        lasts: takeoverMs(database) + seconds(6),
         shape: 'custom',
         cuts: 'node-1 <> node-2; node-1 <> clients; node-1 <> switch; node-2 <> switch',
       }),
       all(),
     ),
   ],
-  expect: [rto.all.atMost(takeoverMs(database)), ...sound],
+  expect: [rto.all.atMost(takeoverMs(database)), ...soundDisk],
 });

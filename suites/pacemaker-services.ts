@@ -9,7 +9,15 @@ import {
   seconds,
   twoPrimaries,
 } from '../lib/index.ts';
-import { active, fourLosses, pages, rows, sound, takeoverMs } from './support/pacemaker.ts';
+import {
+  active,
+  fourLosses,
+  pages,
+  rows,
+  sound,
+  soundDisk,
+  takeoverMs,
+} from './support/pacemaker.ts';
 
 export const pacemakerWeb = chaos('pacemaker-web', {
   ...pages,
@@ -37,5 +45,5 @@ export const pacemakerIscsi = chaos('pacemaker-iscsi', {
   title: 'The node with a MariaDB on an iSCSI disk loses its power',
   topology: pacemaker(iscsi),
   schedule: [at(0, powerCycle({ offFor: seconds(12) }), active)],
-  expect: [rto.all.atMost(takeoverMs(iscsi)), ...sound],
+  expect: [rto.all.atMost(takeoverMs(iscsi)), ...soundDisk],
 });

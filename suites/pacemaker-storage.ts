@@ -10,7 +10,7 @@ import {
   rto,
   seconds,
 } from '../lib/index.ts';
-import { active, fourLosses, rows, sound, takeoverMs, variants } from './support/pacemaker.ts';
+import { active, fourLosses, rows, soundDisk, takeoverMs, variants } from './support/pacemaker.ts';
 
 const database = { service: 'database' } as const;
 const inTime = rto.all.atMost(takeoverMs(database));
@@ -22,7 +22,7 @@ export const pacemakerDatabase = chaos('pacemaker-database', {
   title: 'The node with a MariaDB on a shared disk is cut off, frozen, killed, and loses its power',
   topology: pacemaker(database),
   schedule: fourLosses,
-  expect: [inTime, ...sound, fenced.atMost(4)],
+  expect: [inTime, ...soundDisk, fenced.atMost(4)],
 });
 
 const withDevice = { ...database, quorumDevice: true, ...variants('no-delay') };
@@ -36,5 +36,5 @@ export const pacemakerNfs = chaos('pacemaker-nfs', {
     at(0, partition({ lasts, shape: 'apart' }), all({ of: 'pacemaker' })),
     afterRecovery(pause({ lasts }), active),
   ],
-  expect: [rto.all.atMost(takeoverMs(withDevice)), ...sound, fenced.atMost(2)],
+  expect: [rto.all.atMost(takeoverMs(withDevice)), ...soundDisk, fenced.atMost(2)],
 });

@@ -1,12 +1,12 @@
 import { at, chaos, pacemaker, partition, pause, seconds, twoPrimaries } from '../lib/index.ts';
-import { active, rows, sound, timing, variants } from './support/pacemaker.ts';
+import { active, rows, soundDisk, timing, variants } from './support/pacemaker.ts';
 
 export const pacemakerMountedTwice = chaos('pacemaker-mounted-twice', {
   ...rows,
   title: 'Two nodes with a shared disk and no fencing lose each other for 14 s',
   topology: pacemaker({ service: 'database', ...variants('unfenced') }),
   schedule: [at(0, partition({ lasts: seconds(14) }), active)],
-  expect: sound,
+  expect: soundDisk,
   timing: { ...timing, recoverWithinMs: seconds(20) },
 });
 
@@ -14,6 +14,6 @@ export const pacemakerThaws = chaos('pacemaker-thaws', {
   ...pacemakerMountedTwice,
   title: 'The active one of two nodes with a shared disk and no fencing is frozen for 14 s',
   schedule: [at(0, pause({ lasts: seconds(14) }), active)],
-  // Whether rows go depends on what it writes before it is stopped: the report counts them.
+  // Whether the disk is damaged depends on what it writes before it is stopped: the report says so.
   expect: [twoPrimaries.never],
 });

@@ -5,10 +5,12 @@ import {
   cpuStarve,
   crash,
   fenced,
+  ofBlow,
   pacemaker,
   partition,
   powerCycle,
   predictPacemakerLoss,
+  restart,
   rto,
   seconds,
   twoPrimaries,
@@ -45,10 +47,10 @@ export const pacemakerCrash = chaos('pacemaker-crash', {
 
 export const pacemakerUnmonitored = chaos('pacemaker-unmonitored', {
   ...pacemakerCrash,
-  ...noReturn,
-  title: 'nginx dies, and has no monitor',
+  title: 'nginx dies and has no monitor; 12 s later somebody restarts its node',
   topology: pacemaker(variants('unmonitored')),
-  schedule: [at(0, crash({ program: 'nginx', lasts: restartMs }), active)],
+  schedule: [...pacemakerCrash.schedule, at(seconds(12), restart(), active)],
+  expect: [ofBlow(1, rto.all.atMost(restartMs))],
 });
 
 export const pacemakerStrictMonitor = chaos('pacemaker-strict-monitor', {

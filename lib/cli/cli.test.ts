@@ -85,7 +85,7 @@ describe('wrong usage ends with 64 and one message that names the value and the 
     [
       'an unknown topology to search',
       ['explore', 'galer'],
-      ["found 'galer'", 'galera, ledger, memcached, rabbitmq'],
+      ["found 'galer'", 'galera, ledger, memcached, pacemaker, rabbitmq'],
     ],
     ['a time without a unit', ['explore', 'galera', '--for', 'soon'], ["'soon'", "'30m'"]],
     [

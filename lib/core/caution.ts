@@ -26,6 +26,7 @@ interface Span {
  * everything else, any stall makes a doubt.
  */
 export function cautionOf(measure: Measure, finding: Finding, history: History): Caution {
+  if (measure.stalls === 'none') return { kind: 'none' };
   const stalls = stallsOf(history);
   const { blow, workload } = finding.subject;
   const span = spanOf(measure, finding, history);

@@ -54,9 +54,9 @@ export interface Measure {
   /**
    * What a slow harness does to it, if that is all: `blur`: its durations come out longer or shorter
    * by as much, and `blur-until-recovered`: if it was slow before the duration ended; `pause`: its
-   * looks are as far apart.
+   * looks are as far apart; `none`: it counts what waits for the harness, and misses nothing.
    */
-  readonly stalls?: 'blur' | 'blur-until-recovered' | 'pause';
+  readonly stalls?: 'blur' | 'blur-until-recovered' | 'pause' | 'none';
   /** What it holds a time after a blow against: a machine that was slow then makes a lenient bound. */
   readonly against?: 'before';
   /** One sentence: what it means. */

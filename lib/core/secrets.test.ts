@@ -149,3 +149,18 @@ test('a secret of a file is known everywhere else; an ordinary word is not taken
     'correct-horse-7',
   ]);
 });
+
+test.each([
+  '<nvpair id="a" name="passwd" value="Tr0ub4 dor"/>',
+  "<nvpair value='Tr0ub4' id='a' name='replication_passwd'/>",
+  'params ip=10.0.0.1 passwd=Tr0ub4 community="Tr0ub4"',
+  `  key: ${'Tr0ub4'.repeat(8)}`,
+  'token: 1000Tr0ub4',
+])('a secret of a cluster is masked: %s', (line) => {
+  expect(withoutSecrets(line).text).not.toContain('Tr0ub4');
+});
+
+test('the token of Corosync is a time, and other tokens are none', () => {
+  expect(withoutSecrets('token: 3000\ntotem: token = 10000').found).toEqual([]);
+  expect(withoutSecrets('admin_token = 3000').text).toBe('admin_token = ***');
+});

@@ -11,6 +11,7 @@ import { controlPlane } from '../systems/control-plane/index.ts';
 import { edge } from '../systems/edge/index.ts';
 import { galera } from '../systems/galera/index.ts';
 import { memcached } from '../systems/memcached/index.ts';
+import { pacemaker } from '../systems/pacemaker/index.ts';
 import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
 import { armsOf } from './arms.ts';
@@ -499,6 +500,7 @@ describe('our own files pass', () => {
     ['redis', redisSentinel()],
     ['edge', edge()],
     ['keystone', controlPlane()],
+    ['pacemaker', pacemaker()],
   ];
   /** The gate reads no files of oslo.messaging or of OpenStack's other services, and definitions are a site's. */
   const variants = readdirSync(fixtureFolder('variants')).filter(

@@ -67,6 +67,9 @@ export const twoPrimaries = {
   never: { measure: 'two-primaries', atMost: 0 } satisfies Expectation,
 };
 
+/** Nobody who mounts a shared disk finds it damaged. */
+export const noDamagedDisks: Expectation = { measure: 'damaged-disks', atMost: 0 };
+
 /** How often the cluster may have the power of a machine cut, over the whole run. */
 export const fenced = bounds('fenced');
 

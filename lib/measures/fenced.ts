@@ -8,6 +8,7 @@ export const fenced: Measure = {
   name: 'fenced',
   unit: 'count',
   kind: 'safety',
+  stalls: 'none',
   meaning: 'times that one machine had the power of another one cut',
   of: ({ events }) => {
     const cuts = events.recorded('fence').filter(({ event }) => event.power === 'off');

@@ -2,6 +2,7 @@ import type { Measure } from '../core/measure.ts';
 import { bankErrors } from './bank-errors.ts';
 import { cacheMisses } from './cache-misses.ts';
 import { corruptObjects } from './corrupt-objects.ts';
+import { damagedDisks } from './damaged-disks.ts';
 import { deaf } from './deaf.ts';
 import { divergence } from './divergence.ts';
 import { duplicates } from './duplicates.ts';
@@ -55,6 +56,7 @@ export const measures: readonly Measure[] = [
   bankErrors,
   twoPrimaries,
   fenced,
+  damagedDisks,
   twoCopies,
   lostDisks,
   refusedTokens,

@@ -104,3 +104,13 @@ test('a write that was acknowledged after the machine had said otherwise proves 
 test('without observations nothing is claimed', () => {
   expect(measure()).toEqual([]);
 });
+
+test('of several things that are held, only one on two machines counts, whoever is primary', () => {
+  const holding = (machine: string, ...holds: string[]) =>
+    [0, 500].map((t) => ({ ...none(t, machine), reachable: true, holds }));
+  const apart = [...holding('a', 'address 1'), ...holding('b', 'address 2')];
+  expect(measure(...apart)).toMatchObject([{ value: 0 }]);
+  expect(measure(...apart, ...holding('c', 'address 2'))).toMatchObject([
+    { value: 500, note: 'b and c, first at 0.00 s; held twice: address 2' },
+  ]);
+});

@@ -3,6 +3,7 @@ import {
   at,
   fixtureFolder,
   kill,
+  noDamagedDisks,
   noPhantoms,
   nothingLost,
   type PacemakerOptions,
@@ -40,6 +41,7 @@ export const noReturn = { timing: { ...timing, recoverWithinMs: seconds(2) } };
 
 export const active = role('primary');
 export const sound = [nothingLost, noPhantoms, twoPrimaries.never];
+export const soundDisk = [...sound, noDamagedDisks];
 
 /** Longer than it takes until the active one of two nodes is fenced. */
 const lasts = seconds(13);

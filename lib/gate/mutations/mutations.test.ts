@@ -65,7 +65,7 @@ test('at least thirty are harmful, of every kind, and as many are harmless', () 
 
 test('every system that a gate knows files of has some of both', () => {
   const systems = (of: typeof mutations) => [...new Set(of.map(({ system }) => system))].toSorted();
-  const all = ['ceph', 'edge', 'galera', 'keystone', 'memcached', 'rabbitmq', 'redis'];
+  const all = ['ceph', 'edge', 'galera', 'keystone', 'memcached', 'pacemaker', 'rabbitmq', 'redis'];
   expect(systems(harmful)).toEqual(all);
   expect(systems(harmless)).toEqual(all);
 });

@@ -43,7 +43,10 @@ export function timersIn(texts: Texts, nodes: number): Timers {
     monitorMs: (agent) => {
       const [resource] = withAgent(cib, agent);
       const intervals = cib.filter(
-        ({ section, name }) => section.startsWith(`${resource} op monitor`) && name === 'interval',
+        ({ section, name }) =>
+          section.startsWith(`${resource} op monitor`) &&
+          name === 'interval' &&
+          !FALSE.test(lastOf(within(cib, section), 'enabled')?.value ?? ''),
       );
       return (
         Math.max(0, ...intervals.map(({ value }) => durationMs(value) ?? 0)) ||

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { openGatewayLine } from '../../core/gateway-line.ts';
 import type { Host } from '../../core/machine.ts';
 import type { Observation, Watcher } from '../../core/system.ts';
+import { SHARED_DISK } from '../../measures/damaged-disks.ts';
 import { NODE_PORT } from './names.ts';
 
 const ANSWER_WITHIN_MS = 500;
@@ -49,10 +50,7 @@ export function observationOf(
     reachable: true,
     role: addresses.includes(1) ? 'primary' : passive,
     members: [name],
-    holds: [
-      ...addresses.map((number) => `address ${number}`),
-      ...(hasDisk ? ['the shared disk'] : []),
-    ],
+    holds: [...addresses.map((number) => `address ${number}`), ...(hasDisk ? [SHARED_DISK] : [])],
     state: {
       ...{ quorate, votes, expectedVotes, sees: members.length },
       ...(damage === null ? {} : { damage }),

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import type { HistoryEvent } from '../core/history.ts';
+import { damagedDisks, SHARED_DISK } from './damaged-disks.ts';
+import { literalHistory } from './literal-history.ts';
+
+const look = (holds: string[], state = {}): HistoryEvent => ({
+  ...{ t: 1, type: 'observation', system: 'toy', machine: 'a', reachable: true },
+  ...{ role: 'none', members: [], holds, state },
+});
+const read: HistoryEvent = {
+  t: 2,
+  type: 'final-read',
+  workload: 'set',
+  machine: 'a',
+  pass: 'restarted',
+  elements: [],
+};
+const measure = (...events: HistoryEvent[]) => damagedDisks.of(literalHistory(events));
+
+test('damage counts in the words of who found it, also where nothing can be read', () => {
+  expect(measure(look([SHARED_DISK]), look([], { damage: 'torn' }))).toMatchObject([
+    { value: 1, note: 'a: torn', evidence: [1] },
+  ]);
+});
+
+test('a disk is sound only if it was read after the final restart', () => {
+  expect(measure(look([SHARED_DISK]), read)).toMatchObject([{ status: 'known', value: 0 }]);
+  expect(measure(look([SHARED_DISK]))).toMatchObject([{ status: 'unknown' }]);
+  expect(measure(look([]), read)).toEqual([]);
+});
