@@ -2,7 +2,8 @@
 # One container is a whole node, as agents start services as their children. The first word says what it is:
 # node, power-switch, quorum-device or storage.
 #
-# By hand: docker-compose.chaos.yml, profile pacemaker. Never privileged: a node that panics would reboot the host.
+# By hand: blackstart up pacemaker; without the harness nobody works the power switch.
+# Never privileged: a node that panics would reboot the host.
 #
 # Configuration: corosync.conf, and cib.xml or *.crm, in /etc/cluster. Log: standard output. Ready: see node/node.py,
 # which answers JSON lines on port 7400.

@@ -17,7 +17,7 @@ const SITE = `## What becomes of lines that belong to a site
 
 Where something is, who logs in, and what lies on other machines say nothing for or against a configuration: a change in them alone passes at once, unless other machines no longer reach a product
 with it, or data moves into memory. Whether a new address or password is the right one the gate can't know. Below are all such lines of [fixtures/site](../fixtures/site); the others count as they are.
-\`npx blackstart gate --candidate <folder> --dry-run\` says it of your files.
+\`npx blackstart gate --candidate <folder> --dry-run\` says it of your files. Pacemaker's have [rules of their own](systems/pacemaker.md#your-own-files).
 
 *Not judged*, and so never a pass, is:
 
@@ -41,6 +41,7 @@ const NAMES = [
   ...['sentinel.conf', 'sentinel-*.conf', 'redis/before-start', 'haproxy.cfg', 'keepalived.conf'],
   ...['nginx.conf', 'ceph.conf', 'memcached.conf', 'memcached-*.conf', 'sysconfig/memcached'],
   ...['keystone.conf', 'keystone.conf.d/*.conf', 'uwsgi.ini'],
+  ...['corosync.conf', 'cib.xml', '*.crm'],
 ];
 
 /**

@@ -17,3 +17,8 @@ test('images that unpack their packages do it with the same script: a build sees
   expect(copies.length).toBeGreaterThan(1);
   expect(new Set(copies).size).toBe(1);
 });
+
+test('so do those that answer JSON lines at a port of their choice', () => {
+  const linesOf = (folder: string) => readFileSync(join(images, folder, 'lines.py'), 'utf8');
+  expect(linesOf('pacemaker/node')).toBe(linesOf('openstack'));
+});

@@ -104,7 +104,6 @@ function machineServices(
         : {}),
       depends_on: [composeName(profile, machine.name)],
       ...(service.capabilities === undefined ? {} : { cap_add: [...service.capabilities] }),
-      ...(service.sharedMemoryMiB === undefined ? {} : { shm_size: `${service.sharedMemoryMiB}m` }),
       environment: service.environment(self, hosts),
       ...(service.config === undefined ? {} : { volumes: configVolumes(service.config) }),
       command: service.arguments(self, hosts),

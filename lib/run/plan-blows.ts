@@ -1,7 +1,7 @@
 import { type Random, seededRandom } from '../core/random.ts';
 import type { Blow } from '../core/schedule.ts';
 import type { Observation } from '../core/system.ts';
-import { type Observations, resolveTarget, type Target } from '../core/target.ts';
+import { machinesFor, type Observations, resolveTarget, type Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 
 /** Whom a blow will meet, as far as that can be known before anything runs. */
@@ -75,7 +75,7 @@ function choose(target: Target, topology: Topology, random: Random): readonly st
   const observations = new Map(
     topology.systems.map(({ name }) => [name, observed(machinesOf(topology, name), wanted)]),
   );
-  const machines = topology.machines.map(({ name }) => name);
+  const machines = machinesFor(target, topology.machines);
   return resolveTarget(target, { machines, observations, random }).flat();
 }
 

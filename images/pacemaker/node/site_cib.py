@@ -14,8 +14,9 @@ from stand_ins import replace_agents
 DRAFT = Path('/run/cib.xml')
 
 # The first election waits for dc-deadtime, 20 s by default. The harness deletes this set when the cluster has formed.
-FORMING = """<cluster_property_set id="blackstart-forming" score="INFINITY">
-<nvpair id="blackstart-forming-deadtime" name="dc-deadtime" value="1s"/></cluster_property_set>"""
+FORMING = f"""<cluster_property_set id="blackstart-forming" score="INFINITY">
+<nvpair id="blackstart-forming-deadtime" name="dc-deadtime" value="{os.environ.get('CLUSTER_FIRST_ELECTION', '1s')}"/>
+</cluster_property_set>"""
 
 
 def empty(properties: str = '') -> str:
@@ -49,7 +50,7 @@ def read() -> Element:
     orders = []
     for path in texts:
         if path.name != 'cib.crm' or not whole.exists():
-            (plain := DRAFT.with_name(path.name)).write_text(text_of(path))
+            (plain := DRAFT.with_name(f'{len(orders)}.crm')).write_text(text_of(path))
             orders.append(f'load update {plain}\n')
     if orders:
         done = run('crm', '--force', '--file', '-', given=f"configure\n{''.join(orders)}commit force\n")

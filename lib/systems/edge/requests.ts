@@ -27,8 +27,12 @@ const ANSWER_WITHIN_MS = 60_000;
  * which backend answered.
  */
 export const edgeRequests: Vocabulary = {
-  refuses: ({ url }) =>
-    url === undefined ? undefined : 'expected a path, found a url: that is for attached projects',
+  refuses: ({ url, address }) => {
+    if (address !== undefined) return 'expected `to`, found an `address`: that is for Pacemaker';
+    return url === undefined
+      ? undefined
+      : 'expected a path, found a url: that is for attached projects';
+  },
   prepare: async () => undefined,
   open: (machines, { clock, lane, timeoutMs, settings }) =>
     openLane({

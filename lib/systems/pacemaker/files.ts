@@ -2,7 +2,7 @@ import { whyBeyondRuns } from '../../core/beyond-runs.ts';
 import type { FileKind } from '../../core/file-kind.ts';
 import { choice, ignored, refused } from '../../core/value-kind.ts';
 import { cibCaveats } from './caveats.ts';
-import { CIB_FILE, readCib } from './read-cib.ts';
+import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
 import { FALSE, TRUE } from './values.ts';
 
@@ -56,8 +56,7 @@ const cib: FileKind = {
   read: readCib,
   inFolder: CIB_FILE,
   alone: CIB_FILE,
-  byText: (name, text) =>
-    !CIB_FILE.test(name) && /<crm_config/.test(text) ? 'cib.xml' : undefined,
+  byText: (_, text) => nameOfWhole(text),
   telltale: /<crm_config|^(primitive|property|rsc_defaults) /m,
   isOneWhole: true,
   caveats: cibCaveats,

@@ -1,4 +1,5 @@
 import type { Product } from '../../core/product.ts';
+import { withEnvironment, withServices } from '../../core/with-services.ts';
 import { pacemakerCosts } from './costs.ts';
 import { pacemakerFiles } from './files.ts';
 import { pacemaker } from './index.ts';
@@ -15,5 +16,15 @@ export const pacemakerProduct: Product = {
   losses: pacemakerLosses,
   costs: pacemakerCosts,
   promise: pacemakerPromise,
+  plainStart: {
+    what: 'Pacemaker',
+    way: 'the first election waits for the default dc-deadtime',
+    topology: () =>
+      withServices(pacemaker(), (service) =>
+        withEnvironment(service, { CLUSTER_FIRST_ELECTION: '20s' }),
+      ),
+    prepared: 'nothing',
+    boundMs: 15_000,
+  },
   effective: { passesOver: /^not as in its files: (.*)/ },
 };

@@ -28,8 +28,25 @@ export function readCib(texts: Texts): Reading {
       .filter((one) => !NO_SETTING.test(one.name))
       // Properties and defaults add up; any other object is replaced as a whole.
       .filter((one) => !one.section.includes(' ') || lastFile.get(objectOf(one)) === one.file),
-    notUnderstood: readings.flatMap(({ notUnderstood }) => notUnderstood),
+    notUnderstood: [
+      ...secondWhole(texts),
+      ...readings.flatMap(({ notUnderstood }) => notUnderstood),
+    ],
   };
+}
+
+/** Our own cib.crm gives way to a cib.xml. An operator's would be passed over in silence, with whatever it changes. */
+function secondWhole(texts: Texts): Reading['notUnderstood'] {
+  const isTheirs = texts.get('cib.crm')?.includes('stonith:fence_blackstart') === false;
+  const why =
+    'there is a cib.xml as well: give the CIB in one form, the same in both configurations';
+  return isTheirs && texts.has('cib.xml') ? [{ file: 'cib.crm', line: 1, why }] : [];
+}
+
+/** What a file must be called that holds a whole CIB; undefined of any other, such as a change on top of one. */
+export function nameOfWhole(text: string): string | undefined {
+  if (text.includes('<crm_config')) return 'cib.xml';
+  return /^node /m.test(text) && /^primitive /m.test(text) ? 'cib.crm' : undefined;
 }
 
 /** `primitive web`. */

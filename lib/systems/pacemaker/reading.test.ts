@@ -29,19 +29,19 @@ const xml = `<cib><configuration>
 <operations><op id="e" name="monitor" interval="10s"/></operations>
 </primitive></group></resources></configuration><status><node_state id="1"/></status></cib>`;
 
-test.each([{ 'cib.crm': crm }, { 'cib.xml': xml, 'cib.crm': 'property ours=1' }])(
-  'XML and the text of crm say the same',
-  (texts) => {
-    expect(said(texts)).toEqual([
-      'group site: has=web',
-      'node alice: uname=alice',
-      'primitive web op monitor: interval=10s',
-      'primitive web params: configfile=/etc/my nginx.conf',
-      'primitive web: agent=ocf:heartbeat:nginx',
-      'property: stonith-enabled=false',
-    ]);
-  },
-);
+test.each([
+  { 'cib.crm': crm },
+  { 'cib.xml': xml, 'cib.crm': 'primitive switch stonith:fence_blackstart' },
+])('XML and the text of crm say the same', (texts) => {
+  expect(said(texts)).toEqual([
+    'group site: has=web',
+    'node alice: uname=alice',
+    'primitive web op monitor: interval=10s',
+    'primitive web params: configfile=/etc/my nginx.conf',
+    'primitive web: agent=ocf:heartbeat:nginx',
+    'property: stonith-enabled=false',
+  ]);
+});
 
 test('a further file replaces a resource as a whole, and adds to the properties', () => {
   const texts = { 'cib.xml': xml, 'a.crm': 'primitive web nginx\nproperty batch-limit=3' };
@@ -59,6 +59,7 @@ test('every line that is not understood is named', () => {
     );
   expect(lines({ 'cib.crm': crm.replaceAll('\\', '') })).toEqual([4, 5]);
   expect(lines({ 'cib.xml': xml.replace('</nodes>', '</node>') })).toEqual([3]);
+  expect(lines({ 'cib.xml': xml, 'cib.crm': crm })).toEqual([1]);
   expect(lines({ 'corosync.conf': 'totem {\ntoken = 1\ninterface { }\n' })).toEqual([2, 3, 1]);
 });
 

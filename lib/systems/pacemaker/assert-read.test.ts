@@ -1,0 +1,27 @@
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { all, machinesFor, named } from '../../core/target.ts';
+import { pacemaker } from './index.ts';
+
+const three = 'node a\nnode b\nnode c\nprimitive ip IPaddr2\n';
+
+function built(files: Record<string, string>) {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-'));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder.path, name), text);
+  return pacemaker({ config: folder.path });
+}
+
+test('the files say how many nodes there are, and the switch is met only by its name', () => {
+  const { machines } = built({ 'cib.crm': three, 'cib.crm.bak': three });
+  expect(machinesFor(all(), machines)).toEqual(['node-1', 'node-2', 'node-3']);
+  expect(machinesFor(named('switch'), machines)).toContain('switch');
+});
+
+test('all that no node would read is told at once', () => {
+  expect(() => built({ 'site.crm': three, 'corosync.conf': 'totem {\ntoken = 1\n}' })).toThrow(
+    /site.crm must be called cib.crm; corosync.conf: .*line 2/,
+  );
+  expect(() => built({ 'ha.cf': 'deadtime 30' })).toThrow('found ha.cf');
+});
