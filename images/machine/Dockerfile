@@ -12,7 +12,7 @@ FROM ${BASE}
 COPY unpack-packages /usr/local/share/
 COPY *.c *.h /source/
 # The compiler leaves with the layer that it came with.
-RUN /usr/local/share/unpack-packages tini iproute2 nftables libnftables1 libfuse3-3 libfaketime mount xfsprogs \
+RUN /usr/local/share/unpack-packages tini iproute2 nftables libnftables1 libfuse3-3 mount xfsprogs \
       e2fsprogs tcpdump libbpf1 libbsd0 libcom-err2 libdbus-1-3 libdevmapper1.02.1 libedit2 libelf1 \
       libext2fs2 libgssapi-krb5-2 libinih1 libjansson4 libk5crypto3 libkeyutils1 libkrb5-3 libkrb5support0 \
       libmnl0 libnftnl11 libnsl2 libpcap0.8 libss2 libssl3 libtirpc3 liburcu8 libxtables12 > /dev/null \
@@ -23,10 +23,12 @@ RUN /usr/local/share/unpack-packages tini iproute2 nftables libnftables1 libfuse
  && gcc-12 -O2 -Wall -Wextra -Werror -o /usr/local/bin/agent agent.c hearing.c children.c -lnftables \
  && gcc-12 -O2 -Wall -Wextra -Werror -o /usr/local/bin/wire wire.c \
  && gcc-12 -O2 -Wall -Wextra -Werror -I/usr/include/fuse3 -o /usr/local/bin/dial-disk dial-disk.c -lfuse3 -lpthread \
+ && gcc-12 -O2 -Wall -Wextra -Werror -o /usr/local/bin/skew skew.c \
+ && mkdir /skew && head -c 64 /dev/zero > /skew/state \
+ && gcc-12 -O2 -Wall -Wextra -Werror -shared -fPIC -o /skew/wrong-clock.so wrong-clock.c \
  && cd / && grep -v '/$' /tmp/compiler | xargs -d '\n' rm -f && ldconfig \
- && rm -rf /source /tmp/compiler /var/lib/apt/lists/* /var/cache/apt \
- && mkdir -p /skew && cp /usr/lib/*/faketime/libfaketime.so.1 /skew/
-COPY rack probe skew /usr/local/bin/
+ && rm -rf /source /tmp/compiler /var/lib/apt/lists/* /var/cache/apt
+COPY rack probe /usr/local/bin/
 
 ENTRYPOINT ["tini", "--"]
 CMD ["sleep", "infinity"]

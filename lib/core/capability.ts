@@ -23,7 +23,7 @@ export const capabilities: Readonly<
   },
   'faulty-disks': { needs: 'disks, and FUSE', cure: 'modprobe fuse.' },
   'skewable-clock': {
-    needs: 'libfaketime in the image of the machine',
+    needs: 'wrong-clock.so in the image of the machine',
     cure: 'Build the images anew: blackstart prepare.',
   },
 };

@@ -208,7 +208,7 @@ interface FakeClock {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-/** A volume that begins with what the machine's image has there: libfaketime. */
+/** A volume that begins with what the machine's image has there: the library for a wrong clock. */
 async function fakeClock(
   { docker, needs, name }: DockerMachineOptions,
   marked: Readonly<Record<string, string>>,

@@ -5,13 +5,9 @@ import { between } from '../core/instant.ts';
 import type { Skew } from '../core/machine.ts';
 import type { Agent } from './agent.ts';
 
-/** What a service needs so that its clock can go wrong: libfaketime, told by a file. */
+/** What a service needs so that its clock can go wrong: images/machine/wrong-clock.c. */
 export const fakeClockEnvironment: Readonly<Record<string, string>> = {
-  LD_PRELOAD: '/skew/libfaketime.so.1',
-  FAKETIME_TIMESTAMP_FILE: '/skew/faketimerc',
-  FAKETIME_NO_CACHE: '1',
-  // CLOCK_MONOTONIC of a machine with a wrong clock is right.
-  FAKETIME_DONT_FAKE_MONOTONIC: '1',
+  LD_PRELOAD: '/skew/wrong-clock.so',
 };
 
 /** Where it lies in every container of the machine. */
@@ -19,14 +15,14 @@ export const FAKE_CLOCK_FOLDER = '/skew';
 
 const NAME = 'skew';
 
-/** Lets the clock of a machine's services go wrong, or right again: images/machine/skew. */
+/** Lets the clock of a machine's services go wrong, or right again: images/machine/skew.c. */
 export async function setSkew(agent: Agent, skew: Skew | undefined): Promise<Instant> {
   const from = monotonicClock.now();
   const { exitCode, output } = await agent.end(NAME);
   if (exitCode !== 0) {
     throw new HarnessError(
       'SKEW',
-      `expected a machine’s clock to be set right, images/machine/skew ended with ${exitCode}: ${output.trim() || 'no word'}`,
+      `expected a machine’s clock to be set right, images/machine/skew.c ended with ${exitCode}: ${output.trim() || 'no word'}`,
       {
         hint: 'The machine may be starved of its processor: `blackstart clean`, then run it again on a quieter host.',
       },

@@ -35,7 +35,7 @@ export const clockSkew = recipe({
   }),
 });
 
-/** The file that tells the offset is written this often where the clock drifts. */
+/** From one look at a drift to the next. */
 const STEP_MS = 250;
 const SLACK_MS = 25;
 /** A drift that can't be told from none by then is not proven. */

@@ -1,0 +1,39 @@
+/*
+ * skew JUMP-IN-MICROSECONDS DRIFT-IN-PARTS-PER-MILLION
+ *
+ * Lets the clock of a machine's services be wrong for as long as this runs. The end of its standard input
+ * ends it, and the clock is right again. SIGTERM does not: that would leave the clock wrong.
+ */
+#include "skew.h"
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <time.h>
+
+int main(int count, char **words)
+{
+    struct timespec now;
+    if (count != 3) {
+        fputs("use: skew JUMP-IN-MICROSECONDS DRIFT-IN-PARTS-PER-MILLION\n", stderr);
+        return 2;
+    }
+    struct skew *skew = mmap(NULL, sizeof *skew, PROT_READ | PROT_WRITE, MAP_SHARED, open(SKEW_FILE, O_RDWR), 0);
+    if (skew == MAP_FAILED) {
+        perror(SKEW_FILE);
+        return 1;
+    }
+    signal(SIGTERM, SIG_IGN);
+    signal(SIGPIPE, SIG_IGN);
+    clock_gettime(CLOCK_REALTIME, &now);
+    skew->since_ns = now.tv_sec * BILLION + now.tv_nsec;
+    skew->jump_ns = atoll(words[1]) * 1000;
+    skew->drift = atof(words[2]) / 1e6;
+    skew->is_wrong = 1;
+    puts("ready");
+    fflush(stdout);
+    while (getchar() != EOF) {}
+    skew->is_wrong = 0;
+    return 0;
+}
