@@ -6,6 +6,7 @@ export type { Expectation } from './core/history.ts';
 export type { Host } from './core/machine.ts';
 export { CLIENTS } from './core/network.ts';
 export { fixtureFolder } from './core/package-folder.ts';
+export { violatedInAtMost } from './core/rate.ts';
 export type { Report } from './core/report.ts';
 export type { Scenario } from './core/scenario.ts';
 export { afterRecovery, at } from './core/schedule.ts';
@@ -57,6 +58,7 @@ export {
   latency,
   linearizable,
   longestOutage,
+  lostWrites,
   noAnomalies,
   noBankErrors,
   noDamagedDisks,
@@ -79,6 +81,7 @@ export {
 } from './measures/expectations.ts';
 export { consoleReport } from './reporters/console.ts';
 export { readScenario } from './scenarios/read-scenario.ts';
+export { judgeTrials, type TrialsVerdict } from './statistics/judge-trials.ts';
 export { ceph, cephNodes } from './systems/ceph/index.ts';
 export { predictCephLoss } from './systems/ceph/prediction.ts';
 export { type ControlPlaneOptions, controlPlane } from './systems/control-plane/index.ts';

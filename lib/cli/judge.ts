@@ -1,9 +1,9 @@
 import { Command, Option } from 'commander';
 import { UsageError } from '../core/errors.ts';
 import { type Report, reportOf } from '../core/report.ts';
-import { exitCodes, worst } from '../core/verdict.ts';
 import { readExpectations } from '../harness/expectations-file.ts';
 import { measures } from '../measures/index.ts';
+import { concludeTrials } from '../reporters/conclude-trials.ts';
 import { consoleReport } from '../reporters/console.ts';
 import { jsonReport } from '../reporters/json.ts';
 import { junitReport } from '../reporters/junit.ts';
@@ -51,7 +51,7 @@ export function judgeCommand(exit: (code: number) => void): Command {
         for (const report of reports) console.log(consoleReport(report, { colour }));
         if (reports.length > 1) console.log(`\n${trialsReport(reports)}`);
       }
-      exit(exitCodes[worst(reports.map(({ verdict }) => verdict.kind))]);
+      exit(concludeTrials(reports, json || print ? console.error : console.log));
     });
 }
 

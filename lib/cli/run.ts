@@ -1,10 +1,10 @@
 import { relative } from 'node:path';
 import { Command } from 'commander';
 import type { Scenario } from '../core/scenario.ts';
-import { exitCodes, worst } from '../core/verdict.ts';
 import { assertConfigurable, parseConfig } from '../core/with-config.ts';
 import { namedScenarios } from '../harness/named-scenarios.ts';
 import { type RunResult, runScenario } from '../harness/run-scenario.ts';
+import { concludeTrials } from '../reporters/conclude-trials.ts';
 import { consoleReport } from '../reporters/console.ts';
 import { jsonReport } from '../reporters/json.ts';
 import { trialsReport } from '../reporters/trials.ts';
@@ -86,7 +86,12 @@ export function runCommand(exit: (code: number) => void): Command {
           ),
         );
       }
-      exit(exitCodes[worst(results.map(({ report }) => report.verdict.kind))]);
+      exit(
+        concludeTrials(
+          results.map(({ report }) => report),
+          flags.json ? console.error : console.log,
+        ),
+      );
     });
 }
 

@@ -36,6 +36,12 @@ const workload = z.object({
     .describe('A probe is good if it is ok within this of its due time.'),
 });
 
+/** How often an expectation may be violated. */
+export const rateSchema = z.object({
+  percent: z.number().min(0.001).lt(100).describe('Of all trials, in the long run.'),
+  confidence: z.number().min(0.5).lt(1).describe('With which the trials must show that.'),
+});
+
 /** Data and no code, so that a stored history can be judged without its scenario. */
 export const expectationSchema = z.object({
   measure: z.string().describe('Name of a measure, for example rto.all.'),
@@ -47,6 +53,9 @@ export const expectationSchema = z.object({
     .describe('Position in the schedule, from 0, of the only blow that it is about.'),
   workload: z.string().optional().describe('The only workload that it is about.'),
   system: z.string().optional().describe('The only system that it is about.'),
+  rate: rateSchema
+    .optional()
+    .describe('Where it may be violated now and then: no single run decides it.'),
 });
 
 const scheduled = z.object({
@@ -372,6 +381,7 @@ export type Phase = EventOf<'phase'>['phase'];
 export type Proof = z.infer<typeof proof>;
 export type OperationError = z.infer<typeof error>;
 export type WorkloadFacts = z.infer<typeof workload>;
+export type Rate = z.infer<typeof rateSchema>;
 export type Expectation = z.infer<typeof expectationSchema>;
 
 /** What is no operation: few, beside those. */

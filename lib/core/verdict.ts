@@ -21,6 +21,8 @@ export interface Judgement {
   readonly because: string;
   /** What alone keeps it from being known, if that is this host: it, or the harness on it, was slow. */
   readonly heldUpBy?: 'host';
+  /** Of an expectation with a rate, which no single run decides: what this one counts as. */
+  readonly asTrial?: 'pass' | 'fail' | 'unknown';
 }
 
 export interface Verdict {
@@ -60,7 +62,7 @@ export interface JudgeOptions {
 /** Holds every expectation against every finding of its measure, and folds them into one verdict. */
 export function judge({ history, measures, doubts, expect }: JudgeOptions): Verdict {
   const judgements = (expect ?? history.header.expect).flatMap((expectation) =>
-    judgeExpectation(expectation, history, measures, doubts.length > 0),
+    judgeExpectation(expectation, history, measures, doubts.length > 0).map(asOneTrial),
   );
   const end = history.events.of('end').at(-1);
   if (end !== undefined && end.outcome !== 'complete') {
@@ -68,6 +70,13 @@ export function judge({ history, measures, doubts, expect }: JudgeOptions): Verd
     return { kind, ...whyNotComplete(end, history), judgements, doubts };
   }
   return { ...fold(judgements, doubts, history), judgements, doubts };
+}
+
+function asOneTrial(judgement: Judgement): Judgement {
+  const { expectation, measure, finding, verdict, because } = judgement;
+  if (expectation.rate === undefined) return judgement;
+  const words = `${because}; whether at most ${expectation.rate.percent} % of all trials violate that, only many trials tell`;
+  return { expectation, measure, finding, verdict: 'unknown', asTrial: verdict, because: words };
 }
 
 function judgeExpectation(

@@ -1,4 +1,5 @@
 import type { Expectation } from '../core/history.ts';
+import { type RateOptions, violatedInAtMost } from '../core/rate.ts';
 
 const bounds = (measure: string) => ({
   /** The measure's greatest allowed value, in its unit. */
@@ -22,6 +23,12 @@ export const rpo = bounds('rpo');
 
 /** Every acknowledged write is there in the end, on every node; messages unless they were consumed. */
 export const nothingLost: Expectation = { measure: 'lost-writes', atMost: 0 };
+
+/** In how many trials, as `'1 %'`, any acknowledged write may be lost. */
+export const lostWrites = {
+  inAtMost: (share: string, options?: RateOptions): Expectation =>
+    violatedInAtMost(share, nothingLost, options),
+};
 
 /** Nothing is there that failed or was never sent. */
 export const noPhantoms: Expectation = { measure: 'phantoms', atMost: 0 };

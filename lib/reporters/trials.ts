@@ -46,17 +46,17 @@ interface Found {
 function rowsOf(reports: readonly Report[]): readonly string[][] {
   const found = reports.flatMap(({ verdict }) =>
     verdict.judgements.map(
-      ({ measure, finding, expectation, verdict: kind }): Found => ({
+      ({ measure, finding, expectation, verdict: kind, asTrial }): Found => ({
         measure,
         expectation,
         finding,
         subject: formatSubject(finding.subject),
-        verdict: kind,
+        verdict: asTrial ?? kind,
       }),
     ),
   );
   const rows = Map.groupBy(found, ({ measure, expectation, subject }) =>
-    [measure.name, expectation.atMost, subject].join('\n'),
+    [measure.name, expectation.atMost, JSON.stringify(expectation.rate), subject].join('\n'),
   );
   return [...rows.values()].flatMap((all) => {
     const [one] = all;

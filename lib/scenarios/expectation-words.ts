@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { duration, writeDuration } from '../core/duration-schema.ts';
 import { type Expectation, expectationSchema as expectationDataSchema } from '../core/history.ts';
+import { rateOf } from '../core/rate.ts';
 import * as suiteWords from '../measures/expectations.ts';
 import { measures } from '../measures/index.ts';
 import { inFiles } from './case.ts';
@@ -19,6 +20,8 @@ const suiteVocabulary: readonly SuiteWord[] = Object.entries(suiteWords).flatMap
 );
 
 function wordsIn(word: string, value: unknown): readonly SuiteWord[] {
+  // A rate is written around its bound.
+  if (value === suiteWords.lostWrites) return [];
   if (typeof value !== 'object' || value === null || 'measure' in value) return [{ word, value }];
   return Object.entries(value).flatMap(([part, inner]) => wordsIn(`${word}.${part}`, inner));
 }
@@ -61,6 +64,16 @@ export const expectationSchema = z.union(
       ofBlow: z.int().min(1).optional().describe('What this blow alone does; they count from 1.'),
       ofWorkload: z.string().optional().describe('What this workload alone meets.'),
       ofSystem: z.string().optional().describe('Of this system alone.'),
+      violatedInAtMost: z
+        .string({ error: "expected a share with its sign, such as '1 %'" })
+        .optional()
+        .describe(
+          "In which share of all trials, as '1 %', it may be violated: run --trials decides it.",
+        ),
+      confidence: z
+        .number()
+        .optional()
+        .describe('With which trials must show that share; 0.95 if not given.'),
     }),
   ],
   {
@@ -76,12 +89,18 @@ export function expectationOf(words: ExpectationWords): Expectation | string {
   if (typeof words === 'string') {
     return wordedExpectations.get(words) ?? `nothing is called '${words}'`;
   }
-  const { measure, ofBlow, ofWorkload, ofSystem } = words;
+  const { measure, ofBlow, ofWorkload, ofSystem, violatedInAtMost, confidence } = words;
   const atMost = boundOf(words);
   if (typeof atMost === 'string') return atMost;
+  if (violatedInAtMost === undefined && confidence !== undefined)
+    return 'expected violatedInAtMost beside a confidence';
+  const rate =
+    violatedInAtMost === undefined ? undefined : rateOf(violatedInAtMost, { confidence });
+  if (typeof rate === 'string') return rate;
   return {
     measure,
     atMost,
+    ...(rate === undefined ? {} : { rate }),
     ...(ofBlow === undefined ? {} : { blow: ofBlow - 1 }),
     ...(ofWorkload === undefined ? {} : { workload: ofWorkload }),
     ...(ofSystem === undefined ? {} : { system: ofSystem }),
@@ -104,8 +123,8 @@ function boundOf({ measure, atMost }: Exclude<ExpectationWords, string>): number
 
 /** How a file has an expectation. */
 export function wordsOfExpectation(expectation: Expectation): ExpectationWords {
-  const { measure, atMost, blow, workload, system } = expectation;
-  const isPlain = blow === undefined && workload === undefined && system === undefined;
+  const { measure, atMost, blow, workload, system, rate } = expectation;
+  const isPlain = (blow ?? workload ?? system ?? rate) === undefined;
   const word = [...wordedExpectations].find(
     ([, { measure: name, atMost: most }]) => name === measure && most === atMost,
   );
@@ -116,5 +135,8 @@ export function wordsOfExpectation(expectation: Expectation): ExpectationWords {
     ...(blow === undefined ? {} : { ofBlow: blow + 1 }),
     ...(workload === undefined ? {} : { ofWorkload: workload }),
     ...(system === undefined ? {} : { ofSystem: system }),
+    ...(rate === undefined
+      ? {}
+      : { violatedInAtMost: `${rate.percent} %`, confidence: rate.confidence }),
   };
 }

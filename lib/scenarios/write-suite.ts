@@ -124,7 +124,11 @@ function expectationCode(words: ExpectationWords, say: Say): string {
   );
 }
 
-function boundCode({ measure, atMost }: Expectation, say: Say): string {
+function boundCode({ measure, atMost, rate }: Expectation, say: Say): string {
+  if (rate !== undefined) {
+    const bound = boundCode({ measure, atMost }, say);
+    return `${say('violatedInAtMost')}('${rate.percent} %', ${bound}, { confidence: ${rate.confidence} })`;
+  }
   const found = suiteWordFor(measure, atMost);
   if (found === undefined) return `{ measure: ${text(measure)}, atMost: ${count(atMost)} }`;
   const [root = ''] = found.word.split('.');

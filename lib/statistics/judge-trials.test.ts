@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import type { Expectation } from '../core/history.ts';
+import { judge } from '../core/verdict.ts';
+import { lostWrites, nothingLost } from '../measures/expectations.ts';
+import { literalHistory } from '../measures/literal-history.ts';
+import { lostWrites as measure } from '../measures/lost-writes.ts';
+import { expectationOf, wordsOfExpectation } from '../scenarios/expectation-words.ts';
+import { judgeRate } from './judge-rate.ts';
+import { judgeTrials } from './judge-trials.ts';
+
+// 299 and 473 are the sample sizes for 99 % reliability at 95 % confidence, with no failure and with one.
+test.each([
+  [10, 0, 0, { kind: 'unknown', missing: 289 }],
+  [298, 0, 0, { kind: 'unknown', missing: 1 }],
+  [299, 0, 0, { kind: 'pass' }],
+  [299, 0, 1, { kind: 'unknown', missing: 173 }],
+  [472, 1, 0, { kind: 'pass' }],
+  [8, 2, 0, { kind: 'fail' }],
+  [0, 0, 10, { kind: 'unknown' }],
+])(
+  'one in a hundred, after %i that held, %i violated and %i unknown',
+  (held, violated, unknown, verdict) => {
+    expect(judgeRate({ percent: 1, confidence: 0.95 }, { held, violated, unknown })).toMatchObject(
+      verdict,
+    );
+  },
+);
+
+const half = lostWrites.inAtMost('50 %');
+
+/** A run for each count of lost writes. */
+const runs = (
+  lost: number[],
+  { expected = [half] as Expectation[], doubts = [] as string[], scenario = 'a' } = {},
+) =>
+  lost.map((value, index) => {
+    const history = literalHistory([], { run: `${scenario}-${index}`, scenario, expect: expected });
+    const found = {
+      status: 'known',
+      subject: {},
+      value,
+      resolution: 0,
+      evidence: [],
+      note: '',
+    } as const;
+    return {
+      history,
+      verdict: judge({ history, doubts, measures: [{ ...measure, of: () => [found] }] }),
+    };
+  });
+
+test('no single run passes, and enough of them do, a loss among them', () => {
+  const all = runs([0, 0, 0, 7, 0, 0, 0, 0]);
+  expect(new Set(all.map(({ verdict }) => verdict.kind))).toEqual(new Set(['unknown']));
+  expect(judgeTrials(all).kind).toBe('pass');
+});
+
+test('a rate hides nothing else that is expected', () => {
+  expect(judgeTrials(runs([0, 0, 0, 7, 0, 0, 0, 0], { expected: [half, nothingLost] })).kind).toBe(
+    'fail',
+  );
+});
+
+test.each([
+  ['in doubt', runs([0, 0, 0, 0, 0, 0], { doubts: ['not proven'] })],
+  ['given twice', [...runs([0, 0, 0]), ...runs([0, 0, 0])]],
+  ['of two scenarios', [...runs([0, 0, 0]), ...runs([0, 0, 0], { scenario: 'b' })]],
+])('runs that are %s make no pass', (_, all) => {
+  expect(judgeTrials(all).kind).toBe('unknown');
+});
+
+test('a file keeps a rate, and a share needs its sign', () => {
+  expect(expectationOf(wordsOfExpectation(half))).toEqual(half);
+  expect(() => lostWrites.inAtMost('0.5')).toThrow("found '0.5'");
+});

@@ -1,0 +1,78 @@
+import { formatSubject } from '../core/format-subject.ts';
+import type { Expectation, Rate } from '../core/history.ts';
+import type { Report } from '../core/report.ts';
+import { type Verdict, type VerdictKind, worst } from '../core/verdict.ts';
+import { judgeRate, type RateVerdict } from './judge-rate.ts';
+
+/** What several runs come to together. */
+export interface TrialsVerdict {
+  readonly kind: VerdictKind;
+  /** One for each expectation with a rate, of each scenario under each configuration. */
+  readonly rates: readonly RateVerdict[];
+}
+
+type Run = Pick<Report, 'history' | 'verdict'>;
+
+/** The worst of the runs' own verdicts and of the rates that they expect. A run that is given twice counts once. */
+export function judgeTrials(reports: readonly Run[]): TrialsVerdict {
+  const runs = new Map(reports.map((run) => [run.history.header.run, run])).values();
+  const rates = [...Map.groupBy(runs, setUpOf).values()].flatMap(ratesIn);
+  return {
+    kind: worst([
+      ...reports.map(({ verdict }) => apartFromRates(verdict)),
+      ...rates.map(({ kind }) => kind),
+    ]),
+    rates,
+  };
+}
+
+function setUpOf({ history: { header } }: Run): string {
+  const { scenario, topology, workloads, schedule, configuration } = header;
+  return JSON.stringify([scenario, topology, workloads, schedule, configuration]);
+}
+
+/** A trial in doubt counts against each rate, and so does not make all of them unknown as well. */
+function apartFromRates({ kind, judgements }: Verdict): VerdictKind {
+  const plain = judgements.filter(({ asTrial }) => asTrial === undefined);
+  if (kind !== 'unknown' || plain.length === judgements.length) return kind;
+  return worst(['pass', ...plain.map(({ verdict }) => verdict)]);
+}
+
+function ratesIn(runs: readonly Run[]): readonly RateVerdict[] {
+  const all = runs.flatMap(({ verdict }) =>
+    verdict.judgements.map(({ expectation }) => expectation),
+  );
+  return [...new Map(all.map((one) => [JSON.stringify(one), one]))].flatMap(([key, expectation]) =>
+    expectation.rate === undefined
+      ? []
+      : named(runs, key, { ...expectation, rate: expectation.rate }),
+  );
+}
+
+function named(
+  runs: readonly Run[],
+  key: string,
+  { measure, rate, blow, workload, system }: Expectation & { rate: Rate },
+): RateVerdict {
+  const trials = runs.map(({ verdict }) =>
+    worst(
+      verdict.judgements.flatMap((one) =>
+        JSON.stringify(one.expectation) === key ? (one.asTrial ?? []) : [],
+      ),
+    ),
+  );
+  const count = (kind: VerdictKind) => trials.filter((one) => one === kind).length;
+  const found = judgeRate(rate, {
+    held: count('pass'),
+    violated: count('fail'),
+    unknown: count('unknown'),
+  });
+  const about = [
+    runs[0]?.history.header.scenario,
+    measure,
+    workload,
+    system,
+    blow === undefined ? undefined : formatSubject({ blow }),
+  ];
+  return { ...found, because: `${about.filter(Boolean).join(', ')}: ${found.because}` };
+}
