@@ -127,7 +127,7 @@ function isDoubtful(
 /** No product here reads these, and editors that write them do not show it. */
 function savedOtherwise(file: LayerFile): readonly FoundCaveat[] {
   const { kind, saved } = file;
-  if (saved === undefined) return [];
+  if (saved === undefined || kind.isPrinted) return [];
   if (saved === 'UTF-16') {
     const outcome = isStrict(kind) ? 'does not start with it' : 'understands none of its lines';
     const words = `${productOf(kind)} reads no text in UTF-16, as this file is saved, and ${outcome}; here it is read as if it were in UTF-8`;

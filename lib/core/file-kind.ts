@@ -48,6 +48,8 @@ export interface FileKind {
   readonly inWords?: (setting: Pick<FoundSetting, 'name' | 'value'>) => string | undefined;
   /** Whether its product does not start with a line that it can't read, though it passes over names that it does not know. */
   readonly endsAtBadLine?: true;
+  /** Whether it is what a command printed, and no file that its product opens: how it was saved says nothing. */
+  readonly isPrinted?: true;
   /** What its product does with a file that says nothing, where it does no work then: `x does not start`. */
   readonly whenEmpty?: string;
   /** Last lines with which its product does not start where they have no line end. */

@@ -88,12 +88,13 @@ const machinesOf = ({ machines }: Topology, system: string): readonly string[] =
     .map(({ name }) => name);
 
 function foresee(
-  { selection, system }: Target,
+  target: Target,
   topology: Topology,
   chosen: readonly string[],
   isOrdered: boolean,
 ): Foreseen {
-  const everybody = topology.machines.map(({ name }) => name);
+  const { selection, system } = target;
+  const everybody = machinesFor(target, topology.machines);
   const among = system === undefined ? everybody : machinesOf(topology, system);
   switch (selection.select) {
     case 'named':

@@ -2,6 +2,7 @@ import { whyBeyondRuns } from '../../core/beyond-runs.ts';
 import type { FileKind } from '../../core/file-kind.ts';
 import { choice, ignored, refused } from '../../core/value-kind.ts';
 import { cibCaveats } from './caveats.ts';
+import { missingResources } from './missing-resources.ts';
 import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
 import { FALSE, TRUE } from './values.ts';
@@ -20,6 +21,9 @@ const corosync: FileKind = {
   telltale: /^\s*totem\s*\{/m,
   whenEmpty: 'Corosync does not start',
   settingsAreAll: true,
+  // By its name alone it would be taken for a secret.
+  inWords: ({ name, value }) =>
+    name === 'token' && /^\d+$/.test(value) ? `${value} ms` : undefined,
   values: [
     {
       isOf: (name) =>
@@ -50,6 +54,9 @@ const corosync: FileKind = {
   ]),
 };
 
+const FIRST_ALONE =
+  'runs harm and ask the service at the first address alone, and stand-ins need nothing of each other';
+
 const cib: FileKind = {
   ...asTheyAre,
   program: 'pacemaker',
@@ -59,7 +66,8 @@ const cib: FileKind = {
   byText: (_, text) => nameOfWhole(text),
   telltale: /<crm_config|^(primitive|property|rsc_defaults) /m,
   isOneWhole: true,
-  caveats: cibCaveats,
+  isPrinted: true,
+  caveats: (settings) => [...missingResources(settings), ...cibCaveats(settings)],
   values: [
     choice('no-quorum-policy', ['stop', 'freeze', 'ignore', 'demote', 'suicide'], ignored),
     {
@@ -75,6 +83,26 @@ const cib: FileKind = {
       names: /^(?!pcmk_(?!host_(map|check|argument))|delay$|arp_|dampen$|multiplier$|attempts$)/,
       sections: /^primitive \S+ params/,
       why: 'agents of a run have its addresses, paths, accounts and power switch, and not those of a site',
+    },
+    {
+      names: /^timeout$/,
+      isRisky: (after, before) => !(after > before),
+      why: 'agents of a run start, check and stop sooner than those of a site',
+    },
+    {
+      names: /^interval$/,
+      isRisky: (after, before) => !(after > 0 && after < before),
+      why: FIRST_ALONE,
+    },
+    {
+      names: /^(?!timeout$|interval$)/,
+      sections: /^(primitive \S+ (op|meta|util)|op_defaults)/,
+      why: FIRST_ALONE,
+    },
+    {
+      names: /./,
+      sections: /^(group|clone|ms|master|location|coll?ocation|order|node|monitor|xml) /,
+      why: FIRST_ALONE,
     },
     { names: /^agent$/, why: 'most agents of a site have a stand-in in a run' },
     { names: /^stonith-watchdog-timeout$/, why: 'no machine of a run has a watchdog' },

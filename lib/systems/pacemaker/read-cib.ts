@@ -1,6 +1,7 @@
 import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
 import { readCibXml } from './read-cib-xml.ts';
 import { readCrm } from './read-crm.ts';
+import { oneSpelling } from './values.ts';
 
 export const CIB_FILE = /^(cib\.xml|[^/]+\.crm)$/;
 
@@ -26,6 +27,7 @@ export function readCib(texts: Texts): Reading {
     settings: readings
       .flatMap(({ settings }) => settings)
       .filter((one) => !NO_SETTING.test(one.name))
+      .map((one) => ({ ...one, value: oneSpelling(one.name, one.value) }))
       // Properties and defaults add up; any other object is replaced as a whole.
       .filter((one) => !one.section.includes(' ') || lastFile.get(objectOf(one)) === one.file),
     notUnderstood: [

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { pacemakerFiles } from './files.ts';
 import { pacemaker } from './index.ts';
+import { missingResources } from './missing-resources.ts';
 import { readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
 import { fitsSite } from './site.ts';
@@ -22,7 +24,7 @@ property cib-bootstrap-options: dc-version=2.1.5 stonith-enabled=false
 `;
 
 const xml = `<cib><configuration>
-<crm_config><cluster_property_set id="a"><nvpair id="b" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<crm_config><cluster_property_set id="a"><nvpair id="b" name="stonith-enabled" value="No"/></cluster_property_set></crm_config>
 <nodes><node id="1" uname="alice"/></nodes>
 <resources><group id="site"><primitive id="web" class="ocf" provider="heartbeat" type="nginx">
 <instance_attributes id="c"><nvpair id="d" name="configfile" value="/etc/my nginx.conf"/></instance_attributes>
@@ -36,7 +38,7 @@ test.each([
   expect(said(texts)).toEqual([
     'group site: has=web',
     'node alice: uname=alice',
-    'primitive web op monitor: interval=10s',
+    'primitive web op monitor: interval=10',
     'primitive web params: configfile=/etc/my nginx.conf',
     'primitive web: agent=ocf:heartbeat:nginx',
     'property: stonith-enabled=false',
@@ -105,3 +107,36 @@ test('a site is run with as many nodes as it lists, the same in both configurati
   expect(() => fitsSite(pacemaker(), [site(3), site(4)])).toThrow('found 3 and 4');
   expect(() => fitsSite(pacemaker(), [site(9)])).toThrow('from 2 to 7, found 9');
 });
+
+test.each([
+  {
+    'cib.crm': `${crm}order after Mandatory: ( site old:promote ) web symmetrical=false\nlocation at web 5: alice`,
+  },
+  {
+    'cib.xml': xml.replace(
+      '</resources>',
+      '</resources><constraints><rsc_order id="after" first="old" then="web"/></constraints>',
+    ),
+  },
+])('a constraint on a resource that is not there is told', (texts) => {
+  const found = missingResources(readCib(files(texts)).settings);
+  expect(found.map(({ words }) => words)).toEqual([
+    expect.stringContaining('order after names old,'),
+  ]);
+});
+
+test.each([
+  ['primitive db op monitor', 'interval', ['10', '60'], true],
+  ['primitive db op monitor', 'interval', ['10', '5'], false],
+  ['primitive db op monitor', 'interval', ['10'], true],
+  ['primitive db op start', 'timeout', ['120', '20'], true],
+  ['primitive db op start', 'timeout', ['120', '300'], false],
+  ['order disk-first', 'says', ['a', 'b'], true],
+  ['primitive ipmi params', 'ip', ['a', 'b'], true],
+  ['primitive ipmi params', 'pcmk_delay_base', ['5', '8'], false],
+])(
+  '%s: that %s goes %j is beyond what runs with stand-ins show: %s',
+  (section, name, values, isBeyond) => {
+    expect(pacemakerFiles[1]?.beyondRuns?.(name, values, section) !== undefined).toBe(isBeyond);
+  },
+);

@@ -14,3 +14,14 @@ export function durationMs(text: string | undefined): number | undefined {
   const [, factor] = UNITS_MS.find(([name]) => (unit || 's').toLowerCase().startsWith(name)) ?? [];
   return number === undefined || factor === undefined ? undefined : Number(number) * factor;
 }
+
+const SWITCHES =
+  /(^|-)enabled$|^(\w+-fencing|maintenance(-mode)?|symmetric-cluster|is-managed|promotable|interleave|notify|ordered|standby)$/;
+const TIMES = /(interval|timeout|delay|delay_base|delay_max|deadtime|escalation|dampen)$/;
+
+/** Switches as true or false, and times of whole seconds as their number. */
+export function oneSpelling(name: string, value: string): string {
+  if (SWITCHES.test(name) && (TRUE.test(value) || FALSE.test(value))) return `${TRUE.test(value)}`;
+  const ms = TIMES.test(name) ? durationMs(value) : undefined;
+  return ms !== undefined && ms % 1_000 === 0 ? `${ms / 1_000}` : value;
+}
