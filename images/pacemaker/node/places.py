@@ -23,7 +23,7 @@ def address(number: int) -> str:
 
 
 def passed_over(what: str) -> None:
-    """The report lists these lines."""
+    """The report says of it that it is passed over."""
     print(f'not as in its files: {what}')
 
 

@@ -87,13 +87,13 @@ def rename_nodes(cib: Element, listed: list[dict]) -> None:
     for node in nodes:
         node.set('id', ids.get(node.get('uname')) or str(NODES.index(node.get('uname')) + 1))
     if strangers := {one.get('node') for one in cib.iterfind('.//rsc_location[@node]')} - set(NODES):
-        passed_over(f"constraints for {', '.join(sorted(strangers))}: no file lists such a node")
+        passed_over(f"every constraint for {', '.join(sorted(strangers))} (no file lists such a node)")
 
 
 def is_left_out(element: Element) -> bool:
     name = element.get('name') if element.tag == 'nvpair' else element.tag
     if name in ('alerts', 'stonith-watchdog-timeout'):
-        passed_over(name)
+        passed_over(f'the setting {name}')
     return name in ('alerts', 'stonith-watchdog-timeout', 'have-watchdog')
 
 

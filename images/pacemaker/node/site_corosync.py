@@ -10,6 +10,7 @@ from places import FILES, NODES, passed_over, text_of
 Block = list[tuple[str, 'str | Block']]
 
 OF_SITE = {'key', 'keyfile', 'ip_version', 'nodeid', 'bindnetaddr', 'mcastaddr', 'mcastport', 'broadcast', 'member', 'rrp_mode'}
+ENCRYPTION = {'secauth', 'crypto_cipher', 'crypto_hash'}
 OURS: Block = [
     ('logging', [('to_stderr', 'yes'), ('to_syslog', 'no'), ('timestamp', 'off'), ('blackbox', 'off')]),
     # Outside its control group it would not be frozen with its node.
@@ -56,7 +57,7 @@ def for_run(site: Block) -> str:
     if has_device(site) and 'CLUSTER_DEVICE' not in os.environ:
         sys.exit('error: corosync.conf has a quorum device, and this scenario has none: it needs "quorumDevice: true"')
     if any('ring1_addr' in node for node in listed):
-        passed_over('further links of Corosync: a machine has one')
+        passed_over('every link of Corosync but the first')
     nodelist = [('node', node_of(number, listed)) for number in range(1, len(NODES) + 1)]
     return written([*((name, adapted(within(site, name))) for name in ('totem', 'quorum')), ('nodelist', nodelist), *OURS])
 
@@ -70,15 +71,18 @@ def node_of(number: int, listed: list[dict]) -> Block:
 def adapted(block: Block) -> Block:
     kept: Block = []
     for name, value in block:
+        if name in ENCRYPTION and dict(block).get('transport', 'knet') != 'knet':
+            passed_over('encryption without knet, which only Corosync 2 has,')
+            continue
         if name in OF_SITE or (name == 'interface' and is_further_link(dict(value))):
             continue
         if name == 'net':
             value = list((dict(value) | {'host': os.environ['CLUSTER_DEVICE'], 'port': '5403', 'tls': 'off'}).items())
         if (name, value) == ('transport', 'udp'):
-            passed_over('multicast: udpu runs in its place')
+            passed_over('multicast (udpu stands in)')
             value = 'udpu'
         if name == 'heuristics':
-            passed_over('the heuristics of the quorum device')
+            passed_over('the block heuristics of the quorum device')
             continue
         kept.append((name, adapted(value) if isinstance(value, list) else value))
     return kept

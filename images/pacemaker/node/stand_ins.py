@@ -30,7 +30,7 @@ def replace_agents(cib: Element) -> None:
     served = {address_beside(one, addresses, cib) for one in asked}
     addresses = [one for _, one in sorted(enumerate(addresses, 1), key=lambda numbered: numbered[0] not in served)]
     if SERVICE == 'web' and not servers:
-        passed_over('it has no web server: an nginx on every node answers at its addresses')
+        passed_over('whatever serves at the addresses (an nginx on every node stands in)')
         cib.find('configuration/resources').append(fromstring(PAGE_EVERYWHERE))
         for node in NODES:
             SubElement(cib.find('configuration/constraints'), 'rsc_location', id=f'blackstart-{node}', rsc='blackstart-pages', node=node, score='0')
@@ -51,7 +51,7 @@ def replace_agents(cib: Element) -> None:
         elif one in pages:
             become(one, 'ocf:heartbeat:nginx', {'httpd': '/usr/sbin/nginx', 'configfile': f'/etc/nginx/page-{pages[one]}.conf'})
             for depth in one.iterfind(".//nvpair[@name='OCF_CHECK_LEVEL']"):
-                passed_over(f"the depth of the monitor of {one.get('id')}: it looks for the process alone")
+                passed_over(f"the depth of the monitor of {one.get('id')}")
                 depth.set('value', '0')
         elif one in disks:
             mount = {'device': '/dev/null', 'directory': MOUNT_POINT, 'fstype': 'fuse.shared', 'run_fsck': 'no'}
@@ -116,7 +116,7 @@ def become(primitive: Element, agent: str, params: dict) -> None:
     name = primitive.get('id')
     was = ':'.join(primitive.attrib.pop(key) for key in ('class', 'provider', 'type') if key in primitive.attrib)
     if was != agent:
-        passed_over(f'{name} ({was}): {agent} runs in its place')
+        passed_over(f'the agent {was} of {name} ({agent} stands in)')
     parts = agent.split(':')
     primitive.attrib.update(zip(('class', 'provider', 'type') if len(parts) == 3 else ('class', 'type'), parts))
     for old in primitive.findall('instance_attributes'):

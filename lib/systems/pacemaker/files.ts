@@ -38,7 +38,7 @@ const corosync: FileKind = {
   beyondRuns: whyBeyondRuns([
     {
       names:
-        /^(ring\d_addr|name|bindnetaddr|mcast\w+|broadcast|ip_version|link_mode|rrp_mode|knet_link_priority|key|keyfile|host|port|tls)$/,
+        /^(ring\d_addr|name|bindnetaddr|mcast\w+|broadcast|ip_version|transport|link_mode|rrp_mode|knet_link_priority|key|keyfile|host|port|tls)$/,
       why: 'machines of a run have their own names, addresses and keys, and one link',
     },
     {

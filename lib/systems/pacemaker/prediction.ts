@@ -1,9 +1,9 @@
-import { configTexts } from '../../core/config-texts.ts';
 import type { Layers } from '../../core/layers.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { PredictedPart, Prediction } from '../../core/prediction.ts';
 import { PACEMAKER } from './names.ts';
 import type { PacemakerOptions, Stack } from './options.ts';
+import { clusterTexts } from './site-folders.ts';
 import { stackOf } from './stack.ts';
 import { type Timers, timersIn } from './timers.ts';
 
@@ -39,7 +39,7 @@ const SEMI_SYNC_MS = 10_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export function predictFrom(loss: PacemakerLoss, layers: Layers, built: Built): Prediction {
-  const timers = timersIn(configTexts(layers), built.nodes);
+  const timers = timersIn(clusterTexts(layers), built.nodes);
   const { agent, startMs } = SERVICES[built.service];
   const monitorMs = timers.monitorMs(agent);
   const isUnwatched = loss === 'program' && monitorMs === NEVER;

@@ -1,15 +1,13 @@
-import { configTexts } from '../../core/config-texts.ts';
 import { seconds } from '../../core/duration.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
-import { assertRead } from './assert-read.ts';
 import type { PacemakerOptions, Stack } from './options.ts';
 import { assertNodes, siteIn } from './site.ts';
+import { clusterTexts, siteFolders } from './site-folders.ts';
 
 /** What is to be built. An operator's files say how many nodes there are, and whether a quorum device is. */
 export function stackOf({ config, overlays = [], ...options }: PacemakerOptions): Stack {
-  const given = [...(config === undefined ? [] : [config]), ...overlays];
-  for (const folder of given) assertRead(folder);
-  const site = siteIn(configTexts(given));
+  const given = [...(config === undefined ? [] : [config]), ...overlays].flatMap(siteFolders);
+  const site = siteIn(clusterTexts(given));
   const {
     nodes = site.nodes || 2,
     service = 'web',

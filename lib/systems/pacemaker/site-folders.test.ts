@@ -1,4 +1,4 @@
-import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -9,12 +9,15 @@ const three = 'node a\nnode b\nnode c\nprimitive ip IPaddr2\n';
 
 function built(files: Record<string, string>) {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-'));
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder.path, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(join(folder.path, name, '..'), { recursive: true });
+    writeFileSync(join(folder.path, name), text);
+  }
   return pacemaker({ config: folder.path });
 }
 
 test('the files say how many nodes there are, and the switch is met only by its name', () => {
-  const { machines } = built({ 'cib.crm': three, 'cib.crm.bak': three });
+  const { machines } = built({ 'etc/cib.crm': three, 'old.txt': three, 'etc/authkey': '\0\x01' });
   expect(machinesFor(all(), machines)).toEqual(['node-1', 'node-2', 'node-3']);
   expect(machinesFor(named('switch'), machines)).toContain('switch');
 });
@@ -22,6 +25,9 @@ test('the files say how many nodes there are, and the switch is met only by its 
 test('all that no node would read is told at once', () => {
   expect(() => built({ 'site.crm': three, 'corosync.conf': 'totem {\ntoken = 1\n}' })).toThrow(
     /site.crm must be called cib.crm; corosync.conf: .*line 2/,
+  );
+  expect(() => built({ 'a/cib.crm': three, 'b/cib.crm': `${three}node d` })).toThrow(
+    'a/cib.crm differs',
   );
   expect(() => built({ 'ha.cf': 'deadtime 30' })).toThrow('found ha.cf');
 });

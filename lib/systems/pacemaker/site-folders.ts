@@ -1,0 +1,78 @@
+import { readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { assertFolderSize, readBeside } from '../../core/config-texts.ts';
+import { UsageError } from '../../core/errors.ts';
+import type { Texts } from '../../core/found-setting.ts';
+import { type Layers, layeredFiles } from '../../core/layers.ts';
+import { shortList } from '../../core/short-list.ts';
+import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
+import { COROSYNC_FILE, readCorosync } from './read-corosync.ts';
+
+/**
+ * The folders in and below one that hold files for a node, such as etc/corosync.
+ *
+ * @throws UsageError with all that a node would not read as its author means it: ours would be tested in its place
+ */
+export function siteFolders(folder: string): readonly string[] {
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    refuse(folder, ['it is no folder']);
+  const all = readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
+  const meant = all.filter(
+    (path) => MAY_BE_MEANT.test(basename(path)) && statSync(join(folder, path)).isFile(),
+  );
+  assertFolderSize(folder, meant);
+  const read = [
+    ...meant.filter((path) => isRead(basename(path))),
+    ...all.filter((path) => path === 'ocf'),
+  ];
+  const folders = [...new Set(read.map((path) => join(folder, dirname(path))))];
+  const texts = clusterTexts(folders);
+  const problems = [
+    ...meant.flatMap((path) => whyUnread(path, readBeside(join(folder, path)), texts)),
+    ...badLines(texts),
+  ];
+  if (problems.length > 0) refuse(folder, problems);
+  if (folders.length === 0)
+    refuse(folder, [
+      `expected corosync.conf, cib.xml or *.crm, found ${shortList(all, 5) || 'nothing'}`,
+    ]);
+  return folders;
+}
+
+/** What a node reads of these folders. A key that lies beside it is no text. */
+export const clusterTexts = (layers: Layers): Texts =>
+  new Map(
+    [...layeredFiles(layers)]
+      .filter(([name]) => isRead(name))
+      .map(([name, path]) => [name, readBeside(path)]),
+  );
+
+const MAY_BE_MEANT = /\.(crm|xml|txt|conf|cfg|cib)$|^(cib|crm)$/i;
+
+const isRead = (name: string): boolean => name === COROSYNC_FILE || CIB_FILE.test(name);
+
+function whyUnread(path: string, text: string, texts: Texts): readonly string[] {
+  const name = basename(path);
+  if (isRead(name) && texts.get(name) !== text)
+    return [`${path} differs from another file of its name`];
+  const wanted = (/^\s*totem\s*\{/m.test(text) ? COROSYNC_FILE : nameOfWhole(text)) ?? name;
+  const isOldCopy = texts.has(wanted) && !isRead(name);
+  return wanted === name || isOldCopy ? [] : [`${path} must be called ${wanted}`];
+}
+
+function badLines(texts: Texts): readonly string[] {
+  const lines = [readCorosync, readCib].flatMap((read) => read(texts).notUnderstood);
+  return [...Map.groupBy(lines, ({ file, why }) => `${file}: ${why}`)].map(
+    ([what, same]) =>
+      `${what} (line ${shortList(
+        same.map(({ line }) => `${line}`),
+        5,
+      )})`,
+  );
+}
+
+function refuse(folder: string, problems: readonly string[]): never {
+  throw new UsageError(`pacemaker config ${folder}: ${problems.join('; ')}`, {
+    hint: 'Give corosync.conf, and what `cibadmin --query > cib.xml` or `crm configure show > cib.crm` makes.',
+  });
+}
