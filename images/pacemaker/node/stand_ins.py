@@ -72,7 +72,7 @@ def single(disks: list[Element]) -> tuple[str, dict]:
 
 def replicated() -> tuple[str, dict]:
     # The agent promotes nobody before there has been a first transaction.
-    more = '--log-bin=binlog --relay-log=relay --read-only --init-file=/var/lib/mysql/first.sql'
+    more = '--log-bin=binlog --log-slave-updates --relay-log=relay --read-only --init-file=/var/lib/mysql/first.sql'
     # One that crashed while promoted drops what no replica had confirmed: with that it could not follow the new one.
     more += ' --init-rpl-role=SLAVE --rpl-semi-sync-slave-enabled=ON'
     return 'ocf:heartbeat:mariadb', single([])[1] | {'node_list': ' '.join(NODES), 'additional_parameters': more}

@@ -47,7 +47,7 @@ class View:
 
 
 def asked() -> dict | None:
-    told = subprocess.run(['crm_mon', '--output-as=xml', '--inactive', '--exclude=all', '--include=nodes,resources'], capture_output=True)
+    told = subprocess.run(['crm_mon', '--output-as=xml', '--inactive', '--exclude=all', '--include=nodes,resources,failures'], capture_output=True)
     if told.returncode != 0:
         return None
     status = ElementTree.fromstring(told.stdout)
@@ -55,6 +55,10 @@ def asked() -> dict | None:
     return {
         'online': [node.get('name') for node in nodes if node.get('online') == 'true' and node.get('pending') == 'false'],
         'unclean': [node.get('name') for node in nodes if node.get('unclean') == 'true'],
+        # One failed start bans a node, and leaves no other trace of a clone's instance.
+        'failedStarts': [
+            f"{one.get('op_key').removesuffix('_start_0')} on {one.get('node')}" for one in status.iterfind("failures/failure[@task='start']")
+        ],
         'resources': [resource_of(one) for one in status.iterfind('resources//resource')],
     }
 

@@ -11,7 +11,7 @@ const web = {
   isFailed: false,
   isBlocked: false,
 };
-const view = { online: both, unclean: [], resources: [web], isSettled: true };
+const view = { online: both, unclean: [], failedStarts: [], resources: [web], isSettled: true };
 const passive = {
   members: both,
   quorate: true,
@@ -44,6 +44,7 @@ test.each([
   ['1 of 2 online; unclean: b', { online: ['a'], unclean: ['b'] }, {}],
   ['stopped: web', { resources: [{ ...web, on: [] }] }, {}],
   ['failed: web; blocked: web', { resources: [{ ...web, isFailed: true, isBlocked: true }] }, {}],
+  ['banned: web on b', { failedStarts: ['web on b'] }, {}],
   ['a change is under way', { isSettled: false }, {}],
 ])('it is not full where %s', (detail, believed, other) => {
   expect(redundancy(believed, other)).toEqual({ full: false, detail });

@@ -32,7 +32,7 @@ const lacksBy = (
   nodes: number,
 ): readonly string[] => [
   ...(online === nodes ? [] : [`${online} of ${nodes} online`]),
-  ...['unclean', 'stopped', 'failed', 'blocked'].flatMap((word) =>
+  ...['unclean', 'stopped', 'failed', 'blocked', 'banned'].flatMap((word) =>
     state[word] ? `${word}: ${state[word]}` : [],
   ),
   ...(settled ? [] : ['a change is under way']),

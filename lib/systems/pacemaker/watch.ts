@@ -17,6 +17,7 @@ const resourceSchema = z.object({
 const viewSchema = z.object({
   online: names,
   unclean: names,
+  failedStarts: names,
   resources: z.array(resourceSchema),
   isSettled: z.boolean(),
 });
@@ -62,6 +63,7 @@ export function observationOf(
 function coordinatorsWord({
   online,
   unclean,
+  failedStarts,
   resources,
   isSettled,
 }: z.infer<typeof viewSchema>): Observation['state'] {
@@ -83,6 +85,7 @@ function coordinatorsWord({
       settled: isSettled,
       runs: runs.join(', '),
     },
+    banned: failedStarts.join(', '),
     stopped: those((all) => all.every(({ isWanted, on }) => isWanted && on.length === 0)),
     failed: those((all) => all.some(({ isFailed }) => isFailed)),
     blocked: those((all) => all.some(({ isBlocked }) => isBlocked)),
