@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import { consoleReport, predictRedisLoss, type Report } from '../lib/index.ts';
 import {
   redisBlackStart,
+  redisClockJumps,
   redisIsolated,
   redisMinReplicas,
   redisNone,
@@ -86,3 +87,12 @@ test(
 );
 
 test('where nothing is broken, nothing is away and nothing is lost', passes(redisNone));
+
+test(
+  'a sentinel whose clock jumps stops acting, and nothing is lost',
+  passes(redisClockJumps),
+  ({ history }) => {
+    const tilted = history.events.of('log').filter(({ line }) => line.includes('+tilt'));
+    expect(tilted.map(({ machine }) => machine)).toContain('redis-1');
+  },
+);

@@ -3,6 +3,7 @@ import {
   all,
   at,
   chaos,
+  clockSkew,
   fixtureFolder,
   kill,
   linearizable,
@@ -159,5 +160,14 @@ export const redisNone = chaos('redis-none', {
     linearizable,
     twoPrimaries.never,
   ],
+  timing,
+});
+
+export const redisClockJumps = chaos('redis-clock-jumps', {
+  title: 'The clock of the primary’s machine, with its sentinel, is 30 s ahead for 3 s',
+  topology: redisSentinel(),
+  workloads: load,
+  schedule: [at(0, clockSkew({ lasts: seconds(3), jumpMs: seconds(30) }), machine(1))],
+  expect: [...soundData, twoPrimaries.never],
   timing,
 });
