@@ -35,7 +35,7 @@ export function fencesOf({ events }: History): readonly FenceFacts[] {
 export const fenceClauses = (history: History): readonly string[] =>
   [...Map.groupBy(fencesOf(history), ({ by }) => by)].map(([by, own]) => {
     const shot = [...Map.groupBy(own, ({ machine }) => machine)].map(([machine, { length }]) =>
-      length === 1 ? machine : `${machine} ${length} times`,
+      length === 1 ? machine : `${machine} (${length} times)`,
     );
     return `${by} fenced ${shortList(shot, 4)}`;
   });
