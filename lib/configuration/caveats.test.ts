@@ -50,15 +50,31 @@ test('Ceph does not start with a byte order mark, nor with a line that it can’
   }
 });
 
-test.each(fileKinds().map((kind) => [kind.program, kind] as const))(
-  '%s reads no file in UTF-16',
-  (name, kind) => {
-    const file = { system: kind.system, name, kind, path: name, text: '' };
-    expect(caveatsIn({ files: [{ ...file, saved: 'UTF-16' }] })).toMatchObject([
-      { words: expect.stringContaining('reads no text in UTF-16'), stops: true, isReadHere: true },
-    ]);
-  },
-);
+test('a CIB is what a command printed: how it was saved stops nobody', () => {
+  const files = fileKinds()
+    .filter(({ isPrinted }) => isPrinted)
+    .map((kind) => ({
+      system: kind.system,
+      name: 'cib.crm',
+      kind,
+      path: 'cib.crm',
+      text: '',
+      saved: 'UTF-16' as const,
+    }));
+  expect(files.map(({ kind }) => kind.program)).toEqual(['pacemaker']);
+  expect(caveatsIn({ files })).toEqual([]);
+});
+
+test.each(
+  fileKinds()
+    .filter(({ isPrinted }) => !isPrinted)
+    .map((kind) => [kind.program, kind] as const),
+)('%s reads no file in UTF-16', (name, kind) => {
+  const file = { system: kind.system, name, kind, path: name, text: '' };
+  expect(caveatsIn({ files: [{ ...file, saved: 'UTF-16' }] })).toMatchObject([
+    { words: expect.stringContaining('reads no text in UTF-16'), stops: true, isReadHere: true },
+  ]);
+});
 
 test.each([
   ['edge/haproxy.cfg', 'global\n  maxconn 100', 'global\n  maxconn 100\n# end'],
