@@ -4,16 +4,10 @@ import { fails, passes, test } from './support/claims.ts';
 import { holders, shot } from './support/pacemaker.ts';
 
 test(
-  'of seven nodes four shoot the active one and serve; three that are left alone stop',
+  'of seven nodes four shoot three and serve; three that are left alone stop',
   passes(pacemakerSeven),
   (report) => {
-    // Pacemaker does not always order the fence of the other two.
-    expect(shot(report)).toContain('node-1');
-    expect(
-      shot(report)
-        .slice(0, 3)
-        .filter((node) => /[4-6]/.test(node)),
-    ).toEqual([]);
+    expect(shot(report).slice(0, 3).toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
     expect(holders(report, 1)).toEqual([expect.stringMatching(/[4-7]/)]);
     expect(holders(report, 2)).toEqual([]);
   },
