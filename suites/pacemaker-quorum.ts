@@ -31,7 +31,7 @@ export const pacemakerIgnoresQuorum = chaos('pacemaker-ignores-quorum', {
   schedule: [at(0, partition({ lasts: seconds(8) }), active)],
 });
 
-const seven = { nodes: 7, ...variants('parallel-fencing') };
+const seven = { nodes: 7, ...variants('parallel-fencing', 'all-busy') };
 
 export const pacemakerSeven = chaos('pacemaker-seven', {
   ...pages,
