@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 const CONTROL_PLANE = 'suites/control-plane.test.ts';
 const OPENSTACK = 'suites/openstack*.test.ts';
 const PACEMAKER_TOUR = 'suites/pacemaker-{models,pairs,services}.test.ts';
+const NIGHT = 'suites/night-*.test.ts';
 const CONTROLS = 'suites/controls-alone.test.ts';
 
 /** Node runs the source, as it does for users: through Vite, each use of an import costs a call. */
@@ -102,12 +103,14 @@ export default defineConfig({
           name: 'suites',
           ...claims,
           include: ['suites/*.test.ts'],
-          exclude: [CONTROL_PLANE, CONTROLS, OPENSTACK, PACEMAKER_TOUR],
+          exclude: [CONTROL_PLANE, CONTROLS, OPENSTACK, PACEMAKER_TOUR, NIGHT],
         },
       },
       { test: { name: 'control-plane', ...claims, include: [CONTROL_PLANE] } },
       // What Pacemaker does beyond its rows of the control matrix: not part of `npm test`.
       { test: { name: 'pacemaker-tour', ...claims, include: [PACEMAKER_TOUR] } },
+      // Many blows, and long ones: not part of `npm test`.
+      { test: { name: 'night', ...claims, include: [NIGHT] } },
       // Each claim has the whole machine for minutes: not part of `npm test`.
       { test: { name: 'openstack', ...claims, include: [OPENSTACK], testTimeout: 900_000 } },
       {

@@ -50,6 +50,13 @@ const lastCopyDestroyed = (test: string): TestCell => ({
   test,
 });
 
+/** One MariaDB a setting, whose machines lose power. */
+const mariadbAlone = (test: string): TestCell => ({
+  shows: `MariaDB with nosync ${test}`,
+  file: 'lib/systems/galera/durability.docker.test.ts',
+  test,
+});
+
 export const controls: readonly Control[] = [
   {
     truth: 'Galera that flushes at every commit or not: all nodes lose power within a second',
@@ -76,6 +83,22 @@ export const controls: readonly Control[] = [
       cell('controls-alone', 'galera-flush-2-all-killed'),
       cell('ledger', 'ledger-kill', { red: 0, of: 10 }),
       cell('ledger', 'ledger-flushed-power-cut', { red: 0, of: 9 }),
+    ],
+  },
+  {
+    truth:
+      'A drive loses what it was not told to flush: with O_DIRECT alone, innodb_flush_method = nosync, or an ext4 without barriers',
+    source: 'open(2), O_DIRECT; ext4(5), barrier',
+    red: [
+      cell('drives', 'ledger-direct'),
+      cell('drives', 'ledger-no-barriers'),
+      mariadbAlone('on a drive that loses its cache'),
+    ],
+    green: [
+      cell('drives', 'ledger-direct-battery'),
+      mariadbAlone('on a drive with a battery'),
+      cell('night-drives', 'ledger-hundred-cuts'),
+      cell('night-drives', 'ledger-hundred-cuts-battery'),
     ],
   },
   {

@@ -1,11 +1,15 @@
 /*
  * ledger: appends numbers to a file and acknowledges each one, after a flush or before.
  *
- *   ledger --port PORT --file FILE --flush yes|no
+ *   ledger --port PORT --file FILE --flush yes|no|direct
  *
  * `add 7` is answered `ok 7`, or `error <why>`; `all` with one element a line and then `end`. An
  * element that was cut off in the midst of its line (no line break) is not an element.
+ *
+ * `direct` writes as a database writes its log: past the page cache, into a file that has its whole
+ * size from the start. It never flushes.
  */
+#define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -17,7 +21,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { MAX_CLIENTS = 256, LINE_BYTES = 256 };
+enum { MAX_CLIENTS = 256, LINE_BYTES = 256, SECTOR = 4096, DIRECT_SECTORS = 1024 };
 
 struct client {
   char line[LINE_BYTES];
@@ -26,6 +30,11 @@ struct client {
 
 static int file;
 static int flushes;
+/* With --flush direct: the same file past the page cache, and the sector that is being filled. */
+static int direct = -1;
+static _Alignas(SECTOR) char sector[SECTOR];
+static size_t in_sector;
+static off_t sectors_full;
 static struct pollfd sources[MAX_CLIENTS + 1];
 static struct client clients[MAX_CLIENTS + 1];
 static int count = 1;
@@ -49,14 +58,47 @@ static void say(int to, const char *text, size_t length) {
   }
 }
 
+/* No line lies in two sectors, as a drive may keep one of them alone. What is not used stays zero. */
+static int write_direct(const char *text, size_t length) {
+  if (in_sector + length > SECTOR) {
+    memset(sector, 0, SECTOR);
+    in_sector = 0;
+    sectors_full += 1;
+  }
+  memcpy(sector + in_sector, text, length);
+  in_sector += length;
+  return pwrite(direct, sector, SECTOR, sectors_full * SECTOR) == SECTOR;
+}
+
+/* Gives the file its size, and goes on after the last sector that has something. */
+static void open_direct(const char *path) {
+  char first;
+  direct = open(path, O_RDWR | O_DIRECT);
+  if (direct < 0) give_up("open");
+  for (off_t number = 0; number < DIRECT_SECTORS || pread(file, &first, 1, number * SECTOR) == 1; number++) {
+    if (pread(file, &first, 1, number * SECTOR) != 1) {
+      if (write(file, sector, SECTOR) != SECTOR) give_up("write");
+    } else if (first != '\0') sectors_full = number + 1;
+  }
+  if (fsync(file) != 0) give_up("fsync");
+}
+
 /* Acknowledged is what write() took; with --flush yes, what fsync() has put on the disk. */
 static void add(int to, const char *number) {
   char text[LINE_BYTES * 2];
   int length = snprintf(text, sizeof text, "%s\n", number);
-  int done = write(file, text, length) == length && (!flushes || fsync(file) == 0);
+  int done = direct >= 0 ? write_direct(text, length)
+                         : write(file, text, length) == length && (!flushes || fsync(file) == 0);
   length = done ? snprintf(text, sizeof text, "ok %s\n", number)
                 : snprintf(text, sizeof text, "error %s\n", strerror(errno));
   say(to, text, length);
+}
+
+static size_t without_zeroes(char *text, size_t length) {
+  size_t kept = 0;
+  for (size_t place = 0; place < length; place++)
+    if (text[place] != '\0') text[kept++] = text[place];
+  return kept;
 }
 
 /* Everything up to the last line break. */
@@ -65,12 +107,13 @@ static void tell_all(int to) {
   off_t place = 0;
   off_t end = lseek(file, 0, SEEK_END);
   char last = '\n';
+  if (direct >= 0 && end > (sectors_full + 1) * SECTOR) end = (sectors_full + 1) * SECTOR;
   while (end > 0 && pread(file, &last, 1, end - 1) == 1 && last != '\n') end -= 1;
   while (place < end) {
     size_t wanted = (size_t)(end - place) < sizeof text ? (size_t)(end - place) : sizeof text;
     ssize_t got = pread(file, text, wanted, place);
     if (got <= 0) break;
-    say(to, text, got);
+    say(to, text, without_zeroes(text, got));
     place += got;
   }
   say(to, "end\n", 4);
@@ -136,11 +179,13 @@ static const char *option(int words, char *arguments[], const char *name) {
 int main(int words, char *arguments[]) {
   signal(SIGTERM, stop);
   signal(SIGINT, stop);
-  flushes = strcmp(option(words, arguments, "--flush"), "yes") == 0;
+  const char *flush = option(words, arguments, "--flush");
+  flushes = strcmp(flush, "yes") == 0;
   file = open(option(words, arguments, "--file"), O_RDWR | O_APPEND | O_CREAT, 0600);
   if (file < 0) give_up("open");
+  if (strcmp(flush, "direct") == 0) open_direct(option(words, arguments, "--file"));
   sources[0] = (struct pollfd){ open_port(atoi(option(words, arguments, "--port"))), POLLIN, 0 };
-  fprintf(stderr, "ledger: ready, flush %s\n", flushes ? "yes" : "no");
+  fprintf(stderr, "ledger: ready, flush %s\n", flush);
   for (;;) {
     if (poll(sources, count, -1) < 0 && errno != EINTR) give_up("poll");
     for (int index = count - 1; index > 0; index--)

@@ -22,7 +22,8 @@ RUN /usr/local/share/unpack-packages tini iproute2 nftables libnftables1 libfuse
  && cd /source \
  && gcc-12 -O2 -Wall -Wextra -Werror -o /usr/local/bin/agent agent.c hearing.c children.c -lnftables \
  && gcc-12 -O2 -Wall -Wextra -Werror -o /usr/local/bin/wire wire.c \
- && gcc-12 -O2 -Wall -Wextra -Werror -I/usr/include/fuse3 -o /usr/local/bin/dial-disk dial-disk.c -lfuse3 -lpthread \
+ && gcc-12 -O2 -Wall -Wextra -Werror -I/usr/include/fuse3 -o /usr/local/bin/dial-disk dial-disk.c drive-cache.c \
+      -lfuse3 -lpthread \
  && gcc-12 -O2 -Wall -Wextra -Werror -o /usr/local/bin/skew skew.c \
  && mkdir /skew && head -c 64 /dev/zero > /skew/state \
  && gcc-12 -O2 -Wall -Wextra -Werror -shared -fPIC -o /skew/wrong-clock.so wrong-clock.c \

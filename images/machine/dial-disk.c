@@ -1,16 +1,15 @@
 /*
- * dial-disk: one disk image that can be made slow, narrow or broken while it is in use.
+ * dial-disk: one disk image that can be made slow, narrow or broken while it is in use, and lose power.
  *
  * It is a FUSE file system with two files.  One is named like its backing file and passes reads,
- * writes, fsync (as fdatasync) and hole punching on to it; `dials` says how badly it does so.  It is
- * meant to lie under a loop device where the kernel has no device-mapper (no dm-delay, dm-flakey,
- * dm-error).
+ * writes and hole punching on to it, through a drive's cache (drive-cache.c) that fsync flushes;
+ * `dials` says how badly it does so.  It is meant to lie under a loop device where the kernel has no
+ * device-mapper (no dm-delay, dm-flakey, dm-error).
  *
- * It is not a model of a real disk (no seeks, no queue depth), not a crash simulator (what was
- * written stays written, and nothing is torn or reordered on purpose), and not a multi-user file
- * system: only the user who started it, root, may enter.
+ * It is not a model of a real disk (no seeks, no queue depth), and not a multi-user file system:
+ * only the user who started it, root, may enter.
  *
- * Build:  gcc -O2 -Wall -Wextra -Werror dial-disk.c -o dial-disk $(pkg-config --cflags --libs fuse3)
+ * Build:  gcc -O2 -Wall -Wextra -Werror dial-disk.c drive-cache.c -o dial-disk $(pkg-config --cflags --libs fuse3)
  * Use:    dial-disk BACKING-FILE MOUNTPOINT      stays in the foreground, prints `ready` once it serves
  *         losetup --direct-io=on --find --show MOUNTPOINT/NAME-OF-THE-BACKING-FILE
  *         echo 'delay-us=50000 rate-kib=1024 error=write' > MOUNTPOINT/dials
@@ -22,6 +21,9 @@
  *     delay-us=N    each read, write and fsync takes at least N microseconds longer, all in parallel
  *     rate-kib=N    reads and writes together move no faster than N KiB/s (0: no limit)
  *     error=WHICH   none, read, write (also fsync and punching) or all fail with EIO, untouched
+ * Two lines are orders, and leave the dials as they are:
+ *     flush              empties the cache, also where the file system above never asks for that
+ *     cut PERCENT SEED   BACKING-FILE.cut is what a power cut leaves that keeps so much of the cache
  *
  * SIGTERM, SIGINT or SIGHUP: what waits gets EIO, the mount is detached, exit 0.  After SIGKILL the
  * dead mount stays and needs `umount -l MOUNTPOINT`.  A loop device above survives either, failing.
@@ -33,6 +35,7 @@
  */
 #define _GNU_SOURCE
 #define FUSE_USE_VERSION 35
+#include "drive-cache.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <fuse_lowlevel.h>
@@ -81,6 +84,7 @@ static const char *const error_names[] = { "none", "read", "write", "all" };
 static struct fuse_session *session;
 static int backing;
 static const char *disk_name;
+static char *cut_path;
 static off_t disk_size;
 
 /* All of these are guarded by the lock; waiting requests are kept in order of arrival. */
@@ -89,6 +93,7 @@ static pthread_cond_t changed, turn;
 static struct dials dials;
 static struct request *waiting, **waiting_end = &waiting;
 static uint64_t throttle_end, delayed, throttled, failed;
+static struct cache_loss last_loss;
 static bool timekeeper;
 static atomic_int unanswered;
 
@@ -135,20 +140,14 @@ static void read_backing(const struct request *request)
     free(data);
 }
 
-/* Writes all or replies an error, since a loop device takes a short write for a whole one. */
+/* Writes all or replies an error. */
 static void write_backing(const struct request *request)
 {
-    size_t done = 0;
-    while (done < request->length) {
-        ssize_t size = pwrite(backing, request->data + done, request->length - done,
-                              request->offset + (off_t)done);
-        if (size <= 0) {
-            fuse_reply_err(request->handle, size ? errno : EIO);
-            return;
-        }
-        done += (size_t)size;
-    }
-    fuse_reply_write(request->handle, done);
+    int error = cache_write(backing, request->data, request->length, request->offset);
+    if (error)
+        fuse_reply_err(request->handle, error);
+    else
+        fuse_reply_write(request->handle, request->length);
 }
 
 /* Carries a request out on the backing file and replies. */
@@ -159,7 +158,7 @@ static void pass_on(const struct request *request)
     else if (request->kind == WRITE_DISK)
         write_backing(request);
     else if (request->kind == SYNC_DISK)
-        fuse_reply_err(request->handle, fdatasync(backing) ? errno : 0);
+        fuse_reply_err(request->handle, cache_flush(backing));
     else
         fuse_reply_err(request->handle, fallocate(backing, request->mode, request->offset,
                                                   (off_t)request->length) ? errno : 0);
@@ -293,7 +292,6 @@ static bool parse_dial(const char *word, struct dials *wanted)
 static bool parse_line(char *line, struct dials *wanted)
 {
     char *rest = NULL;
-    line[strcspn(line, "\n")] = '\0';
     if (!strcmp(line, "clear"))
         return true;
     for (char *word = strtok_r(line, " \t", &rest); word; word = strtok_r(NULL, " \t", &rest))
@@ -302,20 +300,46 @@ static bool parse_line(char *line, struct dials *wanted)
     return true;
 }
 
+/* Leaves what a power cut would beside the backing file, and keeps what that cost for whoever reads `dials`. */
+static int cut_power(unsigned keep_percent, uint64_t seed)
+{
+    struct cache_loss loss;
+    int error = cache_cut(backing, cut_path, keep_percent, seed, &loss);
+    pthread_mutex_lock(&lock);
+    last_loss = loss;
+    pthread_mutex_unlock(&lock);
+    return error;
+}
+
+/* Carries out an order, or turns the dials. */
+static int obey(char *line)
+{
+    struct dials wanted = { 0 };
+    unsigned keep_percent;
+    uint64_t seed;
+    line[strcspn(line, "\n")] = '\0';
+    if (!strcmp(line, "flush"))
+        return cache_flush(backing);
+    if (sscanf(line, "cut %u %" SCNu64, &keep_percent, &seed) == 2)
+        return cut_power(keep_percent, seed);
+    if (!parse_line(line, &wanted))
+        return EINVAL;
+    turn_dials(&wanted);
+    return 0;
+}
+
 /* Takes a line written to `dials`. */
 static void write_dials(fuse_req_t handle, const char *data, size_t size)
 {
     char line[DIALS_TEXT] = "";
-    struct dials wanted = { 0 };
     if (size < sizeof line)
         memcpy(line, data, size);
     bool whole = size < sizeof line && strlen(line) == size && strcspn(line, "\n") + 1 >= size;
-    if (!whole || !parse_line(line, &wanted)) {
-        fuse_reply_err(handle, EINVAL);
-        return;
-    }
-    turn_dials(&wanted);
-    fuse_reply_write(handle, size);
+    int error = whole ? obey(line) : EINVAL;
+    if (error)
+        fuse_reply_err(handle, error);
+    else
+        fuse_reply_write(handle, size);
 }
 
 /* Shows the dials as one line, made afresh at each read from the start. */
@@ -324,8 +348,10 @@ static void read_dials(fuse_req_t handle, char *text, size_t size, off_t offset)
     pthread_mutex_lock(&lock);
     if (offset == 0)
         snprintf(text, DIALS_TEXT, "{\"delayUs\":%" PRIu64 ",\"rateKib\":%" PRIu64 ",\"error\":\"%s\","
-                 "\"delayed\":%" PRIu64 ",\"throttled\":%" PRIu64 ",\"failed\":%" PRIu64 "}\n",
-                 dials.delay_us, dials.rate_kib, error_names[dials.error], delayed, throttled, failed);
+                 "\"delayed\":%" PRIu64 ",\"throttled\":%" PRIu64 ",\"failed\":%" PRIu64 ","
+                 "\"heldSectors\":%" PRIu64 ",\"lostSectors\":%" PRIu64 "}\n",
+                 dials.delay_us, dials.rate_kib, error_names[dials.error], delayed, throttled, failed,
+                 last_loss.held, last_loss.lost);
     pthread_mutex_unlock(&lock);
     size_t length = strlen(text);
     size_t start = (size_t)offset < length ? (size_t)offset : length;
@@ -512,6 +538,9 @@ static void prepare(char *program, const char *backing_path)
     pthread_cond_init(&turn, &clock);
     require((backing = open(backing_path, O_RDWR | O_CLOEXEC)) >= 0, backing_path);
     require((disk_size = lseek(backing, 0, SEEK_END)) >= 0, backing_path);
+    require(asprintf(&cut_path, "%s.cut", backing_path) >= 0, backing_path);
+    /* What a write replaces is read first: nothing beyond it is wanted. */
+    (void)posix_fadvise(backing, 0, 0, POSIX_FADV_RANDOM);
     session = fuse_session_new(&options, &operations, sizeof operations, NULL);
     require(session != NULL, "session");
 }

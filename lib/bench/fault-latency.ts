@@ -80,5 +80,6 @@ function contextOf(all: FaultContext['machines'], { clients }: Cluster): FaultCo
     services: machines.flatMap(({ services }) => services),
     clients,
     saidBy: () => ({}),
+    random: seededRandom(1, 'bench'),
   };
 }

@@ -16,6 +16,7 @@ import { calibrationReport } from './calibration-report.ts';
 import { METRONOME } from './calibration-servers.ts';
 import { findChromium, NO_CHROMIUM } from './chromium.ts';
 import { clustersReady } from './cluster-ready.ts';
+import { flushTime } from './flush-time.ts';
 import { judgingClaims } from './judging.ts';
 import { liveCost } from './live-cost.ts';
 import { elapsed, timed } from './median.ts';
@@ -81,6 +82,8 @@ const starts = await clustersReady({ platform, note, rounds: { ours: 7, plain: 3
 const processors = await processorReport({ chosen: [], note });
 note('snapshot of a disk');
 const snapshot = await snapshotTimes(ready);
+note('a flush, with and without the cache of a drive');
+const flush = { cached: await flushTime(ready, 'faulty'), plain: await flushTime(ready, 'plain') };
 const blows = await measureBlows({ ready, platform, lacking, note });
 note('a hundred outages by a script, and what is reported of them');
 const calibration = await calibrate({
@@ -129,6 +132,8 @@ console.log(
     { what: 'a rule on three machines: first to last', timing: ruleSkew },
     { what: 'a power cut of three machines: first to last', timing: powerSkew },
     { what: `snapshot of a live disk, ${FILLED_MIB} MiB of 2 GiB in use`, timing: snapshot.ours },
+    { what: '4 KiB written and flushed, on a drive with a cache', timing: flush.cached },
+    { what: 'the same on a disk without one', timing: flush.plain },
   ]),
 );
 console.log('\nFrom nothing to full redundancy, on disks that can lose power:');
@@ -164,6 +169,11 @@ const claims = [
   { what: 'A rule on three machines, first to last (p95)', foundMs: ruleSkew.p95Ms, atMostMs: 5 },
   { what: 'A power cut of three, first to last (p95)', foundMs: powerSkew.p95Ms, atMostMs: 5 },
   { what: 'A snapshot of a live disk (p95)', foundMs: snapshot.ours.p95Ms, atMostMs: 20 },
+  {
+    what: 'What the cache of a drive adds to a flush (medians)',
+    foundMs: Math.max(0, flush.cached.medianMs - flush.plain.medianMs),
+    atMostMs: 0.2,
+  },
   { what: 'The live view, drawn once (p95)', foundMs: live.p95Ms, atMostMs: 1 },
   { what: 'The page over 1,000 runs, from their store', foundMs: trend.ms, atMostMs: 2_000 },
 ];

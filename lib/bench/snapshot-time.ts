@@ -29,7 +29,7 @@ export async function snapshotTimes({ docker, images }: Ready): Promise<Snapshot
   await using made = new AsyncDisposableStack();
   made.defer(() => removeRun(docker, run));
   const rack = made.use(
-    await startRack({ docker, run, image, labels, medium: 'memory', disks: 'plain' }),
+    await startRack({ docker, run, image, labels, medium: 'memory', disks: 'faulty' }),
   );
   const name = `blackstart-${run}-${MACHINE}`;
   const disk = await dockerDisk({
@@ -40,6 +40,7 @@ export async function snapshotTimes({ docker, images }: Ready): Promise<Snapshot
     name,
     labels,
     folders: 0,
+    barriers: 'on',
   });
   const inContainer = (container: string, script: string) =>
     mustDo(docker, container, ['bash', '-c', script]);
@@ -61,9 +62,7 @@ export async function snapshotTimes({ docker, images }: Ready): Promise<Snapshot
 async function whileWriting(disk: PoweredDisk): Promise<Timing> {
   const times = await repeated(20, async () => {
     await monotonicClock.sleep(50);
-    const orderedAt = monotonicClock.now();
-    const { at, uncertaintyMs } = await disk.snapshot();
-    return at + uncertaintyMs - orderedAt;
+    return elapsed(() => disk.snapshot({ keptPercent: 50, seed: 1 }));
   });
   return timingOf(times);
 }

@@ -10,6 +10,21 @@ export interface DiskDials {
 
 export const workingDisk: DiskDials = { delayMs: 0, kibPerSecond: undefined, error: 'none' };
 
+/** What becomes of the writes that a drive has taken, and not been told to flush, when its power goes. */
+export interface CacheFate {
+  /** The chance of each write of a sector to be on the platter: 0 loses all, 100 none. */
+  readonly keptPercent: number;
+  readonly seed: number;
+}
+
+/** What a power cut took from the cache of a drive, in sectors of 4 KiB. */
+export interface CacheLoss {
+  readonly heldSectors: number;
+  readonly lostSectors: number;
+}
+
+export const nothingCached: CacheLoss = { heldSectors: 0, lostSectors: 0 };
+
 /** What trying to use a file system came to. */
 export interface DiskTrial {
   /** `ok`, or the name of the error: ENOSPC, EROFS, EIO ... */

@@ -6,6 +6,7 @@ import type { Instant } from './instant.ts';
 import type { Machine } from './machine.ts';
 import type { SaidBy } from './named-by.ts';
 import type { Vantage } from './network.ts';
+import type { Random } from './random.ts';
 import type { Recipe } from './recipe.ts';
 import type { Service } from './service.ts';
 
@@ -39,6 +40,8 @@ export interface FaultContext extends CureContext {
   readonly clients: Vantage;
   /** For faults that are aimed at whom a machine names. */
   readonly saidBy: SaidBy;
+  /** Of this blow alone, by the seed of the run. */
+  readonly random: Random;
 }
 
 /** A harm that has been done; with several targets, `at` is the first. */
@@ -57,6 +60,8 @@ export interface Fault<S = unknown> {
   /** What it befalls: a fault of machines takes everything on them along. */
   readonly befalls: 'machines' | 'services';
   readonly needs: readonly Capability[];
+  /** What it needs besides, with some of its settings. */
+  readonly alsoNeeds?: (settings: S) => readonly Capability[];
   readonly settings: ZodType<S>;
   inject(context: FaultContext, settings: S): Promise<Harm>;
   /**
@@ -96,7 +101,7 @@ export function fault<S>(definition: Fault<S>): AnyFault {
       return {
         kind,
         befalls,
-        needs,
+        needs: [...needs, ...(definition.alsoNeeds?.(settings) ?? [])],
         inject: (context) => definition.inject(context, settings),
         heal: (context) => definition.heal(context, settings),
       };

@@ -1,4 +1,4 @@
-import type { MachineDisk } from './disk.ts';
+import type { CacheFate, CacheLoss, MachineDisk } from './disk.ts';
 import type { Proof } from './history.ts';
 import type { Instant } from './instant.ts';
 import type { ImposeOptions, MachineNetwork, Vantage } from './network.ts';
@@ -9,6 +9,17 @@ export interface Skew {
   readonly jumpMs: number;
   /** Seconds that it gains in a second; negative where it loses. */
   readonly drift: number;
+}
+
+export interface PowerOffOptions extends ImposeOptions {
+  /** Only where the run asked for `faulty-disks`. Without it the drive has a battery. */
+  readonly cache?: CacheFate | undefined;
+}
+
+/** The instant is that of the silence. */
+export interface PowerCut extends Instant {
+  /** As the drive tells it, where its cache had a fate. */
+  readonly cacheLoss?: CacheLoss | undefined;
 }
 
 /** What has one power cord: one network namespace and address, one disk, and its services. */
@@ -24,9 +35,9 @@ export interface Machine {
   readonly vantage: Vantage;
   /**
    * Takes the power away: silence first, then the disk as it is on the platter, then every process
-   * is gone. What was not synced is lost. The instant is that of the silence.
+   * is gone. What was not synced is lost.
    */
-  powerOff(options?: ImposeOptions): Promise<Instant>;
+  powerOff(options?: PowerOffOptions): Promise<PowerCut>;
   /** Ends services in order, unmounts the disk, and then takes the power away. */
   shutDown(): Promise<Instant>;
   /** Powers it on, if it is off: link, disk (journal replay and all), then the services that ran. */

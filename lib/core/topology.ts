@@ -59,6 +59,8 @@ export interface MachinePlan {
   readonly aliases?: readonly string[];
   /** Whether it has a network of its own at a site, as a power switch has: only a blow that names it meets it, or cuts the way to it. */
   readonly outOfBand?: true;
+  /** `off` mounts its ext4 with nobarrier: nothing is ever flushed from the cache of its drive. */
+  readonly barriers?: 'on' | 'off';
   readonly services: readonly ServicePlan[];
 }
 

@@ -1,11 +1,10 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../core/clock.ts';
-import type { DiskDials, DiskTrial, MachineDisk } from '../core/disk.ts';
+import type { CacheFate, CacheLoss, DiskDials, DiskTrial, MachineDisk } from '../core/disk.ts';
 import { HarnessError } from '../core/errors.ts';
-import type { Instant } from '../core/instant.ts';
 import { inTime } from '../core/within.ts';
 import { exec } from './exec.ts';
-import type { Rack, RackDisk } from './rack.ts';
+import type { Rack } from './rack.ts';
 
 export interface DockerDiskOptions {
   readonly docker: Docker;
@@ -18,6 +17,8 @@ export interface DockerDiskOptions {
   readonly labels: Readonly<Record<string, string>>;
   /** How many folders the services of the machine keep on it. */
   readonly folders: number;
+  /** Whether its file system tells the drive to flush. */
+  readonly barriers: 'on' | 'off';
 }
 
 /** A disk that the machine's services can be given, and that can lose power. */
@@ -28,7 +29,7 @@ export interface PoweredDisk extends MachineDisk {
    * What has been synced until now is what a power cut leaves. Nothing is frozen or unmounted for it, as that
    * would flush.
    */
-  snapshot(): Promise<Instant>;
+  snapshot(cache?: CacheFate): Promise<CacheLoss | undefined>;
   /** The file system goes as it is; nothing more is written to what will be its disk. */
   cut(): Promise<void>;
   /** Mounts the disk; with a snapshot in place of what was there since. */
@@ -49,14 +50,18 @@ const FOLDERS = 'folder-';
  * another host, and nothing stays mounted where it died.
  */
 export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDisk> {
-  const { docker, rack, machine, image, name, labels, folders } = options;
+  const { docker, rack, machine, image, name, labels, folders, barriers } = options;
   const disk = await rack.attach(machine);
   const madeAt = monotonicClock.wallTime();
   const volume = `${name}-disk`;
   await docker.createVolume({
     Name: volume,
     Driver: 'local',
-    DriverOpts: { type: 'ext4', device: disk.device, o: 'errors=remount-ro' },
+    DriverOpts: {
+      type: 'ext4',
+      device: disk.device,
+      o: `errors=remount-ro${barriers === 'off' ? ',nobarrier' : ''}`,
+    },
     Labels: { ...labels },
   });
   const places = Array.from({ length: folders }, (_, index) => `${FOLDERS}${index + 1}`);
@@ -81,10 +86,14 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     drain: async () => {
       await inKeeper(['rm', '-f', FILLING]);
     },
-    snapshot: () => disk.snapshot(),
+    snapshot: (cache) => disk.snapshot(cache),
     cut: () => end(keeper),
     mount: async () => {
-      await swapUnlessMounted(keeper, disk);
+      const { State: state } = await keeper.inspect();
+      if (state.Running) return;
+      await disk.swap();
+      // A journal without barriers may not mend it, and no damaged file system must reach the host's kernel.
+      if (barriers === 'off') await disk.check();
       await mount();
     },
     wasWritten: async (asked) => {
@@ -95,7 +104,9 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
       return exitCode !== 0 || output !== '';
     },
     sync: async () => {
-      await inKeeper(['sync']);
+      // Without --file-system it would also save what the machines of other runs are about to lose.
+      await inKeeper(['sync', '--file-system', '/disk']);
+      await disk.flush();
     },
   };
 }
@@ -120,11 +131,6 @@ async function folderVolumes(
       return Name;
     }),
   );
-}
-
-async function swapUnlessMounted(keeper: Docker.Container, disk: RackDisk): Promise<void> {
-  const { State: state } = await keeper.inspect();
-  if (!state.Running) await disk.swap();
 }
 
 async function end(keeper: Docker.Container): Promise<void> {

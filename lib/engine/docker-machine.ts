@@ -83,12 +83,12 @@ export async function dockerMachine(
     network,
     disk,
     vantage: agentVantage(self.name, self.address, agent),
-    powerOff: async (when) => {
+    powerOff: async ({ cache, ...when } = {}) => {
       powered = false;
       const silence = await network.impose(SILENCE, { kind: 'silence' }, when);
-      await disk.snapshot();
+      const cacheLoss = await disk.snapshot(cache);
       await off(killOf);
-      return silence;
+      return { ...silence, cacheLoss };
     },
     shutDown: async () => {
       powered = false;
@@ -200,6 +200,7 @@ async function diskOf(
     name,
     labels: marked,
     folders,
+    barriers: plan.barriers ?? 'on',
   });
 }
 

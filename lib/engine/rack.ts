@@ -1,6 +1,7 @@
 import type Docker from 'dockerode';
+import { z } from 'zod';
+import type { CacheFate, CacheLoss } from '../core/disk.ts';
 import { HarnessError, UsageError } from '../core/errors.ts';
-import type { Instant } from '../core/instant.ts';
 import { type Agent, startAgent } from './agent.ts';
 import type { Environment } from './endpoint.ts';
 
@@ -12,7 +13,7 @@ export interface RackOptions {
   readonly labels: Readonly<Record<string, string>>;
   /** Where the images of the disks lie: in memory, or where the engine keeps its volumes. */
   readonly medium: RackMedium;
-  /** Whether the disks have dials. */
+  /** Whether the disks have dials, and a cache. */
   readonly disks: 'plain' | 'faulty';
 }
 
@@ -31,8 +32,12 @@ export function rackMedium(env: Environment): RackMedium {
 export interface RackDisk {
   /** As the engine's host knows it, for example /dev/loop123456. */
   readonly device: string;
-  /** Keeps what is on the platter now: what the disk will hold after the next `swap`. */
-  snapshot(): Promise<Instant>;
+  /** Keeps what a power cut would leave now: what the disk will hold after the next `swap`. */
+  snapshot(cache?: CacheFate): Promise<CacheLoss | undefined>;
+  /** Puts what its cache holds on the platter. */
+  flush(): Promise<void>;
+  /** Mends its file system as a boot would. It must not be in use. */
+  check(): Promise<void>;
   /** Lets the disk be its last snapshot, or itself where there is none. It must not be in use. */
   swap(): Promise<void>;
   /** What dial-disk.c understands. */
@@ -48,6 +53,8 @@ export interface Rack extends Disposable {
 
 /** Most that all disks of a run may take, together. Only what is written is taken. */
 const RACK_MIB = 16_384;
+/** Of 1,024 for a service. */
+const DRIVE_SHARES = 32_768;
 
 /**
  * What the rack and the probe need of an engine. A privileged container is more than that, and
@@ -70,6 +77,8 @@ export async function startRack(options: RackOptions): Promise<Rack> {
     Labels: { ...labels },
     HostConfig: {
       ...rackRights,
+      // A drive does not wait for the processors of its machine.
+      CpuShares: DRIVE_SHARES,
       ...(medium === 'disk' ? { Binds: [`${await diskVolume(options)}:/rack-disk`] } : {}),
     },
   });
@@ -83,13 +92,24 @@ export async function startRack(options: RackOptions): Promise<Rack> {
     attach: async (machine) => {
       const number = await orderRack(agent, ['rack', 'attach', run, machine, ...kind]);
       const file = `/rack/blackstart-${run}~${machine}`;
+      const dials = `/dials/${machine}/dials`;
       return {
         device: `/dev/loop${number}`,
-        snapshot: () => agent.clone(file, `${file}.cut`),
+        snapshot: async (cache) => {
+          if (cache !== undefined) return cutCache(agent, dials, cache);
+          await agent.clone(file, `${file}.cut`);
+          return undefined;
+        },
+        flush: async () => {
+          if (disks === 'faulty') await agent.write(dials, 'flush');
+        },
+        check: async () => {
+          await orderRack(agent, ['rack', 'check', number]);
+        },
         swap: async () => {
           await orderRack(agent, ['rack', 'swap', run, machine, number, ...kind]);
         },
-        dial: (text) => agent.write(`/dials/${machine}/dials`, text),
+        dial: (text) => agent.write(dials, text),
         failFileSystem: async () => {
           await orderRack(agent, ['rack', 'error', number]);
         },
@@ -97,6 +117,13 @@ export async function startRack(options: RackOptions): Promise<Rack> {
     },
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
+}
+
+const lossSchema = z.object({ heldSectors: z.int(), lostSectors: z.int() });
+
+async function cutCache(agent: Agent, dials: string, fate: CacheFate): Promise<CacheLoss> {
+  await agent.write(dials, `cut ${fate.keptPercent} ${fate.seed}`);
+  return lossSchema.parse(JSON.parse(await orderRack(agent, ['cat', dials])));
 }
 
 async function diskVolume({ docker, run, labels }: RackOptions): Promise<string> {

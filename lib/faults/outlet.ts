@@ -1,7 +1,8 @@
 import type { Clock } from '../core/clock.ts';
+import { nothingCached } from '../core/disk.ts';
 import { inTurns } from '../core/in-turn.ts';
 import type { Instant } from '../core/instant.ts';
-import type { Machine } from '../core/machine.ts';
+import type { Machine, PowerCut } from '../core/machine.ts';
 
 /** A machine behind a power switch: it has power where both the switch and the mains give it. */
 export interface Outlet {
@@ -18,11 +19,11 @@ type Breaker = 'mains' | 'switch';
 export function outletOf(machine: Machine, clock: Clock): Outlet {
   const open = new Set<Breaker>();
   const inTurn = inTurns();
-  const cut = (breaker: Breaker, off: () => Promise<Instant>): Promise<Instant> =>
+  const cut = (breaker: Breaker, off: () => Promise<PowerCut>): Promise<PowerCut> =>
     inTurn(async () => {
       const hadPower = open.size === 0;
       open.add(breaker);
-      return hadPower ? off() : { at: clock.now(), uncertaintyMs: 0 };
+      return hadPower ? off() : { at: clock.now(), uncertaintyMs: 0, cacheLoss: nothingCached };
     });
   const close = (breaker: Breaker): Promise<boolean> =>
     inTurn(async () => {
@@ -35,7 +36,7 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
     switchOn: () => close('switch'),
     machine: {
       ...machine,
-      powerOff: (when) => cut('mains', () => machine.powerOff(when)),
+      powerOff: (how) => cut('mains', () => machine.powerOff(how)),
       shutDown: () => cut('mains', () => machine.shutDown()),
       powerOn: async () => {
         await close('mains');

@@ -1,9 +1,11 @@
 import { z } from 'zod';
 import { allEnded } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
-import { type FaultSpec, fault } from '../core/fault.ts';
+import { type FaultContext, type FaultSpec, fault, type Harm } from '../core/fault.ts';
+import type { Proof } from '../core/history.ts';
 import { recipe } from '../core/recipe.ts';
 import { atOnce } from './blow-time.ts';
+import { type DriveCache, driveCache, fateOf, proofOfCache } from './drive-cache.ts';
 import { powerless } from './powered.ts';
 
 const order = z.enum(['forward', 'reverse']);
@@ -16,6 +18,11 @@ const options = z.strictObject({
       'Of several machines, each is back so long after the one before; all at once if not given.',
     ),
   backIn: order.exactOptional().describe('In which order of their names; forward if not given.'),
+  driveCache: driveCache
+    .exactOptional()
+    .describe(
+      'What a drive has taken and not flushed is lost, torn (some sectors are kept, in any order), or saved by a battery; if not given, any of the three, by the seed.',
+    ),
 });
 
 /**
@@ -25,9 +32,12 @@ const options = z.strictObject({
 export const powerCycle = recipe({
   word: 'power-cycle',
   options,
-  make: ({ offFor, backEveryMs = 0, backIn = 'forward' }): FaultSpec => ({
+  make: ({ offFor, backEveryMs = 0, backIn = 'forward', driveCache = 'any' }): FaultSpec => ({
     kind: 'power-cycle',
-    settings: backEveryMs === 0 ? {} : { backEveryMs, backIn },
+    settings: {
+      ...(backEveryMs === 0 ? {} : { backEveryMs, backIn }),
+      ...(driveCache === 'any' ? {} : { driveCache }),
+    },
     lastsMs: offFor,
   }),
 });
@@ -35,22 +45,21 @@ export const powerCycle = recipe({
 const settingsSchema = z.strictObject({
   backEveryMs: z.number().positive().default(0),
   backIn: order.default('forward'),
+  driveCache: driveCache.default('any'),
 });
 
 /**
- * A power cut: silence instead of FIN and RST, and whatever was not synced to the disk is gone.
- * Several machines lose power within a few milliseconds of each other.
+ * A power cut: silence instead of FIN and RST, and whatever was not synced to the disk is gone,
+ * or at the mercy of the drive's cache. Several machines lose power within a few milliseconds of each other.
  */
 export const powerCycleFault = fault({
   kind: 'power-cycle',
   builder: powerCycle,
   befalls: 'machines',
   needs: ['network-rules', 'disks'],
+  alsoNeeds: (settings) => (settings.driveCache === 'battery' ? [] : ['faulty-disks']),
   settings: settingsSchema,
-  inject: (context) =>
-    powerless(context, (machines) =>
-      atOnce(machines, context.clock, (machine, when) => machine.powerOff(when)),
-    ),
+  inject: (context, settings) => cutPower(context, settings.driveCache),
   heal: async ({ clock, machines }, { backEveryMs, backIn }) => {
     const inOrder = backIn === 'forward' ? machines : machines.toReversed();
     await allEnded(
@@ -61,3 +70,16 @@ export const powerCycleFault = fault({
     );
   },
 });
+
+async function cutPower(context: FaultContext, kind: DriveCache): Promise<Harm> {
+  const ofDrives: Proof[] = [];
+  const harm = await powerless(context, (machines) =>
+    atOnce(machines, context.clock, async (machine, when) => {
+      const cache = fateOf(kind, context.random);
+      const { cacheLoss, ...instant } = await machine.powerOff({ ...when, cache });
+      if (cache !== undefined) ofDrives.push(proofOfCache(machine.name, cache, cacheLoss));
+      return instant;
+    }),
+  );
+  return { ...harm, prove: async () => [...(await harm.prove()), ...ofDrives] };
+}

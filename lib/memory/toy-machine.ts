@@ -1,4 +1,5 @@
 import type { Clock } from '../core/clock.ts';
+import { nothingCached } from '../core/disk.ts';
 import type { Machine, Skew } from '../core/machine.ts';
 import type { Limits, Service } from '../core/service.ts';
 import type { ToyAir } from './toy-air.ts';
@@ -45,7 +46,10 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
     network,
     disk,
     vantage: air.vantageOf(node.name),
-    powerOff: off((one) => cluster.kill(one)),
+    powerOff: async () => ({
+      ...(await off((one) => cluster.kill(one))()),
+      cacheLoss: nothingCached,
+    }),
     shutDown: off((one) => cluster.stop(one)),
     powerOn: async () => {
       disk.remount();

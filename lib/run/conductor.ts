@@ -165,7 +165,7 @@ async function sixPhases(
 
   enter('chaos', act === undefined ? 'breaking it' : 'it stands');
   const striking = {
-    ...{ run, clock, timeline, recorder, progress, fencing, undo, signal },
+    ...{ run, seed, clock, timeline, recorder, progress, fencing, undo, signal },
     cluster: { ...cluster, machines },
     random: seededRandom(seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),

@@ -9,7 +9,7 @@ import type { Machine } from '../core/machine.ts';
 import { saidIn } from '../core/named-by.ts';
 import type { Cluster } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
-import type { Random } from '../core/random.ts';
+import { type Random, seededRandom } from '../core/random.ts';
 import type { Service } from '../core/service.ts';
 import {
   type Candidates,
@@ -24,6 +24,7 @@ import type { CheckedBlow } from './check-schedule.ts';
 
 export interface StrikeOptions {
   readonly run: string;
+  readonly seed: number;
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly recorder: Recorder;
@@ -110,11 +111,12 @@ async function hit(
   { index, step, chosen }: Hit,
   options: StrikeOptions,
 ): Promise<void> {
-  const { run, clock, timeline, recorder, progress, cluster, undo } = options;
+  const { run, seed, clock, timeline, recorder, progress, cluster, observations, undo } = options;
   const { target, fault: spec } = blow;
   const place = step === undefined ? { index } : { index, step };
   const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
-  const all = contextOf(target, chosen, { id, clock, cluster, observations: options.observations });
+  const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
+  const all = contextOf(target, chosen, { id, random, clock, cluster, observations });
   const meant = all.services.map(nameOf);
   recorder.record({
     t: timeline.now(),
@@ -203,10 +205,12 @@ function contextOf(
   chosen: readonly string[],
   {
     id,
+    random,
     clock,
     cluster,
     observations,
-  }: Pick<FaultContext, 'id'> & Pick<StrikeOptions, 'clock' | 'cluster' | 'observations'>,
+  }: Pick<FaultContext, 'id' | 'random'> &
+    Pick<StrikeOptions, 'clock' | 'cluster' | 'observations'>,
 ): FaultContext {
   const servicesOn = (machine: Machine) =>
     machine.services.filter(({ name }) => service === undefined || name === service);
@@ -215,6 +219,7 @@ function contextOf(
   const machines = cluster.machines.filter(isTarget);
   return {
     id,
+    random,
     clock,
     machines,
     others: cluster.machines.filter((machine) => !isTarget(machine)),

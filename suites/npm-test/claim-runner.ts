@@ -10,7 +10,7 @@ import { usualMs } from './usual-duration.ts';
 /** Suites whose clusters need the whole machine. */
 const ALONE = ['control-plane', 'compute-host', 'openstack', 'openstack-hosts', 'openstack-keys'];
 /** Suites whose nodes take little processor time to start, unlike RabbitMQ's and Ceph's. */
-const LIGHT = /^(edge|etcd|galera|ledger|memcached|pacemaker(?!-broker)|redis)/;
+const LIGHT = /^(night-)?(drives|edge|etcd|galera|ledger|memcached|pacemaker(?!-broker)|redis)/;
 
 /** Runs the claims of a suite, each when it is its turn among those of all suites. */
 // biome-ignore lint/style/noDefaultExport: where vitest looks for a runner

@@ -18,8 +18,8 @@ import { GALERA } from './port.ts';
 const ROWS = 1_000;
 const WITHIN_MS = 30_000;
 
-/** Values of innodb_flush_log_at_trx_commit. */
-type Flush = 0 | 1 | 2;
+/** Values of innodb_flush_log_at_trx_commit; `nosync` is 1 with that innodb_flush_method. */
+type Flush = 0 | 1 | 2 | 'nosync';
 
 interface Server {
   readonly flush: Flush;
@@ -32,7 +32,7 @@ let servers: readonly Server[] = [];
 beforeAll(async () => {
   const configs = mkdtempSync(join(tmpdir(), 'blackstart-durability-'));
   kept.defer(() => rmSync(configs, { recursive: true }));
-  const flushes: readonly Flush[] = [0, 2, 1];
+  const flushes: readonly Flush[] = [0, 2, 1, 'nosync'];
   const { images, ...ready } = await setUp({
     images: ['machine', 'galera'],
     folder: join(packageFolder, 'images'),
@@ -43,7 +43,7 @@ beforeAll(async () => {
     await dockerPlatform({ ...ready, images, keep: 'no' }).provision(alone(configs, flushes), {
       run: `test-durability-${process.pid}`,
       progress: silent,
-      needs: new Set(['network-rules', 'disks']),
+      needs: new Set(['network-rules', 'disks', 'faulty-disks']),
       onLog: () => undefined,
     }),
   );
@@ -74,7 +74,7 @@ bind_address = 0.0.0.0
 skip_name_resolve = ON
 wsrep_on = OFF
 innodb_log_file_size = 32M
-innodb_flush_log_at_trx_commit = ${flush}
+innodb_flush_log_at_trx_commit = ${flush === 'nosync' ? '1\ninnodb_flush_method = nosync' : flush}
 innodb_adaptive_flushing = OFF
 `;
 
@@ -219,13 +219,21 @@ test('a killed MariaDB loses acknowledged rows with flush 0 alone: the kernel ha
     (machine) => serviceOf(machine, GALERA).kill(),
     (machine) => serviceOf(machine, GALERA).start(),
   );
-  expectLoss(outcomes, { 0: 'some', 2: 'none', 1: 'none' });
+  expectLoss(outcomes, { 0: 'some', 2: 'none', 1: 'none', nosync: 'none' });
 });
 
-test('a MariaDB that loses power keeps what it acknowledged with flush 1 alone', async () => {
+test('on a drive with a battery, a MariaDB that loses power keeps all that it wrote past the page cache', async () => {
   const outcomes = await strike(
     (machine) => machine.powerOff(),
     (machine) => machine.powerOn(),
   );
-  expectLoss(outcomes, { 0: 'some', 2: 'some', 1: 'none' });
+  expectLoss(outcomes, { 0: 'some', 2: 'some', 1: 'none', nosync: 'none' });
+});
+
+test('on a drive that loses its cache, it keeps what it acknowledged with flush 1 alone, and not with nosync', async () => {
+  const outcomes = await strike(
+    (machine) => machine.powerOff({ cache: { keptPercent: 0, seed: 0 } }),
+    (machine) => machine.powerOn(),
+  );
+  expectLoss(outcomes, { 0: 'some', 2: 'some', 1: 'none', nosync: 'some' });
 });

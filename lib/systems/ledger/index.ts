@@ -16,13 +16,19 @@ const PORT = 7_000;
 const READ_WITHIN_MS = 10_000;
 const STARTS_WITHIN_MS = 10_000;
 const BACK_OFF_MS = 50;
+/** In the words of images/ledger/ledger.c. */
+const FLUSH = { before: 'yes', never: 'no', direct: 'direct' } as const;
 
 const optionsSchema = z.strictObject({
   flush: z
-    .enum(['before', 'never'])
+    .enum(['before', 'never', 'direct'])
     .describe(
-      'before flushes what it acknowledges to the disk first; never leaves that to the kernel.',
+      'before flushes what it acknowledges to the disk first; never leaves that to the kernel; direct writes with O_DIRECT and never flushes.',
     ),
+  barriers: z
+    .boolean()
+    .exactOptional()
+    .describe('false mounts its ext4 with nobarrier: no flush reaches the drive.'),
   machines: z
     .int()
     .min(1)
@@ -38,12 +44,13 @@ export type LedgerOptions = z.output<typeof optionsSchema>;
  */
 export const ledger = recipe({ word: 'ledger', options: optionsSchema, make: ledgers });
 
-function ledgers({ flush, machines = 1 }: LedgerOptions): Topology {
+function ledgers({ flush, barriers = true, machines = 1 }: LedgerOptions): Topology {
   return {
     name: LEDGER,
-    settings: { flush, machines },
+    settings: { flush, machines, ...(barriers ? {} : { barriers }) },
     machines: Array.from({ length: machines }, (_, index) => ({
       name: `${LEDGER}-${index + 1}`,
+      ...(barriers ? {} : { barriers: 'off' }),
       services: [
         {
           name: LEDGER,
@@ -54,7 +61,7 @@ function ledgers({ flush, machines = 1 }: LedgerOptions): Topology {
           data: ['/var/lib/ledger'],
           arguments: () => [
             ...['--port', `${PORT}`, '--file', '/var/lib/ledger/elements'],
-            ...['--flush', flush === 'before' ? 'yes' : 'no'],
+            ...['--flush', FLUSH[flush]],
           ],
           memoryMiB: 16,
         },

@@ -1,0 +1,29 @@
+import { dockerDisk } from '../engine/docker-disk.ts';
+import { exec } from '../engine/exec.ts';
+import { helperRun } from '../engine/labels.ts';
+import { type RackOptions, startRack } from '../engine/rack.ts';
+import type { Ready } from '../engine/set-up.ts';
+import { removeRun } from '../engine/sweep.ts';
+import { elapsed, type Timing, timed } from './median.ts';
+
+const FLUSHES = 1_000;
+const write = ['dd', 'if=/dev/zero', 'of=/disk/flushed', 'bs=4K', `count=${FLUSHES}`, 'oflag=sync'];
+
+/** How long a write of 4 KiB and its flush take on a machine's disk: with a drive's cache (`faulty`), or without. */
+export async function flushTime(
+  { docker, images }: Ready,
+  disks: RackOptions['disks'],
+): Promise<Timing> {
+  const { run, labels } = helperRun('bench');
+  const common = { docker, image: images.get('machine') ?? '', labels };
+  await using made = new AsyncDisposableStack();
+  made.defer(() => removeRun(docker, run));
+  const rack = made.use(await startRack({ ...common, run, medium: 'memory', disks }));
+  const name = `blackstart-${run}-bench`;
+  await dockerDisk({ ...common, rack, machine: 'bench', name, folders: 0, barriers: 'on' });
+  const flushAll = async (): Promise<void> => {
+    const { exitCode, output } = await exec(docker, docker.getContainer(`${name}-keeper`), write);
+    if (exitCode !== 0) throw new Error(`${write.join(' ')}: ${output.trim()}`);
+  };
+  return timed(5, async () => (await elapsed(flushAll)) / FLUSHES);
+}
