@@ -35,6 +35,7 @@ export { diskError } from './faults/disk-error.ts';
 export { diskFull } from './faults/disk-full.ts';
 export { diskReadOnly } from './faults/disk-read-only.ts';
 export { diskSlow } from './faults/disk-slow.ts';
+export { diskStall } from './faults/disk-stall.ts';
 export { kill } from './faults/kill.ts';
 export { memorySqueeze } from './faults/memory-squeeze.ts';
 export { none } from './faults/none.ts';

@@ -3,6 +3,7 @@ import { messageOf } from '../core/errors.ts';
 import type { AnyFault, BoundFault, FaultContext } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import type { Cluster } from '../core/platform.ts';
+import { seededRandom } from '../core/random.ts';
 import { helperRun } from '../engine/labels.ts';
 import type { FaultTrial } from './fault-trials.ts';
 import { repeated, type Timing, timingOf } from './median.ts';

@@ -38,6 +38,7 @@ export const faultTrials: Readonly<Record<string, FaultTrial>> = {
   'disk-full': { settings: {}, repeats: 5 },
   'disk-read-only': { settings: {}, repeats: 5 },
   'disk-slow': { settings: { delayMs: 20, kibPerSecond: null }, repeats: 3 },
+  'disk-stall': { settings: {}, repeats: 3 },
   'disk-error': { settings: { error: 'write' }, repeats: 5 },
   'cpu-starve': { settings: { cpus: 0.1 }, repeats: 3 },
   'memory-squeeze': { settings: { memoryMiB: 32 }, repeats: 20 },

@@ -25,6 +25,9 @@ export interface CacheLoss {
 
 export const nothingCached: CacheLoss = { heldSectors: 0, lostSectors: 0 };
 
+/** The outcome of a trial that was not waited for to its end. */
+export const NO_ANSWER = 'no answer';
+
 /** What trying to use a file system came to. */
 export interface DiskTrial {
   /** `ok`, or the name of the error: ENOSPC, EROFS, EIO ... */
@@ -46,6 +49,6 @@ export interface MachineDisk {
   tryWrite(options?: { readonly kib?: number }): Promise<DiskTrial>;
   /** The same with so many writes one after another, and no flush: nothing waits for this host's disk. */
   tryWrites(options: { readonly kib: number; readonly writes: number }): Promise<DiskTrial>;
-  /** Reads a small file from the disk, past every cache. */
-  tryRead(): Promise<DiskTrial>;
+  /** Reads a small file from the disk, past every cache; it waits no longer than `withinMs`. */
+  tryRead(options?: { readonly withinMs: number }): Promise<DiskTrial>;
 }

@@ -1,6 +1,13 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../core/clock.ts';
-import type { CacheFate, CacheLoss, DiskDials, DiskTrial, MachineDisk } from '../core/disk.ts';
+import {
+  type CacheFate,
+  type CacheLoss,
+  type DiskDials,
+  type DiskTrial,
+  type MachineDisk,
+  NO_ANSWER,
+} from '../core/disk.ts';
 import { HarnessError } from '../core/errors.ts';
 import { inTime } from '../core/within.ts';
 import { exec } from './exec.ts';
@@ -185,6 +192,7 @@ const reasons: Readonly<Record<string, string>> = {
   'Read-only file system': 'EROFS',
   'Input/output error': 'EIO',
   'Structure needs cleaning': 'EUCLEAN',
+  [NO_ANSWER]: NO_ANSWER,
 };
 
 /** In words of errno(3), from what dd said; its own words where they are no known reason. */
@@ -217,6 +225,14 @@ function trials(inKeeper: InKeeper): Pick<MachineDisk, 'tryWrite' | 'tryWrites' 
     tryWrite: ({ kib = 4 } = {}) => write(`bs=${kib}K count=1 conv=fsync iflag=fullblock`),
     tryWrites: ({ kib, writes }) =>
       write(`bs=${kib / writes}K count=${writes} oflag=direct iflag=fullblock`),
-    tryRead: () => timed(`dd if=${READ} of=/dev/null bs=4K iflag=direct`),
+    tryRead: (options) => {
+      const read = `dd if=${READ} of=/dev/null bs=4K iflag=direct`;
+      return timed(options === undefined ? read : leftBehindAfter(options.withinMs, read));
+    },
   };
 }
+
+/** No signal ends a process that waits for a disk: it is left to end by itself, when the disk answers. */
+const leftBehindAfter = (ms: number, command: string): string =>
+  `{ read -rt ${ms / 1_000} code words < <(exec 2> /dev/null; words=$(${command} 2>&1); echo $? $words) ||
+     { code=1; words='${NO_ANSWER}'; }; echo "$words"; exit $code; }`;

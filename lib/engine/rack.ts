@@ -68,6 +68,9 @@ export const rackRights: Docker.HostConfig = {
   NetworkMode: 'none',
 };
 
+/** Nobody can remove a container that waits for a stalled disk: no dial outlives the harness. */
+const FREE_DISKS = 'for dials in /dials/*/dials; do echo clear > $dials; done';
+
 /** Starts the rack. Its container and loop devices are removed with all that is of the run. */
 export async function startRack(options: RackOptions): Promise<Rack> {
   const { docker, run, image, labels, medium, disks } = options;
@@ -83,7 +86,7 @@ export async function startRack(options: RackOptions): Promise<Rack> {
     },
   });
   await container.start();
-  const agent = await startAgent(docker, container);
+  const agent = await startAgent(docker, container, { finally: FREE_DISKS });
   await orderRack(agent, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
   const folder = medium === 'memory' ? '/rack-memory' : '/rack-disk';
   await orderRack(agent, ['rack', 'open', run, folder, String(RACK_MIB)]);

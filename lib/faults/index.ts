@@ -7,6 +7,7 @@ import { diskErrorFault } from './disk-error.ts';
 import { diskFullFault } from './disk-full.ts';
 import { diskReadOnlyFault } from './disk-read-only.ts';
 import { diskSlowFault } from './disk-slow.ts';
+import { diskStallFault } from './disk-stall.ts';
 import { killFault } from './kill.ts';
 import { memorySqueezeFault } from './memory-squeeze.ts';
 import { noneFault } from './none.ts';
@@ -36,6 +37,7 @@ export const faults: readonly AnyFault[] = [
   diskFullFault,
   diskReadOnlyFault,
   diskSlowFault,
+  diskStallFault,
   diskErrorFault,
   cpuStarveFault,
   memorySqueezeFault,

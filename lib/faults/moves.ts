@@ -2,6 +2,7 @@ import { seconds } from '../core/duration.ts';
 import type { Aim, Move } from '../core/promise.ts';
 import { all, role, rolling, service, type Target } from '../core/target.ts';
 import { degrade } from './degrade.ts';
+import { diskStall } from './disk-stall.ts';
 import { kill } from './kill.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
@@ -53,6 +54,8 @@ export const unplugging = moveOf('unplug', (lasts) => unplug({ lasts }));
 export const degrading = moveOf('degrade', (lasts) =>
   degrade({ lasts, delayMs: 50, jitterMs: 10, loss: 0.02 }),
 );
+export const losingPackets = moveOf('degrade', (lasts) => degrade({ lasts, loss: 0.05 }));
+export const stallingDisk = moveOf('disk-stall', (lasts) => diskStall({ lasts }));
 
 export const restarting = (aim: Aim): Move => ({
   kind: 'restart',

@@ -22,6 +22,7 @@ import { diskError } from '../faults/disk-error.ts';
 import { diskFull } from '../faults/disk-full.ts';
 import { diskReadOnly } from '../faults/disk-read-only.ts';
 import { diskSlow } from '../faults/disk-slow.ts';
+import { diskStall } from '../faults/disk-stall.ts';
 import { faults } from '../faults/index.ts';
 import { kill } from '../faults/kill.ts';
 import { memorySqueeze } from '../faults/memory-squeeze.ts';
@@ -281,6 +282,7 @@ const everyFault: readonly (readonly [string, FaultSpec, Target])[] = [
   ['clock-skew: drift', clockSkew({ ...ms, drift: 0.2 }), one()],
   ['disk-full', diskFull(ms), one()],
   ['disk-read-only', diskReadOnly(ms), one()],
+  ['disk-stall', diskStall(ms), one()],
   ['disk-slow: delay', diskSlow({ ...ms, delayMs: 20 }), one()],
   ['disk-slow: rate', diskSlow({ ...ms, kibPerSecond: 512 }), one()],
   ['disk-error', diskError(ms), one()],

@@ -1,4 +1,10 @@
-import { type DiskDials, type DiskTrial, type MachineDisk, workingDisk } from '../core/disk.ts';
+import {
+  type DiskDials,
+  type DiskTrial,
+  type MachineDisk,
+  NO_ANSWER,
+  workingDisk,
+} from '../core/disk.ts';
 
 const WRITE_MS = 0.5;
 
@@ -36,7 +42,10 @@ export function toyDisk(harms: 'done' | 'ignored'): ToyDisk {
     },
     tryWrite: ({ kib = 4 } = {}) => tryWrites({ kib, writes: 1 }),
     tryWrites,
-    tryRead: async () => trial(fails('read') ? 'EIO' : 'ok', 4),
+    tryRead: async ({ withinMs } = { withinMs: Number.POSITIVE_INFINITY }) =>
+      dials.delayMs > withinMs
+        ? { outcome: NO_ANSWER, tookMs: withinMs }
+        : trial(fails('read') ? 'EIO' : 'ok', 4),
     remount: () => {
       readOnly = false;
     },

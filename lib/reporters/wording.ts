@@ -47,6 +47,7 @@ const faults: Readonly<Record<string, FaultWords>> = {
   'disk-full': { noun: 'full disk', done: had('disk filled') },
   'disk-read-only': { noun: 'read-only disk', done: had('disk made read-only') },
   'disk-slow': { noun: 'slow disk', done: had('disk slowed down') },
+  'disk-stall': { noun: 'stalled disk', done: had('disk stall') },
   'disk-error': { noun: 'disk errors', done: had('disk fail') },
   'cpu-starve': { noun: 'starved processor', done: had('processors taken') },
   'memory-squeeze': { noun: 'squeezed memory', done: had('memory taken') },

@@ -8,6 +8,12 @@ const optionsSchema = loadOptions.extend({
     .int()
     .exactOptional()
     .describe('Every so-many-th operation receives; the others send.'),
+  kib: z
+    .int()
+    .min(1)
+    .max(1_024)
+    .exactOptional()
+    .describe('The size of a message; a few bytes if it is not given.'),
 });
 
 /**
@@ -20,12 +26,13 @@ const optionsSchema = loadOptions.extend({
  */
 export const queue = recipe({ word: 'queue', options: optionsSchema, make: messages });
 
-function messages({ receiveEvery = 3, ...options }: z.output<typeof optionsSchema>): Workload {
+function messages({ receiveEvery = 3, kib, ...options }: z.output<typeof optionsSchema>): Workload {
   const receives = (id: number) => id % receiveEvery === receiveEvery - 1;
   return load(
     {
       on: 'rabbitmq',
       vocabulary: 'queue',
+      ...(kib === undefined ? {} : { settings: { kib } }),
       operation: (id) => (receives(id) ? { f: 'receive', value: null } : { f: 'send', value: id }),
     },
     options,

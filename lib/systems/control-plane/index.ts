@@ -5,6 +5,7 @@ import { profileLayers } from '../../core/profile.ts';
 import { recipe } from '../../core/recipe.ts';
 import { after, beside, together } from '../../core/together.ts';
 import type { Topology } from '../../core/topology.ts';
+import { withRetries } from '../../core/with-retries.ts';
 import { ceph } from '../ceph/index.ts';
 import { edge } from '../edge/index.ts';
 import { virtualAddress } from '../edge/names.ts';
@@ -18,7 +19,6 @@ import { rabbitmq } from '../rabbitmq/index.ts';
 import { redisSentinel } from '../redis/index.ts';
 import { ground } from './ground.ts';
 import { type ControlPlaneOptions, optionsSchema } from './options.ts';
-import { withRetries } from './with-retries.ts';
 
 export type { ControlPlaneOptions };
 

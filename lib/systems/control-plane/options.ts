@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { folders } from '../../core/folder-schema.ts';
+import { retriesOptions } from '../../core/with-retries.ts';
 import { keyRotationOptions } from '../keystone/key-rotation.ts';
 
 export const optionsSchema = z.strictObject({
@@ -25,22 +26,7 @@ export const optionsSchema = z.strictObject({
     .describe(
       'With all services: how the servers of a compute host that is silent for 5 s come to run elsewhere.',
     ),
-  synRetries: z
-    .int()
-    .min(1)
-    .max(127)
-    .exactOptional()
-    .describe(
-      'net.ipv4.tcp_syn_retries of its machines: how often a connection is tried that nobody answers; 6 if it is not given.',
-    ),
-  tcpRetries2: z
-    .int()
-    .min(1)
-    .max(255)
-    .exactOptional()
-    .describe(
-      'net.ipv4.tcp_retries2 of its machines: how often data is sent again that nobody acknowledges; 15 if it is not given.',
-    ),
+  ...retriesOptions.shape,
   ...keyRotationOptions.shape,
   profile: z
     .string()

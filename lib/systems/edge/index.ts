@@ -7,6 +7,7 @@ import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { recipe } from '../../core/recipe.ts';
 import type { System } from '../../core/system.ts';
 import type { Topology } from '../../core/topology.ts';
+import { retriesOptions, withRetries } from '../../core/with-retries.ts';
 import { formEdge, stopEdge } from './form.ts';
 import { EDGE, FILES } from './names.ts';
 import { edgePlans } from './plan.ts';
@@ -33,6 +34,7 @@ const optionsSchema = z.strictObject({
     .describe('The virtual addresses, each with a VRRP instance; business alone if not given.'),
   config: folder.optional().describe('Folder with keepalived.conf, haproxy.cfg and nginx.conf.'),
   overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
+  ...retriesOptions.shape,
 });
 
 /** What no file can say. */
@@ -46,7 +48,12 @@ export type EdgeOptions = z.output<typeof optionsSchema> & Partial<Further>;
 const SERVERS_OF_FIXTURES = 3;
 
 /** A virtual address on one of the machines, HAProxy at it, and a stateless service behind. */
-export const edge = recipe({ word: 'edge', options: optionsSchema, make: edgeMachines });
+export const edge = recipe({
+  word: 'edge',
+  options: optionsSchema,
+  make: ({ synRetries, tcpRetries2, ...options }: EdgeOptions) =>
+    withRetries(edgeMachines(options), { tcp_syn_retries: synRetries, tcp_retries2: tcpRetries2 }),
+});
 
 function edgeMachines({
   machines = SERVERS_OF_FIXTURES,

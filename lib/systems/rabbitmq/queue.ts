@@ -41,13 +41,14 @@ export function rabbitmqQueue(durability: Durability): Vocabulary {
       }
       await declare(first, durability);
     },
-    open: (machines, { clock, lane, timeoutMs }) =>
+    open: (machines, { clock, lane, timeoutMs, settings }) =>
       openLane({
         clock,
         timeoutMs,
         machines: rotate(machines, lane),
         backOffMs: RECONNECT_DELAY_MS,
-        connect: openSession,
+        connect: (machine, withinMs) =>
+          openSession(machine, withinMs, Number(settings['kib'] ?? 0)),
       }),
     readAll: (machine) => {
       if (browsed.has(machine.name)) return drain(machine);

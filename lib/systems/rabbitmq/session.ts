@@ -11,20 +11,25 @@ import { QUEUE } from './port.ts';
 const BATCH = 10;
 
 /** A publisher and consumer on one connection: an operation that fails ends it, as in kombu. */
-export async function openSession(machine: Machine, withinMs: number): Promise<Session> {
+export async function openSession(machine: Machine, withinMs: number, kib = 0): Promise<Session> {
   const amqp = await connectAmqp(machine, withinMs);
   return {
     get broken() {
       return amqp.lost !== undefined;
     },
     destroy: amqp.destroy,
-    execute: (operation) => execute(amqp, machine, operation),
+    execute: (operation) => execute(amqp, machine, operation, kib),
   };
 }
 
-async function execute(amqp: Amqp, machine: Machine, { f, value }: Operation): Promise<Outcome> {
+async function execute(
+  amqp: Amqp,
+  machine: Machine,
+  { f, value }: Operation,
+  kib: number,
+): Promise<Outcome> {
   if (f === 'receive') return receive(amqp, machine);
-  return send(amqp, Number(value)).then(
+  return send(amqp, Number(value), kib).then(
     () => ({ type: 'ok', machine: machine.name }),
     (thrown: unknown) => ({ ...classify(reasonOf(thrown, amqp)), machine: machine.name }),
   );
@@ -35,14 +40,14 @@ const reasonOf = (thrown: unknown, { lost }: Amqp): unknown =>
   lost !== undefined && 'code' in lost ? lost : thrown;
 
 /** Persistent and mandatory: confirmed by every queue that took it, or returned if none did. */
-function send({ channel }: Amqp, value: number): Promise<void> {
+function send({ channel }: Amqp, value: number, kib: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const returned = () => reject(new Returned(`no queue took ${value}`));
     channel.once('return', returned);
     channel.publish(
       '',
       QUEUE,
-      Buffer.from(`${value}`),
+      Buffer.from(`${value}`.padEnd(kib * 1_024)),
       { persistent: true, mandatory: true },
       (error: unknown) => {
         channel.off('return', returned);

@@ -1,6 +1,27 @@
-import type { Topology } from '../../core/topology.ts';
+import { z } from 'zod';
+import type { Topology } from './topology.ts';
 
-export interface Retries {
+/** For how long the kernels of a topology try a peer that is silent. */
+export const retriesOptions = z.strictObject({
+  synRetries: z
+    .int()
+    .min(1)
+    .max(127)
+    .exactOptional()
+    .describe(
+      'net.ipv4.tcp_syn_retries of its machines: how often a connection is tried that nobody answers; 6 if it is not given.',
+    ),
+  tcpRetries2: z
+    .int()
+    .min(1)
+    .max(255)
+    .exactOptional()
+    .describe(
+      'net.ipv4.tcp_retries2 of its machines: how often data is sent again that nobody acknowledges; 15 if it is not given.',
+    ),
+});
+
+interface Retries {
   readonly tcp_syn_retries: number | undefined;
   readonly tcp_retries2: number | undefined;
 }

@@ -1,0 +1,53 @@
+import { z } from 'zod';
+import { allEnded } from '../core/all-ended.ts';
+import { NO_ANSWER, workingDisk } from '../core/disk.ts';
+import { duration } from '../core/duration-schema.ts';
+import { type FaultSpec, fault, UNTIL_HEALED_MS } from '../core/fault.ts';
+import { between } from '../core/instant.ts';
+import { recipe } from '../core/recipe.ts';
+import { proofOfTrial, proofOfWriting } from './disk-proofs.ts';
+import { startWhatIsDown } from './proofs.ts';
+
+/** Lets the disk of every machine of the target answer nothing for `lasts` ms. */
+export const diskStall = recipe({
+  word: 'disk-stall',
+  options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
+  make: ({ lasts }): FaultSpec => ({ kind: 'disk-stall', settings: {}, lastsMs: lasts }),
+});
+
+/** A working disk answers a hundred times sooner. The proof waits so long: no stall is shorter. */
+const ANSWERS_WITHIN_MS = 400;
+
+/** A controller that resets, or an array that fails over: every request waits, none fails, and in the end all are done. */
+export const diskStallFault = fault({
+  kind: 'disk-stall',
+  builder: diskStall,
+  befalls: 'machines',
+  needs: ['disks', 'faulty-disks'],
+  settings: z.strictObject({}),
+  inject: async ({ clock, machines }) => {
+    const readAll = () =>
+      allEnded(machines.map(({ disk }) => disk.tryRead({ withinMs: ANSWERS_WITHIN_MS })));
+    const before = await readAll();
+    const from = clock.now();
+    const stalled = { ...workingDisk, delayMs: UNTIL_HEALED_MS };
+    await allEnded(machines.map(({ disk }) => disk.turn(stalled)));
+    return {
+      ...between(from, clock.now()),
+      prove: async () => {
+        const now = await readAll();
+        const unknown = { outcome: 'not tried', tookMs: 0 };
+        return machines.map((machine, index) =>
+          proofOfTrial(machine, 'read', before[index] ?? unknown, now[index] ?? unknown, [
+            NO_ANSWER,
+          ]),
+        );
+      },
+      proveHealed: () => allEnded(machines.map(proofOfWriting)),
+    };
+  },
+  heal: async ({ machines, services }) => {
+    await allEnded(machines.map(({ disk }) => disk.turn(workingDisk)));
+    await startWhatIsDown(services);
+  },
+});
