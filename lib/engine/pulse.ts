@@ -46,15 +46,17 @@ export async function cpuShare(
   container: Docker.Container,
   { forMs }: { readonly forMs: number },
 ): Promise<number> {
-  // proc_pid_stat(5), fields 14 and 15: ticks in user and system mode, of a busy shell.
+  // Nanoseconds by sched-stats in the kernel's documentation; else ticks by proc_pid_stat(5), fields 14 and 15. While it
+  // measures, the shell starts no process: of a starved service that alone would take all the time.
   const script = [
-    'now() { read up rest < /proc/uptime; echo $up; }',
-    'ticks() { read stat < /proc/$$/stat; set -- $stat; shift 13; echo $(($1 + $2)); }',
-    'from=$(now); before=$(ticks)',
-    `end=$(date +%s%N); end=$((end + ${Math.round(forMs * 1e6)}))`,
-    'while [ "$(date +%s%N)" -lt "$end" ]; do i=0; while [ $i -lt 20000 ]; do i=$((i + 1)); done; done',
-    'after=$(ticks); to=$(now)',
-    'echo "share $before $after $from $to $(getconf CLK_TCK)"',
+    'if [ -r /proc/$$/schedstat ]; then per=1000000000; look() { read used rest < /proc/$$/schedstat; }',
+    'else per=$(getconf CLK_TCK); look() { read stat < /proc/$$/stat; set -- $stat; shift 13; used=$(($1 + $2)); }; fi',
+    `now() { read up rest < /proc/uptime; hundredths=\${up%.*}\${up#*.}; }`,
+    `now; look; from=$up; before=$used; end=$((hundredths + ${Math.round(forMs / 10)}))`,
+    'while [ $hundredths -lt $end ] || [ $used = $before ]; do',
+    '  i=0; while [ $i -lt 200 ]; do i=$((i + 1)); done; now; look',
+    'done',
+    'echo "share $before $used $from $up $per"',
   ].join('\n');
   const { output } = await inTime(
     monotonicClock,
@@ -78,6 +80,6 @@ export function shareOf(output: string): number {
       : (after - before) / perSecond / ((to ?? Number.NaN) - (from ?? Number.NaN));
   if (share > 0 && Number.isFinite(share)) return share;
   throw new HarnessError('CPU', `expected a share of processor time, found: ${output.trim()}`, {
-    hint: 'The image of the service needs sh, date and getconf.',
+    hint: 'The image of the service needs sh.',
   });
 }

@@ -28,6 +28,8 @@ export const cpuStarve = recipe({
 });
 
 const MEASURED_MS = 500;
+/** A kernel lets a process overdraw its limit by a tick, up to 4 ms: the busy loop must be allowed several. */
+const COMPUTES_MS = 25;
 /** A share that is this much larger than what is left is not starved. */
 const CLEARLY = 1.2;
 
@@ -45,7 +47,7 @@ export const cpuStarveFault = fault({
     return {
       ...between(from, clock.now()),
       prove: async () => {
-        const now = await sharesOf(services);
+        const now = await sharesOf(services, Math.max(MEASURED_MS, COMPUTES_MS / cpus));
         return services.map((service, index): Proof => {
           const [was = Number.NaN, is = Number.NaN] = [before[index], now[index]];
           return {
@@ -76,8 +78,11 @@ export const cpuStarveFault = fault({
 });
 
 /** One after another: side by side, each would take from the others. */
-async function sharesOf(services: readonly Service[]): Promise<readonly number[]> {
+async function sharesOf(
+  services: readonly Service[],
+  forMs = MEASURED_MS,
+): Promise<readonly number[]> {
   const shares: number[] = [];
-  for (const service of services) shares.push(await service.cpuShare({ forMs: MEASURED_MS }));
+  for (const service of services) shares.push(await service.cpuShare({ forMs }));
   return shares;
 }
