@@ -2,6 +2,7 @@ import { whyBeyondRuns } from '../../core/beyond-runs.ts';
 import type { FileKind } from '../../core/file-kind.ts';
 import { choice, ignored, refused } from '../../core/value-kind.ts';
 import { cibCaveats } from './caveats.ts';
+import { clashingVotes } from './clashing-votes.ts';
 import { missingResources } from './missing-resources.ts';
 import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
@@ -21,6 +22,7 @@ const corosync: FileKind = {
   telltale: /^\s*totem\s*\{/m,
   whenEmpty: 'Corosync does not start',
   settingsAreAll: true,
+  caveats: clashingVotes,
   // By its name alone it would be taken for a secret.
   inWords: ({ name, value }) =>
     name === 'token' && /^\d+$/.test(value) ? `${value} ms` : undefined,

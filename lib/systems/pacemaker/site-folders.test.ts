@@ -31,3 +31,13 @@ test('all that no node would read is told at once', () => {
   );
   expect(() => built({ 'ha.cf': 'deadtime 30' })).toThrow('found ha.cf');
 });
+
+test('so is what a node would read and refuse', () => {
+  const files = {
+    'cib.crm': `${three}order first Mandatory: gone ip\n`,
+    'corosync.conf': 'quorum {\ntwo_node: 1\ndevice {\nmodel: net\n}\n',
+  };
+  expect(() => built(files)).toThrow(
+    /not closed.*two_node beside a quorum device.*\(line 2\).*names gone.*\(line 5\)/,
+  );
+});

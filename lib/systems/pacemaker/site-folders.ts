@@ -5,6 +5,8 @@ import { UsageError } from '../../core/errors.ts';
 import type { Texts } from '../../core/found-setting.ts';
 import { type Layers, layeredFiles } from '../../core/layers.ts';
 import { shortList } from '../../core/short-list.ts';
+import { clashingVotes } from './clashing-votes.ts';
+import { missingResources } from './missing-resources.ts';
 import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
 import { COROSYNC_FILE, readCorosync } from './read-corosync.ts';
 
@@ -30,6 +32,7 @@ export function siteFolders(folder: string): readonly string[] {
   const problems = [
     ...meant.flatMap((path) => whyUnread(path, readBeside(join(folder, path)), texts)),
     ...badLines(texts),
+    ...refused(texts),
   ];
   if (problems.length > 0) refuse(folder, problems);
   if (folders.length === 0)
@@ -70,6 +73,11 @@ function badLines(texts: Texts): readonly string[] {
       )})`,
   );
 }
+
+const refused = (texts: Texts): readonly string[] =>
+  [...clashingVotes(readCorosync(texts).settings), ...missingResources(readCib(texts).settings)]
+    .filter(({ stops }) => stops)
+    .map(({ setting: { file, line }, words }) => `${file}: ${words} (line ${line})`);
 
 function refuse(folder: string, problems: readonly string[]): never {
   throw new UsageError(`pacemaker config ${folder}: ${problems.join('; ')}`, {

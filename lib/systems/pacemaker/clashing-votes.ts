@@ -1,0 +1,35 @@
+import type { Caveat } from '../../core/caveat.ts';
+import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { hasDevice, listedNodes } from './read-corosync.ts';
+
+const NOT_BESIDE_DEVICE = ['two_node', 'last_man_standing', 'auto_tie_breaker', 'allow_downscale'];
+
+/** Options of the quorum that exclude each other: votequorum_readconfig in exec/votequorum.c of Corosync. */
+export function clashingVotes(settings: readonly FoundSetting[]): readonly Caveat[] {
+  const quorum = settings.filter(({ section }) => section === 'quorum');
+  const on = (name: string): readonly FoundSetting[] =>
+    [lastOf(quorum, name) ?? []].flat().filter(({ value }) => Number(value) > 0);
+  const isOn = (name: string) => on(name).length > 0;
+  const stops =
+    (beside: string) =>
+    (setting: FoundSetting): Caveat => ({
+      setting,
+      words: `Corosync does not start with ${setting.name} beside ${beside}: take one of them out`,
+      stops: true,
+    });
+  const switchedOff =
+    (why: string) =>
+    (setting: FoundSetting): Caveat => ({
+      setting,
+      words: `Corosync switches ${setting.name} off ${why}`,
+    });
+  if (hasDevice(settings)) return NOT_BESIDE_DEVICE.flatMap(on).map(stops('a quorum device'));
+  if (!isOn('auto_tie_breaker')) return [];
+  if (isOn('two_node')) return on('two_node').map(switchedOff('beside auto_tie_breaker'));
+  const hasOwnVotes = settings.some(({ name, value }) => name === 'quorum_votes' && value !== '1');
+  if (hasOwnVotes || listedNodes(settings) % 2 === 0 || isOn('wait_for_all')) return [];
+  const odd = 'where an odd number of nodes has no wait_for_all';
+  return on('auto_tie_breaker').map(
+    isOn('last_man_standing') ? stops(`last_man_standing, ${odd}`) : switchedOff(odd),
+  );
+}
