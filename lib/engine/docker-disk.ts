@@ -232,7 +232,10 @@ function trials(inKeeper: InKeeper): Pick<MachineDisk, 'tryWrite' | 'tryWrites' 
   };
 }
 
-/** No signal ends a process that waits for a disk: it is left to end by itself, when the disk answers. */
+/**
+ * No signal ends a process that waits for a disk: it is left to end by itself, when the disk answers. It is a new
+ * shell, as a forked one would keep the output open, and the engine would wait for that.
+ */
 const leftBehindAfter = (ms: number, command: string): string =>
-  `{ read -rt ${ms / 1_000} code words < <(exec 2> /dev/null; words=$(${command} 2>&1); echo $? $words) ||
+  `{ read -rt ${ms / 1_000} code words < <(exec sh -c 'words=$(${command} 2>&1); echo $? $words' 2> /dev/null) ||
      { code=1; words='${NO_ANSWER}'; }; echo "$words"; exit $code; }`;

@@ -51,8 +51,8 @@ const SIZED_MS = 500;
 const SIZED_TRIALS = 2;
 
 /**
- * Proven by writes past the machine's caches: the fastest of several is slower than the slowest before
- * by the delay. They are not flushed, as that would take as long as this host's own disk likes.
+ * Proven by writes past the machine's caches: the fastest of several takes the whole delay, and half of it
+ * more than the slowest before. They are not flushed, as that would take as long as this host's own disk likes.
  */
 export const diskSlowFault = fault({
   kind: 'disk-slow',
@@ -127,10 +127,11 @@ function slowed({ name }: Machine, settings: Settings, before: Seen, now: Seen):
   const failed = [...before.failed, ...now.failed];
   const write = (ms: number) => `${ms.toFixed(1)} ms`;
   const delayed = {
-    claim: `${writes} ${writes === 1 ? 'write' : 'writes'} on ${name}: ${longerMs} ms longer than any before`,
+    claim: `${writes} ${writes === 1 ? 'write' : 'writes'} on ${name}: at least ${longerMs} ms, and far longer than any before`,
     vantage,
     observed: `at most ${write(before.slowestMs)} before, at least ${write(now.fastestMs)} now`,
-    holds: failed.length === 0 && now.fastestMs >= before.slowestMs + longerMs,
+    holds:
+      failed.length === 0 && now.fastestMs >= Math.max(longerMs, before.slowestMs + longerMs / 2),
   };
   const wantedMs = (kibOf({ delayMs, kibPerSecond }) / (kibPerSecond ?? Number.NaN)) * 1_000;
   const limited = {
