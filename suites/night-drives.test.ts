@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { ledgerHundredCuts, ledgerHundredCutsBattery } from './drives.ts';
+import { ledgerHundredCuts, ledgerHundredCutsBattery } from './night-drives.ts';
 import { passes, test } from './support/claims.ts';
 
 test('what was flushed survives a hundred power cuts', passes(ledgerHundredCuts), ({ history }) => {

@@ -8,7 +8,14 @@ import type { Turns } from './turns.ts';
 import { usualMs } from './usual-duration.ts';
 
 /** Suites whose clusters need the whole machine. */
-const ALONE = ['control-plane', 'compute-host', 'openstack', 'openstack-hosts', 'openstack-keys'];
+const ALONE = [
+  'control-plane',
+  'compute-host',
+  'openstack',
+  'openstack-hosts',
+  'openstack-keys',
+  'night-keystone',
+];
 /** Suites whose nodes take little processor time to start, unlike RabbitMQ's and Ceph's. */
 const LIGHT = /^(night-)?(drives|edge|etcd|galera|ledger|memcached|pacemaker(?!-broker)|redis)/;
 

@@ -1,0 +1,110 @@
+import {
+  afterRecovery,
+  at,
+  chaos,
+  diskError,
+  diskFull,
+  diskReadOnly,
+  fixtureFolder,
+  galera,
+  kill,
+  machine,
+  memorySqueeze,
+  noPhantoms,
+  nothingDiverged,
+  nothingLost,
+  ofBlow,
+  predictGaleraLoss,
+  predictGaleraSilence,
+  restart,
+  rto,
+  seconds,
+  set,
+  twoPrimaries,
+} from '../lib/index.ts';
+import {
+  eachForItsTime,
+  lossyLink,
+  slowDisk,
+  stall,
+  starved,
+  timing,
+  wrongClock,
+} from './support/half-ill.ts';
+
+const cluster = {
+  topology: galera({ nodes: 3 }),
+  workloads: [set({ ratePerSecond: 100 })],
+  timing,
+};
+const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
+const node = machine(2);
+
+const stalls = eachForItsTime([[stall(10), node]]);
+
+export const galeraStall = chaos('galera-stall', {
+  ...cluster,
+  ...stalls,
+  title: 'The disk of one Galera node stalls for 10 s',
+  expect: [...stalls.expect, ...soundData],
+});
+
+const ills = eachForItsTime(
+  [stall(1), lossyLink, wrongClock, starved, slowDisk].map((fault) => [fault, node]),
+);
+
+export const galeraHalfIll = chaos('galera-half-ill', {
+  ...cluster,
+  ...ills,
+  title:
+    'One Galera node has a short stall, a lossy link, a wrong clock, no processor, and a slow disk',
+  expect: [...ills.expect, ...soundData],
+});
+
+/** Ground truth: it answers keepalives, so nobody evicts it, and flow control stops all writers. It must be red. */
+export const galeraLongStall = chaos('galera-long-stall', {
+  ...cluster,
+  title: 'The disk of one Galera node stalls for 60 s',
+  schedule: [at(0, stall(60), node)],
+  expect: [rto.any.atMost(predictGaleraSilence().maxMs), ...soundData],
+});
+
+/** Ground truth: a node that can't apply a row is voted out as inconsistent, and waits for a restart. It must be red. */
+export const galeraDiskFull = chaos('galera-disk-full', {
+  ...cluster,
+  title: 'The disk of one Galera node is full for 10 s; 20 s later somebody restarts it',
+  schedule: [at(0, diskFull({ lasts: seconds(10) }), node), at(seconds(30), restart(), node)],
+  expect: [ofBlow(1, rto.redundancy.atMost(seconds(20))), ...soundData],
+});
+
+export const galeraDiskFails = chaos('galera-disk-fails', {
+  ...cluster,
+  title: 'The disk of one Galera node fails, and goes read-only; then the node runs out of memory',
+  schedule: [
+    diskError({ lasts: seconds(10) }),
+    diskReadOnly({ lasts: seconds(10) }),
+    memorySqueeze({ lasts: seconds(10), memoryMiB: 16 }),
+  ].map((fault) => afterRecovery(fault, node)),
+  expect: soundData,
+});
+
+const storm = {
+  workloads: [set({ ratePerSecond: 250, lanes: 500, readEvery: 0 })],
+  schedule: [at(0, kill({ downFor: seconds(25) }), machine(1))],
+  // Each client asks every 2 s, and finds out only then that it must connect again.
+  expect: [rto.all.atMost(predictGaleraLoss().maxMs + seconds(2)), nothingLost],
+  timing: { ...timing, steadyMs: seconds(3), stabilityMs: seconds(3) },
+};
+
+export const galeraStorm = chaos('galera-storm', {
+  ...storm,
+  title: 'A Galera node is killed under 500 clients',
+  topology: galera({ nodes: 3 }),
+});
+
+/** Ground truth: it must be red. */
+export const galeraStormRefused = chaos('galera-storm-refused', {
+  ...storm,
+  title: 'A Galera node is killed under 500 clients, and the other two take 200 each',
+  topology: galera({ nodes: 3, overlays: [fixtureFolder('variants/galera-few-connections')] }),
+});

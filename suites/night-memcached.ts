@@ -1,0 +1,24 @@
+import {
+  cache,
+  chaos,
+  machine,
+  memcached,
+  memorySqueeze,
+  noPhantoms,
+  seconds,
+} from '../lib/index.ts';
+import { eachForItsTime, lossyLink, starved, wrongClock } from './support/half-ill.ts';
+
+const ills = eachForItsTime(
+  [lossyLink, wrongClock, starved, memorySqueeze({ lasts: seconds(5), memoryMiB: 8 })].map(
+    (fault) => [fault, machine(1)],
+  ),
+);
+
+export const memcachedHalfIll = chaos('memcached-half-ill', {
+  ...ills,
+  title: 'One memcached has a lossy link, a wrong clock, no processor, and little memory',
+  topology: memcached(),
+  workloads: [cache({ keys: 25 })],
+  expect: [...ills.expect, noPhantoms],
+});

@@ -1,0 +1,11 @@
+import { redisDiskFails, redisHalfIll, redisLongStall } from './night-redis.ts';
+import { fails, passes, test } from './support/claims.ts';
+
+test('a stalled replica costs nothing, and no grey failure an element', passes(redisHalfIll));
+
+test(
+  'a primary whose disk stalls is slow, and is not replaced',
+  fails(redisLongStall, ['unavailability']),
+);
+
+test('a primary that can’t write is replaced like a dead one', passes(redisDiskFails));

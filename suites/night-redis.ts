@@ -1,0 +1,60 @@
+import {
+  afterRecovery,
+  at,
+  availability,
+  chaos,
+  diskFull,
+  diskReadOnly,
+  noPhantoms,
+  nothingDiverged,
+  nothingLost,
+  ofBlow,
+  predictRedisLoss,
+  redisSentinel,
+  role,
+  rto,
+  seconds,
+  service,
+  set,
+} from '../lib/index.ts';
+import { eachForItsTime, lossyLink, stall, starved, timing } from './support/half-ill.ts';
+
+const group = {
+  topology: redisSentinel({ rejoin: 'ask-sentinels' }),
+  workloads: [set({ on: 'redis' })],
+  timing,
+};
+const soundData = [nothingLost, noPhantoms, nothingDiverged];
+const primary = role('primary');
+
+const ills = eachForItsTime([
+  [stall(1), primary],
+  [stall(10), role('replica')],
+  [stall(10), primary],
+  [lossyLink, primary],
+  [starved, service('redis', role('replica'))],
+]);
+
+export const redisHalfIll = chaos('redis-half-ill', {
+  ...group,
+  ...ills,
+  title: 'Disks of a Redis group stall, the primary has a lossy link, and a replica no processor',
+  expect: [...ills.expect, ofBlow(2, rto.all.atMost(0)), ...soundData],
+});
+
+/** Ground truth: it blocks for 2 s at a time and answers sentinels in between, so that nobody replaces it. It must be red. */
+export const redisLongStall = chaos('redis-long-stall', {
+  ...group,
+  title: 'The disk of the primary stalls for 60 s',
+  schedule: [at(0, stall(60), primary)],
+  expect: [availability.atLeast(80), ...soundData],
+});
+
+export const redisDiskFails = chaos('redis-disk-fails', {
+  ...group,
+  title: 'The disk of the primary is full; that of the next one goes read-only',
+  schedule: [diskFull({ lasts: seconds(12) }), diskReadOnly({ lasts: seconds(12) })].map((fault) =>
+    afterRecovery(fault, primary),
+  ),
+  expect: [rto.all.atMost(predictRedisLoss().maxMs), nothingLost],
+});

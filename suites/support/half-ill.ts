@@ -1,0 +1,48 @@
+import {
+  afterRecovery,
+  clockSkew,
+  cpuStarve,
+  degrade,
+  diskSlow,
+  diskStall,
+  ofBlow,
+  type Report,
+  rto,
+  seconds,
+} from '../../lib/index.ts';
+
+/** What an outage may last beyond the harm itself: what has queued up is worked off, and clients connect again. */
+export const AFTERMATH_MS = seconds(4);
+
+export const timing = {
+  steadyMs: seconds(2),
+  stabilityMs: seconds(2),
+  recoverWithinMs: seconds(40),
+};
+
+export const stall = (lastsSeconds: number) => diskStall({ lasts: seconds(lastsSeconds) });
+export const slowDisk = diskSlow({ lasts: seconds(8), delayMs: 50 });
+/** A tenth of what a node takes under these loads, or less. */
+export const starved = cpuStarve({ lasts: seconds(14), cpus: 0.01 });
+export const lossyLink = degrade({ lasts: seconds(8), loss: 0.05 });
+export const wrongClock = clockSkew({ lasts: seconds(5), jumpMs: seconds(30) });
+
+type Fault = Parameters<typeof afterRecovery>[0];
+type Target = Parameters<typeof afterRecovery>[1];
+
+/** Blows on one cluster, each when it has recovered; none may cost more than it lasts. */
+export const eachForItsTime = (blows: readonly (readonly [Fault, Target])[]) => ({
+  schedule: blows.map(([fault, target]) => afterRecovery(fault, target)),
+  expect: blows.map(([{ lastsMs }], index) =>
+    ofBlow(index + 1, rto.all.atMost(lastsMs + AFTERMATH_MS)),
+  ),
+  timing,
+});
+
+/** What a measure found of a blow, counted from 1; NaN, which no bound holds for, where it has no value. */
+export function foundAfter({ measurements }: Report, name: string, blow: number): number {
+  const found = measurements
+    .find(({ measure }) => measure.name === name)
+    ?.findings.find(({ subject }) => subject.blow === blow - 1);
+  return found?.status === 'known' ? found.value : Number.NaN;
+}
