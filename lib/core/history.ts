@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { OperationRecord } from './operation-columns.ts';
+import { foretoldSchema, signSchema } from './recovery.ts';
 
 /** The version of the history format; a reader refuses a version it does not know. */
 export const HISTORY_VERSION = 1;
@@ -94,6 +95,10 @@ export const headerSchema = z.object({
     .describe(
       'By system the lines of its files, each after the name of its file; no comments, no secrets.',
     ),
+  foretold: z
+    .array(foretoldSchema)
+    .optional()
+    .describe('Recovery times that follow from those files, where a formula is known.'),
 });
 
 /** What a system told of its settings. */
@@ -282,6 +287,7 @@ const log = z.object({
   machine,
   service: z.string(),
   line: z.string(),
+  signs: z.array(signSchema).optional().describe('What it tells of a recovery, if anything.'),
 });
 
 const percentOfOne = z.number().nonnegative();

@@ -5,6 +5,7 @@ import type { Texts } from './found-setting.ts';
 import type { Costs } from './loss.ts';
 import type { Promised } from './promise.ts';
 import type { Recipe } from './recipe.ts';
+import type { Recovery } from './recovery.ts';
 import type { Topology } from './topology.ts';
 
 /**
@@ -30,6 +31,8 @@ export interface Product {
   readonly losses?: (texts: Texts) => readonly DurabilitySetting[];
   /** Gate and report: how long a loss costs its clients. */
   readonly costs?: Costs;
+  /** Report: which log lines end the phases of an outage, and which settings own them. */
+  readonly recovery?: Recovery;
   /** Search: what it survives. */
   readonly promise?: Promised;
   /** Search, of one without a promise: what its author must add, as a sentence. */

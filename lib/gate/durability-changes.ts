@@ -1,7 +1,7 @@
 import type { DurabilitySetting } from '../core/durability.ts';
 import { durabilityOf } from '../predictions/durability.ts';
+import type { FolderOf } from '../predictions/predict-blow.ts';
 import type { Arm } from './arms.ts';
-import type { FolderOf } from './predict-blow.ts';
 
 /** A setting that decides what is lost, and that the candidate changes. */
 export interface DurabilityChange {

@@ -1,6 +1,6 @@
 import type { Scenario } from '../core/scenario.ts';
+import type { FolderOf } from '../predictions/predict-blow.ts';
 import { aloneFor, type FittedBlow, LONGEST_MS } from './fitted-blow.ts';
-import type { FolderOf } from './predict-blow.ts';
 import { predictOrWhyNot } from './predicted-times.ts';
 
 /**

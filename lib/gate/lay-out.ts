@@ -1,12 +1,12 @@
 import { join, relative } from 'node:path';
 import { keepScenario } from '../harness/keep-scenario.ts';
+import type { FolderOf } from '../predictions/predict-blow.ts';
 import type { Arm, Arms } from './arms.ts';
 import { type DurabilityChange, isOfPartition } from './durability-changes.ts';
 import { fittedBlow } from './fitted-blow.ts';
 import { fittedCut } from './fitted-cut.ts';
 import { losesMore } from './known-harm.ts';
 import type { Margin } from './margin.ts';
-import type { FolderOf } from './predict-blow.ts';
 import { type Foretold, foretell } from './predicted-times.ts';
 import { writeArms } from './write-arms.ts';
 

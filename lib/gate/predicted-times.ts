@@ -1,7 +1,7 @@
 import { messageOf } from '../core/errors.ts';
 import type { Extent, Prediction } from '../core/prediction.ts';
+import { type FolderOf, predictBlow, type Unpredicted } from '../predictions/predict-blow.ts';
 import type { Arm, Arms } from './arms.ts';
-import { type FolderOf, predictBlow, type Unpredicted } from './predict-blow.ts';
 
 /** One workload after one blow. */
 export interface BlowOf {

@@ -3,6 +3,7 @@ import { systemsOf } from '../configuration/files.ts';
 import type { Layer } from '../configuration/layer.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { newRunId } from '../harness/run-id.ts';
+import type { FolderOf } from '../predictions/predict-blow.ts';
 import { type Arm, type Arms, armsOf } from './arms.ts';
 import { type Baseline, describeBaseline } from './baseline.ts';
 import { beyondRuns } from './beyond-runs.ts';
@@ -13,7 +14,6 @@ import { isLonger, mostTellingFirst } from './most-telling-first.ts';
 import { newCaveats } from './new-caveats.ts';
 import { outOfSightOf, unseenLosses, unseenStops } from './out-of-sight.ts';
 import type { GatePlan } from './plan.ts';
-import type { FolderOf } from './predict-blow.ts';
 import { unreadFiles } from './unread-files.ts';
 
 export interface PrepareGateOptions extends Omit<GatePlan, 'scenarios' | 'outOfSight' | 'hasSlip'> {

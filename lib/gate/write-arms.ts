@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { filesOf, systemsOf } from '../configuration/files.ts';
+import type { FolderOf } from '../predictions/predict-blow.ts';
 import type { Arm, Arms } from './arms.ts';
-import type { FolderOf } from './predict-blow.ts';
 
 /**
  * Writes every file of both arms below a folder, so that all runs have the same, whoever edits the

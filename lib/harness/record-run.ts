@@ -11,10 +11,12 @@ import { attachedPlatform } from '../engine/attached/attached-platform.ts';
 import { type DockerPlatformOptions, dockerPlatform } from '../engine/docker-platform.ts';
 import type { Environment } from '../engine/endpoint.ts';
 import { faults } from '../faults/index.ts';
+import { foretell } from '../predictions/foretell.ts';
 import { conduct } from '../run/conductor.ts';
 import { headerOf } from '../run/header.ts';
 import { createHistoryFile } from '../run/history-file.ts';
 import type { Act } from '../run/stage.ts';
+import { productNamed } from '../systems/index.ts';
 import { configurationOf } from './configuration.ts';
 import { journalFolder, openJournal } from './journal-file.ts';
 import { keepScenario, keptScenario } from './keep-scenario.ts';
@@ -89,6 +91,7 @@ export async function recordRun(
       ...versions,
       ...imagesOf(attached),
     },
+    foretold: foretell(scenario),
     replay: replay?.(folder),
     startedAt: now.getTime(),
   });
@@ -108,6 +111,7 @@ export async function recordRun(
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
     act: attend?.({ run, folder, lacking }),
     askSettings: settings.ask,
+    ways: scenario.topology.systems.flatMap(({ name }) => productNamed(name)?.recovery?.ways ?? []),
   }).catch((error: unknown) => {
     // Whatever failed is recorded, and told by the report. Wrong usage is not a run at all.
     if (!(error instanceof UsageError)) return;

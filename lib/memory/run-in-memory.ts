@@ -4,6 +4,7 @@ import { historyOf } from '../core/event-log.ts';
 import type { Expectation, History, HistoryEvent } from '../core/history.ts';
 import type { Journal } from '../core/journal.ts';
 import { silent } from '../core/progress.ts';
+import type { RecoveryWay } from '../core/recovery.ts';
 import type { Scenario, Timing } from '../core/scenario.ts';
 import { at, type Blow } from '../core/schedule.ts';
 import type { System } from '../core/system.ts';
@@ -36,6 +37,7 @@ export interface MemoryRunOptions {
   readonly journal?: Journal;
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
+  readonly ways?: readonly RecoveryWay[];
 }
 
 const electionBound = seconds(2);
@@ -58,6 +60,7 @@ export async function runInMemory({
   journal,
   askSettings,
   fencing,
+  ways,
 }: MemoryRunOptions = {}): Promise<{ readonly history: History; readonly verdict: Verdict }> {
   const clock = virtualClock();
   const cluster = new ToyCluster(['toy-1', 'toy-2', 'toy-3'], clock, { ...soundDials, ...dials });
@@ -79,7 +82,7 @@ export async function runInMemory({
   const recorder = { record: (event: HistoryEvent) => events.push(event) };
   await clock.run(() =>
     conduct(scenario, {
-      ...{ run: 'memory', seed, platform, faults, recorder, askSettings },
+      ...{ run: 'memory', seed, platform, faults, recorder, askSettings, ways },
       progress: silent,
     }),
   );

@@ -5,6 +5,8 @@ import type { Outcome } from '../core/system.ts';
 export interface Dials {
   /** From the death of the primary until another one serves. */
   readonly electionMs: number;
+  /** What the next primary logs, each line so many ms after that death. */
+  readonly logs: Readonly<Record<string, number>>;
   /** `late` acknowledges before it replicates: what is under way dies with the primary. */
   readonly replication: 'first' | 'late';
   /** `never`: nobody takes over, and the old primary does not either. */
@@ -32,6 +34,7 @@ export interface Dials {
 
 export const soundDials: Dials = {
   electionMs: 1_000,
+  logs: {},
   replication: 'first',
   recovery: 'elects',
   primaries: 'one',
@@ -66,6 +69,7 @@ export class ToyCluster {
   readonly nodes: readonly ToyNode[];
   readonly #clock: Clock;
   readonly dials: Dials;
+  onLog: (node: ToyNode, line: string) => void = () => undefined;
   #lastPid = 100;
   #everLed = false;
   #formedAt = 0;
@@ -177,6 +181,10 @@ export class ToyCluster {
   }
 
   async #elect(): Promise<void> {
+    const [next] = this.running;
+    for (const [line, ms] of Object.entries(this.dials.logs)) {
+      if (next !== undefined) this.#clock.alarm(ms, () => this.onLog(next, line));
+    }
     await this.#clock.sleep(this.dials.electionMs);
     const [first, second] = this.running;
     if (first === undefined || this.primary !== undefined) return;

@@ -29,11 +29,14 @@ export function toyPlatform({ cluster, clock, journal = noJournal }: ToyPlatform
       processors: null,
     }),
     ailment: async () => undefined,
-    provision: async () => ({
-      machines,
-      clients: air.vantageOf(CLIENTS),
-      journal,
-      [Symbol.asyncDispose]: async () => undefined,
-    }),
+    provision: async (_, { onLog }) => {
+      cluster.onLog = ({ name }, line) => onLog({ machine: name, service: 'toyd', line });
+      return {
+        machines,
+        clients: air.vantageOf(CLIENTS),
+        journal,
+        [Symbol.asyncDispose]: async () => undefined,
+      };
+    },
   };
 }

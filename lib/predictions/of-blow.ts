@@ -24,7 +24,7 @@ export interface BlowPrediction {
 }
 
 /** Where a system's files lie. */
-type LayersOf = (system: string) => Layers;
+export type LayersOf = (system: string) => Layers;
 
 /**
  * What each system's configuration says of a blow that takes one machine at a time, or one service; of several at
@@ -161,7 +161,7 @@ function inTime(
 }
 
 /** The folders of a system's files, each on top of the one before. */
-function ownLayers({ machines }: Topology, system: string): readonly string[] {
+export function ownLayers({ machines }: Topology, system: string): readonly string[] {
   const services = machines.flatMap((machine) => machine.services);
   const config = services.find((one) => one.system === system && one.config !== undefined)?.config;
   if (config === undefined) throw new RangeError(`${system} has no files`);

@@ -11,6 +11,7 @@ import { lastRestart } from './last-restart.ts';
 import { logsAround } from './logs-around.ts';
 import { otherSettings } from './other-settings.ts';
 import { formatTime } from './time.ts';
+import { whySoLong } from './why-so-long.ts';
 
 const colours = {
   pass: 'green',
@@ -55,6 +56,7 @@ export function consoleReport(report: Report, { colour }: ConsoleOptions): strin
   return [
     `${shortLine(header.title)}  (${header.scenario}, seed ${header.seed})`,
     ...judged,
+    ...(wasJudged ? whySoLong(report) : []),
     `${mark(verdict.kind)}: ${verdict.because}`,
     ...doubts.map((doubt) => `  in doubt: ${doubt}`),
     ...firstOf('settings', otherSettings(history)),

@@ -1,8 +1,12 @@
+import type { History } from '../core/history.ts';
 import type { Finding } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { exitCodes } from '../core/verdict.ts';
+import { outagePhases, type SplitOutage } from '../measures/outage-phases.ts';
 import { type BlowFacts, blowsOf } from './blows.ts';
 import { settingsTold } from './other-settings.ts';
+import { phaseProof } from './phase-proof.ts';
+import { overrun } from './phases.ts';
 import { RESULTS_VERSION, type Results } from './results-schema.ts';
 import { sentenceOf } from './sentence.ts';
 
@@ -11,6 +15,7 @@ export function jsonReport(report: Report): Results {
   const { history, measurements, verdict } = report;
   const { header, events } = history;
   const settings = settingsTold(history);
+  const outages = outagePhases(report).map((outage) => outageValue(outage, history));
   return {
     format: 'blackstart-results',
     version: RESULTS_VERSION,
@@ -48,6 +53,7 @@ export function jsonReport(report: Report): Results {
       })),
     ),
     blows: blowsOf(history).map(blowValue),
+    ...(outages.length === 0 ? {} : { outages }),
     ...(settings.length === 0 ? {} : { settings: [...settings] }),
     replay: header.replay,
     versions: header.versions,
@@ -85,5 +91,24 @@ function blowValue({ index, step, from, to, ...facts }: BlowFacts): Results['blo
     ...(from === undefined ? {} : { fromMs: from }),
     ...(to === undefined ? {} : { toMs: to }),
     proven: areProven,
+  };
+}
+
+function outageValue(
+  outage: SplitOutage,
+  history: History,
+): NonNullable<Results['outages']>[number] {
+  const { subject, outageMs, way, foretold } = outage;
+  const late = overrun(outage);
+  const phases = outage.phases.map((one) => {
+    if (one.status === 'not seen') return one;
+    const { evidence: _, ...seen } = one;
+    return { ...seen, proof: phaseProof(history, one) };
+  });
+  return {
+    ...{ subject, outageMs, phases },
+    ...(way === undefined ? {} : { way }),
+    ...(foretold === undefined ? {} : { foretold }),
+    ...(late === undefined ? {} : { overrun: late }),
   };
 }

@@ -2,7 +2,9 @@ import { create } from 'xmlbuilder2';
 import type { Finding, Measure } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict.ts';
+import { outagePhases } from '../measures/outage-phases.ts';
 import { formatFinding, formatSubject } from './format.ts';
+import { overrun, phaseWords } from './phases.ts';
 import { sentenceOf } from './sentence.ts';
 
 /** What went wrong with a test case; `error` is JUnit's word for: it could not be judged. */
@@ -83,10 +85,18 @@ function runProperties({ history: { header }, verdict }: Report): Properties {
 }
 
 /** All that was measured, as people read it: what is unknown says so, in place of a number. */
-const costs = ({ measurements }: Report): Properties =>
-  measurements.flatMap(({ measure, findings }) =>
+const costs = (report: Report): Properties => [
+  ...report.measurements.flatMap(({ measure, findings }) =>
     findings.map((finding) => [nameOf(measure, finding), formatFinding(measure, finding)] as const),
-  );
+  ),
+  ...outagePhases(report).map(
+    (outage) =>
+      [
+        `phases ${formatSubject(outage.subject)}`,
+        [phaseWords(outage), overrun(outage) ?? []].flat().join('; '),
+      ] as const,
+  ),
+];
 
 /** `rto.all set, blow 1`. */
 const nameOf = ({ name }: Measure, { subject }: Finding): string =>

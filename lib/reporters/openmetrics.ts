@@ -2,6 +2,7 @@ import type { Report } from '../core/report.ts';
 import { exitCodes } from '../core/verdict.ts';
 import { type MetricFamily, metricsText, type Sample } from './metric-families.ts';
 import { type Quantity, type Reading, readingsOf } from './metric-readings.ts';
+import { phaseMetrics } from './phase-metrics.ts';
 
 const quantities: readonly Quantity[] = [
   {
@@ -47,6 +48,7 @@ export function openMetricsReport(report: Report): string {
   return metricsText([
     ...verdictFamilies(report),
     ...found.flatMap(({ quantity, readings }) => familiesOf(quantity, readings)),
+    phaseMetrics(report),
     {
       name: 'blackstart_without_value',
       help: '1 for what has no value: status is unknown, censored (it lasted longer than was recorded) or doubtful.',

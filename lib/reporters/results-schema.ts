@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { effectiveSchema } from '../core/history.ts';
+import { foretoldSchema, OUTAGE_PHASES } from '../core/recovery.ts';
 
 /** The version of results.json; a field that goes, or changes its meaning, changes it. */
 export const RESULTS_VERSION = 1;
@@ -87,6 +88,34 @@ const blow = z.object({
   proven: z.boolean().describe('Whether harm and removal were both seen from somewhere else.'),
 });
 
+const phase = z.enum(OUTAGE_PHASES).describe('Which phase of the outage.');
+
+const outage = z.object({
+  subject: subject.describe('Its blow and workload.'),
+  outageMs: z.number().describe('Its rto.all: the sum of the phases that were seen.'),
+  way: z.string().optional().describe('The recovery that clients waited for, if one was seen.'),
+  phases: z
+    .array(
+      z.discriminatedUnion('status', [
+        z.object({
+          phase,
+          status: z.literal('seen').describe('A log line or an answer proves its end.'),
+          ms: z.number().describe('Since the end of the last phase that was seen, or the blow.'),
+          endsAtMs: z.number().describe('Since the blow.'),
+          resolutionMs: z.number().describe('Its end is right to within this much.'),
+          proof: z.string().describe('That line or answer.'),
+        }),
+        z.object({
+          phase,
+          status: z.literal('not seen').describe('Its time is part of the next one that was seen.'),
+        }),
+      ]),
+    )
+    .describe('All five, in their order.'),
+  foretold: foretoldSchema.optional().describe('What its files let expect, if that is known.'),
+  overrun: z.string().optional().describe('Where it took longer than those allow, in a sentence.'),
+});
+
 const workload = z.object({
   name: z.string().describe('Name of the workload, as subjects have it.'),
   system: z.string().describe('The system that it asks.'),
@@ -140,6 +169,10 @@ export const resultsSchema = z
       )
       .describe('All that was measured, whether or not anything was expected of it.'),
     blows: z.array(blow).describe('The blows of the schedule, fallen or not.'),
+    outages: z
+      .array(outage)
+      .optional()
+      .describe('Every outage that ended, in phases; absent where there was none.'),
     settings: z
       .array(effectiveSchema)
       .optional()

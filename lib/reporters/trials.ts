@@ -8,6 +8,7 @@ import { boundInWords } from '../statistics/bound-in-words.ts';
 import { inWords } from '../statistics/in-words.ts';
 import { summarizeTrials } from '../statistics/summarize-trials.ts';
 import { formatSubject } from './format.ts';
+import { phaseMedians } from './phase-medians.ts';
 import { trialOf } from './trial-of.ts';
 
 /**
@@ -32,6 +33,7 @@ export function trialsReport(reports: readonly Report[]): string {
   return [
     `${title}  (${scenario}, ${reports.length} trials: ${counts.join(', ')})`,
     table.toString(),
+    ...phaseMedians(reports),
   ].join('\n');
 }
 

@@ -3,9 +3,10 @@ import type { Capability } from '../core/capability.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import type { AnyFault } from '../core/fault.ts';
 import type { EffectiveSettings, EventOf, Phase, Recorder } from '../core/history.ts';
-import type { Platform } from '../core/platform.ts';
+import type { LogLine, Platform } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import { seededRandom } from '../core/random.ts';
+import { type RecoveryWay, signsIn } from '../core/recovery.ts';
 import { defaultTiming, type Scenario } from '../core/scenario.ts';
 import { startTimeline, type Timeline } from '../core/timeline.ts';
 import { UndoStack } from '../core/undo.ts';
@@ -38,6 +39,8 @@ export interface ConductOptions {
   readonly idle?: readonly Workload[] | undefined;
   /** Asks what settings are in effect, once all have formed and nothing is asked of them yet. Never rejects. */
   readonly askSettings?: AskSettings | undefined;
+  /** How the products of the topology recover: log lines that show it are marked. */
+  readonly ways?: readonly RecoveryWay[] | undefined;
 }
 
 export type AskSettings = (
@@ -83,6 +86,7 @@ async function sixPhases(
     needs,
     idle = [],
     askSettings = async () => [],
+    ways = [],
   }: ConductOptions,
 ): Promise<void> {
   const { clock } = platform;
@@ -98,8 +102,10 @@ async function sixPhases(
   const checked = checkSchedule(scenario, faults);
   enter('form', `forming ${topology.name}`);
   await using cleanUp = new AsyncDisposableStack();
-  const onLog = (line: { machine: string; service: string; line: string }) =>
-    recorder.record({ t: timeline.now(), type: 'log', ...line });
+  const onLog = (log: LogLine): void => {
+    const signs = signsIn(log.line, ways);
+    recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
+  };
   const cluster = cleanUp.use(
     await platform.provision(topology, {
       ...{ run, progress, signal, onLog },

@@ -16,6 +16,7 @@ export interface HeaderOptions {
   readonly versions: Readonly<Record<string, string>>;
   /** By system the lines of its configuration files. */
   readonly configuration?: Header['configuration'];
+  readonly foretold?: Header['foretold'];
   /** The folder that the scenario was taken from, if not from our own suites. */
   readonly suites?: string | undefined;
   /** Folders of configuration files by system, on top of those that the scenario names. */
@@ -29,7 +30,7 @@ export interface HeaderOptions {
 /** The first line of a history: what was asked for, in words that a reader needs no code for. */
 export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
   const { run, seed, startedAt, versions, suites, config = {}, profile } = options;
-  const { configuration } = options;
+  const { configuration, foretold = [] } = options;
   const { name, title, topology, workloads, schedule, expect, timing, file } = scenario;
   return {
     type: 'header',
@@ -62,6 +63,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
       ].join(' '),
     versions: { ...versions },
     ...(configuration === undefined ? {} : { configuration }),
+    ...(foretold.length === 0 ? {} : { foretold }),
   };
 }
 

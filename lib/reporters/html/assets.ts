@@ -28,6 +28,7 @@ const styleFiles = [
   'summary',
   'tables',
   'services',
+  'phases',
   'timeline',
   'legend',
   'blows',

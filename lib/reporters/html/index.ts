@@ -8,6 +8,7 @@ import { evidence } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
 import { expectations } from './judgements.ts';
 import { html, jsonMarkup } from './markup.ts';
+import { phasesSection } from './phases-section.ts';
 import { servicesSection } from './services-section.ts';
 import { summary } from './summary.ts';
 import { timelineData } from './timeline-data.ts';
@@ -22,7 +23,7 @@ export function htmlReport(report: Report): string {
     ...readAssets(),
     title: `${symbols[kind]} ${kind}: ${header.title} (seed ${header.seed})`,
     body: html`${summary(report)}
-${servicesSection(report)}${deafSection(report)}
+${servicesSection(report)}${phasesSection(report)}${deafSection(report)}
 ${evidence(report)}
 ${timelineSection(data)}
 ${expectations(report)}

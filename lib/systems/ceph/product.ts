@@ -9,6 +9,7 @@ import { ceph } from './index.ts';
 import { cephLosses } from './losses.ts';
 import { CEPH } from './port.ts';
 import { cephPromise } from './promise.ts';
+import { cephRecovery } from './recovery.ts';
 
 export const cephProduct: Product = {
   name: CEPH,
@@ -17,6 +18,7 @@ export const cephProduct: Product = {
   effective: cephEffective,
   losses: cephLosses,
   costs: cephCosts,
+  recovery: cephRecovery,
   promise: cephPromise,
   processor: { underLoadPercent: 58 },
   plainStart: {

@@ -5,6 +5,7 @@ import { edgeFiles } from './files.ts';
 import { edge } from './index.ts';
 import { EDGE } from './names.ts';
 import { edgePromise } from './promise.ts';
+import { edgeRecovery } from './recovery.ts';
 
 export const edgeProduct: Product = {
   name: EDGE,
@@ -13,6 +14,7 @@ export const edgeProduct: Product = {
   unknownSetting: /unknown (?:keyword|directive) ["']([^"']+)/,
   effective: edgeEffective,
   costs: edgeCosts,
+  recovery: edgeRecovery,
   promise: edgePromise,
   plainStart: {
     what: 'three edges',

@@ -7,6 +7,7 @@ import { galera } from './index.ts';
 import { galeraLosses } from './losses.ts';
 import { GALERA } from './port.ts';
 import { galeraPromise } from './promise.ts';
+import { galeraRecovery } from './recovery.ts';
 import { UNKNOWN_SETTING } from './variables-alone.ts';
 
 export const galeraProduct: Product = {
@@ -17,6 +18,7 @@ export const galeraProduct: Product = {
   effective: galeraEffective,
   losses: galeraLosses,
   costs: galeraCosts,
+  recovery: galeraRecovery,
   promise: galeraPromise,
   plainStart: {
     what: 'three Galera nodes',

@@ -3,11 +3,13 @@ import { keystoneCosts } from './costs.ts';
 import { keystoneFiles } from './files.ts';
 import { keystone } from './index.ts';
 import { KEYSTONE } from './names.ts';
+import { keystoneRecovery } from './recovery.ts';
 
 export const keystoneProduct: Product = {
   name: KEYSTONE,
   topology: keystone,
   files: keystoneFiles,
   costs: keystoneCosts,
+  recovery: keystoneRecovery,
   standsIn: 'control-plane',
 };

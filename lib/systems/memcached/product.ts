@@ -4,11 +4,13 @@ import { memcachedFiles } from './files.ts';
 import { memcached } from './index.ts';
 import { MEMCACHED } from './port.ts';
 import { memcachedPromise } from './promise.ts';
+import { memcachedRecovery } from './recovery.ts';
 
 export const memcachedProduct: Product = {
   name: MEMCACHED,
   topology: memcached,
   files: memcachedFiles,
   effective: memcachedEffective,
+  recovery: memcachedRecovery,
   promise: memcachedPromise,
 };

@@ -6,6 +6,7 @@ import { pacemaker } from './index.ts';
 import { pacemakerLosses } from './losses.ts';
 import { PACEMAKER } from './names.ts';
 import { pacemakerPromise } from './promise.ts';
+import { pacemakerRecovery } from './recovery.ts';
 import { fitsSite } from './site.ts';
 
 export const pacemakerProduct: Product = {
@@ -15,6 +16,7 @@ export const pacemakerProduct: Product = {
   fits: fitsSite,
   losses: pacemakerLosses,
   costs: pacemakerCosts,
+  recovery: pacemakerRecovery,
   promise: pacemakerPromise,
   plainStart: {
     what: 'Pacemaker',

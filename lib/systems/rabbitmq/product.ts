@@ -8,6 +8,7 @@ import { rabbitmq } from './index.ts';
 import { rabbitmqLosses } from './losses.ts';
 import { RABBITMQ } from './port.ts';
 import { rabbitmqPromise } from './promise.ts';
+import { rabbitmqRecovery } from './recovery.ts';
 
 export const rabbitmqProduct: Product = {
   name: RABBITMQ,
@@ -17,6 +18,7 @@ export const rabbitmqProduct: Product = {
   effective: rabbitmqEffective,
   losses: rabbitmqLosses,
   costs: rabbitmqCosts,
+  recovery: rabbitmqRecovery,
   promise: rabbitmqPromise,
   processor: { underLoadPercent: 56 },
   plainStart: {

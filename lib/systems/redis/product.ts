@@ -8,6 +8,7 @@ import { UNKNOWN_SETTING } from './known-names.ts';
 import { redisLosses } from './losses.ts';
 import { REDIS } from './port.ts';
 import { redisPromise } from './promise.ts';
+import { redisRecovery } from './recovery.ts';
 
 export const redisProduct: Product = {
   name: REDIS,
@@ -17,6 +18,7 @@ export const redisProduct: Product = {
   effective: redisEffective,
   losses: redisLosses,
   costs: redisCosts,
+  recovery: redisRecovery,
   promise: redisPromise,
   plainStart: {
     what: 'Redis with Sentinel',

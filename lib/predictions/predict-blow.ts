@@ -2,11 +2,16 @@ import { foundOutMs, type Prediction } from '../core/prediction.ts';
 import type { Scenario } from '../core/scenario.ts';
 import type { Blow } from '../core/schedule.ts';
 import type { Workload } from '../core/workload.ts';
-import { predictionsOf } from '../predictions/of-blow.ts';
 import { productNamed } from '../systems/index.ts';
+import { type LayersOf, predictionsOf } from './of-blow.ts';
 
 /** Where the configuration files of a system lie. */
 export type FolderOf = (system: string) => string;
+
+/** With the system whose files it follows from: that of the workload, or the one in front of it. */
+export interface OwnedPrediction extends Prediction {
+  readonly system: string;
+}
 
 /** No time: a formula could not read a file, or the blow is over first. */
 export interface Unpredicted {
@@ -29,19 +34,19 @@ export function predictBlow(
     readonly workload: Workload;
     readonly scenario: Scenario;
   },
-  folderOf: FolderOf,
-): Prediction | Unpredicted | undefined {
+  layersOf: LayersOf,
+): OwnedPrediction | Unpredicted | undefined {
   // What one of several steps costs is not told apart.
   if (blow.target.order.order !== 'together') return undefined;
   const costs = productNamed(system)?.costs;
   if (costs?.exempts?.(settings ?? {}) === true) return undefined;
-  const found = predictionsOf(blow, topology, folderOf, system);
+  const found = predictionsOf(blow, topology, layersOf, system);
   const of = (name: string): Foretold | undefined => {
     const one = found.find(({ system, about }) => system === name && about === 'service');
     if (one === undefined) return undefined;
     const { uncut, sure, outlasts } = one;
     return {
-      time: sure ? uncut : { ...uncut, minMs: 0 },
+      time: { ...uncut, minMs: sure ? uncut.minMs : 0, system: name },
       isOverFirst: !outlasts && uncut.ends !== 'by hand' && blow.fault.lastsMs < foundOutMs(uncut),
       outlasts,
     };
@@ -55,7 +60,7 @@ export function predictBlow(
 const HEALED_FIRST = 'nobody notices before it is over';
 
 interface Foretold {
-  readonly time: Prediction;
+  readonly time: OwnedPrediction;
   readonly isOverFirst: boolean;
   readonly outlasts: boolean;
 }

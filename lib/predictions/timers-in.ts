@@ -1,0 +1,26 @@
+import type { FoundSetting, Texts } from '../core/found-setting.ts';
+import type { Timer } from '../core/recovery.ts';
+import { productNamed } from '../systems/index.ts';
+
+/** A timer of a product, and where its files set it. */
+export interface SetTimer {
+  readonly timer: Timer;
+  readonly setting: FoundSetting;
+}
+
+/** The timers that a system's files set: in each section the line that counts. */
+export function timersIn(system: string, texts: Texts): readonly SetTimer[] {
+  const { files = [], recovery } = productNamed(system) ?? {};
+  return files.flatMap(({ program, read }) => {
+    const timers = recovery?.timers.filter((timer) => timer.program === program) ?? [];
+    const { settings } = timers.length === 0 ? { settings: [] } : read(texts);
+    return timers.flatMap((timer) => {
+      const said = settings.filter(
+        ({ name, section }) => name === timer.name && (timer.section?.test(section) ?? true),
+      );
+      const last = new Map(said.map((setting) => [setting.section, setting]));
+      const once = new Map([...last.values()].map((one) => [`${one.file} ${one.line}`, one]));
+      return [...once.values()].map((setting) => ({ timer, setting }));
+    });
+  });
+}

@@ -1,0 +1,69 @@
+import { formatMs } from '../../core/duration.ts';
+import { formatSubject } from '../../core/format-subject.ts';
+import type { History } from '../../core/history.ts';
+import { OUTAGE_PHASES } from '../../core/recovery.ts';
+import type { Report } from '../../core/report.ts';
+import type { SplitOutage, SplitPhase } from '../../measures/outage-phases.ts';
+import { phaseProof } from '../phase-proof.ts';
+import {
+  explainedOutages,
+  isOfAnotherWay,
+  mostly,
+  overrun,
+  ownerWords,
+  partsOf,
+  rangeWords,
+  seenPhases,
+  spanName,
+} from '../phases.ts';
+import { type Html, html } from './markup.ts';
+
+/** A piece of a bar has room for its name from this share of the longest outage on. */
+const NAMED_FROM = 0.09;
+
+/** Each outage as a bar of its phases, with what proves them and what the files foretold. */
+export function phasesSection(report: Report): Html | undefined {
+  const outages = explainedOutages(report);
+  if (outages.length === 0) return undefined;
+  const endMs = Math.max(...outages.map(({ outageMs }) => outageMs));
+  return html`<section id="phases"><h2>Why it took so long</h2>
+${outages.map((outage) => outageDetails(outage, report.history, endMs))}
+<p class="hint soft">An outage ends in five steps: the loss is noticed, a successor is decided, the service has moved, a first client is served, and all clients are back. The bars share a scale. Open one for its proofs and settings.</p>
+</section>`;
+}
+
+function outageDetails(outage: SplitOutage, history: History, endMs: number): Html {
+  const late = overrun(outage);
+  return html`<details class="outage"><summary><span class="whose"><b>${formatSubject(outage.subject)}</b>: ${formatMs(outage.outageMs)}</span>
+<span class="phases" aria-hidden="true">${pieces(outage, endMs)}</span>
+<span class="why">${mostly(outage)}${late === undefined ? undefined : html`<br><b class="late">Too long:</b> ${late}`}</span></summary>
+<table class="proofs"><thead><tr><th>Phase${outage.way === undefined ? '' : ` of ${outage.way}`}</th><th>Found</th><th>Foretold</th><th>Ended by</th></tr></thead>
+<tbody>${outage.phases.map((phase) => phaseRow(outage, phase, history))}</tbody></table></details>`;
+}
+
+const pieces = (outage: SplitOutage, endMs: number): readonly Html[] =>
+  seenPhases(outage).map((one) => {
+    const share = one.ms / endMs;
+    const name = `${spanName(outage, one)} ${formatMs(one.ms)}`;
+    return html`<span class="phase-${OUTAGE_PHASES.indexOf(one.phase)}" style="width:${(share * 100).toFixed(2)}%" title="${name}">${share >= NAMED_FROM ? name : undefined}</span>`;
+  });
+
+function phaseRow(outage: SplitOutage, one: SplitPhase, history: History): Html {
+  if (one.status === 'not seen') {
+    return html`<tr><td>${one.phase}</td><td colspan="3" class="soft">not seen: its time is part of the next phase</td></tr>`;
+  }
+  const parts = partsOf(outage, one);
+  const foretold =
+    parts.length > 0
+      ? html`<b>${rangeWords(parts)}</b>${parts.map((part) => html`<span class="meaning">${rangeWords([part])}: ${ownerWords(part)}</span>`)}`
+      : html`<span class="soft">${whyNotForetold(outage)}</span>`;
+  return html`<tr><td>${one.phase}</td><td data-head="found"><b>${formatMs(one.ms)}</b> <small class="give">± ${formatMs(one.resolutionMs)}</small></td><td data-head="foretold">${foretold}</td><td data-head="ended by" class="line">${phaseProof(history, one)}</td></tr>`;
+}
+
+function whyNotForetold(outage: SplitOutage): string {
+  const { foretold } = outage;
+  if (foretold === undefined) return 'no formula is known';
+  return isOfAnotherWay(outage)
+    ? `${rangeWords([foretold])} in all, by ${foretold.way}`
+    : 'with the phase before';
+}

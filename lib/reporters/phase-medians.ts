@@ -1,0 +1,31 @@
+import { formatMs } from '../core/duration.ts';
+import { formatSubject } from '../core/format-subject.ts';
+import { OUTAGE_PHASES } from '../core/recovery.ts';
+import type { Report } from '../core/report.ts';
+import { outagePhases } from '../measures/outage-phases.ts';
+import { seenPhases } from './phases.ts';
+
+/** The phases of each outage over trials, one line each. Medians need not add up. */
+export function phaseMedians(reports: readonly Report[]): readonly string[] {
+  const outages = Map.groupBy(reports.flatMap(outagePhases), ({ subject }) =>
+    formatSubject(subject),
+  );
+  return [...outages]
+    .filter(([, trials]) => trials.some(({ way }) => way !== undefined))
+    .map(([subject, trials]) => {
+      const seen = trials.flatMap(seenPhases);
+      const words = OUTAGE_PHASES.map((phase) => {
+        const times = seen.filter((one) => one.phase === phase).map(({ ms }) => ms);
+        if (times.length === 0) return `${phase} not seen`;
+        const part = times.length < trials.length ? ` (seen in ${times.length})` : '';
+        return `${phase} ${formatMs(median(times))}${part}`;
+      });
+      return `  medians of ${trials.length} outages (${subject}): ${words.join(', ')}`;
+    });
+}
+
+function median(times: readonly number[]): number {
+  const sorted = times.toSorted((one, other) => one - other);
+  const middle = (sorted.length - 1) / 2;
+  return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
+}

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import type { Foretold } from '../core/recovery.ts';
+import { reportOf } from '../core/report.ts';
+import { blowAt, goodProbes, literalHistory, probeEvents } from '../measures/literal-history.ts';
+import { rtoAll } from '../measures/rto.ts';
+import { htmlReport } from './html/index.ts';
+import { jsonReport } from './json.ts';
+import { junitReport } from './junit.ts';
+import { phaseMedians } from './phase-medians.ts';
+import { phaseMetrics } from './phase-metrics.ts';
+import { resultsSchema } from './results-schema.ts';
+import { whySoLong } from './why-so-long.ts';
+
+const foretold: Foretold = {
+  ...{ blow: 0, workload: 'set', minMs: 2_000, maxMs: 3_000 },
+  parts: [
+    {
+      ...{ phase: 'noticed', knob: 'timeout', minMs: 2_000, maxMs: 2_500 },
+      settings: [{ name: 'timeout', value: '2', file: 'toy/toy.conf', line: 7 }],
+    },
+    { phase: 'clients back', knob: 'back-off', minMs: 0, maxMs: 500, settings: [] },
+  ],
+};
+
+/** The blow falls at 1 s, is noticed so long after that, and clients are back half a second later. */
+function report(noticedMs: number) {
+  const backAt = 1_000 + noticedMs + 500;
+  const failed = goodProbes(1_000, backAt).map((probe) => ({ ...probe, type: 'fail' as const }));
+  const probes = [...goodProbes(0, 1_000), ...failed, ...goodProbes(backAt, backAt + 2_000)];
+  const log = {
+    ...{ t: 1_000 + noticedMs, type: 'log' as const, machine: 'b', service: 'toyd' },
+    line: 'a is gone <b>',
+    signs: [{ ends: 'noticed' as const, way: 'the election', holdsUp: ['toy'] }],
+  };
+  const events = [...probeEvents(probes), blowAt(1_000), log];
+  return reportOf(literalHistory(events, { foretold: [foretold] }), [rtoAll]);
+}
+
+test('the terminal names the longest phase, and the line of the file that owns it', () => {
+  expect(whySoLong(report(2_000))).toEqual([
+    '  why 2.50 s (set, blow 1): 2.00 s until it was noticed: timeout = 2 (toy/toy.conf:7)',
+    '    noticed 2.00 s, decided not seen, moved not seen, served 505 ms, clients back 0 ms',
+  ]);
+});
+
+test('what took longer than its files allow says from which phase on', () => {
+  expect(whySoLong(report(4_000)).at(-1)).toBe(
+    '  too long: set, blow 1 took 4.50 s, longer than its files allow (2.00 s to 3.00 s): it was late from noticed on, 4.00 s after the blow',
+  );
+});
+
+test('machines get the same, and no number of what was not seen', () => {
+  const [outage] = resultsSchema.parse(jsonReport(report(2_000))).outages ?? [];
+  expect(outage?.phases.slice(0, 2)).toEqual([
+    expect.objectContaining({ ms: 2_000, proof: 'b/toyd: a is gone <b>' }),
+    { phase: 'decided', status: 'not seen' },
+  ]);
+  expect(junitReport(report(2_000))).toContain('value="noticed 2.00 s, decided not seen');
+});
+
+test('a recovery time that is in doubt has no phases among the metrics', () => {
+  expect(report(2_000).verdict.doubts).not.toEqual([]);
+  expect(phaseMetrics(report(2_000)).samples).toEqual([]);
+});
+
+test('a log line stays text on the page', () => {
+  expect(htmlReport(report(2_000))).toMatch(/class="line">b\/toyd: a is gone &lt;b&gt;</);
+});
+
+test('trials are told by their medians', () => {
+  expect(phaseMedians([report(1_000), report(2_000), report(9_000)])).toEqual([
+    expect.stringContaining('medians of 3 outages (set, blow 1): noticed 2.00 s, decided not seen'),
+  ]);
+});

@@ -1,0 +1,78 @@
+import type { Recovery } from '../../core/recovery.ts';
+import { CEPH } from './port.ts';
+
+const OSDS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-osd-interaction/';
+const MONITORS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-config-ref/';
+
+/** An OSD is reported, given up, and taken out of the map; beside that the monitors may need a new leader. */
+export const cephRecovery: Recovery = {
+  ways: [
+    {
+      name: 'the OSD',
+      holdsUp: [CEPH],
+      noticed: /heartbeat_check: no reply|reported immediately failed|marked itself down/,
+      decided: /osd\.\d+ (failed \(|marked itself down)/,
+      moved: /Health check \w+: \d+ osds down/,
+    },
+    {
+      name: 'the monitors',
+      holdsUp: [CEPH],
+      noticed: /calling (new|monitor) election/,
+      decided: /is new leader/,
+    },
+  ],
+  timers: [
+    {
+      owns: /^osd_heartbeat_grace\b/,
+      program: 'ceph',
+      name: 'osd_heartbeat_grace',
+      way: 'the OSD',
+      advice: {
+        values: ['20', '10'],
+        risk: 'An OSD that is busy for so long is marked down, and its placement groups peer twice.',
+        source: OSDS,
+      },
+    },
+    {
+      owns: /^osd_heartbeat_interval\b/,
+      program: 'ceph',
+      name: 'osd_heartbeat_interval',
+      way: 'the OSD',
+    },
+    {
+      owns: /^osd_mon_report_interval\b/,
+      program: 'ceph',
+      name: 'osd_mon_report_interval',
+      way: 'the OSD',
+    },
+    {
+      owns: /^mon_osd_min_down_reporters\b/,
+      program: 'ceph',
+      name: 'mon_osd_min_down_reporters',
+      way: 'the OSD',
+      advice: {
+        values: ['2'],
+        risk: 'Two hosts that do not hear an OSD are enough to mark it down.',
+        source: OSDS,
+      },
+    },
+    {
+      owns: /^mon_lease\b/,
+      program: 'ceph',
+      name: 'mon_lease',
+      way: 'the monitors',
+      advice: {
+        values: ['5', '2'],
+        risk: 'A monitor whose disk or clock is late by so much causes an election.',
+        source: MONITORS,
+      },
+    },
+    {
+      owns: /^mon_election_timeout\b/,
+      program: 'ceph',
+      name: 'mon_election_timeout',
+      way: 'the monitors',
+    },
+    { owns: /^paxos_propose_interval\b/, program: 'ceph', name: 'paxos_propose_interval' },
+  ],
+};

@@ -1,0 +1,54 @@
+import type { Recovery } from '../../core/recovery.ts';
+import { GALERA } from './port.ts';
+
+const PARAMETERS = 'https://galeracluster.com/library/documentation/galera-parameters.html';
+
+/** A node is suspected, the others agree on a view without it, and the server takes that view up. */
+export const galeraRecovery: Recovery = {
+  ways: [
+    {
+      name: 'the database',
+      holdsUp: [GALERA, 'keystone'],
+      noticed: /WSREP: .*(suspecting node|detected inactive node)/,
+      decided: /WSREP: view\(view_id\(PRIM,/,
+      moved: /WSREP: #+ processing CC \d+, local/,
+    },
+  ],
+  timers: [
+    {
+      owns: /^evs\.suspect_timeout/,
+      program: 'galera',
+      name: 'evs.suspect_timeout',
+      way: 'the database',
+      advice: {
+        values: ['PT5S', 'PT3S'],
+        risk: 'A node that is silent for so long is evicted, and needs a state transfer to return.',
+        source: PARAMETERS,
+      },
+    },
+    {
+      owns: /^evs\.inactive_timeout/,
+      program: 'galera',
+      name: 'evs.inactive_timeout',
+      way: 'the database',
+    },
+    {
+      owns: /^evs\.inactive_check_period/,
+      program: 'galera',
+      name: 'evs.inactive_check_period',
+      way: 'the database',
+    },
+    {
+      owns: /^evs\.join_retrans_period/,
+      program: 'galera',
+      name: 'evs.join_retrans_period',
+      way: 'the database',
+    },
+    {
+      owns: /^evs\.keepalive_period/,
+      program: 'galera',
+      name: 'evs.keepalive_period',
+      way: 'the database',
+    },
+  ],
+};

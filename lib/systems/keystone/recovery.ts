@@ -1,0 +1,20 @@
+import type { Recovery } from '../../core/recovery.ts';
+
+const OSLO_CACHE = 'https://docs.openstack.org/oslo.cache/latest/configuration/index.html';
+
+/** It has no recovery of its own: it waits for its database and its proxy, and then for its timeouts. */
+export const keystoneRecovery: Recovery = {
+  ways: [],
+  timers: [
+    {
+      owns: /^memcache_socket_timeout/,
+      program: 'keystone',
+      name: 'memcache_socket_timeout',
+      advice: {
+        values: ['1'],
+        risk: 'A memcached that answers later counts as dead, and the database is asked instead.',
+        source: OSLO_CACHE,
+      },
+    },
+  ],
+};

@@ -1,0 +1,64 @@
+import type { Recovery } from '../../core/recovery.ts';
+import { PACEMAKER } from './names.ts';
+
+const COROSYNC = 'corosync.conf(5)';
+
+/** A token or a monitor fails, the node is fenced, and the first resource starts elsewhere. */
+export const pacemakerRecovery: Recovery = {
+  ways: [
+    {
+      name: 'the service',
+      holdsUp: [PACEMAKER],
+      noticed: /A processor failed|Result of monitor operation .*: (not running|error|Timed Out)/,
+      decided: /Operation '\w+' targeting .*: OK|Actions: Recover /,
+      moved: /Result of (start|promote) operation for .*: ok/,
+    },
+  ],
+  timers: [
+    {
+      owns: /^token/,
+      program: 'corosync',
+      name: 'token',
+      advice: {
+        values: ['3000', '1000'],
+        risk: 'A node that stalls for so long is fenced.',
+        source: COROSYNC,
+      },
+    },
+    { owns: /^token/, program: 'corosync', name: 'token_coefficient' },
+    {
+      owns: /^consensus/,
+      program: 'corosync',
+      name: 'consensus',
+      advice: {
+        values: ['3600'],
+        risk: 'It must be at least 1.2 times the token, or Corosync does not start.',
+        source: COROSYNC,
+      },
+    },
+    { owns: /^sync_timeout/, program: 'corosync', name: 'sync_timeout' },
+    { owns: /^priority-fencing-delay/, program: 'pacemaker', name: 'priority-fencing-delay' },
+    {
+      owns: /^priority-fencing-delay/,
+      program: 'pacemaker',
+      name: 'pcmk_delay_base',
+      advice: {
+        values: ['5s'],
+        risk: 'Two nodes shoot each other where the power switch takes longer than the delay.',
+        source: 'pacemaker-fenced(7)',
+      },
+    },
+    { owns: /^priority-fencing-delay/, program: 'pacemaker', name: 'pcmk_delay_max' },
+    {
+      owns: /^op monitor/,
+      program: 'pacemaker',
+      name: 'interval',
+      section: /op monitor/,
+      advice: {
+        values: ['10s', '5s'],
+        risk: 'The agent runs more often, and so meets more slow moments.',
+        source: 'Pacemaker Explained, Resource Operations',
+      },
+    },
+  ],
+};

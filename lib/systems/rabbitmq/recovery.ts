@@ -1,0 +1,31 @@
+import type { Recovery } from '../../core/recovery.ts';
+import { RABBITMQ } from './port.ts';
+
+const NETTICK = 'https://www.rabbitmq.com/docs/nettick';
+
+/** A node is given up; then a mirror takes over without a vote, or the members of a quorum queue elect one. */
+export const rabbitmqRecovery: Recovery = {
+  ways: [
+    {
+      name: 'the queue',
+      holdsUp: [RABBITMQ],
+      noticed: /rabbit on node \S+ down|Leader monitor down|Leader node \S+ may be down/,
+      decided: /Promoting mirror|granting vote for/,
+      moved: /Promoting mirror|candidate -> leader/,
+    },
+  ],
+  timers: [
+    {
+      owns: /^net_ticktime/,
+      program: 'rabbitmq',
+      name: 'net_ticktime',
+      advice: {
+        values: ['10'],
+        risk: 'A node that stalls for so long counts as a partition. All nodes must have the same value.',
+        source: NETTICK,
+        line: (value) => `net_ticktime = ${value}`,
+      },
+    },
+    { owns: /^raft\./, program: 'rabbitmq', name: 'raft.adaptive_failure_detector.poll_interval' },
+  ],
+};

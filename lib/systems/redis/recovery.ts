@@ -1,0 +1,50 @@
+import type { Recovery } from '../../core/recovery.ts';
+import { REDIS } from './port.ts';
+
+const SENTINEL = 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/';
+
+/** A sentinel misses the primary, one of them is elected, and it promotes a replica. */
+export const redisRecovery: Recovery = {
+  ways: [
+    {
+      name: 'the primary',
+      holdsUp: [REDIS],
+      noticed: /\+sdown master/,
+      decided: /\+elected-leader/,
+      moved: /\+promoted-slave/,
+    },
+  ],
+  timers: [
+    {
+      owns: /^down-after/,
+      program: 'sentinel',
+      name: 'sentinel down-after-milliseconds',
+      advice: {
+        values: ['5000'],
+        risk: 'A primary that one command blocks for so long is replaced.',
+        source: SENTINEL,
+      },
+    },
+    {
+      owns: /^quorum$/,
+      program: 'sentinel',
+      name: 'sentinel monitor',
+      advice: {
+        values: ['2'],
+        risk: 'Two sentinels that do not reach the primary are enough to replace it.',
+        source: SENTINEL,
+      },
+    },
+    {
+      owns: /^replica-priority/,
+      program: 'redis',
+      name: 'replica-priority',
+      advice: {
+        values: ['100'],
+        risk: 'Every replica with this file may be promoted.',
+        source: SENTINEL,
+      },
+    },
+    { owns: /^min-replicas-to-write/, program: 'redis', name: 'min-replicas-to-write' },
+  ],
+};
