@@ -6,6 +6,9 @@ import { galeraBlackStart } from './galera-power.ts';
 import { memcachedLosses } from './memcached.ts';
 import { messagingSynRetries } from './messaging.ts';
 import { edgeNginxHangs, rabbitmqCutOff } from './mutations.ts';
+import { cephStall } from './night-ceph.ts';
+import { galeraStall } from './night-galera.ts';
+import { rabbitmqStall } from './night-rabbitmq.ts';
 import { pacemakerCrash, pacemakerCut, pacemakerPower } from './pacemaker.ts';
 import * as pacemakerSizes from './pacemaker-sizes.ts';
 import { rabbitmqMirrored, rabbitmqQuorum } from './rabbitmq.ts';
@@ -16,11 +19,12 @@ import { redisMinReplicas, redisPower, redisProcess } from './redis.ts';
  * What a change of configuration is held against, by topology: `blackstart gate --topology galera`. Each
  * holds with the files that come along. Where one system goes away in one of three ways it is killed,
  * cut off, or without power, as those cost differently; and all at once, as that is what durability is for.
+ * Where one stalled disk holds all clients up, that is among them, too.
  * Keystone stands on all others: it loses one of each with a machine, and comes back after all of them, or before.
  */
 export const gateSets = {
-  galera: [galeraKill, galeraOneNode, galeraBlackStart],
-  rabbitmq: [rabbitmqMirrored, rabbitmqQuorum, rabbitmqCutOff],
+  galera: [galeraKill, galeraOneNode, galeraBlackStart, galeraStall],
+  rabbitmq: [rabbitmqMirrored, rabbitmqQuorum, rabbitmqCutOff, rabbitmqStall],
   'rabbitmq-4': [rabbitmq4Quorum],
   redis: [redisProcess, redisPower, redisMinReplicas],
   edge: [edgeLosses, edgeNginxHangs, edgeBlackStart],
@@ -28,7 +32,7 @@ export const gateSets = {
   messaging: [messagingSynRetries],
   // Of these the gate takes those with as many nodes as the files list.
   pacemaker: [pacemakerPower, pacemakerCut, pacemakerCrash, ...Object.values(pacemakerSizes)],
-  ceph: [cephCrash, cephSilence, cephBlackout],
+  ceph: [cephCrash, cephSilence, cephBlackout, cephStall],
   keystone: [controlPlanePower, controlPlaneAllPower],
   'control-plane': [controlPlanePower, controlPlaneKills, controlPlaneAllPower],
 };

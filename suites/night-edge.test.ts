@@ -23,5 +23,5 @@ test('a source address of its own prevents it', passes(edgeOwnSource));
 
 test(
   'an idle connection fails once, long after the address has moved',
-  fails(edgeIdlePool, ['failed-requests']),
+  fails(edgeIdlePool, ['rto.all']),
 );

@@ -2,7 +2,6 @@ import {
   at,
   chaos,
   edge,
-  failedRequests,
   fixtureFolder,
   machine,
   memorySqueeze,
@@ -94,5 +93,4 @@ export const edgeIdlePool = chaos('edge-idle-pool', {
   title: 'The address moves while clients keep connections that they use every 9 s',
   workloads: [requests({ ...pooled, ratePerSecond: 1 / 3 })],
   schedule: [...addressLeaves.schedule, at(seconds(12), none({ lasts: 0 }), holder)],
-  expect: [ofBlow(1, failedRequests.atMost(0))],
 });

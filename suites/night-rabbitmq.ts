@@ -23,7 +23,7 @@ import {
   timing,
   wrongClock,
 } from './support/half-ill.ts';
-import { load, messages, soundData } from './support/rabbitmq.ts';
+import { messages, soundData } from './support/rabbitmq.ts';
 
 const mirrored = { topology: rabbitmq(), workloads: [messages], timing };
 const replica = role('replica');
@@ -84,13 +84,13 @@ export const rabbitmqDiskFails = chaos('rabbitmq-disk-fails', {
 const littleMemory = fixtureFolder('variants/rabbitmq-little-memory');
 
 const largeMessages = {
-  workloads: [queue({ ...load, ratePerSecond: 20, kib: 512 })],
-  schedule: [at(0, none({ lasts: seconds(25) }), replica)],
-  expect: [availability.atLeast(90), nothingLost],
+  workloads: [queue({ ratePerSecond: 20, kib: 512 })],
+  schedule: [at(0, none({ lasts: seconds(40) }), replica)],
+  expect: [availability.atLeast(99), nothingLost],
   timing: { ...timing, recoverWithinMs: seconds(5) },
 };
 
-/** Ground truth: what was consumed stays in memory until its log is full, and the alarm blocks all publishers. It must be red. */
+/** Ground truth: what was consumed stays in memory with the log, and each alarm blocks all publishers. It must be red. */
 export const rabbitmqMemoryMark = chaos('rabbitmq-memory-mark', {
   ...largeMessages,
   title: 'Large messages pass a quorum queue whose log may grow beyond the memory mark',

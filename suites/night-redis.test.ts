@@ -4,8 +4,8 @@ import { fails, passes, test } from './support/claims.ts';
 test('a stalled replica costs nothing, and no grey failure an element', passes(redisHalfIll));
 
 test(
-  'a primary whose disk stalls is slow, and is not replaced',
-  fails(redisLongStall, ['unavailability']),
+  'a primary whose disk stalls is replaced late, and wakes up as a second one',
+  fails(redisLongStall, ['two-primaries']),
 );
 
 test('a primary that can’t write is replaced like a dead one', passes(redisDiskFails));

@@ -1,7 +1,6 @@
 import {
   afterRecovery,
   at,
-  availability,
   chaos,
   diskFull,
   diskReadOnly,
@@ -16,6 +15,7 @@ import {
   seconds,
   service,
   set,
+  twoPrimaries,
 } from '../lib/index.ts';
 import { eachForItsTime, lossyLink, stall, starved, timing } from './support/half-ill.ts';
 
@@ -42,12 +42,16 @@ export const redisHalfIll = chaos('redis-half-ill', {
   expect: [...ills.expect, ofBlow(2, rto.all.atMost(0)), ...soundData],
 });
 
-/** Ground truth: it blocks for 2 s at a time and answers sentinels in between, so that nobody replaces it. It must be red. */
+/** Ground truth: it is replaced once a write blocks it, and wakes up as a second primary. It must be red. */
 export const redisLongStall = chaos('redis-long-stall', {
   ...group,
   title: 'The disk of the primary stalls for 60 s',
   schedule: [at(0, stall(60), primary)],
-  expect: [availability.atLeast(80), ...soundData],
+  expect: [
+    rto.all.atMost(seconds(15) + predictRedisLoss().maxMs),
+    twoPrimaries.never,
+    ...soundData,
+  ],
 });
 
 export const redisDiskFails = chaos('redis-disk-fails', {

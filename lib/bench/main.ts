@@ -36,6 +36,7 @@ import { trendSpeed } from './trend-speed.ts';
 
 /**
  * `npm run bench`: what takes how long here, beside the plain way to do the same.
+ * `npm run bench -- calibration`, `-- flush`: only how far reported times are from the truth; what a drive's cache costs.
  * `npm run bench -- processors [topology...] [setting=value...]`: only what formed clusters take of the processors.
  */
 const warm = () =>
@@ -61,8 +62,10 @@ if (part === 'processors') {
   await processorReport({ chosen, note }).then(console.log, tell);
   process.exit();
 }
-if (part !== undefined) {
-  console.error(`bench: expected processors, or nothing for everything, found '${part}'`);
+if (part !== undefined && !['calibration', 'flush'].includes(part)) {
+  console.error(
+    `bench: expected processors, calibration, flush, or nothing for everything, found '${part}'`,
+  );
   process.exit(64);
 }
 
@@ -71,6 +74,13 @@ const ready = await warm();
 const image = ready.images.get('machine') ?? '';
 const { degrader, lacking } = await probeCapabilities(ready.docker, image);
 const platform = dockerPlatform({ ...ready, keep: 'no', degrader });
+
+if (part === 'calibration') console.log(calibrationReport(await calibrated()));
+if (part === 'flush') {
+  const { timings, claim } = await flushes();
+  console.log(`${timingTable(timings)}\n${claimLine(claim)}`);
+}
+if (part !== undefined) process.exit(0);
 
 note('set-up of a warm machine');
 const setUpTime = await timed(10, () => elapsed(warm));
@@ -82,24 +92,33 @@ const starts = await clustersReady({ platform, note, rounds: { ours: 7, plain: 3
 const processors = await processorReport({ chosen: [], note });
 note('snapshot of a disk');
 const snapshot = await snapshotTimes(ready);
-note('a flush, with and without the cache of a drive');
-const flush = { cached: await flushTime(ready, 'faulty'), plain: await flushTime(ready, 'plain') };
+const flush = await flushes();
 const blows = await measureBlows({ ready, platform, lacking, note });
-note('a hundred outages by a script, and what is reported of them');
-const calibration = await calibrate({
-  platform,
-  seed: 1,
-  trials: 100,
-  servers: 4,
-  backOffMs: 5,
-  note,
-});
+const calibration = await calibrated();
 // Last: what it leaves on the heap would make the probes of others late.
 const judging = await judgingClaims(note);
 note('a store of 1,000 runs, and the page over them');
 const trend = await trendSpeed(1_000);
 const page = await openedReport();
 note('done');
+
+function calibrated() {
+  note('a hundred outages by a script, and what is reported of them');
+  return calibrate({ platform, seed: 1, trials: 100, servers: 4, backOffMs: 5, note });
+}
+
+async function flushes() {
+  note('a flush, with and without the cache of a drive');
+  const [cached, plain] = [await flushTime(ready, 'faulty'), await flushTime(ready, 'plain')];
+  const foundMs = Math.max(0, cached.medianMs - plain.medianMs);
+  return {
+    timings: [
+      { what: '4 KiB written and flushed, on a drive with a cache', timing: cached },
+      { what: 'the same on a disk without one', timing: plain },
+    ],
+    claim: { what: 'What the cache of a drive adds to a flush (medians)', foundMs, atMostMs: 0.2 },
+  };
+}
 
 /** Wrong usage, and what this host can't do, in words. */
 function tell(error: unknown): void {
@@ -132,8 +151,7 @@ console.log(
     { what: 'a rule on three machines: first to last', timing: ruleSkew },
     { what: 'a power cut of three machines: first to last', timing: powerSkew },
     { what: `snapshot of a live disk, ${FILLED_MIB} MiB of 2 GiB in use`, timing: snapshot.ours },
-    { what: '4 KiB written and flushed, on a drive with a cache', timing: flush.cached },
-    { what: 'the same on a disk without one', timing: flush.plain },
+    ...flush.timings,
   ]),
 );
 console.log('\nFrom nothing to full redundancy, on disks that can lose power:');
@@ -169,11 +187,7 @@ const claims = [
   { what: 'A rule on three machines, first to last (p95)', foundMs: ruleSkew.p95Ms, atMostMs: 5 },
   { what: 'A power cut of three, first to last (p95)', foundMs: powerSkew.p95Ms, atMostMs: 5 },
   { what: 'A snapshot of a live disk (p95)', foundMs: snapshot.ours.p95Ms, atMostMs: 20 },
-  {
-    what: 'What the cache of a drive adds to a flush (medians)',
-    foundMs: Math.max(0, flush.cached.medianMs - flush.plain.medianMs),
-    atMostMs: 0.2,
-  },
+  flush.claim,
   { what: 'The live view, drawn once (p95)', foundMs: live.p95Ms, atMostMs: 1 },
   { what: 'The page over 1,000 runs, from their store', foundMs: trend.ms, atMostMs: 2_000 },
 ];

@@ -5,6 +5,7 @@ import { type FaultSpec, fault } from '../core/fault.ts';
 import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import { proofOfTrial, proofOfWriting, remount } from './disk-proofs.ts';
+import { startWhatIsDown } from './proofs.ts';
 
 /** Lets the file system of every machine of the target go read-only; rebooted after `lasts` ms. */
 export const diskReadOnly = recipe({
@@ -37,7 +38,9 @@ export const diskReadOnlyFault = fault({
       proveHealed: () => allEnded(machines.map(proofOfWriting)),
     };
   },
-  heal: async ({ machines }) => {
+  heal: async ({ machines, services }) => {
     await allEnded(machines.map(remount));
+    // A boot also starts what has ended over the errors.
+    await startWhatIsDown(services);
   },
 });

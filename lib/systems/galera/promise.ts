@@ -12,6 +12,7 @@ import {
   pausing,
   rebooting,
   restarting,
+  stallingDisk,
   stopping,
   unplugging,
 } from '../../faults/moves.ts';
@@ -36,6 +37,7 @@ export const galeraPromise: Promised = {
     isolating(oneMachine, between(1, 15)),
     unplugging(oneMachine, between(1, 15)),
     degrading(oneMachine, between(3, 15)),
+    stallingDisk(oneMachine, between(1, 10)),
     cuttingPower(group(all()), between(2, 6)),
     cuttingPower(group(majority()), between(2, 10)),
     restarting(inTurn()),

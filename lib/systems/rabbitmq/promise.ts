@@ -8,9 +8,11 @@ import {
   inTurn,
   isolating,
   killing,
+  losingPackets,
   oneMachine,
   pausing,
   restarting,
+  stallingDisk,
   whoIs,
 } from '../../faults/moves.ts';
 import { noPhantoms, nothingLost, twoPrimaries } from '../../measures/expectations.ts';
@@ -31,6 +33,8 @@ export const rabbitmqPromise: Promised = {
     cuttingPower(whoIs('primary'), between(8, 18)),
     cuttingPower(oneMachine, between(8, 18)),
     isolating(oneMachine, between(12, 18)),
+    stallingDisk(oneMachine, between(1, 10)),
+    losingPackets(oneMachine, between(3, 8)),
     cuttingPower(group(all()), between(2, 6)),
     cuttingPower(group(majority()), between(8, 12)),
     restarting(inTurn()),
