@@ -37,6 +37,10 @@ const commands: Readonly<Record<string, Listed>> = {
     description: 'compare a configuration with another one, and say whether it is no worse',
     load: async (exit) => (await import('./gate.ts')).gateCommand(exit),
   },
+  advise: {
+    description: 'say which settings would shorten the outages of a run, and prove it',
+    load: async () => (await import('./advise.ts')).adviseCommand(),
+  },
   trial: {
     load: async () => (await import('./trial.ts')).trialCommand(),
   },
@@ -131,6 +135,10 @@ const commands: Readonly<Record<string, Listed>> = {
   report: {
     description: "write a run's report anew from its history, with today's measures",
     load: async (exit) => (await import('./report.ts')).reportCommand(exit),
+  },
+  mcp: {
+    description: 'serve these commands to assistants and programs: docs/mcp.md',
+    load: async () => (await import('./mcp.ts')).mcpCommand(),
   },
   [NAMES_ALL]: {
     description: 'print what bash, zsh or fish read to complete commands',

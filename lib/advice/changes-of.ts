@@ -1,0 +1,58 @@
+import type { Texts } from '../core/found-setting.ts';
+import type { Timer, TimerAdvice } from '../core/recovery.ts';
+import { timersIn } from '../predictions/timers-in.ts';
+import { productNamed } from '../systems/index.ts';
+import { withValue } from './with-value.ts';
+
+/** One setting of a system with another value. */
+export interface Change extends Pick<TimerAdvice, 'risk' | 'source'> {
+  readonly system: string;
+  readonly setting: string;
+  /** Undefined where no file sets it. */
+  readonly from: string | undefined;
+  readonly to: string;
+  /** How many more cautious values there are. */
+  readonly step: number;
+  /** All files of the system with it. */
+  readonly texts: Texts;
+}
+
+/** Every change that is known to make some recovery of a system shorter, the most cautious one of each setting first. */
+export function changesOf(system: string, texts: Texts): readonly Change[] {
+  const timers = productNamed(system)?.recovery?.timers ?? [];
+  return timers.flatMap((timer) => {
+    if (timer.advice === undefined) return [];
+    const { values, risk, source } = timer.advice;
+    const said = (files: Texts) =>
+      timersIn(system, files).flatMap((one) => (one.timer === timer ? one.setting.value : []));
+    const from = [...new Set(said(texts))].join(', ') || undefined;
+    return values.flatMap((to, step): Change[] => {
+      const changed =
+        from === undefined ? added(system, texts, timer, to) : set(system, texts, timer, to);
+      if (changed === undefined || said(changed).join() === said(texts).join()) return [];
+      return [{ system, setting: timer.name, from, to, step, risk, source, texts: changed }];
+    });
+  });
+}
+
+/** In every place that sets it: all servers of a proxy, all instances of VRRP. */
+function set(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
+  const kind = kindOf(system, timer);
+  return timersIn(system, texts)
+    .filter((one) => one.timer === timer)
+    .reduce(
+      (files, { setting }) => (kind && withValue(files, kind, setting, value)) ?? files,
+      texts,
+    );
+}
+
+/** At the end of the file that is read last. */
+function added(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
+  const line = timer.advice?.line?.(value);
+  const file = kindOf(system, timer)?.read(texts).settings.at(-1)?.file;
+  if (line === undefined || file === undefined) return undefined;
+  return new Map(texts).set(file, `${texts.get(file)?.trimEnd()}\n${line}\n`);
+}
+
+const kindOf = (system: string, { program }: Timer) =>
+  productNamed(system)?.files?.find((kind) => kind.program === program);

@@ -1,0 +1,15 @@
+import type { Report } from '../core/report.ts';
+import type { FoundOutage } from './advise.ts';
+
+/** The outages of a run, also those that had not ended. Of a blow in steps no formula is known. */
+export const foundOutages = ({ measurements }: Report): readonly FoundOutage[] =>
+  (measurements.find(({ measure }) => measure.name === 'rto.all')?.findings ?? []).flatMap(
+    (finding) => {
+      const { blow, step, workload } = finding.subject;
+      if (finding.status === 'unknown' || step !== undefined) return [];
+      const ms = finding.status === 'known' ? finding.value : finding.atLeast;
+      return blow === undefined || workload === undefined || ms === 0
+        ? []
+        : [{ blow, workload, ms }];
+    },
+  );

@@ -1,0 +1,86 @@
+import { writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { Command } from 'commander';
+import { advise } from '../advice/advise.ts';
+import { foundOutages } from '../advice/found-outages.ts';
+import { adviceConsole } from '../advice/report/console.ts';
+import { adviceHtml } from '../advice/report/html.ts';
+import { adviceJson } from '../advice/report/json.ts';
+import { type WrittenAdvice, writeAdvice } from '../advice/write-advice.ts';
+import { UsageError } from '../core/errors.ts';
+import { configurationOf } from '../harness/configuration.ts';
+import { findRun } from '../replay/find-run.ts';
+import { readStoredRun, type StoredRun } from '../replay/stored-run.ts';
+import { fullScenario } from '../replay/todays-set-up.ts';
+import { showActivity } from './activity.ts';
+import { onInterruption } from './interruption.ts';
+import { atLeastOne } from './numbers.ts';
+import { proveAdvice } from './prove-advice.ts';
+
+interface AdviseFlags {
+  readonly prove?: true;
+  readonly trials: number;
+  readonly reports: string;
+  readonly json?: true;
+}
+
+/** `blackstart advise`: which settings would shorten the outages of a run. */
+export function adviseCommand(): Command {
+  return new Command('advise')
+    .argument('<run>', 'its folder, its name below reports, or its id')
+    .option('--prove', 'hold each change against the gate, and keep what is shown to be faster')
+    .option('--trials <number>', 'pairs of runs for each change at most', atLeastOne, 10)
+    .option('--reports <folder>', 'look for the run below this folder', 'reports')
+    .option('--json', 'print the advice as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action(async (wanted: string, flags: AdviseFlags) => {
+      const stored = await readStoredRun(findRun(wanted, flags.reports));
+      const scenario = fullScenario(stored);
+      assertSameFiles(stored, configurationOf(scenario.topology).versions);
+      const outages = foundOutages(stored.report);
+      const below = join(stored.folder, 'advice');
+      const written = writeAdvice(advise(scenario, outages), below);
+      const advice = flags.prove ? await proven(written, stored, below, flags.trials) : written;
+      const { run } = stored.report.history.header;
+      const report = { run, scenario: scenario.name, outages, advice };
+      const page = join(stored.folder, 'advice.html');
+      writeFileSync(page, adviceHtml(report, stored.folder));
+      if (flags.json === true) console.log(JSON.stringify(adviceJson(report), null, 2));
+      else console.log(`${adviceConsole(report)}\n\n  page: ${relative(process.cwd(), page)}`);
+    });
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart advise reports/latest            at most three changes, from the files alone
+  blackstart advise reports/latest --prove    each against the gate: minutes a change`;
+
+/** A run keeps no copy of its files: advice on other ones would explain nothing that it has found. */
+function assertSameFiles({ report }: StoredRun, today: Readonly<Record<string, string>>): void {
+  const { versions, replay } = report.history.header;
+  const changed = Object.keys(versions).filter(
+    (name) => name.startsWith('configuration ') && versions[name] !== today[name],
+  );
+  if (changed.length === 0) return;
+  throw new UsageError(`expected the files that the run had, found another ${changed.join(', ')}`, {
+    hint: `Run it with today's files, and ask of that run: ${replay}`,
+  });
+}
+
+async function proven(
+  all: readonly WrittenAdvice[],
+  stored: StoredRun,
+  below: string,
+  pairs: number,
+): Promise<readonly WrittenAdvice[]> {
+  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using activity = showActivity();
+  const { progress, warn, confirm } = activity;
+  const options = { progress, warn, confirm, signal: interruption.signal, below, pairs };
+  const tried: WrittenAdvice[] = [];
+  for (const advice of all) {
+    progress(`change ${tried.length + 1} of ${all.length}: ${advice.setting}`);
+    tried.push({ ...advice, proven: await proveAdvice(advice, stored, options) });
+  }
+  return tried;
+}

@@ -1,0 +1,68 @@
+import { join, relative } from 'node:path';
+import type { Proven, WrittenAdvice } from '../advice/write-advice.ts';
+import { writeFiles } from '../advice/write-files.ts';
+import { ownFiles } from '../configuration/files.ts';
+import { readLayer } from '../configuration/layer.ts';
+import { formatMs } from '../core/duration.ts';
+import { formatSubject } from '../core/format-subject.ts';
+import { inShell } from '../core/in-shell.ts';
+import { type Baseline, readBaseline } from '../gate/baseline.ts';
+import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
+import type { GateJudgement } from '../gate/gate-judgement.ts';
+import { defaultMargin } from '../gate/margin.ts';
+import { prepareGate } from '../gate/prepare-gate.ts';
+import type { StoredRun } from '../replay/stored-run.ts';
+import { fullScenario } from '../replay/todays-set-up.ts';
+
+export interface ProveOptions extends CompareOptions {
+  readonly pairs: number;
+  /** Where the advice lies. */
+  readonly below: string;
+}
+
+/** Holds one change against the files of its run, on the scenario of that run. */
+export async function proveAdvice(
+  advice: WrittenAdvice,
+  stored: StoredRun,
+  { pairs, below, ...options }: ProveOptions,
+): Promise<Proven> {
+  const { scenario, seed, asked, folder } = stored;
+  const prepared = prepareGate({
+    ...{ scenarios: [scenario], seed, pairs, margin: defaultMargin, budgetMs: undefined },
+    baseline: baselineOf(stored, below),
+    candidate: readLayer('the advice', advice.folder),
+    reports: below,
+    again: `npx blackstart advise ${inShell(relative(process.cwd(), folder))} --prove --trials ${pairs}`,
+  });
+  const { report, files } = await compareConfigurations(prepared, {
+    ...options,
+    suites: asked.suites,
+  });
+  return { ...shownBy(report.judgement), page: files.html };
+}
+
+/** A gate takes one folder for all systems, and a run one for each. */
+function baselineOf(stored: StoredRun, below: string): Baseline {
+  const { config, profile } = stored.asked;
+  if (Object.keys(config).length === 0) return readBaseline(profile);
+  const folder = join(below, 'today');
+  writeFiles(folder, ownFiles(fullScenario(stored)));
+  return readBaseline(folder);
+}
+
+/** A gate passes what is no worse: advice must be better. */
+export function shownBy({
+  kind,
+  because,
+  comparisons,
+}: Pick<GateJudgement, 'kind' | 'because' | 'comparisons'>): Omit<Proven, 'page'> {
+  if (kind !== 'pass') return { holds: false, because: `the gate says ${kind}: ${because}` };
+  const faster = comparisons.flatMap(({ measure, subject, interval }) =>
+    measure.name === 'rto.all' && interval !== undefined && interval.atMost < 0
+      ? `${formatSubject(subject)} is at least ${formatMs(-interval.atMost)} shorter`
+      : [],
+  );
+  return faster.length === 0
+    ? { holds: false, because: 'the gate passes it, and no outage is shown to be shorter' }
+    : { holds: true, because: `${faster.join(', ')} (95 %); the gate passes it` };
+}

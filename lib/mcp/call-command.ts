@@ -1,0 +1,45 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
+import { packageFolder } from '../core/package-folder.ts';
+
+export interface CallOptions {
+  /** Ends the command as Ctrl-C does: it heals, and removes what it started. */
+  readonly signal: AbortSignal;
+  /** Each line of its standard error, as it comes. */
+  readonly onProgress: (line: string) => void;
+}
+
+export interface Called {
+  readonly exitCode: number;
+  readonly output: string;
+  /** The end of its standard error. */
+  readonly lastWords: string;
+}
+
+export type CallCommand = (words: readonly string[], options: CallOptions) => Promise<Called>;
+
+const LAST_LINES = 12;
+const ERROR = 3;
+
+/** The command line in a process of its own, without a shell: it does what it would do for a person, and no more. */
+export const callCommand: CallCommand = async (words, { signal, onProgress }) => {
+  signal.throwIfAborted();
+  const child = spawn(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...words], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    // Nobody could be asked before packages are installed.
+    env: { BLACKSTART_INSTALL_ENGINE: '0', ...process.env, NO_COLOR: '1' },
+  });
+  const interrupt = () => child.kill('SIGINT');
+  signal.addEventListener('abort', interrupt, { once: true });
+  let lines: readonly string[] = [];
+  createInterface({ input: child.stderr }).on('line', (line) => {
+    lines = [...lines, line].slice(-LAST_LINES);
+    onProgress(line);
+  });
+  const [output, [code]] = await Promise.all([text(child.stdout), once(child, 'close')]);
+  signal.removeEventListener('abort', interrupt);
+  return { exitCode: code ?? ERROR, output: output.trimEnd(), lastWords: lines.join('\n') };
+};
