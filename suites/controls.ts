@@ -321,4 +321,59 @@ export const controls: readonly Control[] = [
     green: [],
     open: 'The agent has no setting that keeps messages.',
   },
+  {
+    truth:
+      'A Galera node that can’t keep up stops all writers by flow control, and is not evicted; one that can’t apply a row is voted out',
+    source: 'Galera Cluster documentation: flow control, inconsistency voting',
+    red: [cell('night-galera', 'galera-long-stall'), cell('night-galera', 'galera-disk-full')],
+    green: [cell('night-galera', 'galera-half-ill'), cell('night-galera', 'galera-disk-fails')],
+  },
+  {
+    truth:
+      'A mirrored queue confirms when every mirror has a message, a quorum queue when a majority has',
+    source: 'https://www.rabbitmq.com/docs/confirms',
+    red: [cell('night-rabbitmq', 'rabbitmq-long-stall')],
+    green: [
+      cell('night-rabbitmq', 'rabbitmq-quorum-stall'),
+      cell('night-rabbitmq', 'rabbitmq-half-ill'),
+    ],
+  },
+  {
+    truth:
+      'A broker at its memory mark blocks publishers, and the log of quorum queues may take it there',
+    source: 'https://www.rabbitmq.com/docs/quorum-queues (resource use)',
+    red: [cell('night-rabbitmq', 'rabbitmq-memory-mark')],
+    green: [cell('night-rabbitmq', 'rabbitmq-small-log')],
+  },
+  {
+    truth: 'A Redis primary that was replaced while it hung is a primary until a sentinel tells it',
+    source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
+    red: [cell('night-redis', 'redis-long-stall')],
+    green: [cell('night-redis', 'redis-half-ill')],
+  },
+  {
+    truth: 'Ceph acknowledges a write when every OSD that is up has it',
+    source: 'https://docs.ceph.com/en/pacific/architecture/',
+    red: [cell('night-ceph', 'ceph-long-stall')],
+    green: [cell('night-ceph', 'ceph-disk-fails'), cell('night-ceph', 'ceph-half-ill')],
+  },
+  {
+    truth: 'A Keystone judges the age of a token by its own clock',
+    source: 'Keystone 22, [token] expiration',
+    red: [cell('night-keystone', 'keystone-clock-far-ahead')],
+    green: [cell('night-keystone', 'keystone-clock-ahead')],
+  },
+  {
+    truth:
+      'A connection from an address that has gone hangs until tcp_retries2 ends it; an idle one to an address that has moved fails when it is used',
+    source: 'tcp(7)',
+    red: [cell('night-edge', 'edge-virtual-source'), cell('night-edge', 'edge-idle-pool')],
+    green: [cell('night-edge', 'edge-few-retries'), cell('night-edge', 'edge-own-source')],
+  },
+  {
+    truth: 'The nodes that are left must take the connections of a lost one',
+    source: 'MariaDB, max_connections',
+    red: [cell('night-galera', 'galera-storm-refused')],
+    green: [cell('night-galera', 'galera-storm'), cell('night-edge', 'edge-storm')],
+  },
 ];

@@ -101,8 +101,9 @@ function savingsOf(
 function likelyMs(foundMs: number, before: Extent, after: Extent): number {
   if (!(after.maxMs < before.maxMs)) return foundMs;
   const place = (foundMs - before.minMs) / (before.maxMs - before.minMs);
-  const isWithin = place > 0 && Number.isFinite(place);
-  return after.minMs + (isWithin ? Math.min(place, 1) : 0.5) * (after.maxMs - after.minMs);
+  // What it took beyond the range has another cause, and stays.
+  if (foundMs > before.maxMs) return after.maxMs + foundMs - before.maxMs;
+  return after.minMs + (place > 0 ? place : 0.5) * (after.maxMs - after.minMs);
 }
 
 function timeOf(outage: FoundOutage, scenario: Scenario, layersOf: LayersOf): Extent | undefined {

@@ -39,11 +39,20 @@ export function changesOf(system: string, texts: Texts): readonly Change[] {
 function set(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
   const kind = kindOf(system, timer);
   return timersIn(system, texts)
-    .filter((one) => one.timer === timer)
+    .filter((one) => one.timer === timer && !isShorter(one.setting.value, value))
     .reduce(
       (files, { setting }) => (kind && withValue(files, kind, setting, value)) ?? files,
       texts,
     );
+}
+
+/** Of two times with units; a bare number beside one is seconds. What is no time is set whatever it is. */
+function isShorter(said: string, advised: string): boolean {
+  const msOf = (text: string) => {
+    const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(text) ?? [];
+    return Number(number) * (unit === 'ms' ? 1 : 1_000);
+  };
+  return advised.endsWith('s') && msOf(said) <= msOf(advised);
 }
 
 /** At the end of the file that is read last. */
