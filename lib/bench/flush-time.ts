@@ -25,5 +25,6 @@ export async function flushTime(
     const { exitCode, output } = await exec(docker, docker.getContainer(`${name}-keeper`), write);
     if (exitCode !== 0) throw new Error(`${write.join(' ')}: ${output.trim()}`);
   };
-  return timed(5, async () => (await elapsed(flushAll)) / FLUSHES);
+  // Without `await`, what is `using` would end here.
+  return await timed(5, async () => (await elapsed(flushAll)) / FLUSHES);
 }

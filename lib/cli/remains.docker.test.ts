@@ -98,6 +98,28 @@ test('a run that is terminated amid its blows undoes them, last first, and repor
   expect(await leftBehind(docker)).toEqual([]);
 });
 
+test('a run that is killed while a service waits for a stalled disk leaves nothing', async () => {
+  const scenario = {
+    ...{ name: 'stalled', title: 'A disk stalls for an hour' },
+    topology: { ledger: { flush: 'before' } },
+    workloads: [{ set: { on: 'ledger' } }],
+    schedule: [
+      { at: '0s', fault: { 'disk-stall': { lasts: '60m' } }, target: { machine: 1 } },
+      { at: '2s', fault: { none: { lasts: '60m' } }, target: { machine: 1 } },
+    ],
+    expect: ['nothing-lost'],
+  };
+  const file = join(reports, 'stalled.json');
+  writeFileSync(file, JSON.stringify(scenario));
+  const { child, ended, says } = spawnBlackstart(['run', file, '--reports', reports]);
+  await says('none at');
+  child.kill('SIGKILL');
+  await ended;
+  const { code, output } = await spawnBlackstart(['clean']).ended;
+  expect(code, output).toBe(0);
+  expect(await leftBehind(docker)).toEqual([]);
+});
+
 test('a subnet that is in use is refused by name, and nothing is left', async () => {
   // One that no run beside this test takes.
   const subnet = '198.18.31.0/24';

@@ -32,7 +32,7 @@ export function rackMedium(env: Environment): RackMedium {
 export interface RackDisk {
   /** As the engine's host knows it, for example /dev/loop123456. */
   readonly device: string;
-  /** Keeps what a power cut would leave now: what the disk will hold after the next `swap`. */
+  /** Keeps what a power cut would leave now: what the disk will hold after the next `swap`. Its dials are reset. */
   snapshot(cache?: CacheFate): Promise<CacheLoss | undefined>;
   /** Puts what its cache holds on the platter. */
   flush(): Promise<void>;
@@ -99,9 +99,11 @@ export async function startRack(options: RackOptions): Promise<Rack> {
       return {
         device: `/dev/loop${number}`,
         snapshot: async (cache) => {
-          if (cache !== undefined) return cutCache(agent, dials, cache);
-          await agent.clone(file, `${file}.cut`);
-          return undefined;
+          const loss = cache && (await cutCache(agent, dials, cache));
+          if (cache === undefined) await agent.clone(file, `${file}.cut`);
+          // No process that waits for its disk can be killed.
+          if (disks === 'faulty') await agent.write(dials, 'clear');
+          return loss;
         },
         flush: async () => {
           if (disks === 'faulty') await agent.write(dials, 'flush');

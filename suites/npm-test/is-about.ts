@@ -3,6 +3,7 @@ const products: Readonly<Record<string, readonly string[]>> = {
   'control-plane': [
     ...['control-plane', 'galera', 'rabbitmq', 'redis', 'memcached', 'edge', 'keystone'],
   ],
+  drives: ['drives', 'drive', 'ledger'],
   'compute-host': ['compute-host', 'openstack'],
   messaging: ['messaging', 'rpc', 'rabbitmq'],
   'controls-alone': ['controls', 'galera', 'rabbitmq'],
