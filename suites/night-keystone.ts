@@ -50,8 +50,8 @@ export const keystoneClockAhead = chaos('keystone-clock-ahead', {
   title: 'The clock of one controller is 30 s ahead',
 });
 
-/** Ground truth: for its Keystone every token of an hour has expired. It must be red. */
+/** Ground truth: for its Keystone every token of a day has expired. It must be red. */
 export const keystoneClockFarAhead = chaos('keystone-clock-far-ahead', {
-  ...clockAhead(7_200),
-  title: 'The clock of one controller is two hours ahead',
+  ...clockAhead(2 * 86_400),
+  title: 'The clock of one controller is two days ahead',
 });
