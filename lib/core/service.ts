@@ -83,3 +83,6 @@ export interface PulseWatch extends AsyncDisposable {
   /** When it was last heard, and between which beats of its own it may have stopped since. */
   last(): Instant;
 }
+
+/** The code of the error with which `limit` is refused below what a service uses, by control groups v1. */
+export const MEMORY_IN_USE = 'MEMORY_IN_USE';

@@ -2,7 +2,7 @@ import type Docker from 'dockerode';
 import { z } from 'zod';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
-import type { Limits } from '../core/service.ts';
+import { type Limits, MEMORY_IN_USE } from '../core/service.ts';
 import { exec } from './exec.ts';
 
 const PERIOD_US = 100_000;
@@ -24,12 +24,9 @@ export async function limit(
   };
   await updateAsItIs(container, wanted).catch((cause: unknown) => {
     throw new HarnessError(
-      'LIMIT',
+      /unable to set memory limit|resource busy/.test(messageOf(cause)) ? MEMORY_IN_USE : 'LIMIT',
       `the engine refused a limit of ${memoryMiB ?? 'no'} MiB and ${cpus ?? 'all'} processors: ${messageOf(cause)}`,
-      {
-        hint: 'Control groups v1 take no memory limit below what is in use: allow it more.',
-        cause,
-      },
+      { hint: 'Run `blackstart doctor`.', cause },
     );
   });
 }

@@ -1,11 +1,13 @@
 import { z } from 'zod';
 import { allEnded } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
+import { HarnessError } from '../core/errors.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
-import type { Service } from '../core/service.ts';
+import { MEMORY_IN_USE, type Service } from '../core/service.ts';
+import { proofOfEnd } from './deaths.ts';
 import { nameOf, startWhatIsDown } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
@@ -33,11 +35,21 @@ export const memorySqueezeFault = fault({
   inject: async ({ clock, services }, { memoryMiB }) => {
     const before = await allEnded(services.map((service) => service.memoryLimitMiB()));
     const from = clock.now();
-    await allEnded(services.map((service) => service.limit({ memoryMiB })));
+    const ways = await allEnded(services.map((service) => squeeze(service, memoryMiB)));
     return {
       ...between(from, clock.now()),
       prove: () =>
-        allEnded(services.map((service, index) => proofOfLimit(service, memoryMiB, before[index]))),
+        allEnded(
+          services.map((service, index) =>
+            ways[index] === 'killed'
+              ? proofOfEnd(
+                  service,
+                  `used more than ${memoryMiB} MiB, and was killed for it`,
+                  (code) => code === SIGKILLED,
+                )
+              : proofOfLimit(service, memoryMiB, before[index]),
+          ),
+        ),
       proveHealed: () =>
         allEnded(
           services.map(async (service, index): Promise<Proof> => {
@@ -57,6 +69,20 @@ export const memorySqueezeFault = fault({
     await startWhatIsDown(services);
   },
 });
+
+const SIGKILLED = 137;
+
+/** Where a service does not fit even after its caches are taken, control groups v2 kill it. Those of v1 refuse: then we do. */
+async function squeeze(service: Service, memoryMiB: number): Promise<'limited' | 'killed'> {
+  try {
+    await service.limit({ memoryMiB });
+    return 'limited';
+  } catch (error) {
+    if (!(error instanceof HarnessError && error.code === MEMORY_IN_USE)) throw error;
+    await service.kill();
+    return 'killed';
+  }
+}
 
 async function proofOfLimit(
   service: Service,
