@@ -92,7 +92,7 @@ const storm = {
   workloads: [set({ ratePerSecond: 250, lanes: 500, readEvery: 0 })],
   schedule: [at(0, kill({ downFor: seconds(25) }), machine(1))],
   // Each client asks every 2 s, and finds out only then that it must connect again.
-  expect: [rto.all.atMost(predictGaleraLoss().maxMs + seconds(2))],
+  expect: [rto.all.atMost(predictGaleraLoss().maxMs + seconds(2)), nothingLost],
   timing: { ...timing, steadyMs: seconds(3), stabilityMs: seconds(3) },
 };
 

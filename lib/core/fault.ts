@@ -60,6 +60,8 @@ export interface Fault<S = unknown> {
   /** What it befalls: a fault of machines takes everything on them along. */
   readonly befalls: 'machines' | 'services';
   readonly needs: readonly Capability[];
+  /** Whether it harms nothing but what services keep on a disk. */
+  readonly needsData?: true;
   /** What it needs besides, with some of its settings. */
   readonly alsoNeeds?: (settings: S) => readonly Capability[];
   readonly settings: ZodType<S>;
@@ -85,17 +87,19 @@ export interface AnyFault {
   readonly kind: string;
   readonly recipe: Recipe<FaultSpec>;
   readonly needs: readonly Capability[];
+  readonly needsData?: true | undefined;
   /** Rejects settings that are not the fault's: a ZodError. */
   bind(settings: FaultSpec['settings']): BoundFault;
 }
 
 /** Puts a fault and its settings' schema together. */
 export function fault<S>(definition: Fault<S>): AnyFault {
-  const { kind, needs, befalls, builder } = definition;
+  const { kind, needs, needsData, befalls, builder } = definition;
   return {
     kind,
     recipe: builder.recipe,
     needs,
+    needsData,
     bind: (raw) => {
       const settings = definition.settings.parse(raw);
       return {

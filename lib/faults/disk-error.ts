@@ -33,6 +33,7 @@ export const diskErrorFault = fault({
   builder: diskError,
   befalls: 'machines',
   needs: ['disks', 'faulty-disks'],
+  needsData: true,
   settings: settingsSchema,
   inject: async ({ clock, machines }, { error }) => {
     const look = async ({ disk }: Machine) => ({

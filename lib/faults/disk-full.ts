@@ -23,6 +23,7 @@ export const diskFullFault = fault({
   builder: diskFull,
   befalls: 'machines',
   needs: ['disks'],
+  needsData: true,
   settings: z.strictObject({}),
   inject: async ({ clock, machines }) => {
     const before = await allEnded(machines.map(({ disk }) => disk.tryWrite({ kib: TRIAL_KIB })));

@@ -20,6 +20,7 @@ export const diskReadOnlyFault = fault({
   builder: diskReadOnly,
   befalls: 'machines',
   needs: ['disks'],
+  needsData: true,
   settings: z.strictObject({}),
   inject: async ({ clock, machines }) => {
     const before = await allEnded(machines.map(({ disk }) => disk.tryWrite()));

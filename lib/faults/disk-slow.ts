@@ -59,6 +59,7 @@ export const diskSlowFault = fault({
   builder: diskSlow,
   befalls: 'machines',
   needs: ['disks', 'faulty-disks'],
+  needsData: true,
   settings: settingsSchema,
   inject: async ({ clock, machines }, settings) => {
     const before = await allEnded(machines.map((machine) => look(machine, settings)));

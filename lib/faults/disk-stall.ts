@@ -24,6 +24,7 @@ export const diskStallFault = fault({
   builder: diskStall,
   befalls: 'machines',
   needs: ['disks', 'faulty-disks'],
+  needsData: true,
   settings: z.strictObject({}),
   inject: async ({ clock, machines }) => {
     const readAll = () =>

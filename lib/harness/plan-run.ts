@@ -16,6 +16,7 @@ import { headerOf } from '../run/header.ts';
 import { type PhaseSpans, phaseSpans } from '../run/phase-spans.ts';
 import { type Foreseen, planBlows } from '../run/plan-blows.ts';
 import { checkWorkloads } from '../run/vocabulary-of.ts';
+import { checkData } from './check-data.ts';
 import { checkFinalReads } from './check-final-reads.ts';
 import { type EarlierRuns, earlierRuns } from './earlier-runs.ts';
 import { type Offer, offered } from './offered.ts';
@@ -73,6 +74,7 @@ export async function planRun(
   const profiled = profile === undefined ? wanted : withProfile(wanted, profile);
   const scenario = withOperatorsFiles(profiled, config);
   const { topology, schedule } = scenario;
+  checkData(scenario);
   const needs = capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
   const header = headerOf(scenario, {
     ...{ run: 'plan', seed, startedAt: 0, versions: {} },

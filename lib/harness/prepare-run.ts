@@ -16,6 +16,7 @@ import { sweep } from '../engine/sweep.ts';
 import { faults } from '../faults/index.ts';
 import { capabilitiesFor, checkSchedule } from '../run/check-schedule.ts';
 import { checkWorkloads } from '../run/vocabulary-of.ts';
+import { checkData } from './check-data.ts';
 import { checkFinalReads } from './check-final-reads.ts';
 import { cureAttached } from './cure-attached.ts';
 import { journalFolder, removeDeadJournals } from './journal-file.ts';
@@ -79,6 +80,7 @@ export async function prepareRun(
   for (const line of translatedIn(scenario.topology.settings)) note(line);
   checkWorkloads(scenario);
   checkFinalReads(scenario);
+  checkData(scenario);
   const needs = offer ?? capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
   const medium = rackMedium(env);
   const ready = await prepare(scenario, { env, progress, confirm, signal, attached });

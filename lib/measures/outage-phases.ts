@@ -98,9 +98,11 @@ function lastWay(
   { blow, system, begin, end }: Span,
 ): { readonly way: string | undefined; readonly ends: readonly End[] } {
   const struck = struckBy(history, blow);
+  // What is logged after the next blow may be about that one.
+  const until = Math.min(end, blow.nextFrom);
   const signs = history.events
     .recorded('log')
-    .filter(({ event }) => event.t >= begin && event.t <= end && !struck.includes(event.machine))
+    .filter(({ event }) => event.t >= begin && event.t <= until && !struck.includes(event.machine))
     .flatMap((line) => (line.event.signs ?? []).map((sign) => ({ ...sign, line })))
     .filter(({ holdsUp }) => holdsUp.includes(system));
   const ways = [...Map.groupBy(signs, ({ way }) => way)].map(([way, own]) => ({

@@ -43,7 +43,8 @@ test('the terminal names the longest phase, and the line of the file that owns i
   ]);
 });
 
-test('what took longer than its files allow says from which phase on', () => {
+test('what took longer than its files allow blames no setting, and says from which phase on', () => {
+  expect(whySoLong(report(4_000))[0]).toContain('no setting that is known here explains it');
   expect(whySoLong(report(4_000)).at(-1)).toBe(
     '  too long: set, blow 1 took 4.50 s, longer than its files allow (2.00 s to 3.00 s): it was late from noticed on, 4.00 s after the blow',
   );

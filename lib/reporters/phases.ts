@@ -70,12 +70,14 @@ export function mostly(outage: SplitOutage): string {
   const [longest] = seenPhases(outage).toSorted((one, other) => other.ms - one.ms);
   if (longest === undefined) return '';
   const usual = (part: ForetoldPart) => sumOf([part], 'minMs') + sumOf([part], 'maxMs');
-  const [owner] = seenPhases(outage)
+  const parts = seenPhases(outage)
     .filter(({ phase }) => PART_OF[phase] === PART_OF[longest.phase])
-    .flatMap((phase) => partsOf(outage, phase))
-    .toSorted((one, other) => usual(other) - usual(one));
+    .flatMap((phase) => partsOf(outage, phase));
+  const [owner] = parts.toSorted((one, other) => usual(other) - usual(one));
   const what = `${formatMs(longest.ms)} until ${UNTIL[longest.phase]}`;
-  return owner === undefined ? what : `${what}: ${ownerWords(owner)}`;
+  if (owner === undefined) return what;
+  const isExplained = longest.ms - longest.resolutionMs <= sumOf(parts, 'maxMs');
+  return `${what}: ${isExplained ? ownerWords(owner) : 'no setting that is known here explains it'}`;
 }
 
 const UNTIL: Readonly<Record<OutagePhase, string>> = {

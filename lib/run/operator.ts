@@ -46,7 +46,7 @@ export interface Operator extends AsyncDisposable {
 export function startOperator(options: OperatorOptions): Operator {
   const { clock, timeline, recorder, workload, vocabulary, machines, firstId = 0 } = options;
   const { name, lanes, ratePerSecond, timeoutMs, deadlineMs, settings = {} } = workload;
-  const clients: readonly Client[] = Array.from({ length: lanes }, (_, lane) =>
+  const clients: Client[] = Array.from({ length: lanes }, (_, lane) =>
     vocabulary.open(machines, { clock, lane, timeoutMs, settings }),
   );
   const intervalMs = 1_000 / ratePerSecond;
@@ -97,7 +97,10 @@ export function startOperator(options: OperatorOptions): Operator {
     stopping.abort();
     await issuing;
     await Promise.all([...underWay.values()].map(({ done }) => done));
+    if (vocabulary.hangsUp) await hangUp();
   };
+  const hangUp = () =>
+    Promise.all(clients.splice(0).map((client) => client[Symbol.asyncDispose]()));
   return {
     workload: name,
     nextId: () => next,
@@ -122,7 +125,7 @@ export function startOperator(options: OperatorOptions): Operator {
     stop,
     [Symbol.asyncDispose]: async () => {
       await stop();
-      await Promise.all(clients.map((client) => client[Symbol.asyncDispose]()));
+      await hangUp();
     },
   };
 }

@@ -36,6 +36,7 @@ export const galeraBank = (through?: Through): Vocabulary => ({
     });
     for (const machine of machines) await onCaughtUp(machine, selectBalances);
   },
+  hangsUp: true,
   open: (machines, options) => {
     const settings = parse(options.settings);
     return openClient(machines, options, {

@@ -30,6 +30,7 @@ export const galeraListAppend = (through?: Through): Vocabulary => ({
     onFirst(machines, async (sql) => {
       await sql.query('CREATE TABLE lists (k INT NOT NULL PRIMARY KEY, v TEXT NOT NULL)');
     }),
+  hangsUp: true,
   open: (machines, options) =>
     openClient(machines, options, {
       through,

@@ -10,6 +10,7 @@ export const galeraSet = (through?: Through): Vocabulary => ({
     );
     for (const machine of machines) await onCaughtUp(machine, selectElements);
   },
+  hangsUp: true,
   open: (machines, options) =>
     openClient(machines, options, {
       through,
