@@ -1,4 +1,4 @@
-import { redisDiskFails, redisHalfIll, redisLongStall } from './night-redis.ts';
+import { redisDiskFull, redisDiskReadOnly, redisHalfIll, redisLongStall } from './night-redis.ts';
 import { fails, passes, test } from './support/claims.ts';
 
 test('a stalled replica costs nothing, and no grey failure an element', passes(redisHalfIll));
@@ -8,4 +8,6 @@ test(
   fails(redisLongStall, ['two-primaries']),
 );
 
-test('a primary that can’t write is replaced like a dead one', passes(redisDiskFails));
+test('a primary whose disk is full is replaced like a dead one', passes(redisDiskFull));
+
+test('and so is one whose disk goes read-only', passes(redisDiskReadOnly));

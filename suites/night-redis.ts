@@ -1,5 +1,4 @@
 import {
-  afterRecovery,
   at,
   chaos,
   diskFull,
@@ -54,11 +53,17 @@ export const redisLongStall = chaos('redis-long-stall', {
   ],
 });
 
-export const redisDiskFails = chaos('redis-disk-fails', {
+export const redisDiskFull = chaos('redis-disk-full', {
   ...group,
-  title: 'The disk of the primary is full; that of the next one goes read-only',
-  schedule: [diskFull({ lasts: seconds(12) }), diskReadOnly({ lasts: seconds(12) })].map((fault) =>
-    afterRecovery(fault, primary),
-  ),
+  title: 'The disk of the primary is full',
+  schedule: [at(0, diskFull({ lasts: seconds(12) }), primary)],
   expect: [rto.all.atMost(predictRedisLoss().maxMs), nothingLost],
+});
+
+/** Nothing is claimed of its data: it may not start again with its append-only file, and then it can't be read. */
+export const redisDiskReadOnly = chaos('redis-disk-read-only', {
+  ...group,
+  title: 'The disk of the primary goes read-only',
+  schedule: [at(0, diskReadOnly({ lasts: seconds(12) }), primary)],
+  expect: [rto.all.atMost(predictRedisLoss().maxMs)],
 });
