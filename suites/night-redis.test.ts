@@ -1,3 +1,5 @@
+import { expect } from 'vitest';
+import type { Report } from '../lib/index.ts';
 import { redisDiskFull, redisDiskReadOnly, redisHalfIll, redisLongStall } from './night-redis.ts';
 import { fails, passes, test } from './support/claims.ts';
 
@@ -10,4 +12,20 @@ test(
 
 test('a primary whose disk is full is replaced like a dead one', passes(redisDiskFull));
 
-test('and so is one whose disk goes read-only', passes(redisDiskReadOnly));
+test(
+  'and so is one whose disk goes read-only',
+  passes(redisDiskReadOnly, { unless: refusedItsFile }),
+);
+
+/** Then what is lost is unknown for want of that server alone, and all else holds. */
+function refusedItsFile({ history, verdict }: Report): boolean {
+  const refusal = history.events.of('log').find(({ line }) => line.includes('Bad file format'));
+  if (refusal === undefined) return false;
+  const unread = `no final read of ${refusal.machine} \\(live\\): [^,]*, ${refusal.machine} \\(restarted\\): [^,]*$`;
+  expect(verdict.doubts).toEqual([]);
+  expect(verdict.judgements).toMatchObject([
+    { measure: { name: 'rto.all' }, verdict: 'pass' },
+    { verdict: 'unknown', finding: { reason: expect.stringMatching(new RegExp(unread)) } },
+  ]);
+  return true;
+}

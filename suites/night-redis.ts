@@ -60,10 +60,10 @@ export const redisDiskFull = chaos('redis-disk-full', {
   expect: [rto.all.atMost(predictRedisLoss().maxMs), nothingLost],
 });
 
-/** Nothing is claimed of its data: it may not start again with its append-only file, and then it can't be read. */
+/** It may not start again with its append-only file. Then it can't be read, and the verdict is unknown. */
 export const redisDiskReadOnly = chaos('redis-disk-read-only', {
   ...group,
   title: 'The disk of the primary goes read-only',
   schedule: [at(0, diskReadOnly({ lasts: seconds(12) }), primary)],
-  expect: [rto.all.atMost(predictRedisLoss().maxMs)],
+  expect: [rto.all.atMost(predictRedisLoss().maxMs), nothingLost],
 });
