@@ -48,7 +48,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           ...native,
-          include: ['lib/**/*.test.ts', 'suites/npm-test/*.test.ts'],
+          include: ['lib/**/*.test.ts', 'suites/{npm-test,advice}/*.test.ts'],
           exclude: ['docker', 'browser', 'page'].map((kind) => `lib/**/*.${kind}.test.ts`),
           testTimeout: 30_000,
           setupFiles: 'suites/npm-test/seed-properties.ts',

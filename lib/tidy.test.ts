@@ -37,12 +37,13 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
     ...['core', 'statistics', 'systems', 'predictions', 'configuration', 'scenarios'],
     ...['reporters', 'harness'],
   ],
-  advice: ['core', 'systems', 'predictions', 'reporters'],
+  advice: ['core', 'systems', 'predictions', 'scenarios', 'reporters'],
+  sweep: ['core', 'statistics', 'predictions', 'reporters', 'harness'],
   mcp: ['core'],
   cli: [
     ...['core', 'run', 'engine', 'faults', 'workloads', 'live', 'measures', 'systems'],
     ...['scenarios', 'reporters', 'harness', 'by-hand', 'replay', 'search', 'gate'],
-    ...['configuration', 'advice', 'mcp'],
+    ...['configuration', 'advice', 'sweep', 'mcp'],
   ],
   bench: [
     ...['core', 'checkers', 'run', 'engine', 'faults', 'live', 'measures', 'systems', 'memory'],
@@ -51,7 +52,7 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** What a command does beyond a run, each with its reports: nothing but the command line knows them. */
-const features = ['gate', 'search', 'replay', 'advice', 'mcp'];
+const features = ['gate', 'search', 'replay', 'advice', 'sweep', 'mcp'];
 
 /** Packages that only one folder may know. */
 const owners: Readonly<Record<string, string>> = {

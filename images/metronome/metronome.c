@@ -12,6 +12,7 @@
  *   refuse  not at all: every connection is reset, the listening socket is closed (a dead process)
  *
  * What waits when a mode ends is answered as the next mode has it, at once where that is `serve`.
+ * A step that keeps the mode is logged, with the number of steps after it: a line at a known time.
  *
  * Control (UDP, one datagram an order):
  *
@@ -110,11 +111,13 @@ static void refuse_everybody(void) {
 static void take_steps(void) {
   for (; steps_taken < step_count && steps[steps_taken].at <= now(); steps_taken++) {
     struct step *step = &steps[steps_taken];
+    int is_sign = mode == step->mode;
     mode = step->mode;
     delay = step->delay;
     if (mode == REFUSE && sources[LISTENER].fd >= 0) refuse_everybody();
     if (mode != REFUSE && sources[LISTENER].fd < 0) sources[LISTENER].fd = open_port(SOCK_STREAM, port);
     step->kept = now();
+    if (is_sign) fprintf(stderr, "metronome: %d before the end\n", step_count - 1 - steps_taken);
   }
 }
 

@@ -2,15 +2,19 @@ import { products } from '../systems/index.ts';
 
 /** The table of docs/advise.md: what can be advised for each system. */
 export function adviceTable(): string {
-  const rows = products.flatMap(({ name: system, recovery }) =>
-    (recovery?.timers ?? []).flatMap(({ program, name, advice }) =>
+  const rows = products.flatMap(({ name: system, recovery }) => [
+    ...(recovery?.timers ?? []).flatMap(({ program, name, advice }) =>
       advice === undefined
         ? []
         : `| ${system} | \`${name}\` (${program}) | ${advice.values.join(', then ')} | ${advice.risk} | ${advice.source} |`,
     ),
-  );
+    ...(recovery?.obstacles ?? []).map(
+      ({ setting, what, risk, source }) =>
+        `| ${system} | \`${setting}\` | ${what} | ${risk} | ${source} |`,
+    ),
+  ]);
   return [
-    '| system | setting | values | risk | source |',
+    '| system | setting | advice | risk | source |',
     '| --- | --- | --- | --- | --- |',
     ...rows,
   ].join('\n');

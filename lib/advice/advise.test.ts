@@ -1,12 +1,16 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readdirSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withOperatorsFiles } from '../configuration/operators-files.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
+import { readScenario } from '../scenarios/read-scenario.ts';
 import { adviceTable } from './advice-table.ts';
 import { advise } from './advise.ts';
+import { writeAdvice } from './write-advice.ts';
+import { writeFiles } from './write-files.ts';
 
 const scenarios = await loadScenarios();
 
@@ -19,10 +23,8 @@ function named(name: string): Scenario {
 /** For an outage of so many seconds of every workload after the first blow. */
 function adviceFor(scenario: Scenario, seconds: number) {
   const { workloads } = scenario;
-  return advise(
-    scenario,
-    workloads.map(({ name }) => ({ blow: 0, workload: name, ms: seconds * 1_000 })),
-  );
+  const outages = workloads.map(({ name }) => ({ blow: 0, workload: name, ms: seconds * 1_000 }));
+  return advise({ scenario, configured: (one) => one, outages });
 }
 
 function mutated(mutation: string, scenario: string): Scenario {
@@ -78,7 +80,66 @@ test('no value is raised where one line has less than is advised, and another on
 
 test('nothing is advised where no setting shortens it, or nothing was away', () => {
   expect(adviceFor(named('redis-process'), 6.3)).toEqual([]);
-  expect(advise(named('galera-kill'), [])).toEqual([]);
+  expect(advise({ scenario: named('galera-kill'), configured: (one) => one, outages: [] })).toEqual(
+    [],
+  );
+});
+
+const own = (path: string) => readFileSync(fixtureFolder(path), 'utf8');
+
+function adviceWith(scenario: string, seconds: number, files: Record<string, string>) {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-advice-'));
+  writeFiles(folder.path, new Map(Object.entries(files)));
+  const [system = ''] = scenario.split('-');
+  return adviceFor(withOperatorsFiles(named(scenario), { [system]: folder.path }), seconds);
+}
+
+test('two settings of which neither helps alone are one change', () => {
+  const slow = own('edge/haproxy.cfg')
+    .replace('inter 1s', 'inter 30s')
+    .replace('fall 3', 'fall 30');
+  const [advice, ...more] = adviceWith('edge-nginx-hangs', 9, { 'haproxy.cfg': slow });
+  expect([advice?.setting, advice?.together?.setting, more]).toEqual([
+    'server inter',
+    'server fall',
+    [],
+  ]);
+});
+
+test('a check is added before the comment of its line', () => {
+  const unchecked = own('edge/haproxy.cfg').replaceAll('8080 check', '8080 # rack 7');
+  const [advice] = adviceWith('edge-nginx-hangs', 9, { 'haproxy.cfg': unchecked });
+  expect(advice?.after.get('haproxy.cfg')).toBe(unchecked.replaceAll('# rack', 'check # rack'));
+});
+
+test('checks that only connect are told to ask, where a backend has hung', () => {
+  const files = { 'haproxy.cfg': own('edge/haproxy.cfg').replace(/.*httpchk.*\n/, '') };
+  expect(adviceWith('edge-nginx-hangs', 9, files)[0]?.setting).toBe('option httpchk');
+  expect(adviceWith('edge-haproxy-killed', 2, files)).toEqual([]);
+});
+
+test('a ban is blamed only where nobody took over, and then no timer is', () => {
+  const banned = mutated('pacemaker-ban-left', 'pacemaker-power');
+  expect(adviceFor(banned, 25).map(({ setting }) => setting)).toEqual(['location']);
+  expect(adviceFor(banned, 10).map(({ setting }) => setting)).not.toContain('location');
+});
+
+test('two nodes without fencing are never told to go on alone', () => {
+  const files = {
+    'corosync.conf': own('pacemaker/corosync.conf').replace('two_node: 1', 'two_node: 0'),
+  };
+  expect(adviceWith('pacemaker-power', 25, files)[0]?.setting).toBe('two_node');
+  expect(
+    adviceWith('pacemaker-power', 25, { ...files, 'z.crm': 'property stonith-enabled=false\n' }),
+  ).toEqual([]);
+});
+
+test('an option of the topology comes as a file of the scenario that can be run', () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-advice-'));
+  const scenario = named('redis-two-sentinels');
+  const [advice] = writeAdvice(adviceFor(scenario, 20), scenario, folder.path);
+  expect(advice?.patch).toMatch(/^\+.*sentinels: 3/m);
+  expect(readScenario(join(folder.path, '1/scenario.yaml')).topology.settings['sentinels']).toBe(3);
 });
 
 test('docs/advise.md lists what can be advised', () => {

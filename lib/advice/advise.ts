@@ -1,30 +1,20 @@
-import { mkdtempDisposableSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { configTexts } from '../core/config-texts.ts';
+import { UsageError } from '../core/errors.ts';
 import type { Texts } from '../core/found-setting.ts';
-import type { Extent } from '../core/prediction.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { type LayersOf, ownLayers } from '../predictions/of-blow.ts';
-import { predictBlow } from '../predictions/predict-blow.ts';
+import { ownLayers } from '../predictions/of-blow.ts';
+import { withTopologyOptions } from '../scenarios/changed-scenario.ts';
 import { productNamed } from '../systems/index.ts';
 import { type Change, changesOf } from './changes-of.ts';
-import { writeFiles } from './write-files.ts';
+import type { FoundOutage } from './found-outages.ts';
+import { type Changed, type Saving, savingsOf, wasHeldUp } from './savings-of.ts';
 
-/** How long one workload was away after one blow, at least. */
-export interface FoundOutage {
-  readonly blow: number;
-  readonly workload: string;
-  readonly ms: number;
-}
+export type OtherValue = Pick<Change, 'setting' | 'from' | 'to'>;
 
-/** What a change should do for one outage. */
-export interface Saving extends FoundOutage {
-  readonly foretold: Extent;
-  readonly savesMs: number;
-}
-
-export interface Advice extends Omit<Change, 'texts' | 'step'> {
+export interface Advice extends OtherValue, Pick<Change, 'risk' | 'source' | 'options'> {
+  readonly system: string;
+  /** A second setting, where neither helps alone. */
+  readonly together?: OtherValue;
   /** The files of its system that differ: as they are, and with the change. */
   readonly before: Texts;
   readonly after: Texts;
@@ -32,83 +22,104 @@ export interface Advice extends Omit<Change, 'texts' | 'step'> {
   readonly savings: readonly Saving[];
 }
 
+/** A run, as far as advice goes by it. */
+export interface Advised {
+  /** As it was asked for. */
+  readonly scenario: Scenario;
+  /** Puts the run's profile and files on top of a scenario. */
+  readonly configured: (scenario: Scenario) => Scenario;
+  readonly outages: readonly FoundOutage[];
+}
+
+interface Helpful extends Changed {
+  readonly before: Texts;
+  readonly savings: readonly Saving[];
+}
+
 const AT_MOST = 3;
 
-/** What is worth a change: as much as the gate takes for a difference. */
-const WORTH = { ms: 500, share: 0.1 };
-
 /**
- * Changes that should shorten the outages of a run, one setting each. The smallest is first: a return to a usual value
- * comes before a step beyond it, and of those the one that saves most.
+ * Changes that should shorten the outages of a run. The smallest is first: a return to a usual value comes before a
+ * step beyond it, and of those the one that saves most.
  */
-export function advise(scenario: Scenario, outages: readonly FoundOutage[]): readonly Advice[] {
-  const systems = scenario.topology.systems.filter(
-    ({ name }) => productNamed(name)?.recovery?.timers.length,
+export function advise(run: Advised): readonly Advice[] {
+  const scenario = run.configured(run.scenario);
+  const steps = ({ changes }: Helpful) => changes.reduce((sum, { step }) => sum + step, 0);
+  const most = ({ savings }: Helpful) => savings[0]?.savesMs ?? 0;
+  const inOrder = scenario.topology.systems
+    .filter(({ name }) => productNamed(name)?.recovery !== undefined)
+    .flatMap(({ name }) => helpfulFor(name, scenario, run))
+    .toSorted((one, other) => steps(one) - steps(other) || most(other) - most(one));
+  const bySetting = Map.groupBy(
+    inOrder,
+    ({ system, changes }) => `${system} ${changes.map(({ setting }) => setting).toSorted()}`,
   );
-  const helpful = systems.flatMap(({ name }) => {
-    const texts = configTexts(ownLayers(scenario.topology, name));
-    const changes = changesOf(name, texts)
-      .map((change) => ({
-        ...change,
-        before: texts,
-        savings: savingsOf(change, scenario, outages),
-      }))
-      .filter(({ savings }) => savings.length > 0);
-    return [...Map.groupBy(changes, ({ setting, risk }) => `${setting} ${risk}`).values()].flatMap(
-      (steps) => steps.slice(0, 1),
-    );
-  });
-  const most = ({ savings }: Pick<Advice, 'savings'>) => savings[0]?.savesMs ?? 0;
-  return helpful
-    .toSorted((one, other) => one.step - other.step || most(other) - most(one))
+  return [...bySetting.values()]
+    .flatMap((same) => same.slice(0, 1))
     .slice(0, AT_MOST)
-    .map(({ texts, step: _, before, ...advice }) => ({
-      ...advice,
+    .flatMap(adviceOf);
+}
+
+function helpfulFor(system: string, scenario: Scenario, run: Advised): readonly Helpful[] {
+  const before = configTexts(ownLayers(scenario.topology, system));
+  const singles = oneMore({ system, changes: [], texts: before, scenario }, run);
+  const helpful = (changed: Changed): readonly Helpful[] => {
+    // While something is in the way, no timer shortens anything.
+    const isInTheWay = (outage: FoundOutage) =>
+      !wasHeldUp(outage, changed, scenario) &&
+      singles.some((one) => wasHeldUp(outage, one, scenario));
+    const savings = savingsOf(changed, scenario, run.outages).filter((one) => !isInTheWay(one));
+    return savings.length === 0 ? [] : [{ ...changed, before, savings }];
+  };
+  const alone = singles.flatMap(helpful);
+  if (alone.length > 0) return alone;
+  const isUsual = ({ changes }: Changed) =>
+    changes.every(({ step, texts }) => step === 0 && texts !== undefined);
+  return singles
+    .filter(isUsual)
+    .flatMap((one) => oneMore(one, run))
+    .filter(isUsual)
+    .flatMap(helpful);
+}
+
+function oneMore(changed: Changed, run: Advised): readonly Changed[] {
+  const { system, changes } = changed;
+  return changesOf(system, changed.texts, changed.scenario.topology).flatMap((change) => {
+    const { texts = changed.texts, options } = change;
+    const scenario = options === undefined ? changed.scenario : withOptions(run, options);
+    return scenario === undefined
+      ? []
+      : [{ system, changes: [...changes, change], texts, scenario }];
+  });
+}
+
+/** Undefined where they do not fit the others, or no file can hold the scenario. */
+function withOptions(
+  { scenario, configured }: Advised,
+  options: NonNullable<Change['options']>,
+): Scenario | undefined {
+  try {
+    return configured(withTopologyOptions(scenario, options));
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}
+
+function adviceOf({ system, changes, before, texts, savings }: Helpful): readonly Advice[] {
+  const [first, together] = changes.map(({ setting, from, to }) => ({ setting, from, to }));
+  if (first === undefined) return [];
+  const options = changes[0]?.options;
+  return [
+    {
+      ...{ system, ...first, ...(together && { together }), ...(options && { options }), savings },
+      risk: changes.map(({ risk }) => risk).join(' '),
+      source: [...new Set(changes.map(({ source }) => source))].join('; '),
       before: differing(before, texts),
       after: differing(texts, before),
-    }));
+    },
+  ];
 }
 
 const differing = (texts: Texts, other: Texts): Texts =>
   new Map([...texts].filter(([name, text]) => other.get(name) !== text));
-
-/** None where it would make any outage longer. Formulas read folders: there is one for a moment. */
-function savingsOf(
-  change: Change,
-  scenario: Scenario,
-  outages: readonly FoundOutage[],
-): readonly Saving[] {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-advice-'));
-  writeFiles(folder.path, change.texts);
-  const today: LayersOf = (system) => ownLayers(scenario.topology, system);
-  const changed: LayersOf = (system) => (system === change.system ? folder.path : today(system));
-  const all = outages.flatMap((outage) => {
-    const [before, after] = [today, changed].map((layersOf) => timeOf(outage, scenario, layersOf));
-    return before && after ? [{ ...outage, before, after }] : [];
-  });
-  if (all.some(({ before, after }) => after.maxMs > before.maxMs)) return [];
-  return all
-    .map(({ before, after: { minMs, maxMs }, ...outage }) => ({
-      ...outage,
-      foretold: { minMs, maxMs },
-      savesMs: outage.ms - likelyMs(outage.ms, before, { minMs, maxMs }),
-    }))
-    .filter(({ ms, savesMs }) => savesMs >= Math.max(WORTH.ms, WORTH.share * ms))
-    .toSorted((one, other) => other.savesMs - one.savesMs);
-}
-
-/** An outage keeps its place within the range. One that had none, as the blow was over first, is put in the middle. */
-function likelyMs(foundMs: number, before: Extent, after: Extent): number {
-  if (!(after.maxMs < before.maxMs)) return foundMs;
-  const place = (foundMs - before.minMs) / (before.maxMs - before.minMs);
-  // What it took beyond the range has another cause, and stays.
-  if (foundMs > before.maxMs) return after.maxMs + foundMs - before.maxMs;
-  return after.minMs + (place > 0 ? place : 0.5) * (after.maxMs - after.minMs);
-}
-
-function timeOf(outage: FoundOutage, scenario: Scenario, layersOf: LayersOf): Extent | undefined {
-  const blow = scenario.schedule[outage.blow];
-  const workload = scenario.workloads.find(({ name }) => name === outage.workload);
-  const found = blow && workload && predictBlow({ blow, workload, scenario }, layersOf);
-  return found !== undefined && 'why' in found ? found.else : found;
-}

@@ -1,24 +1,27 @@
 import type { Texts } from '../core/found-setting.ts';
-import type { Timer, TimerAdvice } from '../core/recovery.ts';
+import type { Cure, Obstacle } from '../core/obstacle.ts';
+import type { Timer } from '../core/recovery.ts';
+import type { Topology } from '../core/topology.ts';
 import { timersIn } from '../predictions/timers-in.ts';
 import { productNamed } from '../systems/index.ts';
 import { withValue } from './with-value.ts';
 
 /** One setting of a system with another value. */
-export interface Change extends Pick<TimerAdvice, 'risk' | 'source'> {
-  readonly system: string;
-  readonly setting: string;
-  /** Undefined where no file sets it. */
-  readonly from: string | undefined;
-  readonly to: string;
+export interface Change extends Cure, Omit<Obstacle, 'cure' | 'what'> {
   /** How many more cautious values there are. */
   readonly step: number;
-  /** All files of the system with it. */
-  readonly texts: Texts;
 }
 
 /** Every change that is known to make some recovery of a system shorter, the most cautious one of each setting first. */
-export function changesOf(system: string, texts: Texts): readonly Change[] {
+export const changesOf = (system: string, texts: Texts, topology: Topology): readonly Change[] => [
+  ...(productNamed(system)?.recovery?.obstacles ?? []).flatMap(({ cure, ...obstacle }) => {
+    const cured = cure(texts, topology);
+    return cured === undefined ? [] : [{ ...obstacle, ...cured, step: 0 }];
+  }),
+  ...otherValues(system, texts),
+];
+
+function otherValues(system: string, texts: Texts): readonly Change[] {
   const timers = productNamed(system)?.recovery?.timers ?? [];
   return timers.flatMap((timer) => {
     if (timer.advice === undefined) return [];
@@ -30,7 +33,7 @@ export function changesOf(system: string, texts: Texts): readonly Change[] {
       const changed =
         from === undefined ? added(system, texts, timer, to) : set(system, texts, timer, to);
       if (changed === undefined || said(changed).join() === said(texts).join()) return [];
-      return [{ system, setting: timer.name, from, to, step, risk, source, texts: changed }];
+      return [{ setting: timer.name, from, to, step, risk, source, texts: changed }];
     });
   });
 }

@@ -1,5 +1,11 @@
 import type { Report } from '../core/report.ts';
-import type { FoundOutage } from './advise.ts';
+
+/** How long one workload was away after one blow, at least. */
+export interface FoundOutage {
+  readonly blow: number;
+  readonly workload: string;
+  readonly ms: number;
+}
 
 /** The outages of a run, also those that had not ended. Of a blow in steps no formula is known. */
 export const foundOutages = ({ measurements }: Report): readonly FoundOutage[] =>

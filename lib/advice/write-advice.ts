@@ -1,7 +1,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
+import type { Scenario } from '../core/scenario.ts';
 import { withoutSecrets } from '../core/secrets.ts';
+import { changedScenario } from '../scenarios/changed-scenario.ts';
 import type { Advice } from './advise.ts';
 import { writeFiles } from './write-files.ts';
 
@@ -23,19 +25,39 @@ export interface WrittenAdvice extends Advice {
 }
 
 /** Writes each change into a folder of its own, in place of earlier advice. */
-export function writeAdvice(all: readonly Advice[], below: string): readonly WrittenAdvice[] {
+export function writeAdvice(
+  all: readonly Advice[],
+  scenario: Scenario,
+  below: string,
+): readonly WrittenAdvice[] {
   rmSync(below, { recursive: true, force: true });
   return all.map((advice, index) => {
     const folder = join(below, `${index + 1}`);
-    writeFiles(join(folder, advice.system), advice.after);
-    return { ...advice, folder, patch: patchOf(advice) };
+    const files = filesOf(advice, scenario, folder);
+    writeFiles(folder, files.after);
+    return { ...advice, ...files, folder, patch: patchOf(files) };
   });
 }
 
-function patchOf({ system, before, after }: Advice): string {
+type Files = Pick<Advice, 'before' | 'after'>;
+
+/** By their paths in the folder. An option of the topology is a line of the scenario's file. */
+function filesOf(advice: Advice, scenario: Scenario, folder: string): Files {
+  const { system, options } = advice;
+  const written = options && changedScenario(scenario, { topology: options }, folder);
+  const of = (side: keyof Files) =>
+    new Map(
+      written
+        ? [['scenario.yaml', written[side]]]
+        : [...advice[side]].map(([name, text]) => [`${system}/${name}`, text]),
+    );
+  return { before: of('before'), after: of('after') };
+}
+
+function patchOf({ before, after }: Files): string {
   const options = { context: 0, headerOptions: FILE_HEADERS_ONLY };
   const patches = [...after].map(([name, text]) => {
-    const [from, to] = [`a/${system}/${name}`, `b/${system}/${name}`];
+    const [from, to] = [`a/${name}`, `b/${name}`];
     return createTwoFilesPatch(
       from,
       to,

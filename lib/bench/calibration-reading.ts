@@ -2,6 +2,7 @@ import type { History } from '../core/history.ts';
 import type { Finding } from '../core/measure.ts';
 import { probesOf } from '../measures/probes.ts';
 import { rtoAll, rtoAny } from '../measures/rto.ts';
+import { type PhaseReading, phaseReadings } from './calibration-phases.ts';
 import type { Recording, Trial } from './calibration-trial.ts';
 
 /** A probe's start is around the return if it was due within this of it. */
@@ -13,6 +14,7 @@ export interface Reading {
   readonly truthMs: number;
   readonly all: Finding;
   readonly any: Finding;
+  readonly phases: readonly PhaseReading[];
   /** From the truth to the first connection made after it; undefined where none was needed. */
   readonly reconnectedMs: number | undefined;
   /** How late a probe was started at most, in all of the trial. */
@@ -33,6 +35,7 @@ export function readingOf(recording: Recording): Reading {
     truthMs,
     all: only(rtoAll.of(history)),
     any: only(rtoAny.of(history)),
+    phases: phaseReadings(history, trial.script, trial.lengthMs),
     reconnectedMs: reconnectedAt === undefined ? undefined : reconnectedAt - backAt,
     operatorLateMs,
     lateAtReturnMs: latenessAround(backAt, history),

@@ -21,8 +21,9 @@ export function calibrationReport({ readings, vitals }: Calibration): string {
     `  the same around the return: ${spread(readings, ({ lateAtReturnMs }) => lateAtReturnMs)}`,
     `  the server with its return: ${spread(readings, ({ serverLateMs }) => serverLateMs)}`,
     `  this process: event loop ${formatMs(vitals.loopDelayMaxMs)} at most; processors: ${vitals.cpuPressurePercent ?? '?'} % of the last 10 s somebody waited for one`,
-    `An RTO is within one probe interval + 5 ms of the truth (${BOUND_MS} ms): ${verdict(readings)}`,
+    `An RTO is within one probe interval + 5 ms of the truth (${BOUND_MS} ms): ${held(readings.filter(isWithin).length, readings.length)}`,
     ...readings.filter((reading) => !isWithin(reading)).map(story),
+    phaseVerdict(readings),
   ].join('\n');
 }
 
@@ -39,9 +40,13 @@ function errorOf(finding: Finding, truthMs: number): number {
 const allError = ({ all, truthMs }: Reading): number => errorOf(all, truthMs);
 const anyError = ({ any, truthMs }: Reading): number => errorOf(any, truthMs);
 
-function verdict(readings: readonly Reading[]): string {
-  const within = readings.filter(isWithin).length;
-  return `${within} of ${readings.length} ${within === readings.length ? 'hold' : 'HOLD, NOT ALL'}`;
+const held = (within: number, all: number): string =>
+  `${within} of ${all} ${within === all ? 'hold' : 'HOLD, NOT ALL'}`;
+
+function phaseVerdict(readings: readonly Reading[]): string {
+  const phases = readings.flatMap((reading) => reading.phases);
+  const within = phases.filter(({ errorMs, resolutionMs }) => Math.abs(errorMs) <= resolutionMs);
+  return `A phase is within its own resolution of the truth: ${held(within.length, phases.length)}`;
 }
 
 function errorTable(readings: readonly Reading[]): string {
@@ -55,6 +60,12 @@ function errorTable(readings: readonly Reading[]): string {
   table.push(['rto.any', ...distribution(readings.map(anyError))]);
   const served = readings.map((reading) => allError(reading) - reading.serverLateMs);
   table.push(['rto.all, less the server’s own', ...distribution(served)]);
+  const phases = Map.groupBy(
+    readings.flatMap((reading) => reading.phases),
+    ({ phase }) => phase,
+  );
+  for (const [phase, own] of phases)
+    table.push([`phase: ${phase}`, ...distribution(own.map(({ errorMs }) => errorMs))]);
   return table.toString();
 }
 

@@ -2,7 +2,7 @@ import { allEnded } from '../core/all-ended.ts';
 import { monotonicClock } from '../core/clock.ts';
 import { eventually } from '../core/eventually.ts';
 import { serviceOf } from '../core/machine.ts';
-import type { Cluster, Platform } from '../core/platform.ts';
+import type { Cluster, LogLine, Platform } from '../core/platform.ts';
 import { silent } from '../core/progress.ts';
 import type { Topology } from '../core/topology.ts';
 import { helperRun } from '../engine/labels.ts';
@@ -40,14 +40,18 @@ export function metronomes(count: number): Topology {
 }
 
 /** Metronomes that accept. */
-export async function startMetronomes(platform: Platform, topology: Topology): Promise<Cluster> {
+export async function startMetronomes(
+  platform: Platform,
+  topology: Topology,
+  onLog: (line: LogLine) => void,
+): Promise<Cluster> {
   await using unfinished = new AsyncDisposableStack();
   const cluster = unfinished.use(
     await platform.provision(topology, {
       run: helperRun('bench').run,
       progress: silent,
       needs: new Set(),
-      onLog: () => undefined,
+      onLog,
     }),
   );
   await allEnded(

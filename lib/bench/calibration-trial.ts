@@ -4,6 +4,8 @@ import { EventLog } from '../core/event-log.ts';
 import { eventually } from '../core/eventually.ts';
 import type { Header, History, HistoryEvent } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
+import type { LogLine } from '../core/platform.ts';
+import { signsIn } from '../core/recovery.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { startTimeline } from '../core/timeline.ts';
 import type { Topology } from '../core/topology.ts';
@@ -12,6 +14,7 @@ import { headerOf } from '../run/header.ts';
 import { type Operator, startOperator } from '../run/operator.ts';
 import { beats } from './calibration-client.ts';
 import { arm, keptBy } from './calibration-control.ts';
+import { metronomeWay } from './calibration-phases.ts';
 import type { Kind, Script } from './calibration-script.ts';
 import { METRONOME } from './calibration-servers.ts';
 import { expectedRto } from './calibration-truth.ts';
@@ -61,6 +64,9 @@ export interface Recording {
   readonly operatorLateMs: number;
 }
 
+/** By machine, who is given its log lines now. */
+export type LogReaders = Map<string, (line: LogLine) => void>;
+
 /** The RTO that the script of a trial has by definition. */
 export const truthOf = ({ script, deadlineMs }: Trial): number =>
   expectedRto(script, { intervalMs: INTERVAL_MS, deadlineMs, stabilityMs: STABILITY_MS });
@@ -69,10 +75,18 @@ export const truthOf = ({ script, deadlineMs }: Trial): number =>
 export async function recordTrial(
   trial: Trial,
   machine: Machine,
-  topology: Topology,
+  { topology, readers }: { readonly topology: Topology; readonly readers: LogReaders },
 ): Promise<Recording> {
   const timeline = startTimeline(monotonicClock);
   const events = new EventLog();
+  readers.set(machine.name, (log) =>
+    keep(events, {
+      t: timeline.now(),
+      type: 'log',
+      ...log,
+      signs: signsIn(log.line, [metronomeWay]),
+    }),
+  );
   const connectedAt: number[] = [];
   const workload = workloadOf(trial);
   await using operator = startOperator({

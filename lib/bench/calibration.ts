@@ -3,10 +3,17 @@ import type { Machine } from '../core/machine.ts';
 import type { Platform, Vitals } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import { type Random, seededRandom } from '../core/random.ts';
+import { withPhases } from './calibration-phases.ts';
 import { type Reading, readingOf } from './calibration-reading.ts';
 import { kinds, scriptOf } from './calibration-script.ts';
 import { metronomes, startMetronomes } from './calibration-servers.ts';
-import { type Recording, recordTrial, type Trial, truthOf } from './calibration-trial.ts';
+import {
+  type LogReaders,
+  type Recording,
+  recordTrial,
+  type Trial,
+  truthOf,
+} from './calibration-trial.ts';
 
 export interface CalibrationOptions {
   /** With the images machine and metronome. */
@@ -36,14 +43,17 @@ export async function calibrate(options: CalibrationOptions): Promise<Calibratio
   const { platform, servers, note } = options;
   const planned = plan(options);
   const topology = metronomes(servers);
-  await using cluster = await startMetronomes(platform, topology);
+  const readers: LogReaders = new Map();
+  await using cluster = await startMetronomes(platform, topology, (log) =>
+    readers.get(log.machine)?.(log),
+  );
   // The longest first: otherwise all wait for one in the end.
   const waiting = planned.toSorted((one, other) => truthOf(other) - truthOf(one));
   const recordings: Recording[] = [];
   platform.vitals();
   const work = async (machine: Machine): Promise<void> => {
     for (let trial = waiting.shift(); trial !== undefined; trial = waiting.shift()) {
-      recordings.push(await recordTrial(trial, machine, topology));
+      recordings.push(await recordTrial(trial, machine, { topology, readers }));
       if (recordings.length % 25 === 0) note(`${recordings.length} of ${planned.length} outages`);
     }
   };
@@ -69,7 +79,7 @@ function trialOf(index: number, backOffMs: number, random: Random): Trial {
     index,
     kind,
     lengthMs,
-    script: scriptOf({ kind, lengthMs, lateByMs }, random),
+    script: withPhases(scriptOf({ kind, lengthMs, lateByMs }, random), lengthMs),
     phase: random.next(),
     deadlineMs,
     // As workloads have it by default; but who gives up at the deadline hears no late answer.

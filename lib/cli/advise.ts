@@ -8,6 +8,7 @@ import { adviceHtml } from '../advice/report/html.ts';
 import { adviceJson } from '../advice/report/json.ts';
 import { type WrittenAdvice, writeAdvice } from '../advice/write-advice.ts';
 import { UsageError } from '../core/errors.ts';
+import type { Scenario } from '../core/scenario.ts';
 import { configurationOf } from '../harness/configuration.ts';
 import { findRun } from '../replay/find-run.ts';
 import { readStoredRun, type StoredRun } from '../replay/stored-run.ts';
@@ -38,8 +39,11 @@ export function adviseCommand(): Command {
       const scenario = fullScenario(stored);
       assertSameFiles(stored, configurationOf(scenario.topology).versions);
       const outages = foundOutages(stored.report);
+      if (outages.length === 0) assertJudged(stored);
       const below = join(stored.folder, 'advice');
-      const written = writeAdvice(advise(scenario, outages), below);
+      const configured = (one: Scenario) => fullScenario({ ...stored, scenario: one });
+      const found = advise({ scenario: stored.scenario, configured, outages });
+      const written = writeAdvice(found, stored.scenario, below);
       const advice = flags.prove ? await proven(written, stored, below, flags.trials) : written;
       const { run } = stored.report.history.header;
       const report = { run, scenario: scenario.name, outages, advice };
@@ -54,6 +58,15 @@ const EXAMPLES = `
 Examples:
   blackstart advise reports/latest            at most three changes, from the files alone
   blackstart advise reports/latest --prove    each against the gate: minutes a change`;
+
+/** Of a run that could not measure, nobody knows that nothing is to be gained. */
+function assertJudged({ report: { verdict, history } }: StoredRun): void {
+  if (verdict.kind === 'pass' || verdict.kind === 'fail') return;
+  throw new UsageError(
+    `expected a run that has measured its outages, found ${verdict.kind}: ${verdict.because}`,
+    { hint: `Mend that, and ask of a new run: ${history.header.replay}` },
+  );
+}
 
 /** A run keeps no copy of its files: advice on other ones would explain nothing that it has found. */
 function assertSameFiles({ report }: StoredRun, today: Readonly<Record<string, string>>): void {

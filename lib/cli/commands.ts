@@ -41,6 +41,11 @@ const commands: Readonly<Record<string, Listed>> = {
     description: 'say which settings would shorten the outages of a run, and prove it',
     load: async () => (await import('./advise.ts')).adviseCommand(),
   },
+  sweep: {
+    description:
+      'let one blow fall at moments spread over a timer’s period, and draw what it costs',
+    load: async (exit) => (await import('./sweep.ts')).sweepCommand(exit),
+  },
   trial: {
     load: async () => (await import('./trial.ts')).trialCommand(),
   },

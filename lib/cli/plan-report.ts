@@ -60,7 +60,7 @@ function blowLines({
   const told = settings.map(([name, value]) => ` ${name} ${value}`).join(',');
   const lasts = blow.lastsMs > 0 ? ` for ${formatMs(blow.lastsMs)}` : '';
   return [
-    `    ${number}  ${time(blow, jitterMs)}: ${blow.fault}${lasts}${told === '' ? '' : ` (${told.trim()})`}`,
+    `    ${number}  ${time(blow, jitterMs)}${afterTick(blow)}: ${blow.fault}${lasts}${told === '' ? '' : ` (${told.trim()})`}`,
     `       at ${blow.target}: ${whomInWords(whom)}`,
     ...expected.map((one) => `       expected: ${bound({ ...one, blow: undefined })}`),
     ...predicted.map(
@@ -79,6 +79,9 @@ function conditionLines(blows: readonly BlowPlan[]): readonly string[] {
   const isFollowed = role >= 0 && blows.slice(role).some(({ whom }) => whom.by === 'seed');
   return isFollowed ? ['       what the seed decides holds if every role is held by somebody'] : [];
 }
+
+const afterTick = ({ tick }: BlowPlan['blow']): string =>
+  tick === undefined ? '' : `, and then ${formatMs(tick.afterMs)} after a tick of ${tick.of}`;
 
 function time({ atMs, recoveredWithinMs = 0 }: BlowPlan['blow'], jitterMs: number): string {
   return atMs === undefined

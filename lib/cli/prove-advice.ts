@@ -11,6 +11,7 @@ import { type CompareOptions, compareConfigurations } from '../gate/compare-conf
 import type { GateJudgement } from '../gate/gate-judgement.ts';
 import { defaultMargin } from '../gate/margin.ts';
 import { prepareGate } from '../gate/prepare-gate.ts';
+import { prepareOptionsGate } from '../gate/prepare-options-gate.ts';
 import type { StoredRun } from '../replay/stored-run.ts';
 import { fullScenario } from '../replay/todays-set-up.ts';
 
@@ -27,17 +28,29 @@ export async function proveAdvice(
   { pairs, below, ...options }: ProveOptions,
 ): Promise<Proven> {
   const { scenario, seed, asked, folder } = stored;
-  const prepared = prepareGate({
+  const { profile, config, suites } = asked;
+  const run = { ...options, suites };
+  const plan = {
     ...{ scenarios: [scenario], seed, pairs, margin: defaultMargin, budgetMs: undefined },
-    baseline: baselineOf(stored, below),
-    candidate: readLayer('the advice', advice.folder),
     reports: below,
     again: `npx blackstart advise ${inShell(relative(process.cwd(), folder))} --prove --trials ${pairs}`,
-  });
-  const { report, files } = await compareConfigurations(prepared, {
-    ...options,
-    suites: asked.suites,
-  });
+  };
+  const prepared =
+    advice.options === undefined
+      ? prepareGate({
+          ...plan,
+          baseline: baselineOf(stored, below),
+          candidate: readLayer('the advice', advice.folder),
+        })
+      : prepareOptionsGate({
+          ...plan,
+          profile,
+          config,
+          run,
+          settings: { topology: advice.options },
+          candidate: advice.folder,
+        });
+  const { report, files } = await compareConfigurations(prepared, run);
   return { ...shownBy(report.judgement), page: files.html };
 }
 

@@ -1,3 +1,5 @@
+import type { TickSource } from './rhythm.ts';
+
 /** How a disk behaves, beside working. */
 export interface DiskDials {
   /** Every read, write and flush takes at least this much longer. */
@@ -37,6 +39,8 @@ export interface DiskTrial {
 
 /** The disk of one machine. */
 export interface MachineDisk {
+  /** A tick for each flush that its drive completes; absent where it has no drive of its own. */
+  readonly flushes?: TickSource;
   /** Only where the run asked for `faulty-disks`. */
   turn(dials: DiskDials): Promise<void>;
   /** Takes all space that is free. */

@@ -66,6 +66,10 @@ const scheduled = z.object({
     .optional()
     .describe('In its place: when all before it are healed and all is well, within this time.'),
   jitterMs: z.number(),
+  tick: z
+    .object({ of: z.string(), afterMs: z.number() })
+    .optional()
+    .describe('Then it waits for a tick of this timer, and so much longer.'),
   fault: z.string(),
   settings: facts,
   lastsMs: z.number(),
@@ -214,6 +218,10 @@ const injected = z.object({
   orderedAt: time
     .exactOptional()
     .describe('When the harm was ordered, where clients may have met it before t.'),
+  sinceTick: z
+    .object({ ms: z.number(), resolutionMs: z.number() })
+    .exactOptional()
+    .describe('Of a blow that waited for a timer: from the last tick that was seen to t.'),
   proofs: z.array(proof),
 });
 

@@ -2,6 +2,7 @@ import type { CacheFate, CacheLoss, MachineDisk } from './disk.ts';
 import type { Proof } from './history.ts';
 import type { Instant } from './instant.ts';
 import type { ImposeOptions, MachineNetwork, Vantage } from './network.ts';
+import type { TickSource } from './rhythm.ts';
 import type { Service } from './service.ts';
 
 /** How the clock of a machine's services goes wrong. */
@@ -49,6 +50,8 @@ export interface Machine {
    * less than it would elsewhere. Absent where all is known of them.
    */
   readonly missingData?: () => Promise<readonly Proof[]>;
+  /** A tick for each of its packets that passes a filter of pcap-filter(7); absent where it is somebody else's. */
+  readonly packets?: (filter: string) => TickSource;
   /** Whether its services leave processors to those of other clusters: while nobody measures them. */
   giveWay(yes: boolean): Promise<void>;
   /** Its services' clock; a second call replaces the first, `undefined` sets it right. */

@@ -2,10 +2,12 @@ import type { DurabilitySetting } from './durability.ts';
 import type { Effective } from './effective.ts';
 import type { FileKind } from './file-kind.ts';
 import type { Texts } from './found-setting.ts';
+import type { Layers } from './layers.ts';
 import type { Costs } from './loss.ts';
 import type { Promised } from './promise.ts';
 import type { Recipe } from './recipe.ts';
 import type { Recovery } from './recovery.ts';
+import type { Rhythm } from './rhythm.ts';
 import type { Topology } from './topology.ts';
 
 /**
@@ -33,6 +35,8 @@ export interface Product {
   readonly costs?: Costs;
   /** Report: which log lines end the phases of an outage, and which settings own them. */
   readonly recovery?: Recovery;
+  /** Sweep: its timers that go round, by its files. */
+  readonly rhythms?: (layers: Layers, topology: Topology) => readonly Rhythm[];
   /** Search: what it survives. */
   readonly promise?: Promised;
   /** Search, of one without a promise: what its author must add, as a sentence. */

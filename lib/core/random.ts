@@ -23,6 +23,16 @@ export function seededRandom(seed: number, stream: string): Random {
   };
 }
 
+/** The items in another order, each as likely. */
+export function shuffled<T>(items: readonly T[], random: Random): readonly T[] {
+  const left = [...items];
+  return items.map(() => {
+    const next = random.pick(left);
+    left.splice(left.indexOf(next), 1);
+    return next;
+  });
+}
+
 /** FNV-1a, 32 bits: spreads stream names over seeds; not for security. */
 function hash(text: string): number {
   let value = 0x811c9dc5;

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Loss } from './loss.ts';
+import type { Obstacle } from './obstacle.ts';
 import type { Prediction } from './prediction.ts';
 import type { Topology } from './topology.ts';
 import type { Workload } from './workload.ts';
@@ -48,6 +49,7 @@ export interface TimerAdvice {
 export interface Recovery {
   readonly ways: readonly RecoveryWay[];
   readonly timers: readonly Timer[];
+  readonly obstacles?: readonly Obstacle[];
   /** Of a product whose clients decide how long a loss takes, and no file. */
   readonly ofClients?: (
     loss: Loss,

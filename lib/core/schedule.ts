@@ -13,12 +13,20 @@ export interface Blow {
   readonly when: When;
   /** Up to this much is added, ms, by the seed: failures must not meet the system in step. */
   readonly jitterMs: number;
+  readonly tick?: AfterTick;
   readonly fault: FaultSpec;
   readonly target: Target;
 }
 
-interface Jitter {
+/** Once a blow is due, it waits for a tick of this timer, and is ordered so long after it. */
+export interface AfterTick {
+  readonly of: string;
+  readonly afterMs: number;
+}
+
+interface Moment {
   readonly jitterMs?: number;
+  readonly tick?: AfterTick | undefined;
 }
 
 /** At this time of the chaos phase, in ms, whatever became of the blows before. */
@@ -26,8 +34,8 @@ export const at = (
   atMs: number,
   fault: FaultSpec,
   target: Target,
-  { jitterMs = 500 }: Jitter = {},
-): Blow => ({ when: { atMs }, jitterMs, fault, target });
+  { jitterMs = 500, tick }: Moment = {},
+): Blow => ({ when: { atMs }, jitterMs, ...(tick && { tick }), fault, target });
 
 /**
  * As soon as every blow listed before it is healed, every answer was good and redundancy full for the
@@ -37,5 +45,11 @@ export const at = (
 export const afterRecovery = (
   fault: FaultSpec,
   target: Target,
-  { withinMs = 60_000, jitterMs = 500 }: Jitter & { readonly withinMs?: number } = {},
-): Blow => ({ when: { recoveredWithinMs: withinMs }, jitterMs, fault, target });
+  { withinMs = 60_000, jitterMs = 500, tick }: Moment & { readonly withinMs?: number } = {},
+): Blow => ({
+  when: { recoveredWithinMs: withinMs },
+  jitterMs,
+  ...(tick && { tick }),
+  fault,
+  target,
+});

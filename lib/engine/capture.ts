@@ -4,6 +4,7 @@ import { HarnessError } from '../core/errors.ts';
 import { demultiplex } from './demultiplex.ts';
 import { mergePcap } from './merge-pcap.ts';
 import { machineContainer } from './run-containers.ts';
+import { tcpdump } from './tcpdump.ts';
 
 export interface CaptureOptions {
   readonly run: string;
@@ -27,12 +28,11 @@ export async function startCapture(
   { run, machine, peers }: CaptureOptions,
 ): Promise<Capture> {
   const address = await linkAddress(machineContainer(docker, run, machine));
-  // What comes from standard input is nothing; that it ends says that it is enough.
-  const command = `tcpdump -i eth0 -U -w - ether host ${address} & cat > /dev/null; kill -INT $!; wait`;
+  const command = tcpdump(['-i', 'eth0', '-U', '-w', '-', `ether host ${address}`]);
   const captures = await Promise.all(
     peers.map(async (peer) => {
       const process = await machineContainer(docker, run, peer).exec({
-        Cmd: ['sh', '-c', command],
+        Cmd: [...command],
         AttachStdin: true,
         AttachStdout: true,
         AttachStderr: true,

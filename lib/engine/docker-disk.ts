@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../core/clock.ts';
 import {
@@ -9,9 +10,11 @@ import {
   NO_ANSWER,
 } from '../core/disk.ts';
 import { HarnessError } from '../core/errors.ts';
+import { watchCounter } from '../core/watch-counter.ts';
 import { inTime } from '../core/within.ts';
 import { exec } from './exec.ts';
 import type { Rack } from './rack.ts';
+import { readIfThere } from './read-if-there.ts';
 
 export interface DockerDiskOptions {
   readonly docker: Docker;
@@ -87,6 +90,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
   return {
     volumes,
     ...trials(inKeeper),
+    flushes: watchCounter(async () => flushesOf(disk.device)),
     turn: (dials) => disk.dial(dialText(dials)),
     failFileSystem: () => disk.failFileSystem(),
     fill: () => fill(inKeeper),
@@ -117,6 +121,12 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     },
   };
 }
+
+/** The sixteenth field, since Linux 5.5: block/stat in the kernel's documentation. */
+const flushesOf = (device: string): string =>
+  readIfThere(`/sys/block/${basename(device)}/stat`)
+    ?.trim()
+    .split(/\s+/)[15] ?? '';
 
 /** A folder of the mounted disk as a volume; the first service that uses it fills it from its image. */
 async function folderVolumes(

@@ -22,6 +22,7 @@ import type { Rack } from './rack.ts';
 import { serviceContainerName } from './run-containers.ts';
 import { bindsOf } from './shared-folder.ts';
 import { agentVantage, HEARING_PORT } from './vantage.ts';
+import { watchPackets } from './watch-packets.ts';
 
 export interface DockerMachineOptions {
   readonly docker: Docker;
@@ -108,6 +109,7 @@ export async function dockerMachine(
       for (const service of services) await service.restorePower();
       powered = true;
     },
+    packets: (filter) => watchPackets(options.docker, holder, filter),
     sync: () => disk.sync(),
     missingData: () => missingData(options.plan.services, services, disk),
     giveWay: async (yes) => {

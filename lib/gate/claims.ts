@@ -1,6 +1,7 @@
 import { formatSubject } from '../core/format-subject.ts';
 import type { Subject } from '../core/measure.ts';
-import type { Claim, GateTrial, TrialFinding } from './trial.ts';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
+import type { Claim, GateTrial } from './trial.ts';
 
 type About = Pick<TrialFinding, 'measure' | 'subject'>;
 

@@ -1,7 +1,7 @@
 import type { Progress } from '../core/progress.ts';
 import { announceRun } from '../harness/announce-run.ts';
 import type { RunOptions } from '../harness/run-scenario.ts';
-import { carryOutGate } from './carry-out-gate.ts';
+import { carryOutGate, type ReadyGate } from './carry-out-gate.ts';
 import type { GateReport } from './gate-report.ts';
 import { gateTrials } from './gate-trials.ts';
 import { orderOf } from './plan.ts';
@@ -20,12 +20,12 @@ export interface CompareOptions extends Pick<RunOptions, 'suites' | 'confirm'> {
 
 /** Compares two configurations on real containers, and tells of every run. */
 export async function compareConfigurations(
-  prepared: PreparedGate,
+  prepared: PreparedGate | ReadyGate,
   options: CompareOptions,
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
   const { outlook, folder } = prepared;
   const { progress, warn = progress, signal } = options;
-  const run = gateTrials(prepared, options);
+  const run = 'run' in prepared ? prepared.run : gateTrials(prepared, options);
   let told = '';
   const { report, files } = await carryOutGate(
     {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { type Random, seededRandom } from '../core/random.ts';
 import type { Span } from '../statistics/sample.ts';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { compare } from './comparison.ts';
 import { defaultMargin, type Margin, withMargin } from './margin.ts';
 import { looksOf } from './plan.ts';
-import type { TrialFinding } from './trial.ts';
 
 const withScatter: Margin = { ...defaultMargin, scatter: true };
 

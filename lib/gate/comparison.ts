@@ -8,11 +8,11 @@ import {
   shiftWithin,
 } from '../statistics/shift.ts';
 import { type Counts, countsToDecide, countsWith, type Look } from '../statistics/spending.ts';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import type { Arm } from './arms.ts';
 import { type Margin, withMargin } from './margin.ts';
 import { FALSE_FAILURE, FALSE_PASS } from './plan.ts';
 import { isFoundWithin, scatterOf } from './scatter.ts';
-import type { TrialFinding } from './trial.ts';
 import { withoutSpoilt } from './without-spoilt.ts';
 
 /** One recovery time of one scenario, in all runs of both arms. */

@@ -1,5 +1,6 @@
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { aboutOf, isSame } from './claims.ts';
-import type { GateTrial, TrialFinding } from './trial.ts';
+import type { GateTrial } from './trial.ts';
 
 /**
  * So much more is another kind of loss: a row that was on its way, or all that was not flushed. Where both lose alike,

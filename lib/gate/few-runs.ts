@@ -1,3 +1,4 @@
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { products } from '../systems/index.ts';
 import { aboutOf, isSame } from './claims.ts';
 import { farMoreLost } from './far-more-lost.ts';
@@ -6,7 +7,7 @@ import { mayBeChance } from './may-be-chance.ts';
 import type { GatePlan } from './plan.ts';
 import type { PredictedTime } from './predicted-times.ts';
 import { stayedAway } from './stayed-away.ts';
-import type { GateTrial, TrialFinding } from './trial.ts';
+import type { GateTrial } from './trial.ts';
 import { violationsOf } from './violations.ts';
 
 /**

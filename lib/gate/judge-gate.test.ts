@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { type Random, seededRandom } from '../core/random.ts';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { fewRuns } from './few-runs.ts';
 import { judgeGate } from './judge-gate.ts';
 import { defaultMargin, withMargin } from './margin.ts';
 import { type GatePlan, orderOf } from './plan.ts';
-import type { GateTrial, TrialFinding } from './trial.ts';
+import type { GateTrial } from './trial.ts';
 
 const withScatter = { ...defaultMargin, scatter: true } as const;
 

@@ -1,9 +1,9 @@
 import type { Subject } from '../core/measure.ts';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { type Counted, higherRate } from '../statistics/two-rates.ts';
 import type { Arm } from './arms.ts';
 import type { Series } from './comparison.ts';
 import { FALSE_FAILURE } from './plan.ts';
-import type { TrialFinding } from './trial.ts';
 
 /** In how many runs of each arm something happened that must not: a loss, a phantom, two primaries. */
 export interface Rate {

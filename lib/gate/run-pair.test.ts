@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { pairRunner, type RunTrial } from './run-pair.ts';
-import type { GateTrial, TrialFinding, TrialKey } from './trial.ts';
+import type { GateTrial, TrialKey } from './trial.ts';
 
 const keysOf = (pair: number): readonly TrialKey[] =>
   (['baseline', 'candidate'] as const).map((arm) => ({ scenario: 'a', arm, pair, seed: pair }));

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import type { Arm } from './arms.ts';
 import { timesOf } from './series.ts';
-import type { GateTrial, TrialFinding } from './trial.ts';
+import type { GateTrial } from './trial.ts';
 
 const subject = { blow: 0, workload: 'set' };
 const time: TrialFinding = {

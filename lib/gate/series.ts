@@ -1,7 +1,8 @@
 import { formatSubject } from '../core/format-subject.ts';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import type { Arm } from './arms.ts';
 import type { Series } from './comparison.ts';
-import { comparedTimes, type GateTrial, type TrialFinding } from './trial.ts';
+import { comparedTimes, type GateTrial } from './trial.ts';
 import type { Violation } from './violations.ts';
 
 /** What the baseline breaks as well, where no recovery time says it already: what counts then is by how much. */

@@ -1,12 +1,11 @@
 import { busyHostIn } from '../core/busy-host.ts';
-import { cautionOf, excuseOf } from '../core/caution.ts';
 import type { HarnessError } from '../core/errors.ts';
-import type { Finding, Measure, Subject } from '../core/measure.ts';
+import type { Measure, Subject } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { slowStretchesOf } from '../core/stalls.ts';
-import { judge, type VerdictKind } from '../core/verdict.ts';
+import type { VerdictKind } from '../core/verdict.ts';
 import { fitsTwice } from '../harness/watch-room.ts';
-import type { Span } from '../statistics/sample.ts';
+import { brief, type TrialFinding, trialFindings } from '../statistics/trial-findings.ts';
 import type { Arm } from './arms.ts';
 import { heldUpIn } from './held-up.ts';
 import { stayedAwayIn } from './stayed-away.ts';
@@ -54,17 +53,6 @@ export interface Claim {
   readonly because: string;
 }
 
-/** What a measure found in one run, and between which bounds the truth lies. */
-export interface TrialFinding {
-  readonly measure: Pick<Measure, 'name' | 'unit' | 'kind'>;
-  readonly subject: Subject;
-  readonly finding: Finding;
-  /** Undefined where nothing can be concluded from it. */
-  readonly span: Span | undefined;
-  /** Why the span is wider than the finding, or why there is none. */
-  readonly caution: string;
-}
-
 /** Reduces a run to what a comparison needs: the history itself stays on the disk. */
 export function gateTrialOf(report: Report, key: TrialKey, folder?: string): GateTrial {
   const { history, verdict, measurements } = report;
@@ -100,7 +88,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     findings: isJudged(verdict.kind)
       ? measurements
           .filter(({ measure }) => isCompared(measure))
-          .flatMap(({ measure }) => findingsOf(measure, report))
+          .flatMap(({ measure }) => trialFindings(measure, report))
       : [],
     replay: history.header.replay,
   };
@@ -122,58 +110,3 @@ const isCompared = ({ name, kind }: Measure): boolean =>
   kind === 'safety' || comparedTimes.includes(name);
 
 const isJudged = (kind: VerdictKind): boolean => kind !== 'error' && kind !== 'skipped';
-
-const brief = ({ name, unit, kind }: Measure): TrialFinding['measure'] => ({ name, unit, kind });
-
-/** As judged: with the resolution that they have under a slow harness, and with every doubt. */
-function findingsOf(measure: Measure, { history, verdict }: Report): readonly TrialFinding[] {
-  const anything = [{ measure: measure.name, atMost: Number.POSITIVE_INFINITY }];
-  const { doubts } = verdict;
-  const { judgements } = judge({ history, measures: [measure], doubts, expect: anything });
-  return judgements.map(({ finding }) => {
-    const doubt = doubtOf(measure, finding, { history, verdict });
-    const excuse = excuseOf(measure, finding, history);
-    return {
-      measure: brief(measure),
-      subject: finding.subject,
-      finding,
-      span: doubt === undefined ? spanOf(finding, excuse?.upToMs ?? 0) : undefined,
-      caution: doubt ?? excuse?.because ?? '',
-    };
-  });
-}
-
-function doubtOf(
-  measure: Measure,
-  finding: Finding,
-  { history, verdict }: Pick<Report, 'history' | 'verdict'>,
-): string | undefined {
-  if (finding.status === 'unknown') return finding.reason;
-  // A loss is evidence in itself, whatever else went wrong.
-  if (measure.kind === 'safety' && isSeen(finding)) return undefined;
-  const [doubt] = verdict.doubts;
-  if (doubt !== undefined) return doubt;
-  const caution = cautionOf(measure, finding, history);
-  return caution.kind === 'doubtful' ? caution.because : undefined;
-}
-
-const isSeen = (finding: Finding): boolean =>
-  finding.status === 'censored' || (finding.status === 'known' && finding.value > 0);
-
-/** A machine that was slow can make a time longer and not shorter: it lowers the lower end alone. */
-function spanOf(finding: Finding, excusedMs: number): Span | undefined {
-  switch (finding.status) {
-    case 'unknown':
-      return undefined;
-    case 'censored':
-      return {
-        atLeast: Math.max(0, finding.atLeast - finding.resolution - excusedMs),
-        atMost: Number.POSITIVE_INFINITY,
-      };
-    case 'known':
-      return {
-        atLeast: Math.max(0, finding.value - finding.resolution - excusedMs),
-        atMost: finding.value + finding.resolution,
-      };
-  }
-}

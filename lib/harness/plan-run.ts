@@ -11,6 +11,7 @@ import type { Environment } from '../engine/endpoint.ts';
 import { needsOf } from '../engine/preflight.ts';
 import { faults } from '../faults/index.ts';
 import { type BlowPrediction, predictionsOf } from '../predictions/of-blow.ts';
+import { awaitedRhythms } from '../predictions/rhythms-of.ts';
 import { capabilitiesFor, checkSchedule } from '../run/check-schedule.ts';
 import { headerOf } from '../run/header.ts';
 import { type PhaseSpans, phaseSpans } from '../run/phase-spans.ts';
@@ -75,6 +76,7 @@ export async function planRun(
   const scenario = withOperatorsFiles(profiled, config);
   const { topology, schedule } = scenario;
   checkData(scenario);
+  awaitedRhythms(scenario);
   const needs = capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
   const header = headerOf(scenario, {
     ...{ run: 'plan', seed, startedAt: 0, versions: {} },

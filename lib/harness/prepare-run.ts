@@ -14,6 +14,7 @@ import { type RackMedium, rackMedium } from '../engine/rack.ts';
 import type { Ready } from '../engine/set-up.ts';
 import { sweep } from '../engine/sweep.ts';
 import { faults } from '../faults/index.ts';
+import { awaitedRhythms } from '../predictions/rhythms-of.ts';
 import { capabilitiesFor, checkSchedule } from '../run/check-schedule.ts';
 import { checkWorkloads } from '../run/vocabulary-of.ts';
 import { checkData } from './check-data.ts';
@@ -81,6 +82,7 @@ export async function prepareRun(
   checkWorkloads(scenario);
   checkFinalReads(scenario);
   checkData(scenario);
+  awaitedRhythms(scenario);
   const needs = offer ?? capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
   const medium = rackMedium(env);
   const ready = await prepare(scenario, { env, progress, confirm, signal, attached });

@@ -12,6 +12,7 @@ import { type DockerPlatformOptions, dockerPlatform } from '../engine/docker-pla
 import type { Environment } from '../engine/endpoint.ts';
 import { faults } from '../faults/index.ts';
 import { foretell } from '../predictions/foretell.ts';
+import { awaitedRhythms } from '../predictions/rhythms-of.ts';
 import { conduct } from '../run/conductor.ts';
 import { headerOf } from '../run/header.ts';
 import { createHistoryFile } from '../run/history-file.ts';
@@ -111,6 +112,7 @@ export async function recordRun(
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
     act: attend?.({ run, folder, lacking }),
     askSettings: settings.ask,
+    rhythms: awaitedRhythms(scenario),
     ways: scenario.topology.systems.flatMap(({ name }) => productNamed(name)?.recovery?.ways ?? []),
   }).catch((error: unknown) => {
     // Whatever failed is recorded, and told by the report. Wrong usage is not a run at all.
@@ -155,7 +157,8 @@ const watchedBy = (kept: Recorder, ...onlookers: readonly (Recorder | undefined)
   },
 });
 
-function makeFolder(folder: string): void {
+/** For reports; UsageError where it can't be made. */
+export function makeFolder(folder: string): void {
   try {
     mkdirSync(folder, { recursive: true });
   } catch (cause) {

@@ -5,6 +5,7 @@ import type { Expectation, History, HistoryEvent } from '../core/history.ts';
 import type { Journal } from '../core/journal.ts';
 import { silent } from '../core/progress.ts';
 import type { RecoveryWay } from '../core/recovery.ts';
+import type { SystemRhythm } from '../core/rhythm.ts';
 import type { Scenario, Timing } from '../core/scenario.ts';
 import { at, type Blow } from '../core/schedule.ts';
 import type { System } from '../core/system.ts';
@@ -38,6 +39,7 @@ export interface MemoryRunOptions {
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
   readonly ways?: readonly RecoveryWay[];
+  readonly rhythms?: readonly SystemRhythm[];
 }
 
 const electionBound = seconds(2);
@@ -61,6 +63,7 @@ export async function runInMemory({
   askSettings,
   fencing,
   ways,
+  rhythms,
 }: MemoryRunOptions = {}): Promise<{ readonly history: History; readonly verdict: Verdict }> {
   const clock = virtualClock();
   const cluster = new ToyCluster(['toy-1', 'toy-2', 'toy-3'], clock, { ...soundDials, ...dials });
@@ -82,7 +85,7 @@ export async function runInMemory({
   const recorder = { record: (event: HistoryEvent) => events.push(event) };
   await clock.run(() =>
     conduct(scenario, {
-      ...{ run: 'memory', seed, platform, faults, recorder, askSettings, ways },
+      ...{ run: 'memory', seed, platform, faults, recorder, askSettings, ways, rhythms },
       progress: silent,
     }),
   );

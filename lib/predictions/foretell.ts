@@ -1,15 +1,11 @@
 import { configTexts } from '../core/config-texts.ts';
-import { UsageError } from '../core/errors.ts';
 import type { PredictedPart } from '../core/prediction.ts';
 import { extentOf, type Foretold, type ForetoldPart } from '../core/recovery.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
-import type { Topology } from '../core/topology.ts';
-import type { Workload } from '../core/workload.ts';
 import { productNamed } from '../systems/index.ts';
-import { howGone } from './how-gone.ts';
 import { ownLayers } from './of-blow.ts';
-import { type OwnedPrediction, predictBlow } from './predict-blow.ts';
+import type { OwnedPrediction } from './predict-blow.ts';
+import { predictOutage } from './predict-outage.ts';
 import { type SetTimer, timersIn } from './timers-in.ts';
 
 /** Every recovery time that follows from the files of a scenario, with the settings that own its parts. */
@@ -18,9 +14,7 @@ export function foretell(scenario: Scenario): Foretold[] {
   const layersOf = (system: string) => ownLayers(topology, system);
   return schedule.flatMap((blow, index) =>
     workloads.flatMap((workload): Foretold[] => {
-      const found =
-        unlessUnreadable(() => predictBlow({ blow, workload, scenario }, layersOf)) ??
-        byClients(blow, workload, topology);
+      const found = predictOutage({ blow, workload, scenario }, layersOf);
       if (found === undefined || 'why' in found) return [];
       const timers = timersIn(found.system, configTexts(layersOf(found.system)));
       const parts = found.parts.map((part) => partOf(part, found.system, timers));
@@ -32,30 +26,9 @@ export function foretell(scenario: Scenario): Foretold[] {
   );
 }
 
-function byClients(
-  blow: Blow,
-  workload: Workload,
-  topology: Topology,
-): OwnedPrediction | undefined {
-  const { system } = workload;
-  const gone = blow.target.order.order === 'together' ? howGone(blow, topology) : undefined;
-  const found = gone && productNamed(system)?.recovery?.ofClients?.(gone, topology, workload);
-  return found && found.minMs <= blow.fault.lastsMs ? { ...found, system } : undefined;
-}
-
 /** That of the timer with which it begins. */
 const wayOf = ({ system, parts: [first] }: OwnedPrediction): string | undefined =>
   productNamed(system)?.recovery?.timers.find(({ owns }) => owns.test(first?.knob ?? ''))?.way;
-
-/** A value that no formula can read is the product's to complain of, when it starts. */
-function unlessUnreadable<T>(predict: () => T): T | undefined {
-  try {
-    return predict();
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
-}
 
 const partOf = (
   part: PredictedPart,

@@ -7,6 +7,7 @@ import type { LogLine, Platform } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import { seededRandom } from '../core/random.ts';
 import { type RecoveryWay, signsIn } from '../core/recovery.ts';
+import type { SystemRhythm } from '../core/rhythm.ts';
 import { defaultTiming, type Scenario } from '../core/scenario.ts';
 import { startTimeline, type Timeline } from '../core/timeline.ts';
 import { UndoStack } from '../core/undo.ts';
@@ -41,6 +42,8 @@ export interface ConductOptions {
   readonly askSettings?: AskSettings | undefined;
   /** How the products of the topology recover: log lines that show it are marked. */
   readonly ways?: readonly RecoveryWay[] | undefined;
+  /** The timers that blows of the schedule wait for. */
+  readonly rhythms?: readonly SystemRhythm[] | undefined;
 }
 
 export type AskSettings = (
@@ -87,6 +90,7 @@ async function sixPhases(
     idle = [],
     askSettings = async () => [],
     ways = [],
+    rhythms,
   }: ConductOptions,
 ): Promise<void> {
   const { clock } = platform;
@@ -171,7 +175,7 @@ async function sixPhases(
 
   enter('chaos', act === undefined ? 'breaking it' : 'it stands');
   const striking = {
-    ...{ run, seed, clock, timeline, recorder, progress, fencing, undo, signal },
+    ...{ run, seed, clock, timeline, recorder, progress, fencing, rhythms, undo, signal },
     cluster: { ...cluster, machines },
     random: seededRandom(seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),

@@ -89,9 +89,10 @@ const keepsOf = (
   systems.find(({ name }) => name === system)?.vocabularies[vocabulary]?.keeps ?? (() => true);
 
 /** A blow as a history names it. */
-export const plannedBlow = ({ when, jitterMs, fault, target }: Blow): PlannedBlow => ({
+export const plannedBlow = ({ when, jitterMs, tick, fault, target }: Blow): PlannedBlow => ({
   ...when,
   jitterMs,
+  ...(tick && { tick }),
   fault: fault.kind,
   settings: { ...fault.settings },
   lastsMs: fault.lastsMs,

@@ -10,6 +10,8 @@ import { saidIn } from '../core/named-by.ts';
 import type { Cluster } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import { type Random, seededRandom } from '../core/random.ts';
+import type { SystemRhythm } from '../core/rhythm.ts';
+import type { AfterTick } from '../core/schedule.ts';
 import type { Service } from '../core/service.ts';
 import {
   type Candidates,
@@ -20,6 +22,7 @@ import {
 } from '../core/target.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { UndoStack } from '../core/undo.ts';
+import { awaitTick, type Ticking } from './await-tick.ts';
 import type { CheckedBlow } from './check-schedule.ts';
 
 export interface StrikeOptions {
@@ -34,6 +37,8 @@ export interface StrikeOptions {
   /** What each system's machines last said of themselves, at the moment of asking. */
   readonly observations: () => Candidates['observations'];
   readonly fencing?: Fencing | undefined;
+  /** The timers that blows wait for. */
+  readonly rhythms?: readonly SystemRhythm[] | undefined;
   readonly undo: UndoStack;
   readonly signal?: AbortSignal | undefined;
   /** Ends the harm before its time: it is cured, and proven to be over, as at its end. */
@@ -118,6 +123,7 @@ async function hit(
   const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
   const all = contextOf(target, chosen, { id, random, clock, cluster, observations });
   const meant = all.services.map(nameOf);
+  await using ticking = blow.tick && (await untilTick({ ...blow.tick, ...target }, all, options));
   recorder.record({
     t: timeline.now(),
     type: 'blow',
@@ -154,13 +160,16 @@ async function hit(
     }
     throw error;
   });
+  const ofHarm = await looked(() => harm.prove());
+  const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(harm)) ?? {};
   recorder.record({
     t: timeline.at(harm.at),
     type: 'injected',
     ...place,
     uncertaintyMs: harm.uncertaintyMs,
     ...(harm.orderedAt === undefined ? {} : { orderedAt: timeline.at(harm.orderedAt) }),
-    proofs: [...idle.map(proofOfIdleness), ...missing, ...(await looked(() => harm.prove()))],
+    ...moment,
+    proofs: [...idle.map(proofOfIdleness), ...missing, ...ofHarm, ...ofTick],
   });
   await untilCured(harm.at + spec.lastsMs - clock.now(), options);
   await heal();
@@ -169,6 +178,23 @@ async function hit(
   const look = () => looked(() => harm.proveHealed());
   const proofs = [...(await (options.fencing?.undisturbed(look) ?? look()))];
   recorder.record({ t: healedAt, type: 'healed', ...place, proofs });
+}
+
+function untilTick(
+  { of, afterMs, service }: AfterTick & Pick<Target, 'service'>,
+  { machines, others }: FaultContext,
+  options: StrikeOptions,
+): Promise<Ticking> {
+  const rhythm = options.rhythms?.find(({ name }) => name === of);
+  if (rhythm === undefined) throw new RangeError(`no timer is called ${of}`);
+  options.progress(`waiting for ${rhythm.tick}`);
+  const said = options.observations().get(rhythm.system);
+  const isOwn = ({ name }: Machine) => said?.has(name);
+  const primaries = [...machines, ...others].filter(
+    ({ name }) => said?.get(name)?.role === 'primary',
+  );
+  const met = { struck: machines.filter(isOwn), others: others.filter(isOwn), primaries, service };
+  return awaitTick({ ...options, rhythm, met, afterMs });
 }
 
 const notSo = (claim: string, error: unknown): Proof => ({

@@ -7,11 +7,11 @@ import { wordsOfTarget } from './target-words.ts';
 
 /** The blow that is meant, with its fault and its target. */
 export function blowOf(words: BlowWords, fault: FaultSpec, target: Target): Blow {
-  const { at: when, withinMs, jitterMs } = words;
-  const jitter = jitterMs === undefined ? {} : { jitterMs };
+  const { at: when, withinMs, jitterMs, tick } = words;
+  const moment = { tick, ...(jitterMs === undefined ? {} : { jitterMs }) };
   return when === AFTER_RECOVERY
-    ? afterRecovery(fault, target, { ...jitter, ...(withinMs === undefined ? {} : { withinMs }) })
-    : at(when, fault, target, jitter);
+    ? afterRecovery(fault, target, { ...moment, ...(withinMs === undefined ? {} : { withinMs }) })
+    : at(when, fault, target, moment);
 }
 
 /** What a blow is where nothing is said of it. */
@@ -22,7 +22,7 @@ const usual = (blow: Blow): Blow =>
 
 /** How a file has a blow, without what goes without saying. */
 export function wordsOfBlow(blow: Blow, fault: Named): BlowWords {
-  const { when, jitterMs, target } = blow;
+  const { when, jitterMs, tick, target } = blow;
   const expected = usual(blow);
   const within = 'recoveredWithinMs' in when ? when.recoveredWithinMs : undefined;
   const usually =
@@ -31,6 +31,7 @@ export function wordsOfBlow(blow: Blow, fault: Named): BlowWords {
     at: 'atMs' in when ? when.atMs : AFTER_RECOVERY,
     ...(within === usually || within === undefined ? {} : { withinMs: within }),
     ...(jitterMs === expected.jitterMs ? {} : { jitterMs }),
+    ...(tick && { tick }),
     fault,
     target: wordsOfTarget(target),
   };

@@ -26,6 +26,13 @@ export const blowSchema = z
     jitterMs: duration
       .optional()
       .describe('Up to this much is added, by the seed; 500ms if not given.'),
+    tick: z
+      .strictObject({
+        of: z.string().describe('A timer whose ticks can be seen: docs/sweep.md.'),
+        afterMs: duration.describe('The blow is ordered so long after a tick.'),
+      })
+      .optional()
+      .describe('Once it is due, it waits for this moment of a timer’s period.'),
     fault: namedSchema(
       'fault',
       faults.map(({ recipe }) => recipe),

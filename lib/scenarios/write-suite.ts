@@ -62,10 +62,11 @@ function blowCode(
   written: WrittenDocument['schedule'][number] | undefined,
   say: Say,
 ): string {
-  const { at, withinMs, jitterMs } = blow;
+  const { at, withinMs, jitterMs, tick } = blow;
   const further = {
     ...(withinMs === undefined ? {} : { withinMs }),
     ...(jitterMs === undefined ? {} : { jitterMs }),
+    ...(tick && { tick }),
   };
   const options = Object.keys(further).length === 0 ? [] : [literal(further, written, say)];
   const whatAndWhom = [

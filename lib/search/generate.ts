@@ -1,5 +1,5 @@
 import type { Aim, Move, SurvivalPromise } from '../core/promise.ts';
-import { type Random, seededRandom } from '../core/random.ts';
+import { type Random, seededRandom, shuffled } from '../core/random.ts';
 import { defaultTiming } from '../core/scenario.ts';
 import { afterRecovery, at, type Blow } from '../core/schedule.ts';
 import { named, service, type Target } from '../core/target.ts';
@@ -137,13 +137,4 @@ function between([least, most]: readonly [number, number], random: Random): numb
   if (most === 0) return 0;
   const from = Math.max(least, 100);
   return Math.round((from * (most / from) ** random.next()) / 100) * 100;
-}
-
-function shuffled<T>(items: readonly T[], random: Random): readonly T[] {
-  const left = [...items];
-  return items.map(() => {
-    const next = random.pick(left);
-    left.splice(left.indexOf(next), 1);
-    return next;
-  });
 }

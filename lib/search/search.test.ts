@@ -6,6 +6,7 @@ import { reportOf } from '../core/report.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { at } from '../core/schedule.ts';
 import { one } from '../core/target.ts';
+import { blowsOf, withSchedule } from '../core/with-schedule.ts';
 import { kill } from '../faults/kill.ts';
 import { rto } from '../measures/expectations.ts';
 import { measures } from '../measures/index.ts';
@@ -20,7 +21,6 @@ import { parseRepeats } from './repeats.ts';
 import { scenarioOfSchedule } from './scenario-of-schedule.ts';
 import { shrink } from './shrink.ts';
 import { toyPromise } from './toy-promise.ts';
-import { blowsOf, withSchedule } from './with-schedule.ts';
 
 const topology = toyTopology(
   new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), soundDials),

@@ -1,11 +1,11 @@
 import type { Report } from '../core/report.ts';
 import type { Scenario } from '../core/scenario.ts';
+import { blowsOf, type KeptBlow, withSchedule } from '../core/with-schedule.ts';
 import { fewest } from './fewer-blows.ts';
 import { pinned } from './pinned.ts';
 import { type Repeats, repeated, type Shown } from './repeats.ts';
 import { shortest } from './shortest.ts';
 import { showsAgain, type Violation, violationIn } from './violation.ts';
-import { blowsOf, type KeptBlow, withSchedule } from './with-schedule.ts';
 
 /** A candidate, tried as often as it took. */
 export interface Step extends Shown {

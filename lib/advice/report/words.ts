@@ -1,6 +1,8 @@
 import { formatMs } from '../../core/duration.ts';
 import { formatSubject } from '../../core/format-subject.ts';
-import type { Advice, FoundOutage, Saving } from '../advise.ts';
+import type { Advice, OtherValue } from '../advise.ts';
+import type { FoundOutage } from '../found-outages.ts';
+import type { Saving } from '../savings-of.ts';
 import type { WrittenAdvice } from '../write-advice.ts';
 
 /** All that a reporter gets. */
@@ -11,8 +13,11 @@ export interface AdviceReport {
   readonly advice: readonly WrittenAdvice[];
 }
 
-export const changeWords = ({ system, setting, from = 'its default', to }: Advice): string =>
-  `${system}: ${setting} from ${from} to ${to}`;
+export const changeWords = ({ system, together, ...first }: Advice): string =>
+  `${system}: ${valueWords(first)}${together === undefined ? '' : `, with ${valueWords(together)}`}`;
+
+const valueWords = ({ setting, from = 'its default', to }: OtherValue): string =>
+  `${setting} from ${from} to ${to}`;
 
 export const savingWords = ({ savesMs, ms, foretold, ...subject }: Saving): string =>
   `about ${formatMs(savesMs)} of ${formatMs(ms)} (${formatSubject(subject)}); foretold with it: ${formatMs(foretold.minMs)} to ${formatMs(foretold.maxMs)}`;

@@ -52,6 +52,10 @@ export const mutationSchema = z
       effect: z.literal('harmful').describe('The gate must fail it.'),
       kind: z.enum(mutationKinds.harmful).describe('What sort of mistake it is.'),
       costs: sentence.describe('What it must cost, and why.'),
+      setting: z
+        .string()
+        .optional()
+        .describe('Of one that costs time: what was changed, which `advise` should name.'),
       caughtBy: names.describe(
         'Measures of docs/measures.md, any of which must speak against it; or `does not start`, `does not form`.',
       ),

@@ -6,6 +6,7 @@ import { edge } from './index.ts';
 import { EDGE } from './names.ts';
 import { edgePromise } from './promise.ts';
 import { edgeRecovery } from './recovery.ts';
+import { edgeRhythms } from './rhythms.ts';
 
 export const edgeProduct: Product = {
   name: EDGE,
@@ -15,6 +16,7 @@ export const edgeProduct: Product = {
   effective: edgeEffective,
   costs: edgeCosts,
   recovery: edgeRecovery,
+  rhythms: edgeRhythms,
   promise: edgePromise,
   plainStart: {
     what: 'three edges',

@@ -1,5 +1,6 @@
 import type { Recovery, RecoveryWay } from '../../core/recovery.ts';
 import { EDGE } from './names.ts';
+import { edgeObstacles } from './obstacles.ts';
 
 /** A server that is down gets no more requests: that is decided and done in one line. */
 const proxy = (backend: string, system: string): RecoveryWay => {
@@ -24,6 +25,7 @@ export const edgeRecovery: Recovery = {
     proxy('database', 'galera'),
     proxy('keystone', 'keystone'),
   ],
+  obstacles: edgeObstacles,
   timers: [
     {
       owns: /^advert_int/,

@@ -177,6 +177,10 @@ const predicted = (parts: readonly PredictedPart[]): Prediction => ({
   parts,
 });
 
+/** How often a node looks for silent ones. */
+export const checkPeriodMs = (config: Layers): number =>
+  optionMs(optionsOf(config), 'evs.inactive_check_period');
+
 type Options = readonly FoundSetting[];
 
 /** Those of the last wsrep_provider_options: it is one value, and nothing of an earlier one is left. */

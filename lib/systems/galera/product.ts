@@ -8,6 +8,7 @@ import { galeraLosses } from './losses.ts';
 import { GALERA } from './port.ts';
 import { galeraPromise } from './promise.ts';
 import { galeraRecovery } from './recovery.ts';
+import { galeraRhythms } from './rhythms.ts';
 import { UNKNOWN_SETTING } from './variables-alone.ts';
 
 export const galeraProduct: Product = {
@@ -19,6 +20,7 @@ export const galeraProduct: Product = {
   losses: galeraLosses,
   costs: galeraCosts,
   recovery: galeraRecovery,
+  rhythms: galeraRhythms,
   promise: galeraPromise,
   plainStart: {
     what: 'three Galera nodes',

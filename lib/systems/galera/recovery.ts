@@ -14,6 +14,19 @@ export const galeraRecovery: Recovery = {
       moved: /WSREP: #+ processing CC \d+, local/,
     },
   ],
+  obstacles: [
+    {
+      setting: 'arbitrators',
+      what: 'one, beside two nodes',
+      risk: 'It needs a third machine, which receives all replication: a slow link to it holds every commit up.',
+      source: 'https://galeracluster.com/library/documentation/arbitrator.html',
+      holdsUp: ({ how }) => how !== 'leaves',
+      cure: (_, { settings: { nodes, arbitrators } }) =>
+        nodes === 2 && !arbitrators
+          ? { from: '0', to: '1', options: { arbitrators: 1 } }
+          : undefined,
+    },
+  ],
   timers: [
     {
       owns: /^evs\.suspect_timeout/,

@@ -3,8 +3,10 @@ import type { Recovery } from '../../core/recovery.ts';
 import { MEMCACHED } from './port.ts';
 import { predictMemcachedLoss } from './prediction.ts';
 
+const REMOVES = 'removes-dead-hosts';
+
 const removing = z.object({
-  hashing: z.literal('removes-dead-hosts'),
+  hashing: z.literal(REMOVES),
   retryAttempts: z.number(),
   retryTimeoutMs: z.number(),
   socketTimeoutMs: z.number(),
@@ -16,6 +18,19 @@ const REQUESTS_APART = 8;
 /** Servers know nothing of each other: each client gives a host up by itself, and logs nothing. */
 export const memcachedRecovery: Recovery = {
   ways: [],
+  obstacles: [
+    {
+      setting: 'client.hashing',
+      what: 'removes-dead-hosts',
+      risk: 'A host that was only cut off answers old entries when clients take it back: flush it first.',
+      source: 'https://pymemcache.readthedocs.io/en/latest/getting_started.html',
+      holdsUp: () => true,
+      cure: (_, { settings: { hashing } }) =>
+        hashing === 'keeps-dead-hosts'
+          ? { from: hashing, to: REMOVES, options: { client: { hashing: REMOVES } } }
+          : undefined,
+    },
+  ],
   timers: [],
   ofClients: ({ how, service = MEMCACHED }, { settings }, { lanes, ratePerSecond }) => {
     const own = Object.keys(removing.shape).map((name) => [

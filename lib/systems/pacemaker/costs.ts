@@ -9,7 +9,7 @@ import {
 import { pacemakerOptions } from './options.ts';
 import { predictFrom } from './prediction.ts';
 
-const built = z.object({
+export const built = z.object({
   nodes: z.int(),
   switchTakes: z.number(),
   service: pacemakerOptions.shape.service.unwrap(),

@@ -7,6 +7,7 @@ import { pacemakerLosses } from './losses.ts';
 import { PACEMAKER } from './names.ts';
 import { pacemakerPromise } from './promise.ts';
 import { pacemakerRecovery } from './recovery.ts';
+import { pacemakerRhythms } from './rhythms.ts';
 import { fitsSite } from './site.ts';
 
 export const pacemakerProduct: Product = {
@@ -17,6 +18,7 @@ export const pacemakerProduct: Product = {
   losses: pacemakerLosses,
   costs: pacemakerCosts,
   recovery: pacemakerRecovery,
+  rhythms: pacemakerRhythms,
   promise: pacemakerPromise,
   plainStart: {
     what: 'Pacemaker',

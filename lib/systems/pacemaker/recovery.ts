@@ -1,5 +1,6 @@
 import type { Recovery } from '../../core/recovery.ts';
 import { PACEMAKER } from './names.ts';
+import { pacemakerObstacles } from './obstacles.ts';
 
 const COROSYNC = 'corosync.conf(5)';
 
@@ -14,6 +15,7 @@ export const pacemakerRecovery: Recovery = {
       moved: /Result of (start|promote) operation for .*: ok/,
     },
   ],
+  obstacles: pacemakerObstacles,
   timers: [
     {
       owns: /^token/,

@@ -149,7 +149,7 @@ export function defaultQueueType(layers: Layers): string {
   return said.replace(/^rabbit_(\w+)_queue$/, '$1');
 }
 
-const tickTimeSeconds = (layers: Layers): number =>
+export const tickTimeSeconds = (layers: Layers): number =>
   lastNumber(layers, 'net_ticktime', 'a number of seconds') ?? DEFAULT_TICK_TIME_S;
 
 const pollIntervalMs = (layers: Layers): number =>

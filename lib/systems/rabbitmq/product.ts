@@ -9,6 +9,7 @@ import { rabbitmqLosses } from './losses.ts';
 import { RABBITMQ } from './port.ts';
 import { rabbitmqPromise } from './promise.ts';
 import { rabbitmqRecovery } from './recovery.ts';
+import { rabbitmqRhythms } from './rhythms.ts';
 
 export const rabbitmqProduct: Product = {
   name: RABBITMQ,
@@ -19,6 +20,7 @@ export const rabbitmqProduct: Product = {
   losses: rabbitmqLosses,
   costs: rabbitmqCosts,
   recovery: rabbitmqRecovery,
+  rhythms: rabbitmqRhythms,
   promise: rabbitmqPromise,
   processor: { underLoadPercent: 56 },
   plainStart: {

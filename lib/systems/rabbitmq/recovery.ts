@@ -14,6 +14,17 @@ export const rabbitmqRecovery: Recovery = {
       moved: /Promoting mirror|candidate -> leader/,
     },
   ],
+  obstacles: [
+    {
+      setting: 'queue',
+      what: 'quorum, in place of plain',
+      risk: 'A queue must be deleted and declared anew to change its type, and each confirmation waits for two disks.',
+      source: 'https://www.rabbitmq.com/docs/quorum-queues',
+      holdsUp: ({ role }) => role !== 'replica',
+      cure: (_, { settings: { queue } }) =>
+        queue === 'plain' ? { from: queue, to: 'quorum', options: { queue: 'quorum' } } : undefined,
+    },
+  ],
   timers: [
     {
       owns: /^net_ticktime/,

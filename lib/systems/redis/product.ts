@@ -9,6 +9,7 @@ import { redisLosses } from './losses.ts';
 import { REDIS } from './port.ts';
 import { redisPromise } from './promise.ts';
 import { redisRecovery } from './recovery.ts';
+import { redisRhythms } from './rhythms.ts';
 
 export const redisProduct: Product = {
   name: REDIS,
@@ -19,6 +20,7 @@ export const redisProduct: Product = {
   losses: redisLosses,
   costs: redisCosts,
   recovery: redisRecovery,
+  rhythms: redisRhythms,
   promise: redisPromise,
   plainStart: {
     what: 'Redis with Sentinel',

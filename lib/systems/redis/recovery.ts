@@ -1,5 +1,5 @@
 import type { Recovery } from '../../core/recovery.ts';
-import { REDIS } from './port.ts';
+import { MASTER, REDIS } from './port.ts';
 
 const SENTINEL = 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/';
 
@@ -14,6 +14,20 @@ export const redisRecovery: Recovery = {
       moved: /\+promoted-slave/,
     },
   ],
+  obstacles: [
+    {
+      setting: 'sentinels',
+      what: 'three',
+      risk: 'It needs a third machine that does not fail with either of the others.',
+      source: SENTINEL,
+      // Whatever the quorum is, a leader needs the votes of a majority of all.
+      holdsUp: ({ service }) => service === undefined,
+      cure: (_, { settings: { sentinels } }) =>
+        Number(sentinels) < 3
+          ? { from: `${sentinels}`, to: '3', options: { sentinels: 3 } }
+          : undefined,
+    },
+  ],
   timers: [
     {
       owns: /^down-after/,
@@ -23,6 +37,7 @@ export const redisRecovery: Recovery = {
         values: ['5000'],
         risk: 'A primary that one command blocks for so long is replaced.',
         source: SENTINEL,
+        line: (value) => `sentinel down-after-milliseconds ${MASTER} ${value}`,
       },
     },
     {

@@ -1,5 +1,5 @@
-import type { Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Scenario } from './scenario.ts';
+import type { Blow } from './schedule.ts';
 
 /** A blow, and which of the scenario's it was, from 0. */
 export interface KeptBlow {

@@ -1,0 +1,31 @@
+import { between } from './instant.ts';
+import type { TickSource } from './rhythm.ts';
+import { within } from './within.ts';
+
+const LOOK_EVERY_MS = 10;
+const ANSWERS_WITHIN_MS = 1_000;
+
+/** A tick wherever a counter has moved between two looks. A look that fails only makes the next tick less exact. */
+export const watchCounter =
+  (read: () => Promise<string>): TickSource =>
+  async (onTick, clock) => {
+    let last = { askedAt: clock.now(), value: await read() };
+    let isWatched = true;
+    const watch = async (): Promise<void> => {
+      while (isWatched) {
+        const askedAt = clock.now();
+        const answer = await within(clock, ANSWERS_WITHIN_MS, read()).catch(() => 'late' as const);
+        if (answer !== 'late') {
+          if (answer.value !== last.value) onTick(between(last.askedAt, clock.now()));
+          last = { askedAt, value: answer.value };
+        }
+        await clock.sleep(LOOK_EVERY_MS);
+      }
+    };
+    void watch();
+    return {
+      [Symbol.asyncDispose]: async () => {
+        isWatched = false;
+      },
+    };
+  };

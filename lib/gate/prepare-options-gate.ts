@@ -1,0 +1,65 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import type { Scenario } from '../core/scenario.ts';
+import { newRunId } from '../harness/run-id.ts';
+import { changedScenario, type OptionChanges } from '../scenarios/changed-scenario.ts';
+import { readScenario } from '../scenarios/read-scenario.ts';
+import { describeBaseline } from './baseline.ts';
+import type { ReadyGate } from './carry-out-gate.ts';
+import { type Change, patchOf } from './changes.ts';
+import type { GateOutlook } from './gate-report.ts';
+import type { PrepareGateOptions } from './prepare-gate.ts';
+import { type ArmOfRun, type TrialRunOptions, trialRunner } from './trial-runner.ts';
+
+export interface OptionsGate
+  extends Omit<PrepareGateOptions, 'baseline' | 'candidate'>,
+    Pick<ArmOfRun, 'profile' | 'config'> {
+  readonly settings: OptionChanges;
+  /** What reports call the change. */
+  readonly candidate: string;
+  readonly run: TrialRunOptions;
+}
+
+/** A gate in which no product's file changes: the candidate is the scenario with other options, in a file of its own. */
+export function prepareOptionsGate(options: OptionsGate): ReadyGate {
+  const { scenarios, settings, profile, config = {}, candidate } = options;
+  const { pairs, seed, margin, budgetMs, again, reports } = options;
+  const startedAt = new Date();
+  const id = newRunId(startedAt);
+  const folder = join(reports, `gate-${id}`);
+  const arms = scenarios.map((scenario) => {
+    const path = join(folder, 'files', scenario.name, 'candidate.yaml');
+    mkdirSync(join(path, '..'), { recursive: true });
+    const { before, after } = changedScenario(scenario, settings, join(path, '..'));
+    writeFileSync(path, after);
+    const change = changeOf(scenario, before, after);
+    return { baseline: scenario, candidate: readScenario(relative(process.cwd(), path)), change };
+  });
+  const outlook: GateOutlook = {
+    ...{ id, startedAt: startedAt.toISOString(), budgetMs, again },
+    plan: { scenarios: scenarios.map(({ name }) => name), pairs, seed, margin },
+    baseline: describeBaseline(
+      profile === undefined ? { kind: 'own' } : { kind: 'profile', name: profile },
+    ),
+    candidate,
+    changes: arms.map(({ change }) => change),
+    ...{ settings: [], caveats: [], translations: [], notRead: [], kept: [], gone: [] },
+    ...{ predictions: [], notForetold: [], durability: [] },
+  };
+  const run = trialRunner(
+    arms.flatMap((one) => [one.baseline, one.candidate]),
+    options.run,
+    ({ scenario: name, arm }) => {
+      const scenario = arms.find(({ baseline }) => baseline.name === name)?.[arm];
+      if (scenario === undefined) throw new RangeError(`no arms of ${name}`);
+      return { scenario, reports: join(folder, 'runs'), profile, config };
+    },
+  );
+  return { outlook, folder, run };
+}
+
+function changeOf(scenario: Scenario, before: string, after: string): Change {
+  const path = `${scenario.name}.yaml`;
+  const patch = patchOf({ path, from: `baseline/${path}`, before, after });
+  return { system: 'scenario', path, patch };
+}

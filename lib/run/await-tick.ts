@@ -1,0 +1,90 @@
+import type { Clock } from '../core/clock.ts';
+import { formatMs } from '../core/duration.ts';
+import type { EventOf } from '../core/history.ts';
+import type { Instant } from '../core/instant.ts';
+import type { Met, Rhythm } from '../core/rhythm.ts';
+
+export interface TickOptions {
+  readonly rhythm: Rhythm;
+  readonly met: Met;
+  readonly afterMs: number;
+  readonly clock: Clock;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** A timer that is still watched. */
+export interface Ticking extends AsyncDisposable {
+  /** Ends the watch, and tells where in the period a harm fell: a fault takes its time from order to effect. */
+  placeOf(harm: Instant): Promise<Pick<EventOf<'injected'>, 'sinceTick' | 'proofs'>>;
+}
+
+/** In periods. One tick may be several packets or flushes; a timer that sleeps between its rounds is a little slow. */
+const SAME_TICK = 0.2;
+const APART = { atLeast: 0.7, atMost: 1.3 };
+const WAITS = 4;
+const STARTS_WITHIN_MS = 3_000;
+
+/** Waits for two ticks a period apart, and then `afterMs`. Where none come it ends all the same, and proves nothing. */
+export async function awaitTick({
+  rhythm,
+  met,
+  afterMs,
+  clock,
+  signal,
+}: TickOptions): Promise<Ticking> {
+  const { periodMs } = rhythm;
+  await using opening = new AsyncDisposableStack();
+  const regular: Instant[] = [];
+  const all: Instant[] = [];
+  const seen = new AbortController();
+  for (const source of rhythm.sources?.(met) ?? []) {
+    let lastAt = -Infinity;
+    const onTick = (tick: Instant): void => {
+      const periods = (tick.at - lastAt) / periodMs;
+      if (periods < SAME_TICK) return;
+      lastAt = tick.at;
+      all.push(tick);
+      if (periods < APART.atLeast || periods > APART.atMost) return;
+      regular.push(tick);
+      seen.abort();
+    };
+    opening.use(await source(onTick, clock));
+  }
+  await clock
+    .sleep(
+      WAITS * periodMs + STARTS_WITHIN_MS,
+      AbortSignal.any([seen.signal, ...(signal ? [signal] : [])]),
+    )
+    .catch(() => signal?.throwIfAborted());
+  const [first] = regular;
+  if (first !== undefined) await clock.sleep(first.at + afterMs - clock.now(), signal);
+  const watches = opening.move();
+  return {
+    [Symbol.asyncDispose]: () => watches.disposeAsync(),
+    placeOf: async (harm) => {
+      await watches.disposeAsync();
+      const last = all
+        .filter(({ at }) => at <= harm.at)
+        .toSorted((one, other) => one.at - other.at)
+        .at(-1);
+      return placed(harm, first && last, rhythm);
+    },
+  };
+}
+
+function placed(
+  harm: Instant,
+  last: Instant | undefined,
+  { name, tick, periodMs }: Rhythm,
+): Awaited<ReturnType<Ticking['placeOf']>> {
+  const proof = { claim: `it fell at a known moment of ${name}`, vantage: 'harness' } as const;
+  if (last === undefined || harm.at - last.at > APART.atMost * periodMs) {
+    const observed = `${tick} was not seen every ${formatMs(periodMs)}`;
+    return { proofs: [{ ...proof, observed, holds: false }] };
+  }
+  const ms = Math.round(harm.at - last.at);
+  return {
+    sinceTick: { ms, resolutionMs: Math.ceil(harm.uncertaintyMs + last.uncertaintyMs) },
+    proofs: [{ ...proof, observed: `${formatMs(ms)} after ${tick}`, holds: true }],
+  };
+}

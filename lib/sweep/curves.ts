@@ -1,0 +1,92 @@
+import { seededRandom, shuffled } from '../core/random.ts';
+import { holm } from '../statistics/holm.ts';
+import { neighboursAlike } from '../statistics/neighbours-alike.ts';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
+import type { SweptRun } from './swept-run.ts';
+
+/** What one run found, at the moment of its blow. */
+export interface Point {
+  /** From 1. */
+  readonly run: number;
+  readonly atMs: number;
+  readonly value: number;
+  readonly resolution: number;
+  /** The recording ended first: it is more than `value`. */
+  readonly isCensored: boolean;
+}
+
+/** One measure of one workload over the period. */
+export interface Curve {
+  readonly measure: TrialFinding['measure'];
+  readonly workload: string;
+  /** By their moments. */
+  readonly points: readonly Point[];
+  /** Runs without a point: their value or their moment is not known. */
+  readonly unknown: number;
+  /** Whether runs at near moments are more alike than chance makes them. */
+  readonly dependsOnMoment: boolean;
+}
+
+/** How often any curve of a sweep is said to depend on the moment where none does. */
+const BY_CHANCE = 0.05;
+
+export function curvesOf(runs: readonly SweptRun[]): readonly Curve[] {
+  const random = seededRandom(0, 'curves');
+  const found = runs.flatMap(({ findings, moment }, index) =>
+    findings.map((one) => ({ ...one, points: pointsOf(one, index + 1, moment) })),
+  );
+  const named = Map.groupBy(
+    found.filter(({ subject }) => subject.workload),
+    ({ measure, subject }) => `${measure.name} ${subject.workload}`,
+  );
+  const curves = [...named.values()].flatMap((own) => {
+    // Runs of one moment must not stand in the order in which they were made.
+    const points = shuffled(
+      own.flatMap((one) => one.points),
+      random,
+    ).toSorted((one, other) => one.atMs - other.atMs);
+    return own.slice(0, 1).map(({ measure, subject: { workload = '' } }) => ({
+      measure,
+      workload,
+      points,
+      unknown: runs.length - points.length,
+    }));
+  });
+  const varying = curves.filter(({ points }) => varies(points));
+  const chances = varying.map(({ points }) =>
+    neighboursAlike(
+      points.map(({ value, isCensored }) => (isCensored ? Infinity : value)),
+      random,
+    ),
+  );
+  const depends = holm(chances, BY_CHANCE);
+  return curves.map((curve) => ({
+    ...curve,
+    dependsOnMoment: depends[varying.indexOf(curve)] ?? false,
+  }));
+}
+
+/** By more than their resolutions. */
+const varies = (points: readonly Point[]): boolean =>
+  Math.max(...points.map(({ value, resolution }) => value - resolution)) >
+  Math.min(...points.map(({ value, resolution }) => value + resolution));
+
+function pointsOf(
+  { finding, span }: TrialFinding,
+  run: number,
+  moment: SweptRun['moment'],
+): readonly Point[] {
+  if (moment === undefined || span === undefined || finding.status === 'unknown') return [];
+  const isCensored = finding.status === 'censored';
+  const value = isCensored ? finding.atLeast : finding.value;
+  // A slow host widens the span downwards.
+  return [
+    {
+      run,
+      atMs: moment.ms,
+      value,
+      resolution: Math.max(finding.resolution, value - span.atLeast),
+      isCensored,
+    },
+  ];
+}

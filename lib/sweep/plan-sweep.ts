@@ -1,0 +1,137 @@
+import { UsageError } from '../core/errors.ts';
+import { seededRandom, shuffled } from '../core/random.ts';
+import type { Scenario } from '../core/scenario.ts';
+import type { Blow } from '../core/schedule.ts';
+import { describeTarget } from '../core/target.ts';
+import type { Topology } from '../core/topology.ts';
+import { blowsOf, type KeptBlow, withSchedule } from '../core/with-schedule.ts';
+import { rhythmsMetBy, rhythmsOf } from '../predictions/rhythms-of.ts';
+
+export interface SweepOptions {
+  /** From 1; needed where the scenario has several. */
+  readonly blow?: number | undefined;
+  readonly timer?: string | undefined;
+  /** In ms, of a timer that no product knows. */
+  readonly period?: number | undefined;
+  readonly moments: number;
+  readonly trials: number;
+  readonly seed: number;
+}
+
+export interface SweptTimer {
+  /** Undefined of a period that was given. */
+  readonly name: string | undefined;
+  readonly periodMs: number;
+  /** What moments count from; undefined where nothing shows a tick, and they count from the steady cluster. */
+  readonly tick: string | undefined;
+}
+
+export interface PlannedRun {
+  /** From 1. */
+  readonly moment: number;
+  readonly afterMs: number;
+  readonly seed: number;
+  readonly scenario: Scenario;
+}
+
+export interface SweepPlan extends Pick<SweepOptions, 'moments' | 'trials' | 'seed'> {
+  readonly scenario: string;
+  readonly blow: string;
+  readonly timer: SweptTimer;
+  /** Others that the blow meets. */
+  readonly otherTimers: readonly string[];
+  readonly runs: readonly PlannedRun[];
+}
+
+const RUNS_AT_MOST = 500;
+
+/**
+ * One blow of a scenario at moments spread evenly over a period. Each round has every moment, in an order of its own:
+ * a host that gets slower must not look like a timer.
+ *
+ * @param topology the scenario's, with the files that runs will have
+ */
+export function planSweep(
+  scenario: Scenario,
+  topology: Topology,
+  options: SweepOptions,
+): SweepPlan {
+  const { moments, trials, seed } = options;
+  if (moments < 2 || moments * trials > RUNS_AT_MOST) {
+    throw new UsageError(
+      `sweep: expected at least 2 moments and at most ${RUNS_AT_MOST} runs, found --moments ${moments} --trials ${trials}`,
+      { hint: 'Each moment has --trials runs, on a cluster each.' },
+    );
+  }
+  const { was, blow } = chosenBlow(scenario, options.blow);
+  const timer = chosenTimer(blow, topology, options);
+  const all = Array.from({ length: moments }, (_, index) => {
+    const afterMs = Math.round((index * timer.periodMs) / moments);
+    return {
+      moment: index + 1,
+      afterMs,
+      scenario: withSchedule(scenario, [{ was, blow: aimed(blow, timer, afterMs) }]),
+    };
+  });
+  const random = seededRandom(seed, 'sweep');
+  return {
+    ...{ scenario: scenario.name, blow: blowWords(blow), timer, moments, trials, seed },
+    otherTimers: rhythmsMetBy(blow, topology).flatMap(({ name }) =>
+      name === timer.name ? [] : name,
+    ),
+    runs: Array.from({ length: trials }, () => shuffled(all, random))
+      .flat()
+      .map((run, index) => ({ ...run, seed: (seed + index) % 2 ** 31 })),
+  };
+}
+
+function chosenBlow(scenario: Scenario, number: number | undefined): KeptBlow {
+  const blows = blowsOf(scenario);
+  const chosen = number === undefined && blows.length > 1 ? undefined : blows[(number ?? 1) - 1];
+  if (chosen === undefined) {
+    const listed = blows.map(({ was, blow }) => `--blow ${was + 1}: ${blowWords(blow)}`);
+    throw new UsageError(
+      number === undefined
+        ? `${scenario.name}: expected one blow to sweep, found ${blows.length}`
+        : `--blow: expected at most ${blows.length}, found ${number}`,
+      { hint: ['A sweep has one blow, without the others.', ...listed].join('\n    ') },
+    );
+  }
+  if (chosen.blow.target.order.order === 'together') return chosen;
+  throw new UsageError(
+    `${scenario.name}: expected a blow that falls at one moment, found ${blowWords(chosen.blow)}`,
+    { hint: 'Aim it at one machine, or at several together.' },
+  );
+}
+
+function chosenTimer(blow: Blow, topology: Topology, { timer, period }: SweepOptions): SweptTimer {
+  if (period !== undefined) return { name: undefined, periodMs: period, tick: undefined };
+  const known = rhythmsOf(topology);
+  const wanted = timer ?? blow.tick?.of;
+  const rhythm =
+    wanted === undefined
+      ? rhythmsMetBy(blow, topology)[0]
+      : known.find(({ name }) => name === wanted);
+  if (rhythm !== undefined)
+    return { name: rhythm.name, periodMs: rhythm.periodMs, tick: rhythm.sources && rhythm.tick };
+  const choices = known.map(({ name }) => `--timer ${name}, or `).join('');
+  throw new UsageError(
+    wanted === undefined
+      ? `sweep: with these files no timer is known that ${blowWords(blow)} meets`
+      : `--timer: expected one that ${topology.name} has with these files, found '${wanted}'`,
+    {
+      hint: `Give ${choices}a time to spread it over: --period 1s. docs/sweep.md lists the timers.`,
+    },
+  );
+}
+
+function aimed({ when, fault, target }: Blow, { name, tick }: SweptTimer, afterMs: number): Blow {
+  const atMs = 'atMs' in when ? when.atMs : 0;
+  const moment =
+    name === undefined || tick === undefined
+      ? { when: { atMs: atMs + afterMs } }
+      : { when: { atMs }, tick: { of: name, afterMs } };
+  return { ...moment, jitterMs: 0, fault, target };
+}
+
+const blowWords = ({ fault, target }: Blow): string => `${fault.kind} at ${describeTarget(target)}`;

@@ -1,0 +1,42 @@
+import { formatMs } from '../../core/duration.ts';
+import type { Curve } from '../curves.ts';
+import type { SweepPlan } from '../plan-sweep.ts';
+import type { SweepReport } from '../sweep-report.ts';
+import {
+  curveName,
+  curveSentence,
+  isWorthDrawing,
+  planWords,
+  pointWords,
+  toldCurves,
+  verdictWords,
+} from './words.ts';
+
+const BAR = 40;
+
+export const planConsole = (plan: SweepPlan): string =>
+  `${plan.scenario}: ${planWords(plan).join('\n  ')}`;
+
+/** A sweep as a person reads it in a terminal: a bar a run, in the order of their moments. */
+export function sweepConsole(report: SweepReport): string {
+  const { plan, runs } = report;
+  const curves = toldCurves(report).flatMap((curve) => [
+    '',
+    `${curveName(curve)}: ${curveSentence(curve, plan.timer)}`,
+    ...(isWorthDrawing(curve) && curve.measure.name !== 'rpo' ? bars(curve) : []),
+  ]);
+  const firstOfKind = runs.flatMap(({ verdict, because }, index) =>
+    verdict !== 'pass' && runs.findIndex((one) => one.verdict === verdict) === index
+      ? `  run ${index + 1}, ${verdict}: ${because}`
+      : [],
+  );
+  return [...curves, '', verdictWords(report), ...firstOfKind].join('\n');
+}
+
+function bars(curve: Curve): readonly string[] {
+  const most = Math.max(...curve.points.map(({ value }) => value));
+  return curve.points.map((point) => {
+    const bar = '█'.repeat(Math.ceil((BAR * point.value) / most));
+    return `  ${formatMs(point.atMs).padStart(8)} ${bar.padEnd(BAR)} ${pointWords(curve, point)}`;
+  });
+}

@@ -1,0 +1,17 @@
+import type { SweepPlan } from '../plan-sweep.ts';
+import type { SweepReport } from '../sweep-report.ts';
+import { curveSentence } from './words.ts';
+
+export const planJson = ({ runs, timer, ...plan }: SweepPlan): object => ({
+  ...{ format: 'blackstart-sweep', version: 1, ...plan },
+  timer: { ...timer, name: timer.name ?? null, tick: timer.tick ?? null },
+  planned: runs.map(({ afterMs, seed }) => ({ afterMs, seed })),
+});
+
+/** A sweep for machines: docs/sweep.md. What is not known is null, or has no point. */
+export const sweepJson = ({ plan, runs, curves, verdict }: SweepReport): object => ({
+  ...planJson(plan),
+  verdict,
+  runs: runs.map(({ findings: _, ...run }) => ({ ...run, moment: run.moment ?? null })),
+  curves: curves.map((curve) => ({ ...curve, summary: curveSentence(curve, plan.timer) })),
+});

@@ -1,0 +1,61 @@
+import { join, relative } from 'node:path';
+import { failedToBegin } from '../core/errors.ts';
+import type { Progress } from '../core/progress.ts';
+import { STEP_SUMMARY } from '../harness/announce-run.ts';
+import { keepScenario } from '../harness/keep-scenario.ts';
+import { type RunOptions, runScenario } from '../harness/run-scenario.ts';
+import type { SweepPlan } from './plan-sweep.ts';
+import { type SweptRun, sweptRun } from './swept-run.ts';
+
+export interface SweepRunOptions
+  extends Pick<RunOptions, 'config' | 'profile' | 'suites' | 'note' | 'confirm'> {
+  readonly progress: Progress;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Carries a sweep out, one cluster a run; each moment is a scenario's file, so that any run can be done again. It ends
+ * early with what it has, where it is interrupted or more runs are in vain.
+ */
+export async function runSweep(
+  plan: SweepPlan,
+  folder: string,
+  options: SweepRunOptions,
+): Promise<readonly SweptRun[]> {
+  const { [STEP_SUMMARY]: _, ...env } = process.env;
+  const runs: SweptRun[] = [];
+  for (const { moment, afterMs, seed, scenario } of plan.runs) {
+    const file = relative(process.cwd(), join(folder, `moment-${moment}.yaml`));
+    const progress: Progress = (activity) =>
+      options.progress(`run ${runs.length + 1} of ${plan.runs.length}`, activity);
+    try {
+      const kept = keepScenario(file, scenario) ? { ...scenario, file } : scenario;
+      const result = await runScenario(kept, {
+        ...options,
+        seed,
+        env,
+        progress,
+        reports: join(folder, 'runs'),
+      });
+      if (options.signal.aborted) break;
+      runs.push(sweptRun(result.report, afterMs, result.folder));
+    } catch (error) {
+      if (options.signal.aborted) break;
+      const { message } = failedToBegin(error, { runsBefore: runs.length });
+      runs.push({
+        folder: undefined,
+        verdict: 'error',
+        because: message,
+        moment: undefined,
+        findings: [],
+      });
+    }
+    if (isInVain(runs)) break;
+  }
+  return runs;
+}
+
+/** A run could not be carried out, or the first two have no moment. */
+const isInVain = (runs: readonly SweptRun[]): boolean =>
+  runs.some(({ verdict }) => verdict === 'error' || verdict === 'skipped') ||
+  (runs.length > 1 && runs.every(({ moment }) => moment === undefined));

@@ -1,0 +1,22 @@
+import { type VerdictKind, worst } from '../core/verdict.ts';
+import { type Curve, curvesOf } from './curves.ts';
+import type { SweepPlan } from './plan-sweep.ts';
+import type { SweptRun } from './swept-run.ts';
+
+/** All that a reporter gets. */
+export interface SweepReport {
+  readonly plan: SweepPlan;
+  readonly runs: readonly SweptRun[];
+  readonly curves: readonly Curve[];
+  /** The worst of its runs; one that was not made is unknown. */
+  readonly verdict: VerdictKind;
+}
+
+export const sweepReport = (plan: SweepPlan, runs: readonly SweptRun[]): SweepReport => ({
+  ...{ plan, runs, curves: curvesOf(runs) },
+  verdict: worst(
+    runs.some(({ verdict }) => verdict === 'skipped')
+      ? runs.map(({ verdict }) => verdict)
+      : plan.runs.map((_, index) => runs[index]?.verdict ?? 'unknown'),
+  ),
+});

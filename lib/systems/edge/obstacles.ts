@@ -1,0 +1,81 @@
+import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { Cure, Obstacle } from '../../core/obstacle.ts';
+import { withLines } from '../../core/with-lines.ts';
+import { proxySettings, serversIn } from './proxy-settings.ts';
+import { readHaproxy } from './read-haproxy.ts';
+import { readKeepalived } from './read-keepalived.ts';
+import { asksForAnswer } from './server-checks.ts';
+
+export const edgeObstacles: readonly Obstacle[] = [
+  {
+    setting: 'server check',
+    what: 'on, for every server',
+    risk: 'Every proxy asks every server all the time, and takes out one that answers too late.',
+    source: 'https://docs.haproxy.org/2.6/configuration.html#5.2',
+    cure: checkServers,
+  },
+  {
+    setting: 'option httpchk',
+    what: 'GET /, where checks only connect',
+    risk: 'A server that answers GET / with neither 2xx nor 3xx is taken out: name a path of yours.',
+    source: 'https://docs.haproxy.org/2.6/configuration.html#4.2',
+    cure: askForAnswers,
+  },
+  {
+    setting: 'track_script',
+    what: 'a vrrp_script that nobody tracks',
+    risk: 'Where the script fails on all machines, nobody has the address.',
+    source: 'keepalived.conf(5)',
+    cure: trackScript,
+  },
+];
+
+function checkServers(texts: Texts): Cure | undefined {
+  const unchecked = proxiesIn(texts).flatMap((settings) =>
+    [...serversIn(settings)]
+      .filter(([, server]) => !server.has('check') && !server.has('track'))
+      .flatMap(([server]) => settings.filter(({ name }) => name === `server ${server}`)),
+  );
+  if (unchecked.length === 0) return undefined;
+  const checked = (line: string) =>
+    line.replace(/\sno-check(?!\S)/, '').replace(/(\s+#.*|\s*)$/, ' check$1');
+  return { from: 'off', to: 'on', texts: withLines(texts, unchecked, checked) };
+}
+
+/** The kernel accepts connections for a process that hangs. */
+function askForAnswers(texts: Texts): Cure | undefined {
+  const firstServers = proxiesIn(texts)
+    .filter((settings) => settings.findLast(({ name }) => name === 'mode')?.value === 'http')
+    .filter((settings) => !asksForAnswer(settings))
+    .flatMap((settings) => settings.find(({ name }) => name.startsWith('server ')) ?? []);
+  if (firstServers.length === 0) return undefined;
+  const asked = (line: string) => line.replace(/^\s*/, '$&option httpchk GET /\n$&');
+  return { from: 'none', to: 'GET /', texts: withLines(texts, firstServers, asked) };
+}
+
+function proxiesIn(texts: Texts): readonly (readonly FoundSetting[])[] {
+  const reading = readHaproxy(texts);
+  return [...new Set(reading.settings.map(({ section }) => section))].map(proxySettings(reading));
+}
+
+/** Only a script that the files have: what asks HAProxy at a site is the site's to say. */
+function trackScript(texts: Texts): Cure | undefined {
+  const { settings } = readKeepalived(texts);
+  const scripts = settings.filter(
+    ({ section, name }) => section.startsWith('vrrp_script ') && name === 'script',
+  );
+  const script =
+    scripts.find(({ section, value }) => /haproxy/i.test(section + value)) ?? scripts[0];
+  const [, to] = script?.section.split(' ') ?? [];
+  const untracked = settings.filter(
+    ({ section, name }) =>
+      name === 'virtual_router_id' &&
+      !settings.some((one) => one.section.startsWith(`${section} / track_script`)),
+  );
+  if (to === undefined || untracked.length === 0) return undefined;
+  const tracked = (line: string) => {
+    const [indent] = /^\s*/.exec(line) ?? [];
+    return [line, 'track_script {', `${indent}${to}`, '}'].join(`\n${indent}`);
+  };
+  return { from: 'none', to, texts: withLines(texts, untracked, tracked) };
+}

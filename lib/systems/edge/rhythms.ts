@@ -1,0 +1,65 @@
+import { configTexts } from '../../core/config-texts.ts';
+import type { Layers } from '../../core/layers.ts';
+import type { Rhythm } from '../../core/rhythm.ts';
+import { HAPROXY, NGINX } from './names.ts';
+import { readHaproxy } from './read-haproxy.ts';
+import { readKeepalived } from './read-keepalived.ts';
+import { residentAsScript } from './resident-check.ts';
+import { checkTimers } from './server-checks.ts';
+import { vrrpTimers } from './vrrp-timers.ts';
+
+export function edgeRhythms(layers: Layers): readonly Rhythm[] {
+  const texts = configTexts(layers);
+  const keepalived = readKeepalived(texts);
+  // No period depends on who takes over.
+  const { advertMs, script } = vrrpTimers(keepalived, { priority: 100, preempt: true });
+  const asksPort = residentAsScript(keepalived.settings).some(
+    ({ name, value }) => name === 'script' && value.includes(':8404'),
+  );
+  return [
+    adverts(advertMs),
+    checks(checkTimers(readHaproxy(texts)).interMs),
+    {
+      ...scriptRuns(script?.intervalMs ?? Infinity),
+      ...(asksPort && { sources: requestsOfScript }),
+    },
+  ].filter(({ periodMs }) => Number.isFinite(periodMs));
+}
+
+const adverts = (periodMs: number): Rhythm => ({
+  ...{ name: 'advert_int', tick: 'an advertisement', periodMs },
+  isMetBy: ({ loss }) =>
+    loss !== undefined &&
+    loss.service === undefined &&
+    loss.role !== 'replica' &&
+    loss.how !== 'leaves',
+  sources: ({ primaries }) =>
+    primaries.flatMap(
+      (holder) => holder.packets?.(`ip proto 112 and src host ${holder.address}`) ?? [],
+    ),
+});
+
+/** Those of the proxy that clients ask afterwards. Each check is a new connection; clients keep theirs. */
+const checks = (periodMs: number): Rhythm => ({
+  ...{ name: 'inter', tick: 'a check of the backend', periodMs },
+  isMetBy: ({ loss }) =>
+    loss?.service === NGINX || (loss?.how === 'silent' && loss.service === undefined),
+  sources: ({ struck: [backend], others, primaries, service }) => {
+    const proxy = primaries.find((one) => service !== undefined || one !== backend) ?? others[0];
+    const way = `src host ${proxy?.address} and dst host ${backend?.address} and dst port 8080`;
+    return proxy && backend?.packets
+      ? [backend.packets(`${way} and tcp[tcpflags] == tcp-syn`)]
+      : [];
+  },
+});
+
+const scriptRuns = (periodMs: number): Rhythm => ({
+  ...{ name: 'vrrp_script', tick: 'a run of the script', periodMs },
+  isMetBy: ({ loss }) => loss?.service === HAPROXY,
+});
+
+const requestsOfScript: NonNullable<Rhythm['sources']> = ({ struck }) =>
+  struck.flatMap(
+    (one) =>
+      one.packets?.('dst host 127.0.0.1 and dst port 8404 and tcp[tcpflags] & tcp-push != 0') ?? [],
+  );

@@ -1,0 +1,47 @@
+import { configTexts } from '../../core/config-texts.ts';
+import { lastOf } from '../../core/found-setting.ts';
+import type { Layers } from '../../core/layers.ts';
+import type { Machine } from '../../core/machine.ts';
+import type { Rhythm, TickSource } from '../../core/rhythm.ts';
+import { watchCounter } from '../../core/watch-counter.ts';
+import { connectSql } from '../clients/mariadb.ts';
+import { checkPeriodMs } from './prediction.ts';
+import { readGaleraServer } from './server-settings.ts';
+
+const CONNECTS_WITHIN_MS = 5_000;
+
+export function galeraRhythms(layers: Layers): readonly Rhythm[] {
+  const settings = readGaleraServer(configTexts(layers)).settings.filter(
+    ({ section }) => section === '',
+  );
+  const said = (name: string) => Number(lastOf(settings, name)?.value ?? 1);
+  const commit = said('innodb_flush_log_at_trx_commit');
+  const flushes: Rhythm = {
+    ...{ name: 'innodb_flush_log_at_timeout', tick: 'a flush of the log' },
+    periodMs: Math.max(1, said('innodb_flush_log_at_timeout')) * 1_000,
+    isMetBy: ({ fault, isOfMany }) =>
+      isOfMany && (fault === 'power-cycle' || (fault === 'kill' && commit === 0)),
+    // The node that has flushed last hands its rows to the others.
+    sources: ({ struck }) => struck.map(logFlushes),
+  };
+  const looks: Rhythm = {
+    ...{
+      name: 'evs.inactive_check_period',
+      tick: 'a look for silent nodes',
+      periodMs: checkPeriodMs(layers),
+    },
+    isMetBy: ({ loss }) => loss !== undefined && loss.how !== 'leaves',
+  };
+  return commit === 0 || commit === 2 ? [flushes, looks] : [looks];
+}
+
+const logFlushes =
+  (machine: Machine): TickSource =>
+  async (onTick, clock) => {
+    await using open = new AsyncDisposableStack();
+    const sql = open.adopt(await connectSql(machine, CONNECTS_WITHIN_MS), (one) => one.destroy());
+    const flushed = async () =>
+      `${await sql.query("SHOW GLOBAL STATUS LIKE 'Innodb_lsn_flushed'")}`;
+    open.use(await watchCounter(flushed)(onTick, clock));
+    return open.move();
+  };

@@ -1,0 +1,53 @@
+import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+
+/** The CIB without the constraint that this setting is of; all else stays as it was written. */
+export const withoutConstraint = (texts: Texts, constraint: FoundSetting): Texts =>
+  withObject(texts, constraint, {
+    tag: 'rsc_location',
+    xml: () => '',
+    crm: (text) => text.replaceAll(/^/gm, '# '),
+  });
+
+/** The CIB with a monitor for the primitive that this setting is of. */
+export function withMonitor(texts: Texts, primitive: FoundSetting): Texts {
+  const op = `<op id="${idOf(primitive)}-monitor-10s" name="monitor" interval="10s"/>`;
+  return withObject(texts, primitive, {
+    tag: 'primitive',
+    crm: (text) => `${text} op monitor interval=10s`,
+    xml: (text) =>
+      text.includes('</operations>')
+        ? text.replace('</operations>', `${op}$&`)
+        : text
+            .replace(/<operations\s*\/>/, '')
+            .replace(/\/>$/, '></primitive>')
+            .replace('</primitive>', `<operations>${op}</operations>$&`),
+  });
+}
+
+interface Edit {
+  readonly tag: string;
+  /** What becomes of the element, or of the statement. */
+  readonly xml: (text: string) => string;
+  readonly crm: (text: string) => string;
+}
+
+function withObject(texts: Texts, setting: FoundSetting, { tag, xml, crm }: Edit): Texts {
+  const { file, line } = setting;
+  const text = texts.get(file) ?? '';
+  if (file.endsWith('.xml')) {
+    const element = new RegExp(`<${tag}\\s[^>]*?(?:/>|>.*?</${tag}>)`, 'gs');
+    const isMeant = (one: string) => /\sid=["']([^"']*)/.exec(one)?.[1] === idOf(setting);
+    return new Map(texts).set(
+      file,
+      text.replace(element, (one) => (isMeant(one) ? xml(one) : one)),
+    );
+  }
+  const lines = text.split('\n');
+  const rest = lines.splice(line - 1).join('\n');
+  return new Map(texts).set(
+    file,
+    [...lines, rest.replace(/^(?:.*\\[ \t\r]*\n)*.*/, crm)].join('\n'),
+  );
+}
+
+const idOf = ({ section }: FoundSetting): string => section.split(' ')[1] ?? '';

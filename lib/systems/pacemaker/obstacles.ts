@@ -1,0 +1,126 @@
+import type { Texts } from '../../core/found-setting.ts';
+import type { Cure, Obstacle } from '../../core/obstacle.ts';
+import type { Topology } from '../../core/topology.ts';
+import { withLines } from '../../core/with-lines.ts';
+import { withMonitor, withoutConstraint } from './edit-cib.ts';
+import { objectOf, readCib } from './read-cib.ts';
+import { readCorosync } from './read-corosync.ts';
+import { timersIn } from './timers.ts';
+
+export const pacemakerObstacles: readonly Obstacle[] = [
+  {
+    setting: 'location',
+    what: 'clear what is called cli-ban-…',
+    risk: 'The service may run on that node again: ask who banned it, and why.',
+    source: 'crm_resource(8), --ban and --clear',
+    holdsUp: ({ role }) => role !== 'replica',
+    cure: clearBans,
+  },
+  {
+    setting: 'pcmk_host_list',
+    what: 'all nodes, where there is one device',
+    risk: 'The device must really switch every node that it lists.',
+    source: 'pacemaker-fenced(7)',
+    holdsUp: ({ how }) => how !== 'leaves',
+    cure: listAllNodes,
+  },
+  {
+    setting: 'priority-fencing-delay',
+    what: '5s or more, for two nodes without any delay',
+    risk: 'Where the active node really dies, the other one takes over later by this delay.',
+    source: 'pacemaker-schedulerd(7)',
+    holdsUp: ({ returns }) => returns === 'as it was',
+    cure: delayFence,
+  },
+  {
+    setting: 'two_node',
+    what: '1, only with fencing',
+    risk: 'Fencing alone keeps the halves apart, and after both were off neither serves until it has seen the other.',
+    source: 'votequorum(5)',
+    cure: letOneGoOn,
+  },
+  {
+    setting: 'op monitor',
+    what: 'enabled, or every 10s',
+    risk: 'A service that answers its agent too late is restarted.',
+    source: 'Pacemaker Explained, Resource Operations',
+    cure: monitorAll,
+  },
+];
+
+/** Only what a command has left behind: a constraint that somebody wrote is meant. */
+function clearBans(texts: Texts): Cure | undefined {
+  const bans = readCib(texts).settings.filter(({ section }) =>
+    section.startsWith('location cli-ban-'),
+  );
+  if (bans.length === 0) return undefined;
+  const from = bans.map(({ section }) => section.replace('location ', '')).join(', ');
+  return { from, to: 'none', texts: bans.reduceRight(withoutConstraint, texts) };
+}
+
+/** Of several devices nobody can tell which one has the cord of a node. */
+function listAllNodes(texts: Texts, topology: Topology): Cure | undefined {
+  const cib = readCib(texts).settings;
+  const devices = cib.filter(({ name, value }) => name === 'agent' && value.startsWith('stonith:'));
+  const list = cib.find(({ name }) => name === 'pcmk_host_list');
+  if (devices.length !== 1 || list === undefined) return undefined;
+  const nodes = nodeNames(texts, topology);
+  if (nodes.every((node) => list.value.split(/[\s,;]+/).includes(node))) return undefined;
+  const to = nodes.join(' ');
+  const listed = (line: string) =>
+    line.replace(/(?<=\b(?:pcmk_host_list|value)=)("[^"]*"|'[^']*'|\S+)/, () => `"${to}"`);
+  return { from: list.value, to, texts: withLines(texts, [list], listed) };
+}
+
+function nodeNames(texts: Texts, topology: Topology): readonly string[] {
+  const named = [
+    ...readCib(texts).settings.filter(({ name }) => name === 'uname'),
+    ...readCorosync(texts).settings.filter(
+      ({ section, name }) => section.startsWith('nodelist.node') && name === 'name',
+    ),
+  ].map(({ value }) => value);
+  const ours = topology.machines.slice(0, nodesOf(topology)).map(({ name }) => name);
+  return named.length > 0 ? [...new Set(named)] : ours;
+}
+
+/** The delay is for the node whose resources have the greater priority; it must outlast the power switch. */
+function delayFence(texts: Texts, topology: Topology): Cure | undefined {
+  const { fenceDelay, voteMs, survivesOne } = timersIn(texts, nodesOf(topology));
+  if (nodesOf(topology) !== 2 || voteMs > 0 || !survivesOne || fenceDelay?.maxMs !== 0)
+    return undefined;
+  const to = `${Math.max(5, Math.ceil((3 * Number(topology.settings['switchTakes'])) / 1_000))}s`;
+  const hasPriority = readCib(texts).settings.some(
+    ({ name, value }) => name === 'priority' && Number(value) > 0,
+  );
+  const text = `property priority-fencing-delay=${to}\n${hasPriority ? '' : 'rsc_defaults priority=1\n'}`;
+  return { from: '0', to, texts: new Map(texts).set('zz-fencing-delay.crm', text) };
+}
+
+/** Never without fencing: both halves would go on. */
+function letOneGoOn(texts: Texts, topology: Topology): Cure | undefined {
+  const { survivesOne, fenceDelay } = timersIn(texts, nodesOf(topology));
+  if (survivesOne || fenceDelay === undefined) return undefined;
+  const quorum = readCorosync(texts).settings.filter(({ section }) => section === 'quorum');
+  const said = quorum.filter(({ name }) => name === 'two_node');
+  const changed =
+    said.length > 0
+      ? withLines(texts, said, (line) => line.replace(/\d+/, '1'))
+      : withLines(texts, quorum.slice(-1), (line) => line.replace(/^(\s*).*/, '$&\n$1two_node: 1'));
+  return { from: '0', to: '1', texts: changed };
+}
+
+function monitorAll(texts: Texts): Cure | undefined {
+  const cib = readCib(texts).settings;
+  const monitors = cib.filter(({ section }) => section.includes(' op monitor'));
+  const disabled = monitors.filter(({ name, value }) => name === 'enabled' && value === 'false');
+  const without = cib
+    .filter(({ name, value }) => name === 'agent' && !value.startsWith('stonith:'))
+    .filter((agent) => !monitors.some((one) => objectOf(one) === objectOf(agent)));
+  if (disabled.length + without.length === 0) return undefined;
+  const enabled = withLines(texts, disabled, (line) =>
+    line.replace(/(?<=\benabled=["']?)\w+/, 'true'),
+  );
+  return { from: 'off', to: 'on', texts: without.reduceRight(withMonitor, enabled) };
+}
+
+const nodesOf = ({ settings }: Topology): number => Number(settings['nodes']);

@@ -1,0 +1,33 @@
+import { configTexts } from '../../core/config-texts.ts';
+import { lastOf } from '../../core/found-setting.ts';
+import type { Layers } from '../../core/layers.ts';
+import type { Rhythm } from '../../core/rhythm.ts';
+import { REDIS } from './port.ts';
+import { predictRedisLoss } from './prediction.ts';
+import { readServerFiles } from './read-directives.ts';
+
+export function redisRhythms(layers: Layers): readonly Rhythm[] {
+  const { settings } = readServerFiles(configTexts(layers));
+  const isFlushedLater =
+    lastOf(settings, 'appendonly')?.value === 'yes' &&
+    (lastOf(settings, 'appendfsync')?.value ?? 'everysec') === 'everysec';
+  const [config = '', ...overlays] = [layers].flat();
+  const ping = predictRedisLoss({ config, overlays }).parts.filter(
+    ({ knob }) => knob === 'ping period',
+  );
+  return [...(isFlushedLater ? [flushes] : []), ...ping.map(({ maxMs }) => pings(maxMs))];
+}
+
+/** Replicas take what the primary has when it is back, whatever they had flushed. */
+const flushes: Rhythm = {
+  ...{ name: 'appendfsync', tick: 'a flush of the primary', periodMs: 1_000 },
+  isMetBy: ({ fault, isOfMany }) => isOfMany && fault === 'power-cycle',
+  sources: ({ primaries }) => primaries.flatMap(({ disk }) => disk.flushes ?? []),
+};
+
+/** Each sentinel has its own, and a quorum decides: no single one is the tick. */
+const pings = (periodMs: number): Rhythm => ({
+  ...{ name: 'ping-period', tick: 'a ping of the sentinels', periodMs },
+  isMetBy: ({ loss }) =>
+    loss !== undefined && loss.role !== 'replica' && (loss.service ?? REDIS) === REDIS,
+});

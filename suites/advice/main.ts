@@ -1,0 +1,20 @@
+// `npm run bench:advice [-- begin of a name...]`: runs each mutation that costs time, and keeps its outages for score.test.ts.
+import '../../lib/cli/short-pauses.ts';
+import { foundOutages } from '../../lib/advice/found-outages.ts';
+import { runScenario } from '../../lib/harness/run-scenario.ts';
+import { keepMeasured } from './measured.ts';
+import { slowMutations } from './slow-mutations.ts';
+
+const begins = process.argv.slice(2);
+for (const { name, scenario, asked } of await slowMutations()) {
+  if (begins.length > 0 && !begins.some((begin) => name.startsWith(begin))) continue;
+  const { report, folder } = await runScenario(scenario, { ...asked, reports: 'reports/advice' });
+  const { history, verdict } = report;
+  keepMeasured(name, {
+    run: history.header.run,
+    verdict: verdict.kind,
+    outages: foundOutages(report),
+  });
+  console.log(`${name}: ${verdict.kind}, ${folder}`);
+}
+process.exit();

@@ -1,0 +1,21 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { FoundOutage } from '../../lib/advice/found-outages.ts';
+import { fixtureFolder } from '../../lib/core/package-folder.ts';
+
+/** What a real run of a mutation has found: all that advice takes from a run. */
+export interface Measured {
+  readonly run: string;
+  readonly verdict: string;
+  readonly outages: readonly FoundOutage[];
+}
+
+const folder = fixtureFolder('mutation-outages');
+
+export const measured = (mutation: string): Measured =>
+  JSON.parse(readFileSync(join(folder, `${mutation}.json`), 'utf8'));
+
+export function keepMeasured(mutation: string, found: Measured): void {
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, `${mutation}.json`), `${JSON.stringify(found, null, 2)}\n`);
+}

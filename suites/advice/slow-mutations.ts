@@ -1,0 +1,31 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Scenario } from '../../lib/core/scenario.ts';
+import { filesOf, readMutations } from '../../lib/gate/mutations/read-mutations.ts';
+import { chooseScenarios, loadScenarios } from '../../lib/harness/scenarios.ts';
+import type { Asked } from '../../lib/replay/parse-replay.ts';
+import { withTopologyOptions } from '../../lib/scenarios/changed-scenario.ts';
+
+/** A harmful mutation that costs time, as `blackstart run` is asked for it. */
+export interface SlowMutation {
+  readonly name: string;
+  /** What it has changed. */
+  readonly setting: string | undefined;
+  readonly scenario: Scenario;
+  readonly asked: Asked;
+}
+
+export async function slowMutations(): Promise<readonly SlowMutation[]> {
+  const known = await loadScenarios();
+  return readMutations().flatMap((mutation) => {
+    if (mutation.effect !== 'harmful' || !mutation.caughtBy.includes('rto.all')) return [];
+    const { name, setting, settings, baseline: profile } = mutation;
+    const systems = settings === undefined ? readdirSync(filesOf(mutation)) : [];
+    const config = Object.fromEntries(systems.map((one) => [one, join(filesOf(mutation), one)]));
+    return chooseScenarios(known, mutation.scenarios.slice(0, 1)).map((own) => ({
+      ...{ name, setting },
+      scenario: settings?.topology ? withTopologyOptions(own, settings.topology) : own,
+      asked: { scenario: own.name, profile, config },
+    }));
+  });
+}
