@@ -28,11 +28,15 @@ function otherValues(system: string, texts: Texts): readonly Change[] {
     const { values, risk, source } = timer.advice;
     const said = (files: Texts) =>
       timersIn(system, files).flatMap((one) => (one.timer === timer ? one.setting.value : []));
-    const from = [...new Set(said(texts))].join(', ') || undefined;
+    const before = said(texts);
     return values.flatMap((to, step): Change[] => {
       const changed =
-        from === undefined ? added(system, texts, timer, to) : set(system, texts, timer, to);
-      if (changed === undefined || said(changed).join() === said(texts).join()) return [];
+        before.length === 0 ? added(system, texts, timer, to) : set(system, texts, timer, to);
+      const after = changed === undefined ? before : said(changed);
+      if (changed === undefined || after.join() === before.join()) return [];
+      const replaced = before.filter((value, index) => value !== after[index]);
+      const from =
+        [...new Set(replaced.map((value) => value.split(' ').at(-1)))].join(', ') || undefined;
       return [{ setting: timer.name, from, to, step, risk, source, texts: changed }];
     });
   });

@@ -54,6 +54,28 @@ test('what is done by hand ends with a report, and leaves nothing behind', async
   expect(await leftBehind(connectDocker(resolveEndpoint(process.env)))).toEqual([]);
 });
 
+test('a capture holds what a machine has sent to its peer', async () => {
+  const name = ['--name', 'captured'];
+  expect(
+    await blackstart('up', 'ledger', 'flush=before', 'machines=2', ...name, '--reports', reports()),
+  ).toMatchObject({ code: 0 });
+  const send = '(while sleep 0.1; do echo > /dev/udp/ledger-2/9; done) > /dev/null 2>&1 &';
+  expect(await blackstart('shell', 'ledger-1', ...name, '--', 'bash', '-c', send)).toMatchObject({
+    code: 0,
+  });
+  const { output } = await blackstart(
+    'capture',
+    'ledger-1',
+    ...name,
+    '--for',
+    '4s',
+    '--write',
+    join(home, 'one.pcap'),
+  );
+  expect(await blackstart('down', ...name)).toMatchObject({ code: 0 });
+  expect(output).toMatch(/: [1-9]\d* packets/);
+});
+
 test('a keeper that is killed leaves a report, and nothing else, as soon as somebody takes it down', async () => {
   expect(await up('killed')).toMatchObject({ code: 0 });
   const disk = await blackstart('fault', 'disk-full', 'ledger-1', '--name', 'killed');

@@ -314,7 +314,7 @@ test.each([
     'load',
   ],
   ...['shell', 'logs', 'capture', 'down', 'completion', 'prepare', 'doctor', 'clean', 'judge'],
-  ...['report', 'trend'],
+  ...['report', 'trend', 'advise', 'sweep'],
 ])('%s --help has examples', async (command) => {
   const words = command.split(' ').filter((word) => word !== '');
   const { status, stdout } = await blackstart([...words, '--help']);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Comparison } from '../gate/comparison.ts';
+import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { shownBy } from './prove-advice.ts';
 
 const compared = (atMost: number, name = 'rto.all') =>
@@ -18,6 +19,25 @@ test.each([
 ] as const)(
   'advice is kept where the gate passes it and an outage is shorter: %#',
   (kind, one, holds) => {
-    expect(shownBy({ kind, because: '', comparisons: [one] }).holds).toBe(holds);
+    expect(
+      shownBy({ kind, because: '', comparisons: [one] }, { trials: [], leftToSite: ['of a site'] })
+        .holds,
+    ).toBe(holds);
   },
 );
+
+const faster = { kind: 'pass', because: 'of a site', comparisons: [compared(-1_200)] } as const;
+
+test('what the gate leaves to the site is kept, and says so', () => {
+  expect(
+    shownBy({ ...faster, kind: 'unknown' }, { trials: [], leftToSite: ['of a site'] }),
+  ).toEqual({ holds: true, because: expect.stringContaining('the gate says unknown: of a site') });
+});
+
+test.each([
+  ['baseline', true],
+  ['candidate', false],
+] as const)('where the %s has lost a write, kept is %s', (arm, holds) => {
+  const findings = [{ measure: { name: 'lost-writes' }, span: { atLeast: 1 } } as TrialFinding];
+  expect(shownBy(faster, { trials: [{ arm, findings }], leftToSite: [] }).holds).toBe(holds);
+});

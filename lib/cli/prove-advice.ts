@@ -7,11 +7,13 @@ import { formatMs } from '../core/duration.ts';
 import { formatSubject } from '../core/format-subject.ts';
 import { inShell } from '../core/in-shell.ts';
 import { type Baseline, readBaseline } from '../gate/baseline.ts';
+import { beyondRuns } from '../gate/beyond-runs.ts';
 import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
 import type { GateJudgement } from '../gate/gate-judgement.ts';
 import { defaultMargin } from '../gate/margin.ts';
 import { prepareGate } from '../gate/prepare-gate.ts';
 import { prepareOptionsGate } from '../gate/prepare-options-gate.ts';
+import type { GateTrial } from '../gate/trial.ts';
 import type { StoredRun } from '../replay/stored-run.ts';
 import { fullScenario } from '../replay/todays-set-up.ts';
 
@@ -51,7 +53,15 @@ export async function proveAdvice(
           candidate: advice.folder,
         });
   const { report, files } = await compareConfigurations(prepared, run);
-  return { ...shownBy(report.judgement), page: files.html };
+  const {
+    judgement,
+    trials,
+    settings,
+    plan: { outOfSight = [] },
+  } = report;
+  const ofSite = beyondRuns(settings);
+  const leftToSite = outOfSight.every((one) => ofSite.includes(one)) ? ofSite : [];
+  return { ...shownBy(judgement, { trials, leftToSite }), page: files.html };
 }
 
 /** A gate takes one folder for all systems, and a run one for each. */
@@ -63,19 +73,33 @@ function baselineOf(stored: StoredRun, below: string): Baseline {
   return readBaseline(folder);
 }
 
-/** A gate passes what is no worse: advice must be better. */
-export function shownBy({
-  kind,
-  because,
-  comparisons,
-}: Pick<GateJudgement, 'kind' | 'because' | 'comparisons'>): Omit<Proven, 'page'> {
-  if (kind !== 'pass') return { holds: false, because: `the gate says ${kind}: ${because}` };
+interface Beside {
+  readonly trials: readonly Pick<GateTrial, 'arm' | 'findings'>[];
+  /** What the gate ends with where its runs found nothing worse, and a site has more that the setting concerns. */
+  readonly leftToSite: readonly string[];
+}
+
+/** A gate passes what is no worse: advice must be faster, and lose nothing even where the run's own files do. */
+export function shownBy(
+  { kind, because, comparisons }: Pick<GateJudgement, 'kind' | 'because' | 'comparisons'>,
+  { trials, leftToSite }: Beside,
+): Omit<Proven, 'page'> {
+  const isNoWorse = kind === 'pass' || (kind === 'unknown' && leftToSite.includes(because));
+  if (!isNoWorse) return { holds: false, because: `the gate says ${kind}: ${because}` };
+  const hasLost = trials
+    .flatMap(({ arm, findings }) => (arm === 'candidate' ? findings : []))
+    .some(({ measure, span }) => measure.name === 'lost-writes' && (span?.atLeast ?? 0) > 0);
+  if (hasLost) return { holds: false, because: 'acknowledged writes were lost with it' };
+  const gate =
+    kind === 'pass'
+      ? 'the gate passes it'
+      : `nothing is worse in these runs, but for a whole site the gate says unknown: ${because}`;
   const faster = comparisons.flatMap(({ measure, subject, interval }) =>
     measure.name === 'rto.all' && interval !== undefined && interval.atMost < 0
       ? `${formatSubject(subject)} is at least ${formatMs(-interval.atMost)} shorter`
       : [],
   );
   return faster.length === 0
-    ? { holds: false, because: 'the gate passes it, and no outage is shown to be shorter' }
-    : { holds: true, because: `${faster.join(', ')} (95 %); the gate passes it` };
+    ? { holds: false, because: `no outage is shown to be shorter; ${gate}` }
+    : { holds: true, because: `${faster.join(', ')} (95 %); ${gate}` };
 }

@@ -5,7 +5,7 @@ import type { Curve, Point } from '../curves.ts';
 import type { SweptTimer } from '../plan-sweep.ts';
 import { curveName, pointWords, sinceWords } from './words.ts';
 
-const PLOT = { left: 60, top: 14, width: 330, height: 170 };
+const PLOT = { left: 66, top: 14, width: 324, height: 170 };
 const QUARTERS = [0, 0.25, 0.5, 0.75, 1];
 
 /** A dot a run over one period, with its resolution as a line; an arrow where it is at least so much. */

@@ -18,7 +18,7 @@ import {
 
 const STYLE = `
 .curves { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 360px), 1fr)); column-gap: 20px }
-.curve { width: 100%; max-width: 640px; color: var(--ok); fill: var(--soft); font-size: 12px }
+.curve { width: 100%; max-width: 640px; color: var(--ok); fill: var(--soft); font-size: 14px }
 .curve.safety { color: var(--fail) }
 .curve .rule { stroke: var(--line) }
 .curve .run { fill: currentColor; stroke: currentColor }
@@ -50,13 +50,13 @@ function runsSection(report: SweepReport, below: string): Html {
     .map(({ number, folder, moment, verdict, because }) => {
       const cells = curves.map((curve) => {
         const point = curve.points.find(({ run }) => run === number);
-        return html`<td>${point ? pointWords(curve, point) : 'unknown'}</td>`;
+        return html`<td data-head="${curveName(curve)}">${point ? pointWords(curve, point) : 'unknown'}</td>`;
       });
       const link =
         folder === undefined
           ? `run ${number}`
           : html`<a href="${relative(below, join(folder, 'report.html'))}">run ${number}</a>`;
-      return html`<tr><td>${link}</td><td>${moment ? `${formatMs(moment.ms)} ± ${formatMs(moment.resolutionMs)}` : 'not seen'}</td>${cells}<td><b>${verdict}</b>: ${because}</td></tr>`;
+      return html`<tr><td>${link}</td><td data-head="at">${moment ? `${formatMs(moment.ms)} ± ${formatMs(moment.resolutionMs)}` : 'not seen'}</td>${cells}<td><b>${verdict}</b>: ${because}</td></tr>`;
     });
   return html`<section class="swept"><h2>Runs</h2><table><thead><tr><th>Report</th><th>${sinceWords(report.plan.timer)}</th>${curves.map((curve) => html`<th>${curveName(curve)}</th>`)}<th>Verdict</th></tr></thead><tbody>${rows}</tbody></table></section>`;
 }
