@@ -1,6 +1,6 @@
 import { mkdtempDisposableSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withOperatorsFiles } from '../configuration/operators-files.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
@@ -104,6 +104,32 @@ test('two settings of which neither helps alone are one change', () => {
     'server fall',
     [],
   ]);
+});
+
+test('timers on the lines of servers are changed on each that is slow', () => {
+  const slow = own('edge/haproxy.cfg')
+    .replace('8080 check', '8080 inter 500 check')
+    .replaceAll('8080 check', '8080 check inter 30000 # calm');
+  const [advice] = adviceWith('edge-nginx-hangs', 9, { 'haproxy.cfg': slow });
+  expect(advice?.after.get('haproxy.cfg')).toBe(slow.replaceAll('30000', '2s'));
+});
+
+test.each([
+  ['pacemaker-power', 17, 'pacemaker/corosync.conf', /token: 1000/, 'token'],
+  ['galera-kill', 6, 'galera/galera.cnf', /evs.suspect_timeout=PT5S; /, 'evs.suspect_timeout'],
+  ['galera-kill', 6, 'galera/galera.cnf', /^wsrep_provider_options.*/m, 'evs.suspect_timeout'],
+  ['ceph-osd-hangs', 20, 'ceph/ceph.conf', /^osd_heartbeat_grace.*/m, 'osd_heartbeat_grace'],
+  ['edge-nginx-hangs', 6, 'edge/haproxy.cfg', / fall 3/, 'server fall'],
+  [
+    'redis-primary-killed',
+    12,
+    'redis/sentinel.conf',
+    /^sentinel down-after.*/m,
+    'sentinel down-after-milliseconds',
+  ],
+])('%s: a timer that is left at its default is set', (scenario, seconds, file, line, setting) => {
+  const found = adviceWith(scenario, seconds, { [basename(file)]: own(file).replace(line, '') });
+  expect(found.map((one) => [one.setting, one.from])).toContainEqual([setting, undefined]);
 });
 
 test('a check is added before the comment of its line', () => {

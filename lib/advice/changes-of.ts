@@ -44,11 +44,11 @@ function otherValues(system: string, texts: Texts): readonly Change[] {
 
 /** In every place that sets it: all servers of a proxy, all instances of VRRP. */
 function set(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
-  const kind = kindOf(system, timer);
+  const read = timer.read ?? kindOf(system, timer)?.read;
   return timersIn(system, texts)
     .filter((one) => one.timer === timer && !isShorter(one.setting.value, value))
     .reduce(
-      (files, { setting }) => (kind && withValue(files, kind, setting, value)) ?? files,
+      (files, { setting }) => (read && withValue(files, { read }, setting, value)) ?? files,
       texts,
     );
 }
@@ -62,8 +62,9 @@ function isShorter(said: string, advised: string): boolean {
   return advised.endsWith('s') && msOf(said) <= msOf(advised);
 }
 
-/** At the end of the file that is read last. */
+/** Where its product puts it, or at the end of the file that is read last. */
 function added(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
+  if (timer.advice?.add !== undefined) return timer.advice.add(texts, value);
   const line = timer.advice?.line?.(value);
   const file = kindOf(system, timer)?.read(texts).settings.at(-1)?.file;
   if (line === undefined || file === undefined) return undefined;

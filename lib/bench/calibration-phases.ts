@@ -1,5 +1,5 @@
 import type { History } from '../core/history.ts';
-import { OUTAGE_PHASES, type OutagePhase, type RecoveryWay } from '../core/recovery.ts';
+import { LOGGED_PHASES, OUTAGE_PHASES, type OutagePhase, type RecoveryWay } from '../core/recovery.ts';
 import { reportOf } from '../core/report.ts';
 import { outagePhases } from '../measures/outage-phases.ts';
 import { rtoAll } from '../measures/rto.ts';
@@ -45,7 +45,9 @@ export function phaseReadings(
   const ends = script.slice(-1 - LEFT.length).map(({ atMs }) => atMs);
   const truths = ends.map((end, index) => end - (ends[index - 1] ?? 0));
   const [outage] = outagePhases(reportOf(history, [rtoAll], []));
-  return OUTAGE_PHASES.map((phase, index) => {
+  // A server that answers late serves all along: no step of its script ends that phase.
+  const scripted = script.at(-2)?.mode === 'late' ? LOGGED_PHASES : OUTAGE_PHASES;
+  return scripted.map((phase, index) => {
     const found = outage?.phases[index];
     return found?.status === 'seen'
       ? { phase, errorMs: found.ms - (truths[index] ?? 0), resolutionMs: found.resolutionMs }

@@ -10,6 +10,7 @@ import { type Baseline, readBaseline } from '../gate/baseline.ts';
 import { beyondRuns } from '../gate/beyond-runs.ts';
 import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
 import type { GateJudgement } from '../gate/gate-judgement.ts';
+import type { GateOutlook } from '../gate/gate-report.ts';
 import { defaultMargin } from '../gate/margin.ts';
 import { prepareGate } from '../gate/prepare-gate.ts';
 import { prepareOptionsGate } from '../gate/prepare-options-gate.ts';
@@ -52,16 +53,21 @@ export async function proveAdvice(
           settings: { topology: advice.options },
           candidate: advice.folder,
         });
-  const { report, files } = await compareConfigurations(prepared, run);
-  const {
-    judgement,
-    trials,
-    settings,
-    plan: { outOfSight = [] },
-  } = report;
+  const leftToSite = leftToSiteIn(prepared.outlook);
+  // A gate ends as soon as it is no worse. Where that does not show it to be faster, all pairs are run for a second look.
+  let wantsAll = false;
+  const goesOn = (judgement: GateJudgement): boolean => {
+    wantsAll ||= fasterIn(judgement).length === 0;
+    return wantsAll && isNoWorse(judgement, leftToSite);
+  };
+  const { report, files } = await compareConfigurations(prepared, { ...run, goesOn });
+  return { ...shownBy(report.judgement, { ...report, leftToSite }), page: files.html };
+}
+
+/** None where more is out of sight than that, such as a loss. */
+function leftToSiteIn({ settings, plan: { outOfSight = [] } }: GateOutlook): readonly string[] {
   const ofSite = beyondRuns(settings);
-  const leftToSite = outOfSight.every((one) => ofSite.includes(one)) ? ofSite : [];
-  return { ...shownBy(judgement, { trials, leftToSite }), page: files.html };
+  return outOfSight.every((one) => ofSite.includes(one)) ? ofSite : [];
 }
 
 /** A gate takes one folder for all systems, and a run one for each. */
@@ -84,8 +90,8 @@ export function shownBy(
   { kind, because, comparisons }: Pick<GateJudgement, 'kind' | 'because' | 'comparisons'>,
   { trials, leftToSite }: Beside,
 ): Omit<Proven, 'page'> {
-  const isNoWorse = kind === 'pass' || (kind === 'unknown' && leftToSite.includes(because));
-  if (!isNoWorse) return { holds: false, because: `the gate says ${kind}: ${because}` };
+  if (!isNoWorse({ kind, because }, leftToSite))
+    return { holds: false, because: `the gate says ${kind}: ${because}` };
   const hasLost = trials
     .flatMap(({ arm, findings }) => (arm === 'candidate' ? findings : []))
     .some(({ measure, span }) => measure.name === 'lost-writes' && (span?.atLeast ?? 0) > 0);
@@ -94,12 +100,20 @@ export function shownBy(
     kind === 'pass'
       ? 'the gate passes it'
       : `nothing is worse in these runs, but for a whole site the gate says unknown: ${because}`;
-  const faster = comparisons.flatMap(({ measure, subject, interval }) =>
-    measure.name === 'rto.all' && interval !== undefined && interval.atMost < 0
-      ? `${formatSubject(subject)} is at least ${formatMs(-interval.atMost)} shorter`
-      : [],
-  );
+  const faster = fasterIn({ comparisons });
   return faster.length === 0
     ? { holds: false, because: `no outage is shown to be shorter; ${gate}` }
     : { holds: true, because: `${faster.join(', ')} (95 %); ${gate}` };
 }
+
+const isNoWorse = (
+  { kind, because }: Pick<GateJudgement, 'kind' | 'because'>,
+  leftToSite: readonly string[],
+): boolean => kind === 'pass' || (kind === 'unknown' && leftToSite.includes(because));
+
+const fasterIn = ({ comparisons }: Pick<GateJudgement, 'comparisons'>): readonly string[] =>
+  comparisons.flatMap(({ measure, subject, interval }) =>
+    measure.name === 'rto.all' && interval !== undefined && interval.atMost < 0
+      ? `${formatSubject(subject)} is at least ${formatMs(-interval.atMost)} shorter`
+      : [],
+  );

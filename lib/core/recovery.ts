@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Reading, Texts } from './found-setting.ts';
 import type { Loss } from './loss.ts';
 import type { Obstacle } from './obstacle.ts';
 import type { Prediction } from './prediction.ts';
@@ -29,6 +30,8 @@ export interface Timer {
   readonly program: string;
   readonly name: string;
   readonly section?: RegExp;
+  /** In place of its program's reader, where that makes one setting of several lines. */
+  readonly read?: (texts: Texts) => Reading;
   /** The name of the way that it belongs to, of a product with several. */
   readonly way?: string;
   readonly advice?: TimerAdvice;
@@ -43,6 +46,8 @@ export interface TimerAdvice {
   readonly source: string;
   /** A line that sets it, for files that leave it at its default. */
   readonly line?: (value: string) => string;
+  /** The same where it can't stand at the end of a file. */
+  readonly add?: (texts: Texts, value: string) => Texts;
 }
 
 /** What a product knows of its own recoveries. */

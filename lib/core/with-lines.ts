@@ -15,3 +15,7 @@ export const withLines = (
       return [name, lines.join('\n')];
     }),
   );
+
+/** The files with one more line below a place, indented as that is; as they were without a place. */
+export const withLineBelow = (texts: Texts, place: Place | undefined, text: string): Texts =>
+  withLines(texts, place ? [place] : [], (line) => `${line}\n${/^\s*/.exec(line)?.[0]}${text}`);

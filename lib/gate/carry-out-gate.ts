@@ -14,7 +14,7 @@ export interface ReadyGate {
 }
 
 export interface CarryOutOptions
-  extends Pick<RunGateOptions, 'onTrial' | 'onSetAside' | 'onShortBudget'> {
+  extends Pick<RunGateOptions, 'goesOn' | 'onTrial' | 'onSetAside' | 'onShortBudget'> {
   readonly clock?: Clock;
 }
 

@@ -1,7 +1,7 @@
 import type { Progress } from '../core/progress.ts';
 import { announceRun } from '../harness/announce-run.ts';
 import type { RunOptions } from '../harness/run-scenario.ts';
-import { carryOutGate, type ReadyGate } from './carry-out-gate.ts';
+import { type CarryOutOptions, carryOutGate, type ReadyGate } from './carry-out-gate.ts';
 import type { GateReport } from './gate-report.ts';
 import { gateTrials } from './gate-trials.ts';
 import { orderOf } from './plan.ts';
@@ -10,7 +10,9 @@ import { setAsideWords, shortBudgetWords } from './report/words.ts';
 import type { GateFiles } from './report/write-gate-reports.ts';
 import type { TrialKey } from './trial.ts';
 
-export interface CompareOptions extends Pick<RunOptions, 'suites' | 'confirm'> {
+export interface CompareOptions
+  extends Pick<RunOptions, 'suites' | 'confirm'>,
+    Pick<CarryOutOptions, 'goesOn'> {
   readonly progress: Progress;
   /** Told what must stay in sight; `progress` where it is not given. */
   readonly warn?: (words: string) => void;
@@ -37,6 +39,7 @@ export async function compareConfigurations(
       },
     },
     {
+      goesOn: options.goesOn,
       onTrial: ({ scenario, arm, verdict, because }, { kind, because: why, pairs }) => {
         progress(`${scenario}, ${arm}: ${verdict}: ${because}`);
         const soFar = `so far ${kind}: ${why}`;

@@ -21,12 +21,13 @@ interface ToyGate {
   /** Elections take up to this much longer, by chance. */
   readonly noiseMs?: number;
   readonly budgetMs?: number;
+  readonly goesOn?: () => boolean;
 }
 
 const RUN_MS = 30_000;
 
 /** A gate on the toy cluster, whose two configurations are the dials of its arms. */
-async function toyGate({ pairs = 10, noiseMs = 200, budgetMs, ...dials }: ToyGate) {
+async function toyGate({ pairs = 10, noiseMs = 200, budgetMs, goesOn, ...dials }: ToyGate) {
   const ran: TrialKey[] = [];
   let now = 0;
   const clock: Clock = { ...virtualClock(), now: () => now };
@@ -42,7 +43,7 @@ async function toyGate({ pairs = 10, noiseMs = 200, budgetMs, ...dials }: ToyGat
   const plan = { scenarios: ['toy-kill'], pairs, seed: 7, margin: defaultMargin };
   const warned: string[] = [];
   const result = await runGate({
-    ...{ plan, run, clock, budgetMs },
+    ...{ plan, run, clock, budgetMs, goesOn },
     onShortBudget: (short) => warned.push(`after ${ran.length} runs: ${shortBudgetWords(short)}`),
   });
   return { ...result, ran, warned };
@@ -68,6 +69,11 @@ test('a candidate that is the same passes, as soon as that is sure', async () =>
       }),
     ),
   );
+});
+
+test('who wants more than a verdict gets all pairs', async () => {
+  const { judgement, trials } = await toyGate({ pairs: 5, goesOn: () => true });
+  expect([judgement.kind, trials.length]).toEqual(['pass', 10]);
 });
 
 test('a candidate that is slower within every bound fails by comparison alone', async () => {

@@ -17,6 +17,8 @@ export interface RunGateOptions {
   readonly clock: Clock;
   /** No pair is begun that would probably end later than this after the gate's begin; ms. */
   readonly budgetMs?: number | undefined;
+  /** Whether somebody wants more pairs although the verdict is sure. */
+  readonly goesOn?: ((judgement: GateJudgement) => boolean) | undefined;
   /** Told of every run, and what all so far say. */
   readonly onTrial?: (trial: GateTrial, judgement: GateJudgement) => void;
   /** Told of every run that does not count: `setAside` of the result. */
@@ -59,7 +61,8 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
   let short: ShortBudget | undefined;
   let judgement = judgeGate({ ...runs, isOver: false });
   for (;;) {
-    const scenario = nextScenario({ plan, done, trials, ...judgement });
+    const open = judgement.isSure ? plan.scenarios : judgement.open;
+    const scenario = nextScenario({ plan, done, trials, ...judgement, open });
     if (scenario === undefined) return end('pairs');
     const pairBeganAt = clock.now();
     if (pairBeganAt - beganAt + longestMs > budgetMs) return end('budget');
@@ -70,7 +73,8 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
       // What is sure of a scenario stays so: time is better spent on the others.
       judgement = judgeGate({ ...runs, isOver: false });
       for (const trial of ended) onTrial(trial, judgement);
-      if (judgement.isSure) return { trials, setAside, judgement, endedBy: 'sure' };
+      if (judgement.isSure && !options.goesOn?.(judgement))
+        return { trials, setAside, judgement, endedBy: 'sure' };
     }
     done.set(scenario, pair + 1);
     longestMs = Math.max(longestMs, clock.now() - pairBeganAt);

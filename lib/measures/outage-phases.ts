@@ -98,8 +98,8 @@ function lastWay(
   { blow, system, begin, end }: Span,
 ): { readonly way: string | undefined; readonly ends: readonly End[] } {
   const struck = struckBy(history, blow);
-  // What is logged after the next blow may be about that one.
-  const until = Math.min(end, blow.nextFrom);
+  // What is logged after the next blow may be about that one. An answer may overtake the line that led to it.
+  const until = Math.min(end + LOG_TRAVELS_MS, blow.nextFrom);
   const signs = history.events
     .recorded('log')
     .filter(({ event }) => event.t >= begin && event.t <= until && !struck.includes(event.machine))
@@ -107,7 +107,7 @@ function lastWay(
     .filter(({ holdsUp }) => holdsUp.includes(system));
   const ways = [...Map.groupBy(signs, ({ way }) => way)].map(([way, own]) => ({
     way,
-    ends: inOrder(own),
+    ends: inOrder(own).map((one) => ({ ...one, t: Math.min(one.t, end) })),
   }));
   const endOf = ({ ends }: { readonly ends: readonly End[] }) => ends.at(-1)?.t ?? begin;
   return (

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { reportOf } from '../core/report.ts';
+import { measures } from '../measures/index.ts';
 import { outagePhases } from '../measures/outage-phases.ts';
 import { rtoAll } from '../measures/rto.ts';
+import { openMetricsReport } from '../reporters/openmetrics.ts';
 import { runInMemory } from './run-in-memory.ts';
 
 const election = {
@@ -48,4 +50,20 @@ test('a line after the outage, or before the phase that precedes it, ends nothin
 test('clients have waited for the recovery that ended last, of those that concern them', async () => {
   expect((await split({ gone: 100, leads: 900, DOWN: 2_000, other: 2_900 })).way).toBe('the proxy');
   expect((await split({ other: 2_900 })).way).toBeUndefined();
+});
+
+test('a line that the first answer has overtaken still ends its phase', async () => {
+  const { seen } = await split({ gone: 1_700, leads: 3_019 });
+  expect(seen.map(({ phase }) => phase)).toContain('moved');
+  expect(seen.every(({ ms }) => ms >= 0)).toBe(true);
+});
+
+test('the metrics have the phases of an outage of which something is expected', async () => {
+  const { history } = await runInMemory({
+    dials: { electionMs: 1_500, logs: { gone: 1_000 } },
+    ways: [election],
+  });
+  expect(openMetricsReport(reportOf(history, measures))).toMatch(
+    /^blackstart_outage_phase_seconds\{.*phase="noticed"\} 1\b/m,
+  );
 });

@@ -15,7 +15,7 @@ export function timersIn(system: string, texts: Texts): readonly SetTimer[] {
     const timers = recovery?.timers.filter((timer) => timer.program === program) ?? [];
     const { settings } = timers.length === 0 ? { settings: [] } : read(texts);
     return timers.flatMap((timer) => {
-      const said = settings.filter(
+      const said = (timer.read?.(texts).settings ?? settings).filter(
         ({ name, section }) => name === timer.name && (timer.section?.test(section) ?? true),
       );
       const last = new Map(said.map((setting) => [setting.section, setting]));

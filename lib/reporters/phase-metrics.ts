@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Report } from '../core/report.ts';
 import { outagePhases } from '../measures/outage-phases.ts';
 import type { MetricFamily } from './metric-families.ts';
@@ -8,7 +9,9 @@ import { seenPhases } from './phases.ts';
 export function phaseMetrics(report: Report): MetricFamily {
   const readings = readingsOf(report, { name: '', meaning: '', measures: { 'rto.all': {} } });
   const samples = outagePhases(report).flatMap((outage) => {
-    const reading = readings.find(({ finding }) => finding.subject === outage.subject);
+    const reading = readings.find(({ finding }) =>
+      isDeepStrictEqual(finding.subject, outage.subject),
+    );
     if (reading?.status !== 'known') return [];
     return seenPhases(outage).map(({ phase, ms }) => ({
       labels: { scenario: reading.scenario, ...reading.subject, phase },

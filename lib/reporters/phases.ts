@@ -61,8 +61,8 @@ const sumOf = (
 
 /** `net_ticktime = 6 (rabbitmq/rabbitmq.conf:15)`, or what else takes that time. */
 export const ownerWords = ({ knob, settings }: ForetoldPart): string =>
-  settings
-    .map(({ name, value, file, line }) => `${name} = ${value} (${file}:${line})`)
+  [...Map.groupBy(settings, ({ name, value, file }) => `${name} = ${value} (${file}`)]
+    .map(([said, same]) => `${said}:${same.map(({ line }) => line).join(', ')})`)
     .join(', ') || knob;
 
 /** The longest phase, and the part of it that usually takes longest: the short answer to why it took so long. */
@@ -77,7 +77,7 @@ export function mostly(outage: SplitOutage): string {
   const what = `${formatMs(longest.ms)} until ${UNTIL[longest.phase]}`;
   if (owner === undefined) return what;
   const isExplained = longest.ms - longest.resolutionMs <= sumOf(parts, 'maxMs');
-  return `${what}: ${isExplained ? ownerWords(owner) : 'no setting that is known here explains it'}`;
+  return `${what}: ${isExplained ? ownerWords(owner) : `no setting that is known here explains it beyond ${formatMs(sumOf(parts, 'maxMs'))}`}`;
 }
 
 const UNTIL: Readonly<Record<OutagePhase, string>> = {

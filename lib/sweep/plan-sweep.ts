@@ -117,7 +117,7 @@ function chosenTimer(blow: Blow, topology: Topology, { timer, period }: SweepOpt
   const choices = known.map(({ name }) => `--timer ${name}, or `).join('');
   throw new UsageError(
     wanted === undefined
-      ? `sweep: with these files no timer is known that ${blowWords(blow)} meets`
+      ? `sweep: with these files no timer is known that this blow meets: ${blowWords(blow)}`
       : `--timer: expected one that ${topology.name} has with these files, found '${wanted}'`,
     {
       hint: `Give ${choices}a time to spread it over: --period 1s. docs/sweep.md lists the timers.`,

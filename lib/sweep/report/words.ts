@@ -59,6 +59,8 @@ export function curveSentence(curve: Curve, timer: SweptTimer): string {
   const rest = unknown === 0 ? '' : ` Unknown in ${unknown} more.`;
   const spared = points.filter(({ value, isCensored }) => value === 0 && !isCensored);
   if (spared.length === points.length) return `None in ${counted(points.length)}.${rest}`;
+  if (least.value === most.value)
+    return `${pointWords(curve, most)} in ${counted(points.length)}.${rest}`;
   const at = ({ atMs }: Point) => formatMs(atMs);
   const range = dependsOnMoment
     ? `It depends on the moment: from ${pointWords(curve, least)} at ${at(least)} to ${pointWords(curve, most)} at ${at(most)} ${sinceWords(timer)}.`

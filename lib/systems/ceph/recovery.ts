@@ -1,8 +1,18 @@
+import type { Texts } from '../../core/found-setting.ts';
 import type { Recovery } from '../../core/recovery.ts';
 import { CEPH } from './port.ts';
 
 const OSDS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-osd-interaction/';
 const MONITORS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-config-ref/';
+
+/** Monitors and OSDs must both read it. */
+const addToGlobal =
+  (name: string) =>
+  (texts: Texts, value: string): Texts =>
+    new Map(texts).set(
+      'ceph.conf',
+      (texts.get('ceph.conf') ?? '').replace(/^\s*\[global\].*/m, `$&\n${name} = ${value}`),
+    );
 
 /** An OSD is reported, given up, and taken out of the map; beside that the monitors may need a new leader. */
 export const cephRecovery: Recovery = {
@@ -29,6 +39,7 @@ export const cephRecovery: Recovery = {
       way: 'the OSD',
       advice: {
         values: ['20', '10'],
+        add: addToGlobal('osd_heartbeat_grace'),
         risk: 'An OSD that is busy for so long is marked down, and its placement groups peer twice.',
         source: OSDS,
       },
@@ -63,6 +74,7 @@ export const cephRecovery: Recovery = {
       way: 'the monitors',
       advice: {
         values: ['5', '2'],
+        add: addToGlobal('mon_lease'),
         risk: 'A monitor whose disk or clock is late by so much causes an election.',
         source: MONITORS,
       },

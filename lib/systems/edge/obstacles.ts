@@ -1,10 +1,10 @@
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { Texts } from '../../core/found-setting.ts';
 import type { Cure, Obstacle } from '../../core/obstacle.ts';
 import { withLines } from '../../core/with-lines.ts';
-import { proxySettings, serversIn } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 import { readKeepalived } from './read-keepalived.ts';
 import { asksForAnswer } from './server-checks.ts';
+import { proxiesIn, serverLines, withWords } from './server-lines.ts';
 
 export const edgeObstacles: readonly Obstacle[] = [
   {
@@ -31,31 +31,21 @@ export const edgeObstacles: readonly Obstacle[] = [
 ];
 
 function checkServers(texts: Texts): Cure | undefined {
-  const unchecked = proxiesIn(texts).flatMap((settings) =>
-    [...serversIn(settings)]
-      .filter(([, server]) => !server.has('check') && !server.has('track'))
-      .flatMap(([server]) => settings.filter(({ name }) => name === `server ${server}`)),
-  );
+  const unchecked = serverLines(texts, (server) => !server.has('check') && !server.has('track'));
   if (unchecked.length === 0) return undefined;
-  const checked = (line: string) =>
-    line.replace(/\sno-check(?!\S)/, '').replace(/(\s+#.*|\s*)$/, ' check$1');
+  const checked = (line: string) => withWords(line.replace(/\sno-check(?!\S)/, ''), 'check');
   return { from: 'off', to: 'on', texts: withLines(texts, unchecked, checked) };
 }
 
 /** The kernel accepts connections for a process that hangs. */
 function askForAnswers(texts: Texts): Cure | undefined {
-  const firstServers = proxiesIn(texts)
+  const firstServers = proxiesIn(readHaproxy(texts))
     .filter((settings) => settings.findLast(({ name }) => name === 'mode')?.value === 'http')
     .filter((settings) => !asksForAnswer(settings))
     .flatMap((settings) => settings.find(({ name }) => name.startsWith('server ')) ?? []);
   if (firstServers.length === 0) return undefined;
   const asked = (line: string) => line.replace(/^\s*/, '$&option httpchk GET /\n$&');
   return { from: 'none', to: 'GET /', texts: withLines(texts, firstServers, asked) };
-}
-
-function proxiesIn(texts: Texts): readonly (readonly FoundSetting[])[] {
-  const reading = readHaproxy(texts);
-  return [...new Set(reading.settings.map(({ section }) => section))].map(proxySettings(reading));
 }
 
 /** Only a script that the files have: what asks HAProxy at a site is the site's to say. */

@@ -1,6 +1,7 @@
 import type { Recovery, RecoveryWay } from '../../core/recovery.ts';
 import { EDGE } from './names.ts';
 import { edgeObstacles } from './obstacles.ts';
+import { addToChecked, readServerLines } from './server-lines.ts';
 
 /** A server that is down gets no more requests: that is decided and done in one line. */
 const proxy = (backend: string, system: string): RecoveryWay => {
@@ -84,9 +85,11 @@ export const edgeRecovery: Recovery = {
       owns: /^inter$/,
       program: 'haproxy.cfg',
       name: 'server inter',
+      read: readServerLines,
       way: 'the proxy',
       advice: {
         values: ['2s', '1s'],
+        add: addToChecked('inter'),
         risk: 'Every server is checked more often by every proxy.',
         source: HAPROXY,
       },
@@ -95,14 +98,22 @@ export const edgeRecovery: Recovery = {
       owns: /^fall/,
       program: 'haproxy.cfg',
       name: 'server fall',
+      read: readServerLines,
       way: 'the proxy',
       advice: {
         values: ['3', '2'],
+        add: addToChecked('fall'),
         risk: 'A server is taken out after fewer failed checks.',
         source: HAPROXY,
       },
     },
-    { owns: /^fall/, program: 'haproxy.cfg', name: 'server fastinter', way: 'the proxy' },
+    {
+      owns: /^fall/,
+      program: 'haproxy.cfg',
+      name: 'server fastinter',
+      read: readServerLines,
+      way: 'the proxy',
+    },
     { owns: /^timeout connect/, program: 'haproxy.cfg', name: 'timeout connect', way: 'the proxy' },
     { owns: /^timeout connect/, program: 'haproxy.cfg', name: 'timeout check', way: 'the proxy' },
   ],

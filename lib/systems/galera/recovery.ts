@@ -1,5 +1,8 @@
+import { lastOf, type Texts } from '../../core/found-setting.ts';
 import type { Recovery } from '../../core/recovery.ts';
+import { withLineBelow, withLines } from '../../core/with-lines.ts';
 import { GALERA } from './port.ts';
+import { readOptionFiles, serverOptions } from './read-options.ts';
 
 const PARAMETERS = 'https://galeracluster.com/library/documentation/galera-parameters.html';
 
@@ -35,6 +38,7 @@ export const galeraRecovery: Recovery = {
       way: 'the database',
       advice: {
         values: ['PT5S', 'PT3S'],
+        add: (texts, value) => withProviderOption(texts, `evs.suspect_timeout=${value}`),
         risk: 'A node that is silent for so long is evicted, and needs a state transfer to return.',
         source: PARAMETERS,
       },
@@ -65,3 +69,12 @@ export const galeraRecovery: Recovery = {
     },
   ],
 };
+
+/** Into the last wsrep_provider_options: another line would take the place of all that it says. */
+function withProviderOption(texts: Texts, option: string): Texts {
+  const settings = serverOptions(readOptionFiles(texts));
+  const last = lastOf(settings, 'wsrep_provider_options');
+  return last === undefined
+    ? withLineBelow(texts, settings.at(-1), `wsrep_provider_options = "${option}"`)
+    : withLines(texts, [last], (line) => line.replace(/=\s*["']?/, `$&${option};`));
+}

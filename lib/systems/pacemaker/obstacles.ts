@@ -1,7 +1,7 @@
 import type { Texts } from '../../core/found-setting.ts';
 import type { Cure, Obstacle } from '../../core/obstacle.ts';
 import type { Topology } from '../../core/topology.ts';
-import { withLines } from '../../core/with-lines.ts';
+import { withLineBelow, withLines } from '../../core/with-lines.ts';
 import { withMonitor, withoutConstraint } from './edit-cib.ts';
 import { objectOf, readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
@@ -105,7 +105,7 @@ function letOneGoOn(texts: Texts, topology: Topology): Cure | undefined {
   const changed =
     said.length > 0
       ? withLines(texts, said, (line) => line.replace(/\d+/, '1'))
-      : withLines(texts, quorum.slice(-1), (line) => line.replace(/^(\s*).*/, '$&\n$1two_node: 1'));
+      : withLineBelow(texts, quorum.at(-1), 'two_node: 1');
   return { from: '0', to: '1', texts: changed };
 }
 

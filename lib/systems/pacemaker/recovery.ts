@@ -1,6 +1,8 @@
 import type { Recovery } from '../../core/recovery.ts';
+import { withLineBelow } from '../../core/with-lines.ts';
 import { PACEMAKER } from './names.ts';
 import { pacemakerObstacles } from './obstacles.ts';
+import { readCorosync } from './read-corosync.ts';
 
 const COROSYNC = 'corosync.conf(5)';
 
@@ -23,6 +25,12 @@ export const pacemakerRecovery: Recovery = {
       name: 'token',
       advice: {
         values: ['3000', '1000'],
+        add: (texts, value) =>
+          withLineBelow(
+            texts,
+            readCorosync(texts).settings.findLast(({ section }) => section === 'totem'),
+            `token: ${value}`,
+          ),
         risk: 'A node that stalls for so long is fenced.',
         source: COROSYNC,
       },
