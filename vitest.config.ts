@@ -11,8 +11,15 @@ const native = { experimental: { viteModuleRunner: false, nodeLoader: false } };
 
 const measured = {
   ...native,
-  // As the command line does: see lib/engine/punctuality.ts.
-  execArgv: ['--semi-space-growth-factor=1', '--no-parallel-scavenge', '--no-concurrent-sparkplug'],
+  // As the command line does: see lib/engine/punctuality.ts. At its start V8 takes no growth factor of 1.
+  execArgv: [
+    '--max-semi-space-size=2',
+    '--no-compact',
+    '--no-concurrent-marking',
+    '--heap-growing-percent=200',
+    '--no-parallel-scavenge',
+    '--no-concurrent-sparkplug',
+  ],
   // Each file has a worker of its own: the source is compiled once for all (suites/npm-test/turns.ts).
   setupFiles: 'lib/cli/compile-cache.ts',
   testTimeout: 600_000,

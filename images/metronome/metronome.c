@@ -7,8 +7,7 @@
  *
  *   serve   at once
  *   late    so many nanoseconds after it was read
- *   hold    not at all: connections are accepted, nothing is read (a server that warms up)
- *   silent  not at all: the kernel takes connections, nobody accepts them (a process that hangs)
+ *   silent  not at all: connections are taken, nothing is read (a process that hangs, or warms up)
  *   refuse  not at all: every connection is reset, the listening socket is closed (a dead process)
  *
  * What waits when a mode ends is answered as the next mode has it, at once where that is `serve`.
@@ -41,9 +40,9 @@ enum { MAX_CLIENTS = 4096, MAX_STEPS = 32, LINE_BYTES = 64, ORDER_BYTES = 2048, 
  */
 enum { WAIT_NS = 1000000000, AWAKE_NS = 5000000 };
 enum { CONTROL, LISTENER, FIRST_CLIENT };
-enum mode { SERVE, LATE, HOLD, SILENT, REFUSE, MODES };
+enum mode { SERVE, LATE, SILENT, REFUSE, MODES };
 
-static const char *const mode_names[MODES] = { "serve", "late", "hold", "silent", "refuse" };
+static const char *const mode_names[MODES] = { "serve", "late", "silent", "refuse" };
 
 struct step {
   int64_t at, delay, kept;
@@ -203,10 +202,10 @@ static void attend_to_clients(void) {
   }
 }
 
-/* How many of the sources the mode listens to. */
-static int listened_to(void) {
-  if (mode == SILENT || mode == REFUSE) return LISTENER;
-  return mode == HOLD ? FIRST_CLIENT : count;
+/* Hundreds give up in a long silence: to part from them at its end would make that later than the script says. */
+static void forget_the_gone(void) {
+  for (int index = count - 1; index >= FIRST_CLIENT; index--)
+    if (sources[index].revents & (POLLRDHUP | POLLHUP | POLLERR)) part_from(index);
 }
 
 /* Until there is something to hear, to answer late, or to become; awake when that is near. */
@@ -215,7 +214,7 @@ static void wait_for_something(void) {
   if (steps_taken < step_count) until = steps[steps_taken].at;
   for (int index = FIRST_CLIENT; index < count; index++) {
     int64_t due = mode == LATE ? clients[index].due : 0;
-    sources[index].events = due == 0 ? POLLIN : 0;
+    sources[index].events = mode == SILENT ? POLLRDHUP : due == 0 ? POLLIN : 0;
     sources[index].revents = 0;
     if (due != 0 && due < until) until = due;
   }
@@ -224,7 +223,7 @@ static void wait_for_something(void) {
   if (left < 0) left = 0;
   if (left > WAIT_NS) left = WAIT_NS;
   struct timespec wait = { left / 1000000000, left % 1000000000 };
-  if (ppoll(sources, listened_to(), &wait, NULL) < 0 && errno != EINTR) give_up("poll");
+  if (ppoll(sources, count, &wait, NULL) < 0 && errno != EINTR) give_up("poll");
 }
 
 static int option(int words, char *arguments[], const char *name) {
@@ -248,5 +247,6 @@ int main(int words, char *arguments[]) {
     if (sources[CONTROL].revents != 0) obey();
     if (sources[LISTENER].revents != 0 && sources[LISTENER].fd >= 0) welcome_everybody();
     if (mode == SERVE || mode == LATE) attend_to_clients();
+    else forget_the_gone();
   }
 }

@@ -1,7 +1,7 @@
 import type { Random } from '../core/random.ts';
 
 /** How a metronome treats its clients: images/metronome/metronome.c says what each means. */
-export type Mode = 'serve' | 'late' | 'hold' | 'silent' | 'refuse';
+export type Mode = 'serve' | 'late' | 'silent' | 'refuse';
 
 /** From `atMs` after the script's start in this mode; `delayMs` is how late `late` answers. */
 export interface Step {
@@ -42,7 +42,7 @@ export function scriptOf({ kind, lengthMs, lateByMs }: Shape, random: Random): S
     case 'slow start':
       return [
         { atMs: 0, mode: 'refuse' },
-        { atMs: lengthMs / 3, mode: 'hold' },
+        { atMs: lengthMs / 3, mode: 'silent' },
         { atMs: lengthMs, mode: 'serve' },
       ];
     case 'flapping':

@@ -28,7 +28,7 @@ test('one outage is over when it ends', () => {
 test('accepting without an answer is still the outage', () => {
   const script: Script = [
     { atMs: 0, mode: 'refuse' },
-    { atMs: 300, mode: 'hold' },
+    { atMs: 300, mode: 'silent' },
     { atMs: 900, mode: 'serve' },
   ];
   expect(expectedRto(script, terms)).toBe(900);

@@ -1,4 +1,3 @@
-import '../cli/short-pauses.ts';
 import { join } from 'node:path';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, UsageError } from '../core/errors.ts';

@@ -1,9 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 
 /** How many clusters of this process stand. */
 let standing = 0;
 let granted = false;
+
+const ALL = ['--all-tasks'];
 
 /**
  * Lets the harness go first while a cluster stands, where it and what it measures want a processor
@@ -13,12 +16,13 @@ let granted = false;
  */
 export function goFirst(): Disposable & { readonly granted: boolean } {
   standing += 1;
-  if (standing === 1) granted = schedule('--rr', 1);
+  // Behind a thread of its own priority the one that measures would wait for a whole time slice, 100 ms.
+  if (standing === 1) granted = schedule('--rr', 1, ALL) && schedule('--rr', 2, []);
   return {
     granted,
     [Symbol.dispose]: () => {
       standing -= 1;
-      if (standing === 0) schedule('--other', 0);
+      if (standing === 0) schedule('--other', 0, ALL);
     },
   };
 }
@@ -34,10 +38,14 @@ export function mayGoFirst(): boolean {
  * it up when a busy machine gives them no processor (priority inversion). Programs that it starts are
  * scheduled as everybody is.
  */
-function schedule(policy: '--rr' | '--other', priority: number): boolean {
+function schedule(
+  policy: '--rr' | '--other',
+  priority: number,
+  threads: readonly string[],
+): boolean {
   const { status } = spawnSync(
     'chrt',
-    ['--all-tasks', '--reset-on-fork', policy, '--pid', `${priority}`, `${process.pid}`],
+    [...threads, '--reset-on-fork', policy, '--pid', `${priority}`, `${process.pid}`],
     {
       stdio: 'ignore',
     },
@@ -52,8 +60,21 @@ function schedule(policy: '--rr' | '--other', priority: number): boolean {
  * a tenth longer by it.
  */
 export function shortPauses(): void {
+  endCollection();
   setFlagsFromString('--semi-space-growth-factor=1');
   setFlagsFromString('--no-parallel-scavenge');
+  // Moving old objects together is most of the pause of a full collection.
+  setFlagsFromString('--no-compact');
+  // Threads that mark beside this one are scheduled as it is, and take every processor from what is measured.
+  setFlagsFromString('--no-concurrent-marking');
+  setFlagsFromString('--heap-growing-percent=200');
   // A process that ends while this compiler waits for memory waits for it, for ever: nodejs/node#54918.
   setFlagsFromString('--no-concurrent-sparkplug');
+}
+
+/** The rules must not change beneath threads that are marking. */
+function endCollection(): void {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc()');
+  setFlagsFromString('--no-expose-gc');
 }

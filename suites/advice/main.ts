@@ -1,5 +1,4 @@
 // `npm run bench:advice [-- begin of a name...]`: runs each mutation that costs time, and keeps its outages for score.test.ts.
-import '../../lib/cli/short-pauses.ts';
 import { foundOutages } from '../../lib/advice/found-outages.ts';
 import { runScenario } from '../../lib/harness/run-scenario.ts';
 import { keepMeasured } from './measured.ts';

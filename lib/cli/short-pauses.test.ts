@@ -1,0 +1,27 @@
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import config from '../../vitest.config.ts';
+
+/** While the old heap is marked the young one overflows for a moment: its least size counts. */
+const KEEPS_MUCH = `const kept = [];
+const sizes = Array.from({ length: 60 }, (_, round) => {
+  kept[round % 20] = Array.from({ length: 5e4 }, (_, id) => ({ id }));
+  return v8.getHeapSpaceStatistics().find((one) => one.space_name === 'new_space').space_size;
+});
+console.log(Math.min(...sizes.slice(25)))`;
+
+/** The pause of a young collection grows with it. */
+const youngMiB = (...flags: string[]) =>
+  Number.parseInt(
+    `${execFileSync(process.execPath, [...flags, '-e', KEEPS_MUCH], { env: {} })}`,
+    10,
+  ) /
+  2 ** 20;
+
+test('the young heap of a command and of a suite stays small, where by itself it grows', () => {
+  const projects = config.test?.projects as { test: { name: string; execArgv: string[] } }[];
+  const ofSuites = projects.find((one) => one.test.name === 'suites')?.test.execArgv ?? [];
+  expect(youngMiB()).toBeGreaterThan(8);
+  expect(youngMiB('--import', import.meta.resolve('./short-pauses.ts'))).toBeLessThanOrEqual(8);
+  expect(youngMiB(...ofSuites)).toBeLessThanOrEqual(8);
+});
