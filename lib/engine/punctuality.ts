@@ -6,8 +6,6 @@ import { runInNewContext } from 'node:vm';
 let standing = 0;
 let granted = false;
 
-const ALL = ['--all-tasks'];
-
 /**
  * Lets the harness go first while a cluster stands, where it and what it measures want a processor
  * at one time: otherwise its own delay is seen as theirs. By real-time scheduling (sched(7)), which a
@@ -16,13 +14,12 @@ const ALL = ['--all-tasks'];
  */
 export function goFirst(): Disposable & { readonly granted: boolean } {
   standing += 1;
-  // Behind a thread of its own priority the one that measures would wait for a whole time slice, 100 ms.
-  if (standing === 1) granted = schedule('--rr', 1, ALL) && schedule('--rr', 2, []);
+  if (standing === 1) granted = schedule('--rr', 1);
   return {
     granted,
     [Symbol.dispose]: () => {
       standing -= 1;
-      if (standing === 0) schedule('--other', 0, ALL);
+      if (standing === 0) schedule('--other', 0);
     },
   };
 }
@@ -35,17 +32,13 @@ export function mayGoFirst(): boolean {
 
 /**
  * Of the thread that measures and of those that it waits for: V8's, which collect garbage beside it, hold
- * it up when a busy machine gives them no processor (priority inversion). Programs that it starts are
- * scheduled as everybody is.
+ * it up when a busy machine gives them no processor (priority inversion). All have one priority: with a higher one
+ * it spins while it waits for them, and they never run. Programs that it starts are scheduled as everybody is.
  */
-function schedule(
-  policy: '--rr' | '--other',
-  priority: number,
-  threads: readonly string[],
-): boolean {
+function schedule(policy: '--rr' | '--other', priority: number): boolean {
   const { status } = spawnSync(
     'chrt',
-    [...threads, '--reset-on-fork', policy, '--pid', `${priority}`, `${process.pid}`],
+    ['--all-tasks', '--reset-on-fork', policy, '--pid', `${priority}`, `${process.pid}`],
     {
       stdio: 'ignore',
     },
