@@ -1,5 +1,10 @@
 import type { History } from '../core/history.ts';
-import { LOGGED_PHASES, OUTAGE_PHASES, type OutagePhase, type RecoveryWay } from '../core/recovery.ts';
+import {
+  LOGGED_PHASES,
+  OUTAGE_PHASES,
+  type OutagePhase,
+  type RecoveryWay,
+} from '../core/recovery.ts';
 import { reportOf } from '../core/report.ts';
 import { outagePhases } from '../measures/outage-phases.ts';
 import { rtoAll } from '../measures/rto.ts';
