@@ -68,7 +68,10 @@ function alone(configs: string, flushes: readonly Flush[]): Topology {
   };
 }
 
-/** Adaptive flushing would write pages, and the log ahead of them, at times of its own. */
+/**
+ * Adaptive flushing would write pages, and the log ahead of them, at times of its own. A table in a file of its own
+ * grows every few hundred rows, and that flushes the drive even with nosync.
+ */
 const configuration = (flush: Flush): string => `[mariadbd]
 bind_address = 0.0.0.0
 skip_name_resolve = ON
@@ -76,6 +79,7 @@ wsrep_on = OFF
 innodb_log_file_size = 32M
 innodb_flush_log_at_trx_commit = ${flush === 'nosync' ? '1\ninnodb_flush_method = nosync' : flush}
 innodb_adaptive_flushing = OFF
+innodb_file_per_table = OFF
 `;
 
 const onEach = <T>(work: (server: Server) => Promise<T>): Promise<T[]> =>
