@@ -20,7 +20,7 @@ export function calibrationReport({ readings, vitals }: Calibration): string {
     `  a probe after it was due: ${spread(readings, ({ operatorLateMs }) => operatorLateMs)}`,
     `  the same around the return: ${spread(readings, ({ lateAtReturnMs }) => lateAtReturnMs)}`,
     `  the server with its return: ${spread(readings, ({ serverLateMs }) => serverLateMs)}`,
-    `  this process: event loop ${formatMs(vitals.loopDelayMaxMs)} at most; processors: ${vitals.cpuPressurePercent ?? '?'} % of the last 10 s somebody waited for one`,
+    `  this process: event loop ${formatMs(vitals.loopDelayMaxMs)} at most; processors: ${vitals.cpuPressurePercent ?? '?'} % of the last 10 s somebody waited for one; a hypervisor took ${vitals.cpuStealPercent ?? '?'} % of all`,
     `An RTO is within one probe interval + 5 ms of the truth (${BOUND_MS} ms): ${held(readings.filter(isWithin).length, readings.length)}`,
     ...readings.filter((reading) => !isWithin(reading)).map(story),
     phaseVerdict(readings),
