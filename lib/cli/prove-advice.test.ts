@@ -19,25 +19,22 @@ test.each([
 ] as const)(
   'advice is kept where the gate passes it and an outage is shorter: %#',
   (kind, one, holds) => {
-    expect(
-      shownBy({ kind, because: '', comparisons: [one] }, { trials: [], leftToSite: ['of a site'] })
-        .holds,
-    ).toBe(holds);
+    expect(shownBy({ kind, because: '', comparisons: [one] }, []).holds).toBe(holds);
   },
 );
 
-const faster = { kind: 'pass', because: 'of a site', comparisons: [compared(-1_200)] } as const;
-
-test('what the gate leaves to the site is kept, and says so', () => {
-  expect(
-    shownBy({ ...faster, kind: 'unknown' }, { trials: [], leftToSite: ['of a site'] }),
-  ).toEqual({ holds: true, because: expect.stringContaining('the gate says unknown: of a site') });
-});
+const faster = { kind: 'pass', because: '', comparisons: [compared(-1_200)] } as const;
 
 test.each([
-  ['baseline', true],
-  ['candidate', false],
-] as const)('where the %s has lost a write, kept is %s', (arm, holds) => {
-  const findings = [{ measure: { name: 'lost-writes' }, span: { atLeast: 1 } } as TrialFinding];
-  expect(shownBy(faster, { trials: [{ arm, findings }], leftToSite: [] }).holds).toBe(holds);
+  ['baseline', 'set', 1, true],
+  ['candidate', 'set', 0, true],
+  ['candidate', 'set', 1, false],
+  ['candidate', 'set', undefined, false],
+  ['candidate', undefined, undefined, true],
+] as const)('where the %s has lost of %s %s writes, kept is %s', (arm, workload, lost, holds) => {
+  const span = lost === undefined ? undefined : { atLeast: lost, atMost: lost };
+  const findings = [
+    { measure: { name: 'lost-writes' }, subject: { workload }, span } as TrialFinding,
+  ];
+  expect(shownBy(faster, [{ arm, findings }]).holds).toBe(holds);
 });

@@ -7,10 +7,8 @@ import { formatMs } from '../core/duration.ts';
 import { formatSubject } from '../core/format-subject.ts';
 import { inShell } from '../core/in-shell.ts';
 import { type Baseline, readBaseline } from '../gate/baseline.ts';
-import { beyondRuns } from '../gate/beyond-runs.ts';
 import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
 import type { GateJudgement } from '../gate/gate-judgement.ts';
-import type { GateOutlook } from '../gate/gate-report.ts';
 import { defaultMargin } from '../gate/margin.ts';
 import { prepareGate } from '../gate/prepare-gate.ts';
 import { prepareOptionsGate } from '../gate/prepare-options-gate.ts';
@@ -53,21 +51,14 @@ export async function proveAdvice(
           settings: { topology: advice.options },
           candidate: advice.folder,
         });
-  const leftToSite = leftToSiteIn(prepared.outlook);
   // A gate ends as soon as it is no worse. Where that does not show it to be faster, all pairs are run for a second look.
   let wantsAll = false;
   const goesOn = (judgement: GateJudgement): boolean => {
     wantsAll ||= fasterIn(judgement).length === 0;
-    return wantsAll && isNoWorse(judgement, leftToSite);
+    return wantsAll && judgement.kind === 'pass';
   };
   const { report, files } = await compareConfigurations(prepared, { ...run, goesOn });
-  return { ...shownBy(report.judgement, { ...report, leftToSite }), page: files.html };
-}
-
-/** None where more is out of sight than that, such as a loss. */
-function leftToSiteIn({ settings, plan: { outOfSight = [] } }: GateOutlook): readonly string[] {
-  const ofSite = beyondRuns(settings);
-  return outOfSight.every((one) => ofSite.includes(one)) ? ofSite : [];
+  return { ...shownBy(report.judgement, report.trials), page: files.html };
 }
 
 /** A gate takes one folder for all systems, and a run one for each. */
@@ -79,37 +70,30 @@ function baselineOf(stored: StoredRun, below: string): Baseline {
   return readBaseline(folder);
 }
 
-interface Beside {
-  readonly trials: readonly Pick<GateTrial, 'arm' | 'findings'>[];
-  /** What the gate ends with where its runs found nothing worse, and a site has more that the setting concerns. */
-  readonly leftToSite: readonly string[];
-}
-
 /** A gate passes what is no worse: advice must be faster, and lose nothing even where the run's own files do. */
 export function shownBy(
   { kind, because, comparisons }: Pick<GateJudgement, 'kind' | 'because' | 'comparisons'>,
-  { trials, leftToSite }: Beside,
+  trials: readonly Pick<GateTrial, 'arm' | 'findings'>[],
 ): Omit<Proven, 'page'> {
-  if (!isNoWorse({ kind, because }, leftToSite))
-    return { holds: false, because: `the gate says ${kind}: ${because}` };
-  const hasLost = trials
+  if (kind !== 'pass') return { holds: false, because: `the gate says ${kind}: ${because}` };
+  // A finding of no workload says that nobody writes.
+  const loss = trials
     .flatMap(({ arm, findings }) => (arm === 'candidate' ? findings : []))
-    .some(({ measure, span }) => measure.name === 'lost-writes' && (span?.atLeast ?? 0) > 0);
-  if (hasLost) return { holds: false, because: 'acknowledged writes were lost with it' };
-  const gate =
-    kind === 'pass'
-      ? 'the gate passes it'
-      : `nothing is worse in these runs, but for a whole site the gate says unknown: ${because}`;
+    .filter(({ measure, subject }) => measure.name === 'lost-writes' && subject.workload)
+    .find(({ span }) => span?.atMost !== 0);
+  if (loss !== undefined) {
+    const found =
+      loss.span === undefined ? `unknown: ${loss.caution}` : `at least ${loss.span.atLeast}`;
+    return {
+      holds: false,
+      because: `expected no lost write of ${loss.subject.workload} with it, found ${found}`,
+    };
+  }
   const faster = fasterIn({ comparisons });
   return faster.length === 0
-    ? { holds: false, because: `no outage is shown to be shorter; ${gate}` }
-    : { holds: true, because: `${faster.join(', ')} (95 %); ${gate}` };
+    ? { holds: false, because: 'the gate passes it, and no outage is shown to be shorter' }
+    : { holds: true, because: `${faster.join(', ')} (95 %); the gate passes it` };
 }
-
-const isNoWorse = (
-  { kind, because }: Pick<GateJudgement, 'kind' | 'because'>,
-  leftToSite: readonly string[],
-): boolean => kind === 'pass' || (kind === 'unknown' && leftToSite.includes(because));
 
 const fasterIn = ({ comparisons }: Pick<GateJudgement, 'comparisons'>): readonly string[] =>
   comparisons.flatMap(({ measure, subject, interval }) =>

@@ -1,15 +1,19 @@
 import { between } from './instant.ts';
 import type { TickSource } from './rhythm.ts';
-import { within } from './within.ts';
+import { inTime, within } from './within.ts';
 
 const LOOK_EVERY_MS = 10;
+const BEGINS_WITHIN_MS = 10_000;
 const ANSWERS_WITHIN_MS = 1_000;
 
 /** A tick wherever a counter has moved between two looks. A look that fails only makes the next tick less exact. */
 export const watchCounter =
   (read: () => Promise<string>): TickSource =>
   async (onTick, clock) => {
-    let last = { askedAt: clock.now(), value: await read() };
+    let last = {
+      askedAt: clock.now(),
+      value: await inTime(clock, read(), BEGINS_WITHIN_MS, 'the first look at a timer'),
+    };
     let isWatched = true;
     const watch = async (): Promise<void> => {
       while (isWatched) {
