@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import type { LinkQuality, Receipt, Vantage } from '../core/network.ts';
+import { seededRandom } from '../core/random.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { proofsOfQuality } from './link-proofs.ts';
-import { type MeasuredLink, measureLink, stalledMs } from './measure-link.ts';
+import { type MeasuredLink, measureLink } from './measure-link.ts';
+import { stalledMs } from './standstills.ts';
 
 const quality: LinkQuality = {
   delayMs: 30,
@@ -66,9 +68,10 @@ test('where all of them do, the least disturbed tells, by the middle of its dela
   expect(link.received).toBe(1_000);
 });
 
-test('what was mostly held up tells with what it saw', async () => {
+test('what was mostly held up tells by the rest, and says how few those are', async () => {
   const { link } = await measured([310, 310, 310, 310, 310]);
-  expect(link.delayMs).toBeGreaterThan(80);
+  expect(link.delayMs).toBeCloseTo(30, 1);
+  expect(link.timed).toBeLessThan(400);
 });
 
 test('a delay that is not the configured one is seen through standstills', async () => {
@@ -85,7 +88,15 @@ test('what chance thins out is no stall', () => {
 });
 
 test('the proofs see a link that spares some, is slower than it should be, or varies too little', async () => {
-  const none = { sent: 1_000, received: 1_000, loss: 0, duplicate: 0, corrupt: 0, stalledMs: 0 };
+  const none = {
+    sent: 1_000,
+    received: 1_000,
+    timed: 1_000,
+    loss: 0,
+    duplicate: 0,
+    corrupt: 0,
+    stalledMs: 0,
+  };
   const before = { ...none, delayMs: 0, jitterMs: 0, early: 1 };
   const wanted = { ...quality, jitterMs: 10 };
   const holds = (now: Partial<MeasuredLink>) =>
@@ -100,3 +111,42 @@ test('the proofs see a link that spares some, is slower than it should be, or va
   expect(holds({ jitterMs: 7 })).toEqual([true, false, true]);
   expect(holds({ early: 0.1 })).toEqual([true, true, false]);
 });
+
+/** Whether a jitter of 10 ms is proven of a link that stands still for the end of each period, in every look. */
+async function provesJitter(
+  seed: number,
+  { jitterMs, stillMs, periodMs }: Record<'jitterMs' | 'stillMs' | 'periodMs', number>,
+) {
+  const random = seededRandom(seed, 'link');
+  const goesOn = (at: number) =>
+    at % periodMs > periodMs - stillMs ? Math.ceil(at / periodMs) * periodMs : at;
+  const receiptOf = (_: unknown, sequence: number) => ({
+    ...{ from: '198.18.0.2', sequence, sentAt: sequence / 2, intact: true },
+    receivedAt: goesOn(goesOn(sequence / 2) + 30 + jitterMs * (2 * random.next() - 1)),
+  });
+  const vantage = {
+    ...listener([], 0).vantage,
+    heard: async () => Array.from({ length: 1_000 }, receiptOf),
+  };
+  const wanted = { ...quality, jitterMs: 10 };
+  const clock = virtualClock();
+  const link = await clock.run(() => measureLink(vantage, vantage, wanted, clock));
+  return proofsOfQuality(wanted, { ...link, delayMs: 0 }, link, 'a → b').every(
+    ({ holds }) => holds,
+  );
+}
+
+test.each([
+  { stillMs: 13, periodMs: 70 },
+  { stillMs: 25, periodMs: 150 },
+  { stillMs: 60, periodMs: 250 },
+])(
+  'a host that stands still for $stillMs of $periodMs ms hides neither the right jitter nor a wrong one',
+  async (host) => {
+    for (let seed = 1; seed <= 5; seed += 1) {
+      expect(await provesJitter(seed, { ...host, jitterMs: 10 })).toBe(true);
+      for (const jitterMs of [0, 7, 13])
+        expect(await provesJitter(seed, { ...host, jitterMs })).toBe(false);
+    }
+  },
+);

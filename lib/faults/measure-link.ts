@@ -2,11 +2,14 @@ import { allEnded } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import type { LinkQuality, Receipt, Vantage } from '../core/network.ts';
 import { tokenOf } from './hearing.ts';
+import { stalledMs, undisturbed } from './standstills.ts';
 
 /** What a direction did to datagrams that were sent over it. Fractions are 0 to 1. */
 export interface MeasuredLink {
   readonly sent: number;
   readonly received: number;
+  /** So many of them tell delay and jitter: those that no standstill of this host met. */
+  readonly timed: number;
   /** Half of those that are not to overtake took longer than this. */
   readonly delayMs: number;
   /** The delay was by up to this much more or less, if it varied evenly. */
@@ -16,7 +19,7 @@ export interface MeasuredLink {
   readonly corrupt: number;
   /** Part of the datagrams that took less than half of the shortest delay of the configured ones. */
   readonly early: number;
-  /** By how much the longest time without a datagram is longer than chance explains, ms; 0 if it is not. */
+  /** For how long no datagram came beyond what chance explains, ms. */
   readonly stalledMs: number;
 }
 
@@ -43,19 +46,6 @@ async function leastStalled<T extends { readonly stalledMs: number }>(
     if (next.stalledMs < best.stalledMs) best = next;
   }
   return best;
-}
-
-/** Longer than the mean time between two arrivals by this factor is more than chance (e^-10 a time). */
-const CHANCE = 10;
-/** What changes no result by more than is allowed for. */
-const NO_STALL_MS = 10;
-
-/** By how much the longest time in which nothing came is longer than chance explains. */
-export function stalledMs(arrivals: readonly number[]): number {
-  const ordered = arrivals.toSorted((one, other) => one - other);
-  const gaps = ordered.slice(1).map((at, index) => at - (ordered[index] ?? at));
-  const mean = ((ordered.at(-1) ?? 0) - (ordered[0] ?? 0)) / gaps.length;
-  return Math.max(0, ...gaps.map((gap) => gap - CHANCE * mean - NO_STALL_MS));
 }
 
 /** Sends datagrams over a direction and says what became of them, when nothing held them up if that can be had. */
@@ -93,35 +83,36 @@ export const MIDDLE = 0.8;
  * What the receipts of a measurement amount to. Times are those of the first copies, and told by their
  * ranks: a busy machine holds some datagrams up by much, which changes a mean.
  */
-function summarize(
-  receipts: readonly Receipt[],
-  sent: number,
-  { delayMs, jitterMs, reorder }: LinkQuality,
-): MeasuredLink {
+function summarize(receipts: readonly Receipt[], sent: number, quality: LinkQuality): MeasuredLink {
+  const { delayMs, jitterMs, reorder } = quality;
   const first = new Map<number, Receipt>();
   for (const receipt of receipts) {
     if (!first.has(receipt.sequence)) first.set(receipt.sequence, receipt);
   }
-  const received = first.size;
-  const delays = [...first.values()]
-    .map(({ sentAt, receivedAt }) => receivedAt - sentAt)
+  const firsts = [...first.values()];
+  const received = firsts.length;
+  const delays = undisturbed(firsts, quality)
+    .map(delayOf)
     .toSorted((one, other) => one - other);
   // Those that overtake are the first.
   const ofDelayed = (part: number) =>
-    delays[Math.floor((reorder + (1 - reorder) * part) * received)] ?? Number.NaN;
+    delays[Math.floor((reorder + (1 - reorder) * part) * delays.length)] ?? Number.NaN;
   const part = (count: number) => count / received;
   return {
     sent,
     received,
+    timed: delays.length,
     delayMs: ofDelayed(0.5),
     jitterMs: (ofDelayed(0.5 + MIDDLE / 2) - ofDelayed(0.5 - MIDDLE / 2)) / 2 / MIDDLE,
     loss: 1 - received / sent,
     duplicate: part(receipts.length - received),
-    corrupt: part([...first.values()].filter(({ intact }) => !intact).length),
-    early: part(delays.filter((delay) => delay < (delayMs - jitterMs) / 2).length),
-    stalledMs: stalledMs([...first.values()].map(({ receivedAt }) => receivedAt)),
+    corrupt: part(firsts.filter(({ intact }) => !intact).length),
+    early: part(firsts.filter((one) => delayOf(one) < (delayMs - jitterMs) / 2).length),
+    stalledMs: stalledMs(firsts.map(({ receivedAt }) => receivedAt)),
   };
 }
+
+const delayOf = ({ sentAt, receivedAt }: Receipt): number => receivedAt - sentAt;
 
 const BURST_MS = 800;
 const BURST_BYTES = 1_200;
