@@ -15,6 +15,7 @@ import { inTime } from '../core/within.ts';
 import { exec } from './exec.ts';
 import type { Rack } from './rack.ts';
 import { readIfThere } from './read-if-there.ts';
+import { unlessAlready } from './refused-orders.ts';
 
 export interface DockerDiskOptions {
   readonly docker: Docker;
@@ -82,7 +83,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     HostConfig: { Binds: [`${volume}:/disk:nocopy`], NetworkMode: 'none' },
   });
   const mount = async () => {
-    await keeper.start().catch(unlessRunning);
+    await keeper.start().catch(unlessAlready);
   };
   await mount();
   const volumes = await folderVolumes(options, volume, places);
@@ -155,12 +156,6 @@ async function end(keeper: Docker.Container): Promise<void> {
   if (!state.Running) return;
   await keeper.kill({ signal: 'SIGKILL' });
   await inTime(monotonicClock, keeper.wait(), GONE_WITHIN_MS, 'the end of a machine’s disk');
-}
-
-/** 304: it runs. */
-function unlessRunning(error: unknown): void {
-  if (error instanceof Error && 'statusCode' in error && error.statusCode === 304) return;
-  throw error;
 }
 
 /** As dial-disk.c reads it. */

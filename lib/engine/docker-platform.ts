@@ -8,7 +8,6 @@ import { CLIENTS } from '../core/network.ts';
 import type { Cluster, Platform, ProvisionOptions } from '../core/platform.ts';
 import type { Topology } from '../core/topology.ts';
 import { assertDataFolders } from './data-folders.ts';
-import { dockerMachine } from './docker-machine.ts';
 import { type DiskWatch, watchHostDisk } from './host-disk.ts';
 import { type RunLabels, runLabels } from './labels.ts';
 import type { LinkDegrader } from './machine-network.ts';
@@ -49,6 +48,8 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
     ...engine,
     vitals: () => ({ ...engine.vitals(), diskWaitMaxMs: disk?.takeWaitMs() ?? null }),
     provision: async (topology, provisioning) => {
+      // Before the harness goes first: it must not hold another run up by loading code.
+      await machineMaker();
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(goFirst());
@@ -75,6 +76,9 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
     },
   };
 }
+
+/** Most commands make no machine, and testcontainers is the slowest of all packages to load. */
+const machineMaker = () => import('./docker-machine.ts');
 
 const ENGINE_GONE =
   'See its log. `blackstart clean` starts it again and removes what this run left.';
@@ -127,6 +131,7 @@ async function buildMachines(
   { run, signal, needs, onLog, labels, imageOf, rack }: Building,
   cleanUp: AsyncDisposableStack,
 ): Promise<Pick<Cluster, 'machines' | 'clients'>> {
+  const { dockerMachine } = await machineMaker();
   const network = await createNetwork({ docker, run, labels, subnet });
   const clients = cleanUp.use(await hostVantage(gatewayAddress(network.subnet)));
   signal?.throwIfAborted();

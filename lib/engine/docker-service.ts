@@ -2,8 +2,7 @@ import type Docker from 'dockerode';
 import { GenericContainer } from 'testcontainers';
 import type { Clock } from '../core/clock.ts';
 import { configFiles } from '../core/config-files.ts';
-import { HarnessError, messageOf } from '../core/errors.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { HarnessError } from '../core/errors.ts';
 import type { Host } from '../core/machine.ts';
 import type { LogLine } from '../core/platform.ts';
 import type { Service, ServiceState } from '../core/service.ts';
@@ -15,6 +14,7 @@ import { Door } from './door.ts';
 import { exec } from './exec.ts';
 import { giveWay, limit, memoryLimitMiB, sharesOf } from './limits.ts';
 import { cpuShare, watchPulse } from './pulse.ts';
+import { pauseWhenItFreezes, unlessAlready, unlessEnded } from './refused-orders.ts';
 import { type Following, followLogs } from './service-logs.ts';
 import { reach, watchDeath } from './tcp.ts';
 
@@ -56,7 +56,6 @@ export interface DockerService extends Service {
 
 const REACH_WITHIN_MS = 1_000;
 const GONE_WITHIN_MS = 30_000;
-const FREEZES_WITHIN_MS = 5_000;
 const LOGS_WITHIN_MS = 2_000;
 const FUSE = '/dev/fuse';
 const LAST_LINES = 100;
@@ -199,36 +198,6 @@ const neverStarted: ServiceState = {
   exitCode: undefined,
   outOfMemory: false,
 };
-
-/**
- * The freezer of control groups v1 gives up (and thaws again) when processes are forked faster than
- * it freezes them; the engine then says so, and that nothing was done.
- */
-export async function pauseWhenItFreezes(container: Docker.Container, clock: Clock): Promise<void> {
-  const look = async (): Promise<Look<true>> => {
-    const refusal = await container.pause().then(
-      () => undefined,
-      (error: unknown) => messageOf(error),
-    );
-    if (refusal === undefined) return { done: true };
-    if (/unable to freeze/.test(refusal)) return { state: refusal };
-    throw new HarnessError('PAUSE', refusal, { hint: 'Run `blackstart doctor`.' });
-  };
-  await eventually('its processes freeze', look, { clock, withinMs: FREEZES_WITHIN_MS });
-}
-
-/** 304: it runs, or had ended, by itself. */
-export function unlessAlready(error: unknown): void {
-  if (statusOf(error) !== 304) throw error;
-}
-
-/** 409: it had ended by itself. */
-export function unlessEnded(error: unknown): void {
-  if (statusOf(error) !== 409) throw error;
-}
-
-export const statusOf = (error: unknown): unknown =>
-  error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;
 
 /** testcontainers has no word for shares of the processors, for devices, nor for whose processes are seen. */
 class ServiceContainer extends GenericContainer {

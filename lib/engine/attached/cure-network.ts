@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import { HarnessError, messageOf } from '../../core/errors.ts';
-import { statusOf } from '../docker-service.ts';
 import { helperRun, labels } from '../labels.ts';
+import { statusOf } from '../refused-orders.ts';
 import { removeRun } from '../sweep.ts';
 import { forgetRules } from './forget-rules.ts';
 

@@ -1,6 +1,6 @@
 import type Docker from 'dockerode';
-import { statusOf } from '../docker-service.ts';
 import type { LinkDegrader } from '../machine-network.ts';
+import { statusOf } from '../refused-orders.ts';
 
 /** A container of ours that joins the network of somebody else's. */
 export interface HelperOptions {

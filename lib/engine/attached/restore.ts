@@ -1,6 +1,6 @@
 import type Docker from 'dockerode';
 import type { AttachedService } from '../../core/attached-project.ts';
-import { statusOf, unlessAlready } from '../docker-service.ts';
+import { statusOf, unlessAlready } from '../refused-orders.ts';
 import { limitAttached, limitsNow, sameLimits } from './found-limits.ts';
 
 /**
