@@ -9,14 +9,15 @@ export type Files = ReadonlyMap<string, string>;
 /** Those that the scenario names itself. */
 export function ownFiles({ topology }: Scenario): Files {
   const services = topology.machines.flatMap((machine) => machine.services);
-  return new Map(
+  const sources = new Map(
     services.flatMap((service) =>
       configFiles(service.config).map(({ source, target }) => [
         `${configuredAs(service)}/${target.slice((service.config?.target ?? '').length + 1)}`,
-        readBeside(source),
+        source,
       ]),
     ),
   );
+  return new Map([...sources].map(([path, source]) => [path, readBeside(source)]));
 }
 
 /** The files of one system, without its name. */

@@ -10,7 +10,7 @@ import { productOf } from './product-of.ts';
 /** Values that are none of their setting's, and what its product does with them. */
 export function oddValuesIn(kind: KnownFile, settings: readonly FoundSetting[]): readonly Caveat[] {
   const { values = [], owned } = kind;
-  if (values.length === 0) return [];
+  if (values.length === 0 || settings.length === 0) return [];
   const defaults = defaultsAsTold(kind, defaultsOf(kind.system));
   return settings.flatMap((setting) => {
     const { section, name, value } = setting;
@@ -31,9 +31,10 @@ const isOfSite = (owned: ReturnType<KnownFile['owned']>): boolean =>
 
 /** The default of each setting as it stands there: `TRUE` tells more than the 1 that it is read as. */
 function defaultsAsTold({ read }: KnownFile, texts: Texts): ReadonlyMap<string, string> {
+  const lines = new Map([...texts].map(([file, text]) => [file, text.split('\n')]));
   return new Map(
     read(texts).settings.map(({ file, line, section, written, name, value }) => {
-      const text = texts.get(file)?.split('\n')[line - 1] ?? '';
+      const text = lines.get(file)?.[line - 1] ?? '';
       const told = text.startsWith(written)
         ? text.slice(written.length).replace(/^[\s=]+/, '')
         : value;

@@ -9,13 +9,17 @@ import type { Topology } from '../core/topology.ts';
 import { headerOf } from '../run/header.ts';
 import { plannedServices } from './planned-services.ts';
 
+/** A process goes on with the code that it has loaded, whatever becomes of the files. */
+let code: string | undefined;
+
 /**
  * What of a run no image tells, as versions: this program's code, and the scenario with every
  * configuration file and argument of its services. Two runs are trials of one thing only where these are the same.
  */
 export function setupVersions(scenario: Scenario): Readonly<Record<string, string>> {
   const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
-  return { blackstart: `${version} ${codeDigest()}`, configuration: configurationDigest(scenario) };
+  code ??= codeDigest();
+  return { blackstart: `${version} ${code}`, configuration: configurationDigest(scenario) };
 }
 
 /** Folders that neither a run nor what is measured of it depends on. */

@@ -24,11 +24,12 @@ export function mannWhitney(first: readonly number[], second: readonly number[])
   const expected = first.length * (ranks.length + 1);
   const ways = waysToSum(ranks, first.length);
   const distance = Math.abs(sum - expected);
-  const isAsFar = (_: number, at: number) => Math.abs(at - expected) >= distance;
+  const all = total(ways);
+  const nearer = total(ways.subarray(Math.max(0, expected - distance + 1), expected + distance));
   const wins = (sum - first.length * (first.length + 1)) / 2;
   return {
     superiority: wins / (first.length * second.length),
-    p: total(ways.filter(isAsFar)) / total(ways),
+    p: (all - nearer) / all,
   };
 }
 

@@ -44,8 +44,8 @@ const difference = (early: Span, late: Span): Span => ({
 });
 
 function shiftOf(differences: readonly Span[]): Shift {
-  const atLeast = differences.map((one) => one.atLeast).toSorted(ascending);
-  const atMost = differences.map((one) => one.atMost).toSorted(ascending);
+  const atLeast = ascending(differences.map((one) => one.atLeast));
+  const atMost = ascending(differences.map((one) => one.atMost));
   return { estimate: medianOf(atLeast, atMost), atLeast, atMost };
 }
 
@@ -78,5 +78,8 @@ function middleOf(sorted: readonly number[]): number | undefined {
   return one === other ? one : (one + other) / 2;
 }
 
-/** Two infinite ones differ by NaN, which sorting takes as equal. */
-const ascending = (one: number, other: number): number => one - other;
+/** A typed array is sorted without a call for each comparison. */
+function ascending(values: readonly number[]): readonly number[] {
+  const sorted = new Float64Array(values).sort();
+  return values.map((_, index) => sorted[index] ?? Number.NaN);
+}

@@ -17,15 +17,14 @@ export function signedRankCdf(w: number, n: number): number {
 }
 
 /** The probability of each sum from 0 to n (n + 1) / 2. */
-function sharesOf(n: number): readonly number[] {
-  let shares: readonly number[] = [1];
+function sharesOf(n: number): Float64Array {
+  const shares = new Float64Array((n * (n + 1)) / 2 + 1);
+  shares[0] = 1;
   for (let rank = 1; rank <= n; rank += 1) {
-    const longer = new Array<number>(shares.length + rank).fill(0);
-    shares.forEach((share, sum) => {
-      longer[sum] = (longer[sum] ?? 0) + share / 2;
-      longer[sum + rank] = (longer[sum + rank] ?? 0) + share / 2;
-    });
-    shares = longer;
+    for (let sum = (rank * (rank + 1)) / 2; sum >= 0; sum -= 1) {
+      const withRank = sum < rank ? 0 : (shares[sum - rank] ?? 0);
+      shares[sum] = ((shares[sum] ?? 0) + withRank) / 2;
+    }
   }
   return shares;
 }
