@@ -11,15 +11,15 @@ const claim = {
 } as const;
 
 test('a claim begins when the one before it has given its turn back', async () => {
-  await using desk = await openDesk({ endsAt: Infinity });
+  await using desk = await openDesk({ endsAt: Infinity, lookEveryMs: 20 });
   const first = await askDesk(desk.address, claim);
   const order: string[] = [first.answer];
   const second = askDesk(desk.address, claim).then((turn) => {
     order.push('second');
     return turn;
   });
-  // Two more looks of the desk.
-  await new Promise((resolve) => setTimeout(resolve, 2_200));
+  // Ten more looks of the desk.
+  await new Promise((resolve) => setTimeout(resolve, 200));
   expect(order).toEqual(['begin']);
   first[Symbol.dispose]();
   using turn = await second;
@@ -27,7 +27,7 @@ test('a claim begins when the one before it has given its turn back', async () =
 });
 
 test('a claim that would end after the limit does not begin', async () => {
-  await using desk = await openDesk({ endsAt: Date.now() + 30_000 });
+  await using desk = await openDesk({ endsAt: Date.now() + 30_000, lookEveryMs: 20 });
   using long = await askDesk(desk.address, claim);
   expect(long.answer).toBe('too late');
   using short = await askDesk(desk.address, { ...claim, expectedMs: 5_000 });

@@ -27,17 +27,22 @@ export interface DeskOptions {
   readonly endsAt: number;
   /** Claims at a time. */
   readonly atMost?: number;
+  /**
+   * Nothing begins within so long of the last news, either. A suite whose claim has ended asks for its next one, and
+   * workers start together: who comes first is not the first in order.
+   */
+  readonly lookEveryMs?: number;
 }
-
-const LOOK_EVERY_MS = 1_000;
-/** A suite whose claim has ended asks for its next one, and workers start together: who comes first is not the first in order. */
-const ALL_ASK_WITHIN_MS = 1_000;
 
 /**
  * Where the workers of a test run ask whether their next claim may begin. A claim is under way for as
  * long as its connection is open: nobody waits for one whose worker died.
  */
-export async function openDesk({ endsAt, atMost = Infinity }: DeskOptions): Promise<Desk> {
+export async function openDesk({
+  endsAt,
+  atMost = Infinity,
+  lookEveryMs = 1_000,
+}: DeskOptions): Promise<Desk> {
   const waiting = new Set<Claim>();
   const running = new Set<Running>();
   const done: Done[] = [];
@@ -59,7 +64,7 @@ export async function openDesk({ endsAt, atMost = Infinity }: DeskOptions): Prom
       leftMs: Math.max(0, endsAt - Date.now()) / pace,
     };
     for (const claim of tooLate(situation)) answer(claim, 'too late');
-    if (performance.now() - lastNewsAt < ALL_ASK_WITHIN_MS) return;
+    if (performance.now() - lastNewsAt < lookEveryMs) return;
     const next = nextClaim({ ...situation, waiting: [...waiting] });
     if (next === undefined) return;
     const idle = `${situation.idleProcessors.toFixed(1)} processors idle`;
@@ -90,7 +95,7 @@ export async function openDesk({ endsAt, atMost = Infinity }: DeskOptions): Prom
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-desk-'));
   const address = join(folder, 'socket');
   await new Promise<void>((resolve) => server.listen(address, resolve));
-  const timer = setInterval(look, LOOK_EVERY_MS);
+  const timer = setInterval(look, lookEveryMs);
   return {
     address,
     [Symbol.asyncDispose]: async () => {
