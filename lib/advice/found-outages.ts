@@ -19,3 +19,7 @@ export const foundOutages = ({ measurements }: Report): readonly FoundOutage[] =
         : [{ blow, workload, ms }];
     },
   );
+
+/** What speaks against going by them. A run that fails may have doubts, too. */
+export const doubtOf = ({ verdict: { kind, because, doubts } }: Report): string | undefined =>
+  kind === 'pass' || kind === 'fail' ? doubts[0] : because;

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Command } from 'commander';
 import { advise } from '../advice/advise.ts';
-import { foundOutages } from '../advice/found-outages.ts';
+import { doubtOf, foundOutages } from '../advice/found-outages.ts';
 import { adviceConsole } from '../advice/report/console.ts';
 import { adviceHtml } from '../advice/report/html.ts';
 import { adviceJson } from '../advice/report/json.ts';
@@ -46,7 +46,13 @@ export function adviseCommand(): Command {
       const written = writeAdvice(found, stored.scenario, below);
       const advice = flags.prove ? await proven(written, stored, below, flags.trials) : written;
       const { run } = stored.report.history.header;
-      const report = { run, scenario: scenario.name, outages, advice };
+      const report = {
+        run,
+        scenario: scenario.name,
+        outages,
+        doubt: doubtOf(stored.report),
+        advice,
+      };
       const page = join(stored.folder, 'advice.html');
       writeFileSync(page, adviceHtml(report, stored.folder));
       if (flags.json === true) console.log(JSON.stringify(adviceJson(report), null, 2));

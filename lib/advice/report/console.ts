@@ -3,6 +3,7 @@ import {
   type AdviceReport,
   adviceSentence,
   changeWords,
+  doubtWords,
   dropped,
   kept,
   savingWords,
@@ -27,5 +28,10 @@ export function adviceConsole(report: AdviceReport): string {
   const others = dropped(report).map(
     (advice) => `\nnot kept: ${changeWords(advice)}: ${advice.proven?.because}`,
   );
-  return [`${report.scenario}: ${adviceSentence(report)}`, ...changes, ...others].join('\n');
+  return [
+    `${report.scenario}: ${adviceSentence(report)}`,
+    ...doubtWords(report),
+    ...changes,
+    ...others,
+  ].join('\n');
 }

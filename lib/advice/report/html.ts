@@ -7,6 +7,7 @@ import {
   type AdviceReport,
   adviceSentence,
   changeWords,
+  doubtWords,
   dropped,
   kept,
   savingWords,
@@ -19,7 +20,7 @@ export function adviceHtml(report: AdviceReport, folder: string): string {
   return documentOf({
     style: readAssets().style,
     title: `advice: ${report.scenario}`,
-    body: html`<section><h1>${adviceSentence(report)}</h1>
+    body: html`<section><h1>${adviceSentence(report)}</h1>${doubtWords(report).map((words) => html`<p>${words}</p>`)}
 <p class="soft">${report.scenario}, run <a href="report.html">${report.run}</a></p></section>
 ${kept(report).map(section(''))}${dropped(report).map(section('Not kept: '))}`,
   });

@@ -10,6 +10,8 @@ export interface AdviceReport {
   readonly run: string;
   readonly scenario: string;
   readonly outages: readonly FoundOutage[];
+  /** Why the run that found them is not to be relied on. */
+  readonly doubt?: string | undefined;
   readonly advice: readonly WrittenAdvice[];
 }
 
@@ -28,6 +30,9 @@ export const kept = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
 
 export const dropped = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
   advice.filter(({ proven }) => proven?.holds === false);
+
+export const doubtWords = ({ doubt }: AdviceReport): readonly string[] =>
+  doubt === undefined ? [] : [`It goes by a run that is in doubt: ${doubt}`];
 
 /** The answer in a sentence. */
 export function adviceSentence(report: AdviceReport): string {

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { historyOf } from '../../core/event-log.ts';
+import { reportOf } from '../../core/report.ts';
+import { measures } from '../../measures/index.ts';
+import { runInMemory } from '../../memory/run-in-memory.ts';
+import { doubtOf, foundOutages } from '../found-outages.ts';
+import { adviceConsole } from './console.ts';
+import { adviceHtml } from './html.ts';
+import { adviceJson } from './json.ts';
+
+test('advice on a run that is in doubt says why, in each of its forms', async () => {
+  const { history } = await runInMemory();
+  expect(doubtOf(reportOf(history, measures))).toBeUndefined();
+  const events = [...history.events].filter(({ type }) => type !== 'end');
+  const cut = reportOf(historyOf(history.header, events), measures);
+  const report = {
+    run: 'a',
+    scenario: 'b',
+    outages: foundOutages(cut),
+    doubt: doubtOf(cut),
+    advice: [],
+  };
+  for (const text of [
+    adviceConsole(report),
+    adviceHtml(report, '.'),
+    JSON.stringify(adviceJson(report)),
+  ]) {
+    expect(text).toContain('the history was cut off');
+  }
+});
