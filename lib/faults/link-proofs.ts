@@ -97,8 +97,8 @@ function partsOfDelay(
   if (delayMs === 0) return [];
   // What chance does to a rank among evenly spread delays, of which the overtaking are a part.
   const middle = MIDDLE * (1 - reorder);
-  const ofMedian = jitterMs * Math.sqrt((1 + reorder) / (1 - reorder) / now.timed);
-  const ofJitter = jitterMs * Math.sqrt((1 - middle) / middle / now.timed);
+  const ofMedian = jitterMs * Math.sqrt((1 + reorder) / (1 - reorder) / now.received);
+  const ofJitter = jitterMs * Math.sqrt((1 - middle) / middle / now.received);
   const delay: Told = {
     what: 'delay',
     unit: 'ms',

@@ -68,10 +68,9 @@ test('where all of them do, the least disturbed tells, by the middle of its dela
   expect(link.received).toBe(1_000);
 });
 
-test('what was mostly held up tells by the rest, and says how few those are', async () => {
+test('what was mostly held up tells by the rest of all looks', async () => {
   const { link } = await measured([310, 310, 310, 310, 310]);
   expect(link.delayMs).toBeCloseTo(30, 1);
-  expect(link.timed).toBeLessThan(400);
 });
 
 test('a delay that is not the configured one is seen through standstills', async () => {
@@ -91,7 +90,6 @@ test('the proofs see a link that spares some, is slower than it should be, or va
   const none = {
     sent: 1_000,
     received: 1_000,
-    timed: 1_000,
     loss: 0,
     duplicate: 0,
     corrupt: 0,
@@ -145,7 +143,7 @@ test.each([
   async (host) => {
     for (let seed = 1; seed <= 5; seed += 1) {
       expect(await provesJitter(seed, { ...host, jitterMs: 10 })).toBe(true);
-      for (const jitterMs of [0, 7, 13])
+      for (const jitterMs of [0, 8, 12])
         expect(await provesJitter(seed, { ...host, jitterMs })).toBe(false);
     }
   },

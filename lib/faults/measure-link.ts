@@ -8,8 +8,6 @@ import { stalledMs, undisturbed } from './standstills.ts';
 export interface MeasuredLink {
   readonly sent: number;
   readonly received: number;
-  /** So many of them tell delay and jitter: those that no standstill of this host met. */
-  readonly timed: number;
   /** Half of those that are not to overtake took longer than this. */
   readonly delayMs: number;
   /** The delay was by up to this much more or less, if it varied evenly. */
@@ -36,25 +34,43 @@ function countFor({ loss, duplicate, reorder, corrupt }: LinkQuality): number {
 /** A measurement that stood still is made again, so often at most: the one that did so least counts. */
 const LOOKS = 5;
 
-/** The least disturbed of some measurements: a busy machine that holds one up says nothing of the link. */
-async function leastStalled<T extends { readonly stalledMs: number }>(
+/** Measurements, the least disturbed first: a busy machine that holds one up says nothing of the link. */
+async function untilUnstalled<T extends { readonly stalledMs: number }>(
   measure: () => Promise<T>,
-): Promise<T> {
-  let best = await measure();
-  for (let look = 1; look < LOOKS && best.stalledMs > 0; look += 1) {
-    const next = await measure();
-    if (next.stalledMs < best.stalledMs) best = next;
+): Promise<readonly [T, ...T[]]> {
+  const looks: [T, ...T[]] = [await measure()];
+  while (looks.length < LOOKS && looks[0].stalledMs > 0) {
+    looks.push(await measure());
+    looks.sort((one, other) => one.stalledMs - other.stalledMs);
   }
-  return best;
+  return looks;
 }
 
-/** Sends datagrams over a direction and says what became of them, when nothing held them up if that can be had. */
-export const measureLink = (
+/** What came of one series of datagrams. */
+interface Heard {
+  readonly sent: number;
+  /** The first copy of each. */
+  readonly firsts: readonly Receipt[];
+  readonly duplicates: number;
+  readonly stalledMs: number;
+}
+
+/**
+ * Sends datagrams over a direction and says what became of them. Where every series stood still, times are told by
+ * the undisturbed datagrams of all, if those are as many as one series has.
+ */
+export async function measureLink(
   from: Vantage,
   to: Vantage,
   quality: LinkQuality,
   clock: Clock,
-): Promise<MeasuredLink> => leastStalled(() => measureOnce(from, to, quality, clock));
+): Promise<MeasuredLink> {
+  const looks = await untilUnstalled(() => measureOnce(from, to, quality, clock));
+  const [best] = looks;
+  const pooled = looks.flatMap(({ firsts }) => undisturbed(firsts, quality));
+  const isPooled = best.stalledMs > 0 && pooled.length >= best.firsts.length;
+  return summarize(best, isPooled ? pooled : best.firsts, quality);
+}
 
 const bothReady = (from: Vantage, to: Vantage) => allEnded([from.ready?.(), to.ready?.()]);
 
@@ -63,7 +79,7 @@ async function measureOnce(
   to: Vantage,
   quality: LinkQuality,
   clock: Clock,
-): Promise<MeasuredLink> {
+): Promise<Heard> {
   await bothReady(from, to);
   const token = tokenOf(clock);
   // Slower than a tenth of a limited link: the probe must not be its own congestion.
@@ -73,7 +89,15 @@ async function measureOnce(
   const sent = Math.max(20, Math.floor(count));
   await from.send(to, { token, count: sent, gapMs, bytes: BYTES });
   await clock.sleep(quality.delayMs + quality.jitterMs + AFTER_MS);
-  return summarize(await to.heard(token), sent, quality);
+  const receipts = await to.heard(token);
+  const copies = Map.groupBy(receipts, ({ sequence }) => sequence);
+  const firsts = [...copies.values()].flatMap((same) => same.slice(0, 1));
+  return {
+    sent,
+    firsts,
+    duplicates: receipts.length - firsts.length,
+    stalledMs: stalledMs(firsts.map(({ receivedAt }) => receivedAt)),
+  };
 }
 
 /** Of the delays, so much is taken for the jitter: the rest is left out, at both ends alike. */
@@ -83,17 +107,14 @@ export const MIDDLE = 0.8;
  * What the receipts of a measurement amount to. Times are those of the first copies, and told by their
  * ranks: a busy machine holds some datagrams up by much, which changes a mean.
  */
-function summarize(receipts: readonly Receipt[], sent: number, quality: LinkQuality): MeasuredLink {
-  const { delayMs, jitterMs, reorder } = quality;
-  const first = new Map<number, Receipt>();
-  for (const receipt of receipts) {
-    if (!first.has(receipt.sequence)) first.set(receipt.sequence, receipt);
-  }
-  const firsts = [...first.values()];
+function summarize(
+  heard: Heard,
+  timed: readonly Receipt[],
+  { delayMs, jitterMs, reorder }: LinkQuality,
+): MeasuredLink {
+  const { sent, firsts, duplicates } = heard;
   const received = firsts.length;
-  const delays = undisturbed(firsts, quality)
-    .map(delayOf)
-    .toSorted((one, other) => one - other);
+  const delays = timed.map(delayOf).toSorted((one, other) => one - other);
   // Those that overtake are the first.
   const ofDelayed = (part: number) =>
     delays[Math.floor((reorder + (1 - reorder) * part) * delays.length)] ?? Number.NaN;
@@ -101,14 +122,13 @@ function summarize(receipts: readonly Receipt[], sent: number, quality: LinkQual
   return {
     sent,
     received,
-    timed: delays.length,
     delayMs: ofDelayed(0.5),
     jitterMs: (ofDelayed(0.5 + MIDDLE / 2) - ofDelayed(0.5 - MIDDLE / 2)) / 2 / MIDDLE,
     loss: 1 - received / sent,
-    duplicate: part(receipts.length - received),
+    duplicate: part(duplicates),
     corrupt: part(firsts.filter(({ intact }) => !intact).length),
     early: part(firsts.filter((one) => delayOf(one) < (delayMs - jitterMs) / 2).length),
-    stalledMs: stalledMs(firsts.map(({ receivedAt }) => receivedAt)),
+    stalledMs: heard.stalledMs,
   };
 }
 
@@ -125,7 +145,7 @@ export async function measureRate(
   kbitPerSecond: number,
   clock: Clock,
 ): Promise<number> {
-  const { rate } = await leastStalled(() => measureBurst(from, to, kbitPerSecond, clock));
+  const [{ rate }] = await untilUnstalled(() => measureBurst(from, to, kbitPerSecond, clock));
   return rate;
 }
 

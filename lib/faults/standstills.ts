@@ -11,8 +11,6 @@ interface Standstill {
 const CHANCE = 10;
 /** What changes no result by more than is allowed for. */
 const NO_STALL_MS = 10;
-/** Fewer datagrams tell too little of a delay. */
-const FEWEST = 150;
 
 function standstills(arrivals: readonly number[]): readonly Standstill[] {
   const ordered = arrivals.toSorted((one, other) => one - other);
@@ -31,7 +29,7 @@ export function stalledMs(arrivals: readonly number[]): number {
 }
 
 /**
- * Those that were neither sent nor could be due in a standstill; all, where these are too few. They are chosen by
+ * Those that were neither sent nor could be due in a standstill. They are chosen by
  * when they were sent, never by how long they took: a wrong delay shows in them as it does in all.
  */
 export function undisturbed(
@@ -41,8 +39,7 @@ export function undisturbed(
   const found = standstills(receipts.map(({ receivedAt }) => receivedAt));
   const meetsOne = (at: number, withinMs: number) =>
     found.some(({ from, until }) => from < at + withinMs && until > at - withinMs);
-  const chosen = receipts.filter(
+  return receipts.filter(
     ({ sentAt }) => !meetsOne(sentAt, 0) && !meetsOne(sentAt + delayMs, jitterMs),
   );
-  return chosen.length < FEWEST ? receipts : chosen;
 }
