@@ -6,6 +6,7 @@ import { inTime } from '../core/within.ts';
 import { exec } from './exec.ts';
 import { helperRun } from './labels.ts';
 import type { LinkDegrader } from './machine-network.ts';
+import { withoutNetwork } from './no-network.ts';
 import { rackRights } from './rack.ts';
 import { removeRun } from './sweep.ts';
 
@@ -38,7 +39,7 @@ export async function probeCapabilities(
     name: `blackstart-${run}`,
     Image: image,
     Labels: labels,
-    HostConfig: rackRights,
+    ...withoutNetwork(rackRights),
   });
   await container.start();
   const { output } = await inTime(

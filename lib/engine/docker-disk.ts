@@ -13,6 +13,7 @@ import { HarnessError } from '../core/errors.ts';
 import { watchCounter } from '../core/watch-counter.ts';
 import { inTime } from '../core/within.ts';
 import { exec } from './exec.ts';
+import { withoutNetwork } from './no-network.ts';
 import type { Rack } from './rack.ts';
 import { readIfThere } from './read-if-there.ts';
 import { unlessAlready } from './refused-orders.ts';
@@ -80,7 +81,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     name: `${name}-keeper`,
     Image: image,
     Labels: { ...labels },
-    HostConfig: { Binds: [`${volume}:/disk:nocopy`], NetworkMode: 'none' },
+    ...withoutNetwork({ Binds: [`${volume}:/disk:nocopy`] }),
   });
   const mount = async () => {
     await keeper.start().catch(unlessAlready);

@@ -68,7 +68,9 @@ const engineFailed = (message: string, cause?: unknown): HarnessError =>
 function startDetached(): ChildProcess {
   for (const file of PID_FILES) removeIfStale(file);
   const log = openSync(LOG_FILE, 'a');
-  const engine = spawn('dockerd', { detached: true, stdio: ['ignore', log, log] });
+  // The engine starts several short programs a container, which then end before Go first collects their garbage.
+  const env = { GOGC: '400', ...process.env };
+  const engine = spawn('dockerd', { env, detached: true, stdio: ['ignore', log, log] });
   engine.unref();
   closeSync(log);
   return engine;

@@ -3,6 +3,7 @@ import type Docker from 'dockerode';
 import { HarnessError } from '../core/errors.ts';
 import { exec } from './exec.ts';
 import { helperRun } from './labels.ts';
+import { withoutNetwork } from './no-network.ts';
 import type { OwnerState } from './owner.ts';
 import { rackRights } from './rack.ts';
 import { readIfThere } from './read-if-there.ts';
@@ -53,7 +54,7 @@ export async function detachLoops(
     name: `blackstart-${run}`,
     Image: image,
     Labels: labels,
-    HostConfig: rackRights,
+    ...withoutNetwork(rackRights),
   });
   try {
     await container.start();

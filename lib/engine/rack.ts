@@ -4,6 +4,7 @@ import type { CacheFate, CacheLoss } from '../core/disk.ts';
 import { HarnessError, UsageError } from '../core/errors.ts';
 import { type Agent, startAgent } from './agent.ts';
 import type { Environment } from './endpoint.ts';
+import { withoutNetwork } from './no-network.ts';
 
 export interface RackOptions {
   readonly docker: Docker;
@@ -65,7 +66,6 @@ export const rackRights: Docker.HostConfig = {
   SecurityOpt: ['apparmor=unconfined', 'seccomp=unconfined'],
   DeviceCgroupRules: ['b 7:* rmw', 'c 10:* rmw'],
   Tmpfs: { '/rack-memory': `size=${RACK_MIB}m` },
-  NetworkMode: 'none',
 };
 
 /** Nobody can remove a container that waits for a stalled disk: no dial outlives the harness. */
@@ -78,12 +78,12 @@ export async function startRack(options: RackOptions): Promise<Rack> {
     name: `blackstart-${run}-rack`,
     Image: image,
     Labels: { ...labels },
-    HostConfig: {
+    ...withoutNetwork({
       ...rackRights,
       // A drive does not wait for the processors of its machine.
       CpuShares: DRIVE_SHARES,
       ...(medium === 'disk' ? { Binds: [`${await diskVolume(options)}:/rack-disk`] } : {}),
-    },
+    }),
   });
   await container.start();
   const agent = await startAgent(docker, container, { finally: FREE_DISKS });
