@@ -25,3 +25,25 @@ test('the young heap of a command and of a suite stays small, where by itself it
   expect(youngMiB('--import', import.meta.resolve('./short-pauses.ts'))).toBeLessThanOrEqual(8);
   expect(youngMiB(...ofSuites)).toBeLessThanOrEqual(8);
 });
+
+const COLLECTS_AHEAD = `const { collectAhead, goFirst, shortPauses } = await import('${import.meta.resolve('../engine/punctuality.ts')}');
+async function collects() {
+  const garbage = new WeakRef({});
+  await new Promise(setImmediate);
+  collectAhead();
+  return garbage.deref() === undefined;
+}
+const asLibrary = await collects();
+shortPauses();
+const asCommand = await collects();
+goFirst();
+console.log(JSON.stringify({ asLibrary, asCommand, besideCluster: await collects() }));`;
+
+test('garbage is collected ahead by a command alone, and not while it measures', () => {
+  const said = execFileSync(process.execPath, ['--input-type=module', '-e', COLLECTS_AHEAD]);
+  expect(JSON.parse(`${said}`)).toEqual({
+    asLibrary: false,
+    asCommand: true,
+    besideCluster: false,
+  });
+});

@@ -14,7 +14,7 @@ import type { LinkDegrader } from './machine-network.ts';
 import { createNetwork, hasOtherRuns } from './network.ts';
 import { observedEngine } from './observed-engine.ts';
 import { thisProcess } from './owner.ts';
-import { goFirst } from './punctuality.ts';
+import { collectAhead, goFirst } from './punctuality.ts';
 import { type Rack, type RackMedium, startRack } from './rack.ts';
 import { machineContainerName } from './run-containers.ts';
 import { sharedVolume } from './shared-folder.ts';
@@ -50,6 +50,7 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
     provision: async (topology, provisioning) => {
       // Before the harness goes first: it must not hold another run up by loading code.
       await machineMaker();
+      collectAhead();
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(goFirst());

@@ -5,6 +5,7 @@ import { runInNewContext } from 'node:vm';
 /** How many clusters of this process stand. */
 let standing = 0;
 let granted = false;
+let hasShortPauses = false;
 
 /**
  * Lets the harness go first while a cluster stands, where it and what it measures want a processor
@@ -53,20 +54,34 @@ function schedule(policy: '--rr' | '--other', priority: number): boolean {
  * a tenth longer by it.
  */
 export function shortPauses(): void {
-  endCollection();
+  // A thread that sweeps takes the processor of this one as soon as that waits for a lock, and keeps it until it is done.
+  setFlagsFromString('--no-concurrent-sweeping');
+  // The rules must not change beneath threads that are marking.
+  collect();
+  hasShortPauses = true;
   setFlagsFromString('--semi-space-growth-factor=1');
   setFlagsFromString('--no-parallel-scavenge');
   // Moving old objects together is most of the pause of a full collection.
   setFlagsFromString('--no-compact');
   // Threads that mark beside this one are scheduled as it is, and take every processor from what is measured.
   setFlagsFromString('--no-concurrent-marking');
-  setFlagsFromString('--heap-growing-percent=200');
+  setFlagsFromString('--heap-growing-percent=300');
+  // V8 takes an even load for idleness, and collects everything to give memory back, every 100 s at the latest.
+  // --no-memory-reducer counts only at its start.
+  setFlagsFromString('--memory-reducer-gc-count=0');
   // A process that ends while this compiler waits for memory waits for it, for ever: nodejs/node#54918.
   setFlagsFromString('--no-concurrent-sparkplug');
 }
 
-/** The rules must not change beneath threads that are marking. */
-function endCollection(): void {
+/**
+ * A full collection still takes a processor for 200 ms, and stops this thread for 10 to 15. One that is made while
+ * nothing is measured puts the next off by minutes. The heap of somebody else's program is left alone.
+ */
+export function collectAhead(): void {
+  if (hasShortPauses && standing === 0) collect();
+}
+
+function collect(): void {
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');
   setFlagsFromString('--no-expose-gc');
