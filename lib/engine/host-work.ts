@@ -1,12 +1,15 @@
 import { execFile } from 'node:child_process';
 import { monotonicClock } from '../core/clock.ts';
 import { cpuTimes, TICK_MS } from './cpu-times.ts';
+import { programTimes, type Taker, takersBetween } from './program-times.ts';
 
 /** What this host can do at a moment, measured; percent are of one processor. */
 export interface HostWork {
   readonly processors: number;
   /** What is taken of them by who runs there already. */
   readonly takenPercent: number;
+  /** Those of them that can be seen, the busiest first. */
+  readonly takers: readonly Taker[];
   /** What programs get that want all of them, beside the others. */
   readonly givenPercent: number;
   /**
@@ -22,16 +25,31 @@ const WORK_WITHIN_MS = 600;
 
 /** Takes some 0.4 s, and 0.9 s on a host that has no time. Undefined where the kernel does not tell. */
 export async function measureHost(): Promise<HostWork | undefined> {
-  const before = cpuTimes();
-  const since = monotonicClock.now();
+  const taken = await takenByOthers();
+  if (taken === undefined) return undefined;
+  const each = await Promise.all(Array.from({ length: taken.processors }, work));
+  return { ...taken, ...sumOf(each) };
+}
+
+/** Threads of this process still compile what it has just loaded: they are no others. */
+async function takenByOthers(): Promise<Omit<HostWork, 'givenPercent' | 'pieceMs'> | undefined> {
+  const programs = programTimes();
+  const [before, ownBefore, since] = [cpuTimes(), process.cpuUsage(), monotonicClock.now()];
   await monotonicClock.sleep(LOOK_MS);
-  const after = cpuTimes();
+  const programsAfter = programTimes();
+  const [after, own, overMs] = [
+    cpuTimes(),
+    process.cpuUsage(ownBefore),
+    monotonicClock.now() - since,
+  ];
   if (before === undefined || after === undefined) return undefined;
-  const takenMs = (after.busy - before.busy) * TICK_MS;
+  const takenMs = Math.max(0, (after.busy - before.busy) * TICK_MS - (own.user + own.system) / 1e3);
   const { processors } = after;
-  const takenPercent = Math.round((100 * takenMs) / (monotonicClock.now() - since));
-  const each = await Promise.all(Array.from({ length: processors }, work));
-  return { processors, takenPercent: Math.min(takenPercent, processors * 100), ...sumOf(each) };
+  return {
+    processors,
+    takenPercent: Math.min(Math.round((100 * takenMs) / overMs), processors * 100),
+    takers: takersBetween(programs, programsAfter, overMs),
+  };
 }
 
 interface Work {

@@ -6,10 +6,20 @@ import { checkProcessors, shortageOf } from './processor-needs.ts';
 const calm: HostWork = {
   processors: 2,
   takenPercent: 4,
+  takers: [{ name: 'sshd', processes: 1, percent: 4 }],
   givenPercent: 180,
   pieceMs: REFERENCE_PIECE_MS,
 };
-const busy: HostWork = { ...calm, takenPercent: 199, givenPercent: 45 };
+const busy: HostWork = {
+  ...calm,
+  takenPercent: 199,
+  givenPercent: 45,
+  takers: [
+    { name: 'cc1', processes: 6, percent: 165 },
+    { name: 'java', processes: 1, percent: 30 },
+    ...calm.takers,
+  ],
+};
 const plane = controlPlane();
 
 test('two calm processors are enough for a control plane', () => {
@@ -18,7 +28,7 @@ test('two calm processors are enough for a control plane', () => {
 
 test('what a topology gets beside others is held against what it needs, in figures', () => {
   expect(shortageOf(busy, plane)).toBe(
-    'this host may be too slow: control-plane needs about 55 % of one processor, and gets about 45 % now, as others take 199 % of its 200 %',
+    "this host may be too slow: control-plane needs about 55 % of one processor, and its share is about 45 % now, as others take 199 % of the host's 200 % (busiest: 6 × cc1, java)",
   );
   expect(shortageOf(busy, { name: 'galera' })).toBeUndefined();
 });
@@ -37,12 +47,12 @@ test('who asks is told for which topologies it is enough, and what to do if it i
     name: 'processors',
     status: 'ok',
     found:
-      '2; of their 200 % others take 4 % now, and a cluster gets about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq',
+      "2; of their 200 % others take 4 % now, and a cluster's share would be about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq (of other topologies no need is known)",
   });
   expect(checkProcessors(busy)).toMatchObject({
     status: 'ok',
     found: expect.stringContaining(
-      'too little for ceph, control-plane, openstack, messaging, rabbitmq, whose runs may end unknown',
+      'too little for ceph (58 %), control-plane (55 %), openstack (88 %), messaging (63 %), rabbitmq (56 %), whose runs may end unknown',
     ),
     cure: expect.stringContaining('Stop what else runs'),
   });

@@ -10,8 +10,8 @@ test.each([
 ])(
   '%d processors that take %s ms for a piece of work carry %d',
   (processors, pieceMs, clusters) => {
-    expect(clustersCarried({ processors, pieceMs, takenPercent: 0, givenPercent: 0 })).toBe(
-      clusters,
-    );
+    expect(
+      clustersCarried({ processors, pieceMs, takenPercent: 0, takers: [], givenPercent: 0 }),
+    ).toBe(clusters);
   },
 );

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { programTimeIn, programTimes, takersBetween } from './program-times.ts';
+
+test.each([
+  ['bash', 'bash'],
+  ['a) R 1 (b', 'a) R 1 (b'],
+  ['two\nlines\u001B', 'two?lines?'],
+])('the time of a process is read whatever it is called: %j', (called, name) => {
+  const stat = `71 (${called}) R 70 71 9 0 -1 4194304 88 0 0 0 120 7 3 4 20 0 1 0 4278\n`;
+  expect(programTimeIn(stat)).toEqual({ name, usedMs: 1_270 });
+});
+
+test('the processes of this host are found, but for the one that looks', () => {
+  const ids = [...programTimes().keys()].map(Number);
+  expect(ids).toContain(process.ppid);
+  expect(ids).not.toContain(process.pid);
+});
+
+test('processes of one name count together, new ones too, and idle ones not', () => {
+  const look = (...times: [string, number][]) =>
+    new Map(times.map(([name, usedMs], id) => [`${id}`, { name, usedMs }]));
+  const before = look(['java', 9_000], ['cc1', 500], ['cc1', 70]);
+  const after = look(['java', 9_100], ['cc1', 700], ['cc1', 70], ['cc1', 40]);
+  expect(takersBetween(before, after, 200)).toEqual([
+    { name: 'cc1', processes: 2, percent: 120 },
+    { name: 'java', processes: 1, percent: 50 },
+  ]);
+});
