@@ -1,3 +1,5 @@
+import './core/old-node.ts';
+
 export { chaos } from './core/chaos.ts';
 export { milliseconds, seconds } from './core/duration.ts';
 export { ofBlow, ofSystem, ofWorkload } from './core/expectation-of.ts';

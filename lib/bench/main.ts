@@ -33,11 +33,12 @@ import {
 } from './tables.ts';
 import { trendSpeed } from './trend-speed.ts';
 
-/**
- * `npm run bench`: what takes how long here, beside the plain way to do the same.
- * `npm run bench -- calibration`, `-- flush`: only how far reported times are from the truth; what a drive's cache costs.
- * `npm run bench -- processors [topology...] [setting=value...]`: only what formed clusters take of the processors.
- */
+const USAGE = `npm run bench                 what takes how long here, beside the plain way to do the same
+npm run bench -- calibration  how far reported times are from the truth
+npm run bench -- flush        what a drive's cache costs
+npm run bench -- processors [topology...] [setting=value...]
+                              what formed clusters take of the processors`;
+
 const warm = () =>
   setUp({
     images: [...new Set(['machine', LEDGER, METRONOME, ...startedHere.map(({ image }) => image)])],
@@ -57,6 +58,10 @@ const note = (what: string) => {
 };
 
 const [part, ...chosen] = process.argv.slice(2);
+if (process.argv.some((word) => ['--help', '-h'].includes(word))) {
+  console.log(USAGE);
+  process.exit();
+}
 if (part === 'processors') {
   await processorReport({ chosen, note }).then(console.log, tell);
   process.exit();

@@ -122,3 +122,27 @@ describe('a mistake in a file of one’s own is told with its place, as wrong us
     expect(stderr).not.toContain('defect of Blackstart');
   });
 });
+
+test.each([
+  ['commonjs', 'own.ts', "import 'node:fs';", 'npm pkg set type=module'],
+  ['commonjs', 'own.js', 'export const a = 1;', 'npm pkg set type=module'],
+  ['module', 'own.js', '{ export const a = 1;', 'a bracket may be missing'],
+])('in a project of the type %s, %s with `%s` is given its cure', (type, name, text, cure) => {
+  const own = mkdtempSync(join(folder, 'own-'));
+  writeFileSync(join(own, 'package.json'), JSON.stringify({ type }));
+  writeFileSync(join(own, name), text);
+  const from = import.meta.resolve('../core/import-own-file.ts');
+  const script = `import('${from}').then((it) => it.importOwnFile('${name}')).catch(({ hint }) => console.log(hint))`;
+  const { stdout } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8', cwd: own });
+  expect(stdout).toContain(cure);
+});
+
+test.each([
+  ['22.22.0', 'expected Node 24 or later, found 22.22.0'],
+  ['24.0.0', ''],
+])('who imports the library is told if Node %s is too old for it', (version, said) => {
+  const script = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
+    import('${import.meta.resolve('../core/old-node.ts')}')`;
+  const { stderr } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' });
+  expect(part(stderr, said)).toBe(said);
+});

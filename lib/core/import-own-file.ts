@@ -18,14 +18,24 @@ export async function importOwnFile(path: string): Promise<Record<string, unknow
     const { what, place, hint } = notFound(cause) ?? {
       what: messageOf(cause),
       place: ownPlaceOf(cause) ?? placeByNode(path, cause),
-      hint: cause instanceof SyntaxError ? SYNTAX : 'Mend it there: nothing was started.',
+      hint: hintFor(cause),
     };
     throw new UsageError(`${place ?? fromHere(resolve(path))}: ${what}`, { hint, cause });
   }
 }
 
-const SYNTAX =
-  'Mend it there, or at the end of the line before: a comma or a bracket may be missing.';
+/** What V8 says of a module that is read as CommonJS, as in every project that `npm init` has made. */
+const NO_MODULE = /outside a module|^Unexpected token 'export'/;
+
+function hintFor(thrown: unknown): string {
+  if (!(thrown instanceof SyntaxError)) return 'Mend it there: nothing was started.';
+  return NO_MODULE.test(thrown.message) && isCommonJs(thrown)
+    ? 'Node takes it for CommonJS, by its package.json. Run `npm pkg set type=module`, or put a package.json with {"type": "module"} into the folder of the file.'
+    : 'Mend it there, or at the end of the line before: a comma or a bracket may be missing.';
+}
+
+/** In a module, too, an `export` is unexpected behind an open bracket. */
+const isCommonJs = ({ stack = '' }: SyntaxError): boolean => stack.includes('modules/cjs/');
 
 /**
  * Node tells where the syntax of JavaScript is wrong only when it ends with that error. Nothing of the file runs then,

@@ -153,13 +153,13 @@ export function estimateOf({ spans, earlier }: Pick<RunPlan, 'spans' | 'earlier'
     leastMs: sum('leastMs'),
     mostMs: sum('mostMs'),
     because: [
-      'its own times, from steady at once to every wait at its end',
-      around === undefined
-        ? 'without forming and the final reads, which no run here has shown yet'
-        : `forming ${formatMs(around.formMs)} and final reads ${formatMs(around.finalMs)}, the median of ${runs(around.runs)} of its topology here`,
       ...(same === undefined
         ? []
         : [`${runs(same.runs)} of it here took ${formatMs(same.medianMs)} (median)`]),
+      'the least if all is well at once, the most if every wait runs out',
+      around === undefined
+        ? 'without forming and the final reads, which no run here has shown yet'
+        : `forming ${formatMs(around.formMs)} and final reads ${formatMs(around.finalMs)}, the median of ${runs(around.runs)} of its topology here`,
     ].join('; '),
   };
 }

@@ -47,7 +47,7 @@ export async function formGalera(
     await untilSynced(service, machines, firstBootstraps && index === 0, options);
   }
   await allEnded(checksOf(machines).map(startUnlessRunning));
-  options.progress(`waiting for ${machines.length} nodes to be synced`);
+  options.progress(`waiting for ${machines.length} Galera nodes to be synced`);
   await untilRedundant(
     `${machines.length} Galera nodes are synced`,
     machines,

@@ -24,7 +24,7 @@ export async function formRabbitmq(
 ): Promise<void> {
   const services = machines.map((machine) => serviceOf(machine, RABBITMQ));
   await allEnded(services.map(startUnlessRunning));
-  options.progress(`waiting for ${machines.length} nodes to see each other`);
+  options.progress(`waiting for ${machines.length} RabbitMQ nodes to see each other`);
   const waiting = { ...options, withinMs: FORM_WITHIN_MS, assertAlive: assertNodeRuns };
   await untilRedundant(
     `${machines.length} RabbitMQ nodes are one cluster`,
