@@ -38,7 +38,7 @@ test('what a killed run left is removed by the next command, and nothing else is
   const volume = docker.getVolume('somebody-elses');
   foreign.defer(() => volume.remove());
   const { child, ended, says } = runNone();
-  await says('waiting for 3 nodes');
+  await says('waiting for 3 Galera nodes');
   child.kill('SIGKILL');
   await ended;
   expect(await leftBehind(docker)).not.toEqual([]);
@@ -77,7 +77,7 @@ test('a gate that is interrupted leaves nothing either', async () => {
   writeFileSync(join(change, 'zz-change.cnf'), '[mariadbd]\nmax_connections = 321\n');
   const words = ['gate', '--candidate', change, '--scenario', 'galera-none', '--reports', reports];
   const { child, ended, says } = spawnBlackstart(words);
-  await says('waiting for 3 nodes');
+  await says('waiting for 3 Galera nodes');
   child.kill('SIGINT');
   const { code, output } = await ended;
   expect(code, output).toBe(3);
