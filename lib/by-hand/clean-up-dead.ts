@@ -6,7 +6,7 @@ import type { Environment } from '../engine/endpoint.ts';
 import { type Remains, sweep } from '../engine/sweep.ts';
 import { type CuredProject, cureAttached } from '../harness/cure-attached.ts';
 import { journalFolder, removeDeadJournals } from '../harness/journal-file.ts';
-import { type RunResult, reportRun } from '../harness/report-run.ts';
+import type { RunResult } from '../harness/report-run.ts';
 import { type Cluster, clusters, forget } from './clusters.ts';
 
 /** A cluster whose keeper is gone, and the report of what was recorded before that, if anything was. */
@@ -55,5 +55,7 @@ async function reportOfDead(
 ): Promise<RunResult | undefined> {
   const folder = keeper?.folder;
   if (folder === undefined || !existsSync(join(folder, 'history.jsonl'))) return undefined;
+  // Seldom needed, and half of all that `clean` would load.
+  const { reportRun } = await import('../harness/report-run.ts');
   return reportRun(folder, surroundings);
 }

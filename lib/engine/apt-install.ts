@@ -1,8 +1,8 @@
-import { execa } from 'execa';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import { eventually, type Look } from '../core/eventually.ts';
 import type { Progress } from '../core/progress.ts';
+import { runProgram } from './run-program.ts';
 
 /** A machine that has just started often runs its daily upgrade. */
 const TURN_WITHIN_MS = 15 * 60_000;
@@ -39,7 +39,7 @@ export async function aptInstall(
 async function inTurn(args: readonly string[], tell: Progress, hint: string): Promise<void> {
   let told = '';
   const look = async (): Promise<Look<true>> => {
-    const { failed, stderr, message } = await execa('apt-get', [...args], {
+    const { failed, stderr, message } = await runProgram('apt-get', [...args], {
       env: { DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' },
       reject: false,
     });

@@ -3,13 +3,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { execa } from 'execa';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import type { Progress } from '../core/progress.ts';
 import { aptInstall } from './apt-install.ts';
 import { hostMirror } from './apt-mirror.ts';
 import { isDebian } from './ensure-engine.ts';
 import { follow } from './follow.ts';
+import { runProgram } from './run-program.ts';
 
 /** What stands in for the official image where no registry answers: the same packages. */
 export const HOME_MADE = 'blackstart/base:debian-12';
@@ -52,6 +52,7 @@ export async function makeBase(options: MakeBaseOptions): Promise<void> {
   try {
     await inMemory(folder);
     const file = join(folder, 'base.tar');
+    const { execa } = await import('execa');
     const making = execa('mmdebstrap', argumentsFor(mirror, file), {
       env: { TMPDIR: folder },
       ...(signal === undefined ? {} : { cancelSignal: signal }),
@@ -95,7 +96,7 @@ const argumentsFor = (mirror: string, file: string): readonly string[] => [
 /** dpkg flushes its database after every step, which costs nothing in memory. Where it can't be, it is slower. */
 async function inMemory(folder: string): Promise<void> {
   const options = ['-t', 'tmpfs', '-o', 'size=1g,mode=755', 'blackstart-base', folder];
-  await execa('mount', options, { reject: false });
+  await runProgram('mount', options, { reject: false });
 }
 
 /** Removes what attempts left whose processes were killed. */
@@ -108,6 +109,6 @@ export async function removeAbandonedBases(): Promise<void> {
 }
 
 async function removeFolder(folder: string): Promise<void> {
-  await execa('umount', ['--lazy', folder], { reject: false });
+  await runProgram('umount', ['--lazy', folder], { reject: false });
   await rm(folder, { recursive: true, force: true });
 }

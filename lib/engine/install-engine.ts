@@ -1,14 +1,15 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
 import type Docker from 'dockerode';
-import { execa } from 'execa';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import { eventually, type Look } from '../core/eventually.ts';
 import type { Progress } from '../core/progress.ts';
 import { aptInstall } from './apt-install.ts';
 import { ping } from './docker.ts';
+import { processStat } from './process-stat.ts';
 import { readIfThere } from './read-if-there.ts';
+import { runProgram } from './run-program.ts';
 
 const LOG_FILE = '/var/log/blackstart-dockerd.log';
 const PID_FILES = ['/var/run/docker.pid', '/var/run/docker/containerd/containerd.pid'];
@@ -46,7 +47,7 @@ export interface StartOptions {
 export async function startEngine({ docker, progress }: StartOptions): Promise<void> {
   progress('starting the Docker Engine');
   const engine = hasSystemd() ? undefined : startDetached();
-  if (engine === undefined) await execa('systemctl', ['start', 'docker']);
+  if (engine === undefined) await runProgram('systemctl', ['start', 'docker']);
   const look = async (): Promise<Look<true>> => {
     const { answers, why } = await ping(docker);
     if (answers) return { done: true };
@@ -83,8 +84,7 @@ function startDetached(): ChildProcess {
 function removeIfStale(file: string): void {
   const pid = readIfThere(file)?.trim();
   if (pid === undefined) return;
-  const [, name = '', state = ''] = readIfThere(`/proc/${pid}/stat`)?.match(/\((.*)\) (\S)/) ?? [];
-  const alive = /^(dockerd|containerd)$/.test(name) && !/[ZX]/.test(state);
+  const alive = /^(dockerd|containerd)$/.test(processStat(pid)?.name ?? '');
   if (!alive) rmSync(file, { force: true });
 }
 

@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { processStat } from './process-stat.ts';
 import { readIfThere } from './read-if-there.ts';
 
 /** Whether whoever made something may still need it. */
@@ -22,15 +23,7 @@ function bootId(): string {
   return readIfThere('/proc/sys/kernel/random/boot_id')?.trim() ?? '-';
 }
 
-/**
- * Field 22 of proc_pid_stat(5): when the process started, in ticks since boot. One that has ended and
- * was not waited for is still listed, as a zombie, for as long as its parent likes.
- */
-function startOf(pid: number): string | undefined {
-  const stat = readIfThere(`/proc/${pid}/stat`);
-  const [state = '', ...more] = stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? [];
-  return /[ZX]/.test(state) ? undefined : more[18];
-}
+const startOf = (pid: number): string | undefined => processStat(pid)?.startedAt;
 
 function isRunning(pid: number): boolean {
   try {

@@ -1,14 +1,5 @@
 import { expect, test } from 'vitest';
-import { programTimeIn, programTimes, takersBetween } from './program-times.ts';
-
-test.each([
-  ['bash', 'bash'],
-  ['a) R 1 (b', 'a) R 1 (b'],
-  ['two\nlines\u001B', 'two?lines?'],
-])('the time of a process is read whatever it is called: %j', (called, name) => {
-  const stat = `71 (${called}) R 70 71 9 0 -1 4194304 88 0 0 0 120 7 3 4 20 0 1 0 4278\n`;
-  expect(programTimeIn(stat)).toEqual({ name, usedMs: 1_270 });
-});
+import { programTimes, takersBetween } from './program-times.ts';
 
 test('the processes of this host are found, but for the one that looks', () => {
   const ids = [...programTimes().keys()].map(Number);

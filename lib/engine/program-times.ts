@@ -1,15 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { TICK_MS } from './cpu-times.ts';
-import { readIfThere } from './read-if-there.ts';
-
-export interface ProgramTime {
-  /** Without its arguments, which may hold secrets. */
-  readonly name: string;
-  readonly usedMs: number;
-}
+import { type ProcessStat, processStat } from './process-stat.ts';
 
 /** By process id. */
-export type ProgramTimes = ReadonlyMap<string, ProgramTime>;
+export type ProgramTimes = ReadonlyMap<string, Pick<ProcessStat, 'name' | 'usedMs'>>;
 
 /** All processes of one name, and what they took of one processor. */
 export interface Taker {
@@ -24,17 +17,10 @@ export function programTimes(): ProgramTimes {
   const others = entries.filter((id) => /^\d+$/.test(id) && Number(id) !== process.pid);
   return new Map(
     others.flatMap((id) => {
-      const time = programTimeIn(readIfThere(`/proc/${id}/stat`) ?? '');
+      const time = processStat(id);
       return time === undefined ? [] : [[id, time] as const];
     }),
   );
-}
-
-/** Fields 2, 14 and 15 of proc_pid_stat(5); a name may have any sign in it. */
-export function programTimeIn(stat: string): ProgramTime | undefined {
-  const [, name, user, system] = /^\d+ \((.*)\)(?: \S+){11} (\d+) (\d+) /s.exec(stat) ?? [];
-  if (name === undefined) return undefined;
-  return { name: name.replace(/\p{Cc}/gu, '?'), usedMs: (Number(user) + Number(system)) * TICK_MS };
 }
 
 /** Who worked between two looks, the busiest first. */

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Clock } from '../../core/clock.ts';
 import type { DeathWatch, PulseWatch } from '../../core/service.ts';
+import { processStat } from '../process-stat.ts';
 import { readIfThere } from '../read-if-there.ts';
 
 /** The process of a container, by its number on this host. */
@@ -49,12 +50,8 @@ export function watchProcess(watched: Watched, clock: Clock): DeathWatch {
   };
 }
 
-/** A zombie, which its parent has not waited for yet, is none any more. */
-function isThere({ pid, container }: Watched): boolean {
-  const stat = readIfThere(`/proc/${pid}/stat`);
-  const state = stat?.slice(stat.lastIndexOf(')') + 2)[0];
-  return state !== undefined && !/[ZX]/.test(state) && hasProcess({ pid, container });
-}
+const isThere = (watched: Watched): boolean =>
+  processStat(watched.pid) !== undefined && hasProcess(watched);
 
 const BEAT_MS = 10;
 
