@@ -6,9 +6,16 @@ export interface KnownFile extends FileKind {
   readonly system: string;
 }
 
-/** Every kind of file that a gate knows. */
-export const fileKinds = (): readonly KnownFile[] =>
-  products.flatMap(({ name, files = [] }) => files.map((kind) => ({ ...kind, system: name })));
+const kindsAmong = new WeakMap<typeof products, readonly KnownFile[]>();
+
+/** Every kind of file that a gate knows: the same objects, until a product is defined. */
+export function fileKinds(): readonly KnownFile[] {
+  const kinds =
+    kindsAmong.get(products) ??
+    products.flatMap(({ name, files = [] }) => files.map((kind) => ({ ...kind, system: name })));
+  kindsAmong.set(products, kinds);
+  return kinds;
+}
 
 /** The systems whose files a gate knows. */
 export const knownSystems = (): readonly string[] => [

@@ -1,5 +1,5 @@
 import type { Caveat } from '../core/caveat.ts';
-import type { FoundSetting, Texts } from '../core/found-setting.ts';
+import type { FoundSetting } from '../core/found-setting.ts';
 import { valueWithoutSecrets } from '../core/secrets.ts';
 import { shortLine } from '../core/short-line.ts';
 import type { Outcome, ValueKind } from '../core/value-kind.ts';
@@ -11,7 +11,7 @@ import { productOf } from './product-of.ts';
 export function oddValuesIn(kind: KnownFile, settings: readonly FoundSetting[]): readonly Caveat[] {
   const { values = [], owned } = kind;
   if (values.length === 0 || settings.length === 0) return [];
-  const defaults = defaultsAsTold(kind, defaultsOf(kind.system));
+  const defaults = defaultsAsTold(kind);
   return settings.flatMap((setting) => {
     const { section, name, value } = setting;
     // An empty one is none, and of a variable nobody here knows the value.
@@ -29,8 +29,17 @@ export function oddValuesIn(kind: KnownFile, settings: readonly FoundSetting[]):
 const isOfSite = (owned: ReturnType<KnownFile['owned']>): boolean =>
   owned !== undefined && owned.isLimit !== true;
 
+const toldByKind = new WeakMap<KnownFile, ReadonlyMap<string, string>>();
+
 /** The default of each setting as it stands there: `TRUE` tells more than the 1 that it is read as. */
-function defaultsAsTold({ read }: KnownFile, texts: Texts): ReadonlyMap<string, string> {
+function defaultsAsTold(kind: KnownFile): ReadonlyMap<string, string> {
+  const told = toldByKind.get(kind) ?? readDefaults(kind);
+  toldByKind.set(kind, told);
+  return told;
+}
+
+function readDefaults({ read, system }: KnownFile): ReadonlyMap<string, string> {
+  const texts = defaultsOf(system);
   const lines = new Map([...texts].map(([file, text]) => [file, text.split('\n')]));
   return new Map(
     read(texts).settings.map(({ file, line, section, written, name, value }) => {

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type Files, filesOf, ownFiles, systemsOf } from '../configuration/files.ts';
 import type { Layer, LayerFile } from '../configuration/layer.ts';
 import { leftOut, withoutFiles } from '../configuration/left-out.ts';
@@ -82,12 +83,9 @@ export function underBoth(
   return allOrProblems(
     scenarios.map((scenario) => (): Arms => {
       const own = ownFiles(profiled(scenario, baseline));
-      const asItIs = stacked(own, { candidate, layer });
-      const freed = stacked(withoutVariants(own, asItIs.whole), { candidate, layer });
-      // A scenario that says itself what the candidate changes would never show it.
-      const { files, whole: _, ...told } = isHidden(asItIs.files, freed.files) ? freed : asItIs;
+      const { files, whole: _, changed, ...told } = showingChanges(own, { candidate, layer });
       const changes = changesBetween(files.baseline, files.candidate);
-      const settings = shownSettings(changedBetween(files));
+      const settings = shownSettings(changed);
       return { scenario, files, ...told, changes, settings };
     }),
   );
@@ -205,10 +203,18 @@ const withoutVariants = (own: Files, whole: readonly LayerFile[]): Files =>
     }),
   );
 
-/** Whether a setting differs only where nothing lies on top of it. */
-function isHidden(seen: Arms['files'], free: Arms['files']): boolean {
-  const shown = changedBetween(seen).map(({ where }) => where);
-  return changedBetween(free).some(({ where }) => !shown.includes(where));
+/** A scenario that says itself what the candidate changes would never show it: then it is taken without that. */
+function showingChanges(
+  own: Files,
+  layers: Parameters<typeof stacked>[1],
+): Stacked & { readonly changed: readonly ChangedSetting[] } {
+  const withChanges = (one: Stacked) => ({ ...one, changed: changedBetween(one.files) });
+  const asItIs = withChanges(stacked(own, layers));
+  const plain = withoutVariants(own, asItIs.whole);
+  if (isDeepStrictEqual(plain, own)) return asItIs;
+  const freed = withChanges(stacked(plain, layers));
+  const shown = asItIs.changed.map(({ where }) => where);
+  return freed.changed.some(({ where }) => !shown.includes(where)) ? freed : asItIs;
 }
 
 const changedBetween = ({ baseline, candidate }: Arms['files']): readonly ChangedSetting[] =>

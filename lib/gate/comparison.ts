@@ -187,11 +187,14 @@ function firstSure(
   { margin, looks, planned }: CompareOptions,
 ): (isSure: (bounds: Span, look: number) => boolean) => number | undefined {
   const counts = countsToDecide(seen.map(sizesOf), { error, planned });
-  const bounds = seen.map((one, look) => {
-    const count = counts[look];
-    return count === undefined ? [] : boundsOf(shiftsOf(withMarginOn(one, margin)), count);
-  });
-  return (isSure) => looks.find((_, look) => bounds[look]?.some((span) => isSure(span, look)));
+  const bounds: (readonly Span[])[] = [];
+  const boundsAt = (look: number): readonly Span[] => {
+    const [one, count] = [seen[look], counts[look]];
+    if (one === undefined || count === undefined) return [];
+    bounds[look] ??= boundsOf(shiftsOf(withMarginOn(one, margin)), count);
+    return bounds[look];
+  };
+  return (isSure) => looks.find((_, look) => boundsAt(look).some((span) => isSure(span, look)));
 }
 
 function withMarginOn({ before, after, clear, pairs }: Seen, margin: Margin): Seen {

@@ -116,7 +116,7 @@ async function violations(page: Page): Promise<readonly string[]> {
   const session = await page.context().newCDPSession(page);
   const { result } = await session.send('Runtime.evaluate', {
     expression: `${readFileSync(axe, 'utf8')};
-      axe.run().then(({ violations }) => violations.flatMap(({ id, nodes }) =>
+      axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations.flatMap(({ id, nodes }) =>
         nodes.map(({ target, failureSummary }) => id + ': ' + target.join(' ') + ' ' + failureSummary)))`,
     awaitPromise: true,
     returnByValue: true,

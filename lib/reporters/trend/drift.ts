@@ -11,6 +11,13 @@ export interface Windows {
   readonly test: MannWhitney;
 }
 
+/** The same before they are summarized: few are ever shown. */
+interface Split {
+  readonly recent: readonly Trial[];
+  readonly earlier: readonly Trial[];
+  readonly test: MannWhitney;
+}
+
 /** A series whose last values lie elsewhere. */
 export interface Drift extends Windows {
   readonly direction: 'slower' | 'faster';
@@ -54,18 +61,14 @@ export function driftsOf(series: readonly (readonly Trial[])[]): Drifts {
  * only take from what the others may prove (Tarone, Biometrics 46, 1990). A trial that is unknown is
  * no value.
  */
-function comparisonsOf(trials: readonly Trial[]): readonly Windows[] {
+function comparisonsOf(trials: readonly Trial[]): readonly Split[] {
   const values = trials.filter(({ kind }) => kind !== 'unknown').slice(-rules.comparedValues);
   if (new Set(values.map(score)).size === 1) return [];
   return rules.recentValues
     .filter((count) => values.length - count >= rules.earlierValues)
     .map((count) => {
       const [recent, earlier] = [values.slice(-count), values.slice(0, -count)];
-      return {
-        recent: summarizeTrials(recent, rules.confidence),
-        earlier: summarizeTrials(earlier, rules.confidence),
-        test: mannWhitney(recent.map(score), earlier.map(score)),
-      };
+      return { recent, earlier, test: mannWhitney(recent.map(score), earlier.map(score)) };
     });
 }
 
@@ -75,8 +78,10 @@ function score(trial: Trial): number {
 }
 
 /** Undefined where the medians do not differ by what matters, or not as far as is known. */
-function driftOf(windows: Windows): Drift | undefined {
-  const { recent, earlier } = windows;
+function driftOf(split: Split): Drift | undefined {
+  const recent = summarizeTrials(split.recent, rules.confidence);
+  const earlier = summarizeTrials(split.earlier, rules.confidence);
+  const windows = { recent, earlier, test: split.test };
   const [now, before] = [recent.median, earlier.median];
   if (now === undefined || before === undefined) return undefined;
   const blur = Math.max(recent.resolution, earlier.resolution);
