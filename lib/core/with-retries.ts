@@ -17,7 +17,7 @@ export const retriesOptions = z.strictObject({
     .max(255)
     .exactOptional()
     .describe(
-      'net.ipv4.tcp_retries2 of its machines: how often data is sent again that nobody acknowledges; 15 if it is not given.',
+      'net.ipv4.tcp_retries2 of its machines: how often data is sent again that nobody acknowledges; 15 if it is not given. Clients of the harness do not run there: they go by timeoutMs.',
     ),
 });
 

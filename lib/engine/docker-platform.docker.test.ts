@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../core/clock.ts';
 import { eventually } from '../core/eventually.ts';
@@ -13,6 +14,7 @@ import { setUp } from './set-up.ts';
 
 const kept = new AsyncDisposableStack();
 const lines: LogLine[] = [];
+let docker: Docker;
 let one: Cluster;
 let other: Cluster;
 let node: Service;
@@ -23,6 +25,7 @@ beforeAll(async () => {
   const names = ['machine', 'galera'];
   const ready = await setUp({ images: names, folder, env: process.env, progress: console.error });
   const platform = dockerPlatform({ ...ready, keep: 'no' });
+  docker = ready.docker;
   vitals = platform.vitals;
   const topology = galera();
   const [system] = topology.systems;
@@ -72,6 +75,17 @@ test('each of them knows that it has a neighbour to give way to', async () => {
 test('a machine has its own fixed address', async () => {
   const { output } = await node.exec(['ip', '-4', '-o', 'addr', 'show', 'dev', 'eth0']);
   expect(output).toContain(`inet ${one.machines[2]?.address}/24`);
+});
+
+test('the link of a machine gets a busy processor before its service does', async () => {
+  const all = await docker.listContainers({ filters: { name: [`test-one-${process.pid}`] } });
+  const joined = all.find(({ HostConfig }) => HostConfig.NetworkMode.startsWith('container:'));
+  const configOf = async (id = '') => (await docker.getContainer(id).inspect()).HostConfig;
+  const service = await configOf(joined?.Id);
+  const link = await configOf(service.NetworkMode?.replace('container:', ''));
+  // Shares count only among groups of one parent.
+  expect(link.CgroupParent).toBe(service.CgroupParent);
+  expect(link.CpuShares).toBeGreaterThan(10 * (service.CpuShares ?? Infinity));
 });
 
 test('a machine reaches its peers, and nothing beyond its own network', async () => {

@@ -1,6 +1,7 @@
 import type Docker from 'dockerode';
 import { GenericContainer } from 'testcontainers';
 import type { Host } from '../core/machine.ts';
+import { cgroupParent } from './cgroup-parent.ts';
 import type { Network } from './network.ts';
 
 /** A machine with all names that it goes by. */
@@ -35,7 +36,7 @@ export async function startHolder(options: HolderOptions): Promise<Docker.Contai
     const [source = '', target = ''] = bind.split(':');
     return { source, target };
   });
-  const started = await new HolderContainer(options)
+  const started = await new HolderContainer(options, await cgroupParent(docker))
     .withName(name)
     .withLabels({ ...labels })
     .withAddedCapabilities('NET_ADMIN', 'NET_RAW', 'SYS_NICE')
@@ -50,10 +51,21 @@ export async function startHolder(options: HolderOptions): Promise<Docker.Contai
 const namesOf = ({ name, aliases, address }: KnownHost) =>
   [name, ...aliases].map((host) => ({ host, ipAddress: address }));
 
+/**
+ * What delays packets, and what measures that, must not wait for busy services. Both ask for real time, which a kernel
+ * with CONFIG_RT_GROUP_SCHED refuses to containers.
+ */
+const LINK_SHARES = 32_768;
+
 /** testcontainers has no option for an address, a device or the kernel; the create request behind it does. */
 class HolderContainer extends GenericContainer {
-  constructor({ image, network, self, devices, sysctls }: HolderOptions) {
+  constructor(
+    { image, network, self, devices, sysctls }: HolderOptions,
+    parent: string | undefined,
+  ) {
     super(image);
+    this.hostConfig.CpuShares = LINK_SHARES;
+    if (parent !== undefined) this.hostConfig.CgroupParent = parent;
     this.hostConfig.Sysctls = { ...sysctls };
     this.withNetworkMode(network.name);
     this.createOpts.NetworkingConfig = {
