@@ -1,4 +1,4 @@
-import { busyHostIn } from './busy-host.ts';
+import { type BusyHost, busyHostIn } from './busy-host.ts';
 import type { EventOf, History } from './history.ts';
 import { unusableAnswers } from './unusable-answers.ts';
 
@@ -29,12 +29,18 @@ export function doubtsWithCause(history: History): readonly Doubt[] {
     ...incompleteness(history).map(ofRun),
     ...unusableAnswers(history).map(ofRun),
     ...unsteadiness(history),
-    ...unprovenBlows(history).map(ofRun),
-    ...unprovenFences(history).map(ofRun),
+    ...unprovenBlows(history),
+    ...unprovenFences(history),
   ];
 }
 
 const ofRun = (because: string): Doubt => ({ because, about: 'run' });
+
+const ofHost = (busy: BusyHost, because: string): Doubt => ({
+  because: `${busy.because}. So ${because}`,
+  about: 'host',
+  hint: busy.hint,
+});
 
 function incompleteness({ events, damage }: History): string[] {
   if (damage !== undefined) return [`the history is damaged: ${damage}`];
@@ -62,11 +68,7 @@ function unsteady(history: History, look: EventOf<'steadiness'>): Doubt {
   const wait = { from: waitedFrom(history, look), until: look.t };
   const busy = busyHostIn(history, wait);
   if (busy === undefined) return ofRun(because);
-  return {
-    because: `${busy.because}. So ${because}`,
-    about: allWorkedIn(history, wait) ? 'host' : 'run',
-    hint: busy.hint,
-  };
+  return { ...ofHost(busy, because), about: allWorkedIn(history, wait) ? 'host' : 'run' };
 }
 
 /** When it began to wait: with the load, or when the latest harm was done or healed. */
@@ -107,7 +109,8 @@ function wasAnswered(
   return false;
 }
 
-function unprovenBlows({ header, events }: History): string[] {
+function unprovenBlows(history: History): Doubt[] {
+  const { header, events } = history;
   const blows = events.of('blow');
   const injected = events.of('injected');
   const healed = events.of('healed');
@@ -124,26 +127,41 @@ function unprovenBlows({ header, events }: History): string[] {
     const met = steps.length === 0 ? [undefined] : [...new Set(steps)];
     return met.flatMap((step) => {
       const blow = step === undefined ? named : `${named}, step ${step + 1},`;
-      const own = (event: Proven) => event.index === index && event.step === step;
+      const own = (event: Pick<Proven, 'index' | 'step'>) =>
+        event.index === index && event.step === step;
+      const [from, until] = [blows.find(own)?.t, healed.find(own)?.t];
+      const busy = () =>
+        from === undefined || until === undefined
+          ? undefined
+          : busyHostIn(history, { from, until });
       return [
-        ...proofDoubts(`${blow} fault not proven`, injected.find(own)),
+        ...proofDoubts(`${blow} fault not proven`, injected.find(own), busy),
         ...proofDoubts(`${blow} healing not proven`, healed.find(own)),
       ];
     });
   });
 }
 
-const unprovenFences = ({ events }: History): string[] =>
+const unprovenFences = ({ events }: History): Doubt[] =>
   events
     .of('fence')
     .flatMap((fence) => proofDoubts(`switching ${fence.machine} ${fence.power} not proven`, fence));
 
 type Proven = EventOf<'injected'> | EventOf<'healed'>;
 
-function proofDoubts(complaint: string, event: Pick<Proven, 'proofs'> | undefined): string[] {
-  if (event === undefined) return [`${complaint}: it did not happen`];
-  if (event.proofs.length === 0) return [`${complaint}: nobody looked`];
+/** `busy` tells whether the host was slow meanwhile: that explains what was too slow, and nothing else. */
+function proofDoubts(
+  complaint: string,
+  event: Pick<Proven, 'proofs'> | undefined,
+  busy: () => BusyHost | undefined = () => undefined,
+): Doubt[] {
+  if (event === undefined) return [ofRun(`${complaint}: it did not happen`)];
+  if (event.proofs.length === 0) return [ofRun(`${complaint}: nobody looked`)];
   return event.proofs
     .filter(({ holds }) => !holds)
-    .map(({ claim, observed }) => `${complaint}: expected that ${claim}, observed: ${observed}`);
+    .map(({ claim, observed, tooSlow }) => {
+      const because = `${complaint}: expected that ${claim}, observed: ${observed}`;
+      const host = tooSlow === true ? busy() : undefined;
+      return host === undefined ? ofRun(because) : ofHost(host, because);
+    });
 }

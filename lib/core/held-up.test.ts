@@ -40,6 +40,10 @@ const steadiness = (steady: boolean): HistoryEvent => ({
 });
 const full: HistoryEvent = { t: 1_500, type: 'redundancy', system: 'toy', full: true, detail: '' };
 const proof = { claim: 'a lives', vantage: 'b', observed: 'it does', holds: true };
+const begun: HistoryEvent = {
+  ...{ t: BLOW, type: 'blow', index: 0, fault: 'kill' },
+  ...{ settings: {}, target: 'machine 1', machines: ['a'] },
+};
 const healed: HistoryEvent = { t: BLOW + 1_000, type: 'healed', index: 0, proofs: [proof] };
 const end: HistoryEvent = { t: END, type: 'end', outcome: 'complete' };
 
@@ -71,7 +75,8 @@ function harmed({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow }: 
     ...read,
     t: END,
   }));
-  const events = [steadiness(true), full, blow ?? blowAt(BLOW), healed, ...probeEvents(probes)];
+  const harm = [begun, blow ?? blowAt(BLOW), healed];
+  const events = [steadiness(true), full, ...harm, ...probeEvents(probes)];
   const history = literalHistory([...events, ...host, ...reads, end]);
   return reportOf(history, measures, [expected, nothingLost]);
 }
@@ -82,12 +87,21 @@ function neverSteady(host: readonly HistoryEvent[], seen: readonly HistoryEvent[
   return reportOf(history, measures, [rto.all.atMost(2_000), nothingLost]);
 }
 
+const unproven = (more: object) =>
+  ({ ...blowAt(BLOW), proofs: [{ ...proof, holds: false, ...more }] }) as HistoryEvent;
+const ignored = unproven({});
+const measuredTooSlow = unproven({ tooSlow: true });
+
 const answered = probeEvents(goodProbes(0, 1_000));
 
 describe('a run is held up by its host alone', () => {
   test.each([
     ['where it was too slow for a recovery in time', harmed({ host: slowHost, awayMs: 3_000 })],
     ['where the harness was late', harmed({ host: lateHarness, awayMs: 3_000 })],
+    [
+      'where a harm was seen, and slower than it may be',
+      harmed({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
+    ],
     ['where the cluster was not steady on it', neverSteady(slowHost, [full, ...answered])],
   ])('%s', (_, report) => {
     expect(report.verdict.kind).toBe('unknown');
@@ -96,7 +110,6 @@ describe('a run is held up by its host alone', () => {
 });
 
 describe('a slow host hides no failure', () => {
-  const ignored = { ...blowAt(BLOW), proofs: [{ ...proof, holds: false }] } as HistoryEvent;
   test.each([
     ['lost data', harmed({ host: slowHost, awayMs: 1_000, lost: 7 }), 'fail'],
     [
@@ -109,6 +122,21 @@ describe('a slow host hides no failure', () => {
       'a fault that was not proven',
       harmed({ host: slowHost, awayMs: 1_000, blow: ignored }),
       'unknown',
+    ],
+    [
+      'a harm that was too slow on a calm host',
+      harmed({ host: calmHost, awayMs: 1_000, blow: measuredTooSlow }),
+      'unknown',
+    ],
+    [
+      'a harm that was too slow, on a host that was slow at other times',
+      harmed({ host: slowHost.filter(({ t }) => t > 20_000), awayMs: 0, blow: measuredTooSlow }),
+      'unknown',
+    ],
+    [
+      'lost data after a harm that was too slow',
+      harmed({ host: slowHost, awayMs: 1_000, lost: 7, blow: measuredTooSlow }),
+      'fail',
     ],
     ['a system that was never whole', neverSteady(slowHost, answered), 'unknown'],
     ['a workload that was never answered', neverSteady(slowHost, [full]), 'unknown'],
@@ -153,6 +181,14 @@ test('of what must fail by two measures, the host may hide one, and nothing else
   expect(heldUpByHost(calm, ['lost-writes', 'rto.all'])).toBeUndefined();
 });
 
+test('what fails as it must, after a blow that only the host kept from being proven, is not shown', () => {
+  const lost = { host: slowHost, awayMs: 1_000, lost: 7 };
+  expect(heldUpByHost(harmed({ ...lost, blow: measuredTooSlow }), ['lost-writes'])).toMatch(
+    /^this host was slow.* So blow 1 .* fault not proven/,
+  );
+  expect(heldUpByHost(harmed({ ...lost, blow: ignored }), ['lost-writes'])).toBeUndefined();
+});
+
 test('a run that passes on a slow host passes', () => {
   const report = harmed({ host: slowHost, awayMs: 1_000 });
   expect(report.verdict.kind).toBe('pass');
@@ -162,6 +198,7 @@ test('a run that passes on a slow host passes', () => {
 test('the verdict says first how slow the host was, and what to do', () => {
   for (const { verdict } of [
     harmed({ host: slowHost, awayMs: 3_000 }),
+    harmed({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
     neverSteady(slowHost, [full, ...answered]),
     neverSteady(slowHost, []),
   ]) {

@@ -11,30 +11,36 @@ import type { Judgement } from './verdict.ts';
  */
 export function heldUpByHost(report: Report, mustFail: readonly string[] = []): string | undefined {
   const { history, verdict } = report;
-  if (verdict.kind === 'fail') return heldUpIn(report, mustFail);
-  if (verdict.kind !== 'unknown') return undefined;
+  if (verdict.kind !== 'fail' && verdict.kind !== 'unknown') return undefined;
   const doubts = doubtsWithCause(history);
   if (doubts.some(({ about }) => about !== 'host')) return undefined;
-  const inDoubt = doubts.length > 0;
-  // Where nothing was harmed for the host's sake, all that is not known comes from that.
-  if (inDoubt && history.events.of('injected').length === 0) return verdict.because;
+  const [doubt] = doubts;
   const isHeldUp = ({ heldUpBy, finding }: Judgement) =>
-    heldUpBy === 'host' || (inDoubt && finding.status === 'known');
+    heldUpBy === 'host' || (doubt !== undefined && finding.status === 'known');
   const unknown = verdict.judgements.filter((judgement) => judgement.verdict === 'unknown');
-  return unknown.length > 0 && unknown.every(isHeldUp) ? verdict.because : undefined;
+  if (verdict.kind === 'unknown') {
+    // Where nothing was harmed for the host's sake, all that is not known comes from that.
+    if (doubt !== undefined && history.events.of('injected').length === 0) return verdict.because;
+    return unknown.length > 0 && unknown.every(isHeldUp) ? verdict.because : undefined;
+  }
+  const hidden = hiddenOf(mustFail, verdict.judgements, unknown.filter(isHeldUp));
+  return hidden === undefined ? undefined : (doubt ?? hidden[0])?.because;
 }
 
-/** Of a run that fails as it must by some of the measures: whether the host hid the others. */
-function heldUpIn({ verdict }: Report, mustFail: readonly string[]): string | undefined {
-  if (verdict.doubts.length > 0) return undefined;
-  const by = (kind: Judgement['verdict']) =>
-    verdict.judgements.filter((judgement) => judgement.verdict === kind);
-  const failed = new Set(by('fail').map(({ measure }) => measure.name));
-  if ([...failed].some((name) => !mustFail.includes(name))) return undefined;
+/**
+ * Of a run that fails as it must by some of the measures: what the host hid of the others. Undefined
+ * where it fails by another one, or where one of them was not hidden and did not fail.
+ */
+function hiddenOf(
+  mustFail: readonly string[],
+  judgements: readonly Judgement[],
+  heldUp: readonly Judgement[],
+): readonly Judgement[] | undefined {
+  const failed = judgements.filter(({ verdict }) => verdict === 'fail');
+  const names = new Set(failed.map(({ measure }) => measure.name));
+  if ([...names].some((name) => !mustFail.includes(name))) return undefined;
   const hidden = mustFail
-    .filter((name) => !failed.has(name))
-    .map((name) =>
-      by('unknown').find(({ measure, heldUpBy }) => measure.name === name && heldUpBy === 'host'),
-    );
-  return hidden.includes(undefined) ? undefined : hidden[0]?.because;
+    .filter((name) => !names.has(name))
+    .map((name) => heldUp.find(({ measure }) => measure.name === name));
+  return hidden.every((one) => one !== undefined) ? hidden : undefined;
 }

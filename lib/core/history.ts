@@ -167,6 +167,12 @@ const proof = z.object({
   vantage: z.string().describe('From where it was observed; never the injector itself.'),
   observed: z.string(),
   holds: z.boolean(),
+  tooSlow: z
+    .literal(true)
+    .optional()
+    .describe(
+      'The harm was seen. It is not proven only because something was slower than it may be.',
+    ),
 });
 
 const step = z

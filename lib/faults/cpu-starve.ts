@@ -6,7 +6,7 @@ import type { Proof } from '../core/history.ts';
 import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import type { Service } from '../core/service.ts';
-import { nameOf } from './proofs.ts';
+import { nameOf, seenInTime } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
   cpus: z
@@ -54,7 +54,7 @@ export const cpuStarveFault = fault({
             claim: `${nameOf(service)} gets at most ${cpus} processors`,
             vantage: 'a busy loop beside it',
             observed: `${was.toFixed(2)} before, ${is.toFixed(3)} now`,
-            holds: was > CLEARLY * cpus && is > 0 && is <= 1.1 * cpus,
+            ...seenInTime({ isSeen: is > 0 && is <= 1.1 * cpus, isInTime: was > CLEARLY * cpus }),
           };
         });
       },

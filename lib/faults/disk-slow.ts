@@ -7,7 +7,7 @@ import type { Proof } from '../core/history.ts';
 import { between } from '../core/instant.ts';
 import type { Machine } from '../core/machine.ts';
 import { recipe } from '../core/recipe.ts';
-import { startWhatIsDown } from './proofs.ts';
+import { seenInTime, startWhatIsDown } from './proofs.ts';
 
 const settingsSchema = z
   .strictObject({
@@ -131,15 +131,20 @@ function slowed({ name }: Machine, settings: Settings, before: Seen, now: Seen):
     claim: `${writes} ${writes === 1 ? 'write' : 'writes'} on ${name}: at least ${longerMs} ms, and far longer than any before`,
     vantage,
     observed: `at most ${write(before.slowestMs)} before, at least ${write(now.fastestMs)} now`,
-    holds:
-      failed.length === 0 && now.fastestMs >= Math.max(longerMs, before.slowestMs + longerMs / 2),
+    ...seenInTime({
+      isSeen: failed.length === 0 && now.fastestMs >= longerMs,
+      isInTime: before.slowestMs <= now.fastestMs - longerMs / 2,
+    }),
   };
   const wantedMs = (kibOf({ delayMs, kibPerSecond }) / (kibPerSecond ?? Number.NaN)) * 1_000;
   const limited = {
     claim: `a write of ${kibOf({ delayMs, kibPerSecond })} KiB on ${name} takes at least ${write(wantedMs)}, which it did not before`,
     vantage,
     observed: `${write(before.sizedMs)} before, ${write(now.sizedMs)} now`,
-    holds: failed.length === 0 && before.sizedMs < 0.8 * wantedMs && now.sizedMs >= 0.9 * wantedMs,
+    ...seenInTime({
+      isSeen: failed.length === 0 && now.sizedMs >= 0.9 * wantedMs,
+      isInTime: before.sizedMs < 0.8 * wantedMs,
+    }),
   };
   return [...(delayMs > 0 ? [delayed] : []), ...(kibPerSecond === null ? [] : [limited])];
 }

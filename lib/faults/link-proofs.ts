@@ -1,6 +1,7 @@
 import type { Proof } from '../core/history.ts';
 import type { LinkQuality } from '../core/network.ts';
 import { type MeasuredLink, MIDDLE } from './measure-link.ts';
+import { seenInTime } from './proofs.ts';
 
 /** How far a measured value may be from what was configured. */
 const WITHIN = 0.1;
@@ -28,12 +29,19 @@ export function proofOfPart(told: Told, direction: string): Proof {
   const tells = Math.abs(expected - without) > tolerance + chance;
   const write = (value: number) => `${Number(value.toPrecision(4))} ${unit}`;
   const doubt = tells ? '' : `; can't be told from ${write(without)}, which is none`;
+  const isRight = Math.abs(measured - expected) <= tolerance;
   return {
     claim: `${direction}: ${what} of ${write(expected)}, within ${write(tolerance)}`,
     vantage: 'the receiving end',
     observed: `${write(measured)}${doubt}`,
-    holds: tells && Math.abs(measured - expected) <= tolerance,
+    ...seenInTime({ isSeen: tells && (isRight || isSlower(told)), isInTime: isRight }),
   };
+}
+
+/** As a host that holds datagrams up makes a link, down to half of its speed. A count does not change by that. */
+function isSlower({ unit, expected, measured }: Told): boolean {
+  const factor = { ms: measured / expected, 'kbit/s': expected / measured, '%': 0 }[unit];
+  return factor > 1 && factor <= 2;
 }
 
 /** One proof for each part of the quality that was asked for. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { LinkQuality, Receipt, Vantage } from '../core/network.ts';
 import { seededRandom } from '../core/random.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
-import { proofsOfQuality } from './link-proofs.ts';
+import { proofOfPart, proofsOfQuality } from './link-proofs.ts';
 import { type MeasuredLink, measureLink } from './measure-link.ts';
 import { stalledMs } from './standstills.ts';
 
@@ -109,6 +109,25 @@ test('the proofs see a link that spares some, is slower than it should be, or va
   expect(holds({ jitterMs: 7 })).toEqual([true, false, true]);
   expect(holds({ early: 0.1 })).toEqual([true, true, false]);
 });
+
+test.each([
+  ['ms', 20, 0, 21, { holds: true }],
+  ['ms', 20, 0, 25, { holds: false, tooSlow: true }],
+  ['ms', 20, 0, 15, { holds: false }],
+  ['ms', 20, 0, 50, { holds: false }],
+  ['ms', 20, 0, Number.NaN, { holds: false }],
+  ['kbit/s', 4_000, 16_000, 3_000, { holds: false, tooSlow: true }],
+  ['kbit/s', 4_000, 16_000, 5_000, { holds: false }],
+  ['kbit/s', 4_000, 16_000, 0, { holds: false }],
+  ['%', 10, 0, 15, { holds: false }],
+] as const)(
+  'in %s, %d in place of %d measured as %d is %o',
+  (unit, expected, without, measured, found) => {
+    const told = { what: 'part', unit, expected, without, measured, chance: 0.5 };
+    const { holds, tooSlow } = proofOfPart(told, 'a → b');
+    expect({ holds, tooSlow }).toEqual(found);
+  },
+);
 
 /** Whether a jitter of 10 ms is proven of a link that stands still for the end of each period, in every look. */
 async function provesJitter(

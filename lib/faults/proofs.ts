@@ -15,6 +15,15 @@ export interface Sight {
   readonly holds: boolean;
 }
 
+/** Of a proof that needs two things: that the harm is seen, and that nothing else was too slow to tell. */
+export function seenInTime(found: {
+  readonly isSeen: boolean;
+  readonly isInTime: boolean;
+}): Pick<Proof, 'holds' | 'tooSlow'> {
+  if (!found.isSeen) return { holds: false };
+  return found.isInTime ? { holds: true } : { holds: false, tooSlow: true };
+}
+
 export interface AwaitedProof {
   readonly claim: string;
   readonly vantage: string;
