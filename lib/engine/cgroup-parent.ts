@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 const found = new WeakMap<Docker, Promise<string | undefined>>();
 
 /**
- * Where the control groups of services and machines lie: beside those of other programs. By itself an engine puts all
+ * Where the control groups of services, machines and builds lie: beside those of other programs. By itself an engine puts all
  * containers below one group, which gets no more of a busy processor than a single other program. Undefined leaves them
  * there: an engine without root has no other place.
  */

@@ -12,6 +12,7 @@ import type { Progress } from '../core/progress.ts';
 import { sideBySide } from '../core/side-by-side.ts';
 import { type PlannedBuild, planBuilds } from './build-plan.ts';
 import { type BuildReport, reportBuilds } from './build-report.ts';
+import { cgroupParent } from './cgroup-parent.ts';
 import { findImage, type ImageRef } from './find-image.ts';
 import { type EngineMessage, follow } from './follow.ts';
 import { lastOfBuild } from './last-of-build.ts';
@@ -95,6 +96,9 @@ function filesOf(folder: string): readonly string[] {
     .toSorted();
 }
 
+/** Of 1,024 for a program: a build runs several at a time, and on a busy host competes as two. */
+const BUILD_SHARES = 2_048;
+
 /** Through the engine's own API: testcontainers' builder keeps a failed build's output to itself. */
 async function build(
   name: string,
@@ -105,6 +109,7 @@ async function build(
   const context = resolve(folder, name);
   const output: string[] = [];
   try {
+    const parent = await cgroupParent(docker);
     const stream = await docker.buildImage(
       { context, src: [...filesOf(context)] },
       {
@@ -113,6 +118,8 @@ async function build(
         labels: { 'org.blackstart.image': imageName(name) },
         rm: true,
         forcerm: true,
+        cpushares: BUILD_SHARES,
+        ...(parent !== undefined && { cgroupparent: parent }),
       },
     );
     const onMessage = ({ stream: text }: EngineMessage) => {
