@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
 const CONTROL_PLANE = 'suites/control-plane.test.ts';
@@ -64,8 +65,10 @@ export default defineConfig({
           // Files share what their worker has loaded, which takes longer than most tests: a test puts back what it
           // changes of the process, and no module keeps state that another test could see.
           isolate: false,
-          // By itself, vitest leaves one processor out: half of a machine with two.
-          maxWorkers: '100%',
+          // One more than there are processors, for the time that workers wait; by itself vitest takes one less.
+          maxWorkers: availableParallelism() + 1,
+          // Simulations make much garbage that dies young.
+          execArgv: ['--min-semi-space-size=32'],
           // Projects of different numbers of workers run one after another.
           sequence: { groupOrder: 5 },
         },

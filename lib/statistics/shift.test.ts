@@ -36,8 +36,12 @@ test('a pair of which one value never ended has no end of its own', () => {
     [openFrom(60), openFrom(60)],
     [openFrom(60), exactly(7)],
   ]);
-  expect(both.atLeast).toEqual(new Array(3).fill(Number.NEGATIVE_INFINITY));
-  expect(both.atMost).toEqual([-53, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]);
+  expect(Array.from(both.atLeast)).toEqual(new Array(3).fill(Number.NEGATIVE_INFINITY));
+  expect(Array.from(both.atMost)).toEqual([
+    -53,
+    Number.POSITIVE_INFINITY,
+    Number.POSITIVE_INFINITY,
+  ]);
 });
 
 test('no count decides: nothing bounds it', () => {

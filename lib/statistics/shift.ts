@@ -5,8 +5,8 @@ export interface Shift {
   /** The median of all differences (Hodges & Lehmann, 1963); undefined where there are none. */
   readonly estimate: Span | undefined;
   /** Every difference's lower and upper bound, each list ascending. */
-  readonly atLeast: readonly number[];
-  readonly atMost: readonly number[];
+  readonly atLeast: ArrayLike<number>;
+  readonly atMost: ArrayLike<number>;
 }
 
 /**
@@ -16,7 +16,12 @@ export interface Shift {
  * and what is concluded holds however it was.
  */
 export function shiftBetween(before: readonly Span[], after: readonly Span[]): Shift {
-  return shiftOf(after.flatMap((late) => before.map((early) => difference(early, late))));
+  const all = roomFor(before.length * after.length);
+  let index = 0;
+  for (const late of after) {
+    for (const early of before) put(all, index++, difference(early, late));
+  }
+  return shiftOf(all);
 }
 
 /** Two values that belong together: of one pair of runs, which share what befalls both. */
@@ -28,24 +33,39 @@ export type Pair = readonly [before: Span, after: Span];
  */
 export function shiftWithin(pairs: readonly Pair[]): Shift {
   const differences = pairs.map(([early, late]) => difference(early, late));
-  return shiftOf(
-    differences.flatMap((one, index) =>
-      differences.slice(index).map((other) => ({
-        atLeast: (one.atLeast + other.atLeast) / 2,
-        atMost: (one.atMost + other.atMost) / 2,
-      })),
-    ),
-  );
+  const all = roomFor((pairs.length * (pairs.length + 1)) / 2);
+  let index = 0;
+  for (const [place, one] of differences.entries()) {
+    for (const other of differences.slice(place)) put(all, index++, meanOf(one, other));
+  }
+  return shiftOf(all);
 }
+
+const meanOf = (one: Span, other: Span): Span => ({
+  atLeast: (one.atLeast + other.atLeast) / 2,
+  atMost: (one.atMost + other.atMost) / 2,
+});
 
 const difference = (early: Span, late: Span): Span => ({
   atLeast: late.atLeast - early.atMost,
   atMost: late.atMost - early.atLeast,
 });
 
-function shiftOf(differences: readonly Span[]): Shift {
-  const atLeast = ascending(differences.map((one) => one.atLeast));
-  const atMost = ascending(differences.map((one) => one.atMost));
+/** Typed arrays are sorted without a call for each comparison: a gate looks at hundreds of differences at every pair. */
+type Ends = Readonly<Record<keyof Span, Float64Array>>;
+
+const roomFor = (count: number): Ends => ({
+  atLeast: new Float64Array(count),
+  atMost: new Float64Array(count),
+});
+
+function put(ends: Ends, index: number, { atLeast, atMost }: Span): void {
+  ends.atLeast[index] = atLeast;
+  ends.atMost[index] = atMost;
+}
+
+function shiftOf(ends: Ends): Shift {
+  const [atLeast, atMost] = [ends.atLeast.sort(), ends.atMost.sort()];
   return { estimate: medianOf(atLeast, atMost), atLeast, atMost };
 }
 
@@ -63,23 +83,17 @@ export function boundsOfShift({ atLeast, atMost }: Shift, count: number): Span {
   };
 }
 
-function medianOf(atLeast: readonly number[], atMost: readonly number[]): Span | undefined {
+function medianOf(atLeast: Float64Array, atMost: Float64Array): Span | undefined {
   const [lower, upper] = [middleOf(atLeast), middleOf(atMost)];
   if (lower === undefined || upper === undefined) return undefined;
   return { atLeast: lower, atMost: upper };
 }
 
-function middleOf(sorted: readonly number[]): number | undefined {
+function middleOf(sorted: Float64Array): number | undefined {
   const [one, other] = [
     sorted[Math.floor((sorted.length - 1) / 2)],
     sorted[Math.ceil((sorted.length - 1) / 2)],
   ];
   if (one === undefined || other === undefined) return undefined;
   return one === other ? one : (one + other) / 2;
-}
-
-/** A typed array is sorted without a call for each comparison. */
-function ascending(values: readonly number[]): readonly number[] {
-  const sorted = new Float64Array(values).sort();
-  return values.map((_, index) => sorted[index] ?? Number.NaN);
 }
