@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { TestProject } from 'vitest/node';
-import { measureHost } from '../../lib/engine/host-work.ts';
+import { type HostWork, measureHost } from '../../lib/engine/host-work.ts';
 import { setUp } from '../../lib/engine/set-up.ts';
 import { changedFiles } from './changed-files.ts';
 import { apart } from './claim-order.ts';
@@ -34,6 +34,8 @@ declare module 'vitest' {
 /** Set for the projects of one test run, which share a desk. */
 const OPEN = 'BLACKSTART_TEST_TURNS';
 
+const LOOKS_AT_HOST = 5;
+
 /** For vitest's `globalSetup`. */
 export async function setup(project: TestProject): Promise<(() => Promise<void>) | undefined> {
   const open = process.env[OPEN];
@@ -47,8 +49,10 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
   const folder = join(root, 'images');
   await setUp({ images: ['machine'], folder, env: process.env, progress: console.log });
   compileForWorkers(project);
-  const atMost = clustersCarried(await measureHost());
-  console.log(`clusters at a time, by the speed of this host: at most ${atMost}`);
+  const looks: (HostWork | undefined)[] = [];
+  while (looks.length < LOOKS_AT_HOST) looks.push(await measureHost());
+  const atMost = clustersCarried(looks);
+  console.log(`heavy clusters at a time, by the speed of this host: at most ${atMost.toFixed(1)}`);
   const desk = await openDesk({ endsAt: limit?.endsAt ?? Infinity, atMost });
   const suites = apart(
     readdirSync(join(root, 'suites'))
