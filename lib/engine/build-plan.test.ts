@@ -22,6 +22,7 @@ test('how long it still takes is as long as this machine needs for what it has b
       { ...build('c', 5), forSeconds: 0 },
     ],
     waiting: [build('d', 5)],
+    sideBySide: 2,
   };
   expect(secondsLeft(soFar)).toBe(35);
   expect(secondsLeft({ ...soFar, waiting: [build('d', 20)] })).toBe(80);

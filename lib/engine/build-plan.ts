@@ -26,10 +26,13 @@ export interface BuildsSoFar {
   readonly done: readonly (PlannedBuild & { readonly tookSeconds: number })[];
   readonly running: readonly (PlannedBuild & { readonly forSeconds: number })[];
   readonly waiting: readonly PlannedBuild[];
+  /** How many are built at a time. Fewer run just after one has ended. */
+  readonly sideBySide: number;
 }
 
 /** How long it still takes, as fast as this machine was so far; undefined before it has built one. */
-export function secondsLeft({ done, running, waiting }: BuildsSoFar): number | undefined {
+export function secondsLeft(soFar: BuildsSoFar): number | undefined {
+  const { done, running, waiting, sideBySide } = soFar;
   if (done.length === 0) return undefined;
   const slowness = total(done, 'tookSeconds') / total(done, 'usualSeconds');
   const left = [
@@ -38,7 +41,6 @@ export function secondsLeft({ done, running, waiting }: BuildsSoFar): number | u
     ),
     ...waiting.map(({ usualSeconds }) => usualSeconds * slowness),
   ];
-  const sideBySide = Math.max(1, running.length);
   return Math.max(0, ...left, left.reduce((sum, seconds) => sum + seconds, 0) / sideBySide);
 }
 

@@ -28,3 +28,19 @@ test('there is one line for each image that is ready, and who sees it move sees 
     ['image b is ready after 11 s; none left', ''],
   ]);
 });
+
+test('what waits is expected to be built two at a time, where two have been', () => {
+  const told: string[] = [];
+  let nowMs = 0;
+  const planned = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => ({ name, usualSeconds: 10 }));
+  const report = reportBuilds(
+    planned,
+    (activity) => told.push(activity),
+    () => nowMs,
+  );
+  report.begun('a');
+  report.begun('b');
+  nowMs = 10_000;
+  report.done('a');
+  expect(told.at(-1)).toBe('image a is ready after 10 s; 5 left, about 20 s');
+});

@@ -20,6 +20,7 @@ export function reportBuilds(
   const startedAt = new Map<string, number>();
   const took = new Map<string, number>();
   const secondsOf = (name: string) => (now() - (startedAt.get(name) ?? now())) / 1_000;
+  let sideBySide = 1;
   let activity = `building ${count(planned.length)}: ${planned.map(({ name }) => imageName(name)).join(', ')}`;
 
   const tell = () =>
@@ -37,12 +38,14 @@ export function reportBuilds(
         .filter(({ name }) => steps.has(name))
         .map((build) => ({ ...build, forSeconds: secondsOf(build.name) })),
       waiting: planned.filter(({ name }) => !startedAt.has(name)),
+      sideBySide,
     });
 
   return {
     begun: (name) => {
       startedAt.set(name, now());
       steps.set(name, '');
+      sideBySide = Math.max(sideBySide, steps.size);
       tell();
     },
     at: (name, step) => {
