@@ -16,6 +16,11 @@ const ALONE = [
   'openstack-keys',
   'night-keystone',
 ];
+/**
+ * Claims that need it, too. These clients collide on purpose: where a node waits for a processor, their transactions
+ * overlap for so long that some use up their attempts, and the cluster is never steady.
+ */
+const CLAIMS_ALONE = ['galera: clients that do not lock what they read lose updates'];
 /** Suites whose nodes take little processor time to start, unlike RabbitMQ's and Ceph's. */
 const LIGHT = /^(night-)?(drives|edge|etcd|galera|ledger|memcached|pacemaker(?!-broker)|redis)/;
 
@@ -63,7 +68,8 @@ function claimsOf(
   tests: readonly RunnerTask[],
   { limited, day, suites, changed }: Turns,
 ): ReadonlyMap<string, Waiting> {
-  const alone = ALONE.includes(suite);
+  const isAlone = (name: string) =>
+    ALONE.includes(suite) || CLAIMS_ALONE.includes(`${suite}: ${name}`);
   const durations = tests.map(({ name }) => usualMs(suite, name));
   const place = { suite: suites.indexOf(suite), suites: suites.length, claims: tests.length };
   const today = { day, changed: changed.includes(suite) };
@@ -74,9 +80,9 @@ function claimsOf(
         name: `${suite}: ${name}`,
         rank: limited
           ? rankOf({ ...place, claim }, today)
-          : rankOfAll({ alone, aheadMs: sum(durations.slice(claim)) }),
+          : rankOfAll({ alone: isAlone(name), aheadMs: sum(durations.slice(claim)) }),
         expectedMs: durations[claim] ?? 0,
-        alone,
+        alone: isAlone(name),
         demand: LIGHT.test(suite) ? 'light' : 'heavy',
       },
     ]),

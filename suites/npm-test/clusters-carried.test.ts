@@ -8,20 +8,20 @@ const look = (processors: number, pieceMs: number | undefined) => ({
 
 test.each([
   [2, 9, 5],
-  [2, 18, 2.5],
-  [2, 30, 2],
+  [2, 14, 3],
+  [2, 20, 2],
   [8, 20, 9],
   [2, undefined, 2],
 ])(
   '%d processors that take %s ms for a piece of work carry %d',
   (processors, pieceMs, clusters) => {
-    expect(clustersCarried([look(processors, pieceMs)])).toBeCloseTo(clusters);
+    expect(clustersCarried([look(processors, pieceMs)])).toBe(clusters);
   },
 );
 
 test('neither a slow moment nor a fast one decides', () => {
-  const looks = [undefined, 9, 18, 30, 15].map((pieceMs) => look(2, pieceMs));
-  expect(clustersCarried(looks)).toBeCloseTo(2.5);
+  const looks = [undefined, 9, 14, 30, 11].map((pieceMs) => look(2, pieceMs));
+  expect(clustersCarried(looks)).toBe(3);
 });
 
 test('a kernel that does not tell sets no limit', () => {

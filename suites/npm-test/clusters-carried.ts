@@ -1,13 +1,13 @@
 import { type HostWork, REFERENCE_PIECE_MS } from '../../lib/engine/host-work.ts';
 
-/** What the heavy clusters take under load, with the harness, where a piece of work takes `REFERENCE_PIECE_MS`. */
+/** What the dearer clusters take under load, with the harness, where a piece of work takes `REFERENCE_PIECE_MS`. */
 const PROCESSORS_A_CLUSTER = 0.4;
 
 /**
- * How many heavy clusters a host carries while all of them serve, by its speed; a fraction is room for a light one.
- * Idle processors do not tell that: a cluster takes little during an outage, and more than ever after it.
+ * How many clusters a host carries while all of them serve, by its speed. Idle processors do not tell that: a cluster
+ * takes little during an outage, and more than ever after it.
  *
- * The middle one of several looks counts: a single one may meet a slow moment, and would halve the pace of a whole run.
+ * The middle one of several looks counts: a single one may meet a slow moment, and would set the pace of a whole run.
  */
 export function clustersCarried(looks: readonly (HostWork | undefined)[]): number {
   const ascending = looks.map(carriedBy).toSorted((one, other) => one - other);
@@ -18,5 +18,5 @@ function carriedBy(work: HostWork | undefined): number {
   if (work === undefined) return Infinity;
   const { processors, pieceMs = Infinity } = work;
   const each = (PROCESSORS_A_CLUSTER * pieceMs) / REFERENCE_PIECE_MS;
-  return Math.max(processors, processors / each);
+  return Math.max(processors, Math.floor(processors / each));
 }

@@ -25,7 +25,7 @@ export interface Desk extends AsyncDisposable {
 
 export interface DeskOptions {
   readonly endsAt: number;
-  /** Heavy claims at a time; others count for less. */
+  /** Claims at a time. */
   readonly atMost?: number;
   /**
    * Nothing begins within so long of the last news, either. A suite whose claim has ended asks for its next one, and

@@ -58,16 +58,6 @@ test('none begins in a lull of as many as the host carries', () => {
   expect(nextClaim(situation({ atMost: 2, idleProcessors: 1.9 }))).toBeUndefined();
 });
 
-test('a host that carries two heavy clusters carries three light ones', () => {
-  const light = claim(3, { demand: 'light' });
-  const [one, heavy] = [underWay({ demand: 'light' }), underWay()];
-  const lull = { waiting: [light], atMost: 2, idleProcessors: 1.9 };
-  expect(nextClaim(situation({ ...lull, running: [one, one] }))).toBe(light);
-  expect(nextClaim(situation({ ...lull, running: [one, one, one] }))).toBeUndefined();
-  expect(nextClaim(situation({ ...lull, running: [one, heavy] }))).toBeUndefined();
-  expect(nextClaim(situation({ ...lull, running: [one, heavy], atMost: 2.5 }))).toBe(light);
-});
-
 test('one always runs, however busy the machine is', () => {
   const busy = { running: [], idleProcessors: 0 };
   expect(nextClaim(situation(busy))).toBe(first);

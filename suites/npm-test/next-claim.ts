@@ -33,7 +33,7 @@ export interface Situation<Claim extends Waiting> {
   readonly processors: number;
   /** Processors that nobody used of late, on average. */
   readonly idleProcessors: number;
-  /** So many heavy ones may run at a time, however idle the processors are. */
+  /** So many may run at a time, however idle the processors are. */
   readonly atMost: number;
   /** Until everything must have ended; Infinity without a limit. */
   readonly leftMs: number;
@@ -41,8 +41,6 @@ export interface Situation<Claim extends Waiting> {
 
 /** What a cluster takes at its busiest, in processors, as when its nodes start again. */
 const ROOM: Readonly<Record<Demand, number>> = { heavy: 0.8, light: 0.5, untimed: 0.5 };
-/** What it counts for among heavy ones: under load Galera takes 37 % of a processor, where RabbitMQ and Ceph take 56 and 58. */
-const WEIGHT: Readonly<Record<Demand, number>> = { heavy: 1, light: 0.65, untimed: 0.65 };
 /** As long as a new cluster needs to show what it takes. */
 const SHOWS_WITHIN_MS: Readonly<Record<Demand, number>> = {
   heavy: 15_000,
@@ -66,6 +64,7 @@ export function nextClaim<Claim extends Waiting>(situation: Situation<Claim>): C
   const inOrder = waiting.toSorted((one, other) => one.rank - other.rank);
   const [first] = inOrder;
   if (first === undefined || running.length === 0) return first;
+  if (running.length >= situation.atMost) return undefined;
   if (running.some(({ alone }) => alone)) return undefined;
   const endsInMs = Math.max(...running.map(({ remainingMs }) => remainingMs));
   const fits = ({ alone, expectedMs, apartFrom }: Claim) =>
@@ -80,11 +79,9 @@ export function nextClaim<Claim extends Waiting>(situation: Situation<Claim>): C
 /** Tests that measure no time keep every processor at work, also where other programs leave none idle. */
 function hasRoom(
   { demand }: Waiting,
-  { running, processors, idleProcessors, atMost }: Situation<Waiting>,
+  { running, processors, idleProcessors }: Situation<Waiting>,
 ): boolean {
-  const demands = [demand, ...running.map((one) => one.demand)];
-  if (demands.reduce((sum, one) => sum + WEIGHT[one], 0) > atMost) return false;
-  const isUntimed = demands.every((one) => one === 'untimed');
+  const isUntimed = [demand, ...running.map((one) => one.demand)].every((one) => one === 'untimed');
   if (isUntimed && running.length <= processors) return true;
   const haveShown = running.every((one) => one.forMs >= SHOWS_WITHIN_MS[one.demand]);
   return haveShown && idleProcessors >= ROOM[demand];

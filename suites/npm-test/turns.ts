@@ -52,7 +52,7 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
   const looks: (HostWork | undefined)[] = [];
   while (looks.length < LOOKS_AT_HOST) looks.push(await measureHost());
   const atMost = clustersCarried(looks);
-  console.log(`heavy clusters at a time, by the speed of this host: at most ${atMost.toFixed(1)}`);
+  console.log(`clusters at a time, by the speed of this host: at most ${atMost}`);
   const desk = await openDesk({ endsAt: limit?.endsAt ?? Infinity, atMost });
   const suites = apart(
     readdirSync(join(root, 'suites'))
