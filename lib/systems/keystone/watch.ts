@@ -16,8 +16,11 @@ const ANSWER_WITHIN_MS = 500;
  */
 const GIVE_UP_AFTER_MS = 2_000;
 
-/** Whether the database is reached costs Keystone 8 ms to tell, and more without a cache. */
-const ASK_DATABASE_EVERY_MS = 500;
+/**
+ * Whether the database is reached costs Keystone half as much to tell as whether a token is valid, and more without a
+ * cache. Its return ends a recovery time, so that is looked for more often than its loss.
+ */
+const ASK_DATABASE_EVERY_MS = { whileReached: 1_000, else: 500 };
 
 /** Logging in takes more than other questions, and is done once. */
 const LOG_IN_WITHIN_MS = 10_000;
@@ -106,7 +109,8 @@ function watchDatabase({ logIn, ask }: DatabaseQuestions): {
       return asking && monotonicClock.now() - askedAt > GIVE_UP_AFTER_MS ? 'no answer' : state;
     },
     look: async () => {
-      if (asking || monotonicClock.now() - askedAt < ASK_DATABASE_EVERY_MS) return;
+      const everyMs = ASK_DATABASE_EVERY_MS[state === 'reached' ? 'whileReached' : 'else'];
+      if (asking || monotonicClock.now() - askedAt < everyMs) return;
       asking = true;
       askedAt = monotonicClock.now();
       await question().then(settle, () => settle('no answer'));
