@@ -3,6 +3,7 @@ import { GenericContainer } from 'testcontainers';
 import type { Host } from '../core/machine.ts';
 import { cgroupParent } from './cgroup-parent.ts';
 import type { Network } from './network.ts';
+import { HARDWARE_SHARES } from './shares.ts';
 
 /** A machine with all names that it goes by. */
 export interface KnownHost extends Host {
@@ -51,12 +52,6 @@ export async function startHolder(options: HolderOptions): Promise<Docker.Contai
 const namesOf = ({ name, aliases, address }: KnownHost) =>
   [name, ...aliases].map((host) => ({ host, ipAddress: address }));
 
-/**
- * What delays packets, and what measures that, must not wait for busy services. Both ask for real time, which a kernel
- * with CONFIG_RT_GROUP_SCHED refuses to containers.
- */
-const LINK_SHARES = 32_768;
-
 /** testcontainers has no option for an address, a device or the kernel; the create request behind it does. */
 class HolderContainer extends GenericContainer {
   constructor(
@@ -64,7 +59,8 @@ class HolderContainer extends GenericContainer {
     parent: string | undefined,
   ) {
     super(image);
-    this.hostConfig.CpuShares = LINK_SHARES;
+    // What delays packets, and what measures that, asks for real time: CONFIG_RT_GROUP_SCHED refuses that to containers.
+    this.hostConfig.CpuShares = HARDWARE_SHARES;
     if (parent !== undefined) this.hostConfig.CgroupParent = parent;
     this.hostConfig.Sysctls = { ...sysctls };
     this.withNetworkMode(network.name);

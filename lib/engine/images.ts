@@ -17,6 +17,7 @@ import { findImage, type ImageRef } from './find-image.ts';
 import { type EngineMessage, follow } from './follow.ts';
 import { lastOfBuild } from './last-of-build.ts';
 import { withPackageIndex } from './package-index.ts';
+import { BUILD_SHARES } from './shares.ts';
 
 export interface ImagesOptions {
   readonly docker: Docker;
@@ -95,9 +96,6 @@ function filesOf(folder: string): readonly string[] {
     .filter((file) => statSync(join(folder, file)).isFile())
     .toSorted();
 }
-
-/** Of 1,024 for a program: a build runs several at a time, and on a busy host competes as two. */
-const BUILD_SHARES = 2_048;
 
 /** Through the engine's own API: testcontainers' builder keeps a failed build's output to itself. */
 async function build(

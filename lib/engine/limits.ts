@@ -4,6 +4,8 @@ import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import { type Limits, MEMORY_IN_USE } from '../core/service.ts';
 import { exec } from './exec.ts';
+import { isFirst } from './punctuality.ts';
+import { serviceShares } from './shares.ts';
 
 const PERIOD_US = 100_000;
 const MIB = 2 ** 20;
@@ -31,11 +33,9 @@ export async function limit(
   });
 }
 
-/** Of processors that others want as well: the engine's default, and of who gives way. */
-const SHARES = { usual: 1_024, yielding: 64 };
-
 /** The shares of a container that gives way to others, or not. */
-export const sharesOf = (yields: boolean): number => SHARES[yields ? 'yielding' : 'usual'];
+export const sharesOf = (yields: boolean): number =>
+  serviceShares({ yields, isHarnessFirst: isFirst() });
 
 /** Gives a container fewer shares of the processors than others have, or as many again. */
 export const giveWay = (container: Docker.Container, yes: boolean): Promise<void> =>

@@ -25,6 +25,9 @@ export function goFirst(): Disposable & { readonly granted: boolean } {
   };
 }
 
+/** Whether it goes first at this moment. */
+export const isFirst = (): boolean => standing > 0 && granted;
+
 /** Whether the rights and the program for it are there. */
 export function mayGoFirst(): boolean {
   using first = goFirst();

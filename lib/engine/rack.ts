@@ -5,6 +5,7 @@ import { HarnessError, UsageError } from '../core/errors.ts';
 import { type Agent, startAgent } from './agent.ts';
 import type { Environment } from './endpoint.ts';
 import { withoutNetwork } from './no-network.ts';
+import { HARDWARE_SHARES } from './shares.ts';
 
 export interface RackOptions {
   readonly docker: Docker;
@@ -54,8 +55,6 @@ export interface Rack extends Disposable {
 
 /** Most that all disks of a run may take, together. Only what is written is taken. */
 const RACK_MIB = 16_384;
-/** Of 1,024 for a service. */
-const DRIVE_SHARES = 32_768;
 
 /**
  * What the rack and the probe need of an engine. A privileged container is more than that, and
@@ -80,8 +79,7 @@ export async function startRack(options: RackOptions): Promise<Rack> {
     Labels: { ...labels },
     ...withoutNetwork({
       ...rackRights,
-      // A drive does not wait for the processors of its machine.
-      CpuShares: DRIVE_SHARES,
+      CpuShares: HARDWARE_SHARES,
       ...(medium === 'disk' ? { Binds: [`${await diskVolume(options)}:/rack-disk`] } : {}),
     }),
   });

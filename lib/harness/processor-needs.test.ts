@@ -28,7 +28,7 @@ test('two calm processors are enough for a control plane', () => {
 
 test('what a topology gets beside others is held against what it needs, in figures', () => {
   expect(shortageOf(busy, plane)).toBe(
-    "this host may be too slow: control-plane needs about 55 % of one processor, and its share is about 45 % now, as others take 199 % of the host's 200 % (busiest: 6 × cc1, java)",
+    "this host may be too slow: control-plane needs about 55 % of one processor, and new programs get about 45 % now, as others take 199 % of the host's 200 % (busiest: 6 × cc1, java)",
   );
   expect(shortageOf(busy, { name: 'galera' })).toBeUndefined();
 });
@@ -47,7 +47,7 @@ test('who asks is told for which topologies it is enough, and what to do if it i
     name: 'processors',
     status: 'ok',
     found:
-      "2; of their 200 % others take 4 % now, and a cluster's share would be about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq (of other topologies no need is known)",
+      '2; of their 200 % others take 4 % now, and new programs would get about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq (of other topologies no need is known)',
   });
   expect(checkProcessors(busy)).toMatchObject({
     status: 'ok',

@@ -17,7 +17,7 @@ export function shortageOf(work: HostWork, { name }: Pick<Topology, 'name'>): st
   const { processors, takenPercent, givenPercent } = work;
   const needed = neededOn(work, name);
   if (givenPercent >= needed) return undefined;
-  return `this host may be too slow: ${name} needs about ${needed} % of one processor, and its share is about ${givenPercent} % now, as others take ${takenPercent} % of the host's ${processors * 100} %${mostly(work)}`;
+  return `this host may be too slow: ${name} needs about ${needed} % of one processor, and new programs get about ${givenPercent} % now, as others take ${takenPercent} % of the host's ${processors * 100} %${mostly(work)}`;
 }
 
 const neededOn = ({ pieceMs = REFERENCE_PIECE_MS }: HostWork, topology: string): number =>
@@ -40,7 +40,7 @@ export function checkProcessors(work: HostWork | undefined): Check {
   const name = 'processors';
   if (work === undefined) return { name, status: 'ok', found: 'this kernel does not tell' };
   const { processors, takenPercent, givenPercent } = work;
-  const now = `${processors}; of their ${processors * 100} % others take ${takenPercent} % now${mostly(work)}, and a cluster's share would be about ${givenPercent} %`;
+  const now = `${processors}; of their ${processors * 100} % others take ${takenPercent} % now${mostly(work)}, and new programs would get about ${givenPercent} %`;
   const all = [...processorNeeds().keys()];
   const short = all.filter((topology) => shortageOf(work, { name: topology }) !== undefined);
   if (short.length === 0) {
