@@ -23,10 +23,11 @@ RUN /usr/local/share/unpack-packages rabbitmq-server tini \
 
 # Three nodes share this host: by default the first scheduler of each is bound to the same processor.
 ENV RABBITMQ_SCHEDULER_BIND_TYPE=u
-COPY index-modules make-seed rabbitmq-node /usr/local/bin/
+COPY ensure-epmd index-modules make-seed rabbitmq-node /usr/local/bin/
 
 # The data that each of three nodes starts from: a cluster that was formed once and stopped cleanly.
-RUN index-modules && make-seed
+RUN sed -i '1a case "$*" in *" -sname epmd-starter-"*) exec ensure-epmd ;; esac' /usr/lib/erlang/erts-*/bin/erl \
+ && index-modules && make-seed
 
 # After that: the plugin brings feature flags of its own, and nodes that have those enabled and start in
 # the same moment may each find that the other does not know them, and end (INCOMPATIBLE).

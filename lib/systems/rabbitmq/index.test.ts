@@ -95,7 +95,13 @@ test('a policy that an upgrade has kept is stored as RabbitMQ 3 stores it', () =
 });
 
 test('both images make their seed and start their node in the same way', () => {
-  for (const file of ['index-modules', 'make-seed', 'rabbitmq-node', 'enabled_plugins']) {
+  for (const file of [
+    'ensure-epmd',
+    'index-modules',
+    'make-seed',
+    'rabbitmq-node',
+    'enabled_plugins',
+  ]) {
     const textIn = (image: string) =>
       readFileSync(join(packageFolder, 'images', image, file), 'utf8');
     expect(textIn('rabbitmq-4'), file).toBe(textIn('rabbitmq'));
