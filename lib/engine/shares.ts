@@ -1,8 +1,10 @@
 /** What a program has of processors that others want as well, and a container unless it is told otherwise. */
 const PROGRAM = 1_024;
 
-/** A build runs several programs at a time, and on a busy host competes as two. */
-export const BUILD_SHARES = 2 * PROGRAM;
+/** Of what somebody waits for: others still get on, more slowly. */
+const AHEAD = 4 * PROGRAM;
+
+export const BUILD_SHARES = AHEAD;
 
 /** Of a drive and of a link: hardware does not wait for the processors of its machine. */
 export const HARDWARE_SHARES = 128 * PROGRAM;
@@ -20,6 +22,6 @@ export interface Standing {
  * be taken for theirs.
  */
 export function serviceShares({ yields, isHarnessFirst }: Standing): number {
-  const usual = isHarnessFirst ? 4 * PROGRAM : PROGRAM;
+  const usual = isHarnessFirst ? AHEAD : PROGRAM;
   return yields ? usual / 16 : usual;
 }
