@@ -3,11 +3,13 @@ import {
   all,
   at,
   chaos,
+  fixtureFolder,
   ofBlow,
   partition,
   pause,
   predictRabbitmqKill,
   predictRabbitmqPause,
+  predictRabbitmqQuorumSilence,
   predictRabbitmqReturn,
   predictRabbitmqSilence,
   queue,
@@ -20,9 +22,11 @@ import { load, messages, soundData, timing } from './support/rabbitmq.ts';
 
 const killed = predictRabbitmqKill();
 const silent = predictRabbitmqSilence();
+const elected = predictRabbitmqQuorumSilence(fixtureFolder('rabbitmq'));
 
 /** Longer than it may take to replace the leader: who waits for the end of a cut is too late. */
-export const CUT_MS = silent.maxMs + seconds(1);
+const cutFor = (replacedMs: number): number => replacedMs + seconds(1);
+export const CUT_MS = cutFor(silent.maxMs);
 /** By then a node that can not be sure of a majority has stopped to take part. */
 export const PAUSED_MS = predictRabbitmqPause().maxMs;
 /** Some seconds longer, to see who serves then. */
@@ -33,40 +37,43 @@ const returned = predictRabbitmqReturn({ cutMs: BRIDGE_MS });
  * Of three nodes one half is one: at first that is the leader, where the queue was declared. A cut in one
  * direction is one in both, as TCP needs answers. In a bridge every node hears a majority.
  */
-const cuts = {
+const cuts = (replacedMs: number) => ({
   workloads: [messages],
   schedule: [
-    at(seconds(1), partition({ lasts: CUT_MS, shape: 'halves' }), all()),
-    afterRecovery(partition({ lasts: CUT_MS, direction: 'in' }), role('primary')),
-    afterRecovery(partition({ lasts: CUT_MS, clients: 'with-targets' }), role('primary')),
+    at(seconds(1), partition({ lasts: cutFor(replacedMs), shape: 'halves' }), all()),
+    afterRecovery(partition({ lasts: cutFor(replacedMs), direction: 'in' }), role('primary')),
+    afterRecovery(
+      partition({ lasts: cutFor(replacedMs), clients: 'with-targets' }),
+      role('primary'),
+    ),
     afterRecovery(partition({ lasts: BRIDGE_MS, shape: 'bridge' }), all()),
   ],
   timing,
-};
+});
 
 /** With pause_minority one side serves, and clients that hear only the other wait for the end of the cut. */
-const oneSideServes = [
-  ofBlow(1, rto.all.atMost(silent.maxMs)),
-  ofBlow(2, rto.all.atMost(silent.maxMs)),
-  ofBlow(3, rto.all.atMost(CUT_MS + killed.maxMs)),
+const oneSideServes = (replacedMs: number) => [
+  ofBlow(1, rto.all.atMost(replacedMs)),
+  ofBlow(2, rto.all.atMost(replacedMs)),
+  ofBlow(3, rto.all.atMost(cutFor(replacedMs) + killed.maxMs)),
   ofBlow(4, rto.redundancy.atMost(BRIDGE_MS + returned.maxMs)),
   ...soundData,
 ];
 
 /** The node in the middle of a bridge goes on alone: that is enough for a mirrored queue. */
 export const rabbitmqMirroredCuts = chaos('rabbitmq-mirrored-cuts', {
-  ...cuts,
+  ...cuts(silent.maxMs),
   title: 'Nodes with a mirrored queue are halved, cut one way, cut off with clients, and bridged',
   topology: rabbitmq(),
-  expect: [...oneSideServes, ofBlow(4, rto.all.atMost(silent.maxMs))],
+  expect: [...oneSideServes(silent.maxMs), ofBlow(4, rto.all.atMost(silent.maxMs))],
 });
 
 /** A quorum queue needs one of the two that pause: it is away when they have, and until they are back. */
 export const rabbitmqQuorumCuts = chaos('rabbitmq-quorum-cuts', {
-  ...cuts,
+  ...cuts(elected.maxMs),
   title: 'Nodes with a quorum queue are halved, cut one way, cut off with clients, and bridged',
   topology: rabbitmq({ queue: 'quorum' }),
-  expect: oneSideServes,
+  expect: oneSideServes(elected.maxMs),
 });
 
 /** Longer than a silent leader is missed and replaced. */

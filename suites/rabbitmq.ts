@@ -3,6 +3,7 @@ import {
   all,
   at,
   chaos,
+  fixtureFolder,
   kill,
   majority,
   none,
@@ -10,6 +11,7 @@ import {
   pause,
   powerCycle,
   predictRabbitmqKill,
+  predictRabbitmqQuorumSilence,
   predictRabbitmqReturn,
   predictRabbitmqSilence,
   queue,
@@ -67,6 +69,8 @@ export const rabbitmqMirrored = chaos('rabbitmq-mirrored', {
   timing,
 });
 
+const elected = predictRabbitmqQuorumSilence(fixtureFolder('rabbitmq'));
+
 /** Every way in which the leader of a quorum queue goes away. */
 export const rabbitmqQuorum = chaos('rabbitmq-quorum', {
   title: 'The leader of a quorum queue is frozen for 3 s, killed, and loses power',
@@ -75,12 +79,12 @@ export const rabbitmqQuorum = chaos('rabbitmq-quorum', {
   schedule: [
     at(seconds(1), pause({ lasts: SHORT_PAUSE_MS }), role('primary')),
     afterRecovery(kill({ downFor: BLINK_MS }), role('primary')),
-    afterRecovery(powerCycle({ offFor: AWAY_MS }), role('primary')),
+    afterRecovery(powerCycle({ offFor: elected.maxMs + seconds(1) }), role('primary')),
   ],
   expect: [
     ofBlow(1, rto.all.atMost(SHORT_PAUSE_MS + killed.maxMs)),
     ofBlow(2, rto.all.atMost(killed.maxMs)),
-    ofBlow(3, rto.all.atMost(silent.maxMs)),
+    ofBlow(3, rto.all.atMost(elected.maxMs)),
     ...soundData,
   ],
   timing,

@@ -83,7 +83,7 @@ test('a quorum queue has a detector of its own, which net_ticktime has no part i
   ).toMatchObject(asDeployed);
 });
 
-test('its poll interval moves its part twice; a short net_ticktime is faster than both', () => {
+test('its poll interval moves its part twice; a short net_ticktime only the first time', () => {
   const polled = { 'rabbitmq.conf': 'raft.adaptive_failure_detector.poll_interval = 2000\n' };
   expect(predict(polled, predictRabbitmqQuorumSilence)).toMatchObject({
     minMs: 2_000,
@@ -92,7 +92,15 @@ test('its poll interval moves its part twice; a short net_ticktime is faster tha
   const ticked = { 'rabbitmq.conf': 'net_ticktime = 4\n' };
   expect(predict(ticked, predictRabbitmqQuorumSilence)).toMatchObject({
     minMs: 3_100,
-    maxMs: 10_600,
+    maxMs: 16_000,
+  });
+});
+
+test('net_ticktime does not end a wait that the suspicion has begun', () => {
+  const ticked = { 'rabbitmq.conf': 'net_ticktime = 6\n' };
+  expect(predict(ticked, predictRabbitmqQuorumSilence)).toMatchObject({
+    minMs: 4_600,
+    maxMs: 16_150,
   });
 });
 

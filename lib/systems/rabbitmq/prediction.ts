@@ -59,13 +59,13 @@ const SUSPECT_AFTER_MS = 150;
 /** Ra, election_timeout_action: a random part of 10 broadcast times (100 ms), after a whole poll interval. */
 const RANDOM_WAIT_MS = 1_000;
 
-/** The same where the connection is gone: one broadcast time, and a random part of 5. */
-const SHORT_WAIT = { minMs: 100, maxMs: 600 };
+/** Where the connection is gone first, it waits one broadcast time at least. */
+const SHORT_WAIT_MS = 100;
 
 /**
  * The same of a quorum queue. Its members have a detector of their own beside net_ticktime: it is asked
- * every poll interval, and what it suspects has another one to come back before they elect a leader. So
- * long as net_ticktime is not short, it has no part in that.
+ * every poll interval, and what it suspects has another one to come back before they elect a leader. A short
+ * net_ticktime may come before the suspicion, but does not end a wait that has begun (Ra, maybe_set_election_timeout).
  *
  * @param config the operator's folder of *.conf files; fixtures/rabbitmq-4 if it is not given
  */
@@ -73,17 +73,18 @@ export function predictRabbitmqQuorumSilence(
   config: Layers = fixtureFolder('rabbitmq-4'),
 ): Prediction {
   const pollMs = pollIntervalMs(config);
-  const bySilence = predictionOf([
-    { part: 'detected', knob: POLL_INTERVAL, minMs: 0, maxMs: pollMs + SUSPECT_AFTER_MS },
-    { part: 'decided', knob: POLL_INTERVAL, minMs: pollMs, maxMs: pollMs + RANDOM_WAIT_MS },
+  const tick = detection(config);
+  const suspected = { knob: POLL_INTERVAL, maxMs: pollMs + SUSPECT_AFTER_MS };
+  const { knob, maxMs } = tick.maxMs < suspected.maxMs ? tick : suspected;
+  return predictionOf([
+    { part: 'detected', knob, minMs: 0, maxMs },
+    {
+      ...{ part: 'decided', knob: POLL_INTERVAL },
+      minMs: Math.min(pollMs, tick.minMs + SHORT_WAIT_MS),
+      maxMs: pollMs + RANDOM_WAIT_MS,
+    },
     ...clientsBack,
   ]);
-  const byTick = predictionOf([
-    detection(config),
-    { part: 'decided', knob: 'election of a leader', ...SHORT_WAIT },
-    ...clientsBack,
-  ]);
-  return bySilence.maxMs <= byTick.maxMs ? bySilence : byTick;
 }
 
 /**
