@@ -25,6 +25,7 @@ RUN find /etc/apt \( -name '*.list' -o -name '*.sources' \) -exec sed -i 's/book
 ENV RABBITMQ_SCHEDULER_BIND_TYPE=u
 COPY ensure-epmd index-modules make-seed rabbitmq-node /usr/local/bin/
 
+# `erl` leaves starting the port mapper to ensure-epmd, which says why.
 # The data that each of three nodes starts from: a cluster that was formed once and stopped cleanly.
 RUN sed -i '1a case "$*" in *" -sname epmd-starter-"*) exec ensure-epmd ;; esac' /usr/lib/erlang/erts-*/bin/erl \
  && index-modules && make-seed
