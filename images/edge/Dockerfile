@@ -13,14 +13,9 @@
 ARG BASE
 FROM ${BASE}
 
-COPY unpack-packages /usr/local/share/
-RUN /usr/local/share/unpack-packages keepalived haproxy nginx nginx-common curl busybox tini iproute2 psmisc procps \
-      libproc2-0 libncursesw6 libbpf1 libbrotli1 libbsd0 libcom-err2 libcurl4 libelf1 libglib2.0-0 libgssapi-krb5-2 libk5crypto3 libkeyutils1 \
-      libkrb5-3 libkrb5support0 libldap-2.5-0 liblua5.3-0 libmnl0 libnftnl11 libnghttp2-14 libnl-3-200 \
-      libnl-genl-3-200 libnsl2 libopentracing-c-wrapper0 libopentracing1 libpci3 libperl5.36 libpsl5 \
-      librtmp1 libsasl2-2 libsensors5 libsnmp40 libssh2-1 libssl3 libtirpc3 libwrap0 libxtables12 > /dev/null \
- && useradd --system --user-group --home-dir /var/lib/haproxy haproxy \
- && install -d -o www-data /var/lib/nginx \
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      keepalived haproxy nginx curl busybox tini iproute2 psmisc procps \
  && rm -rf /etc/nginx/sites-enabled /var/lib/apt/lists/* /var/cache/apt
 
 # Debian's pidof is a link to killall5, and keepalived follows links: it would run `killall5 haproxy`, which always fails.

@@ -9,15 +9,9 @@
 ARG BASE
 FROM ${BASE}
 
-COPY unpack-packages /usr/local/share/
-RUN /usr/local/share/unpack-packages mariadb-server mariadb-server-core mariadb-client mariadb-client-core \
-      mariadb-common mysql-common mariadb-backup galera-4 rsync iproute2 lsof procps socat tini \
-      perl perl-modules-5.36 libperl5.36 libdbi-perl libdbd-mariadb-perl \
-      libaio1 libbpf1 libbsd0 libcom-err2 libedit2 libelf1 libgdbm-compat4 libgdbm6 libgssapi-krb5-2 libk5crypto3 \
-      libkeyutils1 libkrb5-3 libkrb5support0 libmariadb3 libmnl0 libncurses6 libncursesw6 libnsl2 libnuma1 \
-      libpopt0 libproc2-0 libreadline8 libssl3 libtirpc3 liburing2 libwrap0 libxtables12 > /dev/null \
- && useradd --system --user-group --home-dir /nonexistent --shell /bin/false mysql \
- && ln -s mariadb.cnf /etc/mysql/my.cnf \
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      mariadb-server mariadb-backup libdbd-mariadb-perl tini \
  && rm -rf /var/lib/mysql /etc/mysql/mariadb.conf.d/* /var/lib/apt/lists/* /var/cache/apt
 
 COPY seed.cnf accounts.sql /usr/share/galera-seed/

@@ -14,11 +14,9 @@
 ARG BASE
 FROM ${BASE}
 
-# Of the 260 packages that Debian installs with it, those that a running Keystone loads something of.
-COPY unpack-packages packages /usr/local/share/
-RUN /usr/local/share/unpack-packages $(cat /usr/local/share/packages) > /dev/null \
- && ln -s uwsgi-core /usr/bin/uwsgi \
- && ln -s python311_plugin.so /usr/lib/uwsgi/plugins/python3_plugin.so \
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      python3-keystone python3-pymysql python3-memcache uwsgi-plugin-python3 tini \
  && useradd --system --user-group --create-home --home-dir /var/lib/keystone keystone \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt
 

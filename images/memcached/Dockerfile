@@ -9,9 +9,8 @@
 ARG BASE
 FROM ${BASE}
 
-COPY unpack-packages /usr/local/share/
-RUN /usr/local/share/unpack-packages memcached libevent-2.1-7 libsasl2-2 libssl3 tini > /dev/null \
- && useradd --system --user-group --home-dir /nonexistent memcache \
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends memcached tini \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt
 
 COPY memcached-node /usr/local/bin/

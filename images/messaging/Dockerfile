@@ -10,19 +10,8 @@
 ARG BASE
 FROM ${BASE}
 
-# Of the 127 packages that Debian installs with it, those that a running server loads something of.
-COPY unpack-packages /usr/local/share/
-RUN /usr/local/share/unpack-packages tini \
-      libexpat1 libpython3-stdlib libpython3.11-minimal libpython3.11-stdlib libssl3 libyaml-0-2 \
-      python3 python3-minimal python3.11 python3.11-minimal \
-      python3-amqp python3-anyjson python3-cachetools python3-certifi python3-chardet python3-charset-normalizer \
-      python3-dateutil python3-debtcollector python3-dnspython python3-eventlet python3-fasteners python3-futurist \
-      python3-greenlet python3-idna python3-iso8601 python3-kombu python3-monotonic python3-msgpack python3-netaddr \
-      python3-oslo.concurrency python3-oslo.config python3-oslo.context python3-oslo.i18n python3-oslo.log \
-      python3-oslo.messaging python3-oslo.metrics python3-oslo.serialization python3-oslo.service python3-oslo.utils \
-      python3-packaging python3-pkg-resources python3-requests python3-rfc3986 python3-setuptools python3-six \
-      python3-stevedore python3-tz python3-urllib3 python3-vine python3-wrapt python3-yaml python3-yappi \
-      python3-zope.interface > /dev/null \
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends python3-oslo.messaging tini \
  && mkdir /var/lib/messaging \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt
 

@@ -10,16 +10,13 @@
 ARG BASE
 FROM ${BASE}
 
-COPY unpack-packages /usr/local/share/
 COPY metronome.c /source/
-# The compiler leaves with the layer that it came with.
-RUN /usr/local/share/unpack-packages tini > /dev/null \
- && /usr/local/share/unpack-packages gcc-12 cpp-12 binutils binutils-common libbinutils libctf-nobfd0 \
-      binutils-$(uname -m | tr _ -)-linux-gnu libctf0 libgprofng0 libisl23 libjansson4 libmpc3 libmpfr6 \
-      libgcc-12-dev libc6-dev linux-libc-dev > /tmp/compiler \
- && gcc-12 -O2 -Wall -Wextra -Werror -o /usr/local/bin/metronome /source/metronome.c \
- && grep -v '/$' /tmp/compiler | xargs -d '\n' rm -f && ldconfig \
- && rm -rf /source /tmp/compiler /var/lib/apt/lists/* /var/cache/apt
+# The compiler is removed in the layer that installs it.
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends tini gcc libc6-dev \
+ && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/metronome /source/metronome.c \
+ && apt-get purge -y --auto-remove gcc libc6-dev \
+ && rm -rf /source /var/lib/apt/lists/* /var/cache/apt
 
 EXPOSE 7000 7001/udp
 ENTRYPOINT ["tini", "--", "metronome"]

@@ -10,25 +10,18 @@
 ARG BASE
 FROM ${BASE}
 
-# Of the 450 packages that Debian installs with them, those of Python that are no driver of another product, and
-# the libraries that those load. Cinder keeps its fake driver among its tests.
-COPY unpack-packages packages /usr/local/share/
-RUN /usr/local/share/unpack-packages $(cat /usr/local/share/packages) > /dev/null \
- && cd /tmp && apt-get -o APT::Sandbox::User=root download python3-cinder \
- && dpkg-deb --fsys-tarfile python3-cinder_*.deb | tar -x -C / \
-      ./usr/lib/python3/dist-packages/cinder/tests/fake_driver.py \
-      ./usr/lib/python3/dist-packages/cinder/tests/unit/brick/fake_lvm.py \
- && ln -s uwsgi-core /usr/bin/uwsgi \
- && ln -s python311_plugin.so /usr/lib/uwsgi/plugins/python3_plugin.so \
- && rm -rf /tmp/* /var/lib/apt/lists/* /var/cache/apt
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      placement-common nova-common glance-common neutron-common cinder-common masakari-api \
+      python3-pymysql python3-memcache uwsgi-plugin-python3 tini \
+ && rm -rf /var/lib/apt/lists/* /var/cache/apt
 
-# Where each looks for its files by itself: see openstack-service.
+# The files that the packages wrote are emptied: openstack-service links the configuration into <project>.conf.d.
 RUN for project in placement nova glance neutron cinder masakari; do \
-      mkdir -p /etc/$project/$project.conf.d /var/lib/$project && touch /etc/$project/$project.conf; \
+      mkdir -p /etc/$project/$project.conf.d /var/lib/$project && : > /etc/$project/$project.conf; \
     done \
- && for project in nova neutron cinder; do cp /usr/share/$project-common/api-paste.ini /etc/$project/; done \
- && cp /usr/share/glance-common/glance-api-paste.ini /usr/share/glance-common/schema-image.json /etc/glance/ \
- && touch /etc/neutron/plugins/ml2/ml2_conf.ini
+ && : > /etc/glance/glance-api.conf \
+ && : > /etc/neutron/plugins/ml2/ml2_conf.ini
 
 # Twenty processes start at once, so each start is made cheaper: Python keeps what it compiles here, and looks
 # for garbage less often, which eventlet would do for every lock that it patches. All names are in /etc/hosts.

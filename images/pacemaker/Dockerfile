@@ -10,9 +10,14 @@
 ARG BASE
 FROM ${BASE}
 
-COPY unpack-packages packages /usr/local/share/
-RUN /usr/local/share/unpack-packages $(grep -v '^#' /usr/local/share/packages) > /dev/null \
- && rm -rf /var/lib/apt/lists/* /var/cache/apt /usr/bin/aria_* /usr/bin/myisam* /usr/share/qemu
+# The cluster stack; what the resource agents call; the services that they move; shared storage.
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      pacemaker pacemaker-cli-utils corosync corosync-qdevice corosync-qnetd crmsh \
+      resource-agents bc iproute2 iputils-ping procps psmisc tini \
+      nginx mariadb-server rabbitmq-server \
+      e2fsprogs fuse2fs mount tgt nfs-ganesha nfs-ganesha-vfs qemu-system-common qemu-block-extra \
+ && rm -rf /var/lib/apt/lists/* /var/cache/apt
 
 COPY etc /etc/
 COPY set-up /usr/local/share/

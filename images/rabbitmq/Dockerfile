@@ -9,16 +9,8 @@
 ARG BASE
 FROM ${BASE}
 
-COPY unpack-packages /usr/local/share/
-RUN /usr/local/share/unpack-packages rabbitmq-server tini \
-      erlang-asn1 erlang-base erlang-crypto erlang-eldap erlang-inets erlang-mnesia erlang-os-mon \
-      erlang-parsetools erlang-public-key erlang-runtime-tools erlang-ssl erlang-syntax-tools erlang-tools \
-      erlang-xmerl libncursesw6 libproc2-0 libssl3 procps > /dev/null \
- && useradd --system --user-group --home-dir /var/lib/rabbitmq rabbitmq \
- && (umask 077 && head -c 42 /dev/urandom | base64 > /var/lib/rabbitmq/.erlang.cookie) \
- && chmod 400 /var/lib/rabbitmq/.erlang.cookie \
- && install -d -o rabbitmq -g rabbitmq /etc/rabbitmq /var/lib/rabbitmq/mnesia /var/log/rabbitmq \
- && chown -R rabbitmq:rabbitmq /var/lib/rabbitmq \
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends rabbitmq-server tini \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt
 
 # Three nodes share this host: by default the first scheduler of each is bound to the same processor.

@@ -11,12 +11,10 @@
 ARG BASE
 FROM ${BASE}
 
-COPY unpack-packages /usr/local/share/
-RUN /usr/local/share/unpack-packages redis-server redis-sentinel redis-tools \
-      libatomic1 libjemalloc2 liblzf1 libssl3 tini > /dev/null \
- && useradd --system --user-group --home-dir /var/lib/redis redis \
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends redis-server redis-sentinel tini \
  && rm -rf /etc/redis/* /var/lib/apt/lists/* /var/cache/apt \
- && install -d -o redis -g redis /var/lib/redis /var/lib/sentinel /var/log/redis
+ && install -d -o redis -g redis /var/lib/sentinel
 
 COPY redis-node sentinel-node /usr/local/bin/
 
