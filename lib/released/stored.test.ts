@@ -28,8 +28,8 @@ afterEach(() => rmSync(reports, { recursive: true }));
 
 const readJson = (...path: readonly string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
 
-test('there is a release to hold', () => {
-  expect(releases).toContain('fe39ce9');
+test('both releases are tested', () => {
+  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9']));
 });
 
 describe.each(releases)('%s', (name) => {
@@ -87,20 +87,37 @@ describe.each(releases)('%s', (name) => {
   });
 
   test('who reads what a gate found then can read what one finds today', () => {
-    const { judgement } = literalGate();
-    const ofSystem = judgement.comparisons.map((one) => ({
-      ...one,
-      subject: { system: 'galera' },
-    }));
-    const comparisons = [...judgement.comparisons, ...ofSystem];
-    const today = gateJson(literalGate({ judgement: { ...judgement, comparisons } }));
-    const has = fieldsOf(JSON.parse(JSON.stringify(today)));
+    const has = fieldsOf(JSON.parse(JSON.stringify(gateJson(gateWithEveryField()))));
     const gone = [...fieldsOf(readJson(release, 'gate.json'))].filter(
       ([path, type]) => !has.has(path) || !isSame(type, has.get(path)),
     );
     expect(gone).toEqual([]);
   });
 });
+
+/** A gate in which every optional field is set and no list is empty. */
+function gateWithEveryField() {
+  const { judgement, plan, trials } = literalGate();
+  const ofSystem = judgement.comparisons.map((one) => ({ ...one, subject: { system: 'galera' } }));
+  const flush = (value: string, loses: string) => ({
+    system: 'galera',
+    knob: 'flush',
+    value,
+    loses,
+  });
+  return literalGate({
+    plan: { ...plan, outOfSight: ['flush 1 -> 0: no run has shown it'] },
+    durability: [
+      { system: 'galera', knob: 'flush', before: flush('1', 'nothing'), after: flush('0', '1 s') },
+    ],
+    judgement: {
+      ...judgement,
+      comparisons: [...judgement.comparisons, ...ofSystem],
+      unshown: [{ scenario: 'galera-kill', why: 'galera-kill had 1 run of the candidate' }],
+      evidence: trials.map((trial) => ({ trial, words: '4 acknowledged writes are lost' })),
+    },
+  });
+}
 
 /** Every field with its type, as `.runs[].seed` a number; all entries of a list are one. */
 function fieldsOf(value: unknown, path = ''): ReadonlyMap<string, string> {

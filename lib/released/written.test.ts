@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -9,10 +9,13 @@ import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
 
 /** Whatever was written against a release goes on working: fixtures/released. */
 const released = fixtureFolder('released');
-const releases = globSync('*/exports.json', { cwd: released }).map(dirname);
+const releasesWith = (file: string) => globSync(`*/${file}`, { cwd: released }).map(dirname);
+const releases = releasesWith('exports.json');
+const program = join(packageFolder, 'bin', 'blackstart.js');
 
-test('there is a release to hold', () => {
-  expect(releases).toContain('fe39ce9');
+test('both releases are tested', () => {
+  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9']));
+  for (const file of ['scenarios.txt', 'etcd']) expect(releasesWith(file)).toContain('60cb6c9');
 });
 
 const readJson = (...path: readonly string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
@@ -50,9 +53,30 @@ describe.each(releases)('%s', (name) => {
   });
 });
 
+describe.each(releasesWith('scenarios.txt'))('%s', (name) => {
+  test('every scenario still has its name', async () => {
+    const names = readFileSync(join(released, name, 'scenarios.txt'), 'utf8')
+      .trim()
+      .split('\n');
+    const today = (await loadScenarios()).map((scenario) => scenario.name);
+    expect(names.filter((one) => !today.includes(one))).toEqual([]);
+  });
+});
+
+describe.each(releasesWith('etcd'))('%s', (name) => {
+  // In a process of its own, because a product stays defined for the rest of the process.
+  test('its etcd example loads, and each scenario does the same to the same machines', () => {
+    const cwd = join(released, name, 'etcd');
+    const args = [program, 'run', '--suites', '.', '--seed', '7', '--dry-run', '--json'];
+    const env = { ...process.env, DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
+    const plans = execFileSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
+    expect(JSON.parse(plans)).toMatchObject(readJson(cwd, 'plans.json'));
+  }, 60_000);
+});
+
 /** `run --seed` and all others, as the command line tells a shell. */
 function optionsToday(): readonly string[] {
-  const args = [join(packageFolder, 'bin', 'blackstart.js'), 'completion', 'fish'];
+  const args = [program, 'completion', 'fish'];
   const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   const told = stdout.matchAll(/__fish_seen_subcommand_from (\w+)' -l ([\w-]+)/g);
   // Words that are no command are answered with the help of the whole program.

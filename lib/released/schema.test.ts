@@ -1,0 +1,90 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { expect, test } from 'vitest';
+import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
+
+interface Schema {
+  readonly anyOf?: readonly Schema[];
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly items?: Schema;
+  readonly required?: readonly string[];
+  readonly enum?: readonly unknown[];
+  readonly [keyword: string]: unknown;
+}
+
+const read = (...path: string[]): Schema => JSON.parse(readFileSync(join(...path), 'utf8'));
+const released = fixtureFolder('released');
+const schemas = globSync('*/scenario.schema.json', { cwd: released });
+
+test('the second release has a schema', () => {
+  expect(schemas).toContain('60cb6c9/scenario.schema.json');
+});
+
+// lib/scenarios/schema.test.ts keeps the file in docs equal to what the reader of scenarios accepts.
+test.for(schemas)('a scenario file that %s allows is still allowed', (file) => {
+  const today = read(packageFolder, 'docs', 'scenario.schema.json');
+  expect(narrowings(read(released, file), today)).toEqual([]);
+});
+
+test.for<[string, Schema, Schema]>([
+  ['a removed key', { properties: { a: {} } }, { properties: {} }],
+  [
+    'a key that became required',
+    { properties: { a: {} } },
+    { properties: { a: {} }, required: ['a'] },
+  ],
+  ['a removed word', { items: { enum: ['a', 'b'] } }, { items: { enum: ['a'] } }],
+  [
+    'a removed alternative',
+    { anyOf: [{ type: 'string' }, { type: 'number' }] },
+    { type: 'string' },
+  ],
+  ['a higher minimum', { minimum: 0 }, { minimum: 1 }],
+  ['a new maximum', {}, { maximum: 9 }],
+  ['a new pattern', { type: 'string' }, { type: 'string', pattern: '^a' }],
+])('the comparison finds %s, and accepts the reverse change', ([, wide, narrow]) => {
+  expect(narrowings(wide, narrow)).not.toEqual([]);
+  expect(narrowings(narrow, wide)).toEqual([]);
+});
+
+/** The places at which `today` may refuse a value that `then` allowed. */
+function narrowings(then: Schema, today: Schema, path = ''): readonly string[] {
+  if (then.anyOf !== undefined) return then.anyOf.flatMap((one) => narrowings(one, today, path));
+  if (today.anyOf !== undefined) {
+    const each = today.anyOf.map((one) => narrowings(then, one, path));
+    return each.toSorted((one, other) => one.length - other.length)[0] ?? [path];
+  }
+  const properties = Object.entries(then.properties ?? {}).flatMap(([key, inner]) => {
+    const now = today.properties?.[key];
+    return now === undefined
+      ? [`${path}.${key} is gone`]
+      : narrowings(inner, now, `${path}.${key}`);
+  });
+  const items = narrowingsOfItems(then, today, path);
+  const keywords = Object.keys(today).filter((keyword) => isNarrower(keyword, then, today));
+  return [...properties, ...items, ...keywords.map((keyword) => `${path}: ${keyword}`)];
+}
+
+const narrowingsOfItems = (then: Schema, today: Schema, path: string): readonly string[] =>
+  today.items === undefined ? [] : narrowings(then.items ?? {}, today.items, `${path}[]`);
+
+/** A keyword that is not known here counts as narrower as soon as it differs. */
+function isNarrower(keyword: string, then: Schema, today: Schema): boolean {
+  if (['title', 'description', 'properties', 'items'].includes(keyword)) return false;
+  if (keyword === 'required') return !today.required?.every((key) => then.required?.includes(key));
+  if (keyword === 'enum') return !then.enum?.every((word) => today.enum?.includes(word));
+  if (/^(min|exclusiveMin)/.test(keyword))
+    return !(Number(today[keyword]) <= Number(then[keyword]));
+  if (/^(max|exclusiveMax)/.test(keyword))
+    return !(Number(today[keyword]) >= Number(then[keyword]));
+  return !isDeepStrictEqual(
+    withoutDescriptions(then[keyword]),
+    withoutDescriptions(today[keyword]),
+  );
+}
+
+const withoutDescriptions = (value: unknown): unknown =>
+  JSON.parse(JSON.stringify(value ?? null), (key, inner) =>
+    key === 'description' ? undefined : inner,
+  );
