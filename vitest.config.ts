@@ -1,11 +1,12 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
-const CONTROL_PLANE = 'suites/control-plane.test.ts';
-const OPENSTACK = 'suites/openstack*.test.ts';
-const PACEMAKER_TOUR = 'suites/pacemaker-{models,pairs,services}.test.ts';
-const NIGHT = 'suites/night-*.test.ts';
-const CONTROLS = 'suites/controls-alone.test.ts';
+/** Suites that need the whole host. */
+const ALONE = [
+  'suites/{control-plane*,compute-host,openstack*,night-keystone}.test.ts',
+  // These clients collide on purpose. If a node waits for a CPU, they use up their attempts, and the load is never steady.
+  'suites/galera-unlocked.test.ts',
+];
 
 /** Node runs the source, as it does for users: through Vite, each use of an import costs a call. */
 const native = { experimental: { viteModuleRunner: false, nodeLoader: false } };
@@ -23,29 +24,20 @@ const measured = {
     '--no-parallel-scavenge',
     '--no-concurrent-sparkplug',
   ],
-  // Each file has a worker of its own: the source is compiled once for all (suites/npm-test/turns.ts).
+  // Each file has a worker of its own; later workers reuse what the first ones compiled.
   setupFiles: 'lib/cli/compile-cache.ts',
   testTimeout: 600_000,
   hookTimeout: 600_000,
 };
 
-/** On real containers: each begins when there is room for its cluster (suites/npm-test/desk.ts). */
-const inTurn = {
-  ...measured,
-  globalSetup: 'suites/npm-test/turns.ts',
-};
+/** Tests that each run a scenario. */
+const scenarios = { ...measured, globalSetup: 'suites/runner/build-images.ts' };
 
-const claims = {
-  ...inTurn,
-  runner: 'suites/npm-test/claim-runner.ts',
-  // A worker a suite, most of which wait for their turn.
-  maxWorkers: 24,
-  // Projects of different numbers of workers run one after another.
-  sequence: { groupOrder: 1 },
-};
-
+// Projects run one after another, in the order of `groupOrder`.
 export default defineConfig({
   test: {
+    // What a test logs is printed only if it fails.
+    silent: 'passed-only',
     coverage: {
       provider: 'v8',
       include: ['lib/**/*.ts'],
@@ -58,10 +50,10 @@ export default defineConfig({
         test: {
           name: 'unit',
           ...native,
-          include: ['lib/**/*.test.ts', 'suites/{npm-test,advice}/*.test.ts'],
+          include: ['lib/**/*.test.ts', 'suites/{runner,advice}/*.test.ts'],
           exclude: ['docker', 'browser', 'page'].map((kind) => `lib/**/*.${kind}.test.ts`),
           testTimeout: 30_000,
-          setupFiles: 'suites/npm-test/seed-properties.ts',
+          setupFiles: 'suites/runner/seed-properties.ts',
           // Files share what their worker has loaded, which takes longer than most tests: a test puts back what it
           // changes of the process, and no module keeps state that another test could see.
           isolate: false,
@@ -69,68 +61,71 @@ export default defineConfig({
           maxWorkers: availableParallelism() + 1,
           // Simulations make much garbage that dies young.
           execArgv: ['--min-semi-space-size=32'],
-          // Projects of different numbers of workers run one after another.
-          sequence: { groupOrder: 5 },
+          sequence: { groupOrder: 1 },
         },
       },
       {
         test: {
-          // The report page in a real browser; skipped, and told so, where there is none.
+          // The report page in a real browser; skipped, with the reason, if there is none.
           name: 'browser',
           include: ['lib/**/*.browser.test.ts'],
           globalSetup: 'lib/bench/ensure-chromium.ts',
           // A browser on a busy machine takes its time.
           expect: { poll: { timeout: 15_000 } },
           maxWorkers: '100%',
-          sequence: { groupOrder: 4 },
           testTimeout: 60_000,
           hookTimeout: 60_000,
-        },
-      },
-      {
-        test: {
-          // The parts against a real engine; what kills runs, or the engine, has it for itself.
-          name: 'engine',
-          ...inTurn,
-          runner: 'suites/npm-test/file-runner.ts',
-          include: ['lib/**/*.docker.test.ts'],
-          // A worker a file: the desk chooses among all of them.
-          maxWorkers: 32,
           sequence: { groupOrder: 2 },
         },
       },
       {
         test: {
-          // Pages whose commands are executed as they stand there: not part of `npm test`.
-          name: 'pages',
-          ...measured,
-          include: ['lib/**/*.page.test.ts'],
-          fileParallelism: false,
-          maxConcurrency: 2,
+          name: 'smoke',
+          ...scenarios,
+          include: ['suites/smoke/*.test.ts'],
+          maxWorkers: 2,
           sequence: { groupOrder: 3 },
         },
       },
       {
         test: {
-          name: 'suites',
-          ...claims,
-          include: ['suites/*.test.ts'],
-          exclude: [CONTROL_PLANE, CONTROLS, OPENSTACK, PACEMAKER_TOUR, NIGHT],
+          // Parts of the harness against Docker. One file at a time: some kill runs, or Docker itself.
+          name: 'engine',
+          ...measured,
+          include: ['lib/**/*.docker.test.ts'],
+          fileParallelism: false,
+          sequence: { groupOrder: 4 },
         },
       },
-      { test: { name: 'control-plane', ...claims, include: [CONTROL_PLANE] } },
-      // What Pacemaker does beyond its rows of the control matrix: not part of `npm test`.
-      { test: { name: 'pacemaker-tour', ...claims, include: [PACEMAKER_TOUR] } },
-      // Many blows, and long ones: not part of `npm test`.
-      { test: { name: 'night', ...claims, include: [NIGHT] } },
-      // Each claim has the whole machine for minutes: not part of `npm test`.
-      { test: { name: 'openstack', ...claims, include: [OPENSTACK], testTimeout: 900_000 } },
       {
         test: {
-          // Rows of the control matrix (docs/controls.md) that no suite holds.
-          name: 'controls',
-          ...claims,
-          include: [CONTROLS],
+          // Pages of the manual whose commands are executed as written.
+          name: 'pages',
+          ...measured,
+          include: ['lib/**/*.page.test.ts'],
+          fileParallelism: false,
+          maxConcurrency: 2,
+          sequence: { groupOrder: 5 },
+        },
+      },
+      {
+        test: {
+          name: 'suites',
+          ...scenarios,
+          include: ['suites/*.test.ts'],
+          exclude: ALONE,
+          maxWorkers: 2,
+          sequence: { groupOrder: 6 },
+        },
+      },
+      {
+        test: {
+          name: 'suites-alone',
+          ...scenarios,
+          include: ALONE,
+          fileParallelism: false,
+          testTimeout: 900_000,
+          sequence: { groupOrder: 7 },
         },
       },
     ],

@@ -14,8 +14,7 @@ import {
 const host = named('compute-1');
 
 /**
- * Ground truth: Nova believes whoever says that a host is down, and its guests run on. It must be red. This one claim of
- * a whole OpenStack is part of `npm test`: it needs every service, and bounds no time.
+ * Ground truth: Nova believes whoever says that a host is down, and its guests run on. It must be red.
  */
 export const openstackUnfenced = chaos('openstack-unfenced', {
   title: 'A compute host is cut off and evacuated, comes back, and has its nova-compute restarted',

@@ -16,7 +16,7 @@ export interface Control {
   readonly open?: string;
 }
 
-/** A scenario of a suite, or any other test that `npm test` runs. */
+/** A scenario of a suite, or any other test. */
 export type Cell = ScenarioCell | TestCell;
 
 export interface ScenarioCell {
@@ -36,7 +36,7 @@ export interface TestCell {
   readonly test: string;
 }
 
-/** On real containers, in a suite that `npm test` runs. */
+/** On real containers, in a suite. */
 const cell = (suite: string, scenario: string, seen?: ScenarioCell['seen']): ScenarioCell => ({
   suite,
   scenario,
@@ -76,11 +76,11 @@ export const controls: readonly Control[] = [
       'A SIGKILL tells a commit that is not written from one that is; only a power cut tells one that is not flushed',
     source: 'https://mariadb.com/kb/en/innodb-system-variables/#innodb_flush_log_at_trx_commit',
     red: [
-      cell('controls-alone', 'galera-flush-0-all-killed'),
+      cell('galera-power', 'galera-flush-0-all-killed'),
       cell('ledger', 'ledger-power-cut', { red: 15, of: 15 }),
     ],
     green: [
-      cell('controls-alone', 'galera-flush-2-all-killed'),
+      cell('galera-power', 'galera-flush-2-all-killed'),
       cell('ledger', 'ledger-kill', { red: 0, of: 10 }),
       cell('ledger', 'ledger-flushed-power-cut', { red: 0, of: 9 }),
     ],
@@ -105,7 +105,7 @@ export const controls: readonly Control[] = [
     truth:
       'Galera, nothing broken: a plain SELECT and then an UPDATE, under load on several nodes, loses updates',
     source: 'MDEV-38977',
-    red: [cell('galera', 'galera-unlocked', { red: 3, of: 3 })],
+    red: [cell('galera-unlocked', 'galera-unlocked', { red: 3, of: 3 })],
     green: [cell('galera', 'galera-transactions', { red: 0, of: 4 })],
     open: 'Chance decides whether two clients meet: with clients that did not think between reading and writing it was red in 4 of 9 runs.',
   },
@@ -122,7 +122,7 @@ export const controls: readonly Control[] = [
     red: [cell('rabbitmq', 'rabbitmq-unsynchronised', { red: 4, of: 4 })],
     green: [
       cell('rabbitmq', 'rabbitmq-synchronised', { red: 0, of: 4 }),
-      cell('controls-alone', 'rabbitmq-quorum-loses-its-member'),
+      cell('rabbitmq', 'rabbitmq-quorum-loses-its-member'),
     ],
   },
   {

@@ -1,7 +1,9 @@
 import {
   galeraBlackStart,
+  galeraFlush0AllKilled,
   galeraFlush0BlackStart,
   galeraFlush0PowerCut,
+  galeraFlush2AllKilled,
   galeraFlush2BlackStart,
   galeraMajority,
 } from './galera-power.ts';
@@ -30,4 +32,14 @@ test(
 test(
   'one node that flushes once a second loses nothing: the others have it',
   passes(galeraFlush0PowerCut),
+);
+
+test(
+  'processes that write once a second lose acknowledged rows when all are killed',
+  fails(galeraFlush0AllKilled, ['lost-writes']),
+);
+
+test(
+  'processes that write at once lose nothing, however seldom that is flushed',
+  passes(galeraFlush2AllKilled),
 );

@@ -5,6 +5,7 @@ import {
   chaos,
   fixtureFolder,
   galera,
+  kill,
   majority,
   noPhantoms,
   nothingDiverged,
@@ -76,4 +77,29 @@ export const galeraFlush0PowerCut = chaos('galera-flush-0-power-cut', {
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(5) }), one())],
   expect: [nothingLost, noPhantoms, nothingDiverged],
+});
+
+/** Twice, for the same reason as `darkTwice`. */
+const allKilled = {
+  workloads: [set({ ratePerSecond: 300 })],
+  schedule: [
+    at(seconds(1), kill({ downFor: seconds(3) }), all()),
+    afterRecovery(kill({ downFor: seconds(3) }), all()),
+  ],
+  expect: [nothingLost, noPhantoms, nothingDiverged],
+};
+
+/** Ground truth: with 0 a commit is not even written when it is acknowledged. It must be red. */
+export const galeraFlush0AllKilled = chaos('galera-flush-0-all-killed', {
+  ...allKilled,
+  title: 'All MariaDB processes that write once a second are killed at once, twice',
+  topology: galera({ nodes: 3, overlays: [variant('flush-0')] }),
+});
+
+/** With 2 the kernel has it, and outlives them: only a power cut tells 2 from 1. */
+export const galeraFlush2AllKilled = chaos('galera-flush-2-all-killed', {
+  ...allKilled,
+  title:
+    'All MariaDB processes that write at once and flush once a second are killed at once, twice',
+  topology: galera({ nodes: 3, overlays: [variant('flush-2')] }),
 });

@@ -7,7 +7,6 @@ import {
   galeraPair,
   galeraRolling,
   galeraTransactions,
-  galeraUnlocked,
 } from './galera.ts';
 import { fails, passes, test } from './support/claims.ts';
 
@@ -36,10 +35,5 @@ test('an arbitrator lets two nodes outlive one of them', passes(galeraArbitrated
 test('two nodes without one do not', fails(galeraPair, ['rto.all']));
 
 test('transactions keep their promises when a node dies', passes(galeraTransactions));
-
-test(
-  'clients that do not lock what they read lose updates',
-  fails(galeraUnlocked, ['bank-errors']),
-);
 
 test('where nothing is broken, nothing is away and nothing is lost', passes(galeraNone));

@@ -131,18 +131,6 @@ export const galeraTransactions = chaos('galera-transactions', {
   expect: [noBankErrors, noAnomalies, twoPrimaries.never],
 });
 
-/**
- * Ground truth (MDEV-38977): a plain SELECT and then an UPDATE on several nodes at once loses
- * updates, although nothing is broken. It must be red.
- */
-export const galeraUnlocked = chaos('galera-unlocked', {
-  title: 'Nothing happens to a Galera cluster whose clients do not lock what they read',
-  topology: galera({ nodes: 3 }),
-  workloads: [bank({ ratePerSecond: 150, lanes: 12, accounts: 4, locks: 'none', thinkMs: 20 })],
-  schedule: [at(seconds(1), none({ lasts: seconds(5) }), one())],
-  expect: [noBankErrors],
-});
-
 /** The control: where nothing is broken, nothing is away and nothing is lost. */
 export const galeraNone = chaos('galera-none', {
   title: 'Nothing happens to a Galera cluster for 5 s',

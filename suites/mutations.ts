@@ -48,7 +48,7 @@ import {
 import { load, messages, soundData as soundMessages } from './support/rabbitmq.ts';
 
 // What fixtures/mutations are held against: one blow each, so that a gate has its runs soon, and what
-// the configuration promises of it. `blackstart gate --mutations` runs these; `npm test` does not.
+// the configuration promises of it. `blackstart gate --mutations` runs these; no test suite does.
 
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
 const soundData = [nothingLost, noPhantoms, nothingDiverged];

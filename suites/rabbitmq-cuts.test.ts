@@ -10,6 +10,7 @@ import {
   rabbitmqQuorumCuts,
 } from './rabbitmq-cuts.ts';
 import { fails, passes, test } from './support/claims.ts';
+import { aNodeStayedAway } from './support/rabbitmq-defects.ts';
 
 /** How long after a blow, counted from 1, all clients were served again. */
 function allServed({ measurements }: Report, blow: number): number | undefined {
@@ -28,44 +29,6 @@ function servedByBridge({ history }: Report): number {
     ({ outcome, invokedAt, settledAt }) =>
       outcome === 'ok' && invokedAt > from + PAUSED_MS && settledAt < until,
   ).length;
-}
-
-/**
- * Defects of RabbitMQ 3.10.8 on Erlang 25 after which a node that paused stays away until somebody
- * restarts it, by what it logs then; met by chance (docs/systems/rabbitmq.md).
- */
-const defects = {
-  'failed_to_start_child,rabbit_mgmt_external_stats': 'its management agent could not start',
-  'Global hang workaround: global state on': 'its start hangs in Erlang’s global',
-};
-
-const defectIn = ({ history }: Report): string | undefined =>
-  Object.entries(defects).find(([sign]) =>
-    history.events.of('log').some(({ line }) => line.includes(sign)),
-  )?.[1];
-
-/** A blow waits for a node that stays away, in vain. */
-const ITS_ABSENCE = /\bblow \d+ did not fall, as not all was well again/;
-
-/**
- * Where a cut has left a node away by a defect, what that hides is not claimed, blows after it did not
- * fall, and the test is skipped with the reason. Nothing that is known may be wrong, but that the node is
- * missing, nothing else be in doubt, and an error remains one.
- */
-function aNodeStayedAway(report: Report, { skip }: TestContext): boolean {
-  const { kind, doubts, judgements } = report.verdict;
-  const defect = defectIn(report);
-  if (kind === 'pass' || defect === undefined) return false;
-  const words = consoleReport(report, { colour: 'no' });
-  expect(['fail', 'unknown'], words).toContain(kind);
-  expect(
-    doubts.filter((doubt) => !ITS_ABSENCE.test(doubt)),
-    words,
-  ).toEqual([]);
-  const failed = judgements.filter(({ verdict }) => verdict === 'fail');
-  const elsewhere = failed.filter(({ measure }) => measure.name !== 'rto.redundancy');
-  expect(elsewhere, words).toEqual([]);
-  return skip(`a node of RabbitMQ 3.10 stayed away (${defect}): docs/systems/rabbitmq.md`);
 }
 
 test(

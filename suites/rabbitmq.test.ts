@@ -4,6 +4,7 @@ import {
   rabbitmqMirrored,
   rabbitmqPlain,
   rabbitmqQuorum,
+  rabbitmqQuorumLosesItsMember,
   rabbitmqSynchronised,
   rabbitmqUnsynchronised,
 } from './rabbitmq.ts';
@@ -69,4 +70,9 @@ test('a synchronised mirror takes over with every message', passes(rabbitmqSynch
 test(
   'a queue on one node is away for as long as its node, and is back with every message',
   fails(rabbitmqPlain, ['rto.all']),
+);
+
+test(
+  'a quorum queue loses nothing under the faults that an unsynchronised mirror does not survive',
+  passes(rabbitmqQuorumLosesItsMember),
 );

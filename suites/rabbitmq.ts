@@ -125,3 +125,11 @@ export const rabbitmqPlain = chaos('rabbitmq-plain', {
   expect: [rto.all.atMost(killed.maxMs), ...soundData],
   timing,
 });
+
+/** A quorum queue under the faults in which an unsynchronised mirror loses messages. */
+export const rabbitmqQuorumLosesItsMember = chaos('rabbitmq-quorum-loses-its-member', {
+  ...losesItsMirror,
+  title: 'A member of a quorum queue is killed and comes back, and the leader is killed',
+  topology: rabbitmq({ queue: 'quorum' }),
+  timing,
+});

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { consoleReport, predictRedisLoss, type Report } from '../lib/index.ts';
+import type { Report } from '../lib/index.ts';
 import {
   redisBlackStart,
   redisClockJumps,
@@ -11,40 +11,15 @@ import {
   redisTwoSentinels,
 } from './redis.ts';
 import { fails, firstValue, passes, test } from './support/claims.ts';
+import { lostAnElection } from './support/redis-elections.ts';
 
 /** Whom sentinels have named as primary in the course of a run. */
 const named = ({ history }: Report): ReadonlySet<unknown> =>
   new Set(history.events.of('observation').map(({ state }) => state['sentinel']));
 
-/** How often sentinels asked for votes at one time, so that nobody was elected. */
-const lostElections = ({ history }: Report): number =>
-  history.events.of('log').filter(({ line }) => line.includes('-failover-abort-not-elected'))
-    .length;
-
-/**
- * Where nobody won an election, it may last as long as that costs until the primary is replaced, and
- * nothing else may be wrong.
- */
-function nobodyWasElected(report: Report): boolean {
-  if (lostElections(report) === 0) return false;
-  const words = consoleReport(report, { colour: 'no' });
-  const { maxMs, lostElectionMs } = predictRedisLoss();
-  const { kind, doubts, judgements } = report.verdict;
-  expect(['pass', 'fail'], words).toContain(kind);
-  expect(doubts, words).toEqual([]);
-  for (const { measure, finding, verdict } of judgements) {
-    if (verdict === 'pass') continue;
-    expect([verdict, measure.name], words).toEqual(['fail', 'rto.all']);
-    expect(finding.status === 'known' ? finding.value : Number.POSITIVE_INFINITY).toBeLessThan(
-      maxMs + lostElectionMs,
-    );
-  }
-  return true;
-}
-
 test(
   'a primary that is killed, stopped or hangs is replaced in time, and no element is lost',
-  passes(redisProcess, { unless: nobodyWasElected }),
+  passes(redisProcess, { unless: lostAnElection }),
   (report) => {
     // A frozen primary wakes up as one, and is told otherwise only 8 s later.
     expect(firstValue(report, 'two-primaries')).toBeGreaterThan(1_000);
@@ -53,7 +28,7 @@ test(
 
 test(
   'machines that flush first lose nothing with their power, not even all of them',
-  passes(redisPower, { unless: nobodyWasElected }),
+  passes(redisPower, { unless: lostAnElection }),
 );
 
 test(

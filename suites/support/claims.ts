@@ -1,4 +1,6 @@
-import { expect, test as register, type TestContext, TestRunner } from 'vitest';
+import { dirname } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test as register, type TestContext } from 'vitest';
 import {
   consoleReport,
   heldUpByHost,
@@ -32,16 +34,25 @@ export const fails = (
   more: Pick<Claim, 'unless'> = {},
 ): Claim => ({ scenario, failsBy, ...more });
 
-/** Of every suite that was loaded. */
-export const claims: Claim[] = [];
+const claims: Claim[] = [];
+let registersTests = true;
+
+/**
+ * Loads test files of suites without running them, and returns what all files loaded so far demand.
+ * From then on, no suite that this process loads registers a test.
+ */
+export async function readClaims(files: readonly string[]): Promise<readonly Claim[]> {
+  registersTests = false;
+  for (const file of files) await import(pathToFileURL(file).href);
+  return claims;
+}
 
 /** A test of a suite: a sentence, what it demands, and what else must be seen in the run. */
 export function test(sentence: string, claim: Claim, look?: (report: Report) => void): void {
   claims.push(claim);
-  // Loaded by a test that only reads what is claimed.
-  if (TestRunner.getCurrentTest() !== undefined) return;
+  if (!registersTests) return;
   register(sentence, async (context) => {
-    const report = await runClaim(claim.scenario, claim.failsBy);
+    const report = await runClaim(claim, context);
     if (claim.unless?.(report, context) !== true) expectVerdict(report, claim.failsBy);
     look?.(report);
   });
@@ -51,12 +62,15 @@ export function test(sentence: string, claim: Claim, look?: (report: Report) => 
  * Runs a scenario that a claim is made of: that it passes, or fails by these measures. Where this host
  * alone keeps it from showing either, the test is skipped, with a note that `npm test` counts.
  */
-async function runClaim(scenario: Scenario, mustFail: readonly string[]): Promise<Report> {
-  const { report } = await runScenario(scenario, { progress: console.error });
-  const why = heldUpByHost(report, mustFail);
-  if (why !== undefined) {
-    TestRunner.getCurrentTest()?.context.skip(`not shown: ${scenario.name}: ${why}`);
-  }
+async function runClaim({ scenario, failsBy }: Claim, context: TestContext): Promise<Report> {
+  // The command that repeats the run must name a subfolder, as `blackstart run` does not search them.
+  const folder = dirname(context.task.file.name);
+  const { report } = await runScenario(scenario, {
+    progress: console.error,
+    ...(folder !== 'suites' && { suites: folder }),
+  });
+  const why = heldUpByHost(report, failsBy);
+  if (why !== undefined) context.skip(`not shown: ${scenario.name}: ${why}`);
   return report;
 }
 

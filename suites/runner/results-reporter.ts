@@ -7,7 +7,7 @@ import { RESULTS_FILE, type TestResult } from './test-result.ts';
 export default class ResultsReporter implements Reporter {
   onTestModuleCollected(module: TestModule): void {
     for (const test of module.children.allTests()) {
-      keep({ ...named(test), state: 'unfinished', errors: [], durationMs: 0 });
+      keep({ ...named(test), state: 'unfinished', errors: [] });
     }
   }
 
@@ -19,7 +19,6 @@ export default class ResultsReporter implements Reporter {
       state: result.state,
       note: result.state === 'skipped' ? result.note : undefined,
       errors: (result.errors ?? []).map(wordsOf),
-      durationMs: test.diagnostic()?.duration ?? 0,
     });
   }
 
@@ -39,7 +38,7 @@ const named = ({ id, module, fullName }: TestCase) => ({
 });
 
 const failure = (file: string, errors: readonly SerializedError[]): TestResult => ({
-  ...{ id: file, file, test: 'outside of its tests', state: 'failed', durationMs: 0 },
+  ...{ id: file, file, test: 'outside of its tests', state: 'failed' },
   errors: errors.map(wordsOf),
 });
 

@@ -1,4 +1,4 @@
-/** How one test stands, as a line of a file that lasts however its step ends; the last line of a test counts. */
+/** The state of one test, as a line of a results file that outlives its step. A test's last line counts. */
 export interface TestResult {
   readonly id: string;
   readonly file: string;
@@ -7,14 +7,10 @@ export interface TestResult {
   /** Why it was skipped. */
   readonly note?: string | undefined;
   readonly errors: readonly string[];
-  readonly durationMs: number;
 }
 
 /** Names the file for the reporter. */
 export const RESULTS_FILE = 'BLACKSTART_TEST_RESULTS';
 
-/** Begins the note of a claim for which no time was left. */
-export const NOT_RUN = 'not run: ';
-
-/** Begins the note of a claim that this host could not show. */
+/** Begins the note of a test that this host could not show. */
 export const NOT_SHOWN = 'not shown: ';

@@ -3,7 +3,7 @@ import { closing } from './closing.ts';
 import type { TestResult } from './test-result.ts';
 
 const result = (test: string, more: Partial<TestResult> = {}): TestResult => ({
-  ...{ id: test, file: 'suites/galera.test.ts', test, state: 'passed', errors: [], durationMs: 1 },
+  ...{ id: test, file: 'suites/galera.test.ts', test, state: 'passed', errors: [] },
   ...more,
 });
 
@@ -37,18 +37,23 @@ test('a step that broke without a failed test counts as one', () => {
   expect(succeeded).toBe(false);
 });
 
-test('claims for which there was no time are named, and neither passed nor failed', () => {
-  const late = { state: 'skipped', note: 'not run: no time was left' } as const;
-  expect(closing([outcome(result('a'), result('b', late), result('c', late))])).toEqual({
-    paragraphs: [
-      'not run, as no time was left: 2\n  suites/galera.test.ts: b\n  suites/galera.test.ts: c',
-      '1 passed, 0 failed, 2 skipped',
-    ],
-    succeeded: true,
+test('a run in which no test passed or failed does not succeed', () => {
+  expect(closing([outcome()])).toEqual({
+    paragraphs: ['failed: no test ran', '0 passed, 1 failed'],
+    succeeded: false,
   });
 });
 
-test('one claim in ten may be not shown; with more, the whole fails', () => {
+test('the smoke suite fails if the host could not show one of its seven tests', () => {
+  const file = 'suites/smoke/ceph.test.ts';
+  const notShown = result('b', { file, state: 'skipped', note: 'not shown: busy CPUs' });
+  const shown = passing(6).map((one) => ({ ...one, file }));
+  const unit = passing(20).map((one) => ({ ...one, file: 'suites/runner/steps.test.ts' }));
+  const { paragraphs } = closing([outcome(...unit), outcome(...shown, notShown)]);
+  expect(paragraphs[0]).toContain('this host could not show 1 of 7 scenarios');
+});
+
+test('one scenario in ten may be not shown; with more, the whole fails', () => {
   const note = 'not shown: processors were busy for 94 % of the time';
   const doubtful = result('b', { state: 'skipped', note });
   expect(closing([outcome(...passing(9), doubtful)])).toEqual({
@@ -56,7 +61,7 @@ test('one claim in ten may be not shown; with more, the whole fails', () => {
     succeeded: true,
   });
   const { paragraphs, succeeded } = closing([outcome(...passing(8), doubtful)]);
-  expect(paragraphs[0]).toContain('this host could not show 1 of 9 claims');
+  expect(paragraphs[0]).toContain('this host could not show 1 of 9 scenarios');
   expect(paragraphs.at(-1)).toBe('8 passed, 1 failed, 1 skipped');
   expect(succeeded).toBe(false);
 });

@@ -1,12 +1,11 @@
-import { NOT_RUN, NOT_SHOWN, type TestResult } from './test-result.ts';
-import { isClaim } from './usual-duration.ts';
+import { NOT_SHOWN, type TestResult } from './test-result.ts';
 
 /** What a step of `npm test` has come to. */
 export interface Outcome {
   readonly step: string;
-  /** Undefined where it ended well. */
+  /** Why it failed; undefined if it succeeded. */
   readonly broken: string | undefined;
-  /** Undefined where it runs no tests: it counts as one. */
+  /** Undefined for a step without tests, which counts as one test. */
   readonly tests: readonly TestResult[] | undefined;
 }
 
@@ -15,21 +14,23 @@ export interface Closing {
   readonly succeeded: boolean;
 }
 
-/** Share of the claims that ran: where more are not shown, nobody can say that the product works. */
+/** Share of the scenario tests that ran. If the host could not show more of them, the run fails. */
 const NOT_SHOWN_AT_MOST = 0.1;
 
-/** What `npm test` says at its end: what failed, was skipped, not shown or not run, and the count. */
+const SCENARIO_TESTS = /^suites\/(smoke\/)?[^/]+$/;
+
+/** What `npm test` says at its end: what failed, was skipped or not shown, and the count. */
 export function closing(outcomes: readonly Outcome[]): Closing {
   const tests = outcomes.flatMap((outcome) => outcome.tests ?? []);
   const skipped = tests.filter(({ state }) => state === 'skipped');
   const notShown = skipped.filter(({ note }) => note?.startsWith(NOT_SHOWN));
-  const notRun = skipped.filter(({ note }) => note?.startsWith(NOT_RUN));
   const unfinished = tests.filter(({ state }) => state === 'unfinished');
-  const failures = [...outcomes.flatMap(failuresOf), ...doubtOf(tests, notShown)];
+  const failures = [...outcomes.flatMap(failuresOf), ...tooManyNotShown(tests, notShown)];
   const passed =
     tests.filter(({ state }) => state === 'passed').length +
     outcomes.filter((outcome) => outcome.tests === undefined && outcome.broken === undefined)
       .length;
+  if (passed === 0 && failures.length === 0) failures.push('no test ran');
   const counts = [`${passed} passed`, `${failures.length} failed`];
   if (skipped.length > 0) counts.push(`${skipped.length} skipped`);
   return {
@@ -37,11 +38,10 @@ export function closing(outcomes: readonly Outcome[]): Closing {
       ...failures.map((failure) => `failed: ${failure}`),
       ...new Set(skipped.flatMap(reasonOf).map((reason) => `skipped: ${reason}`)),
       ...notShown.map(({ file, test, note }) => `${note}\n  ${file}: ${test}`),
-      ...namesOf('not run, as no time was left', notRun),
       ...namesOf('not finished when their step ended', unfinished),
       counts.join(', '),
     ],
-    succeeded: failures.length === 0 && passed > 0,
+    succeeded: failures.length === 0,
   };
 }
 
@@ -55,20 +55,24 @@ function failuresOf({ step, broken, tests = [] }: Outcome): readonly string[] {
   });
 }
 
-function doubtOf(tests: readonly TestResult[], notShown: readonly TestResult[]): readonly string[] {
-  const claims = tests.filter(
+function tooManyNotShown(
+  tests: readonly TestResult[],
+  notShown: readonly TestResult[],
+): readonly string[] {
+  const scenarios = tests.filter(
     (one) =>
-      isClaim(one.file) && (['passed', 'failed'].includes(one.state) || notShown.includes(one)),
+      SCENARIO_TESTS.test(one.file) &&
+      (['passed', 'failed'].includes(one.state) || notShown.includes(one)),
   );
-  if (notShown.length <= NOT_SHOWN_AT_MOST * claims.length) return [];
+  if (notShown.length <= NOT_SHOWN_AT_MOST * scenarios.length) return [];
   return [
-    `this host could not show ${notShown.length} of ${claims.length} claims, more than one in ten: run them where processors are free`,
+    `this host could not show ${notShown.length} of ${scenarios.length} scenarios, more than one in ten: run them on a host with free CPUs`,
   ];
 }
 
 /** Why a test was skipped: its note, or its name where that was known before it ran. */
 function reasonOf({ test, note }: TestResult): readonly string[] {
-  if (note?.startsWith(NOT_RUN) || note?.startsWith(NOT_SHOWN)) return [];
+  if (note?.startsWith(NOT_SHOWN)) return [];
   const reason = note ?? /\(skipped: ([^)]*)\)/.exec(test)?.[1];
   return reason === undefined ? [] : [reason];
 }

@@ -1,0 +1,71 @@
+import { globSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { messageOf, UsageError } from '../../lib/core/errors.ts';
+import { packageFolder } from '../../lib/core/package-folder.ts';
+
+export const USAGE = `npm test                        lint, types, unit tests and the smoke suite
+npm test -- --all               lint, types and every test
+npm test -- --all --shard 2/6   the second of six parts of that
+npm test -- galera redis        every test file whose path has one of these words`;
+
+const HINT = 'npm test -- --help';
+
+/** The tests that the arguments of `npm test` ask for. */
+export type Selection =
+  | { readonly kind: 'quick' }
+  | { readonly kind: 'all'; readonly shard: Shard | undefined }
+  | {
+      readonly kind: 'files';
+      readonly shard: Shard | undefined;
+      readonly files: readonly string[];
+    };
+
+/** One of `count` parts; `index` begins at 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
+
+/** Throws a UsageError for an unknown option, an invalid shard, or a filter that matches no file. */
+export function selectionFrom(args: readonly string[]): Selection {
+  const { values, positionals: filters } = parse(args);
+  const shard = values.shard === undefined ? undefined : shardFrom(values.shard);
+  if (filters.length > 0) {
+    return { kind: 'files', shard, files: [...new Set(filters.flatMap(filesMatching))] };
+  }
+  return values.all === true || shard !== undefined ? { kind: 'all', shard } : { kind: 'quick' };
+}
+
+function parse(args: readonly string[]): {
+  values: { all?: boolean; shard?: string };
+  positionals: string[];
+} {
+  try {
+    const options = { all: { type: 'boolean' }, shard: { type: 'string' } } as const;
+    return parseArgs({ args: [...args], options, allowPositionals: true });
+  } catch (cause) {
+    // The rest of Node's message is about quoting.
+    throw new UsageError(messageOf(cause).replace(/\. .*/s, ''), { hint: HINT });
+  }
+}
+
+function shardFrom(text: string): Shard {
+  const [index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.slice(1).map(Number) ?? [];
+  if (index >= 1 && index <= count) return { index, count };
+  throw new UsageError(`--shard: expected a part and the number of parts, as 2/6; found ${text}`, {
+    hint: HINT,
+  });
+}
+
+/** A filter matches from the start of a word. Vitest's own filter `edge` would match `ledger` too. */
+function filesMatching(filter: string): readonly string[] {
+  const path = filter.replace(/^\.\//, '');
+  const pattern = new RegExp(`\\b${RegExp.escape(path)}`, 'i');
+  const files = globSync('{lib,suites}/**/*.test.ts', { cwd: packageFolder })
+    .filter((file) => pattern.test(file))
+    .toSorted();
+  if (files.length > 0) return files;
+  throw new UsageError(`no test file has '${filter}' in its path`, {
+    hint: 'Name a system (galera), a folder (lib/gate) or a file (suites/redis.test.ts).',
+  });
+}

@@ -1,0 +1,73 @@
+import type { Selection } from './selection.ts';
+
+/** One command that `npm test` runs. */
+export interface Step {
+  readonly name: string;
+  /** After this time the command is taken to hang, and is stopped. */
+  readonly minutes: number;
+  readonly command: readonly [program: string, ...words: string[]];
+  /** The name of its results file, if it runs tests. */
+  readonly results?: string;
+}
+
+const CHECKS: readonly Step[] = [
+  { name: 'format and lint', minutes: 5, command: ['biome', 'check', '.'] },
+  { name: 'types', minutes: 5, command: ['tsc'] },
+  {
+    name: 'types of the report page',
+    minutes: 5,
+    command: ['tsc', '-p', 'lib/reporters/html/client'],
+  },
+];
+
+const ALL_IMAGES: Step = {
+  name: 'images of all systems',
+  minutes: 40,
+  command: ['node', 'bin/blackstart.js', 'prepare'],
+};
+
+/** The steps for a selection, the cheapest first. Of several shards, the first one runs lint and types. */
+export function stepsFor(selection: Selection): readonly Step[] {
+  if (selection.kind === 'quick') return [...CHECKS, unitTests([]), smokeSuite()];
+  const { shard } = selection;
+  const part = [
+    // A filter or a shard may leave one step without files. If no test runs at all, `closing` fails the run.
+    '--passWithNoTests',
+    ...(shard === undefined ? [] : [`--shard=${shard.index}/${shard.count}`]),
+  ];
+  if (selection.kind === 'files') {
+    const words = [...part, ...selection.files];
+    return [unitTests(words), otherTests(words)];
+  }
+  const checks = shard === undefined || shard.index === 1 ? CHECKS : [];
+  return [...checks, unitTests(part), ALL_IMAGES, otherTests(part)];
+}
+
+const unitTests = (words: readonly string[]): Step => ({
+  name: 'unit tests',
+  minutes: 15,
+  command: vitest('--project=unit', '--reporter=default', ...words),
+  results: 'unit',
+});
+
+const smokeSuite = (): Step => ({
+  name: 'smoke suite on real containers',
+  minutes: 45,
+  command: vitest('--project=smoke', '--reporter=verbose'),
+  results: 'smoke',
+});
+
+/** One call for all other projects, so that a shard is a part of their files taken together. */
+const otherTests = (words: readonly string[]): Step => ({
+  name: 'tests in a browser and on real containers',
+  minutes: 8 * 60,
+  command: vitest('--project=!unit', '--reporter=verbose', ...words),
+  results: 'other',
+});
+
+const vitest = (...words: readonly string[]): Step['command'] => [
+  'vitest',
+  'run',
+  '--reporter=./suites/runner/results-reporter.ts',
+  ...words,
+];

@@ -1,0 +1,7 @@
+import { passes, test } from '../support/claims.ts';
+import { smokeCeph } from './scenarios.ts';
+
+test(
+  'Ceph recovers in time from a kill, a partition and a power cut, and loses no object',
+  passes(smokeCeph),
+);

@@ -1,0 +1,7 @@
+import { passes, test } from '../support/claims.ts';
+import { smokeGalera } from './scenarios.ts';
+
+test(
+  'Galera recovers in time from a kill, a partition and a power cut, and loses no row',
+  passes(smokeGalera),
+);

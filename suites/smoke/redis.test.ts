@@ -1,0 +1,15 @@
+import { expect } from 'vitest';
+import { fails, firstValue, passes, test } from '../support/claims.ts';
+import { lostAnElection } from '../support/redis-elections.ts';
+import { smokeRedis, smokeRedisCutOff } from './scenarios.ts';
+
+test(
+  'Sentinel replaces a primary in time after a kill, a power cut and a partition, and no write is lost',
+  passes(smokeRedis, { unless: lostAnElection }),
+);
+
+test(
+  'the harness sees the writes that a Redis primary loses when it is cut off with its clients',
+  fails(smokeRedisCutOff, ['rpo', 'lost-writes']),
+  (report) => expect(firstValue(report, 'rpo')).toBeGreaterThan(12_000),
+);

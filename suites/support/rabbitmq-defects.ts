@@ -1,0 +1,39 @@
+import { expect, type TestContext } from 'vitest';
+import { consoleReport, type Report } from '../../lib/index.ts';
+
+/**
+ * Log lines of defects in RabbitMQ 3.10.8 on Erlang 25. They occur by chance, and keep a node that
+ * paused down until it is restarted (docs/systems/rabbitmq.md).
+ */
+const defects = {
+  'failed_to_start_child,rabbit_mgmt_external_stats': 'its management agent could not start',
+  'Global hang workaround: global state on': 'its start hangs in Erlang’s global',
+};
+
+const defectIn = ({ history }: Report): string | undefined =>
+  Object.entries(defects).find(([sign]) =>
+    history.events.of('log').some(({ line }) => line.includes(sign)),
+  )?.[1];
+
+/** The next fault is not injected while a node is still down. */
+const ITS_ABSENCE = /\bblow \d+ did not fall, as not all was well again/;
+
+/**
+ * Skips the test, with the reason, if one of these defects kept a node down after a partition.
+ * The test still fails on any other failed assertion, on any other inconclusive result, and on an error.
+ */
+export function aNodeStayedAway(report: Report, { skip }: TestContext): boolean {
+  const { kind, doubts, judgements } = report.verdict;
+  const defect = defectIn(report);
+  if (kind === 'pass' || defect === undefined) return false;
+  const words = consoleReport(report, { colour: 'no' });
+  expect(['fail', 'unknown'], words).toContain(kind);
+  expect(
+    doubts.filter((doubt) => !ITS_ABSENCE.test(doubt)),
+    words,
+  ).toEqual([]);
+  const failed = judgements.filter(({ verdict }) => verdict === 'fail');
+  const elsewhere = failed.filter(({ measure }) => measure.name !== 'rto.redundancy');
+  expect(elsewhere, words).toEqual([]);
+  return skip(`a node of RabbitMQ 3.10 stayed away (${defect}): docs/systems/rabbitmq.md`);
+}
