@@ -1,4 +1,5 @@
 import type { TestProject } from 'vitest/node';
+import { showActivity } from '../../lib/cli/activity.ts';
 import { setUpFor } from '../../lib/harness/set-up-for.ts';
 import { readClaims } from '../support/claims.ts';
 
@@ -9,14 +10,7 @@ import { readClaims } from '../support/claims.ts';
 export async function setup(project: TestProject): Promise<void> {
   const files = project.vitest.state.getPaths().filter((file) => project.matchesTestGlob(file));
   const topologies = (await readClaims(files)).map(({ scenario }) => scenario.topology);
-  await setUpFor(topologies, { env: process.env, progress: printOnce() });
-}
-
-/** Prints each activity once, without the details that it reports while it goes on. */
-function printOnce(): (activity: string) => void {
-  const printed = new Set<string>();
-  return (activity) => {
-    if (!printed.has(activity)) console.log(activity);
-    printed.add(activity);
-  };
+  using activity = showActivity();
+  const { progress, confirm } = activity;
+  await setUpFor(topologies, { env: process.env, progress, confirm });
 }

@@ -1,7 +1,10 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { UsageError } from '../../lib/core/errors.ts';
+import { connectDocker, ping } from '../../lib/engine/docker.ts';
+import { resolveEndpoint } from '../../lib/engine/endpoint.ts';
+import { sweep } from '../../lib/engine/sweep.ts';
 import { closing, type Outcome } from './closing.ts';
 import { type Deadline, deadlineFrom, timeoutOf } from './deadline.ts';
 import { selectionFrom, USAGE } from './selection.ts';
@@ -11,17 +14,20 @@ import { RESULTS_FILE, type TestResult } from './test-result.ts';
 const folder = join('reports', '.tests');
 
 /** `npm test`, started in the root of the checkout. Returns whether everything passed. */
-function main(args: readonly string[]): boolean {
+async function main(args: readonly string[]): Promise<boolean> {
   const steps = stepsFor(selectionFrom(args));
   const deadline = deadlineFrom(process.env);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  const { paragraphs, succeeded } = closing(steps.map((step) => run(step, deadline)));
+  const outcomes: Outcome[] = [];
+  for (const step of steps) outcomes.push(await run(step, deadline));
+  const { paragraphs, succeeded } = closing(outcomes);
   for (const paragraph of paragraphs) console.log(`\n${paragraph}`);
   return succeeded;
 }
 
-function run({ name, minutes, command, results }: Step, deadline: Deadline | undefined): Outcome {
+async function run(step: Step, deadline: Deadline | undefined): Promise<Outcome> {
+  const { name, minutes, command, results } = step;
   const minutesLeft = ((deadline?.endsAt ?? Infinity) - Date.now()) / 60_000;
   const limit = `the deadline of ${deadline?.minutes} min (BLACKSTART_TEST_MINUTES)`;
   if (minutesLeft <= 0) return { step: name, broken: `not started before ${limit}`, tests: [] };
@@ -29,25 +35,28 @@ function run({ name, minutes, command, results }: Step, deadline: Deadline | und
   const startedAt = performance.now();
   const file = join(folder, `${results}.jsonl`);
   const [program, ...words] = command;
-  const { status, signal, error } = spawnSync(program, words, {
+  const { failed, timedOut, exitCode, shortMessage } = await execa(program, words, {
     stdio: 'inherit',
-    env: { ...process.env, [RESULTS_FILE]: file },
+    env: { [RESULTS_FILE]: file },
+    reject: false,
     timeout: timeoutOf(Math.min(minutes, minutesLeft)),
     killSignal: 'SIGKILL',
+    killDescendants: true,
   });
+  if (timedOut) await removeStoppedClusters();
   const stopped = minutesLeft < minutes ? `stopped at ${limit}` : `stopped after ${minutes} min`;
-  const why = isTimeout(error) ? stopped : (error?.message ?? `ended with ${status ?? signal}`);
+  const ended = exitCode === undefined ? shortMessage : `ended with ${exitCode}`;
+  const broken = failed ? (timedOut ? stopped : ended) : undefined;
   const seconds = ((performance.now() - startedAt) / 1_000).toFixed(1);
-  console.log(`== ${name}: ${seconds} s${status === 0 ? '' : `, ${why}`}`);
-  return {
-    step: name,
-    broken: status === 0 ? undefined : why,
-    tests: results === undefined ? undefined : read(file),
-  };
+  console.log(`== ${name}: ${seconds} s${broken === undefined ? '' : `, ${broken}`}`);
+  return { step: name, broken, tests: results === undefined ? undefined : read(file) };
 }
 
-const isTimeout = (error: NodeJS.ErrnoException | undefined): boolean =>
-  error?.code === 'ETIMEDOUT';
+/** Killed workers leave their containers running. */
+async function removeStoppedClusters(): Promise<void> {
+  const docker = connectDocker(resolveEndpoint(process.env));
+  if ((await ping(docker)).answers) await sweep(docker, { kept: 'leave' });
+}
 
 function read(file: string): readonly TestResult[] {
   if (!existsSync(file)) return [];
@@ -59,7 +68,7 @@ function read(file: string): readonly TestResult[] {
 try {
   const args = process.argv.slice(2);
   if (args.includes('--help')) console.log(USAGE);
-  else process.exitCode = main(args) ? 0 : 1;
+  else process.exitCode = (await main(args)) ? 0 : 1;
 } catch (error) {
   if (!(error instanceof UsageError)) throw error;
   console.error(`npm test: ${error.message}\n  next: ${error.hint}`);

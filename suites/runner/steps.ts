@@ -30,15 +30,10 @@ const ALL_IMAGES: Step = {
 export function stepsFor(selection: Selection): readonly Step[] {
   if (selection.kind === 'quick') return [...CHECKS, unitTests([]), smokeSuite()];
   const { shard } = selection;
-  const part = [
-    // A filter or a shard may leave one step without files. If no test runs at all, `closing` fails the run.
-    '--passWithNoTests',
-    ...(shard === undefined ? [] : [`--shard=${shard.index}/${shard.count}`]),
-  ];
-  if (selection.kind === 'files') {
-    const words = [...part, ...selection.files];
-    return [unitTests(words), otherTests(words)];
-  }
+  // A shard may leave a step without files. If no test runs at all, `closing` fails the run.
+  const part =
+    shard === undefined ? [] : [`--shard=${shard.index}/${shard.count}`, '--passWithNoTests'];
+  if (selection.kind === 'files') return [selectedTests([...part, ...selection.files])];
   const checks = shard === undefined || shard.index === 1 ? CHECKS : [];
   return [...checks, unitTests(part), ALL_IMAGES, otherTests(part)];
 }
@@ -63,6 +58,13 @@ const otherTests = (words: readonly string[]): Step => ({
   minutes: 8 * 60,
   command: vitest('--project=!unit', '--reporter=verbose', ...words),
   results: 'other',
+});
+
+const selectedTests = (words: readonly string[]): Step => ({
+  name: 'selected tests',
+  minutes: 8 * 60,
+  command: vitest('--reporter=verbose', ...words),
+  results: 'selected',
 });
 
 const vitest = (...words: readonly string[]): Step['command'] => [
