@@ -11,6 +11,8 @@ export const INCLUDED = 'included';
 export interface FileKind {
   /** Who reads it: two programs of one product may have settings of one name. */
   readonly program: string;
+  /** Settings that can't affect service, such as the place of a log. A `*` stands for any text. */
+  readonly harmless?: readonly string[];
   /** What all files of this kind say together, of those of its product. */
   readonly read: (texts: Texts) => Reading;
   /** Its path within its product's folder, where it lies in one. */

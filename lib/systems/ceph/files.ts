@@ -20,6 +20,7 @@ const ofSite = ownedNames(
 
 const ceph: FileKind = {
   program: 'ceph',
+  harmless: ['log_file', 'pid_file'],
   read: (texts) => withLeastCopies(readCephConf(texts)),
   values: cephValues,
   names: cephNames,

@@ -25,6 +25,7 @@ import { prioritiesAmong } from './weak-weights.ts';
 
 const haproxy: FileKind = {
   program: 'haproxy.cfg',
+  harmless: ['log *', 'log-send-hostname', 'pidfile'],
   read: readHaproxyInEffect,
   names: haproxyNames,
   inOrder: orderOfHaproxy,
@@ -125,6 +126,7 @@ const keepalived: FileKind = {
 
 const nginx: FileKind = {
   program: 'nginx.conf',
+  harmless: ['error_log', 'access_log', 'pid'],
   read: readNginxInEffect,
   names: nginxNames,
   inOrder: orderOfNginx,

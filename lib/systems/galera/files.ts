@@ -59,6 +59,7 @@ const WHEN_APART = new Map([
 export const galeraFiles: readonly FileKind[] = [
   {
     program: 'galera',
+    harmless: ['log_error', 'general_log_file', 'slow_query_log_file', 'pid_file'],
     read: readGaleraServer,
     values: galeraValues,
     beyondRuns: beyondGaleraRuns,

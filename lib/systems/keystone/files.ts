@@ -14,6 +14,7 @@ import { keystoneValues } from './value-kinds.ts';
 
 const keystone: FileKind = {
   program: 'keystone',
+  harmless: ['log_file', 'log_dir'],
   read: readOsloFiles,
   values: keystoneValues,
   beyondRuns: beyondKeystoneRuns,

@@ -27,6 +27,7 @@ const ofSite: FileKind['owned'] = (setting) => {
 
 const memcached: FileKind = {
   program: 'memcached',
+  harmless: ['logfile', '-P'],
   read: readMemcachedFiles,
   values: memcachedValues,
   beyondRuns: beyondMemcachedRuns,

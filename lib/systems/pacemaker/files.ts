@@ -14,6 +14,7 @@ const asTheyAre = { owned: () => undefined, endsAtBadLine: true } as const;
 const corosync: FileKind = {
   ...asTheyAre,
   program: 'corosync',
+  harmless: ['logfile'],
   read: readCorosync,
   inFolder: /^corosync\.conf$/,
   alone: /^corosync\.conf$/,

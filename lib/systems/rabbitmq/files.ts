@@ -14,6 +14,7 @@ import { rabbitmqValues } from './value-kinds.ts';
 
 const rabbitmq: FileKind = {
   program: 'rabbitmq',
+  harmless: ['log.dir', 'log.file'],
   read: readRabbitmqFiles,
   values: rabbitmqValues,
   beyondRuns: beyondRabbitmqRuns,

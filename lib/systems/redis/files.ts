@@ -42,6 +42,7 @@ const inWords: FileKind['inWords'] = ({ name, value }) => {
 
 const redis: FileKind = {
   program: 'redis',
+  harmless: ['logfile', 'syslog-*', 'pidfile'],
   read: readServerFiles,
   values: redisValues,
   beyondRuns: beyondRedisRuns,
@@ -89,6 +90,7 @@ const redis: FileKind = {
 
 const sentinel: FileKind = {
   program: 'sentinel',
+  harmless: ['logfile', 'syslog-*', 'pidfile'],
   read: readSentinelFiles,
   values: sentinelValues,
   names: sentinelNames,
