@@ -5,6 +5,7 @@ import { Command, Option } from 'commander';
 import { UsageError } from '../core/errors.ts';
 import { inShell } from '../core/in-shell.ts';
 import { compareConfigurations } from '../gate/compare-configurations.ts';
+import { notJudgedWords } from '../gate/differences/summary.ts';
 import type { GateReport } from '../gate/gate-report.ts';
 import { gateScenarios, loadGateSets } from '../gate/gate-sets.ts';
 import { harmBeyondRuns } from '../gate/harm-beyond-runs.ts';
@@ -37,6 +38,7 @@ import { timeSpan } from './time-span.ts';
 interface GateFlags {
   readonly baseline?: string;
   readonly candidate?: string;
+  readonly accept?: readonly string[];
   readonly mutations?: string | true;
   readonly only?: readonly string[];
   readonly system?: readonly string[];
@@ -63,6 +65,10 @@ export function gateCommand(exit: (code: number) => void): Command {
     .option('--candidate <folder>', 'the files that change, on top of the baseline’s')
     .option('--baseline <folder|profile>', 'on top of the scenarios’ own files; those if not given')
     .option(
+      '--accept <glob|setting...>',
+      'let these files or settings pass although no run judges them',
+    )
+    .option(
       '--topology <name>',
       'compare on this set of scenarios; that of the systems that change',
     )
@@ -79,7 +85,7 @@ export function gateCommand(exit: (code: number) => void): Command {
       new Option(
         '--mutations [folder]',
         'hold changes that are known to be bad, or harmless, against a baseline: does the gate see it?',
-      ).conflicts(['candidate', 'baseline', 'topology', 'scenario']),
+      ).conflicts(['candidate', 'baseline', 'accept', 'topology', 'scenario']),
     )
     .option('--only <name...>', 'of those changes these')
     .option('--system <name...>', 'and those of these systems')
@@ -159,6 +165,7 @@ Examples:
   blackstart gate --candidate my-change                  against the files of this project
   blackstart gate --baseline hardened --candidate my-change --topology control-plane
   blackstart gate --baseline production --candidate my-change --budget 30m
+  blackstart gate --baseline today --candidate new --accept 'etc/ssl/**' bind-address
   blackstart gate --candidate my-change --scenario galera-kill galera-black-start --trials 4
   blackstart gate --candidate /etc/mysql --dry-run       what it makes of deployed files, in a second
   blackstart gate --candidate my-change --format markdown > comment.md
@@ -168,10 +175,10 @@ my-change holds files as their product names them (haproxy.cfg, redis.conf, *.cn
 systems. Baseline and candidate run side by side where this host has room for two clusters: leave it alone
 meanwhile. Exit codes: 0 no worse, 1 worse, 2 not known, 3 error, 64 wrong usage. With --dry-run,
 1 means that the files alone tell harm (a product does not start, no other machine reaches it, or acknowledged writes
-may be lost), 2 that they can't be judged here, and 0 only that they do not: runs must show the rest.`;
+may be lost), 2 that a difference is not judged, and 0 only that they do not: runs must show the rest.`;
 
 async function prepare(flags: CandidateFlags): Promise<PreparedGate> {
-  const { reports, trials: pairs, margin, budget: budgetMs, seed = newSeed() } = flags;
+  const { accept, reports, trials: pairs, margin, budget: budgetMs, seed = newSeed() } = flags;
   const { candidate, baseline } = await readFolders(flags);
   const chosen = await gateScenarios(
     candidate,
@@ -180,10 +187,20 @@ async function prepare(flags: CandidateFlags): Promise<PreparedGate> {
   );
   const isNamed = (flags.scenario ?? flags.topology) !== undefined;
   return prepareGate({
-    ...{ baseline, candidate, seed, pairs, margin, budgetMs, reports, again: againOf(flags, seed) },
+    ...{
+      baseline,
+      candidate,
+      accept,
+      seed,
+      pairs,
+      margin,
+      budgetMs,
+      reports,
+      again: againOf(flags, seed),
+    },
     scenarios: isNamed
       ? chosen
-      : withWiderSets(chosen, await loadGateSets(flags.suites), { baseline, candidate }),
+      : withWiderSets(chosen, await loadGateSets(flags.suites), { baseline, candidate, accept }),
   });
 }
 
@@ -210,8 +227,12 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
       return gateExitCodes.fail;
     }
     const strange = ofOtherVersions(outlook);
-    if (strange.length === 0) return gateExitCodes.pass;
-    console.error(`unknown: of another version, or misspelt:\n  ${strange.join('\n  ')}`);
+    const unknown =
+      strange.length === 0
+        ? notJudgedWords(outlook.differences)
+        : `of another version, or misspelt:\n  ${strange.join('\n  ')}`;
+    if (unknown === undefined) return gateExitCodes.pass;
+    console.error(`unknown: ${unknown}`);
     return gateExitCodes.unknown;
   } finally {
     rmSync(reports, { recursive: true });
@@ -240,6 +261,7 @@ function againOf(flags: CandidateFlags, seed: number): string {
     'npx blackstart gate',
     ...(baseline === undefined ? [] : [`--baseline ${inShell(baseline)}`]),
     `--candidate ${inShell(candidate)}`,
+    ...(flags.accept ?? []).map((pattern) => `--accept=${inShell(pattern)}`),
     ...(topology === undefined ? [] : [`--topology ${topology}`]),
     ...(scenario === undefined ? [] : [`--scenario ${scenario.map(inShell).join(' ')}`]),
     `--trials ${trials} --margin ${formatMargin(margin)} --seed ${seed}`,

@@ -1,4 +1,5 @@
 import { fixtureFolder } from '../core/package-folder.ts';
+import { fileKinds } from './file-kinds.ts';
 import { readLayer } from './layer.ts';
 import { placeOf } from './place-of.ts';
 import { type OwnTexts, type Translation, translated, translationWords } from './translate.ts';
@@ -13,19 +14,22 @@ In the folder that is given, below an \`/etc\` in it, or in a folder named after
 \`config\` folder has.
 `;
 
-const SITE = `## What becomes of lines that belong to a site
+const HARMLESS = `## Harmless settings
 
-Where something is, who logs in, and what lies on other machines say nothing for or against a configuration: a change in them alone passes at once, unless other machines no longer reach a product
-with it, or data moves into memory. Whether a new address or password is the right one the gate can't know. Below are all such lines of [fixtures/site](../fixtures/site); the others count as they are.
-\`npx blackstart gate --candidate <folder> --dry-run\` says it of your files. Pacemaker's have [rules of their own](systems/pacemaker.md#your-own-files).
+A change of these passes without a run, because they only say where a log or a pid file is written. The gate does not check that this place exists on your machines. A change of an option behind the
+place, such as the format of nginx's \`access_log\`, is not harmless.
+`;
 
-*Not judged*, and so never a pass, is:
+const SITE = `## Host-specific lines
 
-- a change of a proxy, a section or a size that is left out; but what only comes beside the rest passes: a proxy at a new port, a page of metrics, a plugin of RabbitMQ's that only watches;
-- a port, a virtual address or a network that the other files do not follow; one address where there were several; one machine's where there was a shared one; a loopback address that others are told;
-- another way of getting in: the database's driver, what replicas may do, a login or TLS that is newly demanded, another list of who may ask nginx;
-- what must fit the data that is there: the names of Redis' files, InnoDB's layout, Ceph's fsid;
-- of \`rabbitmq-env.conf\` names, folders, commands and the number of schedulers. Nothing runs that file: nodes get the limits and settings among its arguments for Erlang (\`+P\`, \`-kernel net_ticktime\`).
+The machines of a run have their own addresses, names, logins and folders, so such lines of yours are replaced or left out. A change of one is [not judged](gate.md#every-difference-is-judged). It fails
+if other machines no longer reach a product with it, or if data moves into memory. Below are all such lines of [fixtures/site](../fixtures/site).
+\`npx blackstart gate --candidate <folder> --dry-run\` lists those of your files. Pacemaker's have [rules of their own](systems/pacemaker.md#your-own-files).
+
+Nothing runs \`rabbitmq-env.conf\`. The nodes get the limits and settings among its arguments for Erlang (\`+P\`, \`-kernel net_ticktime\`).
+
+Some changes are in the runs and are still not judged, because the risk lies in your data or logins: the names of Redis' data files, \`lower_case_table_names\`, mariabackup without a login, a Keystone
+cache that is not shared, and an nginx that stops sending \`X-Forwarded-Proto\`.
 `;
 
 /** Names by which files are known by themselves, and those that they need a folder for. */
@@ -53,7 +57,7 @@ export function filesPage(own: OwnTexts): string {
   const layer = readLayer('fixtures/site', fixtureFolder('site'));
   const { translations } = translated('fixtures/site', layer, own);
   const files = [...Map.groupBy(translations, fileOf)].map(([file, all]) => lines(file, all));
-  return `${[HEAD, names(), SITE, ...files].join('\n')}`;
+  return `${[HEAD, names(), HARMLESS, harmless(), SITE, ...files].join('\n')}`;
 }
 
 function names(): string {
@@ -62,6 +66,13 @@ function names(): string {
     .toSorted(([one], [other]) => one.localeCompare(other))
     .map(([system, all]) => `| ${system} | ${all.map(code).join(', ')} |`);
   return table('system', 'its files', rows);
+}
+
+function harmless(): string {
+  const rows = fileKinds()
+    .filter((kind) => kind.harmless !== undefined)
+    .map(({ program, harmless: names = [] }) => `| ${program} | ${names.map(code).join(', ')} |`);
+  return table('program', 'settings', rows);
 }
 
 const WHERE = /^(.+) line (\d+)$/;

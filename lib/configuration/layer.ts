@@ -41,6 +41,8 @@ export interface LayerFile {
 export interface Layer {
   readonly folder: string;
   readonly files: readonly LayerFile[];
+  /** The paths below the folder from which `files` were read, with those that they include. */
+  readonly read: readonly string[];
   /** What lies there and is read by no system here: scripts, certificates, and the rest of a whole /etc. */
   readonly passedOver: readonly string[];
 }
@@ -51,22 +53,29 @@ export interface Layer {
  *
  * @param what what the folder is to its reader, for messages: `--candidate`
  */
-export const readLayer = (what: string, folder: string): Layer =>
-  inOneMessage(() => layerIn(what, folder));
+export const readLayer = (what: string, folder: string, needs: Needs = 'configuration'): Layer =>
+  inOneMessage(() => layerIn(what, folder, needs));
 
-function layerIn(what: string, folder: string): Layer {
+/** `any file` is enough for a change that may only touch a script or a systemd unit. */
+type Needs = 'configuration' | 'any file';
+
+function layerIn(what: string, folder: string, needs: Needs): Layer {
   const all = pathsIn(what, folder).filter((path) => !isAside(path));
   const known = all.filter((path) => placeOf(path, all) !== undefined);
   const paths = readableFiles(folder, known, all);
   assertFewFiles(folder, paths);
   assertFolderSize(folder, paths);
-  complainOfStrangers(what, folder, known.length > 0 ? all.filter(isInCapitals) : all);
+  complainOfStrangers(
+    what,
+    folder,
+    known.length > 0 || needs === 'any file' ? all.filter(isInCapitals) : all,
+  );
   const named = paths.flatMap((path) => recognised(what, folder, path, all));
   const read = withIncluded(named, folder, all).map((file) =>
     withInserted(file, { folder, paths: all }),
   );
   const files = ofOneMachine(what, folder, joined(read.map(({ file }) => file)));
-  if (files.length === 0) {
+  if (files.length === 0 && (needs === 'configuration' || all.length === 0)) {
     throw new UsageError(`${what}: expected configuration files, found none in ${folder}`, {
       hint: hintOfNames(),
     });
@@ -76,7 +85,13 @@ function layerIn(what: string, folder: string): Layer {
     ...read.map(({ file }) => file.path),
     ...read.flatMap(({ inserted }) => inserted).map((path) => join(folder, path)),
   ]);
-  return { folder, files, passedOver: all.filter((path) => !taken.has(join(folder, path))) };
+  const isRead = (path: string): boolean => taken.has(join(folder, path));
+  return {
+    folder,
+    files,
+    read: all.filter(isRead),
+    passedOver: all.filter((path) => !isRead(path)),
+  };
 }
 
 /** Whether it has the name of its kind, and is in no folder of parts: that of another machine, or an old one. */

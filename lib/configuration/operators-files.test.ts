@@ -63,7 +63,7 @@ test('what belongs to a site is translated, and the rest goes to the machines as
   expect(statSync(script).mode & 0o777).toBe(0o755);
   expect(topology.settings['config of galera']).toBe(made);
   expect(translatedIn(topology.settings)).toEqual([
-    "of a site in galera: galera/my.cnf line 2: bind_address '10.0.0.5' -> left to the harness",
+    'not judged: my.cnf line 2: bind_address: 10.0.0.5 (the run leaves it out, or has a value of its own).',
   ]);
   expect(readdirSync(join(folder, 'cache', 'blackstart', 'files'))).toHaveLength(1);
 });
@@ -130,7 +130,7 @@ test('what a file includes goes to the machines in it, also by a link of another
   const nginx = files.find(({ target }) => target.endsWith('/nginx.conf'))?.source ?? '';
   expect(readFileSync(nginx, 'utf8')).toContain('keepalive_timeout 7s;');
   expect(translatedIn(topology.settings).join()).toContain(
-    "edge/web line 2: listen '10.0.0.5:80' -> '8080'",
+    'not judged: web line 2: http / server: listen: 10.0.0.5:80',
   );
 });
 
@@ -189,7 +189,7 @@ test('OpenStack’s services get the files that they read as plain text, and the
     'openstack/common.conf.d/kolla.conf',
   ]);
   expect(translatedIn(configured.topology.settings)).toEqual([
-    'of a site in openstack: nobody reads nova/cinder.conf',
+    'not judged: nova/cinder.conf: left out (no run uses this file).',
   ]);
 });
 
@@ -197,4 +197,19 @@ test('a folder of which they read nothing is refused', () => {
   expect(() => withOperatorsFiles(cloud(), { openstack: own({ 'mine.conf': '' }) })).toThrow(
     /expected a file that it reads in .*, found mine.conf/,
   );
+});
+
+test('an option that the run leaves out is named, also if the rest of its line stays', () => {
+  const made = mkdtempSync(join(folder, 'site-'));
+  writeFileSync(
+    join(made, 'haproxy.cfg'),
+    'resolvers dns\n  nameserver a 10.0.0.53:53\nlisten web\n  mode http\n  bind :80\n  server a web.example:80 check inter 3s resolvers dns\n',
+  );
+  const { topology } = withOperatorsFiles({ ...scenario(), topology: edge() }, { edge: made });
+  const lines = translatedIn(topology.settings).join('\n');
+  expect(lines).toContain(
+    'not judged: haproxy.cfg line 2: resolvers dns: nameserver: a 10.0.0.53:53',
+  );
+  expect(lines).toContain('not judged: haproxy.cfg line 6: listen web: server resolvers: dns');
+  expect(lines).not.toContain('inter');
 });

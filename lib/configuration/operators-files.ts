@@ -14,14 +14,15 @@ import { dirname, join, relative } from 'node:path';
 import { assertFewFiles, assertFolderSize, notReadable, readConfig } from '../core/config-texts.ts';
 import { complain, inOneMessage } from '../core/in-one-message.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { shortList } from '../core/short-list.ts';
 import { configuredAs, type Topology } from '../core/topology.ts';
 import { type Configs, withConfig } from '../core/with-config.ts';
+import { differenceLine } from './difference.ts';
 import { knownSystems } from './file-kinds.ts';
 import { filesOf, ownFiles } from './files.ts';
 import { withInserted } from './inserted.ts';
 import { isThere } from './is-there.ts';
 import { joined, type LayerFile } from './layer.ts';
+import { notInRun } from './not-in-run.ts';
 import { onTop } from './on-top.ts';
 import { pathsIn } from './paths-in.ts';
 import { isInCapitals, type Place, placeByText, placeOf } from './place-of.ts';
@@ -30,7 +31,7 @@ import { isMisnamed, readableFiles } from './readable-files.ts';
 import { inReadingOrder } from './reading-order.ts';
 import { ofOneMachine } from './several-machines.ts';
 import { complainOfStrangers } from './strangers.ts';
-import { asFarAsPossible, translationWords } from './translate.ts';
+import { asFarAsPossible } from './translate.ts';
 import { withIncluded } from './with-included.ts';
 
 /**
@@ -47,8 +48,15 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
     const reads = services.find((one) => configuredAs(one) === system)?.config?.reads;
     if (reads !== undefined) {
       const { texts, passedOver } = readByName(system, folder, reads);
-      if (passedOver.length > 0)
-        told.set(`${TRANSLATED}${system}`, `nobody reads ${shortList(passedOver)}`);
+      const lines = passedOver.map((file) =>
+        differenceLine({
+          file,
+          change: 'left out',
+          status: 'not judged',
+          reason: 'no run uses this file',
+        }),
+      );
+      if (lines.length > 0) told.set(`${TRANSLATED}${system}`, lines.join('\n'));
       return written(
         [...texts].map(([name, text]) => ({ name, bytes: Buffer.from(text), mode: READABLE })),
       );
@@ -66,7 +74,12 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
     const read = withIncluded(named, folder, names).map(
       (file) => withInserted(file, { folder, paths }).file,
     );
-    const given = { folder, files: ofOneMachine('--config', folder, joined(read)), passedOver: [] };
+    const given = {
+      folder,
+      files: ofOneMachine('--config', folder, joined(read)),
+      read: [],
+      passedOver: [],
+    };
     const { layer, whole, translations } = asFarAsPossible(given, () => filesOf(own, system));
     const stack = onTop(
       { files: layer.files, whole, order: inReadingOrder(given.files) },
@@ -84,9 +97,8 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
           readFileSync(path).equals(Buffer.from(text)),
       );
     if (isAsItWas) return folder;
-    if (translations.length > 0) {
-      told.set(`${TRANSLATED}${system}`, translations.map(translationWords).join('; '));
-    }
+    const lines = notInRun(given, layer).map(differenceLine);
+    if (lines.length > 0) told.set(`${TRANSLATED}${system}`, lines.join('\n'));
     const sources = new Map(layer.files.map((file) => [stack.places.get(pathOf(file)), file.path]));
     // A file that the product would read as well, and that is for somebody else, such as its start script, is left out.
     const isMisread = (name: string) => read.some(({ kind }) => kind.readInOrder?.test(name));
@@ -117,11 +129,11 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
 /** How the settings of a topology tell what was translated of a system's files. */
 const TRANSLATED = 'of a site in ';
 
-/** A line for each system whose files were translated, for who watches the run. */
+/** A line for each setting or file of the user's that the run does not have as it was given. */
 export const translatedIn = (settings: Topology['settings']): readonly string[] =>
   Object.entries(settings)
     .filter(([key]) => key.startsWith(TRANSLATED))
-    .map(([key, words]) => `${key}: ${words}`);
+    .flatMap(([, lines]) => String(lines).split('\n'));
 
 interface WrittenFile {
   readonly name: string;

@@ -1,4 +1,4 @@
-import { basename, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import type { LayerFile } from './layer.ts';
 
 /** A line of a file as its author knows it: `galera/my.cnf line 3`, also where several files are one. */
@@ -10,4 +10,15 @@ export function placeIn(
   if (home !== undefined) return join(home, origin ?? `${basename(path)} line ${line}`);
   if (given !== undefined && origins === undefined) return `${given} line ${line}`;
   return `${system}/${origin ?? `${name} line ${line}`}`;
+}
+
+/** The path below the user's folder and the number of a line, also if several files were read as one. */
+export function originOf(
+  folder: string,
+  { path, origins }: LayerFile,
+  line: number,
+): { readonly file: string; readonly line: number } {
+  const [, name, number] = /^(.*) line (\d+)$/.exec(origins?.[line - 1] ?? '') ?? [];
+  const file = relative(folder, name === undefined ? path : join(dirname(path), name));
+  return { file, line: number === undefined ? line : Number(number) };
 }

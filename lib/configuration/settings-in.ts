@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../core/found-setting.ts';
+import type { FoundSetting, Place } from '../core/found-setting.ts';
 import { MASK, valueWithoutSecrets, withoutSecrets } from '../core/secrets.ts';
 import { defaultsOf } from '../systems/index.ts';
 import { fileKinds, type KnownFile, knownSystems } from './file-kinds.ts';
@@ -44,9 +44,9 @@ function saidIn(kind: KnownFile, texts: Files): Settings {
     said.set(key, before ? `${before}\n${setting.value}` : setting.value);
   }
   // What the product will refuse is a difference all the same.
-  for (const { file, line } of notUnderstood) {
-    const text = texts.get(file)?.split('\n')[line - 1] ?? '';
-    said.set(`${program}: ${file} line ${line}${NOT_UNDERSTOOD}`, text);
+  for (const place of notUnderstood) {
+    const text = texts.get(place.file)?.split('\n')[place.line - 1] ?? '';
+    said.set(notUnderstoodKey(program, place), text);
   }
   return said;
 }
@@ -54,6 +54,10 @@ function saidIn(kind: KnownFile, texts: Files): Settings {
 /** By which a setting is known among all of its system. */
 export const keyOf = (program: string, { section, name }: FoundSetting): string =>
   [program, section, name].filter((part) => part !== '').join(': ');
+
+/** The key of a line that is not understood. */
+export const notUnderstoodKey = (program: string, { file, line }: Place): string =>
+  `${program}: ${file} line ${line}${NOT_UNDERSTOOD}`;
 
 /** Files that are no configuration, such as before-start, are one setting each. */
 const unread = (
@@ -115,7 +119,9 @@ export function saidFor(key: string, settings: Settings): string | undefined {
   return places.map((place) => settings.get(place)).find((value) => value !== undefined);
 }
 
-const forAnyMachine = (key: string): string => key.replaceAll(/\b(edge|controller)-\d+\b/g, '$1-#');
+/** A key without the number of a machine. */
+export const forAnyMachine = (key: string): string =>
+  key.replaceAll(/\b(edge|controller)-\d+\b/g, '$1-#');
 
 /** The same for people, without secrets. Of a line that nobody understands, nobody knows what is one. */
 export const shownSettings = (changed: readonly ChangedSetting[]): readonly ChangedSetting[] =>

@@ -38,10 +38,6 @@ export interface Translated {
   /** Those of the files as they were given that are of a site, and say all that a machine is told. */
   readonly whole: readonly LayerFile[];
   readonly translations: readonly Translation[];
-  /** Parts of files that the scenario has nothing of, by file and name. */
-  readonly unheld: ReadonlyMap<string, string>;
-  /** Of those, the ones that only come beside what the other configuration has. */
-  readonly besides: readonly string[];
 }
 
 /**
@@ -114,22 +110,6 @@ export function asFarAsPossible(
       (all?.missing ?? []).map(({ line, what }) => `${placeIn(file, line)} runs ${what}`),
     ),
     translations: files.flatMap(translationsOf),
-    besides: files.flatMap(({ file, all }) =>
-      (all?.besides ?? []).map((part) => `${file.system}/${file.name}: ${part}`),
-    ),
-    unheld: new Map(
-      files.flatMap(({ file, all, strange }) =>
-        [
-          ...(all?.unheld ?? []),
-          ...(file.machines === undefined
-            ? []
-            : (file.kind.amongMachines?.(file.machines.map(({ text }) => text)) ?? [])),
-          ...strange
-            .filter(({ isLimit }) => isLimit)
-            .map(({ key, value }) => [key, value] as const),
-        ].map(([part, text]) => [`${file.system}/${file.name}: ${part}`, text]),
-      ),
-    ),
   };
 }
 

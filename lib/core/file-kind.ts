@@ -11,10 +11,12 @@ export const INCLUDED = 'included';
 export interface FileKind {
   /** Who reads it: two programs of one product may have settings of one name. */
   readonly program: string;
-  /** Settings that can't affect service, such as the place of a log. A `*` stands for any text. */
+  /** Settings whose first word, the place of a log or pid file, can't affect service. A name with `*` covers whole values. */
   readonly harmless?: readonly string[];
   /** What all files of this kind say together, of those of its product. */
   readonly read: (texts: Texts) => Reading;
+  /** The same with the lines that others override, if `read` leaves those out. */
+  readonly readAll?: (texts: Texts) => Reading;
   /** Its path within its product's folder, where it lies in one. */
   readonly inFolder: RegExp;
   /** Its name where it lies in no product's folder: nobody else's file is called so. */
@@ -34,14 +36,12 @@ export interface FileKind {
    * scenario's own files do, and not otherwise. Undefined of all that is the operator's.
    */
   readonly owned: (setting: FoundSetting) => Owned | undefined;
-  /** Files that decide how its program is started, such as where it listens, and that nothing here reads. */
-  readonly startedBy?: RegExp;
-  /** What such a file says that matters, where that is less than its whole text. */
-  readonly decidedAtStart?: (text: string) => string;
   /** Where its program waits for others: an address is a site's, but a door that is closed to them is not. */
   readonly doors?: (settings: readonly FoundSetting[], texts: Texts) => readonly Door[];
-  /** What its lines of a site decide beyond where and who: a difference in that is not judged. */
-  readonly siteDecisions?: SiteDecisions;
+  /** Risks of settings that runs have, but cannot show. A new one is not judged. */
+  readonly risks?: Risks;
+  /** Whether translation gives sections other names, as it does for VRRP instances. */
+  readonly renamesSections?: true;
   /** The port of its clients, which files of other programs may name. */
   readonly port?: (settings: readonly FoundSetting[]) => string;
   /** Whether its program takes the header of the PROXY protocol at that port. */
@@ -103,8 +103,6 @@ export interface FileKind {
   readonly ofMachine?: (setting: FoundSetting) => boolean;
   /** What it costs where machines of a site say it otherwise than others; undefined where that is not known. */
   readonly whenApart?: (setting: FoundSetting) => string | undefined;
-  /** What decides something among the machines of a site, of what each has of its own: by a name for people. */
-  readonly amongMachines?: (texts: readonly string[]) => ReadonlyMap<string, string>;
   /** Why no run could tell one of these values of a setting from the other. */
   readonly beyondRuns?: (
     name: string,
@@ -128,10 +126,9 @@ export interface FileKind {
   readonly required?: readonly Required[];
 }
 
-/** By what is decided: in words for people, or whether a risk is there; `texts` are all files of its product. */
-export type SiteDecisions = (
+/** By the description of a risk: whether it is there, or a value that must not change. */
+export type Risks = (
   settings: readonly FoundSetting[],
-  texts: Texts,
 ) => Readonly<Record<string, string | boolean>>;
 
 /** What a file can be held against. */
@@ -163,10 +160,6 @@ export interface Insert {
 export interface ForAll {
   readonly text: string;
   readonly changed: readonly ChangedLine[];
-  /** Parts that are left out as this scenario has nothing of the kind, with their text: no run of it tells of them. */
-  readonly unheld?: ReadonlyMap<string, string>;
-  /** Of those, the ones that the other configuration lacks, and that take nothing from what it has. */
-  readonly besides?: readonly string[];
   /** What no machine of a run has, such as a script: without it the file would say something else. */
   readonly missing: readonly { readonly line: number; readonly what: string }[];
 }

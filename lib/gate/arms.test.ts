@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { differenceWords } from '../configuration/difference.ts';
 import { readLayer } from '../configuration/layer.ts';
 import { chaos } from '../core/chaos.ts';
 import { fixtureFolder } from '../core/package-folder.ts';
@@ -14,7 +15,7 @@ import { memcached } from '../systems/memcached/index.ts';
 import { pacemaker } from '../systems/pacemaker/index.ts';
 import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
-import { armsOf } from './arms.ts';
+import { compareFiles } from './arms.ts';
 import { readBaseline } from './baseline.ts';
 
 let folder = '';
@@ -31,10 +32,10 @@ function change(topology: Topology, path: string, text: string, baseline?: strin
 }
 
 const armsIn = (topology: Topology, candidate: string, baseline?: string) =>
-  armsOf([chaos('a-run', { title: '', topology, workloads: [], schedule: [], expect: [] })], {
+  compareFiles([chaos('a-run', { title: '', topology, workloads: [], schedule: [], expect: [] })], {
     baseline: readBaseline(baseline),
     candidate: readLayer('--candidate', candidate),
-  });
+  }).arms;
 
 type Folder = Readonly<Record<string, string>>;
 
@@ -105,6 +106,15 @@ test('a folder as the baseline lies on top of what the scenario names', () => {
   ]);
 });
 
+/** Matches a verdict `unknown` in which one difference has these words. */
+const notJudgedWith = (words: string) =>
+  expect.objectContaining({
+    verdict: 'unknown',
+    differences: expect.arrayContaining([
+      expect.toSatisfy((one) => differenceWords(one).includes(words)),
+    ]),
+  });
+
 describe('what no run has is not judged, and named with what it was and is', () => {
   const instance = (priority: number) =>
     `vrrp_instance a {\n  priority ${priority}\n  virtual_ipaddress {\n    10.0.0.9\n  }\n}\n`;
@@ -114,14 +124,14 @@ describe('what no run has is not judged, and named with what it was and is', () 
   const pages = (time: string) => site(`location / { proxy_pass http://app; expires ${time}; }`);
 
   test.each([
-    ['keepalived.conf', instance(150), instance(90), ': priority 150 -> priority 90'],
+    ['keepalived.conf', instance(150), instance(90), 'priority: 150 -> 90'],
     ['my.cnf', pool('2G'), pool('1G'), 'innodb_buffer_pool_size: 2147483648 -> 1073741824'],
-    ['nginx.conf', pages('1d'), pages('9d'), 'location /: expires 1d -> expires 9d'],
-    ['nginx.conf', pages('1d'), site(''), 'expires 1d -> not there'],
+    ['nginx.conf', pages('1d'), pages('9d'), 'location /: expires: 1d -> 9d'],
+    ['nginx.conf', pages('1d'), site(''), 'expires: 1d -> '],
   ])('%s', (file, before, after, words) => {
     const topology = file === 'my.cnf' ? galera({ nodes: 3 }) : edge();
     expect(() => between(topology, { [file]: before }, { [file]: after })).toThrow(
-      expect.objectContaining({ verdict: 'unknown', message: expect.stringContaining(words) }),
+      notJudgedWith(words),
     );
   });
 });
@@ -175,10 +185,9 @@ test('the priority of any machine is a difference where files of several are giv
       ]),
     );
   expect(() => between(edge(), machines(100), machines(200))).toThrow(
-    expect.objectContaining({
-      verdict: 'unknown',
-      message: expect.stringContaining('priority 150, priority 100 -> priority 150, priority 200'),
-    }),
+    notJudgedWith(
+      'ctl1/etc/keepalived/keepalived.conf line 2: vrrp_instance a: priority: 100 -> 200',
+    ),
   );
 });
 
@@ -198,7 +207,7 @@ test('machines that are heard at other intervals are told of, and not refused', 
 test('so it is where the baseline is the scenario’s own', () => {
   const text = '[mysqld]\ninnodb_buffer_pool_size = 8G\n';
   expect(() => change(galera({ nodes: 3 }), 'zz.cnf', text)).toThrow(
-    'innodb_buffer_pool_size: not there -> 8589934592',
+    /innodb_buffer_pool_size: .* -> 8589934592/,
   );
 });
 
@@ -229,7 +238,9 @@ describe('there is nothing to compare', () => {
     const text = `hz 10\n${word} replica 268435456 64mb 60\n`;
     mkdirSync(join(folder, 'new'));
     writeFileSync(join(folder, 'new/redis.conf'), text);
-    expect(() => armsIn(redisSentinel(), join(folder, 'new'), today)).toThrow('written otherwise');
+    expect(() => armsIn(redisSentinel(), join(folder, 'new'), today)).toThrow(
+      'no difference needs a run',
+    );
   });
 
   test('where no scenario has the system', () => {
@@ -318,7 +329,6 @@ describe('what belongs to a site becomes what the machines of a run have', () =>
     const text = '[mysqld]\nwsrep-replicate-myisam = ON\nmax_connections = 7\n';
     const [arms] = change(galera({ nodes: 3 }), 'my.cnf', text);
     expect(arms?.translations).toMatchObject([{ becomes: expect.stringContaining('has no such') }]);
-    expect(arms?.unheld).toEqual([expect.stringContaining('which MariaDB 10.11 has no more')]);
     expect(arms?.files.candidate.get('galera/my.cnf')).toBe('[mysqld]\n\nmax_connections = 7\n');
   });
 
@@ -360,7 +370,9 @@ describe('a change is compared', () => {
       ...{ name: 's', title: 's', topology: edge() },
       ...{ workloads: [], schedule: [], expect: [] },
     };
-    expect(armsOf([scenario], { baseline: { kind: 'folder', layer }, candidate })).toHaveLength(1);
+    expect(
+      compareFiles([scenario], { baseline: { kind: 'folder', layer }, candidate }).arms,
+    ).toHaveLength(1);
   });
 });
 
@@ -402,7 +414,7 @@ describe('a whole folder against a whole folder', () => {
       { 'my.cnf': '[mariadb]\nbinlog-format = row\n' },
     ],
   ])('nothing differs by %s', (_, topology, before, after) => {
-    expect(() => between(topology, before, after)).toThrow('is overridden by what is read later');
+    expect(() => between(topology, before, after)).toThrow('no difference needs a run');
   });
 
   test.each<[string, Folder, Folder, string]>([
@@ -444,9 +456,7 @@ describe('a whole folder against a whole folder', () => {
     expect([few?.gone, few?.kept]).toEqual([[], ['galera/zz-conf.d-a.cnf', 'galera/my.cnf']]);
     expect(() =>
       between(galera({ nodes: 3 }), before, { 'conf.d/a.cnf': before['conf.d/a.cnf'] }),
-    ).toThrow(
-      expect.objectContaining({ hint: expect.stringContaining('others stay (galera/zz-conf.d-b') }),
-    );
+    ).toThrow(notJudgedWith('conf.d/b.cnf: removed'));
   });
 });
 

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Difference } from '../configuration/difference.ts';
 import { type Files, filesOf, ownFiles, systemsOf } from '../configuration/files.ts';
 import type { Layer, LayerFile } from '../configuration/layer.ts';
 import { leftOut, withoutFiles } from '../configuration/left-out.ts';
@@ -17,13 +18,10 @@ import { withProfile } from '../core/profile.ts';
 import type { Scenario } from '../core/scenario.ts';
 import type { Baseline } from './baseline.ts';
 import { type Change, changesBetween } from './changes.ts';
+import { differencesOf } from './differences/index.ts';
 import { isLeftToHarness } from './left-to-harness.ts';
-import { notJudgedIn } from './not-judged.ts';
 import { whyNothingRuns } from './nothing-to-tell.ts';
 import { isOrderedOtherwise } from './order-of.ts';
-import { partsInForce } from './parts-in-force.ts';
-import { changedDecisions } from './site-decisions.ts';
-import { unheldParts } from './unheld-parts.ts';
 
 /** The two configurations of a comparison. */
 export type Arm = 'baseline' | 'candidate';
@@ -35,43 +33,41 @@ export interface Arms {
   readonly changes: readonly Change[];
   /** The same, as the products read it. */
   readonly settings: readonly ChangedSetting[];
+  /** The same with their secrets: for comparing, never for printing. */
+  readonly changed: readonly ChangedSetting[];
   /** Files of the baseline's folder that the candidate has not, and that stay in force. */
   readonly kept: readonly string[];
   /** Those that are gone, as the candidate has the file with which their product begins. */
   readonly gone: readonly string[];
-  /** Parts of files that differ, and of which the scenario has nothing. */
-  readonly unheld: readonly string[];
   /** What of the candidate belongs to a site. */
   readonly translations: readonly Translation[];
-  /** The names of those settings that the baseline has otherwise, as far as they are no secrets. */
-  readonly moved?: readonly string[];
 }
 
 export interface ArmsOptions {
   readonly baseline: Baseline;
   readonly candidate: Layer;
+  /** The patterns of `--accept`. */
+  readonly accept?: readonly string[] | undefined;
 }
 
-/**
- * Every scenario under both configurations, of those that the candidate changes; or a UsageError that
- * says why there is nothing to compare.
- */
-export function armsOf(
-  scenarios: readonly Scenario[],
-  { baseline, candidate }: ArmsOptions,
-): readonly Arms[] {
-  const layer = baseline.kind === 'folder' ? baseline.layer : undefined;
-  const present = scenarios.map((scenario) => ownFiles(profiled(scenario, baseline)));
+/** The scenarios that the candidate changes, and all of its differences, also those that no scenario has. */
+export interface Compared {
+  readonly arms: readonly Arms[];
+  readonly differences: readonly Difference[];
+}
+
+/** Throws NothingToTell if the candidate changes no scenario, and UsageError if there is nothing to compare. */
+export function compareFiles(scenarios: readonly Scenario[], options: ArmsOptions): Compared {
+  const present = scenarios.map((scenario) => ownFiles(profiled(scenario, options.baseline)));
   // The baseline may be that of a whole site: what no scenario has is the same on both sides.
-  assertPresent('--candidate', candidate, present);
-  const arms = underBoth(scenarios, { baseline, candidate });
-  const unheld = [...notJudgedIn(arms), ...changedDecisions(candidate, layer)];
-  const changed = arms.filter(
+  assertPresent('--candidate', options.candidate, present);
+  const all = underBoth(scenarios, options);
+  const differences = differencesOf(all, options);
+  const arms = all.filter(
     ({ settings, files }) => settings.length > 0 || isOrderedOtherwise(files),
   );
-  // What is not judged in a scenario that is not run must not go with it.
-  if (changed.length > 0) return changed.map((one) => ({ ...one, unheld }));
-  throw whyNothingRuns(arms, unheld, { baseline, candidate });
+  if (arms.length > 0) return { arms, differences };
+  throw whyNothingRuns(all, differences, options);
 }
 
 /** Each scenario under both configurations, whether the candidate changes it or not. */
@@ -86,7 +82,7 @@ export function underBoth(
       const { files, whole: _, changed, ...told } = showingChanges(own, { candidate, layer });
       const changes = changesBetween(files.baseline, files.candidate);
       const settings = shownSettings(changed);
-      return { scenario, files, ...told, changes, settings };
+      return { scenario, files, ...told, changes, settings, changed };
     }),
   );
 }
@@ -95,8 +91,7 @@ export function underBoth(
 export const profiled = (scenario: Scenario, baseline: Baseline): Scenario =>
   baseline.kind === 'profile' ? withProfile(scenario, baseline.name) : scenario;
 
-interface Stacked
-  extends Pick<Arms, 'files' | 'kept' | 'gone' | 'unheld' | 'translations' | 'moved'> {
+interface Stacked extends Pick<Arms, 'files' | 'kept' | 'gone' | 'translations'> {
   readonly whole: readonly LayerFile[];
 }
 
@@ -126,36 +121,10 @@ function stacked(
     files: { baseline: before.files, candidate: after.files },
     kept: stay.map(pathOf).filter((path) => after.files.get(after.places.get(path) ?? '') !== ''),
     gone: gone.map(pathOf),
-    unheld: unheldParts(
-      partsInForce(inReadingOrder(theirs), known?.unheld ?? new Map()),
-      partsInForce(
-        inReadingOrder(given, stay),
-        new Map(
-          [...partsOf(stay, known), ...wanted.unheld].filter(
-            ([part]) => !wanted.besides.includes(part),
-          ),
-        ),
-      ),
-    ),
     translations: wanted.translations,
-    moved: wanted.translations
-      .filter(
-        ({ setting, said }) =>
-          !known?.translations.some((one) => one.setting === setting && one.said === said),
-      )
-      .map(({ setting, said, becomes }) =>
-        becomes?.startsWith('left out') ? `${setting} ${said}`.trim() : setting,
-      ),
     whole: wanted.whole,
   };
 }
-
-const partsOf = (files: readonly LayerFile[], of: Translated | undefined): Translated['unheld'] =>
-  new Map(
-    [...(of?.unheld ?? [])].filter(([part]) =>
-      files.some((file) => part.startsWith(`${pathOf(file)}: `)),
-    ),
-  );
 
 /**
  * Whether a file says all that a machine is told is asked once for both arms: one more line of a site, such as a port,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beyondRuns } from './beyond-runs.ts';
+import { whyBeyondRuns } from './beyond-runs.ts';
 
 test.each<[where: string, before: string | undefined, after: string, why: string]>([
   ['keystone: fernet_tokens: max_active_keys', '5', '1', 'no keys of a run rotate'],
@@ -20,7 +20,7 @@ test.each<[where: string, before: string | undefined, after: string, why: string
   ['ceph: mon: mon_osd_down_out_interval', '600', '86400', 'no disk of a run is away for so long'],
   ['ceph: global: mon_osd_full_ratio', '0.95', '0.99', 'no run fills a disk'],
 ])('no run shows %s: %s -> %s', (where, before, after, why) => {
-  expect(beyondRuns([{ where, before, after }])).toEqual([expect.stringContaining(why)]);
+  expect(whyBeyondRuns({ where, before, after })).toContain(why);
 });
 
 test.each<[where: string, before: string, after: string]>([
@@ -31,5 +31,5 @@ test.each<[where: string, before: string, after: string]>([
   ['redis: maxmemory', '0', '1073741824'],
   ['ceph: mon: mon_osd_down_out_interval', '600', '900'],
 ])('%s: %s -> %s does no harm there either', (where, before, after) => {
-  expect(beyondRuns([{ where, before, after }])).toEqual([]);
+  expect(whyBeyondRuns({ where, before, after })).toBeUndefined();
 });

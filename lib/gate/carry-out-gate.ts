@@ -1,4 +1,5 @@
 import { type Clock, monotonicClock } from '../core/clock.ts';
+import { acceptedWords } from './differences/summary.ts';
 import type { GateOutlook, GateReport } from './gate-report.ts';
 import { type GateFiles, writeGateReports } from './report/write-gate-reports.ts';
 import { type RunGateOptions, runGate } from './run-gate.ts';
@@ -25,6 +26,13 @@ export async function carryOutGate(
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
   const { plan, budgetMs, predictions } = outlook;
   const result = await runGate({ plan, predictions, clock, budgetMs, run, ...told });
-  const report = { ...outlook, ...result, surprises: surprisesIn(predictions, result.trials) };
+  const because = `${result.judgement.because}${acceptedWords(outlook.differences)}`;
+  const judgement = { ...result.judgement, because };
+  const report = {
+    ...outlook,
+    ...result,
+    judgement,
+    surprises: surprisesIn(predictions, result.trials),
+  };
   return { report, files: writeGateReports(report, folder) };
 }

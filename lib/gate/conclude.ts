@@ -101,7 +101,7 @@ const counted = (pairs: number): string =>
   pairs === 1 ? 'one pair of runs' : `${pairs} pairs of runs`;
 
 const NEXT_HIDDEN =
-  'What runs could show is no worse. Hold the rest against a scenario that shows it (--scenario), or decide on it yourself.';
+  'The runs found no regression. Choose a scenario that shows the rest (--scenario), or review what is not judged and --accept it.';
 const NEXT_FAULT =
   'This change may go. What the baseline fails by is so today, with it and without.';
 const NEXT_WORSE = 'See which knob moves it, above; or allow more with --margin.';

@@ -1,4 +1,5 @@
 import type { FoundCaveat } from '../configuration/caveats.ts';
+import type { Difference } from '../configuration/difference.ts';
 import type { ChangedSetting } from '../configuration/settings-in.ts';
 import type { Translation } from '../configuration/translate.ts';
 import type { Change } from './changes.ts';
@@ -26,11 +27,13 @@ export interface GateOutlook {
   readonly changes: readonly Change[];
   /** The same, as the products read it. */
   readonly settings: readonly ChangedSetting[];
+  /** Every difference between the user's files, and how it is judged. */
+  readonly differences: readonly Difference[];
   /** What products make of the candidate's files otherwise than their author would think; not what the baseline's have too. */
   readonly caveats: readonly FoundCaveat[];
   /** What of the candidate's files belongs to a site, and what the machines of a run are told instead. */
   readonly translations: readonly Translation[];
-  /** Files that no system here reads, and parts of others that no scenario here has. */
+  /** Files that no system here reads, whether or not they differ. */
   readonly notRead: readonly string[];
   /** Files of the baseline's folder that the candidate has not, and that stay in force. */
   readonly kept: readonly string[];

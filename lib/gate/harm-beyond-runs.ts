@@ -5,7 +5,11 @@ import { harmByFiles, type NothingToTell } from './nothing-to-tell.ts';
 export function harmBeyondRuns({
   caveats,
   translations,
-}: Pick<GateOutlook, 'caveats' | 'translations'>): NothingToTell | undefined {
+  differences,
+}: Pick<GateOutlook, 'caveats' | 'translations' | 'differences'>): NothingToTell | undefined {
   const translated = new Set(translations.map(({ where }) => where));
-  return harmByFiles(caveats.filter((one) => one.isBeyondRuns || translated.has(one.where)));
+  return harmByFiles(
+    caveats.filter((one) => one.isBeyondRuns || translated.has(one.where)),
+    differences,
+  );
 }

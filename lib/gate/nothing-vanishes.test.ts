@@ -12,7 +12,7 @@ import { galera } from '../systems/galera/index.ts';
 import { memcached } from '../systems/memcached/index.ts';
 import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
-import { armsOf } from './arms.ts';
+import { compareFiles } from './arms.ts';
 import { readBaseline } from './baseline.ts';
 import { NothingToTell } from './nothing-to-tell.ts';
 
@@ -227,10 +227,13 @@ function layer(name: string, path: string, text: string): string {
 /** The verdict without a run, or the settings that runs are to judge. */
 function verdictOn(topology: Topology, baseline: string, candidate: string): string {
   try {
-    armsOf([chaos('a-run', { title: '', topology, workloads: [], schedule: [], expect: [] })], {
-      baseline: readBaseline(baseline),
-      candidate: readLayer('--candidate', candidate),
-    });
+    compareFiles(
+      [chaos('a-run', { title: '', topology, workloads: [], schedule: [], expect: [] })],
+      {
+        baseline: readBaseline(baseline),
+        candidate: readLayer('--candidate', candidate),
+      },
+    );
     return 'runs decide';
   } catch (error) {
     if (error instanceof NothingToTell) return error.verdict;

@@ -9,14 +9,24 @@ export const isOrderedOtherwise = ({
 }: Readonly<Record<Arm, Files>>): boolean =>
   fileKinds()
     .filter(({ settingsAreAll }) => settingsAreAll !== true)
-    .some((kind) => orderIn(kind, baseline) !== orderIn(kind, candidate));
+    .some((kind) => orderIn(kind, baseline).join('\n') !== orderIn(kind, candidate).join('\n'));
 
-function orderIn({ system, read, inOrder }: KnownFile, files: Files): string {
+/** Whether the lines that both configurations have are in another order, whatever else differs. */
+export function isReordered(kind: KnownFile, before: Files, after: Files): boolean {
+  if (kind.settingsAreAll === true) return false;
+  const [was, is] = [orderIn(kind, before), orderIn(kind, after)];
+  const common = new Set(was).intersection(new Set(is));
+  const sequence = (lines: readonly string[]): string =>
+    [...new Set(lines)].filter((line) => common.has(line)).join('\n');
+  return sequence(was) !== sequence(is);
+}
+
+function orderIn({ system, read, inOrder }: KnownFile, files: Files): readonly string[] {
   const texts = filesOf(files, system);
-  const lines =
+  return (
     inOrder?.(texts) ??
     read(texts)
       .settings.filter(({ adds }) => adds)
-      .map(({ section, name, value }) => `${section}: ${name} ${value}`);
-  return lines.join('\n');
+      .map(({ section, name, value }) => `${section}: ${name} ${value}`)
+  );
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { galeraKill } from '../../suites/galera.ts';
+import { differenceLine } from '../configuration/difference.ts';
 import { readLayer } from '../configuration/layer.ts';
 import { chaos } from '../core/chaos.ts';
 import type { Topology } from '../core/topology.ts';
@@ -13,6 +14,7 @@ import { controlPlane } from '../systems/control-plane/index.ts';
 import { edge } from '../systems/edge/index.ts';
 import { galera } from '../systems/galera/index.ts';
 import { rabbitmq } from '../systems/rabbitmq/index.ts';
+import { notJudged } from './differences/summary.ts';
 import { harmBeyondRuns } from './harm-beyond-runs.ts';
 import { knownHarm, ofOtherVersions } from './known-harm.ts';
 import { defaultMargin } from './margin.ts';
@@ -95,7 +97,7 @@ test('a new proxy does not take the place in a run that another one has today', 
   const today = proxy('glance', 9292);
   expect(() =>
     outlookOf([edge()], { 'haproxy.cfg': today }, { 'haproxy.cfg': today + proxy('heat', 8000) }),
-  ).toThrow(expect.objectContaining({ verdict: 'pass' }));
+  ).toThrow(/differences are not judged.*listen heat/);
 });
 
 test('what a site’s product does not start with does not pass, though machines of a run are told another', () => {
@@ -108,6 +110,7 @@ test('what a site’s product does not start with does not pass, though machines
     expect.stringMatching(
       /^haproxy does not start with bind '80'.*haproxy\.cfg line 3\), and no run has shown it$/,
     ),
+    'a difference is not judged: haproxy.cfg line 3: listen web: bind: :80 -> 80',
   ]);
 });
 
@@ -119,10 +122,10 @@ test('a change that is not judged does not pass with one that is, of whatever sy
     'haproxy.cfg': proxyAt(5672, timeout),
     'my.cnf': `[mysqld]\nmax_connections = ${most}\n`,
   });
-  const { notRead, plan } = outlookOf([edge(), galera()], site('1h', 60), site('9s', 70));
-  const part = 'edge/haproxy.cfg: listen mq: timeout server 1h -> timeout server 9s';
-  expect(notRead).toEqual([part]);
-  expect(plan.outOfSight).toEqual([`a part of the change is not judged: ${part}`]);
+  const { plan } = outlookOf([edge(), galera()], site('1h', 60), site('9s', 70));
+  expect(plan.outOfSight).toEqual([
+    'a difference is not judged: haproxy.cfg line 8: listen mq: timeout server: 1h -> 9s',
+  ]);
 });
 
 test('nor does one in a file that nothing here reads', () => {
@@ -131,24 +134,30 @@ test('nor does one in a file that nothing here reads', () => {
     'definitions.json': `{"policies": [{"definition": {"message-ttl": ${seconds}}}]}\n`,
   });
   expect(outlookOf([rabbitmq()], site(30), site(120)).plan.outOfSight).toEqual([
-    'a part of the change is not judged: definitions.json',
+    'a difference is not judged: definitions.json: changed',
   ]);
 });
 
 test.each([
-  ['', 'NODE_IP_ADDRESS=127.0.0.1', 'not there -> NODE_IP_ADDRESS=127.0.0.1'],
-  ['', 'RABBITMQ_ERLANG_COOKIE=hunter2', 'not there -> ERLANG_COOKIE=***'],
-  ['SERVER_START_ARGS="+S 8"', 'SERVER_START_ARGS="-setcookie hunter2"', '+S 8 -> -setcookie ***'],
-  ['', 'SERVER_START_ARGS="+sbwt never"', 'not there -> +sbwt never'],
-  ['', 'LOG_BASE=/srv/log\nSERVER_START_ARGS="+sbwt none"', undefined],
+  ['', 'NODE_IP_ADDRESS=127.0.0.1', 'NODE_IP_ADDRESS: not set -> 127.0.0.1'],
+  ['', 'RABBITMQ_ERLANG_COOKIE=hunter2', 'ERLANG_COOKIE: not set -> ***'],
+  [
+    'SERVER_START_ARGS="+S 8"',
+    'SERVER_START_ARGS="-setcookie hunter2"',
+    '-setcookie: not set -> ***',
+  ],
+  ['', 'SERVER_START_ARGS="+sbwt never"', '+sbwt: not set -> never'],
+  ['', 'LOG_BASE=/srv/log', undefined],
 ])('rabbitmq-env.conf, from %j to %j, is not judged as %s', (was, is, words) => {
   const site = (heartbeat: number, text: string) => ({
     'rabbitmq.conf': `heartbeat = ${heartbeat}\n`,
     ...(text !== '' && { 'rabbitmq-env.conf': `${text}\n` }),
   });
-  expect(outlookOf([rabbitmq()], site(30, was), site(60, is)).plan.outOfSight).toEqual(
-    words === undefined ? [] : [expect.stringContaining(`what is of a machine: ${words}`)],
-  );
+  const { plan, differences } = outlookOf([rabbitmq()], site(30, was), site(60, is));
+  const lines = differences.map(differenceLine).join('\n');
+  expect(plan.outOfSight).toHaveLength(words === undefined ? 0 : 1);
+  expect(lines).toContain(words ?? 'harmless: rabbitmq-env.conf line 1: LOG_BASE');
+  expect(lines).not.toContain('hunter2');
 });
 
 test.each([
@@ -174,9 +183,10 @@ test('what runs can’t show keeps a gate from passing, and no run is promised f
     'ceph.conf': `[client]\nrbd cache writethrough until flush = ${waits}\n`,
   });
   const outlook = outlookOf([ceph()], cache(true), cache(false));
-  const words =
-    'no run shows ceph: client: rbd_cache_writethrough_until_flush, as no client of a run dies';
-  expect(outlook.plan.outOfSight).toEqual([words]);
+  const words = 'no run shows it, as no client of a run dies';
+  expect(outlook.plan.outOfSight).toEqual([
+    expect.stringMatching(/not judged.*rbd_cache_writethrough_until_flush/),
+  ]);
   expect(outlook.durability).toMatchObject([{ knob: 'rbd_cache_writethrough_until_flush' }]);
   const report = outlookReport(outlook, { colour: 'no' });
   expect(report).toContain(words);
@@ -254,13 +264,18 @@ test('a format that none of nginx’s files has ends its start, though one of it
 test('without those folders it is not judged', () => {
   expect(() =>
     outlookOf([edge()], { 'nginx.conf': nginx() }, { 'nginx.conf': nginx('access_log /a main;') }),
-  ).toThrow(/not judged.*names log_format main/s);
+  ).toThrow(/not judged.*access_log/);
 });
 
 test('a server for nginx’s own counters does not take the place of the one that serves', () => {
   const status = 'server { listen 127.0.0.1:8081; location /status { stub_status; } }\n';
   const after = { ...nginxSite('server_tokens off;'), 'etc/nginx/conf.d/status.conf': status };
-  expect(outlookOf([edge()], nginxSite(), after).plan.outOfSight).toEqual([]);
+  const { differences } = outlookOf([edge()], nginxSite(), after);
+  const exercised = differences.filter(({ status }) => status === 'exercised');
+  expect(exercised).toMatchObject([{ setting: 'http: server_tokens' }]);
+  expect(new Set(notJudged(differences).map(({ file }) => file))).toEqual(
+    new Set(['etc/nginx/conf.d/status.conf']),
+  );
 });
 
 test.each([
@@ -281,7 +296,7 @@ test('a cache that each Keystone has for itself does not pass', () => {
     site('oslo_cache.memcache_pool'),
     site('dogpile.cache.memory'),
   );
-  expect(plan.outOfSight).toContainEqual(expect.stringContaining('other machines do not share'));
+  expect(plan.outOfSight).toContainEqual(expect.stringContaining('other nodes do not share'));
 });
 
 test('what a site’s location / adds to its answers is in the runs', () => {
@@ -305,7 +320,7 @@ const withApi = (options: string) => ({
 });
 
 test.each([
-  ['comes at a new port', one, withApi('check'), 'pass'],
+  ['comes at a new port', one, withApi('check'), 'unknown'],
   ['comes with a word that HAProxy does not know', one, withApi('chekc'), 'fail'],
   ['goes', withApi('check'), one, 'unknown'],
   ['begins to send its header', withApi('check'), withApi('check send-proxy'), 'fail'],

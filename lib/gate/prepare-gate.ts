@@ -4,9 +4,9 @@ import type { Layer } from '../configuration/layer.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { newRunId } from '../harness/run-id.ts';
 import type { FolderOf } from '../predictions/predict-blow.ts';
-import { type Arm, type Arms, armsOf } from './arms.ts';
+import { type Arm, type Arms, compareFiles } from './arms.ts';
 import { type Baseline, describeBaseline } from './baseline.ts';
-import { beyondRuns } from './beyond-runs.ts';
+import { notJudgedWords } from './differences/summary.ts';
 import { durabilityChanges } from './durability-changes.ts';
 import type { GateOutlook } from './gate-report.ts';
 import { layOut, layOutFitted } from './lay-out.ts';
@@ -14,12 +14,13 @@ import { isLonger, mostTellingFirst } from './most-telling-first.ts';
 import { newCaveats } from './new-caveats.ts';
 import { outOfSightOf, unseenLosses, unseenStops } from './out-of-sight.ts';
 import type { GatePlan } from './plan.ts';
-import { unreadFiles } from './unread-files.ts';
 
 export interface PrepareGateOptions extends Omit<GatePlan, 'scenarios' | 'outOfSight' | 'hasSlip'> {
   readonly scenarios: readonly Scenario[];
   readonly baseline: Baseline;
   readonly candidate: Layer;
+  /** The patterns of `--accept`. */
+  readonly accept?: readonly string[] | undefined;
   readonly budgetMs: number | undefined;
   /** Where the gate's own folder is made. */
   readonly reports: string;
@@ -43,7 +44,7 @@ export interface PreparedGate {
 /** Holds both configurations against each other, writes their files down, and predicts. */
 export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const { baseline, candidate, budgetMs, again, reports, pairs, seed, margin } = options;
-  const changed = armsOf(options.scenarios, { baseline, candidate });
+  const { arms: changed, differences } = compareFiles(options.scenarios, options);
   const startedAt = new Date();
   const id = newRunId(startedAt);
   const folder = resolve(reports, `gate-${id}`);
@@ -59,16 +60,12 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const scenarios = mostTellingFirst(arms, durability);
   const caveats = newCaveats(candidate, baseline.kind === 'folder' ? baseline.layer : undefined);
   const settings = distinct(arms.flatMap((one) => one.settings));
-  const unheld = distinct(arms.flatMap((one) => one.unheld));
-  // Without today's files every part of a site differs, and says nothing of the change.
-  const unseen =
-    baseline.kind === 'folder' ? [...unheld, ...unreadFiles(candidate, baseline.layer)] : [];
+  const notJudged = notJudgedWords(differences);
   const outOfSight = [
     ...unseenStops(caveats),
     ...arms.flatMap(({ times }) => outOfSightOf(times, margin)),
-    ...beyondRuns(settings),
     ...unseenLosses(durability, settings),
-    ...unseen.map((part) => `a part of the change is not judged: ${part}`),
+    ...(notJudged === undefined ? [] : [notJudged]),
   ];
   const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
   const predictions = arms.flatMap(({ times }) => times);
@@ -88,9 +85,10 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
     candidate: candidate.folder,
     changes: distinct(arms.flatMap(({ changes }) => changes)),
     settings,
+    differences,
     caveats,
     translations: distinct(arms.flatMap(({ translations }) => translations)),
-    notRead: distinct([...unheld, ...layers.flatMap(({ passedOver }) => passedOver)]),
+    notRead: distinct(layers.flatMap(({ passedOver }) => passedOver)),
     kept: distinct(arms.flatMap(({ kept }) => kept)),
     gone: distinct(arms.flatMap(({ gone }) => gone)),
     predictions,

@@ -43,7 +43,15 @@ export function prepareOptionsGate(options: OptionsGate): ReadyGate {
     ),
     candidate,
     changes: arms.map(({ change }) => change),
-    ...{ settings: [], caveats: [], translations: [], notRead: [], kept: [], gone: [] },
+    ...{
+      settings: [],
+      differences: [],
+      caveats: [],
+      translations: [],
+      notRead: [],
+      kept: [],
+      gone: [],
+    },
     ...{ predictions: [], notForetold: [], durability: [] },
   };
   const run = trialRunner(

@@ -27,8 +27,9 @@ export interface Folders {
 export async function readFolders(options: FoldersOptions): Promise<Folders> {
   // They may define products, whose files these are.
   if (options.suites !== undefined) await importSuites(options.suites);
-  const candidate = readToEnd(() => readLayer('--candidate', options.candidate));
   const baseline = readToEnd(() => readBaseline(options.baseline));
+  const needs = baseline.value?.kind === 'folder' ? 'any file' : 'configuration';
+  const candidate = readToEnd(() => readLayer('--candidate', options.candidate, needs));
   const { value: newer } = candidate;
   const { value: older } = baseline;
   if (newer && older && !candidate.problem && !baseline.problem) {

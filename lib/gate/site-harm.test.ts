@@ -1,12 +1,16 @@
 // Lines that no machine of a run is told can do harm all the same.
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readLayer } from '../configuration/layer.ts';
+import { chaos } from '../core/chaos.ts';
+import { controlPlane } from '../systems/control-plane/index.ts';
+import { underBoth } from './arms.ts';
+import { differencesOf } from './differences/index.ts';
+import { notJudged } from './differences/summary.ts';
 import { newCaveats } from './new-caveats.ts';
-import { changedDecisions } from './site-decisions.ts';
-import { unreadFiles } from './unread-files.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -31,6 +35,9 @@ const SITE = {
 };
 type File = keyof typeof SITE;
 
+const topology = controlPlane({ storage: 'ceph' });
+const scenario = chaos('all', { title: '', topology, workloads: [], schedule: [], expect: [] });
+
 function between(file: File, was: string, is: string) {
   const layer = (name: string, line: string) => {
     mkdirSync(join(folder, name));
@@ -39,9 +46,10 @@ function between(file: File, was: string, is: string) {
     return readLayer(`--${name}`, join(folder, name));
   };
   const both = [layer('candidate', is), layer('baseline', was)] as const;
+  const options = { candidate: both[0], baseline: { kind: 'folder', layer: both[1] } } as const;
   return {
     harm: newCaveats(...both).flatMap(({ stops, words }) => (stops ? [words] : [])),
-    open: [...changedDecisions(...both), ...unreadFiles(...both)],
+    open: () => notJudged(differencesOf(underBoth([scenario], options), options)),
   };
 }
 
@@ -58,31 +66,43 @@ test.each<[File, string, string]>([
   expect(between(file, '', line).harm).toEqual([expect.stringContaining(words)]);
 });
 
-test.each<[File, string, string]>([
-  ['my.cnf', 'wsrep_cluster_address = gcomm://a', 'through one other alone'],
-  ['my.cnf', 'wsrep_sst_donor = b', 'no donor but'],
-  ['my.cnf', 'wsrep_allowlist = 10.0.0.1', 'wsrep_allowlist'],
-  ['my.cnf', 'wsrep_provider_options = "socket.ssl=yes"', 'speak TLS with each other'],
-  ['my.cnf', 'innodb_data_file_path = ibdata1:1G', 'innodb_data_file_path'],
-  ['my.cnf', 'lower_case_table_names = 1', '0 -> 1'],
-  ['rabbitmq.conf', 'listeners.ssl.default = 5671', 'without a certificate'],
-  ['rabbitmq.conf', 'loopback_users.openstack = true', 'besides guest'],
-  ['rabbitmq.conf', 'auth_mechanisms.1 = EXTERNAL', 'no login by password'],
-  ['rabbitmq.conf', 'auth_backends.1 = ldap', 'its own users'],
-  ['enabled_plugins', ',rabbitmq_sharding', 'enabled_plugins'],
-  ['enabled_plugins', ' rabbitmq_prometheus', 'enabled_plugins'],
-  ['redis.conf', 'replica-announce-ip 127.0.0.1', 'loopback'],
-  ['redis.conf', 'appendfilename new.aof', 'looks for its data'],
-  ['sentinel.conf', 'sentinel announce-ip 127.0.0.1', 'loopback'],
-  ['ceph.conf', 'mon host = [v2:10.0.0.1:3300,v1:10.0.0.1:6789]', 'one monitor alone'],
-  ['ceph.conf', 'ms bind msgr1 = false', 'a protocol'],
-  ['keystone.conf', 'memcache_servers = localhost:11211', 'its only cache'],
-  ['nginx.conf', 'deny all;', 'allows nobody'],
-  ['nginx.conf', 'allow 10.0.0.0/8; deny all;', 'not set -> allow 10.0.0.0/8, deny all'],
-  ['nginx.conf', 'auth_basic closed;', 'must log in'],
-  ['nginx.conf', 'listen 81 proxy_protocol;', 'a proxy’s header'],
-])('%s: %s is not judged', (file, line, words) => {
-  expect(between(file, '', line).open).toEqual([expect.stringContaining(words)]);
+test.each<[File, string]>([
+  ['my.cnf', 'wsrep_cluster_address = gcomm://a'],
+  ['my.cnf', 'wsrep_sst_donor = b'],
+  ['my.cnf', 'wsrep_allowlist = 10.0.0.1'],
+  ['my.cnf', 'wsrep_provider_options = "socket.ssl=yes"'],
+  ['my.cnf', 'innodb_data_file_path = ibdata1:1G'],
+  ['my.cnf', 'lower_case_table_names = 1'],
+  ['rabbitmq.conf', 'listeners.ssl.default = 5671'],
+  ['rabbitmq.conf', 'loopback_users.openstack = true'],
+  ['rabbitmq.conf', 'auth_mechanisms.1 = EXTERNAL'],
+  ['rabbitmq.conf', 'auth_backends.1 = ldap'],
+  ['enabled_plugins', ',rabbitmq_sharding'],
+  ['enabled_plugins', ' rabbitmq_prometheus'],
+  ['redis.conf', 'replica-announce-ip 127.0.0.1'],
+  ['redis.conf', 'appendfilename new.aof'],
+  ['sentinel.conf', 'sentinel announce-ip 127.0.0.1'],
+  ['ceph.conf', 'mon host = [v2:10.0.0.1:3300,v1:10.0.0.1:6789]'],
+  ['ceph.conf', 'ms bind msgr1 = false'],
+  ['keystone.conf', 'memcache_servers = localhost:11211'],
+  ['nginx.conf', 'deny all;'],
+  ['nginx.conf', 'allow 10.0.0.0/8; deny all;'],
+  ['nginx.conf', 'auth_basic closed;'],
+  ['nginx.conf', 'listen 81 proxy_protocol;'],
+  ['my.cnf', 'wsrep_sst_method = mariabackup'],
+  ['my.cnf', 'proxy_protocol_networks = *'],
+  ['my.cnf', 'require_secure_transport = ON'],
+  ['my.cnf', 'wsrep-replicate-myisam = ON'],
+  ['redis.conf', 'dbfilename new.rdb'],
+  ['redis.conf', 'user default on nopass +get'],
+  ['keystone.conf', 'backend = dogpile.cache.memory'],
+  ['nginx.conf', 'include /etc/site/more.conf;'],
+])('%s: %s is not judged', (file, line) => {
+  expect(
+    between(file, '', line)
+      .open()
+      .map((one) => one.file),
+  ).toContain(file);
 });
 
 test.each<[File, string, string]>([
@@ -95,8 +115,8 @@ test.each<[File, string, string]>([
   ['memcached.conf', '-S', '-S\n-c 2048'],
   ['nginx.conf', '', 'deny 192.0.2.7;'],
   ['nginx.conf', '', 'proxy_buffer_size 128k; proxy_buffers 4 256k; proxy_busy_buffers_size 256k;'],
-])('%s: %j -> %j is neither', (file, was, is) => {
-  expect(between(file, was, is)).toEqual({ harm: [], open: [] });
+])('%s: %j -> %j is no known harm', (file, was, is) => {
+  expect(between(file, was, is).harm).toEqual([]);
 });
 
 test.each([
@@ -114,10 +134,9 @@ test.each([
   expect(caveats.flatMap(({ stops, words }) => (stops ? [words] : []))).toEqual(harm);
 });
 
-test.each([
-  ['b:3306', [expect.stringContaining('no address that moves: no -> yes')]],
-  ['other-vip', []],
-])('Keystone’s database moves from the virtual address to %s', (host, open) => {
+test('another host for Keystone’s database is not judged', () => {
   const at = (where: string) => `[database]\nconnection = mysql+pymysql://k:p@w@${where}/keystone`;
-  expect(between('keystone.conf', at('vip'), at(host))).toEqual({ harm: [], open });
+  const { harm, open } = between('keystone.conf', at('vip'), at('b:3306'));
+  expect(harm).toEqual([]);
+  expect(open()).toMatchObject([{ setting: 'database: connection' }]);
 });

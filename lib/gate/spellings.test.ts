@@ -11,7 +11,7 @@ import { galera } from '../systems/galera/index.ts';
 import { memcached } from '../systems/memcached/index.ts';
 import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
-import { armsOf } from './arms.ts';
+import { compareFiles } from './arms.ts';
 import { NothingToTell } from './nothing-to-tell.ts';
 
 let folder = '';
@@ -35,7 +35,7 @@ function startsRuns(topology: Topology, path: string, before: string, after: str
   };
   const baseline = { kind: 'folder', layer: layer('baseline', path, before) } as const;
   try {
-    armsOf([scenario], { baseline, candidate: layer('candidate', path, after) });
+    compareFiles([scenario], { baseline, candidate: layer('candidate', path, after) });
     return true;
   } catch (error) {
     if (error instanceof NothingToTell && error.verdict === 'pass') return false;
@@ -323,19 +323,21 @@ describe('what a product takes anyway starts none', () => {
   });
 });
 
-test('what belongs to a site starts none either, where only one of two files says it', () => {
+test('a host-specific line that only one of two files has starts no run, and is not judged', () => {
   const site = 'cluster_formation.peer_discovery_backend = classic_config\nlog.file = false\n';
   const before = `${site}heartbeat = 30\n`;
-  expect(startsRuns(rabbitmq(), 'rabbitmq.conf', before, 'heartbeat = 30\n')).toBe(false);
+  expect(() => startsRuns(rabbitmq(), 'rabbitmq.conf', before, 'heartbeat = 30\n')).toThrow(
+    'not judged: rabbitmq.conf: cluster_formation.peer_discovery_backend',
+  );
 });
 
 test.each([
   ['rabbitmq/rabbitmq.conf', 'heartbeat = 60\n', 'listeners.tcp.default = 5672\n'],
-  ['redis/redis.conf', 'appendonly yes\n', 'pidfile /run/redis.pid\n'],
+  ['redis/redis.conf', 'appendonly yes\n', 'unixsocket /run/redis.sock\n'],
   ['keystone/keystone.conf', '[cache]\nexpiration_time = 5\n', 'memcache_servers = db:11211\n'],
 ])('one more line of a site makes no other file of %s', (path, said, line) => {
-  expect(startsRuns(controlPlane(), path, said, said + line)).toBe(false);
-  expect(startsRuns(controlPlane(), path, said + line, said)).toBe(false);
+  expect(() => startsRuns(controlPlane(), path, said, said + line)).toThrow('not judged');
+  expect(() => startsRuns(controlPlane(), path, said + line, said)).toThrow('not judged');
 });
 
 describe('what means something else does', () => {

@@ -1,12 +1,13 @@
 import { tried } from '../core/in-one-message.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { type ArmsOptions, underBoth } from './arms.ts';
+import { type Arms, type ArmsOptions, underBoth } from './arms.ts';
+import { differencesOf } from './differences/index.ts';
+import { notJudged } from './differences/summary.ts';
 import type { GateSets } from './gate-sets.ts';
-import { notJudgedIn, systemOf } from './not-judged.ts';
 
 /**
- * The scenarios, with each further set that has a changed part which they lack: a proxy of the database is in no run of
- * the proxies alone. Without today's files every part of a site differs, and says nothing of the change.
+ * The scenarios, and each further set that exercises a change which they do not. For example, only the control plane
+ * has a proxy for the database. Without a baseline folder no set is added: every host-specific line differs then.
  */
 export function withWiderSets(
   scenarios: readonly Scenario[],
@@ -14,18 +15,22 @@ export function withWiderSets(
   both: ArmsOptions,
 ): readonly Scenario[] {
   if (both.baseline.kind !== 'folder') return scenarios;
+  const systems = new Set(both.candidate.files.map(({ system }) => system));
+  const countLeft = (all: readonly Arms[]): number =>
+    notJudged(differencesOf(all, both)).filter(({ setting }) => setting !== undefined).length;
   const arms = [...underBoth(scenarios, both)];
+  let left = countLeft(arms);
   for (const set of Object.values(sets)) {
-    const left = notJudgedIn(arms);
-    const systems = new Set(left.map(systemOf));
+    if (left === 0) break;
     const others = set
       .filter(({ name }) => !arms.some(({ scenario }) => scenario.name === name))
       .filter(({ topology }) => topology.systems.some(({ name }) => systems.has(name)));
     // A set that can't have these files is of no help.
     const wider = tried(() => underBoth(others, both));
-    if ('value' in wider && notJudgedIn([...arms, ...wider.value]).length < left.length) {
-      arms.push(...wider.value);
-    }
+    if (!('value' in wider) || others.length === 0) continue;
+    const leftThen = countLeft([...arms, ...wider.value]);
+    if (leftThen < left) arms.push(...wider.value);
+    left = Math.min(left, leftThen);
   }
   return arms.map(({ scenario }) => scenario);
 }

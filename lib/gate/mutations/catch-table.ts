@@ -76,7 +76,9 @@ export function outcomeOf(mutation: Mutation, result: MutationResult | undefined
   if (!isSettled(result)) return 'open';
   if (mutation.effect === 'harmless') return result.verdict === 'pass' ? 'passed' : 'mistaken';
   if (result.verdict === 'pass') return 'missed';
-  const isMeant = result.against.some((measure) => mutation.caughtBy.includes(measure));
+  // A change that the files alone fail has no measure against it.
+  const isMeant =
+    result.runs === 0 || result.against.some((measure) => mutation.caughtBy.includes(measure));
   return isMeant ? 'caught' : 'mistaken';
 }
 

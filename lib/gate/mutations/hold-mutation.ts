@@ -5,7 +5,7 @@ import { withProfile } from '../../core/profile.ts';
 import type { Scenario } from '../../core/scenario.ts';
 import { chooseScenarios } from '../../harness/scenarios.ts';
 import { changedScenario } from '../../scenarios/changed-scenario.ts';
-import { type Arms, armsOf } from '../arms.ts';
+import { type Arms, underBoth } from '../arms.ts';
 import type { HeldMutation } from './catch-table.ts';
 import { fingerprint } from './fingerprint.ts';
 import type { Mutation } from './mutation.ts';
@@ -43,9 +43,9 @@ function armsIn(mutation: Mutation, scenario: Scenario): readonly unknown[] {
   ];
 }
 
-/** Both arms of a mutation that is one of files. */
+/** Both arms of a mutation that is one of files, whether or not it changes a run. */
 export const mutationArms = (mutation: Mutation, scenarios: readonly Scenario[]): readonly Arms[] =>
-  armsOf(scenarios, {
+  underBoth(scenarios, {
     baseline: { kind: 'profile', name: mutation.baseline },
     candidate: readLayer(mutation.name, filesOf(mutation)),
   });

@@ -40,6 +40,7 @@ async function toyMutation(mutation: Mutation, dials: Partial<Dials>, loses = 'a
       candidate: 'a-dial',
       changes: [],
       settings: [],
+      differences: [],
       translations: [],
       notRead: [],
       kept: [],

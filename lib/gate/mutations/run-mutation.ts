@@ -2,6 +2,7 @@ import { cpus, totalmem } from 'node:os';
 import { monotonicClock } from '../../core/clock.ts';
 import { type CarryOutOptions, carryOutGate, type ReadyGate } from '../carry-out-gate.ts';
 import type { GateOutlook } from '../gate-report.ts';
+import type { NothingToTell } from '../nothing-to-tell.ts';
 import { movedParts } from '../predicted-times.ts';
 import type { Held } from './hold-mutation.ts';
 import { measuresAgainst } from './measures-against.ts';
@@ -29,9 +30,24 @@ export async function runMutation(
     foretold: [...foretold(outlook)],
     ...{ pairs: judgement.pairs, runs: trials.length, endedBy, seed: plan.seed },
     replay: judgement.evidence.map(({ trial }) => trial.replay),
-    machine: `${cpus().length} processors, ${(totalmem() / 2 ** 30).toFixed(1)} GiB`,
+    machine: thisMachine(),
   };
 }
+
+/** The result of a mutation on which the files alone decide. */
+export const resultWithoutRuns = (
+  { mutation, digest }: Held,
+  { verdict, message }: NothingToTell,
+  seed: number,
+): MutationResult => ({
+  ...{ format: 'blackstart-mutation-result', version: 1 },
+  ...{ mutation: mutation.name, digest, startedAt: new Date().toISOString(), durationMs: 0 },
+  ...{ verdict, because: message, against: [], foretold: [] },
+  ...{ pairs: 0, runs: 0, endedBy: 'sure', seed, replay: [], machine: thisMachine() },
+});
+
+const thisMachine = (): string =>
+  `${cpus().length} processors, ${(totalmem() / 2 ** 30).toFixed(1)} GiB`;
 
 /** Which knobs the files alone say will cost something: for comparison, never for the verdict. */
 function foretold({ durability, predictions }: GateOutlook): ReadonlySet<string> {

@@ -1,13 +1,16 @@
 import { monotonicClock } from '../../core/clock.ts';
 import { newSeed } from '../../harness/run-id.ts';
+import type { ReadyGate } from '../carry-out-gate.ts';
 import type { CompareOptions } from '../compare-configurations.ts';
 import type { Margin } from '../margin.ts';
+import { NothingToTell } from '../nothing-to-tell.ts';
 import { setAsideWords } from '../report/words.ts';
 import { isKept } from './catch-table.ts';
 import type { Held } from './hold-mutation.ts';
-import { prepareMutation } from './prepare-mutation.ts';
+import type { MutationResult } from './mutation-result.ts';
+import { type PrepareMutationOptions, prepareMutation } from './prepare-mutation.ts';
 import { addResult, readResults } from './results-file.ts';
-import { runMutation } from './run-mutation.ts';
+import { resultWithoutRuns, runMutation } from './run-mutation.ts';
 
 export interface OpenMutationsOptions extends CompareOptions {
   /** The file of what is known already, and where each result is added. */
@@ -31,30 +34,50 @@ export async function runOpenMutations(
     const leftMs = budgetMs === undefined ? undefined : budgetMs - (monotonicClock.now() - beganAt);
     if (leftMs !== undefined && leftMs <= 0) return;
     const { name } = one.mutation;
-    const prepared = prepareMutation(one, {
-      ...{ pairs, margin, reports, seed: seed ?? newSeed(), budgetMs: leftMs, run },
-      again: `npx blackstart gate --mutations --only ${name}`,
-    });
-    const result = await runMutation(
+    const gate = { pairs, margin, reports, seed: seed ?? newSeed(), budgetMs: leftMs, run };
+    const result = await measure(
       one,
       {
-        ...prepared,
-        run: (key, tellRoom) => {
-          signal.throwIfAborted();
-          progress(`${name}: pair ${key.pair + 1} of ${pairs}: ${key.scenario}, ${key.arm}`);
-          return prepared.run(key, tellRoom);
-        },
+        ...gate,
+        again: `npx blackstart gate --mutations --only ${name}`,
       },
-      {
-        onTrial: ({ arm, verdict, because }) => progress(`${name}, ${arm}: ${verdict}: ${because}`),
-        onSetAside: (trial) => progress(setAsideWords(trial)),
-      },
+      run,
     );
     // One that was interrupted has measured nothing.
     signal.throwIfAborted();
     addResult(results, result);
     progress(`${name}: ${result.verdict}: ${result.because}`);
   }
+}
+
+async function measure(
+  held: Held,
+  options: PrepareMutationOptions,
+  { progress, signal }: CompareOptions,
+): Promise<MutationResult> {
+  const { name } = held.mutation;
+  let prepared: ReadyGate;
+  try {
+    prepared = prepareMutation(held, options);
+  } catch (error) {
+    if (!(error instanceof NothingToTell)) throw error;
+    return resultWithoutRuns(held, error, options.seed);
+  }
+  return runMutation(
+    held,
+    {
+      ...prepared,
+      run: (key, tellRoom) => {
+        signal.throwIfAborted();
+        progress(`${name}: pair ${key.pair + 1} of ${options.pairs}: ${key.scenario}, ${key.arm}`);
+        return prepared.run(key, tellRoom);
+      },
+    },
+    {
+      onTrial: ({ arm, verdict, because }) => progress(`${name}, ${arm}: ${verdict}: ${because}`),
+      onSetAside: (trial) => progress(setAsideWords(trial)),
+    },
+  );
 }
 
 function unsettled(held: readonly Held[], results: string): readonly Held[] {

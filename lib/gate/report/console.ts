@@ -1,5 +1,6 @@
 import { styleText } from 'node:util';
 import Table from 'cli-table3';
+import { differenceLine } from '../../configuration/difference.ts';
 import type { ConsoleOptions } from '../../reporters/console.ts';
 import type { Comparison } from '../comparison.ts';
 import type { GateVerdict } from '../gate-judgement.ts';
@@ -38,20 +39,17 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     ...(kind === 'unknown' ? unshown.map(({ why }) => `  not shown: ${why}`) : []),
     ...faults.map((words) => `  of the baseline itself: ${words}`),
     ...report.caveats.map((one) => `  known without a run: ${caveatWords(one)}`),
+    ...report.differences.map((one) => `  ${differenceLine(one)}`),
     `${paint(kind, colour)}: ${because}`,
     ...evidence.map(
       ({ trial }) =>
         `  run:    ${trial.replay}${trial.folder ? `\n          ${trial.folder}` : ''}`,
     ),
-    ...report.notRead.slice(0, MOST_NAMES).map((path) => `  not judged: ${path}`),
     ...againWords(report.setAside).map((words) => `  done again: ${words}`),
     `  next:   ${next}`,
     `  again:  ${again}  (${trials.length} runs)`,
   ].join('\n');
 }
-
-/** Of a whole /etc there are hundreds; the page has all of them. */
-const MOST_NAMES = 5;
 
 function paint(kind: GateVerdict, colour: ConsoleOptions['colour']): string {
   const words = `${gateSymbols[kind]} ${kind}`;

@@ -1,4 +1,5 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { differenceLine } from '../../configuration/difference.ts';
 import { escapeMarkdown } from '../../reporters/escape-markdown.ts';
 import { documentOf } from '../../reporters/html/document.ts';
 import { html } from '../../reporters/html/markup.ts';
@@ -11,15 +12,19 @@ import { type GateFiles, gateFiles } from './write-gate-reports.ts';
 export type FilesVerdict = Readonly<Record<'console' | 'json' | 'markdown' | 'html', string>>;
 
 /** Its message is a sentence, and a line for each thing that it names. */
-export function filesVerdict({ verdict, message }: NothingToTell): FilesVerdict {
-  const [sentence = '', ...lines] = message.split('\n').map((line) => line.trim());
+export function filesVerdict({ verdict, message, differences }: NothingToTell): FilesVerdict {
+  const [sentence = '', ...findings] = message.split('\n').map((line) => line.trim());
+  const listed = differences.map(differenceLine);
+  const lines = [...findings, ...listed];
   const title = `${gateSymbols[verdict]} ${verdict}`;
   const value = {
     ...{ format: 'blackstart-gate', version: GATE_VERSION },
-    ...{ verdict, because: message, exitCode: gateExitCodes[verdict] },
+    ...{ verdict, because: message, exitCode: gateExitCodes[verdict], differences },
   };
   return {
-    console: `${verdict}: ${message}`,
+    console: ['differences:', ...listed.map((line) => `  ${line}`), `${verdict}: ${message}`].join(
+      '\n',
+    ),
     json: JSON.stringify(value, null, 2),
     markdown: [
       `### ${title}: ${BY_FILES}\n\n${escapeMarkdown(sentence)}\n`,

@@ -20,7 +20,9 @@ describe('before anything is started', () => {
   test('it says what differs, and what that should cost', () => {
     const text = outlookReport(literalGate(), plain);
     expect(text).toContain('-a = <1>\n+a = 2');
-    expect(text).toContain('  galera: a: <1> -> 2\n  galera: b: not set -> set');
+    expect(text).toContain(
+      '  exercised: galera/zz.cnf line 1: a: <1> -> 2 (by the runs of galera-kill).\n',
+    );
     expect(unwrapped(text)).toContain(
       'galera-kill set, blow 1 5.00 s to 8.25 s 2.00 s to 5.25 s evs.suspect_timeout: detected 5.00 s -> 2.00 s',
     );
@@ -42,7 +44,7 @@ describe('before anything is started', () => {
     }));
     const text = outlookReport(literalGate({ changes: long }), plain);
     expect(text).not.toContain('+# why');
-    expect(text).toContain('galera: a: <1> -> 2');
+    expect(text).toContain('a: <1> -> 2');
   });
 
   test('of a line without an end it shows the beginning', () => {
@@ -92,7 +94,6 @@ describe('before anything is started', () => {
     expect(text).toContain(
       'known without a run: galera does not understand this line (galera/a.cnf line 1)',
     );
-    expect(text).toContain('redis: hz: 10 -> 20');
     expect(text).not.toContain('the same under both');
     expect(text).not.toContain('galera: a:');
     expect(text).not.toContain('***');
@@ -142,7 +143,7 @@ describe('in a terminal', () => {
 
   test('it ends with the verdict and what to do', () => {
     expect(text).toContain(
-      '✕ fail: rto.all of set, blow 1 takes longer\n  not judged: galera/<old>.ini\n  next:   See which knob.',
+      '  not judged: galera/<old>.ini: added (no run uses this file). Next: review it yourself.\n✕ fail: rto.all of set, blow 1 takes longer\n  next:   See which knob.',
     );
     expect(text).toContain('again:  npx blackstart gate --candidate my-change --seed 7  (2 runs)');
   });

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { differenceLine } from '../../configuration/difference.ts';
 import { translationWords } from '../../configuration/translate.ts';
 import { documentOf } from '../../reporters/html/document.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
@@ -19,7 +20,6 @@ import {
   movedWords,
   predictedWords,
   rateWords,
-  settingWords,
   surpriseWords,
 } from './words.ts';
 
@@ -58,14 +58,12 @@ ${evidence.map(({ trial }) => html`<pre>${trial.replay}</pre>`)}
 const differences = ({
   changes,
   durability,
-  notRead,
-  settings,
+  differences: all,
   translations,
 }: GateReport): Html => html`<section>
 <h2>What differs</h2>
-<ul>${settings.map((one) => html`<li>${settingWords(one)}</li>`)}</ul>
+<ul>${all.map((one) => html`<li>${differenceLine(one)}</li>`)}</ul>
 ${durability.map((one) => html`<p><b>Durability:</b> ${durabilityWords(one)}</p>`)}
-${notRead.length === 0 ? undefined : html`<p>Passed over, as no system or scenario here has it:</p><ul>${notRead.map((path) => html`<li>${path}</li>`)}</ul>`}
 ${translations.length === 0 ? undefined : html`<p>Of a site, and no part of the comparison:</p><ul>${translations.map((one) => html`<li>${translationWords(one)}</li>`)}</ul>`}
 ${changes.map(({ patch }) => html`<pre>${patch.split('\n').map(patchLine)}</pre>`)}
 </section>`;

@@ -39,6 +39,7 @@ export function gateJson(report: GateReport) {
     settings: report.settings.map(({ before = null, after = null, ...one }) => ({
       ...{ ...one, before, after },
     })),
+    differences: report.differences,
     caveats: report.caveats.map(({ where, words, stops = false }) => ({ where, words, stops })),
     translations: report.translations.map(({ becomes = null, ...one }) => ({ ...one, becomes })),
     notRead: report.notRead,

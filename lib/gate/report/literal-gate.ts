@@ -57,6 +57,19 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
       { where: 'galera: a', before: '<1>', after: '2' },
       { where: 'galera: b', before: undefined, after: '' },
     ],
+    differences: [
+      {
+        ...{ file: 'galera/zz.cnf', line: 1, setting: 'a', change: '<1> -> 2' },
+        ...{ status: 'exercised', reason: 'by the runs of galera-kill' },
+      },
+      {
+        file: 'galera/<old>.ini',
+        change: 'added',
+        status: 'not judged',
+        reason: 'no run uses this file',
+        next: 'review it yourself',
+      },
+    ],
     caveats: [{ where: 'galera/zz.cnf line 1', words: "galera takes a '<2>' for OFF" }],
     translations: [
       { where: 'galera/zz.cnf line 2', setting: 'port', said: '<3307>', becomes: '3306' },

@@ -1,3 +1,4 @@
+import { differenceLine } from '../../configuration/difference.ts';
 import { translationWords } from '../../configuration/translate.ts';
 import { shortLine } from '../../core/short-line.ts';
 import { escapeMarkdown, fenced } from '../../reporters/escape-markdown.ts';
@@ -18,7 +19,6 @@ import {
   movedWords,
   predictedWords,
   rateWords,
-  settingWords,
   surpriseWords,
 } from './words.ts';
 
@@ -43,10 +43,9 @@ export function gateMarkdown(report: GateReport): string {
     ...listed('Measured against predicted', report.surprises.map(surpriseWords)),
     ...listed('Done again, one run after the other', againWords(report.setAside)),
     ...listed('Moved by what differs', movedIn(report)),
-    ...listed('What differs, as it is read', report.settings.map(settingWords)),
+    ...listed('Differences', report.differences.map(differenceLine)),
     ...listed('Durability', report.durability.map(durabilityWords)),
     ...listed('Of a site', report.translations.map(translationWords)),
-    ...listed('Not judged', report.notRead),
     ...listed('Kept from the baseline', report.kept),
     ...listed('Gone, as the candidate has its product’s main file and not these', report.gone),
     ...evidenceOf(report),

@@ -1,11 +1,12 @@
 import { styleText } from 'node:util';
 import Table from 'cli-table3';
+import { differenceLine } from '../../configuration/difference.ts';
 import { type ChangedSetting, isNotUnderstood } from '../../configuration/settings-in.ts';
 import { shortLine, shortLines } from '../../core/short-line.ts';
 import { shortList } from '../../core/short-list.ts';
 import type { ConsoleOptions } from '../../reporters/console.ts';
 import { describeBaseline } from '../baseline.ts';
-import { areBeyondRuns, beyondRuns } from '../beyond-runs.ts';
+import { areBeyondRuns } from '../beyond-runs.ts';
 import type { Change } from '../changes.ts';
 import type { DurabilityChange } from '../durability-changes.ts';
 import type { GateOutlook } from '../gate-report.ts';
@@ -14,14 +15,7 @@ import { describeMargin } from '../margin.ts';
 import { movedParts, type PredictedTime } from '../predicted-times.ts';
 import { prospects } from './prospects.ts';
 import { siteLines } from './site-lines.ts';
-import {
-  blowsWords,
-  caveatWords,
-  durabilityWords,
-  movedWords,
-  predictedWords,
-  settingWords,
-} from './words.ts';
+import { blowsWords, caveatWords, durabilityWords, movedWords, predictedWords } from './words.ts';
 
 /** Of a longer difference of texts nobody reads the lines: a page and `candidate.diff` have them. */
 const PATCH_LINES = 40;
@@ -49,21 +43,15 @@ export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions):
     `candidate ${candidate} against ${baseline}`,
     '',
     ...(isLong ? [] : [...patches, '']),
-    ...(read.length === 0 && unread.length > 0
-      ? []
-      : [
-          'what differs, as it is read:',
-          ...(read.length === 0 ? ['  the order of lines'] : []),
-          ...read.map((one) => `  ${shortLine(settingWords(one), LONGEST)}`),
-          ...(isMostlyDropped(read, caveats) && isInPlace(changes) ? [IN_PLACE] : []),
-          '',
-        ]),
+    'differences:',
+    ...outlook.differences.map((one) => `  ${differenceLine(one)}`),
+    ...(isMostlyDropped(read, caveats) && isInPlace(changes) ? [IN_PLACE] : []),
+    '',
     ...caveats.map((one) => `known without a run: ${shortLine(caveatWords(one), LONGEST)}`),
     ...(caveats.length === 0 ? [] : ['']),
     ...(isForetold(caveats)
       ? [
           predictionTable(outlook.predictions, isBeyond),
-          ...beyondRuns(read),
           ...(isBeyond || outlook.notForetold.length === 0 || outlook.predictions.length === 0
             ? []
             : [`only runs can tell, for some loads or all: ${blowsWords(outlook.notForetold)}`]),
@@ -71,7 +59,6 @@ export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions):
         ]
       : []),
     ...siteLines(outlook.translations).map((line) => `of a site: ${shortLine(line, LONGEST)}`),
-    ...namesIn('passed over, as no system or scenario here has it', outlook.notRead),
     ...namesIn('kept from the baseline, as the candidate has no such file', outlook.kept),
     ...namesIn('gone, as the candidate has its product’s main file and not these', outlook.gone),
     ...(isFirstLook ? [NO_BASELINE] : []),

@@ -1,5 +1,4 @@
 import type { FoundCaveat } from '../../configuration/caveats.ts';
-import { type ChangedSetting, isNotUnderstood } from '../../configuration/settings-in.ts';
 import { formatMs } from '../../core/duration.ts';
 import { formatSubject } from '../../core/format-subject.ts';
 import { formatValue } from '../../core/format-value.ts';
@@ -123,29 +122,6 @@ export const durabilityWords = ({ knob, before, after }: DurabilityChange): stri
 
 /** `redis does not start with appendonly 'on': expected yes or no (redis/redis.conf line 3)`. */
 export const caveatWords = ({ where, words }: FoundCaveat): string => `${words} (${where})`;
-
-/** A longer value is for who has the files. */
-const VALUE_LENGTH = 100;
-
-/** `galera: max_connections: 500 -> 151 (by default)`. */
-export function settingWords(setting: ChangedSetting): string {
-  const { where, before, after, byDefault } = setting;
-  if (isNotUnderstood(setting)) return after === undefined ? `${where}: gone` : where;
-  // Beside a value, an empty one is one; alone it may be a line that has none.
-  const empty = before === undefined || after === undefined ? 'set' : '""';
-  const words = (arm: 'before' | 'after', value: string | undefined): string =>
-    `${saidWords(value, empty)}${arm === byDefault ? ' (by default)' : ''}`;
-  const [was, is] = [words('before', before), words('after', after)];
-  // Two secrets look alike, and so do two long values.
-  return `${where}: ${was} -> ${is}${was === is ? ' (another one)' : ''}`;
-}
-
-function saidWords(value: string | undefined, empty: string): string {
-  if (value === undefined) return 'not set';
-  const line = value.replaceAll(/\s+/g, ' ');
-  if (line === '') return empty;
-  return line.length > VALUE_LENGTH ? `${line.slice(0, VALUE_LENGTH)}…` : line;
-}
 
 /** What was measured against what was predicted, where that was too little. */
 export function surpriseWords(surprise: Surprise): string {

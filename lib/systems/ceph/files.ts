@@ -6,7 +6,6 @@ import { cephDoors } from './doors.ts';
 import { cephNames } from './known-names.ts';
 import { withLeastCopies } from './pool-sizes.ts';
 import { readCephConf } from './read-conf.ts';
-import { cephDecisions } from './site-decisions.ts';
 import { translateConf } from './translate-conf.ts';
 import { unreadSections } from './unread-sections.ts';
 import { cephValues } from './value-kinds.ts';
@@ -29,7 +28,6 @@ const ceph: FileKind = {
     ...inMemoryOnly('ceph', lastOf(settings, 'mon_data')),
   ],
   doors: cephDoors,
-  siteDecisions: cephDecisions,
   inFolder: /^ceph\.conf$/,
   alone: /^ceph\.conf$/,
   whenApart: ({ name }) =>
@@ -37,7 +35,7 @@ const ceph: FileKind = {
   telltale: /^\s*(osd|mon|mgr|rbd|ms)[_ -]\w[\w -]*=/m,
   settingsAreLines: true,
   settingsAreAll: true,
-  translate: (text) => translateConf(text, ofSite),
+  translate: translateConf,
   beyondRuns: beyondCephRuns,
   // "error reading config file. parse error"; it aborts at a byte order mark (16.2.15, `ceph-conf`).
   endsAtBadLine: true,

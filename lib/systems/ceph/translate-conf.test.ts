@@ -14,12 +14,6 @@ test('a section of a daemon that no machine of a run has is left out, and others
   expect(found?.changed).toMatchObject([{ line: 3, key: '[client.rgw.stor1]' }]);
 });
 
-test('it is not judged where it says something else, whatever its host is called', () => {
-  const unheld = (text: string) => translate(text)?.unheld;
-  expect(unheld(gateway('osd01', 512))).toEqual(unheld(gateway('stor1', 512)));
-  expect(unheld(gateway('osd01', 64))).not.toEqual(unheld(gateway('stor1', 512)));
-});
-
 test('a setting that Ceph has dropped is left out, and said to be', () => {
   const found = translate('[osd]\nosd op threads = 16\nosd heartbeat grace = 7');
   expect(found?.text).toBe('[osd]\n\nosd heartbeat grace = 7');

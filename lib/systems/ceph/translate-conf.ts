@@ -1,5 +1,4 @@
-import type { FileKind, ForAll } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ForAll } from '../../core/file-kind.ts';
 import { isKnownOption } from './known-names.ts';
 import { readCephConf, withWholeLines } from './read-conf.ts';
 
@@ -10,7 +9,7 @@ const READ = /^(global|(mon|mgr)(\.ceph-[1-3])?|osd(\.[1-3])?|client(\.admin)?)$
  * Leaves out the sections of daemons that no machine of a run has: `[client.rgw.stor1]` says nothing there. And
  * settings that Ceph has dropped: it passes them over in silence, where the image refuses a name that may be misspelt.
  */
-export function translateConf(given: string, owned: FileKind['owned']): ForAll {
+export function translateConf(given: string): ForAll {
   // The rest of a line that is left out would be read as one of its own.
   const text = withWholeLines(given);
   const { settings } = readCephConf(new Map([['ceph.conf', text]]));
@@ -37,32 +36,6 @@ export function translateConf(given: string, owned: FileKind['owned']): ForAll {
         becomes: 'left out: Ceph 16.2 has no such setting',
       })),
     ].toSorted((one, other) => one.line - other.line),
-    unheld: saidByKind(
-      settings.filter((one) => !READ.test(one.section) && owned(one) === undefined),
-    ),
     missing: [],
   };
 }
-
-/** What sections say by the kind of their daemons, whatever these and their addresses are called. */
-function saidByKind(settings: readonly FoundSetting[]): ReadonlyMap<string, string> {
-  const said = Map.groupBy(settings, ({ section }) => /^(client\.)?[^.]+/.exec(section)?.[0] ?? '');
-  return new Map(
-    [...said].map(([kind, all]) => {
-      const sections = [...Map.groupBy(all, ({ section }) => section).values()].map((own) =>
-        own
-          .map(({ name, value }) => `${name} = ${value.replace(ADDRESSES, '')}`)
-          .toSorted()
-          .join('\n'),
-      );
-      // How many there are that say the same says nothing.
-      const isOne = new Set(sections).size === 1;
-      return [
-        `sections of ${kind}`,
-        (isOne ? sections.slice(0, 1) : sections).toSorted().join('\n'),
-      ];
-    }),
-  );
-}
-
-const ADDRESSES = /\b\d+(\.\d+){3}\b/g;

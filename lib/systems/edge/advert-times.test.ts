@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { advertCaveats, advertsAmong } from './advert-times.ts';
+import { advertCaveats } from './advert-times.ts';
 import { settingsOf } from './weak-weights.ts';
 
 const machine = (advert: string, more = '') =>
@@ -18,8 +18,7 @@ test('machines that are heard at other intervals hold the address at once', () =
   expect(wordsOf(machine(''), machine('advert_int 1.0'))).toEqual([]);
 });
 
-test('in version 3 they learn from each other, and it is a difference all the same', () => {
+test('in version 3 they learn from each other', () => {
   const machines = [machine('', 'version 3'), machine('advert_int 3', 'version 3')] as const;
   expect(wordsOf(...machines)).toEqual([]);
-  expect(advertsAmong(machines)).toBe('advert_int 1, 3');
 });

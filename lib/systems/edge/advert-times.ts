@@ -29,16 +29,6 @@ export function advertCaveats(
   });
 }
 
-/** How often each machine is heard, where they differ. */
-export function advertsAmong(machines: readonly string[]): string | undefined {
-  const times = machines.map(settingsOf).map((one) =>
-    instancesIn(one)
-      .map((instance) => advertOf(instance, one))
-      .join(' and '),
-  );
-  return new Set(times).size < 2 ? undefined : `advert_int ${times.join(', ')}`;
-}
-
 const advertOf = (instance: string, settings: Settings): string =>
   lastOf(
     settings.filter(({ section }) => section === instance),

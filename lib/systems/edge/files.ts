@@ -1,5 +1,4 @@
 import { type FileKind, ownedNames } from '../../core/file-kind.ts';
-import { advertsAmong } from './advert-times.ts';
 import { beyondNginxRuns } from './beyond-runs.ts';
 import { haproxyCaveats, keepalivedCaveats, nginxCaveats } from './caveats.ts';
 import { haproxyDoors, nginxDoors } from './doors.ts';
@@ -10,30 +9,28 @@ import { orderOfHaproxy, orderOfKeepalived, orderOfNginx } from './in-order.ts';
 import { readKeepalivedInEffect } from './keepalived-in-effect.ts';
 import { keepalivedNames } from './keepalived-names.ts';
 import { SPARE_ADDRESS } from './names.ts';
-import { nginxDecisions } from './nginx-decisions.ts';
 import { readNginxInEffect } from './nginx-in-effect.ts';
 import { nginxNames } from './nginx-names.ts';
+import { nginxRisks } from './nginx-risks.ts';
+import { readHaproxy } from './read-haproxy.ts';
 import { includesOfKeepalived } from './read-keepalived.ts';
 import { includesOfNginx } from './read-nginx.ts';
 import { sharedLimits } from './shared-limits.ts';
-import { keepalivedDecisions } from './site-decisions.ts';
 import { translateHaproxy } from './translate-haproxy.ts';
-import { HARNESS_LINES, translateKeepalived, WHO_IS_MASTER } from './translate-keepalived.ts';
+import { HARNESS_LINES, translateKeepalived } from './translate-keepalived.ts';
 import { translateNginx } from './translate-nginx.ts';
 import { haproxyValues, keepalivedValues, nginxValues } from './value-kinds.ts';
-import { prioritiesAmong } from './weak-weights.ts';
 
 const haproxy: FileKind = {
   program: 'haproxy.cfg',
   harmless: ['log *', 'log-send-hostname', 'pidfile'],
   read: readHaproxyInEffect,
+  readAll: readHaproxy,
   names: haproxyNames,
   inOrder: orderOfHaproxy,
   values: haproxyValues,
   caveats: haproxyCaveats,
   doors: (_, texts) => haproxyDoors(texts),
-  startedBy:
-    /(^|\/)((default|sysconfig)\/(haproxy|keepalived|nginx)|keepalived\/.*(check|chk)[^/]*)$/,
   beyondRuns: idleTimes,
   isOneWhole: true,
   // "will not start (no listener)" (2.6.12, `haproxy -c`).
@@ -81,20 +78,13 @@ const keepalived: FileKind = {
   inOrder: orderOfKeepalived,
   values: keepalivedValues,
   caveats: keepalivedCaveats,
-  siteDecisions: keepalivedDecisions,
+  renamesSections: true,
   whenEmpty: 'keepalived has no instance: no machine gets an address',
   inFolder: /^keepalived\.conf$/,
   alone: /^keepalived\.conf$/,
   homes: ['keepalived'],
   deployed: (path) => /^keepalived\/(keepalived\.conf)$/.exec(path)?.[1],
   inserts: { home: '/etc/keepalived', find: includesOfKeepalived },
-  amongMachines: (texts) => {
-    const adverts = advertsAmong(texts);
-    return new Map([
-      [WHO_IS_MASTER, prioritiesAmong(texts)],
-      ...(adverts === undefined ? [] : [['how often each machine is heard', adverts] as const]),
-    ]);
-  },
   ofHarness: HARNESS_LINES,
   ofMachine: ({ section, name }) => OF_MACHINE.test(name) || /\bunicast_peer$/.test(section),
   whenApart: ({ name }) =>
@@ -133,7 +123,8 @@ const nginx: FileKind = {
   values: nginxValues,
   caveats: nginxCaveats,
   beyondRuns: beyondNginxRuns,
-  siteDecisions: nginxDecisions,
+  risks: nginxRisks,
+  renamesSections: true,
   caveatsBeside: sharedLimits,
   doors: (_, texts) => nginxDoors(texts),
   // 'no "events" section in configuration' (1.22.1, `nginx -t`).

@@ -1,4 +1,5 @@
 import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
+import { withOneCheckRequest } from './check-requests.ts';
 import { isKnownToHaproxy } from './haproxy-names.ts';
 import { SERVER_FLAGS } from './haproxy-words.ts';
 import { ownDefaults } from './own-defaults.ts';
@@ -60,7 +61,7 @@ export function settingsIn(
           lastOfEach(behind).filter(({ name }) => !isForClients(name)),
         );
   const isLed = clients !== undefined && servers !== undefined;
-  return [...own, ...ofServers(behind)]
+  return [...withOneCheckRequest(own), ...ofServers(behind)]
     .filter(({ name }) => !(isLed && name === 'default_backend'))
     .map((one) => ({ ...one, section: `${section}${one.section}` }));
 }

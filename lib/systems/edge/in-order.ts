@@ -1,4 +1,4 @@
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { Texts } from '../../core/found-setting.ts';
 import { readHaproxyInEffect } from './haproxy-in-effect.ts';
 import { nginxInEffect } from './nginx-in-effect.ts';
 import { type Statement, statementsIn } from './nginx-statements.ts';
@@ -12,19 +12,6 @@ export const orderOfHaproxy = (texts: Texts): readonly string[] =>
     .toSorted((one, other) => (sectionOf(one) < sectionOf(other) ? -1 : 1));
 
 const sectionOf = (line: string): string => line.split(': ')[0] ?? '';
-
-/** The settings of a section in one order: rules are asked in their turn, and an acl is known from its line on. */
-export function inOneOrder(own: readonly FoundSetting[]): readonly string[] {
-  const textOf = ({ name, value }: FoundSetting) => `${name} ${value}`.trim();
-  const isRule = ({ name }: FoundSetting) => RULES.test(name);
-  return [
-    ...own
-      .filter((one) => !isRule(one))
-      .map(textOf)
-      .toSorted(),
-    ...own.filter(isRule).map(textOf),
-  ];
-}
 
 const RULES = /^(acl|use_backend|use-server|redirect|http-|tcp-|stick|capture)/;
 

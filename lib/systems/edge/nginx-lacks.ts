@@ -16,10 +16,6 @@ export function nginxLacks(texts: Texts): readonly Caveat[] {
     : [];
 }
 
-/** The same where a file that was not given may have it: nobody knows whether nginx starts. */
-export const perhapsLacking = (all: readonly Statement[]): readonly string[] =>
-  isWhole(all) ? [] : [...new Set(lacksIn(all).map(({ words }) => words))];
-
 const isWhole = (all: readonly Statement[]): boolean =>
   everyOf(all).every(({ name, value }) => name !== 'include' || HARMLESS.test(value));
 

@@ -134,38 +134,8 @@ test('of thousands of proxies each is told', () => {
     { length: 4_900 },
     (_, index) => `backend b${index}\n  server s 10.0.0.1:80`,
   );
-  const { unheld } = translateHaproxy(['global', ...proxies].join('\n'), ownOf('edge'));
-  expect(unheld?.get('backend b7')).toBe('server 1');
-});
-
-test('of a proxy that no run has, all that is decided is told, and nothing of its site or by default', () => {
-  const site = (address: string, name: string) => `defaults
-  mode tcp
-  retries 3
-  timeout connect 5s
-frontend front
-  bind ${address}.9:5672 maxconn 9
-  timeout client 1h
-  acl known src ${address}.0/24 ${address}.7
-  tcp-request content reject if !known
-  default_backend back
-backend back
-  server ${name}1 ${address}.1:5672 check inter 3000
-  server ${name}2 ${address}.2:5672 check inter 3000 backup
-`;
-  const unheldOf = (text: string) => translateHaproxy(text, ownOf('edge')).unheld;
-  const found = unheldOf(site('10.0.0', 'a'));
-  expect(found).toEqual(unheldOf(site('192.0.2', 'web')));
-  expect([...(found ?? [])]).toEqual([
-    [
-      'listen back',
-      [
-        ...['bind maxconn 9', 'server 1', 'server 1 check', 'server 2'],
-        ...['server 2 backup', 'server 2 check', 'server inter 3s', 'timeout client 1h'],
-        ...['timeout connect 5s', 'acl known src', 'tcp-request content reject if !known'],
-      ].join('\n'),
-    ],
-  ]);
+  const { changed } = translateHaproxy(['global', ...proxies].join('\n'), ownOf('edge'));
+  expect(changed.filter(({ key }) => key === 'backend')).toHaveLength(4_900);
 });
 
 test('clients of a run are served, whoever else may come', () => {
@@ -197,16 +167,6 @@ test('who looks up the names of servers says nothing, unless a rule asks him as 
   const made = (rule: string) => translateHaproxy(asking(rule), ownOf('edge')).text;
   expect(made('')).not.toContain('nameserver');
   expect(made('  http-request do-resolve(txn.ip,dns) hdr(host)\n')).toContain('nameserver');
-});
-
-test('a check that only one of two configurations has is left to runs, and what both ask is not judged', () => {
-  const site = (check: string) =>
-    `defaults\n  mode http\nlisten web\n  bind 10.0.0.9:80\n  ${check}\n  server a 10.0.0.1:80 check\n`;
-  const unheldOf = (text: string, other: string) =>
-    translateHaproxy(text, ownOf('edge'), undefined, other).unheld?.get('listen web') ?? '';
-  const [asks, asksOtherwise] = [site('option httpchk GET /a'), site('option httpchk GET /b')];
-  expect(unheldOf(asks, site(''))).not.toContain('httpchk');
-  expect(unheldOf(asks, asksOtherwise)).toContain('option httpchk GET /a');
 });
 
 test.each(['/var/lib/kolla/haproxy.sock user ops group kolla', 'ipv4@10.0.0.12:9999'])(

@@ -5,7 +5,6 @@ import { counterparts, type Listener, listenersIn } from './listeners.ts';
 import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
 import { withoutRepeated } from './repeated-times.ts';
 import { type NewLine, newLinesOf, type Service } from './translate-listener.ts';
-import { furtherProxies, unheldOptions, unheldProxies } from './unheld-proxies.ts';
 
 const FILE = 'haproxy.cfg';
 /** Names are looked up by rules as well; servers of a run are known without. */
@@ -81,17 +80,6 @@ function translateTaken(text: string, own: Texts, before: string | undefined): F
     changed: [...news.flatMap(toldOf), ...dropped.map(droppedOf)].toSorted(
       (one, other) => one.line - other.line,
     ),
-    unheld: new Map([
-      ...limitsOf(given).map(({ key, value }) => [key, value] as const),
-      ...services.flatMap(({ from: { section, backends }, to: { servers } }) => [
-        ...unheldOptions([...new Set([section, ...backends])], given, {
-          servers: servers.length,
-          other,
-        }),
-      ]),
-      ...unheldProxies(given, new Set(dropped.map(([section]) => section))),
-    ]),
-    besides: other === undefined ? [] : furtherProxies(given, other),
     missing: given.settings
       .filter(({ name }) => /^(lua-load|external-check$)/.test(name))
       .map(({ line, name, value }) => ({ line, what: `${name} ${value}` })),

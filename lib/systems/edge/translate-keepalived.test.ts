@@ -199,13 +199,10 @@ test.each([
   ['process proxysql', 'control-plane', 'not judged'],
 ])('the check %s, on machines of the %s, is %s', (line, folder, what) => {
   const block = line.startsWith('process') ? 'vrrp_track_process' : 'vrrp_script';
-  const { text, unheld, missing } = translateKeepalived(
-    `${block} c {\n  ${line}\n}\n`,
-    ownOf(folder),
-  );
+  const { text, missing } = translateKeepalived(`${block} c {\n  ${line}\n}\n`, ownOf(folder));
   expect(missing).toEqual([]);
   const isLeft = what === 'not judged';
-  expect([text.includes('/bin/true'), unheld?.size]).toEqual([isLeft, Number(isLeft)]);
+  expect(text.includes('/bin/true')).toBe(isLeft);
 });
 
 test('where a weight decides, the next machine’s priority is one lower', () => {

@@ -1,6 +1,6 @@
 import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
 import type { FoundSetting, Texts } from '../../core/found-setting.ts';
-import { ASKS_NOBODY, programsBeside } from './absent-programs.ts';
+import { programsBeside } from './absent-programs.ts';
 import { asKeepalivedReads } from './as-keepalived-reads.ts';
 import { renameInstances } from './instance-names.ts';
 import { CLOSE_PRIORITY } from './names.ts';
@@ -79,24 +79,9 @@ function translatePlain(text: string, own: Texts, other: string): ForAll {
       ...[...notGiven, ...named, ...scripts, ...passedOver, ...watched],
       ...[...users, ...changed, ...spoken],
     ],
-    // One machine's file does not tell what the others have, and a router is in no run.
-    unheld: new Map([
-      ...watchedInterfaces(settings),
-      ...Map.groupBy(
-        [...users, ...changed, ...watched].filter(
-          ({ key, becomes }) => key === 'priority' || becomes?.startsWith(ASKS_NOBODY),
-        ),
-        ({ key }) => (key === 'priority' ? WHO_IS_MASTER : key),
-      )
-        .entries()
-        .map(([key, all]) => [key, all.map(({ value }) => value).join(', ')] as const),
-    ]),
     missing: missingIn(settings).filter(({ line }) => users.every((one) => one.line !== line)),
   };
 }
-
-/** The part of a configuration that no single file tells, and no run has. */
-export const WHO_IS_MASTER = 'who is master, by the priorities of all machines';
 
 const NOT_TOLD = '$NOT_TOLD=';
 
@@ -114,16 +99,6 @@ const inPlace = (lines: readonly string[], text: string): readonly string[] => [
   `  ${INCLUDE} \\`,
   `  ${notifyOf([])}`,
 ];
-
-/** Interfaces besides an instance's own: a machine of a run has one. What they are called says nothing. */
-function watchedInterfaces(settings: readonly FoundSetting[]): ReadonlyMap<string, string> {
-  const own = settings.flatMap(({ name, value }) => (name === 'interface' ? [value] : []));
-  const others = settings.filter(
-    ({ section, name }) => section.endsWith('/ track_interface') && !own.includes(name),
-  );
-  const words = others.map(({ value }) => `another interface ${value}`.trim());
-  return new Map(words.length === 0 ? [] : [['track_interface', words.join('\n')]]);
-}
 
 /** Who gets mails; a block without anybody is a mistake to keepalived. */
 const withoutMails = (text: string): string =>

@@ -48,26 +48,6 @@ test('the server of a site answers HAProxy in a run, with the operator’s setti
   });
 });
 
-test('what nothing of a run asks for is told by what the operator decided, not by addresses', () => {
-  const unheldOf = (text: string) => translateNginx(text, own).unheld;
-  expect(unheldOf(site('10.0.0.1', 1))).toEqual(unheldOf(site('10.9.9.9', 1)));
-  expect(unheldOf(site('10.0.0.1', 1))).not.toEqual(unheldOf(site('10.0.0.1', 0)));
-});
-
-test('it decides nothing by saying what nginx does anyway', () => {
-  const unheldOf = (server: string, location: string) =>
-    translateNginx(
-      `http { upstream a { server b:80 ${server}; } server { listen 80; location / { proxy_pass http://a; ${location} } } }`,
-      own,
-    ).unheld;
-  const same = unheldOf(
-    'weight=1 max_fails=1 fail_timeout=10s',
-    'proxy_next_upstream error timeout;',
-  );
-  expect(same).toEqual(unheldOf('', ''));
-  expect(unheldOf('', 'proxy_next_upstream off;')).not.toEqual(same);
-});
-
 test('a file without a server gets that of the run', () => {
   expect(said(translateNginx('events {}\nhttp {\n  gzip on;\n}\n', own).text)).toEqual([
     'http: gzip on',

@@ -11,10 +11,6 @@ const LEFT_OUT = 'left out: the nginx of a run answers by itself';
 /** Addresses, names, places, certificates, and who may come: whatever they say, clients of a run are answered. */
 const OF_SITE =
   /^(ssl_\w+|server_name|root|index|error_log|allow|deny|return|rewrite|try_files|error_page|auth_\w+|resolver|set_real_ip_from|load_module|daemon|\w+_temp_path|(proxy|fastcgi|uwsgi|scgi)_cache(_path)?)$/;
-/** Of these, what decides how people are answered there, whatever clients of a run are told. */
-const ANSWERS = /^(return|rewrite|try_files|error_page|\w+_cache)$/;
-/** How a site's own files are packed, and how long browsers keep them. */
-const OF_FILES = /^(expires|etag|gzip\w*|log_not_found)$/;
 /** What of a site is elsewhere, or leads there. */
 const BLOCK_OF_SITE = /^(upstream|location|if|stream|mail)$/;
 /** Files that come with nginx. */
@@ -56,19 +52,6 @@ export function translateNginx(text: string, own: Texts): ForAll {
   return {
     text: `${replaced(text, pieces)}${place === undefined ? `\nhttp {\n${added}\n}\n` : ''}`,
     changed: edits.map((edit) => toldOf(edit, listen)),
-    unheld: new Map(
-      [
-        ...Map.groupBy(
-          edits.filter(({ of }) => !isStatus(of)),
-          ({ of }) => partOf(of),
-        ),
-      ]
-        .map(
-          ([part, all]) =>
-            [part, all.flatMap(({ of }) => decisionsOf(without(lifted, of))).join('\n')] as const,
-        )
-        .filter(([part, said]) => part !== ANSWERED || said !== ''),
-    ),
     missing: [],
   };
 }
@@ -106,11 +89,6 @@ function liftedIn(server: Statement | undefined): readonly Statement[] {
       OF_ANY_ANSWER.test(`${name} ${value}`) && own.every((one) => one.name !== name),
   );
 }
-
-const without = (lifted: readonly Statement[], block: Statement): Statement =>
-  block.inner === undefined
-    ? block
-    : { ...block, inner: block.inner.filter((one) => !lifted.includes(one)) };
 
 const bodyOf = ({ inner = [], to }: Statement, text: string): string =>
   `\n        ${text.slice(inner[0]?.from, to - 1).trim()}\n    `;
@@ -150,26 +128,6 @@ function toldOf(
   const now = inner === undefined ? (name === 'listen' ? listen : becomes) : LEFT_OUT;
   return { line, key: name, value, ...(now ? { becomes: now } : {}) };
 }
-
-const ANSWERED = 'how people are answered';
-
-const partOf = ({ name, value, inner }: Statement): string =>
-  inner === undefined ? ANSWERED : `${name} ${value}`.trim();
-
-const decisionsOf = (one: Statement): readonly string[] =>
-  one.inner === undefined ? decisionsIn({ ...one, inner: [one] }) : decisionsIn(one);
-
-/** What an operator has decided in a block, without where it leads. */
-const decisionsIn = ({ inner = [] }: Statement): readonly string[] =>
-  inner.flatMap((one): readonly string[] => {
-    const { name, value } = one;
-    if (one.inner !== undefined) return [`${name} ${value} {`, ...decisionsIn(one), '}'];
-    if (ANSWERS.test(name)) return [`${name} ${value.replaceAll(/\/\/[^\s/]+/g, '//')}`];
-    if (lineFor(name, value) !== undefined) return [];
-    if (OF_FILES.test(name) && inner.some((other) => /^(alias|root)$/.test(other.name))) return [];
-    const leads = name === 'server' || name.endsWith('_pass');
-    return [`${name} ${leads ? value.split(' ').slice(1).join(' ') : value}`];
-  });
 
 interface Piece {
   readonly from: number;

@@ -33,17 +33,6 @@ export function weakWeights(
   });
 }
 
-/** Who is master, as the priorities of all machines tell. */
-export const prioritiesAmong = (machines: readonly string[]): string =>
-  machines
-    .map(settingsOf)
-    .map((one) =>
-      instancesIn(one)
-        .map((instance) => `priority ${priorityOf(instance, one)}`)
-        .join(' and '),
-    )
-    .join(', ');
-
 /** What one machine's keepalived.conf says. */
 export const settingsOf = (text: string): Settings =>
   readKeepalived(new Map([['keepalived.conf', text]])).settings;

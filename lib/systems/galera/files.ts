@@ -9,8 +9,8 @@ import { folderPrefix, turnOfFolder } from './included-folders.ts';
 import { galeraNames } from './known-names.ts';
 import { ofLargerMachine } from './larger-machine.ts';
 import { lostProvider } from './lost-provider.ts';
+import { galeraRisks } from './risks.ts';
 import { readGaleraServer } from './server-settings.ts';
-import { galeraDecisions } from './site-decisions.ts';
 import { translateOptions } from './translate-options.ts';
 import { unreadGroups } from './unread-groups.ts';
 import { galeraValues } from './value-kinds.ts';
@@ -72,7 +72,7 @@ export const galeraFiles: readonly FileKind[] = [
       ...OF_DATA.flatMap((name) => inMemoryOnly('galera', lastOf(settings, name))),
     ],
     doors: galeraDoors,
-    siteDecisions: galeraDecisions,
+    risks: galeraRisks,
     takesProxyHeader: (settings) => Boolean(lastOf(settings, 'proxy_protocol_networks')?.value),
     port: (settings) => lastOf(settings, 'port')?.value ?? '3306',
     inFolder: /^[^/]+\.cnf$/,

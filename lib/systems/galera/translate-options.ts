@@ -6,10 +6,6 @@ import { isForServer, readOptionFiles } from './read-options.ts';
 const OF_SITE =
   /^(user|password|host|port|socket|ssl(_\w+)?|encrypt|t(key|cert|ca)|sockopt|encrypt_(key|algo))$/;
 
-/** What mysqld_safe is told of a machine; no server of a run is started by it. */
-const PLACES =
-  /^(basedir|datadir|ledir|log_error|pid_file|port|socket|(skip_)?syslog(_tag)?|user)$/;
-
 /** Logs that are part of the data: a place of a site's becomes one beside the data, and they are kept. */
 const LOGS = /^(log_bin|relay_log)(_index)?$/;
 
@@ -56,20 +52,5 @@ export function translateOptions(text: string): ForAll {
   for (const { line, becomes = '' } of changed) {
     lines[line - 1] = becomes.startsWith('left out') ? '' : becomes;
   }
-  // Whoever starts with it founds a cluster of his own; in a run nobody does.
-  const founds = settings.filter(
-    ({ name, value }) => name === 'wsrep_cluster_address' && /^gcomm:\/\/$/.test(value),
-  );
-  const started = settings
-    .filter(({ section, name }) => section === 'mysqld_safe' && !PLACES.test(name))
-    .map(({ name, value }) => [`[mysqld_safe] ${name}`, value] as const);
-  const gone = settings
-    .filter(({ section, name }) => isForServer(section) && GONE.has(name))
-    .map(({ name, value }) => [`${name}, which MariaDB 10.11 has no more`, value] as const);
-  const unheld = new Map([
-    ...founds.map(({ value }) => ['a wsrep_cluster_address that names no node', value] as const),
-    ...started,
-    ...gone,
-  ]);
-  return { text: lines.join('\n'), changed, unheld, missing: [] };
+  return { text: lines.join('\n'), changed, missing: [] };
 }

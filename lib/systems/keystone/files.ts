@@ -9,7 +9,7 @@ import { misspeltSections } from './misspelt-sections.ts';
 import { readOsloFiles } from './read-oslo.ts';
 import { readUwsgi } from './read-uwsgi.ts';
 import { remarkCaveats } from './remarks.ts';
-import { keystoneDecisions } from './site-decisions.ts';
+import { keystoneRisks } from './risks.ts';
 import { keystoneValues } from './value-kinds.ts';
 
 const keystone: FileKind = {
@@ -19,7 +19,7 @@ const keystone: FileKind = {
   values: keystoneValues,
   beyondRuns: beyondKeystoneRuns,
   names: keystoneNames,
-  siteDecisions: keystoneDecisions,
+  risks: keystoneRisks,
   caveats: (settings) => [
     ...misspeltSections(settings),
     ...remarkCaveats(settings),
@@ -62,7 +62,6 @@ const uwsgi: FileKind = {
   program: 'uwsgi.ini',
   read: (texts) => readUwsgi(texts),
   doors: uwsgiDoors,
-  startedBy: /(^|\/)(keystone-uwsgi\.ini|wsgi-keystone\.conf|keystone\/policy\.(yaml|json))$/,
   inFolder: /^uwsgi\.ini$/,
   alone: /^uwsgi\.ini$/,
   telltale: /^\s*\[uwsgi\]/m,

@@ -8,11 +8,6 @@ import { readRabbitmqFiles, termsOfArgument } from './read-files.ts';
 
 /** Limits and allocators of Erlang's machine (erl(1), erts_alloc(3)): a node of a run is started with them. */
 const LIMITS = /^\+(P|Q|t|e|A|K|zdbbl|hms|hmbs|M[A-Za-z]+)$/;
-/** Where logs lie, and how schedulers wait and are bound: that is for the machine that a node has. */
-const HARMLESS =
-  /^(LOG_BASE|LOGS)=|^\+sbwt(dcpu|dio)? (none|medium|(very_)?(short|long))$|^\+st?bt (u|db|[ntp]?s|nn[tp]s|tnnps)$/;
-/** Names, addresses, folders and the number of processors: no run can tell whether another one is right. */
-const UNDECIDED = 'what is of a machine';
 /** No path and no quotes. */
 const PLAIN = /^[\w.,[\]{}-]+$/;
 
@@ -23,6 +18,7 @@ const isForRuns = (setting: FoundSetting): boolean =>
 /** rabbitmq-env.conf. It is a shell script, and nothing here runs it: nodes get the arguments for Erlang that it has. */
 export const environmentFile: FileKind = {
   program: 'rabbitmq-env.conf',
+  harmless: ['LOG_BASE', 'LOGS'],
   read: readEnvironment,
   inFolder: /^rabbitmq-env$/,
   alone: /^rabbitmq-env$/,
@@ -47,12 +43,8 @@ const wordsOf = ({ name, value }: FoundSetting): string =>
 
 /** One line with all that a node of a run is told, where the last of it stood: images/rabbitmq/rabbitmq-node reads it. */
 function translateEnvironment(text: string): ForAll {
-  const { settings, notUnderstood } = readEnvironment(new Map([[ENVIRONMENT, text]]));
+  const { settings } = readEnvironment(new Map([[ENVIRONMENT, text]]));
   const told = settings.filter(isForRuns);
-  const undecided = [
-    ...settings.filter((one) => !isForRuns(one) && !HARMLESS.test(wordsOf(one))).map(wordsOf),
-    ...notUnderstood.map(({ why }) => why),
-  ].toSorted();
   const lines = text.split('\n').map(() => '');
   lines[0] = '# What nodes are told of rabbitmq-env.conf';
   const last = told.at(-1);
@@ -63,7 +55,6 @@ function translateEnvironment(text: string): ForAll {
     changed: settings.flatMap((one) =>
       isForRuns(one) ? [] : [{ line: one.line, ...ofSite(one) }],
     ),
-    unheld: new Map(undecided.length === 0 ? [] : [[UNDECIDED, undecided.join('\n')]]),
     missing: [],
   };
 }

@@ -6,8 +6,6 @@ import { environmentFile } from './environment-file.ts';
 import { rabbitmqNames } from './known-names.ts';
 import { owned } from './of-site.ts';
 import { LEFT_OUT, readRabbitmqFiles } from './read-files.ts';
-import { rabbitmqDecisions } from './site-decisions.ts';
-import { decidedAtStart } from './start-files.ts';
 import { translateNodes } from './translate-nodes.ts';
 import { translateTerms } from './translate-terms.ts';
 import { rabbitmqValues } from './value-kinds.ts';
@@ -21,9 +19,6 @@ const rabbitmq: FileKind = {
   names: rabbitmqNames,
   caveats: rabbitmqCaveats,
   doors: rabbitmqDoors,
-  startedBy: /(^|\/)(default\/rabbitmq-server|enabled_plugins|definitions\.json)$/,
-  decidedAtStart,
-  siteDecisions: rabbitmqDecisions,
   inFolder: /^((?!rabbitmq(?:-env|admin)\.)[^/]+\.conf|(rabbitmq|advanced)\.config)$/,
   alone: /^((?!rabbitmq-env\.)rabbitmq([-_.][^/]*)?\.conf|(rabbitmq|advanced)\.config)$/,
   deployed: (path, all) => {

@@ -7,10 +7,10 @@ import { foreignSentinels } from './foreign-sentinels.ts';
 import { redisNames, sentinelNames } from './known-names.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 import { untoldSentinels } from './renamed-commands.ts';
+import { redisRisks } from './risks.ts';
 import { sentinelCaveats } from './sentinel-caveats.ts';
 import { sentinelRights } from './sentinel-rights.ts';
 import { serverCaveats } from './server-caveats.ts';
-import { redisDecisions, sentinelDecisions } from './site-decisions.ts';
 import { includesIn, translateRedis } from './translate-redis.ts';
 import { translateSentinel } from './translate-sentinel.ts';
 import { redisValues, sentinelValues } from './value-kinds.ts';
@@ -49,9 +49,8 @@ const redis: FileKind = {
   names: redisNames,
   caveats: serverCaveats,
   doors: serverDoors,
-  siteDecisions: redisDecisions,
+  risks: redisRisks,
   port: (settings) => lastOf(settings, 'port')?.value ?? '6379',
-  startedBy: /(^|\/)(default\/redis-(server|sentinel)|redis\/[^/]+\.acl)$/,
   inFolder: /^(redis(-(?!sentinel\.)[^/]+)?\.conf|included\/.+|before-start)$/,
   alone: /^redis(-(?!sentinel\.)[^/]+)?\.conf$/,
   // What a redis.conf includes that was given before: of those given with it, it says itself which.
@@ -96,7 +95,7 @@ const sentinel: FileKind = {
   names: sentinelNames,
   caveats: sentinelCaveats,
   doors: sentinelDoors,
-  siteDecisions: sentinelDecisions,
+  renamesSections: true,
   caveatsBeside: (texts) => [
     ...foreignSentinels(texts),
     ...untoldSentinels(texts),

@@ -32,24 +32,8 @@ export function translateSentinel(said: string, own: Texts, given: Texts): ForAl
     if (isOurs) lines[line - 1] = `sentinel monitor ${becomes} ${quorum}`;
     return [{ line, key: 'sentinel monitor', value, ...(isOurs && { becomes }) }];
   });
-  const others = watched.filter(({ section }) => section !== first.section);
-  const unheld = new Map(
-    others.map(({ section }, index) => [`primary ${index + 2}`, decisionsOn(section, settings)]),
-  );
-  return { ...rest, text: lines.join('\n'), changed: [...rest.changed, ...changed], unheld };
+  return { ...rest, text: lines.join('\n'), changed: [...rest.changed, ...changed] };
 }
-
-/** What sentinels have learnt of a primary, who logs in there, and scripts that lie elsewhere. */
-const OF_SITE =
-  /^sentinel (known-\w+|\w+-epoch|auth-\w+|rename-command|(notification|client-reconfig)-script)$/;
-
-/** What is decided about a primary, wherever that is. */
-const decisionsOn = (primary: string, settings: readonly FoundSetting[]): string =>
-  settings
-    .filter(({ section, name }) => section === primary && !OF_SITE.test(name))
-    .map((one) => `${one.name} ${isMonitor(one) ? partsOf(one).quorum : one.value}`)
-    .toSorted()
-    .join('\n');
 
 const settingsIn = (text: string): readonly FoundSetting[] =>
   readSentinelFiles(new Map([['sentinel.conf', text]])).settings;

@@ -1,0 +1,41 @@
+import type { FoundSetting } from '../core/found-setting.ts';
+import { type Difference, HARMLESS, isHarmless } from './difference.ts';
+import type { Layer, LayerFile } from './layer.ts';
+import { originOf } from './place-in.ts';
+import { textsLike } from './reading-order.ts';
+import { valueWords } from './setting-words.ts';
+import { keyOf, shownSettings } from './settings-in.ts';
+
+/** Every setting of the user's files that the translated files of a run lack, or have with another value. */
+export function notInRun(given: Layer, translated: Layer): readonly Difference[] {
+  const oneOfEachProgram = new Map(given.files.map((file) => [file.kind.program, file]));
+  return [...oneOfEachProgram.values()].flatMap((like) => {
+    const { kind } = like;
+    const settingsOf = ({ files }: Layer): readonly FoundSetting[] =>
+      kind.read(textsLike(like, files)).settings;
+    const inRun = Map.groupBy(settingsOf(translated), (one) => comparable(like, one));
+    return settingsOf(given)
+      .filter((one) => inRun.get(comparable(like, one))?.pop() === undefined)
+      .map((one): Difference => {
+        const file = given.files.find(({ name }) => name === one.file) ?? like;
+        const where = keyOf(kind.program, one);
+        const [shown] = shownSettings([{ where, before: one.value, after: undefined }]);
+        return {
+          ...originOf(given.folder, file, one.line),
+          setting: shown?.where.slice(`${kind.program}: `.length) ?? one.name,
+          change: valueWords(shown?.before, 'set'),
+          ...(isHarmless(kind, one.name, [one.value])
+            ? { status: 'harmless', reason: HARMLESS }
+            : { status: 'not judged', reason: 'the run leaves it out, or has a value of its own' }),
+        };
+      });
+  });
+}
+
+/** Without the names that translation changes: those of a proxy's servers, and of some sections. */
+const comparable = ({ kind }: LayerFile, { section, name, value }: FoundSetting): string =>
+  JSON.stringify([
+    kind.renamesSections ? '' : section,
+    name.replace(/^server \S+ /, 'server '),
+    value,
+  ]);

@@ -1,0 +1,78 @@
+import { relative } from 'node:path';
+import type { Difference } from '../../configuration/difference.ts';
+import { onMachineOf } from '../../configuration/each-machine.ts';
+import type { Files } from '../../configuration/files.ts';
+import type { Layer, LayerFile } from '../../configuration/layer.ts';
+import { leftOut } from '../../configuration/left-out.ts';
+import { onTop } from '../../configuration/on-top.ts';
+import { originOf } from '../../configuration/place-in.ts';
+import { inReadingOrder } from '../../configuration/reading-order.ts';
+
+/** One configuration as the user wrote it, before any translation for the machines of a run. */
+export interface Written {
+  readonly files: Files;
+  /** The user's file and line for a line of `files`. Undefined if the file is one of the scenario's own. */
+  readonly originOf: (path: string, line: number) => Pick<Difference, 'file' | 'line'> | undefined;
+}
+
+export interface WrittenPair {
+  readonly before: Written;
+  readonly after: Written;
+}
+
+/** Two folders of the user's. If they hold the files of several machines, there is a pair for each machine. */
+export function writtenInFolders(candidate: Layer, baseline: Layer): readonly WrittenPair[] {
+  const { stay } = leftOut(baseline.files, candidate.files);
+  const sides = [inReadingOrder(baseline.files), inReadingOrder(candidate.files, stay)] as const;
+  const folderOf = ({ path }: LayerFile): string =>
+    pathsOf(candidate).includes(path) ? candidate.folder : baseline.folder;
+  const machines = Map.groupBy(
+    sides.flat().flatMap((file) => file.machines ?? []),
+    ({ home }) => home,
+  );
+  return [undefined, ...[...machines.values()].map(([machine]) => machine)].map((machine) => {
+    const written = (files: readonly LayerFile[]): Written =>
+      stack(new Map(), machine ? files.map((file) => onMachineOf(machine, file)) : files, folderOf);
+    return { before: written(sides[0]), after: written(sides[1]) };
+  });
+}
+
+/** The candidate on top of a scenario's own files, and those files alone. */
+export function writtenOnScenario(candidate: Layer, own: Files): WrittenPair {
+  const folderOf = (): string => candidate.folder;
+  return {
+    before: stack(own, [], folderOf),
+    after: stack(own, inReadingOrder(candidate.files), folderOf),
+  };
+}
+
+/** The paths below a folder at which it has a file of this system and name: one for each machine. */
+export const copiesOf = (
+  { folder, files }: Layer,
+  { system, name }: LayerFile,
+): readonly string[] =>
+  files
+    .filter((file) => file.system === system && file.name === name)
+    .flatMap((file) => file.machines ?? [file])
+    .map(({ path }) => relative(folder, path));
+
+const pathsOf = ({ files }: Layer): readonly string[] =>
+  files.flatMap((file) => file.machines ?? [file]).map(({ path }) => path);
+
+function stack(
+  below: Files,
+  order: readonly LayerFile[],
+  folderOf: (file: LayerFile) => string,
+): Written {
+  const { files, places } = onTop(
+    { files: order, whole: [], order },
+    { files: below, places: new Map() },
+  );
+  return {
+    files,
+    originOf: (path, line) => {
+      const file = order.find(({ system, name }) => places.get(`${system}/${name}`) === path);
+      return file && originOf(folderOf(file), file, line);
+    },
+  };
+}

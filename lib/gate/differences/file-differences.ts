@@ -1,0 +1,88 @@
+import { relative } from 'node:path';
+import type { Difference } from '../../configuration/difference.ts';
+import type { Files } from '../../configuration/files.ts';
+import type { Layer } from '../../configuration/layer.ts';
+import { leftOut } from '../../configuration/left-out.ts';
+import { copiesOf } from './as-written.ts';
+import { type ChangedPath, changedPaths, pathKey } from './changed-paths.ts';
+
+/** Hidden files of version control, and documentation: no server reads them. */
+const DOCUMENTATION = /(^|\/)(README[^/]*|\.git(ignore|attributes|keep))$/i;
+
+interface Folders {
+  readonly candidate: Layer;
+  /** Undefined if the candidate is compared with the scenarios' own files. */
+  readonly baseline: Layer | undefined;
+  /** The texts of the baseline. */
+  readonly known: Files;
+}
+
+/**
+ * Every file that differs, judged as a whole. A file whose settings are compared one by one has the same
+ * meaning, unless `inFiles` has a difference for it.
+ */
+export function fileDifferences(
+  { candidate, baseline, known }: Folders,
+  inFiles: readonly Difference[],
+): readonly Difference[] {
+  const listed = new Set(inFiles.map(({ file }) => pathKey(file)));
+  const paths = changedPaths(candidate, baseline);
+  const relocated = baseline === undefined ? [] : relocatedFiles(candidate, baseline, paths);
+  return paths.flatMap((path): Difference[] => {
+    const layer = path.change === 'removed' ? baseline : candidate;
+    if (DOCUMENTATION.test(path.file) && layer?.read.includes(path.file) !== true) {
+      return [{ ...path, status: 'harmless', reason: 'no server reads this file' }];
+    }
+    const reason = relocated.includes(path.file)
+      ? 'the file is moved, or a machine is added or removed'
+      : whyNotJudged(path, candidate, baseline);
+    if (reason !== undefined) return [{ ...path, status: 'not judged', reason }];
+    if (listed.has(pathKey(path.file))) return [];
+    const given = candidate.files.find((one) => copiesOf(candidate, one).includes(path.file));
+    const before = given && known.get(`${given.system}/${given.name}`);
+    // The baseline may have the same file at another path.
+    if (path.change === 'added' && before !== undefined && before === given?.text) return [];
+    const change = before === undefined ? path.change : 'changed';
+    const same = 'only comments, spelling, defaults or overridden values differ';
+    return [{ file: path.file, change, status: 'same meaning', reason: same }];
+  });
+}
+
+function whyNotJudged(
+  { file, change }: ChangedPath,
+  candidate: Layer,
+  baseline: Layer | undefined,
+): string | undefined {
+  if (change === 'not readable') return 'it cannot be compared';
+  const layer = change === 'removed' ? baseline : candidate;
+  if (layer?.read.includes(file) !== true) return 'no run uses this file';
+  if (change === 'removed') {
+    const { gone } = leftOut(layer.files, candidate.files);
+    const isGone = gone.some((one) => copiesOf(layer, one).includes(file));
+    // A part that another file includes is compared as lines of that file.
+    const isPart = !layer.files.some((one) => copiesOf(layer, one).includes(file));
+    return isGone || isPart ? undefined : 'no run is without this file';
+  }
+  const savedOf = (of: Layer | undefined): string | undefined =>
+    of?.files.find(({ path }) => pathKey(relative(of.folder, path)) === pathKey(file))?.saved;
+  const isSavedOtherwise =
+    savedOf(candidate) !== undefined && savedOf(candidate) !== savedOf(baseline);
+  return isSavedOtherwise ? 'it has a byte order mark, and runs get it without one' : undefined;
+}
+
+/** Files of one name whose path differs between two whole copies. Whether they are still read is unknown. */
+function relocatedFiles(
+  candidate: Layer,
+  baseline: Layer,
+  paths: readonly ChangedPath[],
+): readonly string[] {
+  const pathsWith = (how: ChangedPath['change']): readonly string[] =>
+    paths.filter(({ change }) => change === how).map(({ file }) => file);
+  const [added, removed] = [pathsWith('added'), pathsWith('removed')];
+  return candidate.files.flatMap((file) => {
+    const [before, after] = [copiesOf(baseline, file), copiesOf(candidate, file)];
+    const lost = before.filter((path) => removed.includes(path));
+    const isMoved = lost.length > 0 || (before.length > 0 && after.length > before.length);
+    return isMoved ? [...lost, ...after.filter((path) => added.includes(path))] : [];
+  });
+}

@@ -1,0 +1,135 @@
+import { type Difference, HARMLESS, isHarmless } from '../../configuration/difference.ts';
+import { fileKinds, type KnownFile } from '../../configuration/file-kinds.ts';
+import { type Files, filesOf, systemsOf } from '../../configuration/files.ts';
+import { changeWords } from '../../configuration/setting-words.ts';
+import {
+  type ChangedSetting,
+  changedSettings,
+  forAnyMachine,
+  isNotUnderstood,
+  keyOf,
+  notUnderstoodKey,
+  settingsIn,
+  shownSettings,
+} from '../../configuration/settings-in.ts';
+import type { FoundSetting } from '../../core/found-setting.ts';
+import { shortList } from '../../core/short-list.ts';
+import type { Arms } from '../arms.ts';
+import { whyBeyondRuns } from '../beyond-runs.ts';
+import { isReordered } from '../order-of.ts';
+import type { Written, WrittenPair } from './as-written.ts';
+import { exercisedAmong } from './exercised.ts';
+
+type Judged = Pick<Difference, 'status' | 'reason'>;
+
+/** A scenario under both configurations, as far as it tells what the runs exercise. */
+export type Exercising = Pick<Arms, 'scenario' | 'files' | 'changed'>;
+
+/**
+ * Every setting whose value differs in the user's own words. It is exercised only if the files of a run change the
+ * same setting to the same value, so whatever the translation drops or rewrites is not judged.
+ */
+export function settingDifferences(
+  pair: WrittenPair,
+  arms: readonly Exercising[],
+): readonly Difference[] {
+  const places = new Map([
+    ...placesIn(withoutLines(pair), pair.after.files),
+    ...placesIn(pair.after, pair.before.files),
+  ]);
+  const changed = changedSettings(settingsIn(pair.before.files), settingsIn(pair.after.files));
+  const runs = arms.map(({ scenario, changed: inRun }) => ({
+    name: scenario.name,
+    exercised: exercisedAmong(changed, inRun),
+  }));
+  return shownSettings(changed).map((shown, index) => {
+    const setting = changed[index] ?? shown;
+    const [program = '', ...rest] = shown.where.split(': ');
+    const { kind, ...place } = places.get(setting.where) ?? { file: [program, ...rest].join('/') };
+    const names = runs.filter(({ exercised }) => exercised.has(setting)).map(({ name }) => name);
+    const judged = judge(setting, kind, names);
+    if (isNotUnderstood(setting))
+      return { ...place, change: 'a line that is not understood', ...judged };
+    return { ...place, setting: rest.join(': '), change: changeWords(shown), ...judged };
+  });
+}
+
+/** One difference for each program whose rules or servers are the same, but in another order. */
+export function orderDifferences(
+  { before, after }: WrittenPair,
+  arms: readonly Exercising[],
+): readonly Difference[] {
+  return kindsIn(after.files)
+    .filter((kind) => isReordered(kind, before.files, after.files))
+    .map((kind) => {
+      const [path = kind.program] = [...after.files]
+        .filter(([one, text]) => isOfKind(kind, one) && before.files.get(one) !== text)
+        .map(([one]) => one);
+      const names = arms
+        .filter(({ files }) => isReordered(kind, files.baseline, files.candidate))
+        .map(({ scenario }) => scenario.name);
+      const file = after.originOf(path, 1)?.file ?? path;
+      return { file, change: 'lines in another order', ...exercisedBy(names) };
+    });
+}
+
+export const isOfKind = ({ system, inFolder }: KnownFile, path: string): boolean =>
+  path.startsWith(`${system}/`) && inFolder.test(path.slice(system.length + 1));
+
+const kindsIn = (files: Files): readonly KnownFile[] =>
+  fileKinds().filter(({ system }) => systemsOf(files).includes(system));
+
+function judge(
+  setting: ChangedSetting,
+  kind: KnownFile | undefined,
+  scenarios: readonly string[],
+): Judged {
+  const name = setting.where.split(': ').at(-1) ?? '';
+  if (kind !== undefined && isHarmless(kind, name, [setting.before, setting.after])) {
+    return { status: 'harmless', reason: HARMLESS };
+  }
+  const why = whyBeyondRuns(setting);
+  if (why !== undefined) return { status: 'not judged', reason: `no run shows it, as ${why}` };
+  return exercisedBy(scenarios);
+}
+
+const exercisedBy = (scenarios: readonly string[]): Judged =>
+  scenarios.length === 0
+    ? { status: 'not judged', reason: 'no run has this change' }
+    : { status: 'exercised', reason: `by the runs of ${shortList([...new Set(scenarios)])}` };
+
+interface Place extends Pick<Difference, 'file' | 'line'> {
+  readonly kind?: KnownFile;
+}
+
+/** The baseline, for settings that the candidate lacks: they are named by their file alone. */
+const withoutLines = ({ before, after }: WrittenPair): Written => ({
+  files: before.files,
+  originOf: (path, line) => {
+    const origin = before.originOf(path, line) ?? after.originOf(path, 1);
+    return origin && { file: origin.file };
+  },
+});
+
+/** The lines that set each setting, by `ChangedSetting.where`. Those with a value that `other` lacks come last. */
+function placesIn(
+  { files, originOf }: Written,
+  other: Files,
+): readonly (readonly [string, Place])[] {
+  return kindsIn(files).flatMap((kind) => {
+    const { settings, notUnderstood } = kind.read(filesOf(files, kind.system));
+    const textOf = (one: FoundSetting): string => `${keyOf(kind.program, one)} ${one.value}`;
+    const known = new Set(kind.read(filesOf(other, kind.system)).settings.map(textOf));
+    const isNew = (one: FoundSetting): number => Number(!known.has(textOf(one)));
+    const placeOf = ({ file, line }: { file: string; line: number }): Place => {
+      const path = `${kind.system}/${file}`;
+      return { kind, ...(originOf(path, line) ?? { file: `${path} of the scenario` }) };
+    };
+    return [
+      ...settings
+        .toSorted((one, next) => isNew(one) - isNew(next))
+        .map((one) => [forAnyMachine(keyOf(kind.program, one)), placeOf(one)] as const),
+      ...notUnderstood.map((one) => [notUnderstoodKey(kind.program, one), placeOf(one)] as const),
+    ];
+  });
+}
