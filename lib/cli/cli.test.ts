@@ -50,7 +50,11 @@ describe('wrong usage ends with 64 and one message that names the value and the 
     ['an unknown format', ['judge', 'x', '--format', 'pdf'], ["'pdf'", 'markdown']],
     ['one file of several runs', ['judge', 'x', 'y', '--format', 'junit'], ['found 2', '--json']],
     ['a scenario file that is not there', ['run', 'none.yaml'], ['none.yaml', 'docs/scenarios.md']],
-    ['an unknown scenario to export', ['scenario', 'export', 'nope'], ["'nope'", 'galera-kill']],
+    [
+      'an unknown scenario to export',
+      ['scenario', 'export', 'nope'],
+      ["'nope'", 'blackstart list'],
+    ],
     [
       'two forms at once',
       ['scenario', 'export', 'galera-kill', '--json', '--typescript'],

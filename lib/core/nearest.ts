@@ -1,4 +1,5 @@
 import leven from 'leven';
+import { shortList } from './short-list.ts';
 
 /** More changes than this make another word. */
 const FARTHEST = 2;
@@ -10,3 +11,22 @@ export function nearest(word: string, known: readonly string[]): string | undefi
     .toSorted((one, other) => one.distance - other.distance);
   return best !== undefined && best.distance <= FARTHEST ? best.one : undefined;
 }
+
+/**
+ * The end of a message about an unknown name: the names that were probably meant, or else the first few that exist.
+ * A name that contains the word counts as meant, as `galera-kill` does for `galera`.
+ */
+export function suggestion(word: string, known: readonly string[]): string {
+  const typed = word.toLowerCase().replaceAll(/[_ ]/g, '-');
+  const near = nearest(typed, known);
+  if (near !== undefined) return `did you mean '${near}'?`;
+  const parts = typed.split('-');
+  const containing = known.filter((name) => parts.every((part) => name.includes(part)));
+  if (containing.length === 1) return `did you mean '${containing[0]}'?`;
+  const related = known.filter((name) => name.startsWith(`${parts[0]}-`));
+  const similar = containing.length > 0 ? containing : related;
+  if (similar.length === 0) return `known names: ${shortList(known, NAMES_SHOWN)}`;
+  return `similar names: ${shortList(similar, NAMES_SHOWN)}`;
+}
+
+const NAMES_SHOWN = 5;

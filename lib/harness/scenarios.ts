@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../core/errors.ts';
 import { importOwnFile } from '../core/import-own-file.ts';
+import { suggestion } from '../core/nearest.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import type { Scenario } from '../core/scenario.ts';
 
@@ -30,7 +31,7 @@ function assertDistinct(scenarios: readonly Scenario[], folder: string): void {
   });
 }
 
-/** The scenarios with these names, or a UsageError that says which there are. */
+/** The scenarios with these names, or a UsageError that suggests a name. */
 export function chooseScenarios(
   scenarios: readonly Scenario[],
   names: readonly string[],
@@ -38,9 +39,13 @@ export function chooseScenarios(
   return names.map((name) => {
     const found = scenarios.find((scenario) => scenario.name === name);
     if (found !== undefined) return found;
-    throw new UsageError(`expected the name of a scenario, found '${name}'`, {
-      hint: `There are: ${scenarios.map((scenario) => scenario.name).join(', ')} (blackstart list).`,
-    });
+    const known = scenarios.map((scenario) => scenario.name);
+    throw new UsageError(
+      `expected the name of a scenario, found '${name}'; ${suggestion(name, known)}`,
+      {
+        hint: '`blackstart list` shows all scenarios.',
+      },
+    );
   });
 }
 

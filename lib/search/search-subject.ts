@@ -1,4 +1,5 @@
 import { UsageError } from '../core/errors.ts';
+import { suggestion } from '../core/nearest.ts';
 import type { SurvivalPromise } from '../core/promise.ts';
 import { namedScenarios } from '../harness/named-scenarios.ts';
 import { loadScenarios } from '../harness/scenarios.ts';
@@ -15,11 +16,12 @@ export async function searchSubject(
 ): Promise<SurvivalPromise> {
   if (isProduct(name)) return promiseNamed(name);
   const isFile = /\.(ya?ml|json)$/.test(name);
-  const isKnown = isFile || (await loadScenarios(suites)).some((one) => one.name === name);
+  const names = isFile ? [] : (await loadScenarios(suites)).map((one) => one.name);
+  const isKnown = isFile || names.includes(name);
   const [scenario] = isKnown ? await namedScenarios([name], suites) : [];
   if (scenario !== undefined) return promiseFor(scenario);
   throw new UsageError(
-    `explore: expected a topology (${searchable().join(', ')}), a scenario or its file, found '${name}'`,
+    `explore: expected a topology (${searchable().join(', ')}), a scenario or its file, found '${name}'; ${suggestion(name, [...searchable(), ...names])}`,
     {
       hint: 'A scenario lends its topology and workloads: blackstart list shows them. docs/explore.md says what each topology promises.',
     },
