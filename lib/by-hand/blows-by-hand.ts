@@ -1,6 +1,7 @@
 import type { Capability } from '../core/capability.ts';
 import { UsageError } from '../core/errors.ts';
 import type { AnyFault, FaultSpec } from '../core/fault.ts';
+import { scopeOf } from '../core/fault-scope.ts';
 import type { HistoryEvent, Json, Proof } from '../core/history.ts';
 import { describeTarget, type Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
@@ -23,6 +24,7 @@ export interface Struck {
   readonly number: number;
   readonly fault: string;
   readonly whom: string;
+  readonly note?: string;
   readonly lastsMs: number;
   /** That it is done; or, of one that was healed, that it is over. */
   readonly proofs: readonly Proof[];
@@ -69,7 +71,8 @@ export function blowsByHand({ striking }: Stage, options: BlowsOptions): Blows {
     const checked = checkedAlone({ when, jitterMs: 0, fault, target }, options);
     const steps = whomNow(target, striking);
     if (steps.length === 0) throw nobody(target, striking);
-    const meant = { fault: fault.kind, machines: steps.flat(), service: target.service };
+    const { service, note } = scopeOf(checked.fault, target);
+    const meant = { fault: fault.kind, machines: steps.flat(), service, note };
     const refused = options.refusal?.(fault, meant);
     if (refused !== undefined) throw refused;
     const other = overlapping(meant, [...harms]);
@@ -142,6 +145,7 @@ const told = (harm: Harm, proofs: readonly Proof[]): Struck => ({
   number: harm.number,
   fault: harm.fault,
   whom: whomOf(harm),
+  ...(harm.note === undefined ? {} : { note: harm.note }),
   lastsMs: harm.lastsMs,
   proofs,
 });

@@ -8,6 +8,8 @@ export interface Meant {
   readonly machines: readonly string[];
   /** Only this service of them. */
   readonly service: string | undefined;
+  /** Says that the fault affects more than the service that the user named. */
+  readonly note?: string | undefined;
 }
 
 /** A blow that has been ordered and is not over yet. */

@@ -10,7 +10,7 @@ import type { Platform } from '../core/platform.ts';
 import { silent } from '../core/progress.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { at } from '../core/schedule.ts';
-import { all, named, one, role, rolling, type Target } from '../core/target.ts';
+import { all, named, one, role, rolling, service, type Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 import { clockSkew } from '../faults/clock-skew.ts';
 import { faults } from '../faults/index.ts';
@@ -18,6 +18,7 @@ import { kill } from '../faults/kill.ts';
 import { partition } from '../faults/partition.ts';
 import { pause } from '../faults/pause.ts';
 import { restart } from '../faults/restart.ts';
+import { unplug } from '../faults/unplug.ts';
 import { trackBlows } from '../live/track-blows.ts';
 import { noStaleReads, nothingLost } from '../measures/expectations.ts';
 import { longestOutage } from '../measures/longest-outage.ts';
@@ -157,6 +158,18 @@ const nothing: Scenario = {
   schedule: [],
   expect: [],
 };
+
+test('unplug at a service is reported at its machine, with a note; pause stays at the service', async () => {
+  await byHand(async (hands) => {
+    const lasting = { lasts: seconds(2) };
+    const unplugged = await strike(hands, unplug(lasting), service('toyd', named('toy-1')));
+    expect(unplugged.whom).toBe('toy-1');
+    expect(unplugged.note).toContain('unplug affects the whole machine, not only toyd');
+    const paused = await strike(hands, pause(lasting), service('toyd', named('toy-2')));
+    expect(paused.whom).toBe('toy-2/toyd');
+    expect(paused).not.toHaveProperty('note');
+  });
+});
 
 test('what is somebody else’s is not restarted in the end, and its redundancy is nowhere', async () => {
   const history = await byHand(

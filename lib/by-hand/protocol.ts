@@ -35,6 +35,7 @@ const struck = z.object({
   number: z.number(),
   fault: z.string(),
   whom: z.string(),
+  note: z.string().optional(),
   lastsMs: z.number(),
   proofs: z.array(proof),
 });

@@ -6,14 +6,18 @@ type Blow = Answer<'fault'>;
 
 /** What became of a blow, as lines. */
 export function faultLines(blow: Blow): readonly string[] {
-  const { number, fault, whom, lastsMs, proofs } = blow;
+  const { number, fault, whom, lastsMs, note, proofs } = blow;
   const until =
     lastsMs === 0
       ? ''
       : lastsMs >= UNTIL_HEALED_MS
         ? `, until: blackstart heal ${number}`
         : `, for ${formatMs(lastsMs)}`;
-  return [`${number}: ${fault} at ${whom}${until}`, ...proofs.map(proofLine)];
+  return [
+    `${number}: ${fault} at ${whom}${until}`,
+    ...(note === undefined ? [] : [`  note: ${note}`]),
+    ...proofs.map(proofLine),
+  ];
 }
 
 export const healedLines = ({ number, fault, whom, proofs }: Blow): readonly string[] => [

@@ -13,12 +13,13 @@ export function planJson(plan: RunPlan): object {
     topology,
     workloads,
     memoryMiB,
-    blows: blows.map(({ number, blow, jitterMs, whom, predicted }) => ({
+    blows: blows.map(({ number, blow, jitterMs, whom, note, predicted }) => ({
       blow: number - 1,
       ...blow,
       jitterMs,
       ...{ jitterAtMostMs: blow.jitterMs },
       whom,
+      ...(note === undefined ? {} : { note }),
       predicted: predicted.map(({ system, of, prediction: { minMs, maxMs, parts } }) => ({
         ...{ system, of, minMs, maxMs, parts },
       })),

@@ -50,6 +50,7 @@ function blowLines({
   blow,
   jitterMs,
   whom,
+  note,
   expected,
   predicted,
   unread,
@@ -62,6 +63,7 @@ function blowLines({
   return [
     `    ${number}  ${time(blow, jitterMs)}${afterTick(blow)}: ${blow.fault}${lasts}${told === '' ? '' : ` (${told.trim()})`}`,
     `       at ${blow.target}: ${whomInWords(whom)}`,
+    ...(note === undefined ? [] : [`       note: ${note}`]),
     ...expected.map((one) => `       expected: ${bound({ ...one, blow: undefined })}`),
     ...predicted.map(
       ({ system, of, prediction: { minMs, maxMs } }) =>

@@ -196,6 +196,10 @@ const blow = z.object({
     .array(z.string())
     .optional()
     .describe('What was aimed at on them, as machine/service; absent for all of them.'),
+  note: z
+    .string()
+    .optional()
+    .describe('Present if the target names a service, but the fault affects the whole machine.'),
 });
 
 const ordered = z.object({

@@ -72,7 +72,7 @@ export const primaries = (among?: Among): Target => target({ select: 'primaries'
 /** Every machine that claims to be a replica. */
 export const replicas = (among?: Among): Target => target({ select: 'replicas' }, among);
 
-/** Only this service on whatever is aimed at. */
+/** Only this service of the selected machines. `unplug` and other faults of machines still affect the whole machine. */
 export const service = (name: string, of: Target): Target => ({ ...of, service: name });
 
 /** One after another, each when the one before has been healed. */

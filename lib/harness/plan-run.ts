@@ -1,6 +1,7 @@
 import { withOperatorsFiles } from '../configuration/operators-files.ts';
 import { formatMs } from '../core/duration.ts';
 import { UsageError } from '../core/errors.ts';
+import { scopeOf } from '../core/fault-scope.ts';
 import type { Expectation, Header } from '../core/history.ts';
 import { withProfile } from '../core/profile.ts';
 import type { Scenario } from '../core/scenario.ts';
@@ -31,6 +32,8 @@ export interface BlowPlan {
   /** What the seed adds to its time, ms. */
   readonly jitterMs: number;
   readonly whom: Foreseen;
+  /** Says that the fault affects more than the service that its target names. */
+  readonly note: string | undefined;
   /** Bounds on recovery that are about it. */
   readonly expected: readonly Expectation[];
   readonly predicted: readonly BlowPrediction[];
@@ -77,7 +80,9 @@ export async function planRun(
   const { topology, schedule } = scenario;
   checkData(scenario);
   awaitedRhythms(scenario);
-  const needs = capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
+  const checked = checkSchedule(scenario, faults);
+  const needs = capabilitiesFor(checked, topology);
+  const scopes = checked.map(({ fault, blow }) => scopeOf(fault, blow.target));
   const header = headerOf(scenario, {
     ...{ run: 'plan', seed, startedAt: 0, versions: {} },
     ...{ suites, config, profile },
@@ -90,6 +95,7 @@ export async function planRun(
       blow,
       jitterMs: planned[index]?.jitterMs ?? 0,
       whom: planned[index]?.whom ?? { by: 'name', machines: [] },
+      note: scopes[index]?.note,
       expected: header.expect.filter((one) => isRecovery(one) && isAbout(one, index)),
       ...predictedOf(schedule[index], topology),
     })),

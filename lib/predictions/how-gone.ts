@@ -21,12 +21,15 @@ const ways: Readonly<Record<string, Way>> = {
   unplug: { how: 'silent', returns: 'as it was' },
 };
 
+/** Of the faults that have a prediction, those that affect every service, whichever the target names. */
+const OF_MACHINES = ['reboot', 'power-cycle', 'unplug', 'partition'];
+
 /** What is lost, where it is one machine alone; undefined where nothing is that could be predicted. */
 export function howGone({ fault, target }: Blow, { machines }: Topology): Gone | undefined {
   const way = wayOf(fault);
   const role = roleOf(target);
   if (way === undefined || role === undefined) return undefined;
-  const { service } = target;
+  const service = lostService({ fault, target });
   const services = machines.flatMap((machine) => machine.services);
   const owners = services.filter(({ name }) => name === service).map(({ system }) => system);
   return {
@@ -36,6 +39,13 @@ export function howGone({ fault, target }: Blow, { machines }: Topology): Gone |
     systems: [...new Set(owners)],
   };
 }
+
+/** The one service that is lost; undefined if whole machines are. */
+export const lostService = ({
+  fault,
+  target,
+}: Pick<Blow, 'fault' | 'target'>): string | undefined =>
+  OF_MACHINES.includes(fault.kind) ? undefined : target.service;
 
 /** How a fault lets all go whom it befalls. */
 export const wayOf = ({ kind, settings }: Blow['fault']): Way | undefined =>

@@ -2,7 +2,7 @@ import type { ManyLost } from '../core/loss.ts';
 import type { Blow } from '../core/schedule.ts';
 import type { Selection } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
-import { wayOf } from './how-gone.ts';
+import { lostService, wayOf } from './how-gone.ts';
 
 /** What a system loses where a blow falls on several machines at once; undefined where that may be nothing. */
 export function howManyGone(
@@ -11,7 +11,8 @@ export function howManyGone(
   system: string,
 ): ManyLost | undefined {
   const way = wayOf(fault);
-  const { selection, order, service, system: among } = target;
+  const { selection, order, system: among } = target;
+  const service = lostService({ fault, target });
   if (way === undefined || order.order !== 'together') return undefined;
   const has = (name: string, only?: string) =>
     machines
@@ -19,7 +20,10 @@ export function howManyGone(
         services.some((one) => one.system === name && (only === undefined || one.name === only)),
       )
       .map((machine) => machine.name);
-  const own = has(system, service);
+  const selectable = machines
+    .filter(({ services }) => services.some(({ name }) => name === (target.service ?? name)))
+    .map(({ name }) => name);
+  const own = has(system, service).filter((name) => selectable.includes(name));
   const meant = among === undefined ? machines.map(({ name }) => name) : has(among);
   const count = leastHit(selection, own, meant);
   if (count === 0) return undefined;

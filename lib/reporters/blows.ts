@@ -13,6 +13,8 @@ export interface BlowFacts {
   readonly settings: Readonly<Record<string, Fact>>;
   /** Empty for a blow that did not fall. */
   readonly machines: readonly string[];
+  /** Says that the fault affected more than the service that its target names. */
+  readonly note: string | undefined;
   /** `kill galera-1, healed after 10.09 s`. */
   readonly label: string;
   /** The instant of the harm; undefined for a blow that did not fall. */
@@ -41,6 +43,11 @@ export function blowsOf({ header, events }: History): readonly BlowFacts[] {
   });
 }
 
+/** The notes on a run's faults, each once. */
+export const faultNotes = ({ events }: History): readonly string[] => [
+  ...new Set(events.of('blow').flatMap(({ note }) => note ?? [])),
+];
+
 function factsOf(
   { fault, target, settings, lastsMs }: History['header']['schedule'][number],
   { index, step }: Pick<BlowFacts, 'index' | 'step'>,
@@ -64,6 +71,7 @@ function factsOf(
     target,
     settings,
     machines,
+    note: blow?.note,
     label: `${faultWords(fault).noun} ${machines.join(', ') || target}${lasted}`,
     from: injected?.t,
     to: healed?.t,

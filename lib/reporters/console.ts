@@ -4,6 +4,7 @@ import { formatValue } from '../core/format-value.ts';
 import type { Report } from '../core/report.ts';
 import { shortLine } from '../core/short-line.ts';
 import type { Judgement, VerdictKind } from '../core/verdict.ts';
+import { faultNotes } from './blows.ts';
 import { describeEvent } from './describe-event.ts';
 import { evidenceLines } from './evidence-lines.ts';
 import { formatFinding, formatSubject, symbols } from './format.ts';
@@ -55,6 +56,7 @@ export function consoleReport(report: Report, { colour }: ConsoleOptions): strin
   const doubts = wasJudged ? others : [];
   return [
     `${shortLine(header.title)}  (${header.scenario}, seed ${header.seed})`,
+    ...faultNotes(history).map((note) => `  note:   ${note}`),
     ...judged,
     ...(wasJudged ? whySoLong(report) : []),
     `${mark(verdict.kind)}: ${verdict.because}`,

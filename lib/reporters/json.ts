@@ -78,7 +78,7 @@ function findingValue(finding: Finding): Results['expectations'][number]['findin
 }
 
 function blowValue({ index, step, from, to, ...facts }: BlowFacts): Results['blows'][number] {
-  const { fault, target, machines, injectedProofs, healedProofs } = facts;
+  const { fault, target, machines, note, injectedProofs, healedProofs } = facts;
   const areProven = [injectedProofs, healedProofs].every(
     (proofs) => proofs.length > 0 && proofs.every(({ holds }) => holds),
   );
@@ -88,6 +88,7 @@ function blowValue({ index, step, from, to, ...facts }: BlowFacts): Results['blo
     fault,
     target,
     machines: [...machines],
+    ...(note === undefined ? {} : { note }),
     ...(from === undefined ? {} : { fromMs: from }),
     ...(to === undefined ? {} : { toMs: to }),
     proven: areProven,

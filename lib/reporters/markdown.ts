@@ -1,6 +1,7 @@
 import { formatValue } from '../core/format-value.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict.ts';
+import { faultNotes } from './blows.ts';
 import { escapeMarkdown, fenced } from './escape-markdown.ts';
 import { formatFinding, formatSubject, symbols } from './format.ts';
 import { lastRestart } from './last-restart.ts';
@@ -31,6 +32,7 @@ export function markdownReport(report: Report): string {
   return [
     `### ${mark(verdict.kind)}: ${escapeMarkdown(header.title)} (${escapeMarkdown(header.scenario)})`,
     ...(wasRun ? [escapeMarkdown(sentenceOf(report))] : []),
+    ...faultNotes(history).map((note) => `**Note:** ${escapeMarkdown(note)}`),
     ...because(report),
     ...(wasRun ? table(report) : []),
     ...reasons(report),

@@ -80,6 +80,10 @@ const blow = z.object({
   fault: z.string().describe('Kind of the fault, for example kill.'),
   target: z.string().describe('Whom the scenario names, for example role primary.'),
   machines: z.array(z.string()).describe('Whom that was when the blow fell; empty if it did not.'),
+  note: z
+    .string()
+    .optional()
+    .describe('Present if the target names a service, but the fault affects the whole machine.'),
   fromMs: z
     .number()
     .optional()

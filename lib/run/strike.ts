@@ -3,6 +3,7 @@ import type { Capability } from '../core/capability.ts';
 import type { Clock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import type { FaultContext } from '../core/fault.ts';
+import { scopeOf } from '../core/fault-scope.ts';
 import type { Fencing } from '../core/fencing.ts';
 import type { Proof, Recorder } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
@@ -121,9 +122,14 @@ async function hit(
   const place = step === undefined ? { index } : { index, step };
   const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
   const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
-  const all = contextOf(target, chosen, { id, random, clock, cluster, observations });
+  const scope = scopeOf(fault, target);
+  const found = contextOf(target, chosen, { id, random, clock, cluster, observations });
+  const all =
+    scope.service === undefined
+      ? { ...found, services: found.machines.flatMap(({ services }) => services) }
+      : found;
   const meant = all.services.map(nameOf);
-  await using ticking = blow.tick && (await untilTick({ ...blow.tick, ...target }, all, options));
+  await using ticking = blow.tick && (await untilTick({ ...blow.tick, ...scope }, all, options));
   recorder.record({
     t: timeline.now(),
     type: 'blow',
@@ -132,7 +138,8 @@ async function hit(
     settings: { ...spec.settings },
     target: describeTarget(target),
     machines: all.machines.map(({ name }) => name),
-    ...(target.service === undefined ? {} : { services: meant }),
+    ...(scope.service === undefined ? {} : { services: meant }),
+    ...(scope.note === undefined ? {} : { note: scope.note }),
   });
   if (all.machines.length === 0) return;
   const idle = fault.befalls === 'services' ? await idleAmong(all.services) : [];
@@ -142,7 +149,7 @@ async function hit(
     recorder.record({ t: timeline.now(), type: 'injected', ...place, uncertaintyMs: 0, proofs });
     return;
   }
-  const whom = (target.service === undefined ? chosen : meant).join(', ');
+  const whom = (scope.service === undefined ? chosen : meant).join(', ');
   progress(`${spec.kind} at ${whom}`);
   await cluster.journal.begin({ id, fault: spec, machines: chosen, services: meant });
   const heal = undo.defer(`${spec.kind} at ${whom}`, async () => {

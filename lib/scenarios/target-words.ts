@@ -28,7 +28,12 @@ export const targetSchema = z.union(
           .string()
           .optional()
           .describe('The system whose machines are meant, and whose word on roles counts.'),
-        service: z.string().optional().describe('Only this service on whatever is aimed at.'),
+        service: z
+          .string()
+          .optional()
+          .describe(
+            'Only this service of the selected machines. Network (except reset), power, disk and clock faults still affect the whole machine.',
+          ),
         order: z
           .union([z.enum(['together', 'rolling']), z.strictObject({ everyMs: duration })])
           .optional()

@@ -17,7 +17,7 @@ ${blows.length === 0 ? html`<p class="empty">No blow was planned.</p>` : undefin
 ${blows.map(
   (blow) => html`<article class="blow">
 <h3><span class="number">${blow.number}</span> ${deed(blow)}</h3>
-<p class="soft">${facts(blow)}</p>
+<p class="soft">${facts(blow)}</p>${blow.note === undefined ? undefined : html`<p><strong>Note:</strong> ${blow.note}</p>`}
 ${proofTable(blow)}
 ${formatLogs(selectLogs(report, blow))}
 </article>`,
