@@ -1,11 +1,10 @@
-# Copy to .github/workflows/chaos.yml. docs/ci/README.md says why each part is as it is.
+# Copy to .github/workflows/chaos.yml, and replace `production` with your folder of configuration files.
+# docs/ci/README.md explains each job.
 name: chaos
 
 on:
-  # A change of configuration is compared with what it changes. `production` is your folder of files.
   pull_request:
     paths: ['production/**']
-  # A quiet hour: whoever shares the processors shows in recovery times.
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
@@ -19,21 +18,26 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
+      # GitHub checks out a merge of the pull request. Its first parent is the target branch.
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0
+          fetch-depth: 2
       - uses: actions/setup-node@v4
         with:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npx blackstart prepare
-      - run: npx blackstart doctor
-      - name: What the change is held against
-        run: git worktree add --detach ../before "origin/${{ github.base_ref }}"
-      # Ends with 0 no worse, 1 worse, 2 not known, 3 error, 64 wrong usage: only 0 may merge. The
-      # Markdown summary is on the page of this job by itself.
-      - run: npx blackstart gate --baseline ../before/production --candidate production --budget 30m
+      - run: npx --no blackstart doctor
+      - run: git worktree add --force --detach before HEAD^1
+      # Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage. Only 0 may be merged.
+      # The gate adds its summary to the page of this job.
+      - name: Compare the merge result with the target branch
+        run: |
+          if git diff --no-index --quiet before/production production; then
+            echo "The merge changes nothing in production."
+          else
+            npx --no blackstart gate --baseline before/production --candidate production --budget 30m
+          fi
       - uses: actions/upload-artifact@v4
         if: always()
         with:
@@ -45,10 +49,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
-      # What one shard finds is worth as much when another one fails.
       fail-fast: false
       matrix:
-        shard: [1, 2, 3]
+        # One job for each entry: the arguments of `blackstart run`. Replace them with your own, such as
+        # `galera-kill --config galera=production/mysql`, or `scenarios/` for a folder of scenario files.
+        scenarios:
+          - galera-kill galera-black-start
+          - redis-process
+          - memcached-losses
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -56,17 +64,13 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npx blackstart prepare
-      - run: npx vitest run --project suites --shard=${{ matrix.shard }}/3 --reporter=default --reporter=blob --outputFile.blob=shards/${{ matrix.shard }}.json
+      - run: npx --no blackstart run ${{ matrix.scenarios }}
       - uses: actions/upload-artifact@v4
         if: always()
         with:
-          name: shard-${{ matrix.shard }}
-          # Run folders and the shard's own results; latest is a link to one of those folders.
-          path: |
-            shards
-            reports
-            !reports/latest
+          name: night-${{ strategy.job-index }}
+          # Only the run folders: this job's runs.jsonl must not replace that of the earlier nights.
+          path: reports/*-*
 
   trend:
     needs: night
@@ -79,31 +83,23 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      # The nights before. A cache can't be overwritten: each night saves its own, and takes the newest.
+      # The runs of earlier nights. A cache cannot be overwritten, so each night saves a new one.
       - uses: actions/cache/restore@v4
         with:
           path: reports
-          key: nights-${{ github.run_id }}
+          key: nights-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: nights-
       - uses: actions/download-artifact@v4
         with:
-          pattern: shard-*
+          pattern: night-*
           merge-multiple: true
-      - run: npx blackstart trend --keep 30d
-      # Each shard had a store of its own: one is made of all run folders.
-      - run: npx blackstart trend --rebuild
+          path: reports
+      - run: npx --no blackstart trend --keep 30d
       - uses: actions/cache/save@v4
         with:
           path: reports
-          key: nights-${{ github.run_id }}
+          key: nights-${{ github.run_id }}-${{ github.run_attempt }}
       - uses: actions/upload-artifact@v4
         with:
           name: trend
           path: reports
-      # Last, as it ends with 1 where a test of any shard failed.
-      - run: npx vitest run --project suites --merge-reports=shards --reporter=default --reporter=junit --outputFile.junit=junit.xml
-      - uses: actions/upload-artifact@v4
-        if: always()
-        with:
-          name: junit
-          path: junit.xml

@@ -1,31 +1,44 @@
-# Copy to .gitlab-ci.yml. docs/ci/README.md says why each part is as it is.
+# Copy to .gitlab-ci.yml, and replace `production` with your folder of configuration files.
+# docs/ci/README.md explains each job.
 stages: [chaos, trend]
 
-# A runner of the shell executor on a Linux machine with a Docker Engine and Node 20 or later, and
-# nothing else to do: `limit = 1` in its config.toml. Nothing here needs Docker in Docker.
+# A runner with the shell executor, on a Linux machine with Docker and Node 20 or later.
+# It must run one job at a time: `limit = 1` in its config.toml. Docker in Docker is not needed.
 default:
   tags: [chaos]
   before_script:
     - npm ci
-    - npx blackstart prepare
 
-# A change of configuration is compared with what it changes. `production` is your folder of files.
 gate:
   stage: chaos
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
       changes: ['production/**/*']
+  variables:
+    # The merge needs the commit at which the two branches diverged.
+    GIT_DEPTH: '0'
   script:
+    - |
+      if [ "$CI_PROJECT_ID" != "$CI_MERGE_REQUEST_PROJECT_ID" ]; then
+        echo "A fork's copy of the target branch may be out of date. Run this pipeline in the parent project."
+        exit 64
+      fi
+    # GitLab checks out the source branch without the target's newer commits. Merge them in, locally.
     - git fetch origin "$CI_MERGE_REQUEST_TARGET_BRANCH_NAME"
     - git worktree add --force --detach before FETCH_HEAD
-    # Ends with 0 no worse, 1 worse, 2 not known, 3 error, 64 wrong usage: only 0 may merge.
-    - npx blackstart gate --baseline before/production --candidate production --budget 30m --format markdown > gate.md
+    - git -c user.name=ci -c user.email=ci@localhost merge --no-edit FETCH_HEAD
+    # Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage. Only 0 may be merged.
+    - |
+      if git diff --no-index --quiet before/production production; then
+        echo "The merge changes nothing in production." > gate.md
+      else
+        npx --no blackstart gate --baseline before/production --candidate production --budget 30m --format markdown > gate.md
+      fi
   after_script:
-    - cat gate.md
-    - git worktree remove --force before
+    - if [ -f gate.md ]; then cat gate.md; fi
   artifacts:
     when: always
-    # Named in the merge request: the page of the gate, its summary, and every run's own report.
+    # The merge request links to the summary and the reports.
     expose_as: gate
     paths: [gate.md, reports/]
     expire_in: 30 days
@@ -34,15 +47,22 @@ night:
   stage: chaos
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
-  parallel: 3
+  parallel:
+    matrix:
+      # One job for each entry: the arguments of `blackstart run`. Replace them with your own, such as
+      # `galera-kill --config galera=production/mysql`, or `scenarios/` for a folder of scenario files.
+      - SCENARIOS:
+          - galera-kill galera-black-start
+          - redis-process
+          - memcached-losses
   script:
-    - npx vitest run --project suites --shard=$CI_NODE_INDEX/$CI_NODE_TOTAL --reporter=default --reporter=blob --outputFile.blob=shards/$CI_NODE_INDEX.json
+    - npx --no blackstart run $SCENARIOS
   artifacts:
     when: always
-    paths: [shards/, reports/]
-    exclude: [reports/latest/**/*]
+    # Only the run folders: this job's runs.jsonl must not replace that of the earlier nights.
+    paths: ['reports/*-*']
     reports:
-      junit: reports/*/junit.xml
+      junit: reports/*-*/junit.xml
     expire_in: 30 days
 
 trend:
@@ -50,7 +70,7 @@ trend:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       when: always
-  # The nights before; artifacts of this night are put on top of them.
+  # The runs of earlier nights.
   cache:
     key: nights
     paths: [nights/]
@@ -58,14 +78,7 @@ trend:
   script:
     - mkdir -p nights
     - cp -r reports/. nights/
-    - npx blackstart trend --reports nights --keep 30d
-    # Each shard had a store of its own: one is made of all run folders.
-    - npx blackstart trend --reports nights --rebuild
-    # Last, as it ends with 1 where a test of any shard failed.
-    - npx vitest run --project suites --merge-reports=shards --reporter=default --reporter=junit --outputFile.junit=junit.xml
+    - npx --no blackstart trend --reports nights --keep 30d
   artifacts:
-    when: always
-    paths: [nights/index.html, junit.xml]
-    reports:
-      junit: junit.xml
+    paths: [nights/index.html]
     expire_in: 90 days

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
@@ -19,28 +19,11 @@ import { measures } from '../measures/index.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
 import type { Dials } from '../memory/toy-cluster.ts';
 import { jsonReport } from '../reporters/json.ts';
+import { userEnv, userManifest } from './user-project.ts';
 
 /** From a git URL npm installs twice, and builds between: some minutes on a slow machine. */
 const INSTALLS_WITHIN_MS = 900_000;
 const ANSWERS_WITHIN_MS = 120_000;
-
-/** As a user's shell has it: nothing of this checkout, and nothing of an npm that runs this test. */
-const env = {
-  ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(npm_|VITE)/i.test(name)),
-  ),
-  PATH: (process.env['PATH'] ?? '')
-    .split(delimiter)
-    .filter((folder) => !folder.startsWith(packageFolder))
-    .join(delimiter),
-  NO_COLOR: '1',
-};
-
-/** Of these packages only what is for engines behind SSH is native, and takes a minute to compile. */
-const manifest = {
-  ...{ name: 'mine', private: true, type: 'module' },
-  allowScripts: { 'cpu-features': false, protobufjs: false, ssh2: false },
-};
 
 const quiet = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
 
@@ -109,7 +92,7 @@ beforeAll(async () => {
   }
   await writeHistory('sound', {});
   await writeHistory('slow', { electionMs: 4_000 });
-  write('package.json', JSON.stringify(manifest));
+  write('package.json', JSON.stringify(userManifest));
   write('night.test.ts', suite);
   write('suites/mine.ts', scenario);
   write('misuse.ts', misuse);
@@ -158,7 +141,7 @@ function repository(): string {
 function run(program: string, args: readonly string[]) {
   const { status, stdout, stderr, error } = spawnSync(program, args, {
     cwd: project,
-    env,
+    env: userEnv,
     encoding: 'utf8',
     maxBuffer: 64 * 1_024 * 1_024,
     timeout: INSTALLS_WITHIN_MS,
