@@ -1,4 +1,5 @@
 import { UsageError } from '../core/errors.ts';
+import { suggestion } from '../core/nearest.ts';
 import type { Margin } from '../gate/margin.ts';
 import { catchConsole } from '../gate/mutations/catch-console.ts';
 import { catchExitCode, catchJson } from '../gate/mutations/catch-json.ts';
@@ -60,9 +61,10 @@ function chosen(held: readonly Held[], { only, system }: MutationFlags): readonl
   const names = held.map(({ mutation }) => mutation.name);
   const strange = only?.find((name) => !names.includes(name));
   if (strange !== undefined) {
-    throw new UsageError(`--only: expected the name of a mutation, found '${strange}'`, {
-      hint: `There are: ${names.join(', ')}.`,
-    });
+    throw new UsageError(
+      `--only: expected the name of a mutation, found '${strange}'; ${suggestion(strange, names)}`,
+      { hint: '`blackstart gate --mutations --table-only` shows all of them.' },
+    );
   }
   const left = held.filter(
     ({ mutation }) =>

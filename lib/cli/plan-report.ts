@@ -43,7 +43,11 @@ export function planReport(plan: RunPlan): string {
 const rate = (intervalMs: number): string => String(Number((1_000 / intervalMs).toFixed(2)));
 
 const factLines = (settings: Readonly<Record<string, Fact>>): readonly string[] =>
-  Object.entries(settings).map(([name, value]) => `          ${name}: ${value}`);
+  Object.entries(settings).flatMap(([name, value]) =>
+    String(value)
+      .split('\n')
+      .map((line) => `          ${name}: ${line}`),
+  );
 
 function blowLines({
   number,
