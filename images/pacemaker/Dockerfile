@@ -16,7 +16,7 @@ RUN apt-get update \
       pacemaker pacemaker-cli-utils corosync corosync-qdevice corosync-qnetd crmsh \
       resource-agents bc iproute2 iputils-ping procps psmisc tini \
       nginx mariadb-server rabbitmq-server \
-      e2fsprogs fuse2fs mount tgt nfs-ganesha nfs-ganesha-vfs qemu-system-common qemu-block-extra \
+      e2fsprogs fuse2fs mount tgt nfs-ganesha nfs-ganesha-vfs netbase qemu-system-common qemu-block-extra \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt
 
 COPY etc /etc/
