@@ -40,3 +40,12 @@ test.each([
 ])('%s is not full', (_, state) => {
   expect(of(seen('primary'), seen('replica', state)).full).toBe(false);
 });
+
+test('redundancy is not known if HAProxy hides its servers, also while it is down', () => {
+  const hidden = (servers: string): Observation => {
+    const observation = seen('primary', { keepalived: 'MASTER', servers });
+    return { ...observation, state: { ...observation.state, hidesServers: true } };
+  };
+  expect(of(hidden('unknown'))).toMatchObject({ full: true, known: false });
+  expect(of(hidden('no answer'))).toMatchObject({ full: false, known: false });
+});

@@ -1,7 +1,10 @@
 import type { Observation, Redundancy } from '../../core/system.ts';
 import type { VirtualAddress } from './names.ts';
 
-/** Full: each address at one holder, every HAProxy has all its servers, every keepalived could take over. */
+/**
+ * Full: each address at one holder, every HAProxy has all its servers, every keepalived could take over. If an HAProxy
+ * does not show its statistics, the cluster can form, but its redundancy is not known.
+ */
 export function edgeRedundancy(
   observations: ReadonlyMap<string, Observation>,
   addresses: readonly VirtualAddress[],
@@ -10,9 +13,12 @@ export function edgeRedundancy(
   const holders = addresses.map((which) =>
     seen.filter(([, { state }]) => words(state['holds']).includes(which)).map(([name]) => name),
   );
-  const balancing = seen.filter(([, { state }]) => isComplete(state['servers']));
+  const balancing = seen.filter(
+    ([, { state }]) => state['servers'] === 'unknown' || isComplete(state['servers']),
+  );
   const ready = seen.filter(([, { state }]) => canHold(state['keepalived']));
   const count = seen.length;
+  const isHidden = seen.some(([, { state }]) => state['hidesServers'] === true);
   return {
     full:
       holders.every(({ length }) => length === 1) &&
@@ -21,8 +27,9 @@ export function edgeRedundancy(
     detail: [
       ...holders.map((names, index) => `${nameOf(index, addresses)} at ${where(names)}`),
       `${ready.length} of ${count} keepalived ready`,
-      `${balancing.length} of ${count} HAProxy with all servers`,
+      `${balancing.length} of ${count} HAProxy ${isHidden ? 'answer, but do not show their servers' : 'with all servers'}`,
     ].join(', '),
+    ...(isHidden && { known: false }),
   };
 }
 

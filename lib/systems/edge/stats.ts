@@ -5,22 +5,27 @@ export interface BackendServer {
   readonly status: string;
 }
 
-const SUMMARIES = ['FRONTEND', 'BACKEND'];
+/** The `type` of a server's row. The others are 0 (frontend), 1 (backend) and 3 (listener, with `option socket-stats`). */
+const SERVER = '2';
 
-/** The servers in HAProxy's statistics in CSV, but those of some backends. Rejects what are no statistics. */
-export function serversIn(csv: string, except: readonly string[] = []): readonly BackendServer[] {
+/**
+ * The servers in HAProxy's statistics in CSV, except those of some backends. Undefined if the text is something else,
+ * such as the page that asks for the password of `stats auth`.
+ */
+export function serversIn(
+  csv: string,
+  except: readonly string[] = [],
+): readonly BackendServer[] | undefined {
   const [head = '', ...rows] = csv.trim().split('\n');
   const columns = head.replace(/^# /, '').split(',');
   const nameAt = columns.indexOf('svname');
   const statusAt = columns.indexOf('status');
-  if (nameAt === -1 || statusAt === -1) {
-    throw new Error(`expected HAProxy's statistics, found '${head.slice(0, 60)}'`);
-  }
+  const typeAt = columns.indexOf('type');
+  if ([nameAt, statusAt, typeAt].includes(-1)) return undefined;
   return rows
     .map((row) => row.split(','))
-    .filter(([backend = '']) => !except.includes(backend))
-    .map((values) => ({ name: values[nameAt] ?? '', status: values[statusAt] ?? '' }))
-    .filter(({ name }) => !SUMMARIES.includes(name));
+    .filter((values) => values[typeAt] === SERVER && !except.includes(values[0] ?? ''))
+    .map((values) => ({ name: values[nameAt] ?? '', status: values[statusAt] ?? '' }));
 }
 
 /** Whether it gets requests. One that is not checked gets them always. */

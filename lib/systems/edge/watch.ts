@@ -26,12 +26,17 @@ export function watchEdge(
     const how = { agent, withinMs: ANSWER_WITHIN_MS };
     return take((await askHttp({ address, port, path }, how)).body);
   };
+  // Remembered while HAProxy is down: its servers will not be seen to come back either.
+  let hidesServers = false;
+  const serversOf = (body: string): readonly BackendServer[] => {
+    const servers = serversIn(body, exceptBackends);
+    hidesServers = servers === undefined;
+    return servers ?? [];
+  };
   return {
     observe: async () => {
       const [servers, keepalived] = await Promise.all([
-        ask(STATS_PORT, '/stats;csv', (csv) => serversIn(csv, exceptBackends)).catch(
-          () => undefined,
-        ),
+        ask(STATS_PORT, '/stats;csv', serversOf).catch(() => undefined),
         Promise.all(
           addresses.map((which) => ask(STATE_PORT, statePage(which), (body) => body.trim())),
         ).catch(() => undefined),
@@ -40,7 +45,12 @@ export function watchEdge(
       const held = await Promise.all(
         holds.map(async ({ which, hold }) => ((await hold.holds()) ? [which] : [])),
       ).catch(() => []);
-      return observationOf(machine, addresses, { held: held.flat(), servers, keepalived });
+      return observationOf(machine, addresses, {
+        held: held.flat(),
+        servers,
+        hidesServers,
+        keepalived,
+      });
     },
     [Symbol.asyncDispose]: async () => agent.destroy(),
   };
@@ -50,6 +60,8 @@ interface Sight {
   readonly held: readonly VirtualAddress[];
   /** Undefined where HAProxy does not answer. */
   readonly servers: readonly BackendServer[] | undefined;
+  /** Whether HAProxy's last answer was not its statistics: they need a password, or have another URI. */
+  readonly hidesServers: boolean;
   /** keepalived's state for each address; undefined where it does not answer. */
   readonly keepalived: readonly string[] | undefined;
 }
@@ -57,7 +69,7 @@ interface Sight {
 function observationOf(
   { name }: Machine,
   [first]: readonly VirtualAddress[],
-  { held, servers, keepalived }: Sight,
+  { held, servers, hidesServers, keepalived }: Sight,
 ): Observation {
   const answers = servers !== undefined || keepalived !== undefined;
   const idle = keepalived === undefined ? 'none' : 'replica';
@@ -68,7 +80,8 @@ function observationOf(
     state: {
       holds: held.join(' '),
       keepalived: keepalived?.join(' ') ?? 'no answer',
-      servers: servers === undefined ? 'no answer' : soundOf(servers),
+      servers: servers === undefined ? 'no answer' : hidesServers ? 'unknown' : soundOf(servers),
+      ...(hidesServers && { hidesServers }),
       inUse: (servers ?? [])
         .filter(isInUse)
         .map((server) => server.name)
