@@ -20,6 +20,12 @@ const otherVersion = {
 };
 const late = { code: 'TIMEOUT', message: 'three nodes: not within 60 s; last state: 2 of 3' };
 
+const fourPairs = (candidate: Partial<GateTrial>, baseline: Partial<GateTrial> = {}) =>
+  [0, 1, 2, 3].flatMap((pair) => [
+    trial({ ...baseline, pair }),
+    trial({ ...candidate, arm: 'candidate', pair }),
+  ]);
+
 test('runs that pass decide nothing by themselves', () => {
   expect(fewRuns([trial({}), trial({ arm: 'candidate' })])).toBeUndefined();
 });
@@ -52,24 +58,16 @@ test.each<[string, readonly GateTrial[], string, string]>([
     'the baseline itself does not run: a-blow: a-1/db ended',
   ],
   [
-    'a candidate that twice did not become a cluster in time, where the baseline did',
-    [
-      trial({}),
-      trial({ arm: 'candidate', verdict: 'error', error: late }),
-      trial({ arm: 'candidate', pair: 1, verdict: 'error', error: late }),
-    ],
+    'a candidate that did not form in four runs, while the baseline did',
+    fourPairs({ verdict: 'error', error: late }),
     'fail',
-    'a-blow: the candidate did not form in 2 runs: three nodes: not within 60 s',
+    'a-blow: the cluster did not form in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: three nodes: not within 60 s',
   ],
   [
-    'a candidate that twice was not well under load, where the baseline was',
-    [
-      trial({}),
-      trial({ arm: 'candidate', verdict: 'unknown', steady: 'no', because: 'publishers wait' }),
-      trial({ arm: 'candidate', pair: 1, verdict: 'unknown', steady: 'no' }),
-    ],
+    'a candidate that was not steady in four runs, while the baseline was',
+    fourPairs({ verdict: 'unknown', steady: 'no', because: 'publishers wait' }),
     'fail',
-    'a-blow: the candidate was not well under its usual load in 2 runs, before anything was harmed: publishers wait',
+    'a-blow: the cluster was not steady before the first fault in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: publishers wait',
   ],
   [
     'a baseline that is not steady',
@@ -102,10 +100,7 @@ test.each<[string, readonly GateTrial[], string, string]>([
 });
 
 test('a host that was slow is not held against a candidate', () => {
-  const slow = [0, 1, 2].map((pair) =>
-    trial({ arm: 'candidate', pair, verdict: 'unknown', steady: 'slow host' }),
-  );
-  expect(fewRuns([trial({}), ...slow])).toBeUndefined();
+  expect(fewRuns(fourPairs({ verdict: 'unknown', steady: 'slow host' }))).toBeUndefined();
 });
 
 test('a candidate that once did not become a cluster is run again, and does not pass', () => {
@@ -114,7 +109,7 @@ test('a candidate that once did not become a cluster is run again, and does not 
   const plan = { scenarios: ['a-blow'], pairs: 4, seed: 1, margin: defaultMargin };
   expect(judgeGate({ plan, trials, isOver: true })).toMatchObject({
     ...{ kind: 'unknown', isSure: false, open: ['a-blow'] },
-    because: expect.stringContaining('a-blow: the candidate did not form: three nodes'),
+    because: expect.stringContaining('a-blow: the cluster did not form in 1 of 1 runs'),
   });
 });
 
@@ -124,22 +119,22 @@ describe('a bound on a time', () => {
     ...{ subject: { blow: 0, workload: 'set' }, atMost: 8_250, verdict },
     because: 'rto.all is 14.20 s, expected at most 8.25 s',
   });
-  const run = (arm: GateTrial['arm'], pair: number, verdict: 'pass' | 'fail') =>
-    trial({ arm, pair, verdict, claims: [claim(verdict)] });
+  const trials = fourPairs(
+    { verdict: 'fail', claims: [claim('fail')] },
+    { claims: [claim('pass')] },
+  );
 
-  test('that the candidate breaks once, and the baseline never, may be chance', () => {
-    expect(fewRuns([run('baseline', 0, 'pass'), run('candidate', 0, 'fail')])).toBeUndefined();
+  test('that the candidate alone exceeds in three pairs may be chance', () => {
+    expect(fewRuns(trials.slice(0, 6))).toBeUndefined();
   });
 
-  test('broken twice more than under the baseline, it fails, with those runs', () => {
-    const runs = [run('baseline', 0, 'pass'), run('candidate', 0, 'fail')];
-    const twice = fewRuns([...runs, run('candidate', 1, 'fail')]);
-    expect(twice).toMatchObject({
+  test('that the candidate alone exceeds in four pairs fails it, with those runs', () => {
+    expect(fewRuns(trials)).toMatchObject({
       kind: 'fail',
       because:
-        'a-blow: under the candidate set, blow 1: rto.all is 14.20 s, expected at most 8.25 s',
+        'a-blow: an assertion fails in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: set, blow 1: rto.all is 14.20 s, expected at most 8.25 s',
     });
-    expect(twice?.evidence).toHaveLength(2);
+    expect(fewRuns(trials)?.evidence).toHaveLength(4);
   });
 });
 
@@ -159,29 +154,28 @@ describe('a loss that no expectation speaks of', () => {
     caution: '',
   });
 
-  test('fails where the baseline lost nothing, with what was lost', () => {
-    const runs = [trial({ findings: [lost(0)] }), trial({ arm: 'candidate', findings: [lost(3)] })];
-    expect(fewRuns(runs)?.because).toBe(
-      'a-blow: set: 3 acknowledged writes are lost under the candidate, and none in 1 run of the baseline (the newest 3, from 17 on)',
+  const runs = (baseline: readonly number[], candidate: readonly number[]) => [
+    ...baseline.map((value, pair) => trial({ pair, findings: [lost(value)] })),
+    ...candidate.map((value, pair) => trial({ arm: 'candidate', pair, findings: [lost(value)] })),
+  ];
+
+  test('fails if the baseline lost nothing in four runs, with what was lost', () => {
+    expect(fewRuns(runs([0], [3]))).toBeUndefined();
+    expect(fewRuns(runs([0, 0, 0, 0], [3, 1, 1, 1]))?.because).toBe(
+      'a-blow: set: acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 3 in the first (the newest 3, from 17 on)',
     );
   });
 
-  test('fails where it is far more than under the baseline, twice', () => {
-    const runs = (baseline: readonly number[], candidate: readonly number[]) => [
-      ...baseline.map((value, pair) => trial({ pair, findings: [lost(value)] })),
-      ...candidate.map((value, pair) => trial({ arm: 'candidate', pair, findings: [lost(value)] })),
-    ];
-    expect(fewRuns(runs([1, 2], [1_077, 0, 23]))?.because).toBe(
-      'a-blow: set: 1,077 and 23 acknowledged writes are lost under the candidate, and at most 2 in 2 runs of the baseline',
+  test('fails if it is more than ten times the largest of the baseline, in four runs', () => {
+    expect(fewRuns(runs([1, 2, 1, 1], [1_077, 23, 77, 80]))?.because).toContain(
+      'a-blow: set: more than 20 acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 1,077 in the first',
     );
-    expect(fewRuns(runs([1, 2], [77]))).toBeUndefined();
-    expect(fewRuns(runs([1], [77, 23]))).toBeUndefined();
-    expect(fewRuns(runs([1, 8], [77, 80]))).toBeUndefined();
+    expect(fewRuns(runs([1, 2], [77, 23]))).toBeUndefined();
+    expect(fewRuns(runs([1, 8, 1, 1], [77, 80, 77, 80]))).toBeUndefined();
   });
 
-  test('is left to the rates where the baseline lost some as well, or nobody looked', () => {
-    const candidate = trial({ arm: 'candidate', findings: [lost(3)] });
-    expect(fewRuns([trial({ findings: [lost(1)] }), candidate])).toBeUndefined();
-    expect(fewRuns([trial({}), candidate])).toBeUndefined();
+  test('does not fail if the baseline lost some as well, or its data was not read', () => {
+    expect(fewRuns(runs([0, 0, 0, 1], [3, 3, 3, 3]))).toBeUndefined();
+    expect(fewRuns(fourPairs({ findings: [lost(3)] }))).toBeUndefined();
   });
 });

@@ -1,43 +1,34 @@
-import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { products } from '../systems/index.ts';
-import { aboutOf, isSame } from './claims.ts';
-import { farMoreLost } from './far-more-lost.ts';
 import type { Conclusion } from './gate-judgement.ts';
-import { mayBeChance } from './may-be-chance.ts';
 import type { GatePlan } from './plan.ts';
-import type { PredictedTime } from './predicted-times.ts';
+import { isUnformed, type Regression, regressionsIn } from './regressions.ts';
 import { stayedAway } from './stayed-away.ts';
 import type { GateTrial } from './trial.ts';
-import { violationsOf } from './violations.ts';
 
 /**
- * What single runs decide, whatever others show; undefined where none does. A harness that broke says
- * nothing of anybody; a candidate that breaks an expectation fails, also where the baseline is no good
- * in other ways; and with a baseline that does not run, or is not steady, nothing can be compared.
+ * What a few runs decide, whatever the times show; undefined if they decide nothing. A broken harness says nothing about
+ * either arm. A candidate with a sure regression fails, even if the baseline has other problems. Nothing can be compared
+ * with a baseline that does not run or is not steady.
  */
 export function fewRuns(
   trials: readonly GateTrial[],
-  predictions: readonly PredictedTime[] = [],
   { hasSlip = false }: Pick<GatePlan, 'hasSlip'> = {},
 ): Conclusion | undefined {
   return (
     brokenHarness(trials) ??
     skipped(trials) ??
     (hasSlip ? undefined : ofOtherVersion(trials)) ??
-    candidateFails(trials, predictions) ??
+    candidateFails(trials) ??
     badBaseline(trials)
   );
 }
 
 /** The product refuses its files, or what they say: no failure of the harness. */
 const REFUSED = 'SERVICE_ENDED';
-/** It started, and did not become a cluster in time. */
-const NOT_FORMED = 'TIMEOUT';
 
 function brokenHarness(trials: readonly GateTrial[]): Conclusion | undefined {
   const broken = trials.find(
-    ({ verdict, error }) =>
-      verdict === 'error' && error?.code !== REFUSED && error?.code !== NOT_FORMED,
+    (trial) => trial.verdict === 'error' && trial.error?.code !== REFUSED && !isUnformed(trial),
   );
   if (broken === undefined) return undefined;
   return {
@@ -78,29 +69,16 @@ function ofOtherVersion(trials: readonly GateTrial[]): Conclusion | undefined {
 const unknownSettingIn = (words: string): string | undefined =>
   products.flatMap(({ unknownSetting }) => unknownSetting?.exec(words)?.[1] ?? [])[0];
 
-function candidateFails(
-  trials: readonly GateTrial[],
-  predictions: readonly PredictedTime[],
-): Conclusion | undefined {
+function candidateFails(trials: readonly GateTrial[]): Conclusion | undefined {
   for (const trial of trials.filter(({ arm }) => arm === 'candidate')) {
-    const failure = refusal(trial, trials) ?? newLoss(trial, trials);
-    if (failure !== undefined) return failed(trial.scenario, failure, [trial]);
+    const words = refusal(trial, trials);
+    if (words !== undefined) return failed(trial.scenario, words, [trial]);
   }
   for (const scenario of scenariosOf(trials)) {
-    const unformed = neverForms(trials, scenario);
-    if (unformed.length > 0) return failed(scenario, unformedWords(unformed), unformed);
-    const unsteady = neverSteady(trials, scenario);
-    if (unsteady.length > 0) return failed(scenario, unsteadyWords(unsteady), unsteady);
-    const away = stayedAway(trials, scenario);
-    if (away?.isSure) return failed(scenario, away.words, away.runs);
-    const more = farMoreLost(trials, scenario);
-    if (more !== undefined) return failed(scenario, more.words, more.runs);
-    const own = trials.filter((trial) => trial.scenario === scenario);
-    const violation = violationsOf('candidate', own, scenario).find(
-      (one) => !mayBeChance(one, own, predictions),
+    const sure = [...regressionsIn(trials, scenario), stayedAway(trials, scenario)].find(
+      (one) => one?.isSure,
     );
-    if (violation === undefined) continue;
-    return failed(scenario, `under the candidate ${violation.words}`, violation.runs);
+    if (sure !== undefined) return failed(scenario, sure.words, sure.runs);
   }
   return undefined;
 }
@@ -122,21 +100,20 @@ export function refusal(trial: GateTrial, trials: readonly GateTrial[]): string 
   return `under the candidate ${trial.error.message}`;
 }
 
-/** Where losses are expected of no configuration, one that only the candidate has is enough. */
-export function newLoss(trial: GateTrial, trials: readonly GateTrial[]): string | undefined {
-  const lost = lossIn(trial);
-  if (lost === undefined) return undefined;
-  const known = baselinesOf(trial, trials).filter(({ findings }) =>
-    findings.some((one) => isSame(one, lost) && one.span !== undefined),
-  );
-  if (known.length === 0 || known.some((other) => lossIn(other) !== undefined)) return undefined;
-  const { note } = lost.finding;
-  const runs = `${known.length} ${known.length === 1 ? 'run' : 'runs'} of the baseline`;
-  return `${aboutOf(lost)}${lost.span?.atLeast.toLocaleString('en')} acknowledged writes are lost under the candidate, and none in ${runs}${note === '' ? '' : ` (${note})`}`;
-}
+/** The sure loss of acknowledged writes that a run of the candidate shows, in words. */
+export const newLoss = (trial: GateTrial, trials: readonly GateTrial[]): string | undefined =>
+  sureOf('loss', trials, trial.scenario).find(({ runs }) => runs.includes(trial))?.words;
 
-const lossIn = ({ findings }: GateTrial): TrialFinding | undefined =>
-  findings.find(({ measure, span }) => measure.name === 'lost-writes' && (span?.atLeast ?? 0) > 0);
+/** The candidate's runs that did not form; none if that may be chance. */
+export const neverForms = (trials: readonly GateTrial[], scenario: string): readonly GateTrial[] =>
+  sureOf('not formed', trials, scenario).flatMap(({ runs }) => runs);
+
+/** The candidate's runs that were not steady; none if that may be chance. */
+export const neverSteady = (trials: readonly GateTrial[], scenario: string): readonly GateTrial[] =>
+  sureOf('not steady', trials, scenario).flatMap(({ runs }) => runs);
+
+const sureOf = (kind: Regression['kind'], trials: readonly GateTrial[], scenario: string) =>
+  regressionsIn(trials, scenario).filter((one) => one.kind === kind && one.isSure);
 
 function badBaseline(trials: readonly GateTrial[]): Conclusion | undefined {
   const own = trials.filter(({ arm }) => arm === 'baseline');
@@ -157,50 +134,6 @@ const noBaseline = (because: string, runs: readonly GateTrial[]): Conclusion => 
   next: 'Nothing can be held against it: correct the baseline, or choose other scenarios.',
   evidence: runs.map((trial) => ({ trial, words: trial.because })),
 });
-
-/** A machine that is busy for a minute may make one run late, whatever is configured; not twice one arm alone. */
-const TIMES = 2;
-
-/** The candidate's runs that went wrong in a way, where the baseline's did not as often; none where that may be chance. */
-function oftenerThanBefore(
-  trials: readonly GateTrial[],
-  scenario: string,
-  isWrong: (trial: GateTrial) => boolean,
-): readonly GateTrial[] {
-  const wrong = trials.filter((trial) => trial.scenario === scenario && isWrong(trial));
-  const own = wrong.filter(({ arm }) => arm === 'candidate');
-  return own.length - (wrong.length - own.length) >= TIMES ? own : [];
-}
-
-/** It started, and became no cluster. */
-export const isUnformed = ({ error }: GateTrial): boolean => error?.code === NOT_FORMED;
-
-export const neverForms = (trials: readonly GateTrial[], scenario: string) =>
-  oftenerThanBefore(trials, scenario, isUnformed);
-
-const unformedWords = (runs: readonly GateTrial[]): string =>
-  `the candidate did not form in ${runs.length} runs: ${runs[0]?.error?.message}`;
-
-/** It became a cluster, and was not well under what it is usually asked. */
-export const isUnsteady = ({ steady }: GateTrial): boolean => steady === 'no';
-
-export const neverSteady = (trials: readonly GateTrial[], scenario: string) =>
-  oftenerThanBefore(trials, scenario, isUnsteady);
-
-const unsteadyWords = (runs: readonly GateTrial[]): string =>
-  `the candidate was not well under its usual load in ${runs.length} runs, before anything was harmed: ${runs[0]?.because}`;
-
-/** One such run proves nothing, and a candidate that has one does not pass. */
-export function notFormed(trials: readonly GateTrial[]): Conclusion | undefined {
-  const open = trials.find(isUnformed);
-  if (open === undefined) return undefined;
-  return {
-    kind: 'unknown',
-    because: `${open.scenario}: the ${open.arm} did not form: ${open.error?.message}`,
-    next: 'Look at the services’ logs in the folder of that run.',
-    evidence: [{ trial: open, words: open.because }],
-  };
-}
 
 const baselinesOf = ({ scenario }: GateTrial, trials: readonly GateTrial[]) =>
   trials.filter((other) => other.arm === 'baseline' && other.scenario === scenario);

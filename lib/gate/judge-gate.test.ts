@@ -182,9 +182,6 @@ test.each([
 
 describe('a bound that lies in the midst of the baseline’s own times', () => {
   const BOUND_MS = 5_750;
-  const foretold = { minMs: 4_900, maxMs: 6_600, parts: [] };
-  const of = { baseline: foretold, candidate: foretold };
-  const predictions = [{ scenario: 'a-blow', blow: 0, workload: 'load-0', of }];
   const bounded = (trial: GateTrial): GateTrial => {
     const verdict = (trial.findings[0]?.span?.atLeast ?? 0) > BOUND_MS ? 'fail' : 'pass';
     return { ...trial, claims: trial.claims.map((one) => ({ ...one, atMost: BOUND_MS, verdict })) };
@@ -194,7 +191,7 @@ describe('a bound that lies in the midst of the baseline’s own times', () => {
     const random = seededRandom(1, 'bound');
     return Array.from({ length: 100 }, () => {
       const trials = gateOf(random, { workloads: 1, change, driftMs: 0 }).map(bounded);
-      return 1 + trials.findIndex((_, run) => fewRuns(trials.slice(0, run + 1), predictions));
+      return 1 + trials.findIndex((_, run) => fewRuns(trials.slice(0, run + 1)));
     });
   };
 
@@ -202,8 +199,24 @@ describe('a bound that lies in the midst of the baseline’s own times', () => {
     expect(failedAfter(same).filter((runs) => runs > 0).length).toBeLessThan(5);
   });
 
-  test('fails one that is far beyond it after three runs, where the baseline has kept it', () => {
+  test('fails one that is far beyond it after four pairs, if the baseline has kept it', () => {
     const far = failedAfter((drawn) => drawn * 3);
-    expect(far.filter((runs) => runs === 3).length).toBeGreaterThan(40);
+    const random = seededRandom(1, 'bound');
+    const hasKept = far.map(() =>
+      gateOf(random, { workloads: 1, change: same, driftMs: 0 })
+        .map(bounded)
+        .filter(({ arm, pair }) => arm === 'baseline' && pair < 4)
+        .every(({ claims }) => claims[0]?.verdict === 'pass'),
+    );
+    expect(hasKept).toContain(true);
+    expect(far.map((runs) => runs === 8)).toEqual(hasKept);
+  });
+
+  test('fails one that is far beyond it in every gate, with the comparison of times', () => {
+    const random = seededRandom(1, 'bound');
+    for (let gate = 0; gate < 20; gate += 1) {
+      const trials = gateOf(random, { workloads: 1, change: (ms) => ms * 3, driftMs: 0 });
+      expect(judgeGate({ plan, trials: trials.map(bounded), isOver: false }).kind).toBe('fail');
+    }
   });
 });

@@ -1,37 +1,43 @@
-import { fisher } from '../statistics/two-rates.ts';
+import { type Counted, fisher } from '../statistics/two-rates.ts';
 import type { Arm } from './arms.ts';
-import { isSame } from './claims.ts';
-import { predictedFor } from './predicted-for.ts';
-import { type PredictedTime, timeOf } from './predicted-times.ts';
 import type { GateTrial } from './trial.ts';
-import { breaking, type Violation } from './violations.ts';
 
-/** It is asked after every run, so it is small: four of four against none of four is just enough. */
-const BY_CHANCE = 0.015;
+/** In how many runs of each arm something went wrong. Runs that could not show it are not counted. */
+export interface Tally extends Readonly<Record<Arm, Counted>> {
+  /** The candidate's runs in which it went wrong. */
+  readonly runs: readonly GateTrial[];
+}
 
 /**
- * Whether the candidate broke a bound on a time that the baseline breaks as easily. A scenario's bounds fit its own
- * files, and a site's times may lie on both sides of them: then one arm is often two runs ahead.
- *
- * @param trials those of its scenario
+ * Divided by the number of runs, this is the level of the test. The level falls because the gate tests after every run.
+ * Four of four against none of four is the first result that reaches it: 1/70 against 0.12/8.
  */
-export function mayBeChance(
-  { claim, runs }: Violation,
+const LEVEL = 0.12;
+
+/**
+ * Whether a baseline with the same problem could have been this lucky, by Fisher's exact test, one-sided.
+ *
+ * If both arms go wrong equally often, the answer is ever no in less than 0.9 % of gates of 10 pairs, and 1.3 % of gates of
+ * 20. The worst case is a problem in half of all runs. For that case pairs need fewer runs than the baseline alone does:
+ * after one bad run of the candidate, the same error would take over 40 good runs of the baseline.
+ */
+export const mayBeChance = ({ baseline, candidate }: Pick<Tally, Arm>): boolean =>
+  fisher(baseline, candidate) > LEVEL / Math.max(1, baseline.n + candidate.n);
+
+/** Whether it went wrong in a larger share of the candidate's runs, by chance or not. */
+export const isMoreFrequent = ({ baseline, candidate }: Tally): boolean =>
+  candidate.events / candidate.n > baseline.events / Math.max(1, baseline.n);
+
+/** @param wentWrong undefined for a run that could not show it */
+export function tallyOf(
   trials: readonly GateTrial[],
-  predictions: readonly PredictedTime[],
-): boolean {
-  if (claim.measure.kind === 'safety') return false;
-  const countedOf = (arm: Arm) => ({
-    events: breaking(trials, arm, claim).length,
-    n: trials.filter((trial) => trial.arm === arm).length,
-  });
-  const isForetoldOfBaseline = ({ scenario, findings }: GateTrial): boolean => {
-    const predicted = predictedFor({ ...claim, scenario }, { predictions });
-    const maxMs = predicted && timeOf(predicted.of.baseline)?.maxMs;
-    const span = findings.find((one) => isSame(one, claim))?.span;
-    return maxMs !== undefined && span !== undefined && span.atMost <= maxMs;
+  wentWrong: (trial: GateTrial) => boolean | undefined,
+): Tally {
+  const of = (arm: Arm) => {
+    const known = trials.filter((trial) => trial.arm === arm && wentWrong(trial) !== undefined);
+    const runs = known.filter(wentWrong);
+    return { runs, counted: { events: runs.length, n: known.length } };
   };
-  const [before, after] = [countedOf('baseline'), countedOf('candidate')];
-  const isWithinReach = before.events > 0 || runs.some(isForetoldOfBaseline);
-  return isWithinReach && fisher(before, after) > BY_CHANCE;
+  const { runs, counted } = of('candidate');
+  return { runs, candidate: counted, baseline: of('baseline').counted };
 }

@@ -17,7 +17,8 @@ export interface GatePlan {
 
 /**
  * How often a gate fails a candidate, over all that it compares, that is worse in nothing: 5 % together.
- * Most of that is for recovery times, which decide most gates.
+ * Most of that is for recovery times, which decide most gates. A loss or an outage that both arms have in some runs adds
+ * to it: see may-be-chance.ts.
  */
 export const FALSE_FAILURE = { times: 0.04, rates: 0.01 } as const;
 

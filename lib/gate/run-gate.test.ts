@@ -94,22 +94,23 @@ test('a candidate that is slower by less than the margin passes', async () => {
 
 test('a candidate that breaks a bound fails as soon as that is no chance, with the runs that show it', async () => {
   const { judgement, trials } = await toyGate({ candidate: { electionMs: seconds(3) } });
-  expect(judgement.because).toContain('toy-kill: under the candidate set, blow 1: rto.any is 3.');
+  expect(judgement.because).toContain(
+    'toy-kill: an assertion fails in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: set, blow 1: rto.any is 3.',
+  );
   expect(judgement).toMatchObject({ kind: 'fail', isSure: true });
-  expect(judgement.evidence.map(({ trial }) => [trial.arm, trial.pair])).toEqual([
-    ['candidate', 0],
-    ['candidate', 1],
-  ]);
-  expect(trials).toHaveLength(3);
+  expect(judgement.evidence.map(({ trial }) => [trial.arm, trial.pair])).toEqual(
+    [0, 1, 2, 3].map((pair) => ['candidate', pair]),
+  );
+  expect(trials).toHaveLength(8);
 });
 
-test('a candidate that loses acknowledged writes fails at once', async () => {
+test('a candidate that loses acknowledged writes fails after four pairs', async () => {
   const { judgement, trials } = await toyGate({ candidate: { replication: 'late' } });
   expect(judgement.kind).toBe('fail');
   expect(judgement.because).toMatch(
-    /^toy-kill: set: \d+ acknowledged writes are lost under the candidate, and none in 1 run of the baseline/,
+    /^toy-kill: set: acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: \d+ in the first/,
   );
-  expect(trials).toHaveLength(2);
+  expect(trials).toHaveLength(8);
 });
 
 test('a candidate that never recovers fails, and its time is no number', async () => {
@@ -242,7 +243,7 @@ test('more than one scenario: what is sure of one is run no more', async () => {
 });
 
 test.each([
-  ['has failed', seconds(3), 3],
+  ['has failed', seconds(3), 8],
   ['takes longer than it may', 1_700, 14],
 ])('a scenario in which the candidate alone %s is run again at once', async (_, slowMs, runs) => {
   const ran: string[] = [];
@@ -291,5 +292,5 @@ test('so is one in which it alone is not steady', async () => {
   const plan = { scenarios: ['first', 'second'], pairs: 10, seed: 7, margin: defaultMargin };
   const { judgement } = await runGate({ plan, run, clock: virtualClock() });
   expect(judgement.kind).toBe('fail');
-  expect(ran).toEqual(['first', 'first', 'first']);
+  expect(ran).toEqual(Array(8).fill('first'));
 });

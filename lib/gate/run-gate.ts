@@ -1,11 +1,12 @@
 import type { Clock } from '../core/clock.ts';
 import { failedToBegin } from '../core/errors.ts';
+import type { GateRuns } from './all-runs.ts';
 import { withLesserClaim } from './asking-less.ts';
-import { isUnformed, isUnsteady } from './few-runs.ts';
 import type { GateJudgement } from './gate-judgement.ts';
 import { judgeGate } from './judge-gate.ts';
 import { FEWEST_PAIRS, type GatePlan, orderOf } from './plan.ts';
 import type { PredictedTime } from './predicted-times.ts';
+import { isUnformed, isUnsteady, regressionsIn } from './regressions.ts';
 import { pairRunner, type RunTrial } from './run-pair.ts';
 import { type ShortBudget, shortBudget } from './short-budget.ts';
 import { brokenTrial, type GateTrial } from './trial.ts';
@@ -52,7 +53,7 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
   const runs = { plan, predictions, trials };
   const end = (endedBy: GateResult['endedBy']): GateResult => {
     const over = { ...runs, isOver: true };
-    const last = endedBy === 'budget' ? cutShort(judgeGate(over), plan) : judgeGate(over);
+    const last = endedBy === 'budget' ? cutShort(judgeGate(over), over) : judgeGate(over);
     return { trials, setAside, endedBy, judgement: withLesserClaim(last, over) };
   };
   const beganAt = clock.now();
@@ -86,8 +87,9 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
 }
 
 /** More pairs are no advice where there was no time for those that were planned. */
-function cutShort(judgement: GateJudgement, plan: GatePlan): GateJudgement {
-  if (judgement.isSure || judgement.evidence.length > 0) return judgement;
+function cutShort(judgement: GateJudgement, { plan, trials }: GateRuns): GateJudgement {
+  const isSuspected = judgement.open.some((one) => regressionsIn(trials, one).length > 0);
+  if (judgement.isSure || (judgement.evidence.length > 0 && !isSuspected)) return judgement;
   const needed = judgement.enough?.pairs;
   const estimate = needed === undefined ? '' : `, and about ${needed} would be enough`;
   const more = needed !== undefined && needed > plan.pairs ? `, with --trials ${needed}` : '';
@@ -106,8 +108,9 @@ interface SoFar extends Pick<GateResult, 'trials'>, Pick<GateJudgement, 'open' |
 }
 
 /**
- * Of which scenario the next pair is: each has its turn, but one in which the candidate alone went wrong, or did worse
- * in every run, is run again at once: a few more tell whether that was chance. Undefined when there is nothing left to run.
+ * Of which scenario the next pair is: each has its turn, but one in which the candidate alone went wrong, has a
+ * regression in most runs, or did worse in every run, is run again at once: a few more tell whether that was chance.
+ * Undefined when there is nothing left to run.
  */
 function nextScenario({ plan, done, open, trials, comparisons }: SoFar): string | undefined {
   const doneOf = (scenario: string) => done.get(scenario) ?? 0;
@@ -120,6 +123,7 @@ function nextScenario({ plan, done, open, trials, comparisons }: SoFar): string 
   const suspect = left.find(
     (scenario) =>
       comparisons.some((one) => one.scenario === scenario && one.leansWorse) ||
+      regressionsIn(trials, scenario).some(({ runs }) => 2 * runs.length > doneOf(scenario)) ||
       (doneOf(scenario) < FEWEST_PAIRS &&
         hasFailed(scenario, 'candidate') &&
         !hasFailed(scenario, 'baseline')),

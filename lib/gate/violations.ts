@@ -1,8 +1,9 @@
 import type { Arm } from './arms.ts';
 import { aboutOf, claimIn, isSame, keyOf } from './claims.ts';
+import { mayBeChance, type Tally, tallyOf } from './may-be-chance.ts';
 import type { Claim, GateTrial } from './trial.ts';
 
-/** An expectation that one arm breaks, and the other does not in the same way. */
+/** An assertion that fails under one arm. */
 export interface Violation {
   readonly claim: Claim;
   /** In the words of its first run. */
@@ -10,33 +11,43 @@ export interface Violation {
   readonly runs: readonly GateTrial[];
 }
 
-/**
- * How many more runs than under the other arm must break a bound on a time. One may be chance: of two
- * sentinels that stand for election at one time neither wins, and a bound that holds in 19 of 20 runs is
- * broken by one of twenty candidates that are as good. What is lost or split is evidence in itself.
- */
+/** In how many runs the baseline must exceed a time limit to be named for it. One may be a split vote of sentinels. */
 const TIMES = 2;
 
-/** The expectations of a scenario that an arm breaks often enough to be held against it. */
+/**
+ * The assertions of a scenario that count against an arm. For the candidate, those that fail more often than chance
+ * explains. For the baseline, a safety assertion that fails once, and a time limit that is exceeded twice.
+ */
 export function violationsOf(
   arm: Arm,
   trials: readonly GateTrial[],
   scenario: string,
 ): readonly Violation[] {
   const own = trials.filter((trial) => trial.scenario === scenario);
-  const claims = new Map(own.flatMap((trial) => trial.claims).map((one) => [keyOf(one), one]));
-  return [...claims.values()].flatMap((claim): Violation[] => {
-    const runs = breaking(own, arm, claim);
-    const others = breaking(own, arm === 'candidate' ? 'baseline' : 'candidate', claim);
-    const counted = arm === 'candidate' ? runs.length - others.length : runs.length;
-    const isBroken = claim.measure.kind === 'safety' ? runs.length > 0 : counted >= TIMES;
-    // What the baseline does as well is not the candidate's doing.
-    const isShared = arm === 'candidate' && claim.measure.kind === 'safety' && others.length > 0;
+  return failedUnder(arm, own).filter(({ claim, runs }) =>
+    arm === 'candidate'
+      ? !mayBeChance(failuresOf(claim, own))
+      : claim.measure.kind === 'safety' || runs.length >= TIMES,
+  );
+}
+
+/** Every assertion that failed in a run of an arm, among the runs of one scenario. */
+export function failedUnder(arm: Arm, trials: readonly GateTrial[]): readonly Violation[] {
+  const claims = new Map(trials.flatMap((trial) => trial.claims).map((one) => [keyOf(one), one]));
+  return [...claims.values()].flatMap((claim) => {
+    const runs = breaking(trials, arm, claim);
     const [first] = runs;
-    if (!isBroken || isShared || first === undefined) return [];
-    return [{ claim, runs, words: wordsOf(first, claim) }];
+    return first === undefined ? [] : [{ claim, runs, words: wordsOf(first, claim) }];
   });
 }
+
+/** How often an assertion failed. A run that passed without having its subject counts as one in which it did not fail. */
+export const failuresOf = (claim: Claim, trials: readonly GateTrial[]): Tally =>
+  tallyOf(trials, (trial) => {
+    const verdict = claimIn(trial, claim)?.verdict;
+    if (verdict === undefined) return trial.verdict === 'pass' ? false : undefined;
+    return verdict === 'unknown' ? undefined : verdict === 'fail';
+  });
 
 /** The runs of an arm that break it. */
 export const breaking = (

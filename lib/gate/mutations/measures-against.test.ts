@@ -12,6 +12,7 @@ const claim = (name: string, kind: 'safety' | 'timing', verdict: 'pass' | 'fail'
   measure: { name, unit: 'ms', kind } as const,
   ...{ subject: {}, atMost: 0, verdict, because: '' },
 });
+const fourTimes = (pair: readonly GateTrial[]) => [...pair, ...pair, ...pair, ...pair];
 const failed = { kind: 'fail', comparisons: [], rates: [] } as const;
 
 test('every expectation that the candidate breaks is named, not only the first', () => {
@@ -23,7 +24,7 @@ test('every expectation that the candidate breaks is named, not only the first',
     trial({ claims: claims('pass') }),
     trial({ arm: 'candidate', claims: claims('fail') }),
   ];
-  expect(measuresAgainst(failed, trials)).toEqual(['two-primaries', 'divergence']);
+  expect(measuresAgainst(failed, fourTimes(trials))).toEqual(['two-primaries', 'divergence']);
 });
 
 test('a product that refuses its files is named as that', () => {
@@ -32,10 +33,10 @@ test('a product that refuses its files is named as that', () => {
   expect(measuresAgainst(failed, trials)).toEqual(['does not start']);
 });
 
-test('a cluster that twice did not form is named as that', () => {
+test('a cluster that did not form in four runs is named as that', () => {
   const error = { code: 'TIMEOUT', message: 'not within 60 s' };
   const late = trial({ arm: 'candidate', verdict: 'error', error });
-  expect(measuresAgainst(failed, [trial({}), late, late])).toEqual(['does not form']);
+  expect(measuresAgainst(failed, fourTimes([trial({}), late]))).toEqual(['does not form']);
 });
 
 test('against a candidate that did not fail nothing speaks', () => {

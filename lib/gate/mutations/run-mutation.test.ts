@@ -75,10 +75,10 @@ async function toyMutation(mutation: Mutation, dials: Partial<Dials>, loses = 'a
   return { result, outcome: outcomeOf(mutation, result) };
 }
 
-test('a change that loses writes is caught by that, after one pair, and its gate has a page', async () => {
+test('a change that loses writes is caught by that, after four pairs, and its gate has a page', async () => {
   const { result, outcome } = await toyMutation(harmful('lost-writes'), { replication: 'late' });
   expect(outcome).toBe('caught');
-  expect(result).toMatchObject({ verdict: 'fail', pairs: 1, runs: 2, endedBy: 'sure' });
+  expect(result).toMatchObject({ verdict: 'fail', pairs: 4, runs: 8, endedBy: 'sure' });
   expect(result.against).toContain('lost-writes');
   expect(existsSync(join(folder, 'gate.html'))).toBe(true);
 });
