@@ -11,14 +11,14 @@ import { gateTrials } from './gate-trials.ts';
 import { defaultMargin } from './margin.ts';
 import { prepareGate } from './prepare-gate.ts';
 
-/** Four pairs, on a busy host. */
+/** Four black starts of each arm, on a busy host. */
 const GATE_MS = 1_200_000;
 
-async function gate(baseline: string, candidate: string, scenario: string) {
+async function gate(baseline: string, candidate: string, scenario: string, pairs: number) {
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   onTestFinished(() => rmSync(reports, { recursive: true }));
   const prepared = prepareGate({
-    ...{ pairs: 4, seed: 1, margin: defaultMargin, budgetMs: undefined, again: '', reports },
+    ...{ pairs, seed: 1, margin: defaultMargin, budgetMs: undefined, again: '', reports },
     baseline: readBaseline(baseline),
     candidate: readLayer('--candidate', candidate),
     scenarios: chooseScenarios(await loadScenarios(), [scenario]),
@@ -37,8 +37,8 @@ test(
       join(folder, 'before'),
       join(folder, 'after'),
       'galera-black-start',
+      4,
     );
-    console.log(judgement.because);
     expect(['pass', 'unknown'], judgement.because).toContain(judgement.kind);
     const losing = trials.filter(({ findings }) =>
       findings.some(({ measure, span }) => measure.name === 'lost-writes' && span?.atLeast),
@@ -51,10 +51,10 @@ test(
 );
 
 test(
-  'option socket-stats passes, unless four pairs on this host are too few to compare the times',
+  'option socket-stats passes, unless the times on this host vary too much to compare',
   async () => {
     const candidate = fixtureFolder('field/haproxy-socket-stats');
-    const { judgement, trials } = await gate('hardened', candidate, 'edge-nginx-killed');
+    const { judgement, trials } = await gate('hardened', candidate, 'edge-nginx-killed', 10);
     expect(trials.flatMap(({ error }) => error ?? [])).toEqual([]);
     const isOpen =
       trials.some(({ onSlowHost }) => onSlowHost) ||
