@@ -1,3 +1,5 @@
+import { expect } from 'vitest';
+import { consoleReport, fixtureFolder, readScenario } from '../lib/index.ts';
 import {
   galeraArbitrated,
   galeraCuts,
@@ -33,6 +35,23 @@ test(
 test('an arbitrator lets two nodes outlive one of them', passes(galeraArbitrated));
 
 test('two nodes without one do not', fails(galeraPair, ['rto.all']));
+
+test(
+  'if the node that is behind returns first, no primary component forms, and the verdict names all three',
+  fails(readScenario(fixtureFolder('field/galera-stale-node-returns-first/stale-first.yaml')), [
+    'rto.all',
+    'nodes-down',
+  ]),
+  (report) => {
+    expect(report.verdict.because).toMatch(/^rto\.all .*galera-1.*galera-2.*galera-3/);
+    const text = consoleReport(report, { colour: 'no' });
+    for (const node of ['galera-1', 'galera-2', 'galera-3']) {
+      expect(text).toMatch(new RegExp(`${node}/mariadb is down since .*\\n +\\| \\S`));
+    }
+    const lost = report.verdict.judgements.find(({ measure }) => measure.name === 'lost-writes');
+    expect(lost?.verdict).toBe('unknown');
+  },
+);
 
 test('transactions keep their promises when a node dies', passes(galeraTransactions));
 

@@ -17,15 +17,17 @@ test(
   passes(redisDiskReadOnly, { unless: refusedItsFile }),
 );
 
-/** Then what is lost is unknown for want of that server alone, and all else holds. */
+/** A Redis that refuses its append-only file stays down. That fails the run, and its data is unknown. */
 function refusedItsFile({ history, verdict }: Report): boolean {
   const refusal = history.events.of('log').find(({ line }) => line.includes('Bad file format'));
   if (refusal === undefined) return false;
   const unread = `no final read of ${refusal.machine} \\(live\\): [^,]*, ${refusal.machine} \\(restarted\\): [^,]*$`;
-  expect(verdict.doubts).toEqual([]);
+  expect(verdict).toMatchObject({ kind: 'fail', doubts: [] });
+  expect(verdict.because).toContain(`down: ${refusal.machine}/redis since`);
   expect(verdict.judgements).toMatchObject([
     { measure: { name: 'rto.all' }, verdict: 'pass' },
     { verdict: 'unknown', finding: { reason: expect.stringMatching(new RegExp(unread)) } },
+    { measure: { name: 'nodes-down' }, verdict: 'fail', finding: { value: 1 } },
   ]);
   return true;
 }

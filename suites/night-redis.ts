@@ -60,7 +60,7 @@ export const redisDiskFull = chaos('redis-disk-full', {
   expect: [rto.all.atMost(predictRedisLoss().maxMs), nothingLost],
 });
 
-/** It may not start again with its append-only file. Then it can't be read, and the verdict is unknown. */
+/** It may not start again with its append-only file. Then the run fails by nodes-down. */
 export const redisDiskReadOnly = chaos('redis-disk-read-only', {
   ...group,
   title: 'The disk of the primary goes read-only',

@@ -4,6 +4,7 @@ import type { AnyFault, BoundFault, FaultContext } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import type { Cluster } from '../core/platform.ts';
 import { seededRandom } from '../core/random.ts';
+import { awaitStartup } from '../core/running.ts';
 import { helperRun } from '../engine/labels.ts';
 import type { FaultTrial } from './fault-trials.ts';
 import { repeated, type Timing, timingOf } from './median.ts';
@@ -63,6 +64,7 @@ async function once(fault: BoundFault, cluster: Cluster): Promise<Round | string
   const proofs = [...(await harm.prove())];
   await cure.disposeAsync();
   proofs.push(...(await harm.proveHealed()));
+  for (const service of context.services) await awaitStartup(service, context);
   return {
     fromOrderMs: harm.at - orderedAt,
     uncertaintyMs: harm.uncertaintyMs,

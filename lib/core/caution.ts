@@ -62,6 +62,10 @@ export interface Excuse {
 /** A slow machine can't make a time shorter, and data does not suffer from it. */
 export function excuseOf(measure: Measure, finding: Finding, history: History): Excuse | undefined {
   if (measure.kind !== 'timing') return undefined;
+  if (measure.excuse !== undefined) {
+    const because = measure.excuse(history);
+    return because === undefined ? undefined : { because, upToMs: Number.POSITIVE_INFINITY };
+  }
   const { blow } = finding.subject;
   const measured = spanOf(measure, finding, history);
   const span = measured ?? (blow === undefined ? undefined : spanOfBlow(history, blow));

@@ -1,5 +1,6 @@
 import { type BusyHost, busyHostIn } from './busy-host.ts';
 import type { EventOf, History } from './history.ts';
+import type { Subject } from './measure.ts';
 import { unusableAnswers } from './unusable-answers.ts';
 
 /** What keeps a history from being believed. */
@@ -10,6 +11,11 @@ export interface Doubt {
   readonly about: 'host' | 'run';
   /** What a person can do about a slow host. */
   readonly hint?: string;
+  /**
+   * The fault that was not injected, or not everywhere, because an earlier one had left the cluster down. That rules out
+   * a pass, and excuses no other fault's failure.
+   */
+  readonly notInjected?: Pick<Subject, 'blow' | 'step'>;
 }
 
 /**
@@ -67,8 +73,10 @@ function unsteady(history: History, look: EventOf<'steadiness'>): Doubt {
       : `blow ${index + 1} did not fall, as not all was well again after those before: ${detail}`;
   const wait = { from: waitedFrom(history, look), until: look.t };
   const busy = busyHostIn(history, wait);
-  if (busy === undefined) return ofRun(because);
-  return { ...ofHost(busy, because), about: allWorkedIn(history, wait) ? 'host' : 'run' };
+  const withheld = index === undefined ? {} : { notInjected: { blow: index } };
+  if (busy === undefined) return { ...ofRun(because), ...withheld };
+  if (allWorkedIn(history, wait)) return ofHost(busy, because);
+  return { ...ofHost(busy, because), about: 'run', ...withheld };
 }
 
 /** When it began to wait: with the load, or when the latest harm was done or healed. */
@@ -134,12 +142,34 @@ function unprovenBlows(history: History): Doubt[] {
         from === undefined || until === undefined
           ? undefined
           : busyHostIn(history, { from, until });
+      const ofFault = proofDoubts(`${blow} fault not proven`, injected.find(own), busy);
+      const ofHealing = proofDoubts(`${blow} healing not proven`, healed.find(own));
+      const down = targetsDown(blows.find(own), injected.find(own), injected);
+      if (down === undefined) return [...ofFault, ...ofHealing];
+      const notInjected = step === undefined ? { blow: index } : { blow: index, step };
+      const mark = (doubt: Doubt): Doubt => ({ ...doubt, notInjected });
+      // If nothing at all was done, there was nothing to heal.
       return [
-        ...proofDoubts(`${blow} fault not proven`, injected.find(own), busy),
-        ...proofDoubts(`${blow} healing not proven`, healed.find(own)),
+        ...ofFault.map(mark),
+        ...(until === undefined && down === 'all' ? ofHealing.map(mark) : ofHealing),
       ];
     });
   });
+}
+
+/** Whether `all` or `some` targets of a fault were down when it was due, after an earlier fault that is proven. */
+function targetsDown(
+  blow: EventOf<'blow'> | undefined,
+  injection: EventOf<'injected'> | undefined,
+  injections: readonly EventOf<'injected'>[],
+): 'all' | 'some' | undefined {
+  if (blow === undefined) return undefined;
+  if (!injections.some(({ t, proofs }) => t < blow.t && proofs.every(({ holds }) => holds))) return;
+  if (blow.machines.length === 0) return 'all';
+  const proofs = injection?.proofs ?? [];
+  const failed = proofs.filter(({ holds }) => !holds);
+  if (failed.length === 0 || failed.some(({ alreadyDown }) => alreadyDown !== true)) return;
+  return failed.length === proofs.length ? 'all' : 'some';
 }
 
 const unprovenFences = ({ events }: History): Doubt[] =>

@@ -48,7 +48,10 @@ export interface FaultContext extends CureContext {
 export interface Harm extends Instant {
   /** That it happened, seen from another vantage point than the injector's. */
   prove(): Promise<readonly Proof[]>;
-  /** That it is over, after its cure. */
+  /**
+   * That it is over, by what the harness controls: the process was started, the power is on, the rule is gone.
+   * Whether the product serves again is a result, and no part of this proof.
+   */
   proveHealed(): Promise<readonly Proof[]>;
 }
 

@@ -21,6 +21,8 @@ export interface Fencing extends AsyncDisposable {
   readonly machines: readonly Machine[];
   /** Waits for the orders under way, and switches on what was left off, as an operator would. Rejects where the switch broke. */
   restore(): Promise<void>;
+  /** Whether a machine is fenced at this moment. */
+  keepsOff(machine: string): boolean;
   /** Proofs from a look during which the switch kept no machine off. */
   undisturbed(look: () => Promise<readonly Proof[]>): Promise<readonly Proof[]>;
 }

@@ -131,6 +131,20 @@ export const effectiveSchema = z.object({
     .describe('Settings of its files that are not in effect as they stand there.'),
 });
 
+/** A service that ran before the first fault, and did not come back. */
+export const downSchema = z.object({
+  machine,
+  service: z.string().describe('Name of the service, for example mariadb.'),
+  state: z
+    .enum(['exited', 'silent', 'no-primary'])
+    .describe(
+      'exited: its process ended. silent: it runs and does not answer. no-primary: it answers, has lost its role, and no node is primary.',
+    ),
+  exitCode: z.int().optional().describe('Of a process that ended.'),
+  sinceMs: z.number().describe('Since when it is down, in ms since the run began.'),
+  lastLines: z.array(z.string()).describe('The last lines of its log.'),
+});
+
 const phase = z.object({
   t: time,
   type: z.literal('phase'),
@@ -139,6 +153,10 @@ const phase = z.object({
     .array(effectiveSchema)
     .optional()
     .describe('With steady: what systems told of their settings when they had formed.'),
+  down: z
+    .array(downSchema)
+    .optional()
+    .describe('With final: services that were down when the wait for recovery ended.'),
 });
 
 const invoke = z.object({
@@ -173,6 +191,10 @@ const proof = z.object({
     .describe(
       'The harm was seen. It is not proven only because something was slower than it may be.',
     ),
+  alreadyDown: z
+    .literal(true)
+    .optional()
+    .describe('It does not hold only because its service was down before the fault.'),
 });
 
 const step = z
@@ -365,6 +387,10 @@ const end = z.object({
   type: z.literal('end'),
   outcome: z.enum(['complete', 'error', 'interrupted', 'skipped']),
   error: z.object({ code: z.string(), message: z.string(), hint: z.string() }).optional(),
+  down: z
+    .array(downSchema)
+    .optional()
+    .describe('Services that did not come back from the final restart of all services.'),
 });
 
 export const eventSchema = z.discriminatedUnion('type', [
@@ -401,6 +427,7 @@ export type EventOf<Type extends HistoryEvent['type']> = Extract<HistoryEvent, {
 export type Completion = z.infer<typeof completion>;
 export type ProcessorUse = z.infer<typeof processors>;
 export type EffectiveSettings = z.infer<typeof effectiveSchema>;
+export type DownService = z.infer<typeof downSchema>;
 export type Phase = EventOf<'phase'>['phase'];
 export type Proof = z.infer<typeof proof>;
 export type OperationError = z.infer<typeof error>;

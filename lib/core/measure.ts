@@ -59,6 +59,10 @@ export interface Measure {
   readonly stalls?: 'blur' | 'blur-until-recovered' | 'pause' | 'none';
   /** What it holds a time after a blow against: a machine that was slow then makes a lenient bound. */
   readonly against?: 'before';
+  /** Why a slow host may explain its finding, in a sentence. It replaces the general rule of caution.ts. */
+  readonly excuse?: (history: History) => string | undefined;
+  /** A finding above 0 fails a scenario that asserts nothing about this measure. */
+  readonly implied?: true;
   /** One sentence: what it means. */
   readonly meaning: string;
   /** One finding a subject; none at all is read as unknown. */

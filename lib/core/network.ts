@@ -43,6 +43,8 @@ export interface MachineNetwork {
   impose(name: string, rule: NetworkRule, options?: ImposeOptions): Promise<Instant>;
   /** Takes it away; nothing happens where there is none of that name. */
   lift(name: string): Promise<Instant>;
+  /** Whether the kernel's packet filter lists a rule of that name. It does not list one that only degrades a link. */
+  hasRule(name: string): Promise<boolean>;
 }
 
 export interface ImposeOptions {

@@ -1,4 +1,6 @@
+import type { Clock } from './clock.ts';
 import { HarnessError } from './errors.ts';
+import { eventually, type Look } from './eventually.ts';
 import type { Service, ServiceState } from './service.ts';
 
 /** What products say where they refuse to go on. */
@@ -22,6 +24,29 @@ export async function assertRunning(service: Service): Promise<void> {
     'SERVICE_ENDED',
     `${service.machine}/${service.name} ${await howEnded(service, exitCode)}`,
     { hint: `See the end of ${logName(service)} in the folder of this run.` },
+  );
+}
+
+const LISTENS_WITHIN_MS = 60_000;
+
+/**
+ * Gives a service that was started a minute to accept connections, so that the next step of a rolling fault does not
+ * meet it half up. It resolves also if the service exits or never listens: that is a result, which the run records later.
+ */
+export async function awaitStartup(
+  service: Service,
+  { clock, signal }: { readonly clock: Clock; readonly signal?: AbortSignal | undefined },
+): Promise<void> {
+  const look = async (): Promise<Look<true>> => {
+    const { running } = await service.state();
+    const isOver = !running || service.port === undefined || (await service.reach()) === 'accepts';
+    return isOver ? { done: true } : { state: 'it does not listen' };
+  };
+  const patience = { clock, signal, withinMs: LISTENS_WITHIN_MS, everyMs: 100 };
+  await eventually(`${service.machine}/${service.name} listens`, look, patience).catch(
+    (error: unknown) => {
+      if (!(error instanceof HarnessError) || error.code !== 'TIMEOUT') throw error;
+    },
   );
 }
 

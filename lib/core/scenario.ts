@@ -14,7 +14,10 @@ export interface Timing {
   readonly steadyWithinMs: number;
   /** Stability window W: recovered is what stays good for this long. */
   readonly stabilityMs: number;
-  /** After the last cure, how long to wait for the return before the recording ends. */
+  /**
+   * How long to wait for recovery after the last fault is healed. If it is not given, the wait also outlasts every
+   * limit on a recovery time.
+   */
   readonly recoverWithinMs: number;
   /** From one look at a machine to the next: what roles, redundancy and two primaries are known to. */
   readonly observeEveryMs: number;
@@ -40,4 +43,18 @@ export interface Scenario {
   readonly timing?: Partial<Timing>;
   /** The file that it was read from, if it is not a suite's: what does it again names it. */
   readonly file?: string;
+}
+
+/**
+ * The timing of a scenario, with its defaults. A recording that ended before a limit on recovery was reached
+ * could not fail a cluster that stays down.
+ */
+export function timingOf({ timing, expect }: Pick<Scenario, 'timing' | 'expect'>): Timing {
+  const { stabilityMs = defaultTiming.stabilityMs } = timing ?? {};
+  const pastLimits = expect
+    .filter(({ measure }) => measure.startsWith('rto.') || measure === 'longest-outage')
+    .map(({ atMost }) => atMost + 2 * stabilityMs)
+    .filter(Number.isFinite);
+  const recoverWithinMs = Math.max(defaultTiming.recoverWithinMs, ...pastLimits);
+  return { ...defaultTiming, recoverWithinMs, ...timing };
 }

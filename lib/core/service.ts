@@ -10,6 +10,10 @@ export interface ServiceState {
   readonly exitCode: number | undefined;
   /** Whether the kernel ended it because its memory was used up. */
   readonly outOfMemory: boolean;
+  /** When its process was last started, in ms of wall time; absent if it never was. */
+  readonly startedAt?: number;
+  /** When its process ended, in ms of wall time; absent while it runs. */
+  readonly endedAt?: number;
   /** More that its platform says of it, where somebody wants to see that. */
   readonly told?: Readonly<Record<string, Fact>>;
 }
@@ -83,6 +87,9 @@ export interface PulseWatch extends AsyncDisposable {
   /** When it was last heard, and between which beats of its own it may have stopped since. */
   last(): Instant;
 }
+
+/** The code of the error with which `stop` rejects if the process ignored SIGTERM and was killed. */
+export const KILLED_AT_STOP = 'STOP';
 
 /** The code of the error with which `limit` is refused below what a service uses, by control groups v1. */
 export const MEMORY_IN_USE = 'MEMORY_IN_USE';

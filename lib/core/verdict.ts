@@ -1,6 +1,7 @@
 import { busyHostIn } from './busy-host.ts';
 import { type Caution, cautionOf, excuseOf } from './caution.ts';
 import { type Doubt, doubtsWithCause } from './doubts.ts';
+import { downNodesIn, summarizeDown } from './down-nodes.ts';
 import { formatMs } from './duration.ts';
 import { UsageError } from './errors.ts';
 import { formatValue } from './format-value.ts';
@@ -61,8 +62,9 @@ export interface JudgeOptions {
 
 /** Holds every expectation against every finding of its measure, and folds them into one verdict. */
 export function judge({ history, measures, doubts, expect }: JudgeOptions): Verdict {
-  const judgements = (expect ?? history.header.expect).flatMap((expectation) =>
-    judgeExpectation(expectation, history, measures, doubts.length > 0).map(asOneTrial),
+  const asserted = expect ?? history.header.expect;
+  const judgements = [...asserted, ...impliedBy(asserted, history, measures)].flatMap(
+    (expectation) => judgeExpectation(expectation, history, measures, doubts).map(asOneTrial),
   );
   const end = history.events.of('end').at(-1);
   if (end !== undefined && end.outcome !== 'complete') {
@@ -70,6 +72,18 @@ export function judge({ history, measures, doubts, expect }: JudgeOptions): Verd
     return { kind, ...whyNotComplete(end, history), judgements, doubts };
   }
   return { ...fold(judgements, doubts, history), judgements, doubts };
+}
+
+/** Assertions that no scenario needs to write. They appear only if they are violated, and so never count for a pass. */
+function impliedBy(
+  asserted: readonly Expectation[],
+  history: History,
+  measures: readonly Measure[],
+): readonly Expectation[] {
+  return measures
+    .filter(({ implied, name }) => implied && !asserted.some(({ measure }) => measure === name))
+    .filter(({ of }) => of(history).some((found) => found.status === 'known' && found.value > 0))
+    .map(({ name }) => ({ measure: name, atMost: 0 }));
 }
 
 function asOneTrial(judgement: Judgement): Judgement {
@@ -83,7 +97,7 @@ function judgeExpectation(
   expectation: Expectation,
   history: History,
   measures: readonly Measure[],
-  inDoubt: boolean,
+  doubts: readonly string[],
 ): Judgement[] {
   const measure = measures.find(({ name }) => name === expectation.measure);
   if (measure === undefined) {
@@ -100,6 +114,7 @@ function judgeExpectation(
     const caution = cautionOf(measure, found, history);
     const finding = underCaution(caution, found);
     const { verdict, because } = compare(finding, expectation.atMost, measure, caution);
+    const inDoubt = verdict === 'fail' ? isExcused(found, doubts, history) : doubts.length > 0;
     const slow = caution.kind === 'doubtful' ? caution.because : undefined;
     const doubt = slow ?? (inDoubt ? 'in doubt' : undefined);
     const why =
@@ -118,6 +133,18 @@ function judgeExpectation(
     }
     return { ...judgement, verdict, because, ...(verdict === 'unknown' ? heldUp : {}) };
   });
+}
+
+/** Whether a doubt keeps a finding from failing. That a later fault found the cluster down does not. */
+function isExcused({ subject }: Finding, doubts: readonly string[], history: History): boolean {
+  if (doubts.length === 0) return false;
+  const consequences = doubtsWithCause(history)
+    .filter(
+      ({ notInjected: fault }) =>
+        fault !== undefined && !(fault.blow === subject.blow && fault.step === subject.step),
+    )
+    .map(({ because }) => because);
+  return doubts.some((doubt) => !consequences.includes(doubt));
 }
 
 /** What of this host could account for all that a time is above its bound, in a sentence. */
@@ -208,7 +235,11 @@ function fold(
   history: History,
 ): Pick<Verdict, 'kind' | 'because' | 'hint'> {
   const failed = judgements.find(({ verdict }) => verdict === 'fail');
-  if (failed !== undefined) return { kind: 'fail', because: failed.because };
+  if (failed !== undefined) {
+    const down = downNodesIn(history);
+    const nodes = down.length === 0 ? '' : `; ${summarizeDown(down)}`;
+    return { kind: 'fail', because: `${failed.because}${nodes}` };
+  }
   const [doubt] = doubts;
   if (doubt !== undefined) return { kind: 'unknown', because: doubt, ...slowHost(doubts, history) };
   const unknown = judgements.find(({ verdict }) => verdict === 'unknown');

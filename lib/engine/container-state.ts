@@ -7,4 +7,6 @@ export const serviceStateOf = ({ State: state }: Docker.ContainerInspectInfo): S
   pid: state.Pid,
   exitCode: state.Running ? undefined : state.ExitCode,
   outOfMemory: state.OOMKilled,
+  ...(state.Status !== 'created' && { startedAt: Date.parse(state.StartedAt) }),
+  ...(state.Status === 'exited' && { endedAt: Date.parse(state.FinishedAt) }),
 });

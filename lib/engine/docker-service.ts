@@ -5,7 +5,7 @@ import { configFiles } from '../core/config-files.ts';
 import { HarnessError } from '../core/errors.ts';
 import type { Host } from '../core/machine.ts';
 import type { LogLine } from '../core/platform.ts';
-import type { Service, ServiceState } from '../core/service.ts';
+import { KILLED_AT_STOP, type Service, type ServiceState } from '../core/service.ts';
 import type { ServicePlan } from '../core/topology.ts';
 import { inTime, within } from '../core/within.ts';
 import { cgroupParent } from './cgroup-parent.ts';
@@ -117,7 +117,7 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       const { State: state } = await created().inspect();
       if (state.ExitCode !== 137) return;
       throw new HarnessError(
-        'STOP',
+        KILLED_AT_STOP,
         `${self.name}/${plan.name}: expected to end within ${withinMs / 1_000} s of SIGTERM, had to be killed`,
         { hint: `See the end of ${self.name}-${plan.name}.log in the folder of this run.` },
       );

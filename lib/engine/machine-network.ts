@@ -64,6 +64,10 @@ export function machineNetwork(options: MachineNetworkOptions): MachineNetwork {
       imposed.delete(name);
       return lifted;
     },
+    hasRule: async (name) => {
+      const tables = await run(agent, ['nft', 'list', 'tables']);
+      return tables.split(/\s+/).includes(tableOf(name, { kind: 'reset' }).name);
+    },
   };
 }
 
@@ -140,9 +144,9 @@ export function netemWords(quality: LinkQuality): string {
   ].join(' ');
 }
 
-async function run(agent: Agent, words: readonly string[]): Promise<void> {
+async function run(agent: Agent, words: readonly string[]): Promise<string> {
   const { exitCode, output } = await agent.exec(words);
-  if (exitCode === 0) return;
+  if (exitCode === 0) return output;
   throw new HarnessError('NETWORK', `${words.join(' ')}: ${output.trim()}`, {
     hint: 'Run `blackstart doctor`.',
   });

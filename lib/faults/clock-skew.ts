@@ -7,7 +7,7 @@ import type { Proof } from '../core/history.ts';
 import { firstInstant } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import type { Service } from '../core/service.ts';
-import { nameOf } from './proofs.ts';
+import { nameOf, proofsOfHavingRun, statesOf, unlessExited } from './proofs.ts';
 
 const settingsSchema = z
   .strictObject({ jumpMs: z.number(), drift: z.number().min(-0.9).max(9) })
@@ -48,7 +48,9 @@ export const clockSkewFault = fault({
   befalls: 'machines',
   needs: ['skewable-clock'],
   settings: settingsSchema,
-  inject: async ({ clock, machines, services }, { jumpMs, drift }) => {
+  inject: async ({ clock, machines, services: all }, { jumpMs, drift }) => {
+    const down = new Map([...(await statesOf(all))].filter(([, { running }]) => !running));
+    const services = all.filter((service) => !down.has(service));
     const before = new Map<Service, Offset>();
     for (const service of services) before.set(service, await offsetOf(service, clock));
     const instant = firstInstant(
@@ -88,7 +90,7 @@ export const clockSkewFault = fault({
     return {
       ...instant,
       prove: async () => {
-        const proofs: Proof[] = [];
+        const proofs = [...proofsOfHavingRun(down)];
         if (jumpMs !== 0) {
           for (const service of services) {
             proofs.push(await proof(service, 'jump', (at) => expected(at) - jumpMs));
@@ -103,15 +105,17 @@ export const clockSkewFault = fault({
       },
       proveHealed: () =>
         allEnded(
-          services.map(async (service) => {
-            const found = await offsetOf(service, clock);
-            return {
-              claim: `the clock of ${nameOf(service)} is right again`,
-              vantage: 'a process beside it',
-              observed: `${Math.round(found.ms)} ms off`,
-              holds: isRight(found),
-            };
-          }),
+          all.map((service) =>
+            unlessExited(service, async () => {
+              const found = await offsetOf(service, clock);
+              return {
+                claim: `the clock of ${nameOf(service)} is right again`,
+                vantage: 'a process beside it',
+                observed: `${Math.round(found.ms)} ms off`,
+                holds: isRight(found),
+              };
+            }),
+          ),
         ),
     };
   },

@@ -6,7 +6,7 @@ import type { Proof } from '../core/history.ts';
 import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import type { Service } from '../core/service.ts';
-import { nameOf, seenInTime } from './proofs.ts';
+import { nameOf, seenInTime, unlessExited } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
   cpus: z
@@ -59,16 +59,11 @@ export const cpuStarveFault = fault({
         });
       },
       proveHealed: async () => {
-        const now = await sharesOf(services);
-        return services.map((service, index): Proof => {
-          const is = now[index] ?? Number.NaN;
-          return {
-            claim: `${nameOf(service)} gets more than ${cpus} processors again`,
-            vantage: 'a busy loop beside it',
-            observed: is.toFixed(2),
-            holds: is > CLEARLY * cpus,
-          };
-        });
+        const proofs: Proof[] = [];
+        for (const service of services) {
+          proofs.push(await unlessExited(service, () => proofOfShare(service, cpus)));
+        }
+        return proofs;
       },
     };
   },
@@ -76,6 +71,16 @@ export const cpuStarveFault = fault({
     await allEnded(services.map((service) => service.limit({})));
   },
 });
+
+async function proofOfShare(service: Service, cpus: number): Promise<Proof> {
+  const share = await service.cpuShare({ forMs: MEASURED_MS });
+  return {
+    claim: `${nameOf(service)} gets more than ${cpus} processors again`,
+    vantage: 'a busy loop beside it',
+    observed: share.toFixed(2),
+    holds: share > CLEARLY * cpus,
+  };
+}
 
 /** One after another: side by side, each would take from the others. */
 async function sharesOf(

@@ -6,8 +6,9 @@ import { HarnessError } from '../core/errors.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import { recipe } from '../core/recipe.ts';
-import type { Service } from '../core/service.ts';
-import { awaitProof, nameOf, proofOfLife, startWhatIsDown } from './proofs.ts';
+import { awaitStartup } from '../core/running.ts';
+import type { Service, ServiceState } from '../core/service.ts';
+import { awaitProof, nameOf, proofOfStart, startWhatIsDown, statesOf } from './proofs.ts';
 
 const settings = z.strictObject({
   program: z.string().min(1).describe('Its name, as `ps -e` has it: nginx, corosync.'),
@@ -49,6 +50,7 @@ export const crashFault = fault({
   needs: [],
   settings,
   inject: async ({ clock, machines, services }, { program }) => {
+    const before = await statesOf(services);
     const found = await allEnded(
       services.map(async (service) => ({ service, pids: await pidsIn(service, program) })),
     );
@@ -66,11 +68,29 @@ export const crashFault = fault({
         allEnded(
           machines.map(({ name }) => proofOfCrash(program, victims, { machine: name, clock })),
         ),
-      proveHealed: () => allEnded(services.map((service) => proofOfLife(service, clock))),
+      proveHealed: () =>
+        allEnded([...before].map(([service, state]) => proofOfRunning(service, state, clock))),
     };
   },
   heal: ({ services }) => startWhatIsDown(services),
 });
+
+/** That the service outlived its program, or was started again. Restarting the program inside it is the product's job. */
+async function proofOfRunning(
+  service: Service,
+  before: ServiceState,
+  clock: Clock,
+): Promise<Proof> {
+  const { running, pid } = await service.state();
+  if (!running || pid !== before.pid) return proofOfStart(service, before);
+  await awaitStartup(service, { clock });
+  return {
+    claim: `${nameOf(service)} runs`,
+    vantage: 'engine',
+    observed: `pid ${pid}`,
+    holds: true,
+  };
+}
 
 async function pidsIn(service: Service, program: string): Promise<readonly string[]> {
   if (!(await service.state()).running) return [];

@@ -1,8 +1,9 @@
 import { allEnded } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
+import { HarnessError } from '../core/errors.ts';
 import type { Proof } from '../core/history.ts';
 import type { Instant } from '../core/instant.ts';
-import type { Service } from '../core/service.ts';
+import { KILLED_AT_STOP, type Service } from '../core/service.ts';
 import { nameOf } from './proofs.ts';
 
 /** How long the end of a process that was ended may take to be seen. */
@@ -35,8 +36,15 @@ const STOP_WITHIN_MS = 60_000;
 /** Asks services to end (SIGTERM) while connections to them are open; as `watchingDeaths`. */
 export const watchingStops = (services: readonly Service[], clock: Clock): Promise<Instant> =>
   watchingDeaths(services, clock, () =>
-    allEnded(services.map((service) => service.stop({ withinMs: STOP_WITHIN_MS }))),
+    allEnded(
+      services.map((service) => service.stop({ withinMs: STOP_WITHIN_MS }).catch(unlessKilled)),
+    ),
   );
+
+/** A process that ignores SIGTERM is killed, as by systemd. That is the product's behaviour, and no harness error. */
+function unlessKilled(error: unknown): void {
+  if (!(error instanceof HarnessError) || error.code !== KILLED_AT_STOP) throw error;
+}
 
 /**
  * That a service's port refuses: its process is gone, its machine is not. Where the address goes with

@@ -2,7 +2,7 @@ import { allEnded } from '../core/all-ended.ts';
 import type { FaultContext, Harm } from '../core/fault.ts';
 import type { Instant } from '../core/instant.ts';
 import { proofOfEnd, proofOfRefusal } from './deaths.ts';
-import { pidsOf, proofOfLife, proofsOfHavingRun } from './proofs.ts';
+import { proofsOfHavingRun, proofsOfStart, statesOf } from './proofs.ts';
 
 export interface EndOfServices {
   /** Does it, and says when. */
@@ -13,21 +13,22 @@ export interface EndOfServices {
   readonly isExpected: (code: number | undefined) => boolean;
 }
 
-/** Ends every service of the target, with the proofs that it ran before, ended so, and runs again. */
+/** Ends every service of the target, with the proofs that it ran before, ended so, and was started again. */
 export async function endServices(
-  { clock, services }: FaultContext,
+  { services }: FaultContext,
   { end, how, isExpected }: EndOfServices,
 ): Promise<Harm> {
-  const before = await pidsOf(services);
+  const before = await statesOf(services);
   const instant = await end();
   return {
     ...instant,
     prove: async () => [
       ...proofsOfHavingRun(before),
       ...(await allEnded(services.map((service) => proofOfEnd(service, how, isExpected)))),
-      ...(await allEnded(services.map((service) => proofOfRefusal(service, before.get(service))))),
+      ...(await allEnded(
+        services.map((service) => proofOfRefusal(service, before.get(service)?.pid)),
+      )),
     ],
-    proveHealed: () =>
-      allEnded(services.map((service) => proofOfLife(service, clock, before.get(service)))),
+    proveHealed: () => proofsOfStart(before),
   };
 }

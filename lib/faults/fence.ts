@@ -7,7 +7,7 @@ import type { Service } from '../core/service.ts';
 import { proofOfEnd } from './deaths.ts';
 import { directionsOf, key, vantagesOf, whoHearsWhom } from './hearing.ts';
 import type { Outlet } from './outlet.ts';
-import { nameOf, pidsOf } from './proofs.ts';
+import { nameOf, proofOfStart, statesOf } from './proofs.ts';
 
 /** A machine that the switch keeps off. */
 export interface Fence {
@@ -39,7 +39,7 @@ export async function fence(
       ...{ t: timeline.at(at), type: 'fence', power, machine, by, uncertaintyMs },
       ...{ orderedAt: timeline.at(orderedAt), proofs: [...proofs] },
     });
-  const pids = await pidsOf(services);
+  const before = await statesOf(services);
   const instant = await outlet.switchOff();
   progress(`${by} fenced ${machine}`);
   const proofs = await allEnded([
@@ -53,8 +53,10 @@ export async function fence(
       const at = clock.now();
       const hasPower = await outlet.switchOn();
       const back = { at, uncertaintyMs: clock.now() - at };
-      const ran = (service: Service) => (hasPower ? (pids.get(service) ?? 0) : 0);
-      record('on', back, await allEnded(services.map((one) => proofOfReturn(one, ran(one)))));
+      const proofs = [...before].map(([service, state]) =>
+        hasPower && state.running ? proofOfStart(service, state) : proofOfStayingOff(service),
+      );
+      record('on', back, await allEnded(proofs));
     },
   };
 }
@@ -80,13 +82,13 @@ async function proofOfSilence(
   };
 }
 
-/** @param pidBefore 0 of one that a blow had ended: the cure of that starts it, and proves it */
-async function proofOfReturn(service: Service, pidBefore: number): Promise<Proof> {
+/** A service that a fault keeps down is started when that fault is healed, and proven then. */
+async function proofOfStayingOff(service: Service): Promise<Proof> {
   const { running, pid } = await service.state();
   return {
-    claim: `${nameOf(service)} runs anew, unless a blow keeps it down`,
+    claim: `${nameOf(service)} is left to the fault that keeps it down`,
     vantage: 'engine',
     observed: running ? `pid ${pid}` : 'it does not run',
-    holds: pidBefore === 0 || (running && pid !== pidBefore),
+    holds: true,
   };
 }

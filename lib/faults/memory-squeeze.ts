@@ -8,7 +8,7 @@ import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import { MEMORY_IN_USE, type Service } from '../core/service.ts';
 import { proofOfEnd } from './deaths.ts';
-import { nameOf, startWhatIsDown } from './proofs.ts';
+import { nameOf, startWhatIsDown, unlessExited } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
   memoryMiB: z.number().min(8).describe('What is left to each service.'),
@@ -52,15 +52,17 @@ export const memorySqueezeFault = fault({
         ),
       proveHealed: () =>
         allEnded(
-          services.map(async (service, index): Promise<Proof> => {
-            const now = await service.memoryLimitMiB();
-            return {
-              claim: `${nameOf(service)} has the memory that it had before`,
-              vantage: 'its own control group',
-              observed: inWords(now),
-              holds: now === before[index],
-            };
-          }),
+          services.map((service, index) =>
+            unlessExited(service, async () => {
+              const now = await service.memoryLimitMiB();
+              return {
+                claim: `${nameOf(service)} has the memory that it had before`,
+                vantage: 'its own control group',
+                observed: inWords(now),
+                holds: now === before[index],
+              };
+            }),
+          ),
         ),
     };
   },

@@ -3,7 +3,7 @@ import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import { recipe } from '../core/recipe.ts';
-import { nameOf, pidsOf } from './proofs.ts';
+import { nameOf, statesOf } from './proofs.ts';
 
 /** The control: nothing is done, and that it was nothing is proven like any harm. */
 export const none = recipe({
@@ -20,14 +20,14 @@ export const noneFault = fault({
   needs: [],
   settings: z.strictObject({}),
   inject: async ({ clock, services }) => {
-    const before = await pidsOf(services);
+    const before = await statesOf(services);
     const prove = async (): Promise<readonly Proof[]> => {
-      const now = await pidsOf(services);
-      return [...now].map(([service, pid]) => ({
-        claim: `${nameOf(service)} is left alone (pid ${before.get(service)})`,
+      const now = await statesOf(services);
+      return [...now].map(([service, { pid }]) => ({
+        claim: `${nameOf(service)} is left alone (pid ${before.get(service)?.pid})`,
         vantage: 'engine',
         observed: `pid ${pid}`,
-        holds: pid !== 0 && pid === before.get(service),
+        holds: pid !== 0 && pid === before.get(service)?.pid,
       }));
     };
     return { at: clock.now(), uncertaintyMs: 0, prove, proveHealed: prove };

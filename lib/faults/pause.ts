@@ -7,7 +7,7 @@ import type { Proof } from '../core/history.ts';
 import { firstInstant } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import type { PulseWatch, Service } from '../core/service.ts';
-import { awaitProof, nameOf, pidsOf, proofOfLife } from './proofs.ts';
+import { awaitProof, nameOf, proofOfStart, statesOf, unlessExited } from './proofs.ts';
 
 /** Freezes every service of the target for `lasts` ms. */
 export const pause = recipe({
@@ -31,7 +31,7 @@ export const pauseFault = fault({
   needs: [],
   settings: z.strictObject({}),
   inject: async ({ clock, services }) => {
-    const pids = await pidsOf(services);
+    const before = await statesOf(services);
     const pulses = await allEnded(
       services.map(async (service) => ({ service, pulse: await service.watchPulse() })),
     );
@@ -47,11 +47,14 @@ export const pauseFault = fault({
         ),
       proveHealed: async () => {
         const proofs = await allEnded(
-          pulses.map(async ({ service, pulse }) =>
-            // A frozen machine that was fenced does not thaw: it begins anew.
-            (await service.state()).pid === pids.get(service)
-              ? proofOfThaw(service, pulse, clock)
-              : proofOfLife(service, clock, pids.get(service)),
+          pulses.map(({ service, pulse }) =>
+            unlessExited(service, async () => {
+              const was = before.get(service);
+              // A frozen machine that was fenced does not thaw: it begins anew.
+              return was === undefined || (await service.state()).pid === was.pid
+                ? proofOfThaw(service, pulse, clock)
+                : proofOfStart(service, was);
+            }),
           ),
         );
         for (const { pulse } of pulses) await pulse[Symbol.asyncDispose]();
@@ -83,6 +86,7 @@ async function proofOfFreeze(
     vantage: `${tellerOf(pulse)}, and the client network`,
     observed: `${observed}, port ${port} ${reach}`,
     holds: stands && reach === 'accepts',
+    ...(stands && reach === 'refuses' && { alreadyDown: true }),
   };
 }
 

@@ -67,6 +67,7 @@ export function startPowerSwitch(context: FencingContext, options: PowerSwitchOp
   return {
     machines: [...plugs.values()].map(({ machine }) => machine),
     restore,
+    keepsOff: (machine) => plugs.get(machine)?.isOff() ?? false,
     undisturbed: async (look) => {
       for (let looks = 1; ; looks += 1) {
         const before = taken;
@@ -87,16 +88,20 @@ export function startPowerSwitch(context: FencingContext, options: PowerSwitchOp
 interface Plug extends Pick<Outlet, 'machine'> {
   off(by: string, orderedAt: number): Promise<Fence>;
   on(): Promise<void>;
+  isOff(): boolean;
 }
 
 /** One order at a time; to switch off what is off changes nothing. */
 function plugOf(outlet: Outlet, context: FencingContext): Plug {
   const inTurn = inTurns();
   let inForce: Fence | undefined;
+  let isOff = false;
   return {
     machine: outlet.machine,
+    isOff: () => isOff,
     off: (by, orderedAt) =>
       inTurn(async () => {
+        isOff = true;
         inForce ??= await fence(outlet, { by, orderedAt }, context);
         return inForce;
       }),
@@ -104,6 +109,7 @@ function plugOf(outlet: Outlet, context: FencingContext): Plug {
       inTurn(async () => {
         await inForce?.lift();
         inForce = undefined;
+        isOff = false;
       }),
   };
 }

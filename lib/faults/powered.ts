@@ -14,7 +14,7 @@ import {
   vantagesOf,
   whoHearsWhom,
 } from './hearing.ts';
-import { pidsOf, proofOfLife, proofsOfHavingRun } from './proofs.ts';
+import { proofsOfHavingRun, proofsOfStart, statesOf } from './proofs.ts';
 
 /**
  * Takes the power of the targets away by `off`, and proves it: nobody hears them, they hear nobody,
@@ -26,7 +26,7 @@ export async function powerless(
 ): Promise<Harm> {
   const services = machines.flatMap((machine) => machine.services);
   const vantages = vantagesOf([...machines, ...others], clients);
-  const pids = await pidsOf(services);
+  const states = await statesOf(services);
   const before = await whoHearsWhom(vantages, clock);
   const instant = await off(machines);
   const proveEnds = (): Promise<readonly Proof[]> =>
@@ -41,15 +41,13 @@ export async function powerless(
   return {
     ...instant,
     prove: async () => [
-      ...proofsOfHavingRun(pids),
+      ...proofsOfHavingRun(states),
       ...(await proveEnds()),
       ...proveSilence(await whoHearsWhom(vantages, clock)),
     ],
     proveHealed: async () => [
       await proofOfHearing(before, vantages, clock),
-      ...(await allEnded(
-        services.map((service) => proofOfLife(service, clock, pids.get(service))),
-      )),
+      ...(await proofsOfStart(states)),
     ],
   };
 }

@@ -45,59 +45,63 @@ export async function awaitProof(awaited: AwaitedProof): Promise<Proof> {
   );
 }
 
-/** How long a started service may take until it accepts connections. */
-const ACCEPTS_WITHIN_MS = 60_000;
+/** What Docker says of services before a fault. */
+export async function statesOf(
+  services: readonly Service[],
+): Promise<ReadonlyMap<Service, ServiceState>> {
+  return new Map(await allEnded(services.map(async (one) => [one, await one.state()] as const)));
+}
+
+/** That a service was started since it was as `before`. It holds also if the new process has exited at once. */
+export async function proofOfStart(service: Service, before: ServiceState): Promise<Proof> {
+  const { running, pid, exitCode, startedAt } = await service.state();
+  return {
+    claim: `${nameOf(service)} was started as another process than ${before.pid}`,
+    vantage: 'engine',
+    observed: running ? `pid ${pid}` : `it ${await howEnded(service, exitCode)}`,
+    holds: (running && pid !== before.pid) || startedAt !== before.startedAt,
+  };
+}
+
+/** That each service which ran before a fault was started again. */
+export const proofsOfStart = (
+  before: ReadonlyMap<Service, ServiceState>,
+): Promise<readonly Proof[]> =>
+  allEnded(
+    [...before]
+      .filter(([, { running }]) => running)
+      .map(([service, state]) => proofOfStart(service, state)),
+  );
 
 /**
- * That a service accepts connections; as another process than `pidBefore`, where that is given. Where no
- * port of it is known, that it runs as one.
+ * A proof of healing that needs a process of the service. If the service has exited, no process is left that the
+ * fault could affect, and the exit is the product's result.
  */
-export function proofOfLife(service: Service, clock: Clock, pidBefore?: number): Promise<Proof> {
-  const other = pidBefore === undefined ? '' : ` as another process than ${pidBefore}`;
-  const hasPort = service.port !== undefined;
-  return awaitProof({
-    claim: `${nameOf(service)} ${hasPort ? 'accepts' : 'runs'} again${other}`,
-    vantage: hasPort ? 'client network' : 'the kernel of this host',
-    clock,
-    withinMs: ACCEPTS_WITHIN_MS,
-    look: async () => {
-      const { running, pid, exitCode } = await service.state();
-      if (!hasPort) return lifeOf(service, { running, pid, exitCode }, pidBefore);
-      const reach = await service.reach();
-      const observed = running ? `pid ${pid} ${reach}` : `it ${await howEnded(service, exitCode)}`;
-      if (!running) return { done: { observed, holds: false } };
-      return reach === 'accepts'
-        ? { done: { observed, holds: pid !== pidBefore } }
-        : { state: observed };
-    },
-  });
-}
-
-/** Of a service without a port that anybody knows of. */
-function lifeOf(
-  service: Service,
-  { running, pid, exitCode }: Pick<ServiceState, 'running' | 'pid' | 'exitCode'>,
-  pidBefore: number | undefined,
-): Look<Sight> {
-  const observed = running ? `pid ${pid}` : `it ended with code ${exitCode}`;
-  const isThere = running && service.hasProcess?.(pid) === true;
-  return { done: { observed, holds: isThere && pid !== pidBefore } };
-}
-
-/** Process numbers of services before a harm; 0 for one that did not run. */
-export async function pidsOf(services: readonly Service[]): Promise<ReadonlyMap<Service, number>> {
-  return new Map(
-    await allEnded(services.map(async (one) => [one, (await one.state()).pid] as const)),
-  );
+export async function unlessExited(service: Service, prove: () => Promise<Proof>): Promise<Proof> {
+  const [outcome] = await Promise.allSettled([prove()]);
+  if (outcome.status === 'fulfilled' && outcome.value.holds) return outcome.value;
+  const { running, exitCode, outOfMemory } = await service.state();
+  if (running) {
+    if (outcome.status === 'rejected') throw outcome.reason;
+    return outcome.value;
+  }
+  return {
+    claim: `the fault affects no process of ${nameOf(service)}`,
+    vantage: 'engine',
+    observed: `it ${await howEnded(service, exitCode)}${outOfMemory ? ', out of memory' : ''}`,
+    // A limit that was not lifted may have ended it.
+    holds: !outOfMemory,
+  };
 }
 
 /** That there was something to harm: what did not run before has not been ended by a fault. */
-export const proofsOfHavingRun = (pids: ReadonlyMap<Service, number>): readonly Proof[] =>
-  [...pids].map(([service, pid]) => ({
+export const proofsOfHavingRun = (before: ReadonlyMap<Service, ServiceState>): readonly Proof[] =>
+  [...before].map(([service, { running, pid }]) => ({
     claim: `${nameOf(service)} ran before`,
     vantage: 'engine',
-    observed: pid === 0 ? 'it did not run' : `pid ${pid}`,
-    holds: pid !== 0,
+    observed: running ? `pid ${pid}` : 'it did not run',
+    holds: running,
+    ...(!running && { alreadyDown: true }),
   }));
 
 /** Starts every service that is not running: the cure of whatever ended some. */

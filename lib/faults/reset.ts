@@ -3,10 +3,12 @@ import { allEnded } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { UsageError } from '../core/errors.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
+import type { Proof } from '../core/history.ts';
+import type { Machine } from '../core/machine.ts';
 import { recipe } from '../core/recipe.ts';
 import type { Service } from '../core/service.ts';
 import { atOnce } from './blow-time.ts';
-import { awaitProof, nameOf } from './proofs.ts';
+import { nameOf } from './proofs.ts';
 
 /** Answers every TCP segment to and from the clients' port of every service with RST for `lasts` ms. */
 export const reset = recipe({
@@ -14,8 +16,6 @@ export const reset = recipe({
   options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
   make: ({ lasts }): FaultSpec => ({ kind: 'reset', settings: {}, lastsMs: lasts }),
 });
-
-const ACCEPTS_WITHIN_MS = 10_000;
 
 /** A firewall or a balancer that cuts connections loudly: each end is told as soon as it sends. */
 export const resetFault = fault({
@@ -48,10 +48,12 @@ export const resetFault = fault({
               vantage: 'client network',
               observed: `it ${before.get(service)} before, and ${now} now`,
               holds: before.get(service) === 'accepts' && now === 'refuses',
+              ...(before.get(service) === 'refuses' && { alreadyDown: true as const }),
             };
           }),
         ),
-      proveHealed: () => allEnded(services.map((service) => proofOfAcceptance(service, clock))),
+      proveHealed: () =>
+        allEnded(ports.map(({ machine, port }) => proofOfRemoval(machine, port, `${id}_${port}`))),
     };
   },
   heal: async ({ id, machines, services }) => {
@@ -72,15 +74,17 @@ function assertPorts(services: readonly Service[]): void {
   );
 }
 
-const proofOfAcceptance = (service: Service, clock: Parameters<typeof awaitProof>[0]['clock']) =>
-  awaitProof({
-    claim: `port ${service.port} of ${nameOf(service)} accepts again`,
-    vantage: 'client network',
-    clock,
-    withinMs: ACCEPTS_WITHIN_MS,
-    look: async () => {
-      const reach = await service.reach();
-      if (reach !== 'accepts') return { state: `it ${reach}` };
-      return { done: { observed: `it ${reach}`, holds: true } };
-    },
-  });
+/** From outside, a port that is reset looks like one that the product has closed. */
+async function proofOfRemoval(
+  { name, network }: Machine,
+  port: number,
+  rule: string,
+): Promise<Proof> {
+  const isListed = await network.hasRule(rule);
+  return {
+    claim: `no rule resets port ${port} of ${name}`,
+    vantage: 'the packet filter of its kernel',
+    observed: isListed ? 'the rule is listed' : 'the rule is gone',
+    holds: !isListed,
+  };
+}

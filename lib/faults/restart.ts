@@ -1,9 +1,8 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import { recipe } from '../core/recipe.ts';
 import { watchingStops } from './deaths.ts';
-import { nameOf, pidsOf, proofOfLife, proofsOfHavingRun, startWhatIsDown } from './proofs.ts';
+import { proofsOfHavingRun, proofsOfStart, startWhatIsDown, statesOf } from './proofs.ts';
 
 /** A clean stop and an immediate start of every service of the target. */
 export const restart = recipe({
@@ -20,25 +19,13 @@ export const restartFault = fault({
   needs: [],
   settings: z.strictObject({}),
   inject: async ({ clock, services }) => {
-    const before = await pidsOf(services);
+    const before = await statesOf(services);
     const instant = await watchingStops(services, clock);
     await startWhatIsDown(services);
     return {
       ...instant,
-      prove: async () => {
-        const now = await pidsOf(services);
-        return [
-          ...proofsOfHavingRun(before),
-          ...services.map((service) => ({
-            claim: `${nameOf(service)} is another process than ${before.get(service)}`,
-            vantage: 'engine',
-            observed: `pid ${now.get(service)}`,
-            holds: now.get(service) !== 0 && now.get(service) !== before.get(service),
-          })),
-        ];
-      },
-      proveHealed: () =>
-        allEnded(services.map((service) => proofOfLife(service, clock, before.get(service)))),
+      prove: async () => [...proofsOfHavingRun(before), ...(await proofsOfStart(before))],
+      proveHealed: () => proofsOfStart(before),
     };
   },
   heal: ({ services }) => startWhatIsDown(services),

@@ -9,7 +9,8 @@ import { gateTrialOf } from './trial.ts';
 
 /** Clients are served again after a second, whether or not the node returns. */
 function reportWhere(isBack: boolean, cpuPressurePercent = 10) {
-  const observed = isBack ? 'it accepts' : 'it refuses';
+  const node = { machine: 'a', service: 'db', sinceMs: 5_000, lastLines: [] };
+  const down = isBack ? [] : [{ ...node, state: 'exited', exitCode: 1 } as const];
   const history = literalHistory([
     { t: 4_000, type: 'steadiness', steady: true, detail: '' },
     blowAt(5_000),
@@ -20,8 +21,9 @@ function reportWhere(isBack: boolean, cpuPressurePercent = 10) {
     ...probeEvents([...goodProbes(0, 5_000), ...goodProbes(6_000, 11_900)]),
     {
       ...{ t: 5_500, type: 'healed', index: 0 },
-      proofs: [{ claim: 'a accepts', vantage: 'b', observed, holds: isBack }],
+      proofs: [{ claim: 'a was started', vantage: 'engine', observed: 'pid 7', holds: true }],
     },
+    { t: 11_950, type: 'phase', phase: 'final', down },
     { t: 12_000, type: 'end', outcome: 'complete' },
   ]);
   return reportOf(history, measures, [rto.all.atMost(2_000)]);
@@ -49,7 +51,7 @@ test('a candidate with which a node stays away more often does not pass by its o
   expect(gate('..........', 'x.x.x.x.x.')).toMatchObject({
     kind: 'unknown',
     because:
-      'a may be worse: not all came back in 5 of 10 runs of the candidate, and in 0 of 10 of the baseline (after blow 1: it refuses)',
+      'a may be worse: not all came back in 5 of 10 runs of the candidate, and in 0 of 10 of the baseline (a/db is down since 5.00 s into the run: it exited with code 1)',
   });
 });
 
@@ -70,7 +72,7 @@ test('a baseline that never comes back is named, and its scenario is run no more
   expect(gate('xxx', 'xxx')).toMatchObject({
     kind: 'unknown',
     because:
-      'the baseline itself does not come back in 3 of 3 runs of a (after blow 1: it refuses)',
+      'the baseline itself does not come back in 3 of 3 runs of a (a/db is down since 5.00 s into the run: it exited with code 1)',
     open: [],
   });
   expect(gate('xx', 'xx').open).toEqual(['a']);

@@ -1,25 +1,23 @@
-// A run in which something did not come back is in doubt, and its times do not count. Left at that, a candidate with
-// which a node stays away in every second run would pass by the others.
-import type { History } from '../core/history.ts';
+// A node may stay down by chance under both configurations. Such runs are counted here, and show no assertion to hold:
+// a candidate with which a node stays down in every second run must not pass by the others.
+import { describeDown, downNodesIn } from '../core/down-nodes.ts';
+import type { Report } from '../core/report.ts';
 import type { Arm } from './arms.ts';
 import type { GateTrial } from './trial.ts';
 
-/** What was not back in time after a blow of a run, in a sentence. After a fault that is not proven that says nothing. */
-export function stayedAwayIn({ events }: History): string | undefined {
-  if (events.of('injected').some(({ proofs }) => proofs.some(({ holds }) => !holds))) return;
-  const unhealed = events
-    .of('healed')
-    .flatMap(({ index, proofs }) =>
-      proofs.flatMap(({ holds, observed }) =>
-        holds ? [] : `after blow ${index + 1}: ${observed}`,
-      ),
-    );
+/** What was not back in time after a blow of a run, in a sentence. If a fault or its healing is not proven, the run says nothing of that. */
+export function stayedAwayIn({ history, verdict }: Report): string | undefined {
+  const { events } = history;
+  const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
+  if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
+  const isDown = verdict.judgements.some((one) => one.measure.implied && one.verdict !== 'pass');
+  const down = isDown ? downNodesIn(history).map(describeDown) : [];
   const unwell = events
     .of('steadiness')
     .flatMap(({ index, steady, detail }) =>
       steady || index === undefined ? [] : `before blow ${index + 1}: ${detail}`,
     );
-  return [...unhealed, ...unwell][0];
+  return [...down, ...unwell][0];
 }
 
 /** Runs of one scenario in which not all came back, where the candidate has more of them than the baseline. */

@@ -1,9 +1,10 @@
 import { busyHostIn } from '../core/busy-host.ts';
 import type { HarnessError } from '../core/errors.ts';
+import type { Header } from '../core/history.ts';
 import type { Measure, Subject } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { slowStretchesOf } from '../core/stalls.ts';
-import type { VerdictKind } from '../core/verdict.ts';
+import type { Judgement, VerdictKind } from '../core/verdict.ts';
 import { fitsTwice } from '../harness/watch-room.ts';
 import { brief, type TrialFinding, trialFindings } from '../statistics/trial-findings.ts';
 import type { Arm } from './arms.ts';
@@ -60,6 +61,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   const steadiness = history.events.of('steadiness').filter(({ index }) => index === undefined);
   const slow = slowStretchesOf(history);
   const heldUp = heldUpIn(report, comparedTimes);
+  const stayedAway = stayedAwayIn(report);
   return {
     ...key,
     folder,
@@ -72,19 +74,16 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
         : 'slow host',
     error: end?.outcome === 'complete' ? undefined : end?.error,
     heldUp,
-    stayedAway: heldUp === undefined ? stayedAwayIn(history) : undefined,
+    stayedAway: heldUp === undefined || verdict.kind === 'fail' ? stayedAway : undefined,
     onSlowHost: busyHostIn(history) !== undefined,
     byHypervisor: slow.length > 0 && slow.every(({ taker }) => taker === 'hypervisor'),
     fitsTwice: fitsTwice(
       history.events.of('harness').flatMap(({ processors }) => processors ?? []),
     ),
-    claims: verdict.judgements.map(({ measure, finding, expectation, verdict: held, because }) => ({
-      measure: brief(measure),
-      subject: finding.subject,
-      atMost: expectation.atMost,
-      verdict: held,
-      because,
-    })),
+    claims: verdict.judgements
+      // Nodes that stay down have their own comparison: stayed-away.ts.
+      .filter(({ measure }) => !measure.implied || isAsserted(measure, history.header))
+      .map((judgement) => claimOf(judgement, stayedAway)),
     findings: isJudged(verdict.kind)
       ? measurements
           .filter(({ measure }) => isCompared(measure))
@@ -92,6 +91,17 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
       : [],
     replay: history.header.replay,
   };
+}
+
+/** A run from which the cluster did not come back can show that an assertion fails, and not that it holds. */
+function claimOf(
+  { measure, finding, expectation, verdict, because }: Judgement,
+  stayedAway: string | undefined,
+): Claim {
+  const claim = { measure: brief(measure), subject: finding.subject, atMost: expectation.atMost };
+  return verdict === 'pass' && stayedAway !== undefined
+    ? { ...claim, verdict: 'unknown', because: `${because}, but ${stayedAway}` }
+    : { ...claim, verdict, because };
 }
 
 /** A run that could not begin. Where this host lacks what the first of a pair found, the two are too much for it. */
@@ -105,6 +115,9 @@ export const brokenTrial = ({ code, message }: HarnessError, key: TrialKey): Gat
 
 /** Recovery times that are compared, where a scenario has them. */
 export const comparedTimes: readonly string[] = ['rto.all', 'rto.redundancy', 'longest-outage'];
+
+const isAsserted = ({ name }: Measure, { expect }: Header): boolean =>
+  expect.some(({ measure }) => measure === name);
 
 const isCompared = ({ name, kind }: Measure): boolean =>
   kind === 'safety' || comparedTimes.includes(name);

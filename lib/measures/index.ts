@@ -15,6 +15,7 @@ import { longestOutage } from './longest-outage.ts';
 import { lostDisks } from './lost-disks.ts';
 import { lostWrites } from './lost-writes.ts';
 import { misrouted } from './misrouted.ts';
+import { nodesDown } from './nodes-down.ts';
 import { operatorLateness } from './operator-lateness.ts';
 import { outOfOrder } from './out-of-order.ts';
 import { outages } from './outages.ts';
@@ -39,6 +40,7 @@ export const measures: readonly Measure[] = [
   rtoServers,
   rtoPerformance,
   rtoRedundancy,
+  nodesDown,
   lostWrites,
   rpo,
   phantoms,

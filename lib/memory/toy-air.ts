@@ -45,6 +45,7 @@ export class ToyAir {
         rules.delete(name);
         return now();
       },
+      hasRule: async (name) => rules.has(name),
     };
   }
 

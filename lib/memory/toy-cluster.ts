@@ -26,6 +26,8 @@ export interface Dials {
   readonly start: 'sound' | 'warms-up' | 'stumbles';
   /** `when-killed`: a node that is asked to end goes on, and is killed when its time for that is over. */
   readonly stops: 'when-asked' | 'when-killed';
+  /** What a node does at every start after its first. With `ignored`, the harness fails to start it. */
+  readonly restarts: 'sound' | 'exits' | 'hangs' | 'ignored';
   /** `elsewhere` than on the disk of its machine, where no fault of disks harms it. */
   readonly data: 'on-disk' | 'elsewhere';
   /** `ignored` makes every fault a no-op. */
@@ -43,6 +45,7 @@ export const soundDials: Dials = {
   reads: 'current',
   start: 'sound',
   stops: 'when-asked',
+  restarts: 'sound',
   data: 'on-disk',
   harms: 'done',
 };
@@ -50,9 +53,13 @@ export const soundDials: Dials = {
 export interface ToyNode {
   readonly name: string;
   running: boolean;
+  /** Its process exists, and neither listens nor takes part. */
+  hangs: boolean;
+  startedAt: number | undefined;
   pid: number;
   exitCode: number | undefined;
   claimsPrimary: boolean;
+  readonly lines: string[];
   /** On disk: survives a process crash. */
   elements: Set<number>;
   readonly deathListeners: Set<() => void>;
@@ -83,9 +90,12 @@ export class ToyCluster {
     this.nodes = names.map((name) => ({
       name,
       running: false,
+      hangs: false,
+      startedAt: undefined,
       pid: 0,
       exitCode: undefined,
       claimsPrimary: false,
+      lines: [],
       elements: new Set<number>(),
       deathListeners: new Set(),
     }));
@@ -101,8 +111,21 @@ export class ToyCluster {
 
   /** Starts a node; it copies what the primary has, or leads if all are there and nobody does. */
   start(node: ToyNode): void {
+    const how = node.startedAt === undefined ? 'sound' : this.dials.restarts;
+    if (how === 'ignored') return;
     this.#lastPid += 1;
-    Object.assign(node, { running: true, pid: this.#lastPid });
+    Object.assign(node, { pid: this.#lastPid, startedAt: this.#clock.wallTime() });
+    if (how === 'exits') {
+      this.#log(node, 'fatal: bad file format');
+      this.#die(node, 1);
+      return;
+    }
+    if (how === 'hangs') {
+      this.#log(node, 'waiting for a primary');
+      node.hangs = true;
+      return;
+    }
+    node.running = true;
     const { primary } = this;
     if (primary !== undefined) node.elements = new Set(primary.elements);
     else if (this.running.length === this.nodes.length && this.#mayLead()) {
@@ -163,6 +186,11 @@ export class ToyCluster {
     return { type: 'ok', machine: primary.name, value: [...shown] };
   }
 
+  #log(node: ToyNode, line: string): void {
+    node.lines.push(line);
+    this.onLog(node, line);
+  }
+
   #refuses(): boolean {
     const now = this.#clock.now();
     const upMs = now - this.#formedAt;
@@ -175,7 +203,7 @@ export class ToyCluster {
 
   #die(node: ToyNode, exitCode: number): void {
     const led = node.claimsPrimary;
-    Object.assign(node, { running: false, pid: 0, claimsPrimary: false, exitCode });
+    Object.assign(node, { running: false, hangs: false, pid: 0, claimsPrimary: false, exitCode });
     for (const listener of node.deathListeners) listener();
     if (led && this.dials.recovery === 'elects') void this.#elect();
   }
@@ -183,7 +211,7 @@ export class ToyCluster {
   async #elect(): Promise<void> {
     const [next] = this.running;
     for (const [line, ms] of Object.entries(this.dials.logs)) {
-      if (next !== undefined) this.#clock.alarm(ms, () => this.onLog(next, line));
+      if (next !== undefined) this.#clock.alarm(ms, () => this.#log(next, line));
     }
     await this.#clock.sleep(this.dials.electionMs);
     const [first, second] = this.running;

@@ -29,8 +29,8 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
   const off = (end: (node: ToyNode) => void) => async () => {
     if (harms === 'done') {
       powered = false;
-      runsWithPower ||= node.running;
-      if (node.running) end(node);
+      runsWithPower ||= node.running || node.hangs;
+      if (node.running || node.hangs) end(node);
     }
     return network.impose(POWER, { kind: 'silence' });
   };
@@ -99,6 +99,10 @@ function toyService(
   const ifDone = (harm: () => void) => async () => {
     if (harms === 'done') harm();
   };
+  const inProcess = <Answer>(answer: Answer): Answer => {
+    if (node.running || node.hangs) return answer;
+    throw new Error(`${node.name}/toyd is not running`);
+  };
   return {
     name: 'toyd',
     system: 'toy',
@@ -116,21 +120,23 @@ function toyService(
     limit: async (wanted) => {
       if (harms === 'done') limits = wanted;
     },
-    memoryLimitMiB: async () => limits.memoryMiB,
-    cpuShare: async () => Math.min(1, limits.cpus ?? PROCESSORS),
+    memoryLimitMiB: async () => inProcess(limits.memoryMiB),
+    cpuShare: async () => inProcess(Math.min(1, limits.cpus ?? PROCESSORS)),
     state: async () => ({
-      running: node.running,
+      running: node.running || node.hangs,
       pid: node.pid,
-      exitCode: node.running ? undefined : node.exitCode,
+      exitCode: node.running || node.hangs ? undefined : node.exitCode,
       outOfMemory: false,
+      ...(node.startedAt !== undefined && { startedAt: node.startedAt }),
     }),
-    lastLines: async () => [],
+    lastLines: async () => node.lines,
     // The scripts of `crash` have a name; all else asks for the time.
     exec: async ([, , , script, program]) => {
       if (script === 'kill' && harms === 'done') cluster.kill(node);
       if (script === 'find')
         return { exitCode: 0, output: program === 'toyd' ? `${node.pid}\n` : '' };
-      return { exitCode: 0, output: `${Math.round(wallTime() * 1e6)}\n` };
+      const time = { exitCode: 0, output: `${Math.round(wallTime() * 1e6)}\n` };
+      return script === 'kill' ? time : inProcess(time);
     },
     reach: async () => {
       if (!air.carries('clients', node.name)) return 'silent';

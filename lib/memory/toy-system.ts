@@ -1,3 +1,4 @@
+import { untilAccepts } from '../core/forming.ts';
 import { serviceOf } from '../core/machine.ts';
 import type { Observation, System } from '../core/system.ts';
 import type { ServicePlan, Topology } from '../core/topology.ts';
@@ -12,8 +13,11 @@ export function toySystem(cluster: ToyCluster): System {
   };
   return {
     name: 'toy',
-    form: async (machines) => {
-      for (const machine of machines) await serviceOf(machine, 'toy').start();
+    form: async (machines, options) => {
+      for (const service of machines.map((machine) => serviceOf(machine, 'toy'))) {
+        await service.start();
+        await untilAccepts(service, toyPlan.port, { ...options, withinMs: 10_000 });
+      }
     },
     stop: async (machines) => {
       for (const machine of machines) await serviceOf(machine, 'toy').stop({ withinMs: 1_000 });

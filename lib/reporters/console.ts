@@ -6,6 +6,7 @@ import { shortLine } from '../core/short-line.ts';
 import type { Judgement, VerdictKind } from '../core/verdict.ts';
 import { faultNotes } from './blows.ts';
 import { describeEvent } from './describe-event.ts';
+import { downLines } from './down-lines.ts';
 import { evidenceLines } from './evidence-lines.ts';
 import { formatFinding, formatSubject, symbols } from './format.ts';
 import { lastRestart } from './last-restart.ts';
@@ -60,6 +61,7 @@ export function consoleReport(report: Report, { colour }: ConsoleOptions): strin
     ...judged,
     ...(wasJudged ? whySoLong(report) : []),
     `${mark(verdict.kind)}: ${verdict.because}`,
+    ...downLines(history).map((line) => `  ${line}`),
     ...doubts.map((doubt) => `  in doubt: ${doubt}`),
     ...firstOf('settings', otherSettings(history)),
     ...firstOf('restart', lastRestart(history)),
@@ -100,7 +102,8 @@ const LINE_LENGTH = 200;
 
 /** What a failed expectation rests on: the events, and what services logged near the last of them. */
 function evidence({ history }: Report, { measure, finding, verdict }: Judgement): string[] {
-  if (verdict !== 'fail') return [];
+  // The nodes that are down are listed above, with their own log lines.
+  if (verdict !== 'fail' || measure.implied) return [];
   const { events } = history;
   const last = Math.max(...finding.evidence.map((position) => events.at(position)?.t ?? 0));
   const { lines, leftOut } = logsAround(events.of('log'), [last], {

@@ -1,3 +1,4 @@
+import { downNodesIn } from '../core/down-nodes.ts';
 import type { History } from '../core/history.ts';
 import type { Finding } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
@@ -15,6 +16,7 @@ export function jsonReport(report: Report): Results {
   const { history, measurements, verdict } = report;
   const { header, events } = history;
   const settings = settingsTold(history);
+  const down = downNodesIn(history).map(({ evidence: _, ...node }) => node);
   const outages = outagePhases(report).map((outage) => outageValue(outage, history));
   return {
     format: 'blackstart-results',
@@ -36,6 +38,7 @@ export function jsonReport(report: Report): Results {
     ...(verdict.hint === undefined ? {} : { hint: verdict.hint }),
     exitCode: exitCodes[verdict.kind],
     doubts: [...verdict.doubts],
+    ...(down.length === 0 ? {} : { down }),
     summary: sentenceOf(report),
     expectations: verdict.judgements.map((judgement) => ({
       measure: judgement.measure.name,

@@ -3,6 +3,7 @@ import type { Finding, Measure } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict.ts';
 import { outagePhases } from '../measures/outage-phases.ts';
+import { downLines } from './down-lines.ts';
 import { formatFinding, formatSubject } from './format.ts';
 import { overrun, phaseWords } from './phases.ts';
 import { sentenceOf } from './sentence.ts';
@@ -114,9 +115,10 @@ function judgedCase(report: Report, judgement: Judgement): TestCase {
     name: `${measure.name} at most ${expectation.atMost} ${measure.unit} (${subject})`,
     seconds: 0,
     properties: [...runProperties(report), ...numbersOf(judgement)],
-    output: [formatFinding(measure, finding), finding.note]
-      .filter((text) => text !== '')
-      .join('; '),
+    output: [
+      [formatFinding(measure, finding), finding.note].filter((text) => text !== '').join('; '),
+      ...(verdict === 'fail' ? downLines(report.history) : []),
+    ].join('\n'),
     problem: problem[verdict],
   };
 }

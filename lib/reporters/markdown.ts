@@ -2,6 +2,7 @@ import { formatValue } from '../core/format-value.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict.ts';
 import { faultNotes } from './blows.ts';
+import { downLines } from './down-lines.ts';
 import { escapeMarkdown, fenced } from './escape-markdown.ts';
 import { formatFinding, formatSubject, symbols } from './format.ts';
 import { lastRestart } from './last-restart.ts';
@@ -29,6 +30,7 @@ export function markdownReport(report: Report): string {
   const wasRun = verdict.kind !== 'skipped';
   const settings = otherSettings(history);
   const restart = lastRestart(history);
+  const down = downLines(history);
   return [
     `### ${mark(verdict.kind)}: ${escapeMarkdown(header.title)} (${escapeMarkdown(header.scenario)})`,
     ...(wasRun ? [escapeMarkdown(sentenceOf(report))] : []),
@@ -36,6 +38,7 @@ export function markdownReport(report: Report): string {
     ...because(report),
     ...(wasRun ? table(report) : []),
     ...reasons(report),
+    ...(down.length === 0 ? [] : [`**Did not come back:**\n\n${fenced(down.join('\n'))}`]),
     ...(settings.length === 0 ? [] : [listed('Settings not in effect', settings)]),
     ...(restart.length === 0 ? [] : [listed('Not clean in the last restart', restart)]),
     `Again:\n\n${fenced(header.replay, 'sh')}`,
@@ -49,7 +52,7 @@ const mark = (kind: VerdictKind): string => `${symbols[kind]} ${kind}`;
 function because({ verdict }: Report): readonly string[] {
   const { kind, doubts, hint } = verdict;
   if (kind === 'pass') return [];
-  const isSaidBelow = verdict.judgements.some((one) => one.because === verdict.because);
+  const isSaidBelow = verdict.judgements.some((one) => verdict.because.startsWith(one.because));
   const isJudged = kind === 'fail' || kind === 'unknown';
   const inDoubt = isJudged ? doubts : [];
   return [

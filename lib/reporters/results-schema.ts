@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { effectiveSchema } from '../core/history.ts';
+import { downSchema, effectiveSchema } from '../core/history.ts';
 import { foretoldSchema, OUTAGE_PHASES } from '../core/recovery.ts';
 
 /** The version of results.json; a field that goes, or changes its meaning, changes it. */
@@ -161,6 +161,17 @@ export const resultsSchema = z
     doubts: z
       .array(z.string())
       .describe('What keeps the run from being believed: with any of these, nothing passes.'),
+    down: z
+      .array(
+        downSchema.extend({
+          after: z
+            .enum(['faults', 'restart'])
+            .describe('What it did not come back from: the faults, or the final restart.'),
+          untilMs: z.number().describe('When the run stopped waiting for it, since the run began.'),
+        }),
+      )
+      .optional()
+      .describe('Services that did not come back; absent if all did.'),
     summary: z.string().describe('What happened and what it cost, in one sentence for people.'),
     expectations: z.array(expectation).describe('Each that was held against each of its findings.'),
     measurements: z

@@ -2,13 +2,13 @@ import { allEnded } from '../core/all-ended.ts';
 import type { Capability } from '../core/capability.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import type { AnyFault } from '../core/fault.ts';
-import type { EffectiveSettings, EventOf, Phase, Recorder } from '../core/history.ts';
+import type { DownService, EffectiveSettings, EventOf, Phase, Recorder } from '../core/history.ts';
 import type { LogLine, Platform } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import { seededRandom } from '../core/random.ts';
 import { type RecoveryWay, signsIn } from '../core/recovery.ts';
 import type { SystemRhythm } from '../core/rhythm.ts';
-import { defaultTiming, type Scenario } from '../core/scenario.ts';
+import { type Scenario, timingOf } from '../core/scenario.ts';
 import { startTimeline, type Timeline } from '../core/timeline.ts';
 import { UndoStack } from '../core/undo.ts';
 import type { Workload } from '../core/workload.ts';
@@ -20,6 +20,7 @@ import { asLoaded, loadsOf, type PlacedSystem } from './loads.ts';
 import { startObserver } from './observer.ts';
 import { forward } from './order.ts';
 import { startPreparing } from './preparing.ts';
+import { downAmong, rollOf } from './roll-call.ts';
 import { sabotage } from './saboteur.ts';
 import { startSelfWatch } from './self-watch.ts';
 import type { Act } from './stage.ts';
@@ -58,8 +59,9 @@ export async function conduct(scenario: Scenario, options: ConductOptions): Prom
   const timeline = startTimeline(options.platform.clock);
   options.platform.vitals();
   try {
-    await sixPhases(scenario, timeline, options);
-    options.recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete' });
+    const down = await sixPhases(scenario, timeline, options);
+    const told = down.length === 0 ? {} : { down: [...down] };
+    options.recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete', ...told });
   } catch (thrown) {
     const outcome = options.signal?.aborted === true ? 'interrupted' : 'error';
     const ailment = outcome === 'error' ? await options.platform.ailment() : undefined;
@@ -74,6 +76,7 @@ export async function conduct(scenario: Scenario, options: ConductOptions): Prom
   }
 }
 
+/** Resolves to the services that did not come back from the final restart. */
 async function sixPhases(
   scenario: Scenario,
   timeline: Timeline,
@@ -92,10 +95,10 @@ async function sixPhases(
     ways = [],
     rhythms,
   }: ConductOptions,
-): Promise<void> {
+): Promise<readonly DownService[]> {
   const { clock } = platform;
   const { topology, workloads } = scenario;
-  const timing = { ...defaultTiming, ...scenario.timing };
+  const timing = timingOf(scenario);
   const forMs = wellForMs(timing);
   const enter = (phase: Phase, activity: string, told: Told = {}): void => {
     signal?.throwIfAborted();
@@ -148,6 +151,7 @@ async function sixPhases(
     ...machines.map((machine) => machine.sync()),
   ]);
   await allEnded(machines.map((machine) => machine.giveWay(false)));
+  const roll = await rollOf(machines);
   const everyMs = timing.observeEveryMs;
   const watching = { clock, timeline, recorder, everyMs, everybody: machines };
   const observers = systems.map((placed) =>
@@ -171,7 +175,7 @@ async function sixPhases(
   );
   recorder.record({ t: timeline.now(), type: 'steadiness', ...steady });
   // Nothing will be harmed: there is nothing to heal, and nothing to be read that a blow has cost.
-  if (!steady.steady && act === undefined) return;
+  if (!steady.steady && act === undefined) return [];
 
   enter('chaos', act === undefined ? 'breaking it' : 'it stands');
   const striking = {
@@ -202,9 +206,18 @@ async function sixPhases(
 
   enter('settle', 'waiting for everything to be back');
   const withinMs = Math.max(0, timing.recoverWithinMs - calmForMs);
-  await health({ ...witnesses, signal }, { forMs, withinMs });
+  const settle = () => health({ ...witnesses, signal }, { forMs, withinMs });
+  const calling = { clock, timeline, observers, fencing };
+  const settled = await settle();
+  let down = await downAmong(roll, calling);
+  if (settled.steady && down.length > 0) {
+    // It went down so recently that clients and observers have not noticed yet.
+    await clock.sleep(forMs, signal);
+    await settle();
+    down = await downAmong(roll, calling);
+  }
 
-  enter('final', 'stopping the load and reading every node');
+  enter('final', 'stopping the load and reading every node', { down: [...down] });
   for (const operator of operators) await operator.stop();
   await fencing?.restore();
   await giveWay();
@@ -215,12 +228,13 @@ async function sixPhases(
   await readEveryNode('live', settling);
   // Of what nothing is read a restart shows nothing.
   const isRead = settling.loads.some(({ vocabulary }) => vocabulary.readAll !== undefined);
-  if (cluster.borrowed === true || !isRead) return;
-  await restartEverything(settling);
+  if (cluster.borrowed === true || !isRead) return [];
+  const notRestarted = await restartEverything(roll, { ...settling, ...calling });
   await readEveryNode('restarted', settling);
+  return notRestarted;
 }
 
-type Told = Pick<EventOf<'phase'>, 'settings'>;
+type Told = Pick<EventOf<'phase'>, 'settings' | 'down'>;
 
 function describe(thrown: unknown): { code: string; message: string; hint: string } {
   const message = messageOf(thrown);

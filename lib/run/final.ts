@@ -1,11 +1,13 @@
+import { allEnded } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
-import { messageOf } from '../core/errors.ts';
-import type { EventOf, Recorder } from '../core/history.ts';
+import { HarnessError, messageOf } from '../core/errors.ts';
+import type { DownService, EventOf, Recorder } from '../core/history.ts';
 import { OWN_LINES } from '../core/own-lines.ts';
 import type { Progress } from '../core/progress.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { Loads, PlacedSystem } from './loads.ts';
 import { backward, forward } from './order.ts';
+import { downAmong, type Roll, type RollCallOptions } from './roll-call.ts';
 
 export interface FinalOptions extends Loads {
   readonly clock: Clock;
@@ -49,33 +51,50 @@ export async function readEveryNode(
 /**
  * Stops everything, what was formed last first, and starts it again: what only lived in memory is gone
  * after that. All is down before anything starts: a node can't join a group of which only an arbitrator is
- * left. A system that does not come back is data: the reads that follow will say so.
+ * left. Resolves to the services of the roll that were started and did not come back.
  */
-export async function restartEverything(options: FinalOptions): Promise<void> {
+export async function restartEverything(
+  roll: Roll,
+  options: FinalOptions & RollCallOptions,
+): Promise<readonly DownService[]> {
   const { systems, progress, clock, signal, isHostBusy } = options;
   progress('restarting every service once');
   const how = { clock, progress, signal, isHostBusy };
   await backward(systems, (placed) =>
-    noting(placed, 'did not end cleanly', options, () => placed.system.stop(placed.machines, how)),
+    placed.system
+      .stop(placed.machines, how)
+      .catch((error: unknown) => note(placed, 'did not end cleanly', error, options)),
   );
+  const stoppedAt = clock.wallTime();
+  const down: DownService[] = [];
   await forward(systems, (placed) =>
-    noting(placed, 'did not come back from a clean restart', options, () =>
-      placed.system.form(placed.machines, how),
-    ),
+    placed.system.form(placed.machines, how).catch(async (error: unknown) => {
+      note(placed, 'did not come back from a clean restart', error, options);
+      const found = await downAmong(await startedSince(stoppedAt, placed, roll), options);
+      // Unless its time was over, a process that runs may still have been starting.
+      const isOverdue = error instanceof HarnessError && error.code === 'TIMEOUT';
+      down.push(...found.filter(({ state }) => isOverdue || state === 'exited'));
+    }),
   );
+  return down;
+}
+
+/** Forming ends at the first node that fails. The nodes after it were never started, and are not to blame. */
+async function startedSince(wallTime: number, { system }: PlacedSystem, roll: Roll): Promise<Roll> {
+  const own = [...roll].filter(([service]) => service.system === system.name);
+  const now = await allEnded(own.map(([service]) => service.state()));
+  return new Map(own.filter((_, index) => (now[index]?.startedAt ?? 0) >= wallTime));
 }
 
 /** A failure is noted among the log lines of the system's first machine. */
-async function noting(
+function note(
   { system, machines }: PlacedSystem,
   what: string,
+  error: unknown,
   { timeline, recorder, signal }: FinalOptions,
-  act: () => Promise<void>,
-): Promise<void> {
-  await act().catch((error: unknown) => {
-    signal?.throwIfAborted();
-    const line = `${system.name} ${what}: ${messageOf(error)}`;
-    const where = { machine: machines[0]?.name ?? system.name, service: OWN_LINES };
-    recorder.record({ t: timeline.now(), type: 'log', ...where, line });
-  });
+): void {
+  signal?.throwIfAborted();
+  const line = `${system.name} ${what}: ${messageOf(error)}`;
+  const where = { machine: machines[0]?.name ?? system.name, service: OWN_LINES };
+  recorder.record({ t: timeline.now(), type: 'log', ...where, line });
 }

@@ -25,6 +25,8 @@ export interface Observer extends AsyncDisposable {
   readonly system: string;
   /** What each machine last said of itself. */
   readonly latest: ReadonlyMap<string, Observation>;
+  /** Since when a machine has not answered, or has been without the role that it had; a clock time. */
+  downSince(machine: string): number | undefined;
   /** For how long redundancy has been full, in ms; 0 while it is not. */
   fullForMs(): number;
   /** What it last found the redundancy to be, in words; undefined until every machine was looked at. */
@@ -51,6 +53,8 @@ export function startObserver(options: ObserverOptions): Observer {
   const { clock, timeline, recorder, system, machines } = options;
   const everyMs = Math.max(options.everyMs, system.looksApartMs ?? 0);
   const latest = new Map<string, Observation>();
+  const hadRole = new Set<string>();
+  const downSince = new Map<string, number>();
   const startedAt = clock.now();
   const stopping = new AbortController();
   let reported: (Redundancy & { readonly since: number; readonly saidAt: number }) | undefined;
@@ -76,6 +80,9 @@ export function startObserver(options: ObserverOptions): Observer {
       const observation = await watcher.observe();
       latest.set(machine, observation);
       const { reachable, role, members, answers, holds, state } = observation;
+      if (role === 'primary' || role === 'replica') hadRole.add(machine);
+      if (reachable && !(role === 'none' && hadRole.has(machine))) downSince.delete(machine);
+      else if (!downSince.has(machine)) downSince.set(machine, clock.now());
       recorder.record({
         t: timeline.now(),
         type: 'observation',
@@ -106,6 +113,7 @@ export function startObserver(options: ObserverOptions): Observer {
   return {
     system: system.name,
     latest,
+    downSince: (machine) => downSince.get(machine),
     fullForMs: () => {
       if (reported?.full !== true) return 0;
       // Where looks are seldom, the recording must not end before one of them has shown it.

@@ -1,4 +1,4 @@
-import { defaultTiming, type Scenario, type Timing } from '../core/scenario.ts';
+import { type Scenario, type Timing, timingOf } from '../core/scenario.ts';
 import type { Blow } from '../core/schedule.ts';
 import { steadyAtMostMs, wellForMs } from './health.ts';
 
@@ -20,7 +20,7 @@ export interface PhaseSpans {
  * recovery fall at the earliest when all has been well for the stability window.
  */
 export function phaseSpans(scenario: Scenario, jitters: readonly number[]): PhaseSpans {
-  const timing = { ...defaultTiming, ...scenario.timing };
+  const timing = timingOf(scenario);
   const well = wellForMs(timing);
   const machines = scenario.topology.machines.length;
   let chaos: Span = { leastMs: 0, mostMs: 0 };

@@ -12,6 +12,7 @@ import type { Cluster } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import { type Random, seededRandom } from '../core/random.ts';
 import type { SystemRhythm } from '../core/rhythm.ts';
+import { awaitStartup } from '../core/running.ts';
 import type { AfterTick } from '../core/schedule.ts';
 import type { Service } from '../core/service.ts';
 import {
@@ -157,6 +158,7 @@ async function hit(
     await cluster.journal.finish(id);
   });
   const missing = await looked(() => missingDataOf(context.machines, fault.needs));
+  const injectedAt = clock.wallTime();
   const harm = await fault.inject(context).catch(async (error: unknown) => {
     // A run ends here, and undoes everything. By hand it goes on, without half a harm; a cure that
     // fails is tried again, and told, in the end.
@@ -185,6 +187,12 @@ async function hit(
   const look = () => looked(() => harm.proveHealed());
   const proofs = [...(await (options.fencing?.undisturbed(look) ?? look()))];
   recorder.record({ t: healedAt, type: 'healed', ...place, proofs });
+  await allEnded(
+    context.services.map(async (service) => {
+      const { startedAt = Number.NEGATIVE_INFINITY } = await service.state();
+      if (startedAt >= injectedAt) await awaitStartup(service, options);
+    }),
+  );
 }
 
 function untilTick(
@@ -230,6 +238,7 @@ const proofOfIdleness = (service: Service): Proof => ({
   vantage: 'engine',
   observed: 'it did not run',
   holds: false,
+  alreadyDown: true,
 });
 
 /** Targets with something to harm on them; a machine without the service that is meant is none. */

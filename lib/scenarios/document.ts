@@ -73,7 +73,9 @@ const schemaWith = (known: typeof topologies) =>
             .describe('Recovered is what stays good for this long; 3s if not given.'),
           recoverWithinMs: positive
             .optional()
-            .describe('How long the return is waited for after the last cure; 60s if not given.'),
+            .describe(
+              'How long to wait for recovery after the last fault is healed. If not given: 60s, or past the longest limit on a recovery time.',
+            ),
           observeEveryMs: positive
             .optional()
             .describe('From one look at a machine to the next; 100ms if not given.'),

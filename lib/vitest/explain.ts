@@ -1,5 +1,6 @@
 import type { History } from '../core/history.ts';
 import type { Judgement, Verdict } from '../core/verdict.ts';
+import { downLines } from '../reporters/down-lines.ts';
 import { evidenceLines } from '../reporters/evidence-lines.ts';
 import { formatFinding, formatSubject, symbols } from '../reporters/format.ts';
 import type { Judged } from './judged.ts';
@@ -21,6 +22,7 @@ export function explain({ report, page }: Judged, { claim, verdict, isNot }: Cla
     ...(isStatement(verdict) ? [] : ['  which proves neither the claim nor its opposite']),
     '',
     ...telling(verdict).flatMap((judgement) => findingLines(history, judgement)),
+    ...downLines(history),
     ...doubtsOf(verdict).map((doubt) => `in doubt: ${doubt}`),
     ...(verdict.hint === undefined ? [] : [`next:   ${verdict.hint}`]),
     `again:  ${header.replay}`,

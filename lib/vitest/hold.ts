@@ -9,7 +9,8 @@ export function hold(
   expectation: Expectation,
   isMeant: (subject: Subject) => boolean = () => true,
 ): Verdict {
-  const measures = measurements.map(({ measure, findings }) => ({
+  const meant = measurements.filter(({ measure }) => measure.name === expectation.measure);
+  const measures = meant.map(({ measure, findings }) => ({
     ...measure,
     of: () => findings.filter(({ subject }) => isMeant(subject)),
   }));

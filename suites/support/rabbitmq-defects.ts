@@ -33,7 +33,9 @@ export function aNodeStayedAway(report: Report, { skip }: TestContext): boolean 
     words,
   ).toEqual([]);
   const failed = judgements.filter(({ verdict }) => verdict === 'fail');
-  const elsewhere = failed.filter(({ measure }) => measure.name !== 'rto.redundancy');
+  const elsewhere = failed.filter(
+    ({ measure }) => !['rto.redundancy', 'nodes-down'].includes(measure.name),
+  );
   expect(elsewhere, words).toEqual([]);
   return skip(`a node of RabbitMQ 3.10 stayed away (${defect}): docs/systems/rabbitmq.md`);
 }

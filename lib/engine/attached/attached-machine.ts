@@ -143,6 +143,7 @@ function withoutNetwork(machine: string): MachineNetwork {
       });
     },
     lift: async () => ({ at: monotonicClock.now(), uncertaintyMs: 0 }),
+    hasRule: async () => false,
   };
 }
 

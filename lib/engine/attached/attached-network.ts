@@ -126,6 +126,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
           return thisInstant();
         });
       }),
+    hasRule: (name) => inTurn(async () => (await joinIfItRuns())?.network.hasRule(name) ?? false),
     vantage: attachedVantage(machine, book, async () => (await inTurn(joinIfItRuns))?.agent),
     lives: (now) => {
       if (now === life) return;

@@ -109,7 +109,9 @@ export function attachedService(options: AttachedServiceOptions): Service {
       };
     },
     lastLines: async () => {
-      const said = await container.logs({ stdout: true, stderr: true, tail: LAST_LINES });
+      const said = await container
+        .logs({ stdout: true, stderr: true, tail: LAST_LINES })
+        .catch(unlessRemoved(found.containerName));
       if (found.terminal) return said.toString().split('\n');
       const outputs = demultiplex(docker, Readable.from([said]));
       return (await Promise.all(outputs.map((output) => text(output)))).join('').split('\n');

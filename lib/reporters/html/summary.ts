@@ -1,3 +1,4 @@
+import { describeDown, downNodesIn } from '../../core/down-nodes.ts';
 import { formatMs } from '../../core/duration.ts';
 import type { Report } from '../../core/report.ts';
 import { symbols } from '../format.ts';
@@ -17,7 +18,7 @@ ${incompleteness(report)}
 <div class="story">
 <h1>${header.title}</h1>
 <p class="sentence">${verdict.kind === 'skipped' ? 'This host lacks what the scenario needs: nothing was run, and nothing is said about the system.' : sentenceOf(report)}</p>
-${reasons(report)}
+${reasons(report)}${downNodes(report)}
 ${listed('Settings not in effect:', otherSettings(history))}
 ${listed('Not clean in the last restart:', lastRestart(history))}
 <ul class="meta"><li><b>${header.scenario}</b></li><li>run ${header.run}</li><li>seed ${header.seed}</li><li><time datetime="${header.startedAt}">${header.startedAt.replace('T', ' ').replace(/\.\d+Z$/, ' UTC')}</time></li><li>${formatMs(endMs)} long</li></ul>
@@ -43,7 +44,13 @@ ${verdict.hint === undefined ? undefined : html`<p class="because"><b>What to do
 ${listed('In doubt:', others)}`;
 }
 
-/** The first few in sight: a control plane whose healing was not proven has dozens of doubts. */
+function downNodes({ history }: Report): Html | undefined {
+  const nodes = downNodesIn(history);
+  if (nodes.length === 0) return undefined;
+  return html`<p class="because"><b>Did not come back:</b></p><ul class="doubts">${nodes.map((node) => html`<li>${describeDown(node)}<pre class="last-lines">${node.lastLines.join('\n')}</pre></li>`)}</ul>`;
+}
+
+/** The first few in sight: a control plane may have dozens of doubts. */
 function listed(title: string, all: readonly string[]): Html | undefined {
   if (all.length === 0) return undefined;
   const list = (some: readonly string[]) =>

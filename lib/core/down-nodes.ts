@@ -1,0 +1,52 @@
+import { formatMs } from './duration.ts';
+import type { DownService, History } from './history.ts';
+import { shortList } from './short-list.ts';
+
+/** A service that did not come back, as a history records it. */
+export interface DownNode extends DownService {
+  /** What it did not come back from: the faults, or the final restart of all services. */
+  readonly after: 'faults' | 'restart';
+  /** When the run stopped waiting for it. */
+  readonly untilMs: number;
+  /** Position of the event that records it. */
+  readonly evidence: number;
+}
+
+/** Every service that did not come back. One that was down both before and after the final restart is listed once. */
+export function downNodesIn(
+  { events }: History,
+  counts: (node: DownNode) => boolean = () => true,
+): readonly DownNode[] {
+  const all = [...events.recorded('phase'), ...events.recorded('end')]
+    .flatMap(({ event: { type, t, down = [] }, position }) =>
+      down.map((one): DownNode => {
+        const after = type === 'phase' ? 'faults' : 'restart';
+        return { ...one, after, untilMs: t, evidence: position };
+      }),
+    )
+    .filter(counts);
+  return all.filter((one) => all.find((other) => nameOf(other) === nameOf(one)) === one);
+}
+
+/** `galera-1/mariadb is down since 12.3 s into the run: it exited with code 1`. */
+export function describeDown(node: DownNode): string {
+  const when = node.after === 'restart' ? ' after the final restart' : '';
+  return `${nameOf(node)} is down since ${formatMs(node.sinceMs)} into the run: ${howDown(node)}${when}`;
+}
+
+/** `down: galera-1/mariadb since 12.3 s, galera-2/mariadb since 27.1 s`. */
+export const summarizeDown = (nodes: readonly DownNode[]): string =>
+  `down: ${shortList(nodes.map((node) => `${nameOf(node)} since ${formatMs(node.sinceMs)}`))}`;
+
+const nameOf = ({ machine, service }: DownService): string => `${machine}/${service}`;
+
+function howDown({ state, exitCode }: DownService): string {
+  switch (state) {
+    case 'exited':
+      return `it exited with code ${exitCode}`;
+    case 'silent':
+      return 'it runs and does not answer';
+    case 'no-primary':
+      return 'it answers, but no node is primary';
+  }
+}

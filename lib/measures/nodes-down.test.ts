@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import type { DownService, HistoryEvent } from '../core/history.ts';
+import { reportOf } from '../core/report.ts';
+import { measures } from './index.ts';
+import { blowAt, literalHistory } from './literal-history.ts';
+import { nodesDown } from './nodes-down.ts';
+
+const HEALED_AT = 10_000;
+const node = { machine: 'a', service: 'db', sinceMs: 5_000, lastLines: [] };
+const silent: DownService = { ...node, state: 'silent' };
+const exited: DownService = { ...node, state: 'exited', exitCode: 1 };
+
+interface Run {
+  readonly down: DownService[];
+  readonly waitedMs: number;
+  readonly notRestarted?: DownService[];
+  readonly cpuPressurePercent?: number;
+}
+
+function historyOf({ down, waitedMs, notRestarted = [], cpuPressurePercent = 10 }: Run) {
+  const t = HEALED_AT + waitedMs;
+  const proofs = [{ claim: 'a was started', vantage: 'engine', observed: 'pid 7', holds: true }];
+  const vitals = { loopDelayMaxMs: 1, latenessMaxMs: 1, cpuStealPercent: 0, cpuPressurePercent };
+  return literalHistory([
+    { t: 4_000, type: 'steadiness', steady: true, detail: '' },
+    blowAt(5_000),
+    { t: HEALED_AT, type: 'healed', index: 0, proofs },
+    ...Array.from(
+      { length: t / 1_000 },
+      (_, second): HistoryEvent => ({ t: second * 1_000, type: 'harness', ...vitals }),
+    ),
+    { t, type: 'phase', phase: 'final', down },
+    { t: t + 1_000, type: 'end', outcome: 'complete', down: notRestarted },
+  ]);
+}
+
+test.each<[string, Run, number]>([
+  ['no node is down', { down: [], waitedMs: 60_000 }, 0],
+  ['a process has exited', { down: [exited], waitedMs: 2_000 }, 1],
+  ['a process is silent a minute after healing', { down: [silent], waitedMs: 60_000 }, 1],
+  ['a silent process was given only 2 s', { down: [silent], waitedMs: 2_000 }, 0],
+  [
+    'it hangs in the final restart, too',
+    { down: [silent], waitedMs: 2_000, notRestarted: [silent] },
+    1,
+  ],
+  ['it is down twice', { down: [exited], waitedMs: 2_000, notRestarted: [exited] }, 1],
+])('%s', (_, run, value) => {
+  expect(nodesDown.of(historyOf(run))).toMatchObject([{ status: 'known', value }]);
+});
+
+test('a history that never checked the nodes gives no number', () => {
+  expect(nodesDown.of(literalHistory([{ t: 0, type: 'phase', phase: 'final' }]))).toEqual([]);
+});
+
+test.each([
+  [silent, 10, 'fail'],
+  [silent, 97, 'unknown'],
+  [exited, 97, 'fail'],
+])('a slow host excuses a slow start, and no exit (%#)', (down, cpuPressurePercent, kind) => {
+  const history = historyOf({ down: [down], waitedMs: 60_000, cpuPressurePercent });
+  expect(reportOf(history, measures, []).verdict.kind).toBe(kind);
+});
