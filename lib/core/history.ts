@@ -91,6 +91,10 @@ export const headerSchema = z.object({
   stabilityMs: z.number().positive().describe('Stability window W.'),
   observeEveryMs: z.number().positive().describe('From one look at a machine to the next.'),
   expect: z.array(expectationSchema),
+  notApplicable: z
+    .array(z.object({ workload: z.string(), measure: z.string(), because: z.string() }))
+    .optional()
+    .describe("Measures that can't find anything in the way a system stores a workload's data."),
   replay: z.string().describe('The command that does it again.'),
   versions: z.record(z.string(), z.string()),
   configuration: z

@@ -17,6 +17,8 @@ interface FindingBase {
   readonly evidence: readonly number[];
   /** A sentence for people: what the number does not say. */
   readonly note: string;
+  /** Why nothing else could have been found. An assertion on such a finding can't fail, and is not counted. */
+  readonly notApplicable?: string;
 }
 
 /** A number, with what it can be trusted to. `resolution` is in the measure's unit. */

@@ -76,6 +76,8 @@ export interface Vocabulary {
   readonly refuses?: (settings: WorkloadSettings) => string | undefined;
   /** Whether a machine of the system keeps what is written, and is read in the end; absent where each does. */
   readonly keeps?: (machine: string) => boolean;
+  /** Measures that can't find anything in the way it stores data, each with the reason. */
+  readonly notApplicable?: Readonly<Record<string, string>>;
   /** Whether its clients hang up when their load stops: they may have every connection that a server allows. */
   readonly hangsUp?: true;
   /** Makes what the operations need (a table, a queue), once, on the formed cluster. */

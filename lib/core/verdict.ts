@@ -26,6 +26,15 @@ export interface Judgement {
   readonly asTrial?: 'pass' | 'fail' | 'unknown';
 }
 
+/** An assertion that can't fail for one subject. It is reported, and counts neither way. */
+export interface NotApplicable {
+  readonly expectation: Expectation;
+  readonly measure: Measure;
+  readonly subject: Subject;
+  /** Why it can't fail. */
+  readonly because: string;
+}
+
 export interface Verdict {
   readonly kind: VerdictKind;
   /** Why, in one sentence; a host that was too slow comes first. */
@@ -33,6 +42,8 @@ export interface Verdict {
   /** What a person can do, where something of theirs keeps it from being known. */
   readonly hint?: string;
   readonly judgements: readonly Judgement[];
+  /** None of these is among the judgements; absent if there are none. */
+  readonly notApplicable?: readonly NotApplicable[];
   /** What keeps the run from being believed: any of these rules out a pass. */
   readonly doubts: readonly string[];
 }
@@ -63,15 +74,34 @@ export interface JudgeOptions {
 /** Holds every expectation against every finding of its measure, and folds them into one verdict. */
 export function judge({ history, measures, doubts, expect }: JudgeOptions): Verdict {
   const asserted = expect ?? history.header.expect;
-  const judgements = [...asserted, ...impliedBy(asserted, history, measures)].flatMap(
-    (expectation) => judgeExpectation(expectation, history, measures, doubts).map(asOneTrial),
+  const all = [...asserted, ...impliedBy(asserted, history, measures)].flatMap((expectation) =>
+    judgeExpectation(expectation, history, measures, doubts).map(asOneTrial),
   );
+  const judgements = all.filter((one) => whyNotApplicable(one) === undefined);
+  const notApplicable = all.flatMap((one): readonly NotApplicable[] => {
+    const { expectation, measure, finding } = one;
+    const because = whyNotApplicable(one);
+    return because === undefined
+      ? []
+      : [{ expectation, measure, subject: finding.subject, because }];
+  });
+  const lists = { judgements, doubts, ...(notApplicable.length > 0 && { notApplicable }) };
   const end = history.events.of('end').at(-1);
   if (end !== undefined && end.outcome !== 'complete') {
     const kind = end.outcome === 'skipped' ? 'skipped' : 'error';
-    return { kind, ...whyNotComplete(end, history), judgements, doubts };
+    return { kind, ...whyNotComplete(end, history), ...lists };
   }
-  return { ...fold(judgements, doubts, history), judgements, doubts };
+  return { ...fold(lists, history), ...lists };
+}
+
+function whyNotApplicable({
+  expectation: { atMost },
+  measure,
+  finding,
+}: Judgement): string | undefined {
+  // An infinite limit is how other code asks for findings as they are judged.
+  const allowsAll = measure.unit === 'percent' && atMost >= 100 && Number.isFinite(atMost);
+  return allowsAll ? 'no share is above 100 %' : finding.notApplicable;
 }
 
 /** Assertions that no scenario needs to write. They appear only if they are violated, and so never count for a pass. */
@@ -230,8 +260,11 @@ function compare(
 }
 
 function fold(
-  judgements: readonly Judgement[],
-  doubts: readonly string[],
+  {
+    judgements,
+    doubts,
+    notApplicable = [],
+  }: Pick<Verdict, 'judgements' | 'doubts' | 'notApplicable'>,
   history: History,
 ): Pick<Verdict, 'kind' | 'because' | 'hint'> {
   const failed = judgements.find(({ verdict }) => verdict === 'fail');
@@ -244,8 +277,16 @@ function fold(
   if (doubt !== undefined) return { kind: 'unknown', because: doubt, ...slowHost(doubts, history) };
   const unknown = judgements.find(({ verdict }) => verdict === 'unknown');
   if (unknown !== undefined) return { kind: 'unknown', ...whyUnknown(unknown, history) };
-  if (judgements.length === 0) return { kind: 'unknown', because: 'the scenario expects nothing' };
-  return { kind: 'pass', because: `all ${judgements.length} expectations hold` };
+  const [first] = notApplicable;
+  if (judgements.length > 0) {
+    const uncounted = first === undefined ? '' : `; ${notApplicable.length} not applicable`;
+    return { kind: 'pass', because: `all ${judgements.length} expectations hold${uncounted}` };
+  }
+  if (first === undefined) return { kind: 'unknown', because: 'the scenario expects nothing' };
+  return {
+    kind: 'unknown',
+    because: `no assertion can fail: ${first.measure.name} is not applicable (${first.because})`,
+  };
 }
 
 /** What took too long on a host that was slow says that first. */

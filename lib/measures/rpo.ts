@@ -15,21 +15,25 @@ export const rpo: Measure = {
   kind: 'safety',
   meaning: 'distance from the blow to the farthest acknowledgement that was lost',
   of: (history) =>
-    answersOf('lost', history).flatMap(({ workload, count: { gone = [], missing } }) =>
-      fallenBlows(history).map((blow): Finding => {
-        const { at, uncertaintyMs, previousAt, nextFrom, evidence } = blow;
-        const mine = gone.filter(({ settledAt }) => settledAt > previousAt && settledAt < nextFrom);
-        const value = mine.map(({ settledAt }) => Math.abs(at - settledAt)).reduce(max, 0);
-        const base = {
-          subject: { ...subjectOf(blow), workload: workload.name },
-          resolution: uncertaintyMs,
-          evidence: [evidence, ...mine.map(({ settled }) => settled)],
-          note: `${mine.length} lost`,
-        };
-        if (missing === undefined) return { ...base, status: 'known', value };
-        if (mine.length === 0) return { ...base, status: 'unknown', reason: missing };
-        return { ...base, status: 'censored', atLeast: value };
-      }),
+    answersOf('lost', history).flatMap(
+      ({ workload, count: { gone = [], missing, notApplicable } }) =>
+        fallenBlows(history).map((blow): Finding => {
+          const { at, uncertaintyMs, previousAt, nextFrom, evidence } = blow;
+          const mine = gone.filter(
+            ({ settledAt }) => settledAt > previousAt && settledAt < nextFrom,
+          );
+          const value = mine.map(({ settledAt }) => Math.abs(at - settledAt)).reduce(max, 0);
+          const base = {
+            subject: { ...subjectOf(blow), workload: workload.name },
+            resolution: uncertaintyMs,
+            evidence: [evidence, ...mine.map(({ settled }) => settled)],
+            note: `${mine.length} lost`,
+          };
+          if (missing === undefined)
+            return { ...base, status: 'known', value, ...(notApplicable && { notApplicable }) };
+          if (mine.length === 0) return { ...base, status: 'unknown', reason: missing };
+          return { ...base, status: 'censored', atLeast: value };
+        }),
     ),
 };
 

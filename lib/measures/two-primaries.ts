@@ -18,13 +18,29 @@ export const twoPrimaries: Measure = {
   meaning: 'time during which two machines claimed to be primary for disjoint groups',
   of: (history) => {
     const systems = Map.groupBy(observations(history), ({ system }) => system);
-    return [...systems].map(([system, seen]) =>
-      seen.every(({ role }) => role === UNKNOWN)
-        ? unknowable(system)
-        : find(system, overlapsIn(seen, writesOf(history, system)), history.header.observeEveryMs),
-    );
+    return [...systems].map(([system, seen]) => {
+      if (seen.every(({ role }) => role === UNKNOWN)) return unknowable(system);
+      const overlaps = overlapsIn(seen, writesOf(history, system));
+      const found = find(system, overlaps, history.header.observeEveryMs);
+      const notApplicable = whyNeverTwo(system, seen, history);
+      return notApplicable === undefined ? found : { ...found, notApplicable };
+    });
   },
 };
+
+/** A cluster that was steady has shown every role that it has. One that never was may just have failed to elect. */
+function whyNeverTwo(
+  system: string,
+  seen: readonly Seen[],
+  { events }: History,
+): string | undefined {
+  if (!events.of('steadiness').some(({ steady }) => steady)) return undefined;
+  const hasRoles = seen.some(({ role, holds = [] }) => role !== 'none' || holds.length > 0);
+  if (!hasRoles) return `${system} has no primary`;
+  return new Set(seen.map(({ machine }) => machine)).size < 2
+    ? `${system} has only one node`
+    : undefined;
+}
 
 /** The role of who runs a product that nothing is known of. */
 const UNKNOWN = 'unknown';

@@ -9,7 +9,6 @@ import type { Verdict } from '../core/verdict.ts';
 import { clockSkew } from '../faults/clock-skew.ts';
 import { cpuStarve } from '../faults/cpu-starve.ts';
 import { crash } from '../faults/crash.ts';
-import { diskError } from '../faults/disk-error.ts';
 import { diskReadOnly } from '../faults/disk-read-only.ts';
 import { kill } from '../faults/kill.ts';
 import { memorySqueeze } from '../faults/memory-squeeze.ts';
@@ -71,7 +70,7 @@ test.each([
   ['exits', kill({ downFor: lasts })],
   ['hangs', kill({ downFor: lasts })],
   ['exits', diskReadOnly({ lasts })],
-  ['hangs', diskError({ lasts })],
+  ['hangs', diskReadOnly({ lasts })],
 ] as const)(
   'one node that %s fails the run, though the others serve (%#)',
   async (restarts, fault) => {

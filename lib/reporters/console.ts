@@ -8,7 +8,7 @@ import { faultNotes } from './blows.ts';
 import { describeEvent } from './describe-event.ts';
 import { downLines } from './down-lines.ts';
 import { evidenceLines } from './evidence-lines.ts';
-import { formatFinding, formatSubject, symbols } from './format.ts';
+import { formatFinding, formatNotApplicable, formatSubject, symbols } from './format.ts';
 import { lastRestart } from './last-restart.ts';
 import { logsAround } from './logs-around.ts';
 import { otherSettings } from './other-settings.ts';
@@ -31,6 +31,7 @@ export interface ConsoleOptions {
 export function consoleReport(report: Report, { colour }: ConsoleOptions): string {
   const { history, verdict } = report;
   const { header } = history;
+  const { notApplicable = [] } = verdict;
   const paint = (kind: VerdictKind, text: string) =>
     colour === 'yes' ? styleText([colours[kind], 'bold'], text, { validateStream: false }) : text;
   const mark = (kind: VerdictKind) => paint(kind, `${symbols[kind]} ${kind}`);
@@ -61,6 +62,9 @@ export function consoleReport(report: Report, { colour }: ConsoleOptions): strin
     ...judged,
     ...(wasJudged ? whySoLong(report) : []),
     `${mark(verdict.kind)}: ${verdict.because}`,
+    ...(wasJudged ? notApplicable : []).map(
+      (one) => `  not applicable: ${formatNotApplicable(one)}`,
+    ),
     ...downLines(history).map((line) => `  ${line}`),
     ...doubts.map((doubt) => `  in doubt: ${doubt}`),
     ...firstOf('settings', otherSettings(history)),

@@ -1,8 +1,9 @@
+import { formatSubject } from '../core/format-subject.ts';
 import { formatValue } from '../core/format-value.ts';
 import type { Censored, Known, Measure, Unknown } from '../core/measure.ts';
-import type { VerdictKind } from '../core/verdict.ts';
+import type { NotApplicable, VerdictKind } from '../core/verdict.ts';
 
-export { formatSubject } from '../core/format-subject.ts';
+export { formatSubject };
 
 /** The sign beside a verdict's word, for who cannot tell the colours apart. */
 export const symbols: Readonly<Record<VerdictKind, string>> = {
@@ -15,7 +16,7 @@ export const symbols: Readonly<Record<VerdictKind, string>> = {
 
 /** What of a finding is read: its number, or why there is none. */
 type Reading =
-  | Pick<Known, 'status' | 'value' | 'resolution'>
+  | Pick<Known, 'status' | 'value' | 'resolution' | 'notApplicable'>
   | Pick<Censored, 'status' | 'atLeast'>
   | Pick<Unknown, 'status' | 'reason'>;
 
@@ -23,6 +24,7 @@ type Reading =
 export function formatFinding(measure: Pick<Measure, 'unit'>, finding: Reading): string {
   switch (finding.status) {
     case 'known':
+      if (finding.notApplicable !== undefined) return `not applicable: ${finding.notApplicable}`;
       return finding.resolution > 0
         ? `${formatValue(measure, finding.value)} ± ${formatValue(measure, finding.resolution)}`
         : formatValue(measure, finding.value);
@@ -31,4 +33,10 @@ export function formatFinding(measure: Pick<Measure, 'unit'>, finding: Reading):
     case 'unknown':
       return `unknown: ${finding.reason}`;
   }
+}
+
+/** `two-primaries of memcached: memcached has no primary`. */
+export function formatNotApplicable({ measure, subject, because }: NotApplicable): string {
+  const of = formatSubject(subject);
+  return `${measure.name}${of === '' ? '' : ` of ${of}`}: ${because}`;
 }

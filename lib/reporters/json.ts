@@ -48,6 +48,17 @@ export function jsonReport(report: Report): Results {
       because: judgement.because,
       finding: findingValue(judgement.finding),
     })),
+    ...(verdict.notApplicable && {
+      notApplicable: verdict.notApplicable.map(({ measure, expectation, subject, because }) => ({
+        ...{
+          measure: measure.name,
+          unit: measure.unit,
+          atMost: expectation.atMost,
+          subject,
+          because,
+        },
+      })),
+    }),
     measurements: measurements.flatMap(({ measure, findings }) =>
       findings.map((finding) => ({
         measure: measure.name,
@@ -68,8 +79,13 @@ export function jsonReport(report: Report): Results {
  * the history: here is only how much of it there is.
  */
 function findingValue(finding: Finding): Results['expectations'][number]['finding'] {
-  const { status, subject, note, evidence } = finding;
-  const base = { subject, note, evidenceCount: evidence.length };
+  const { status, subject, note, evidence, notApplicable } = finding;
+  const base = {
+    subject,
+    note,
+    evidenceCount: evidence.length,
+    ...(notApplicable && { notApplicable }),
+  };
   switch (status) {
     case 'known':
       return { ...base, status, value: finding.value, resolution: finding.resolution };

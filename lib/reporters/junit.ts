@@ -1,7 +1,8 @@
 import { create } from 'xmlbuilder2';
-import type { Finding, Measure } from '../core/measure.ts';
+import type { Expectation } from '../core/history.ts';
+import type { Finding, Measure, Subject } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
-import type { Judgement, VerdictKind } from '../core/verdict.ts';
+import type { Judgement, NotApplicable, Verdict } from '../core/verdict.ts';
 import { outagePhases } from '../measures/outage-phases.ts';
 import { downLines } from './down-lines.ts';
 import { formatFinding, formatSubject } from './format.ts';
@@ -36,7 +37,10 @@ export function junitReport(report: Report): string {
   const { header, events } = report.history;
   const skipped = report.verdict.kind === 'skipped';
   const judged = skipped ? [] : report.verdict.judgements.map((each) => judgedCase(report, each));
-  const cases = [...judged, wholeCase(report)];
+  const uncounted = (report.verdict.notApplicable ?? []).map((each) =>
+    notApplicableCase(report, each),
+  );
+  const cases = [...judged, ...uncounted, wholeCase(report)];
   const count = (element: Problem['element']) =>
     cases.filter(({ problem }) => problem?.element === element).length;
   const counts = {
@@ -105,14 +109,13 @@ const nameOf = ({ name }: Measure, { subject }: Finding): string =>
 
 function judgedCase(report: Report, judgement: Judgement): TestCase {
   const { measure, expectation, finding, verdict, because } = judgement;
-  const subject = formatSubject(finding.subject) || 'the run';
   const problem: Readonly<Record<Judgement['verdict'], Problem | undefined>> = {
     pass: undefined,
     fail: { element: 'failure', type: 'expectation', message: because },
     unknown: { element: 'error', type: 'unknown', message: because },
   };
   return {
-    name: `${measure.name} at most ${expectation.atMost} ${measure.unit} (${subject})`,
+    name: caseName(measure, expectation, finding.subject),
     seconds: 0,
     properties: [...runProperties(report), ...numbersOf(judgement)],
     output: [
@@ -122,6 +125,22 @@ function judgedCase(report: Report, judgement: Judgement): TestCase {
     problem: problem[verdict],
   };
 }
+
+function notApplicableCase(
+  report: Report,
+  { measure, expectation, subject, because }: NotApplicable,
+): TestCase {
+  return {
+    name: caseName(measure, expectation, subject),
+    seconds: 0,
+    properties: runProperties(report),
+    output: '',
+    problem: { element: 'skipped', type: 'not-applicable', message: `not applicable: ${because}` },
+  };
+}
+
+const caseName = ({ name, unit }: Measure, { atMost }: Expectation, subject: Subject): string =>
+  `${name} at most ${atMost} ${unit} (${formatSubject(subject) || 'the run'})`;
 
 /** What was found as plain numbers, for who draws them: a value only where there is one. */
 function numbersOf({ measure, expectation, finding }: Judgement): Properties {
@@ -142,23 +161,22 @@ function numbersOf({ measure, expectation, finding }: Judgement): Properties {
 }
 
 function wholeCase(report: Report): TestCase {
-  const { kind, because, hint, doubts } = report.verdict;
+  const { because, hint } = report.verdict;
   return {
     name: 'the run is complete and beyond doubt',
     seconds: report.history.events.endMs / 1_000,
     properties: [...runProperties(report), ...costs(report)],
     output: [sentenceOf(report), because, ...(hint === undefined ? [] : [hint])].join('\n'),
-    problem: wholeProblem(kind, because, doubts),
+    problem: wholeProblem(report.verdict),
   };
 }
 
-function wholeProblem(
-  kind: VerdictKind,
-  because: string,
-  doubts: readonly string[],
-): Problem | undefined {
+function wholeProblem({ kind, because, doubts, judgements }: Verdict): Problem | undefined {
   if (kind === 'error' || kind === 'skipped')
     return { element: kind, type: kind, message: because };
-  if (doubts.length === 0) return undefined;
-  return { element: 'error', type: 'unknown', message: doubts.join('\n') };
+  if (doubts.length > 0) return { element: 'error', type: 'unknown', message: doubts.join('\n') };
+  // Without a case that could have failed, the suite must not be green.
+  return judgements.length === 0
+    ? { element: 'error', type: 'unknown', message: because }
+    : undefined;
 }

@@ -4,7 +4,7 @@ import type { Judgement, VerdictKind } from '../core/verdict.ts';
 import { faultNotes } from './blows.ts';
 import { downLines } from './down-lines.ts';
 import { escapeMarkdown, fenced } from './escape-markdown.ts';
-import { formatFinding, formatSubject, symbols } from './format.ts';
+import { formatFinding, formatNotApplicable, formatSubject, symbols } from './format.ts';
 import { lastRestart } from './last-restart.ts';
 import { otherSettings } from './other-settings.ts';
 import { sentenceOf } from './sentence.ts';
@@ -93,6 +93,7 @@ const service = ({ workload, system }: ServiceRow): string =>
 function cell(found: ServiceCell | undefined): string {
   if (found === undefined) return '';
   const { measure, worst, bound, verdict, findings } = found;
+  if (worst.notApplicable !== undefined) return 'not applicable';
   const isUnknown = worst.status === 'unknown';
   const value = isUnknown ? 'unknown' : formatFinding(measure, worst);
   const isDuration = measure.unit === 'ms';
@@ -113,10 +114,12 @@ function reasons({ verdict }: Report): readonly string[] {
   if (verdict.kind === 'skipped') return [];
   const of = (kind: Judgement['verdict']) =>
     verdict.judgements.filter((one) => one.verdict === kind).map(reason);
+  const uncounted = verdict.notApplicable?.map(formatNotApplicable) ?? [];
   const [failed, unknown] = [of('fail'), of('unknown')];
   return [
     ...(failed.length === 0 ? [] : [listed('Failed', failed)]),
     ...(unknown.length === 0 ? [] : [listed('Not known', unknown)]),
+    ...(uncounted.length === 0 ? [] : [listed('Not applicable', uncounted)]),
   ];
 }
 

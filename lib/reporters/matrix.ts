@@ -51,7 +51,7 @@ function worstCell(runs: readonly Results[], name: string): string {
   const found = runs.flatMap(({ measurements }) =>
     measurements.filter(({ measure }) => measure === name),
   );
-  const worst = worstOf(found);
+  const worst = worstOf(found.filter(({ notApplicable }) => notApplicable === undefined));
   if (worst === undefined) return '';
   if (worst.status === 'unknown') return 'unknown';
   const inDoubt = runs.some(({ doubts }) => doubts.length > 0);

@@ -31,7 +31,8 @@ export function readingsOf(report: Report, { measures }: Quantity): readonly Rea
   return report.measurements.flatMap(({ measure, findings }) => {
     const labels = measures[measure.name];
     if (labels === undefined) return [];
-    return findings.map((raw): Reading => {
+    const applicable = findings.filter(({ notApplicable }) => notApplicable === undefined);
+    return applicable.map((raw): Reading => {
       const finding = asJudged(report, measure, raw);
       const { blow, step, workload, system } = finding.subject;
       return {

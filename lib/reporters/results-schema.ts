@@ -30,6 +30,10 @@ const found = {
     .int()
     .nonnegative()
     .describe('How many events of the history it rests on; history.jsonl has them.'),
+  notApplicable: z
+    .string()
+    .exactOptional()
+    .describe('Why nothing else could have been found; absent if something could.'),
 };
 
 const resolution = z
@@ -174,6 +178,16 @@ export const resultsSchema = z
       .describe('Services that did not come back; absent if all did.'),
     summary: z.string().describe('What happened and what it cost, in one sentence for people.'),
     expectations: z.array(expectation).describe('Each that was held against each of its findings.'),
+    notApplicable: z
+      .array(
+        expectation
+          .pick({ measure: true, unit: true, atMost: true, because: true })
+          .extend({ subject: found.subject }),
+      )
+      .optional()
+      .describe(
+        "Assertions that can't fail, and so are not among the expectations; absent if there are none.",
+      ),
     measurements: z
       .array(
         z.discriminatedUnion('status', [

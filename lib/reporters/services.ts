@@ -54,7 +54,9 @@ function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceC
     bound: boundOf(report, name, worst),
     verdict:
       (['fail', 'unknown', 'pass'] as const).find((kind) => verdicts.includes(kind)) ??
-      (report.verdict.doubts.length > 0 ? 'unknown' : undefined),
+      (report.verdict.doubts.length > 0 && worst.notApplicable === undefined
+        ? 'unknown'
+        : undefined),
   };
 }
 

@@ -32,6 +32,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
   const { run, seed, startedAt, versions, suites, config = {}, profile } = options;
   const { configuration, foretold = [] } = options;
   const { name, title, topology, workloads, schedule, expect, timing, file } = scenario;
+  const notApplicable = workloads.flatMap((workload) => notApplicableTo(workload, topology));
   return {
     type: 'header',
     format: 'blackstart-history',
@@ -51,6 +52,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
     stabilityMs: timing?.stabilityMs ?? defaultTiming.stabilityMs,
     observeEveryMs: timing?.observeEveryMs ?? defaultTiming.observeEveryMs,
     expect: [...expect],
+    ...(notApplicable.length === 0 ? {} : { notApplicable }),
     replay:
       options.replay ??
       [
@@ -65,6 +67,18 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
     ...(configuration === undefined ? {} : { configuration }),
     ...(foretold.length === 0 ? {} : { foretold }),
   };
+}
+
+function notApplicableTo(
+  { name: workload, system, vocabulary }: Workload,
+  { systems }: Topology,
+): NonNullable<Header['notApplicable']> {
+  const own = systems.find(({ name }) => name === system)?.vocabularies[vocabulary];
+  return Object.entries(own?.notApplicable ?? {}).map(([measure, because]) => ({
+    workload,
+    measure,
+    because,
+  }));
 }
 
 /** What is asked of a system, for who judges it. */

@@ -26,6 +26,8 @@ export interface Count {
   readonly note: string;
   /** Why there may be more than that, and why none may be some; undefined where it is all. */
   readonly missing?: string | undefined;
+  /** Why it could not have been more than 0. */
+  readonly notApplicable?: string | undefined;
   /** Of what is lost: the acknowledged writes that are gone, for the recovery point. */
   readonly gone?: readonly Probe[];
 }

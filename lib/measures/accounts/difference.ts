@@ -19,3 +19,10 @@ function differingIn<Element, Key>(
   }
   return [...holders].filter(([, count]) => count < reads.length).map(([key]) => key);
 }
+
+/** Why final reads can't differ, if they can't. */
+export function whyNeverDiffering(reads: readonly FinalRead<unknown>[]): string | undefined {
+  return new Set(reads.map(({ machine }) => machine)).size < 2
+    ? 'only one node keeps the data'
+    : undefined;
+}

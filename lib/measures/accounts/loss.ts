@@ -36,6 +36,7 @@ export function lossAmong(acknowledged: readonly Probe[], places: readonly Place
           ]),
     ].join('; '),
     gone: lost,
+    ...(writes.length === 0 && { notApplicable: 'no write was acknowledged' }),
   };
 }
 

@@ -4,7 +4,7 @@ import { formatMs } from '../../core/duration.ts';
 import { placeOf } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
 import { type AccountPlan, account, type Count } from './account.ts';
-import { differing } from './difference.ts';
+import { differing, whyNeverDiffering } from './difference.ts';
 import { lossAmong } from './loss.ts';
 import { type ObjectsRecords, openObjects } from './objects-records.ts';
 
@@ -131,6 +131,7 @@ function divergenceOf({ reads, missing }: ObjectsRecords): Count {
     evidence: names.size > 0 ? reads.map(({ evidence }) => evidence) : [],
     note: names.size > 0 ? `objects ${[...names].slice(0, 5).join(', ')}` : '',
     missing,
+    notApplicable: whyNeverDiffering(reads),
   };
 }
 

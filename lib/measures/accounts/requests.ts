@@ -21,6 +21,8 @@ export const requestsSchema = z.object({
 interface Records {
   readonly requests: readonly Request[];
   readonly result: RequestsResult;
+  /** The machines of the system, if the history names them. */
+  readonly backends: readonly string[] | undefined;
   /** Of requests in the history, by their ids. */
   readonly positions: ReadonlyMap<number, number>;
 }
@@ -38,6 +40,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   const all = spoken.map(requestOf);
   return {
     requests: all,
+    backends: workload.machines,
     result: checkRequests({ requests: all }),
     positions: new Map(spoken.map(({ probe: { id, settled } }) => [id, settled])),
   };
@@ -76,7 +79,7 @@ function failedOf({ requests: all, result, positions }: Records): Count {
   };
 }
 
-function misroutedOf({ requests: all, result, positions }: Records): Count {
+function misroutedOf({ requests: all, backends, result, positions }: Records): Count {
   const { count, examples } = result.misrouted;
   const judged = all.filter(
     (one) => one.backend !== undefined && one.expectedBackends !== undefined,
@@ -95,5 +98,11 @@ function misroutedOf({ requests: all, result, positions }: Records): Count {
     ].join('; '),
     missing:
       judged.length === 0 ? 'no answer says both who gave it and who may give it' : undefined,
+    notApplicable: judged.every(
+      ({ expectedBackends }) =>
+        backends?.every((name) => expectedBackends?.includes(name)) === true,
+    )
+      ? 'every backend may answer every request'
+      : undefined,
   };
 }

@@ -126,6 +126,7 @@ function unheardOf(records: Records): Count {
     value: unheard.length,
     evidence: evidenceOf(records, unheard),
     note: `of ${unanswered.length} calls without an answer`,
+    notApplicable: ofKind(records, 'call').length === 0 ? 'the workload makes no calls' : undefined,
     missing: records.missing,
   };
 }

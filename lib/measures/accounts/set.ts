@@ -5,7 +5,7 @@ import { type FinalRead, finalReads, isNumber, placeOf } from '../final-reads.ts
 import type { Probe } from '../probes.ts';
 import { speak } from '../vocabulary.ts';
 import { account, type Count } from './account.ts';
-import { differing } from './difference.ts';
+import { differing, whyNeverDiffering } from './difference.ts';
 import { lossAmong } from './loss.ts';
 import { duplicatesOf, flickerOf, type SetRecords, staleReadsOf } from './set-reads.ts';
 
@@ -107,5 +107,6 @@ function divergenceOf({ finals, missing }: Records): Count {
     evidence: found.length > 0 ? finals.map(({ evidence }) => evidence) : [],
     note: found.length > 0 ? `for example ${found.slice(0, 5).join(', ')}` : '',
     missing,
+    notApplicable: whyNeverDiffering(finals),
   };
 }

@@ -2,19 +2,19 @@ import { formatValue } from '../../core/format-value.ts';
 import type { Finding, Measure } from '../../core/measure.ts';
 import type { Report } from '../../core/report.ts';
 import type { Judgement } from '../../core/verdict.ts';
-import { formatFinding, formatSubject } from '../format.ts';
+import { formatFinding, formatNotApplicable, formatSubject } from '../format.ts';
 import { type Html, html } from './markup.ts';
 import { verdictWord } from './verdict-words.ts';
 
 /** All that was expected and found; what does not hold is in sight, the rest is folded. */
 export function expectations(report: Report): Html {
-  const { judgements } = report.verdict;
+  const { judgements, notApplicable = [] } = report.verdict;
   const bad = judgements.filter(({ verdict }) => verdict !== 'pass');
   const held = judgements.filter(({ verdict }) => verdict === 'pass');
   return html`<section id="verdict"><h2>Expectations</h2>
-${judgements.length === 0 ? html`<p class="empty">Nothing was expected.</p>` : undefined}
+${judgements.length + notApplicable.length === 0 ? html`<p class="empty">Nothing was expected.</p>` : undefined}
 ${bad.length > 0 ? judgementTable(bad) : undefined}
-${held.length > 0 ? html`<details><summary>${held.length} ${held.length === 1 ? 'expectation holds' : 'expectations hold'}</summary>${judgementTable(held)}</details>` : undefined}
+${held.length > 0 ? html`<details><summary>${held.length} ${held.length === 1 ? 'expectation holds' : 'expectations hold'}</summary>${judgementTable(held)}</details>` : undefined}${notApplicable.length > 0 ? html`<details><summary>${notApplicable.length} not applicable, and not counted</summary><ul>${notApplicable.map((one) => html`<li>${formatNotApplicable(one)}</li>`)}</ul></details>` : undefined}
 ${otherMeasures(report)}
 </section>`;
 }
@@ -63,7 +63,9 @@ function bar({ measure, finding, expectation: { atMost }, verdict }: Judgement):
 
 /** Measures that nothing was expected of; what they found is worth knowing all the same. */
 function otherMeasures({ measurements, verdict }: Report): Html | undefined {
-  const expected = new Set(verdict.judgements.map(({ measure }) => measure.name));
+  const expected = new Set(
+    [...verdict.judgements, ...(verdict.notApplicable ?? [])].map(({ measure }) => measure.name),
+  );
   const others = measurements.filter(
     ({ measure, findings }) => !expected.has(measure.name) && findings.length > 0,
   );

@@ -61,6 +61,7 @@ function lossLines([lost, rpo, phantoms]: readonly (ServiceCell | undefined)[]):
 function line(cell: ServiceCell | undefined, what: string, remark = ''): Html | undefined {
   if (cell === undefined) return undefined;
   const { worst } = cell;
+  if (worst.notApplicable !== undefined) return undefined;
   const words = worst.status === 'unknown' ? worst.reason : remark;
   return html`<span class="other">${markOf(cell.verdict)}${figureOf(cell)}${what}${words === '' ? undefined : html` <small>${words}</small>`}</span>`;
 }
@@ -70,6 +71,7 @@ function primaries(cell: ServiceCell | undefined): Html {
   if (cell === undefined) return html`<span class="soft">no such role</span>`;
   const { worst } = cell;
   if (worst.status === 'unknown') return html`${line(cell, '')}`;
+  if (worst.notApplicable !== undefined) return html`<span class="soft">not applicable</span>`;
   const isNever = worst.status === 'known' && worst.value === 0;
   return html`${markOf(cell.verdict)}${isNever ? html`<b>never</b> <small class="give">± ${worst.resolution} ms</small>` : html`${figureOf(cell)} <small>${boundWords(cell)}</small>`}`;
 }

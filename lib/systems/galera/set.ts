@@ -4,6 +4,7 @@ import { onCaughtUp, onFirst, openClient, type Through } from './session.ts';
 
 /** The set as a table: adding is an INSERT that commits by itself. */
 export const galeraSet = (through?: Through): Vocabulary => ({
+  notApplicable: { duplicates: 'the primary key refuses a second copy of an element' },
   prepare: async (machines) => {
     await onFirst(machines, (sql) =>
       sql.query('CREATE TABLE elements (element BIGINT NOT NULL PRIMARY KEY)'),

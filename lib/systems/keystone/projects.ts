@@ -26,6 +26,7 @@ export interface ProjectsOptions {
 
 /** A set as projects of one domain: adding 7 creates `project-7`, 201 acknowledges it. */
 export const keystoneProjects = ({ endpoints, copy }: ProjectsOptions): Vocabulary => ({
+  notApplicable: { duplicates: 'the name of a project is unique in its domain' },
   prepare: async () => undefined,
   open: (machines, options) => openClient(machines, options, { endpoints, words }),
   readAll: (machine) => heldBy(machine, copy),

@@ -13,6 +13,7 @@ const WORK_WITHIN_MS = 30_000;
 
 /** The set as persistent messages in a durable queue at the first address: confirmed, and never consumed. */
 export const messageSet: Vocabulary = {
+  notApplicable: { divergence: 'every final read goes to the one active broker' },
   prepare: async (machines) => {
     await elementsAt(movingAddress(machines));
   },

@@ -8,11 +8,13 @@ import { classify } from '../clients/mariadb-errors.ts';
 import { movingAddress } from './names.ts';
 import { BACK_OFF_MS, CONNECT_WITHIN_MS } from './requests.ts';
 
+const UNIQUE = 'the primary key refuses a second copy of an element';
 const CATCH_UP_SECONDS = 10;
 const WORK_WITHIN_MS = 20_000;
 
 /** The set as a table of the MariaDB at the first address. There is one copy: every node is read there. */
 export const sharedSet: Vocabulary = {
+  notApplicable: { duplicates: UNIQUE, divergence: 'all nodes share one database' },
   prepare: async (machines) => {
     await on(movingAddress(machines), (sql) =>
       sql.query('CREATE TABLE elements (element BIGINT NOT NULL PRIMARY KEY)'),
@@ -32,6 +34,7 @@ export const sharedSet: Vocabulary = {
 /** The same with a copy on each node, which is read there when it has had time to catch up. */
 export const replicatedSet: Vocabulary = {
   ...sharedSet,
+  notApplicable: { duplicates: UNIQUE },
   readAll: async (machine) => {
     const position = await on(movingAddress([machine]), (sql) =>
       variableOf(sql, '@@gtid_binlog_pos'),

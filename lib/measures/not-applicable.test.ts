@@ -1,0 +1,165 @@
+import { expect, test } from 'vitest';
+import { historyOf } from '../core/event-log.ts';
+import type { EventOf, Expectation, History, HistoryEvent } from '../core/history.ts';
+import { type Report, reportOf } from '../core/report.ts';
+import { runInMemory } from '../memory/run-in-memory.ts';
+import { consoleReport } from '../reporters/console.ts';
+import { htmlReport } from '../reporters/html/index.ts';
+import { jsonReport } from '../reporters/json.ts';
+import { junitReport } from '../reporters/junit.ts';
+import { markdownReport } from '../reporters/markdown.ts';
+import { openMetricsReport } from '../reporters/openmetrics.ts';
+import { resultsSchema } from '../reporters/results-schema.ts';
+import { headerOf } from '../run/header.ts';
+import { galera } from '../systems/galera/index.ts';
+import { set } from '../workloads/set.ts';
+import {
+  availability,
+  noDuplicates,
+  noMisrouted,
+  nothingDiverged,
+  nothingLost,
+  rpo,
+  twoPrimaries,
+} from './expectations.ts';
+import { measures } from './index.ts';
+
+const { history: sound } = await runInMemory();
+
+/** The sound run with other events in the place of some, and another header. */
+const changed = (
+  change: (event: HistoryEvent) => HistoryEvent | readonly HistoryEvent[],
+  header: Partial<History['header']> = {},
+): History => historyOf({ ...sound.header, ...header }, [...sound.events].flatMap(change));
+
+const withRole = (role: EventOf<'observation'>['role']) => (event: HistoryEvent) =>
+  event.type === 'observation' ? { ...event, role } : event;
+
+const withWorkload = (facts: Partial<History['header']['workloads'][number]>) => ({
+  workloads: sound.header.workloads.map((workload) => ({ ...workload, ...facts })),
+});
+
+const noPrimary = changed(withRole('none'));
+
+const oneNode = changed(
+  (event) =>
+    (event.type === 'observation' || event.type === 'final-read') && event.machine !== 'toy-1'
+      ? []
+      : event,
+  withWorkload({ machines: ['toy-1'] }),
+);
+
+const readsOnly = changed((event) =>
+  event.type === 'invoke' ? { ...event, f: 'read', value: null } : event,
+);
+
+const { notApplicable: ofGalera } = headerOf(
+  {
+    name: 'a',
+    title: 'a',
+    topology: galera({ nodes: 3 }),
+    workloads: [set()],
+    schedule: [],
+    expect: [],
+  },
+  { run: 'a', seed: 0, startedAt: 0, versions: {} },
+);
+
+const requestsFor = (expected: string[]): History =>
+  changed(
+    (event) => {
+      if (event.type === 'invoke') return { ...event, f: 'get', value: null };
+      if (event.type !== 'ok') return event;
+      return { ...event, value: { backend: 'toy-1', status: 200, expected } };
+    },
+    withWorkload({ vocabulary: 'requests' }),
+  );
+
+test.each<[string, Expectation, History]>([
+  ['toy has no primary', twoPrimaries.never, noPrimary],
+  ['toy has only one node', twoPrimaries.never, oneNode],
+  ['only one node keeps the data', nothingDiverged, oneNode],
+  ['no write was acknowledged', nothingLost, readsOnly],
+  ['no write was acknowledged', rpo.atMost(0), readsOnly],
+  [
+    'the primary key refuses a second copy of an element',
+    noDuplicates,
+    changed((event) => event, { notApplicable: ofGalera }),
+  ],
+  ['every backend may answer every request', noMisrouted, requestsFor(['toy-1', 'toy-2', 'toy-3'])],
+  ['no share is above 100 %', availability.atLeast(0), sound],
+])('an assertion alone is no pass if %s (%#)', (because, expectation, history) => {
+  expect(reportOf(history, measures, [expectation]).verdict).toMatchObject({
+    kind: 'unknown',
+    because: `no assertion can fail: ${expectation.measure} is not applicable (${because})`,
+    judgements: [],
+    notApplicable: [{ expectation, because }],
+  });
+});
+
+test.each<[Expectation, History]>([
+  [twoPrimaries.never, sound],
+  [nothingDiverged, sound],
+  [noDuplicates, sound],
+  [noMisrouted, requestsFor(['toy-1'])],
+  [availability.atLeast(1), sound],
+])('an assertion that could have failed is counted (%#)', (expectation, history) => {
+  const { verdict } = reportOf(history, measures, [expectation]);
+  expect(verdict).toMatchObject({ kind: 'pass', because: 'all 1 expectations hold' });
+});
+
+test('a duplicate fails also if the system was said to have none', () => {
+  const history = changed(
+    (event) =>
+      event.type === 'final-read' ? { ...event, elements: [...(event.elements ?? []), 1] } : event,
+    { notApplicable: ofGalera },
+  );
+  expect(reportOf(history, measures, [noDuplicates]).verdict.kind).toBe('fail');
+});
+
+test('a cluster that was never steady is not taken for one without a primary', () => {
+  const history = changed((event) =>
+    event.type === 'steadiness' ? { ...event, steady: false } : withRole('none')(event),
+  );
+  const { verdict } = reportOf(history, measures, [twoPrimaries.never]);
+  expect(verdict.notApplicable).toBeUndefined();
+  expect(verdict.kind).toBe('unknown');
+});
+
+const mixed: Report = reportOf(noPrimary, measures, [nothingLost, twoPrimaries.never]);
+
+test('an assertion that is not applicable is not counted among those that hold', () => {
+  expect(mixed.verdict).toMatchObject({
+    kind: 'pass',
+    because: 'all 1 expectations hold; 1 not applicable',
+  });
+});
+
+test.each([
+  ['console', consoleReport(mixed, { colour: 'no' })],
+  ['page', htmlReport(mixed)],
+  ['Markdown', markdownReport(mixed)],
+])('the %s report says why an assertion is not applicable', (_, text) => {
+  expect(text).toMatch(/not applicable.{0,60}two-primaries of toy: toy has no primary/is);
+  expect(text).not.toContain('<b>never</b>');
+});
+
+test('results.json lists it apart from the expectations', () => {
+  const results = resultsSchema.parse(jsonReport(mixed));
+  expect(results.expectations.map(({ measure }) => measure)).toEqual(['lost-writes']);
+  expect(results.notApplicable).toMatchObject([
+    { measure: 'two-primaries', subject: { system: 'toy' } },
+  ]);
+});
+
+test('metrics neither count it nor give it a value', () => {
+  const text = openMetricsReport(mixed);
+  expect(text).toMatch(/^blackstart_expectations\{.*verdict="pass"\} 1$/m);
+  expect(text).not.toMatch(/^blackstart_two_primaries/m);
+});
+
+test('JUnit skips it, and is not green if nothing else was asserted', () => {
+  expect(junitReport(mixed)).toContain('tests="3" failures="0" errors="0" skipped="1"');
+  const alone = reportOf(noPrimary, measures, [twoPrimaries.never]);
+  expect(junitReport(alone)).toContain('tests="2" failures="0" errors="1" skipped="1"');
+});
