@@ -135,7 +135,8 @@ function soundData(history: History): readonly Expectation[] {
     const measure = measures.find((one) => one.name === name);
     if (measure?.kind !== 'safety' || atMost !== 0) return false;
     const promisedBy = seldomPromised.get(name);
-    return measure.of(history).some(({ subject }) => {
+    return measure.of(history).some(({ subject, notApplicable }) => {
+      if (notApplicable !== undefined) return false;
       const asked = workloads.find((workload) => workload.name === subject.workload);
       return promisedBy?.includes(asked?.vocabulary ?? '') ?? true;
     });

@@ -1,3 +1,4 @@
+import { downNodesIn, dueFrom, wasIdle } from './down-nodes.ts';
 import { formatMs } from './duration.ts';
 import type { History } from './history.ts';
 import type { Finding, Measure } from './measure.ts';
@@ -69,7 +70,9 @@ export function excuseOf(measure: Measure, finding: Finding, history: History): 
   const { blow } = finding.subject;
   const measured = spanOf(measure, finding, history);
   const span = measured ?? (blow === undefined ? undefined : spanOfBlow(history, blow));
-  const slow = [...slowStretchesOf(history), ...diskStallsOf(history)];
+  const idleFrom = finding.status === 'censored' ? idleSince(history) : Number.POSITIVE_INFINITY;
+  const shortages = slowStretchesOf(history).filter(({ from }) => from < idleFrom);
+  const slow = [...shortages, ...diskStallsOf(history)];
   const meant = span === undefined ? slow : slow.filter(meets(span));
   const [first] = meant;
   if (first === undefined) return undefined;
@@ -80,6 +83,14 @@ export function excuseOf(measure: Measure, finding: Finding, history: History): 
     until: until + longestDeadline(history),
   }));
   return { because: first.because, upToMs: coveredBy(spoilt) };
+}
+
+/** From when all nodes that stayed down were idle, so that more CPUs would not have brought them back; else Infinity. */
+function idleSince(history: History): number {
+  const nodes = downNodesIn(history, ({ after }) => after === 'faults');
+  if (nodes.length === 0 || !nodes.every((node) => wasIdle(node, history)))
+    return Number.POSITIVE_INFINITY;
+  return Math.max(...nodes.map((node) => dueFrom(node, history)));
 }
 
 /** For how long any of them lasts. */

@@ -28,6 +28,25 @@ export function downNodesIn(
   return all.filter((one) => all.find((other) => nameOf(other) === nameOf(one)) === one);
 }
 
+/** From when a node should have been back: while a fault lasts, it may be down. */
+export const dueFrom = ({ sinceMs }: DownNode, { events }: History): number =>
+  Math.max(sinceMs, ...events.of('healed').map(({ t }) => t));
+
+/** In percent of one CPU. A process that waits for a CPU gets more, unless fifty others compete with it for each. */
+const IDLE_PERCENT = 2;
+
+/** Whether a node asked for no CPU while it was waited for. Then a shortage of CPUs is not what kept it down. */
+export function wasIdle(node: DownNode, history: History): boolean {
+  if (node.state === 'exited') return true;
+  const from = dueFrom(node, history);
+  const samples = history.events.of('harness').filter(({ t }) => t > from && t <= node.untilMs);
+  const used = samples.flatMap(({ processors }) =>
+    processors ? (processors.servicesPercent[nameOf(node)] ?? 0) : [],
+  );
+  if (used.length * 2 <= samples.length) return false;
+  return used.reduce((sum, percent) => sum + percent, 0) / used.length < IDLE_PERCENT;
+}
+
 /** `galera-1/mariadb is down since 12.3 s into the run: it exited with code 1`. */
 export function describeDown(node: DownNode): string {
   const when = node.after === 'restart' ? ' after the final restart' : '';

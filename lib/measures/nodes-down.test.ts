@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { DownService, HistoryEvent } from '../core/history.ts';
 import { reportOf } from '../core/report.ts';
+import { rto } from './expectations.ts';
 import { measures } from './index.ts';
-import { blowAt, literalHistory } from './literal-history.ts';
+import { blowAt, goodProbes, literalHistory, probeEvents } from './literal-history.ts';
 import { nodesDown } from './nodes-down.ts';
 
 const HEALED_AT = 10_000;
@@ -15,19 +16,33 @@ interface Run {
   readonly waitedMs: number;
   readonly notRestarted?: DownService[];
   readonly cpuPressurePercent?: number;
+  /** What the node took of one CPU; not known if absent. */
+  readonly usedPercent?: number | undefined;
 }
 
-function historyOf({ down, waitedMs, notRestarted = [], cpuPressurePercent = 10 }: Run) {
+function historyOf({
+  down,
+  waitedMs,
+  notRestarted = [],
+  cpuPressurePercent = 10,
+  usedPercent,
+}: Run) {
   const t = HEALED_AT + waitedMs;
   const proofs = [{ claim: 'a was started', vantage: 'engine', observed: 'pid 7', holds: true }];
   const vitals = { loopDelayMaxMs: 1, latenessMaxMs: 1, cpuStealPercent: 0, cpuPressurePercent };
+  const processors =
+    usedPercent === undefined
+      ? null
+      : { count: 2, busyPercent: 200, harnessPercent: 5, servicesPercent: { 'a/db': usedPercent } };
+  const refused = goodProbes(5_000, t).map((probe) => ({ ...probe, type: 'fail' as const }));
   return literalHistory([
+    ...probeEvents([...goodProbes(0, 4_900), ...refused]),
     { t: 4_000, type: 'steadiness', steady: true, detail: '' },
     blowAt(5_000),
     { t: HEALED_AT, type: 'healed', index: 0, proofs },
     ...Array.from(
       { length: t / 1_000 },
-      (_, second): HistoryEvent => ({ t: second * 1_000, type: 'harness', ...vitals }),
+      (_, second): HistoryEvent => ({ t: second * 1_000, type: 'harness', ...vitals, processors }),
     ),
     { t, type: 'phase', phase: 'final', down },
     { t: t + 1_000, type: 'end', outcome: 'complete', down: notRestarted },
@@ -54,10 +69,16 @@ test('a history that never checked the nodes gives no number', () => {
 });
 
 test.each([
-  [silent, 10, 'fail'],
-  [silent, 97, 'unknown'],
-  [exited, 97, 'fail'],
-])('a slow host excuses a slow start, and no exit (%#)', (down, cpuPressurePercent, kind) => {
-  const history = historyOf({ down: [down], waitedMs: 60_000, cpuPressurePercent });
-  expect(reportOf(history, measures, []).verdict.kind).toBe(kind);
+  ['hangs on a quiet host', silent, 10, 30, 'fail'],
+  ['computes on a slow host', silent, 97, 30, 'unknown'],
+  ['may be computing on a slow host', silent, 97, undefined, 'unknown'],
+  ['is idle on a slow host', silent, 97, 0.1, 'fail'],
+  ['has exited on a slow host', exited, 97, undefined, 'fail'],
+])('the verdict on a node that %s', (_, down, cpuPressurePercent, usedPercent, kind) => {
+  const history = historyOf({ down: [down], waitedMs: 60_000, cpuPressurePercent, usedPercent });
+  const { judgements } = reportOf(history, measures, [rto.all.atMost(30_000)]).verdict;
+  expect(judgements).toMatchObject([
+    { measure: { name: 'rto.all' }, verdict: kind },
+    { measure: { name: 'nodes-down' }, verdict: kind },
+  ]);
 });

@@ -1,5 +1,5 @@
 import { busyHostIn } from '../core/busy-host.ts';
-import { type DownNode, downNodesIn, summarizeDown } from '../core/down-nodes.ts';
+import { type DownNode, downNodesIn, dueFrom, summarizeDown, wasIdle } from '../core/down-nodes.ts';
 import type { History } from '../core/history.ts';
 import type { Measure } from '../core/measure.ts';
 
@@ -19,10 +19,9 @@ export const nodesDown: Measure = {
   meaning: 'services that did not come back after the faults, or after the final restart',
   excuse: (history) => {
     const nodes = stayingDown(history);
-    // A slow host delays a start. It does not end a process.
-    if (nodes.some(({ state }) => state === 'exited')) return undefined;
+    if (nodes.some((node) => wasIdle(node, history))) return undefined;
     const busy = nodes.map((node) =>
-      busyHostIn(history, { from: waitedFrom(node, history), until: node.untilMs }),
+      busyHostIn(history, { from: dueFrom(node, history), until: node.untilMs }),
     );
     return busy.includes(undefined) ? undefined : busy[0]?.because;
   },
@@ -49,9 +48,5 @@ const stayingDown = (history: History): readonly DownNode[] =>
     (node) =>
       node.state === 'exited' ||
       node.after === 'restart' ||
-      node.untilMs - waitedFrom(node, history) >= HUNG_AFTER_MS,
+      node.untilMs - dueFrom(node, history) >= HUNG_AFTER_MS,
   );
-
-/** While a fault lasts, a node may be down. */
-const waitedFrom = ({ sinceMs }: DownNode, { events }: History): number =>
-  Math.max(sinceMs, ...events.of('healed').map(({ t }) => t));

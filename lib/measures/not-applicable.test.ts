@@ -79,8 +79,8 @@ test.each<[string, Expectation, History]>([
   ['toy has no primary', twoPrimaries.never, noPrimary],
   ['toy has only one node', twoPrimaries.never, oneNode],
   ['only one node keeps the data', nothingDiverged, oneNode],
-  ['no write was acknowledged', nothingLost, readsOnly],
-  ['no write was acknowledged', rpo.atMost(0), readsOnly],
+  ['the workload writes nothing', nothingLost, readsOnly],
+  ['the workload writes nothing', rpo.atMost(0), readsOnly],
   [
     'the primary key refuses a second copy of an element',
     noDuplicates,

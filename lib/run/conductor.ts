@@ -223,7 +223,8 @@ async function sixPhases(
   await giveWay();
   const settling = {
     ...{ clock, timeline, recorder, progress, signal, systems, loads: loading.loads },
-    isHostBusy: platform.isBusy,
+    // A cluster of which nothing came back gets no extra time on a busy host.
+    isHostBusy: down.length < roll.size ? platform.isBusy : undefined,
   };
   await readEveryNode('live', settling);
   // Of what nothing is read a restart shows nothing.

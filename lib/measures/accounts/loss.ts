@@ -36,9 +36,12 @@ export function lossAmong(acknowledged: readonly Probe[], places: readonly Place
           ]),
     ].join('; '),
     gone: lost,
-    ...(writes.length === 0 && { notApplicable: 'no write was acknowledged' }),
   };
 }
+
+/** Why nothing could have been lost, given the writes that a workload tried. */
+export const whyNeverLost = (tried: readonly unknown[]): string | undefined =>
+  tried.length === 0 ? 'the workload writes nothing' : undefined;
 
 /** It tells a lost tail from holes. */
 function shapeOf(lost: readonly Probe[], acknowledged: readonly Probe[]): string {

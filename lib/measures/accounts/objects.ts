@@ -5,7 +5,7 @@ import { placeOf } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
 import { type AccountPlan, account, type Count } from './account.ts';
 import { differing, whyNeverDiffering } from './difference.ts';
-import { lossAmong } from './loss.ts';
+import { lossAmong, whyNeverLost } from './loss.ts';
 import { type ObjectsRecords, openObjects } from './objects-records.ts';
 
 /** Each node is to hold the last version of each object. */
@@ -56,6 +56,7 @@ function lostOf({ writes, judged, reads, missing }: ObjectsRecords): Count {
     ...loss,
     gone: [...new Set(gone.map(({ probe }) => probe))],
     note: [loss.note, ...kindsOf(outdated)].join('; '),
+    notApplicable: whyNeverLost(writes),
     missing,
   };
 }

@@ -1,6 +1,6 @@
 import type { Probe } from '../probes.ts';
 import { account, type Count } from './account.ts';
-import { lossAmong, type Place } from './loss.ts';
+import { lossAmong, type Place, whyNeverLost } from './loss.ts';
 import { check, leftIn, openQueue, type QueueRecords } from './queue-records.ts';
 
 /**
@@ -36,7 +36,7 @@ function lostOf(records: QueueRecords): Count {
   const loss = lossAmong(confirmed, places);
   const live = places.find(({ pass }) => pass === 'live');
   const note = [loss.note, ...whence(loss, live), ...doubts(records)].join('; ');
-  return { ...loss, note, missing };
+  return { ...loss, note, missing, notApplicable: whyNeverLost(sends) };
 }
 
 function whence({ value, gone = [] }: Count, live: Place | undefined): readonly string[] {

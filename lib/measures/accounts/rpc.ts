@@ -68,6 +68,9 @@ function timesIn(numbers: readonly number[]): ReadonlyMap<number, number> {
 
 const ofKind = ({ asked }: Records, f: string): readonly Asked[] => asked.get(f) ?? [];
 
+const withoutCalls = (records: Records): string | undefined =>
+  ofKind(records, 'call').length === 0 ? 'the workload makes no calls' : undefined;
+
 const isDone = ({ done }: Records, number: number): boolean =>
   done.some(({ times }) => times.has(number));
 
@@ -92,7 +95,11 @@ function lostOf(records: Records): Count {
   const missing = new Set(
     answered.filter(({ number }) => isUndone(records, number)).map(({ id }) => id),
   );
-  return { ...lossAmong(answered, places), missing: records.missing };
+  return {
+    ...lossAmong(answered, places),
+    missing: records.missing,
+    notApplicable: withoutCalls(records),
+  };
 }
 
 function vanishedOf(records: Records): Count {
@@ -126,7 +133,7 @@ function unheardOf(records: Records): Count {
     value: unheard.length,
     evidence: evidenceOf(records, unheard),
     note: `of ${unanswered.length} calls without an answer`,
-    notApplicable: ofKind(records, 'call').length === 0 ? 'the workload makes no calls' : undefined,
+    notApplicable: withoutCalls(records),
     missing: records.missing,
   };
 }

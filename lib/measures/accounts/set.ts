@@ -6,7 +6,7 @@ import type { Probe } from '../probes.ts';
 import { speak } from '../vocabulary.ts';
 import { account, type Count } from './account.ts';
 import { differing, whyNeverDiffering } from './difference.ts';
-import { lossAmong } from './loss.ts';
+import { lossAmong, whyNeverLost } from './loss.ts';
 import { duplicatesOf, flickerOf, type SetRecords, staleReadsOf } from './set-reads.ts';
 
 /** The vocabulary `set`: add a number; read, answered with every number there is. */
@@ -32,6 +32,7 @@ export const set = account<Records>({
     lost: ({ adds, finals, missing }) => ({
       ...lossAmong(adds.filter(isAcknowledged), finals.map(placeIn)),
       missing,
+      notApplicable: whyNeverLost(adds),
     }),
     phantoms: phantomsOf,
     divergence: divergenceOf,
