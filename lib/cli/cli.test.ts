@@ -32,7 +32,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const blackstart = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
-  runInProcess(args, { env });
+  runInProcess(args, { env: { ...noEngine, ...env } });
 
 function historyFile(name: string, lines: readonly string[]): string {
   const path = join(folder, name);

@@ -8,11 +8,13 @@ import { runInProcess } from './run-in-process.ts';
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
+const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
+
 function gate(set: string, ...more: string[]) {
   const [baseline = '', candidate = ''] = ['before', 'after'].map((side) =>
     fixtureFolder(`field/false-passes/${set}/${side}`),
   );
-  return runInProcess(['gate', '--baseline', baseline, '--candidate', candidate, ...more]);
+  return runInProcess(['gate', '--baseline', baseline, '--candidate', candidate, ...more], { env });
 }
 
 test.for([
@@ -25,6 +27,12 @@ test.for([
   const { status, stdout } = await gate(set, '--dry-run');
   expect(status).toBe(2);
   expect(stdout.split('\n').find((line) => line.includes(words))).toMatch(/not judged: .* Next: /);
+});
+
+test('without Docker a dry run says that the syntax was not checked, and is no pass', async () => {
+  const { status, stdout } = await gate('haproxy-refuses-a-value', '--dry-run');
+  expect(stdout).toContain('syntax not checked (haproxy -c): Docker does not answer');
+  expect(status).toBe(2);
 });
 
 test('what is accepted is named by the verdict, and stored with it', async () => {

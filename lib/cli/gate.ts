@@ -4,16 +4,17 @@ import { join, relative, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { UsageError } from '../core/errors.ts';
 import { inShell } from '../core/in-shell.ts';
-import { compareConfigurations } from '../gate/compare-configurations.ts';
+import type { Sandbox } from '../core/syntax-checker.ts';
+import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
 import { notJudgedWords } from '../gate/differences/summary.ts';
 import type { GateReport } from '../gate/gate-report.ts';
 import { gateScenarios, loadGateSets } from '../gate/gate-sets.ts';
 import { harmBeyondRuns } from '../gate/harm-beyond-runs.ts';
 import { knownHarm, ofOtherVersions } from '../gate/known-harm.ts';
 import { defaultMargin, formatMargin, type Margin, parseMargin } from '../gate/margin.ts';
-import { NothingToTell } from '../gate/nothing-to-tell.ts';
+import { NothingToTell, refusedSyntax } from '../gate/nothing-to-tell.ts';
 import { type PreparedGate, prepareGate } from '../gate/prepare-gate.ts';
-import { readFolders } from '../gate/read-folders.ts';
+import { type Folders, readFolders } from '../gate/read-folders.ts';
 import { gateConsole } from '../gate/report/console.ts';
 import {
   type FilesVerdict,
@@ -24,10 +25,12 @@ import { gateHtml } from '../gate/report/html.ts';
 import { gateExitCodes, gateJson } from '../gate/report/json.ts';
 import { gateMarkdown } from '../gate/report/markdown.ts';
 import { outlookReport } from '../gate/report/outlook.ts';
-import type { GateFiles } from '../gate/report/write-gate-reports.ts';
+import { checkSyntax } from '../gate/syntax/check-syntax.ts';
+import type { SyntaxCheck } from '../gate/syntax/syntax-check.ts';
 import { withWiderSets } from '../gate/wider-sets.ts';
 import { announceRun, STEP_SUMMARY } from '../harness/announce-run.ts';
 import { newRunId, newSeed } from '../harness/run-id.ts';
+import { sandboxIfReady, sandboxWithSetUp } from '../harness/sandboxes.ts';
 import { showActivity } from './activity.ts';
 import { useColour } from './colour.ts';
 import { gateMutations } from './gate-mutations.ts';
@@ -57,7 +60,7 @@ interface GateFlags {
   readonly reports: string;
 }
 
-type CandidateFlags = GateFlags & Required<Pick<GateFlags, 'candidate'>>;
+type CandidateFlags = GateFlags & Required<Pick<GateFlags, 'candidate' | 'format'>>;
 
 /** `blackstart gate`: whether a change of configuration is safe, before it is merged. */
 export function gateCommand(exit: (code: number) => void): Command {
@@ -95,7 +98,7 @@ export function gateCommand(exit: (code: number) => void): Command {
     .option('--reports <folder>', 'write the reports below this folder', 'reports')
     .option(
       '--dry-run',
-      'start nothing: say what differs, what was translated, and what it should cost',
+      'start no cluster: say what differs, whether it is valid, and what it should cost',
     )
     .option('--json', 'print the result as JSON')
     .addOption(
@@ -112,18 +115,8 @@ export function gateCommand(exit: (code: number) => void): Command {
       }
       if (candidate === undefined) throw new UsageError(NO_CANDIDATE, { hint: CANDIDATE_HINT });
       const format = flags.json === true ? 'json' : (flags.format ?? 'console');
-      try {
-        if (flags.dryRun === true) return exit(await dryRun({ ...flags, candidate }));
-        const { report, files } = await gate({ ...flags, candidate });
-        console.log(formats[format](report));
-        if (format === 'console') {
-          console.log(`  report: ${relative(process.cwd(), files.html)}`);
-        }
-        exit(gateExitCodes[report.judgement.kind]);
-      } catch (error) {
-        if (!(error instanceof NothingToTell)) throw error;
-        exit(endWithoutRuns(error, { ...flags, format }));
-      }
+      const all = { ...flags, candidate, format };
+      exit(await (flags.dryRun === true ? dryRun(all) : gate(all)));
     });
 }
 
@@ -131,10 +124,10 @@ type Format = keyof FilesVerdict;
 
 /** A dry run leaves nothing behind. */
 function endWithoutRuns(
-  told: NothingToTell,
-  { format, reports, dryRun }: GateFlags & { readonly format: Format },
+  { told, syntax }: WithoutRuns,
+  { format, reports, dryRun }: CandidateFlags,
 ): number {
-  const said = filesVerdict(told);
+  const said = filesVerdict(told, syntax);
   console.log(said[format]);
   if (dryRun !== true) {
     const folder = resolve(reports, `gate-${newRunId(new Date())}`);
@@ -177,9 +170,45 @@ meanwhile. Exit codes: 0 no worse, 1 worse, 2 not known, 3 error, 64 wrong usage
 1 means that the files alone tell harm (a product does not start, no other machine reaches it, or acknowledged writes
 may be lost), 2 that a difference is not judged, and 0 only that they do not: runs must show the rest.`;
 
-async function prepare(flags: CandidateFlags): Promise<PreparedGate> {
+/** A verdict by the files alone. */
+interface WithoutRuns {
+  readonly told: NothingToTell;
+  readonly syntax: readonly SyntaxCheck[];
+}
+
+/** Compares the files, and asks the products whether they are valid. */
+async function prepareAndCheck(
+  flags: CandidateFlags,
+  sandbox: Sandbox,
+): Promise<PreparedGate | WithoutRuns> {
+  const folders = await readFolders(flags);
+  const { candidate, baseline } = folders;
+  const today = baseline.kind === 'folder' ? baseline.layer : undefined;
+  const prepared = await prepare(flags, folders).catch((error: unknown) => {
+    if (error instanceof NothingToTell || error instanceof UsageError) return error;
+    throw error;
+  });
+  if (prepared instanceof UsageError) {
+    // A value from which nothing can be predicted may be one that the product refuses. Wrong usage builds no image.
+    const syntax = await checkSyntax(candidate, today, sandboxIfReady(process.env));
+    const told = refusedSyntax(syntax, []);
+    if (told === undefined) throw prepared;
+    return { told, syntax };
+  }
+  const syntax = await checkSyntax(candidate, today, sandbox);
+  if (prepared instanceof NothingToTell) {
+    return { told: refusedSyntax(syntax, prepared.differences) ?? prepared, syntax };
+  }
+  const told = refusedSyntax(syntax, prepared.outlook.differences);
+  if (told !== undefined) return { told, syntax };
+  return { ...prepared, outlook: { ...prepared.outlook, syntax } };
+}
+
+async function prepare(
+  flags: CandidateFlags,
+  { candidate, baseline }: Folders,
+): Promise<PreparedGate> {
   const { accept, reports, trials: pairs, margin, budget: budgetMs, seed = newSeed() } = flags;
-  const { candidate, baseline } = await readFolders(flags);
   const chosen = await gateScenarios(
     candidate,
     flags,
@@ -215,8 +244,10 @@ const neverInWords = (_: string, value: unknown): unknown =>
 async function dryRun(flags: CandidateFlags): Promise<number> {
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-gate-'));
   try {
-    const { outlook } = await prepare({ ...flags, reports });
-    const inWords = flags.json !== true && flags.format !== 'json';
+    const prepared = await prepareAndCheck({ ...flags, reports }, sandboxIfReady(process.env));
+    if ('told' in prepared) return endWithoutRuns(prepared, flags);
+    const { outlook } = prepared;
+    const inWords = flags.format !== 'json';
     const colour = useColour(process.stdout);
     console.log(
       inWords ? outlookReport(outlook, { colour }) : JSON.stringify(outlook, neverInWords, 2),
@@ -239,20 +270,33 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
   }
 }
 
-async function gate(flags: CandidateFlags): Promise<{ report: GateReport; files: GateFiles }> {
-  const { suites } = flags;
-  const prepared = await prepare(flags);
-  const said = outlookReport(prepared.outlook, { colour: useColour(process.stdout) });
-  if (flags.json === true || flags.format !== undefined) console.error(said);
-  else console.log(said);
-  const harm = prepared.baseline.kind === 'folder' ? harmBeyondRuns(prepared.outlook) : undefined;
-  if (harm !== undefined) throw harm;
+async function gate(flags: CandidateFlags): Promise<number> {
+  const { format, suites } = flags;
+  const prepared = await watched(({ progress, confirm, signal }) =>
+    prepareAndCheck(flags, sandboxWithSetUp({ env: process.env, progress, confirm, signal })),
+  );
+  if ('told' in prepared) return endWithoutRuns(prepared, flags);
+  const { outlook, baseline } = prepared;
+  const said = outlookReport(outlook, { colour: useColour(process.stdout) });
+  if (format === 'console') console.log(said);
+  else console.error(said);
+  const told = baseline.kind === 'folder' ? harmBeyondRuns(outlook) : undefined;
+  if (told !== undefined) return endWithoutRuns({ told, syntax: outlook.syntax ?? [] }, flags);
+  const { report, files } = await watched((options) =>
+    compareConfigurations(prepared, { ...options, suites }),
+  );
+  console.log(formats[format](report));
+  if (format === 'console') console.log(`  report: ${relative(process.cwd(), files.html)}`);
+  return gateExitCodes[report.judgement.kind];
+}
+
+/** Shows the progress of a step, and lets Ctrl-C end it. */
+async function watched<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
   using interruption = onInterruption((words) => console.error(`\n${words}`));
   using activity = showActivity();
   const { progress, warn, confirm } = activity;
-  const { signal } = interruption;
   // Without `await`, what is `using` would end here.
-  return await compareConfigurations(prepared, { suites, progress, warn, confirm, signal });
+  return await step({ progress, warn, confirm, signal: interruption.signal });
 }
 
 function againOf(flags: CandidateFlags, seed: number): string {

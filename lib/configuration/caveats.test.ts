@@ -171,12 +171,6 @@ describe('a value that is none of its setting’s', () => {
     ],
     [
       'edge/haproxy.cfg',
-      'defaults\n  timeout client 10x',
-      "haproxy does not start with timeout client '10x': expected a time like 10s",
-      'ends',
-    ],
-    [
-      'edge/haproxy.cfg',
       'defaults\n  timeout client 1m30s',
       'haproxy takes timeout client 1m30s for 1m, and its next versions do not start with it',
       'goes on',
@@ -191,24 +185,6 @@ describe('a value that is none of its setting’s', () => {
       'edge/keepalived.conf',
       `vrrp_instance a {\n  virtual_router_id 312\n  ${INSTANCE.replace(/virtual_r.*/, '')}}`,
       "keepalived does not start with virtual_router_id '312'",
-      'ends',
-    ],
-    [
-      'edge/haproxy.cfg',
-      'frontend a\n  bind 10.0.0.1:878000\n  timeout client 1m',
-      'expected a port up to 65535',
-      'ends',
-    ],
-    [
-      'edge/nginx.conf',
-      'events { }\nhttp { server { listen 10.0.0.1:878000; } }',
-      'up to 65535',
-      'ends',
-    ],
-    [
-      'edge/nginx.conf',
-      'events { }\nhttp { keepalive_timeout 10x; }',
-      "nginx does not start with keepalive_timeout '10x'",
       'ends',
     ],
     [
@@ -256,10 +232,9 @@ describe('a value that is none of its setting’s', () => {
 
 test('lines of haproxy.cfg that name each other say nothing beside one with which it does not start', () => {
   const unread = (path: string, text: string) => of(path, text).map((one) => one.unread);
-  expect(unread('edge/haproxy.cfg', 'defaults\n  timeout client 10x')).toEqual(['haproxy.cfg']);
-  expect(
-    unread('edge/haproxy.cfg', 'frontend a\n  bind :80\n  timeout client 1m\n  use_backend b'),
-  ).toEqual(['haproxy.cfg']);
+  expect(unread('edge/haproxy.cfg', 'listen a\n  bind :80\n  server a a:1 fall 0')).toContain(
+    'haproxy.cfg',
+  );
   expect(unread('redis/redis.conf', 'repl-timeout soon')).toEqual([undefined]);
 });
 
@@ -298,12 +273,6 @@ test.each([
     '[database]\nconnection = mysql+pymysql://k:a#geheim@db/k\n',
     '%40',
     '@',
-  ],
-  [
-    'edge/haproxy.cfg',
-    'listen s\n  mode http\n  bind :1\n  http-request use-service prometheus#exporter\n',
-    '-',
-    '_',
   ],
 ])('%s: one sign decides whether it works', (path, text, right, wrong) => {
   const stopping = (sign: string) => of(path, text.replace('#', sign)).filter(({ stops }) => stops);
@@ -351,9 +320,9 @@ describe('nothing is said', () => {
     }
   });
 
-  test('of our own files, but for one that is wrong on purpose', () => {
+  test('of our own files', () => {
     const all = readdirSync(fixtureFolder('.'), { recursive: true, encoding: 'utf8' });
-    const files = all.filter((path) => /\.(conf|cnf|cfg|config|ini)$/.test(path));
+    const files = all.filter((path) => /^(?!field\/).*\.(conf|cnf|cfg|config|ini)$/.test(path));
     const said = files.flatMap((path) => {
       // fixtures/mutations/edge-advert-5/files/edge/keepalived.conf, fixtures/variants/edge-tcp/haproxy.cfg
       const [, system = '', name = ''] =
@@ -362,8 +331,6 @@ describe('nothing is said', () => {
       return of(`${system}/${name}`, text).map(({ words }) => `${path}: ${words}`);
     });
     expect(files.length).toBeGreaterThan(50);
-    expect(said).toEqual([
-      expect.stringMatching(/same-router-id.* both have virtual_router_id 51$/),
-    ]);
+    expect(said).toEqual([]);
   });
 });

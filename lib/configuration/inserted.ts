@@ -31,6 +31,7 @@ export function withInserted(file: LayerFile, { folder, paths }: Given): WithIns
   const names = paths.map((path) => posix.relative(home, path));
   const main = posix.basename(file.path);
   const inserted = new Set<string>();
+  const parts = new Map<string, string>();
   const isFolder = (path: string) =>
     path.includes('*') && posix.resolve(inserts.home, path).startsWith(`${inserts.home}/`);
   // Who gives one folder that is included has given all: git keeps no empty ones.
@@ -43,6 +44,7 @@ export function withInserted(file: LayerFile, { folder, paths }: Given): WithIns
   const lines = readWithIncludes<Line>([main], names, (name, include) => {
     if (name !== main) inserted.add(name);
     const text = name === main ? file.text : textAt(join(folder, home), name, inserts.home);
+    parts.set(name, text);
     let next = 0;
     const before = inserts.find(text).flatMap(({ from, to, path }) => {
       const found = filesAt(path, { names, within: dirname(name), home: inserts.home });
@@ -59,6 +61,7 @@ export function withInserted(file: LayerFile, { folder, paths }: Given): WithIns
       ...file,
       text: lines.map(({ text }) => text).join('\n'),
       origins: lines.map(({ origin }) => origin),
+      parts,
     },
     inserted: [...inserted].map((name) => posix.join(home, name)),
   };

@@ -35,6 +35,8 @@ export interface LayerFile {
   readonly home?: string;
   /** Where each line of the text stands, if it is that of several files: `conf.d/api.conf line 3`. */
   readonly origins?: readonly string[];
+  /** Those files as they are, this one first, by their paths from its folder. */
+  readonly parts?: ReadonlyMap<string, string>;
 }
 
 /** An operator's folder of configuration files, to be put on top of others, file by file. */
@@ -119,6 +121,7 @@ export function joined(files: readonly LayerFile[]): readonly LayerFile[] {
     return {
       ...main,
       text: all.map(({ text }) => text).join('\n'),
+      parts: new Map(all.map((part) => [nameOf(part), part.text])),
       origins: all.flatMap((part) =>
         part.text.split('\n').map((_, index) => `${nameOf(part)} line ${index + 1}`),
       ),

@@ -2,6 +2,7 @@ import type { Caveat } from './caveat.ts';
 import type { Door } from './door.ts';
 import type { FoundSetting, Reading, Texts } from './found-setting.ts';
 import type { KnownNames } from './known-names.ts';
+import type { SyntaxChecker } from './syntax-checker.ts';
 import type { ValueKind } from './value-kind.ts';
 
 /** The folder of files that others include, each below it by the path that it has on a site's machines. */
@@ -13,6 +14,8 @@ export interface FileKind {
   readonly program: string;
   /** Settings whose first word, the place of a log or pid file, can't affect service. A name with `*` covers whole values. */
   readonly harmless?: readonly string[];
+  /** The product's own check of such files, which the gate runs before anything else. */
+  readonly checker?: SyntaxChecker;
   /** What all files of this kind say together, of those of its product. */
   readonly read: (texts: Texts) => Reading;
   /** The same with the lines that others override, if `read` leaves those out. */

@@ -477,11 +477,11 @@ describe('what can’t be taken out of a file is refused by line', () => {
   });
 
   test('a value with which a product does not start, where no machine of a run is told it', () => {
-    const proxies = (time: string) => ({
-      'haproxy.cfg': `listen web\n  mode http\n  bind 10.0.0.1:80\n  server a 10.0.0.2:80\nfrontend page\n  bind :9\n  timeout client ${time}\n`,
+    const proxies = (count: string) => ({
+      'haproxy.cfg': `listen web\n  mode http\n  bind 10.0.0.1:80\n  server a 10.0.0.2:80\nlisten page\n  bind :9\n  server a 10.0.0.3:9 fall ${count}\n`,
     });
-    expect(() => between(edge(), proxies('10s'), proxies('10x'))).toThrow(
-      /edge\/haproxy\.cfg line 7: haproxy does not start with timeout client '10x'/,
+    expect(() => between(edge(), proxies('3'), proxies('0'))).toThrow(
+      /edge\/haproxy\.cfg line 7: haproxy does not start with .*fall '0'/,
     );
   });
 

@@ -9,6 +9,7 @@ import type { GatePlan } from './plan.ts';
 import type { BlowOf, PredictedTime } from './predicted-times.ts';
 import type { GateResult } from './run-gate.ts';
 import type { Surprise } from './surprises.ts';
+import type { SyntaxCheck } from './syntax/syntax-check.ts';
 import type { GateTrial } from './trial.ts';
 
 /** What a gate is about to do, and what the files alone say: known before anything is started. */
@@ -29,6 +30,8 @@ export interface GateOutlook {
   readonly settings: readonly ChangedSetting[];
   /** Every difference between the user's files, and how it is judged. */
   readonly differences: readonly Difference[];
+  /** What the products' own checkers say of the files that differ. Absent if they were not asked. */
+  readonly syntax?: readonly SyntaxCheck[];
   /** What products make of the candidate's files otherwise than their author would think; not what the baseline's have too. */
   readonly caveats: readonly FoundCaveat[];
   /** What of the candidate's files belongs to a site, and what the machines of a run are told instead. */

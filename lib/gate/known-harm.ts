@@ -3,6 +3,7 @@ import type { DurabilityChange } from './durability-changes.ts';
 import type { GateOutlook } from './gate-report.ts';
 import { isForetold } from './is-foretold.ts';
 import { caveatWords, durabilityWords } from './report/words.ts';
+import { syntaxLines } from './syntax/syntax-check.ts';
 
 /**
  * What is worse for certain before anything has run: a product that does not start, or that nobody reaches, and
@@ -17,8 +18,13 @@ export const knownHarm = ({
 ];
 
 /** With what the version that is tested here does not start: it says nothing of another one. */
-export const ofOtherVersions = ({ caveats }: Pick<GateOutlook, 'caveats'>): readonly string[] =>
-  caveats.filter((one) => one.mayBeOfOtherVersion).map(caveatWords);
+export const ofOtherVersions = ({
+  caveats,
+  syntax = [],
+}: Pick<GateOutlook, 'caveats' | 'syntax'>): readonly string[] => [
+  ...caveats.filter((one) => one.mayBeOfOtherVersion).map(caveatWords),
+  ...syntaxLines(syntax.filter(({ isNew }) => isNew)),
+];
 
 /** From nothing to some, from some to all, or the same and more: what lies between can't be compared. */
 export function losesMore({ before, after }: DurabilityChange): boolean {

@@ -6,6 +6,7 @@ import type { Arms, ArmsOptions } from './arms.ts';
 import { describeBaseline } from './baseline.ts';
 import { acceptedWords, notJudgedWords } from './differences/summary.ts';
 import { newCaveats } from './new-caveats.ts';
+import { type SyntaxCheck, syntaxLines } from './syntax/syntax-check.ts';
 
 /** The answer for a candidate that changes no run: a verdict by the files alone, or wrong usage if no file differs. */
 export function whyNothingRuns(
@@ -45,6 +46,16 @@ export function harmByFiles(
   const stops = caveats.filter((one) => one.stops);
   const words = `the files alone tell harm that no run would show:${linesOf(stops)}`;
   return stops.length === 0 ? undefined : new NothingToTell('fail', words, differences);
+}
+
+/** The verdict if a product refuses the candidate's files. No run and no `--accept` could change it. */
+export function refusedSyntax(
+  syntax: readonly SyntaxCheck[],
+  differences: readonly Difference[],
+): NothingToTell | undefined {
+  const lines = syntaxLines(syntax.filter(({ status }) => status === 'refused'));
+  const words = ['a product refuses the candidate’s files:', ...lines].join('\n  ');
+  return lines.length === 0 ? undefined : new NothingToTell('fail', words, differences);
 }
 
 const linesOf = (caveats: readonly FoundCaveat[]): string =>

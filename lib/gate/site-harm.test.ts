@@ -61,7 +61,6 @@ test.each<[File, string, string]>([
   ['keystone.conf', '[fernet_tokens]\nkey_repository = /run/keys', '/run is in memory'],
   ['redis.conf', 'tls-port 6380', 'no tls-cert-file'],
   ['memcached.conf', '-S', 'log in by SASL'],
-  ['nginx.conf', 'proxy_buffer_size 128k;', 'proxy_busy_buffers_size (262144 bytes)'],
 ])('%s: %s is harm', (file, line, words) => {
   expect(between(file, '', line).harm).toEqual([expect.stringContaining(words)]);
 });
@@ -114,7 +113,6 @@ test.each<[File, string, string]>([
   ['keystone.conf', '', '[fernet_tokens]\nkey_repository = /run/secrets/keys'],
   ['memcached.conf', '-S', '-S\n-c 2048'],
   ['nginx.conf', '', 'deny 192.0.2.7;'],
-  ['nginx.conf', '', 'proxy_buffer_size 128k; proxy_buffers 4 256k; proxy_busy_buffers_size 256k;'],
 ])('%s: %j -> %j is no known harm', (file, was, is) => {
   expect(between(file, was, is).harm).toEqual([]);
 });

@@ -7,6 +7,7 @@ import type { GateVerdict } from '../gate-judgement.ts';
 import type { GateReport } from '../gate-report.ts';
 import { predictedFor } from '../predicted-for.ts';
 import type { Rate } from '../rate.ts';
+import { syntaxLines } from '../syntax/syntax-check.ts';
 import { differenceWords } from './difference-words.ts';
 import {
   aboutWords,
@@ -40,6 +41,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     ...faults.map((words) => `  of the baseline itself: ${words}`),
     ...report.caveats.map((one) => `  known without a run: ${caveatWords(one)}`),
     ...report.differences.map((one) => `  ${differenceLine(one)}`),
+    ...syntaxLines(report.syntax).map((line) => `  ${line}`),
     `${paint(kind, colour)}: ${because}`,
     ...evidence.map(
       ({ trial }) =>

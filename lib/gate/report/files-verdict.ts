@@ -4,6 +4,7 @@ import { escapeMarkdown } from '../../reporters/escape-markdown.ts';
 import { documentOf } from '../../reporters/html/document.ts';
 import { html } from '../../reporters/html/markup.ts';
 import type { NothingToTell } from '../nothing-to-tell.ts';
+import { type SyntaxCheck, syntaxLines } from '../syntax/syntax-check.ts';
 import { GATE_VERSION, gateExitCodes } from './json.ts';
 import { gateSymbols } from './words.ts';
 import { type GateFiles, gateFiles } from './write-gate-reports.ts';
@@ -12,19 +13,27 @@ import { type GateFiles, gateFiles } from './write-gate-reports.ts';
 export type FilesVerdict = Readonly<Record<'console' | 'json' | 'markdown' | 'html', string>>;
 
 /** Its message is a sentence, and a line for each thing that it names. */
-export function filesVerdict({ verdict, message, differences }: NothingToTell): FilesVerdict {
+export function filesVerdict(
+  { verdict, message, differences }: NothingToTell,
+  syntax: readonly SyntaxCheck[] = [],
+): FilesVerdict {
   const [sentence = '', ...findings] = message.split('\n').map((line) => line.trim());
   const listed = differences.map(differenceLine);
-  const lines = [...findings, ...listed];
+  // The message has the refusals.
+  const checked = syntaxLines(syntax.filter(({ status }) => status !== 'refused'));
+  const lines = [...findings, ...listed, ...checked];
   const title = `${gateSymbols[verdict]} ${verdict}`;
   const value = {
     ...{ format: 'blackstart-gate', version: GATE_VERSION },
-    ...{ verdict, because: message, exitCode: gateExitCodes[verdict], differences },
+    ...{ verdict, because: message, exitCode: gateExitCodes[verdict], differences, syntax },
   };
   return {
-    console: ['differences:', ...listed.map((line) => `  ${line}`), `${verdict}: ${message}`].join(
-      '\n',
-    ),
+    console: [
+      'differences:',
+      ...listed.map((line) => `  ${line}`),
+      ...checked,
+      `${verdict}: ${message}`,
+    ].join('\n'),
     json: JSON.stringify(value, null, 2),
     markdown: [
       `### ${title}: ${BY_FILES}\n\n${escapeMarkdown(sentence)}\n`,

@@ -7,6 +7,7 @@ import type { GateReport } from '../gate-report.ts';
 import { describeMargin } from '../margin.ts';
 import { predictedFor } from '../predicted-for.ts';
 import { movedParts } from '../predicted-times.ts';
+import { syntaxLines } from '../syntax/syntax-check.ts';
 import { differenceWords } from './difference-words.ts';
 import { dots } from './dots.ts';
 import {
@@ -59,10 +60,11 @@ const differences = ({
   changes,
   durability,
   differences: all,
+  syntax,
   translations,
 }: GateReport): Html => html`<section>
 <h2>What differs</h2>
-<ul>${all.map((one) => html`<li>${differenceLine(one)}</li>`)}</ul>
+<ul>${all.map((one) => html`<li>${differenceLine(one)}</li>`)}${syntaxLines(syntax).map((line) => html`<li>${line}</li>`)}</ul>
 ${durability.map((one) => html`<p><b>Durability:</b> ${durabilityWords(one)}</p>`)}
 ${translations.length === 0 ? undefined : html`<p>Of a site, and no part of the comparison:</p><ul>${translations.map((one) => html`<li>${translationWords(one)}</li>`)}</ul>`}
 ${changes.map(({ patch }) => html`<pre>${patch.split('\n').map(patchLine)}</pre>`)}

@@ -40,6 +40,7 @@ export function gateJson(report: GateReport) {
       ...{ ...one, before, after },
     })),
     differences: report.differences,
+    syntax: report.syntax ?? [],
     caveats: report.caveats.map(({ where, words, stops = false }) => ({ where, words, stops })),
     translations: report.translations.map(({ becomes = null, ...one }) => ({ ...one, becomes })),
     notRead: report.notRead,

@@ -7,6 +7,7 @@ import type { GateReport } from '../gate-report.ts';
 import { describeMargin } from '../margin.ts';
 import { predictedFor } from '../predicted-for.ts';
 import { movedParts } from '../predicted-times.ts';
+import { syntaxLines } from '../syntax/syntax-check.ts';
 import { differenceWords } from './difference-words.ts';
 import {
   aboutWords,
@@ -44,6 +45,7 @@ export function gateMarkdown(report: GateReport): string {
     ...listed('Done again, one run after the other', againWords(report.setAside)),
     ...listed('Moved by what differs', movedIn(report)),
     ...listed('Differences', report.differences.map(differenceLine)),
+    ...listed('Syntax', syntaxLines(report.syntax)),
     ...listed('Durability', report.durability.map(durabilityWords)),
     ...listed('Of a site', report.translations.map(translationWords)),
     ...listed('Kept from the baseline', report.kept),

@@ -13,6 +13,7 @@ import type { GateOutlook } from '../gate-report.ts';
 import { isForetold } from '../is-foretold.ts';
 import { describeMargin } from '../margin.ts';
 import { movedParts, type PredictedTime } from '../predicted-times.ts';
+import { syntaxLines } from '../syntax/syntax-check.ts';
 import { prospects } from './prospects.ts';
 import { siteLines } from './site-lines.ts';
 import { blowsWords, caveatWords, durabilityWords, movedWords, predictedWords } from './words.ts';
@@ -46,6 +47,7 @@ export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions):
     'differences:',
     ...outlook.differences.map((one) => `  ${differenceLine(one)}`),
     ...(isMostlyDropped(read, caveats) && isInPlace(changes) ? [IN_PLACE] : []),
+    ...syntaxLines(outlook.syntax),
     '',
     ...caveats.map((one) => `known without a run: ${shortLine(caveatWords(one), LONGEST)}`),
     ...(caveats.length === 0 ? [] : ['']),

@@ -2,6 +2,7 @@ import { type FileKind, ownedNames } from '../../core/file-kind.ts';
 import { lastOf } from '../../core/found-setting.ts';
 import { inMemoryOnly } from '../../core/in-memory-only.ts';
 import { beyondCephRuns } from './beyond-runs.ts';
+import { cephChecker } from './checker.ts';
 import { cephDoors } from './doors.ts';
 import { cephNames } from './known-names.ts';
 import { withLeastCopies } from './pool-sizes.ts';
@@ -19,6 +20,7 @@ const ofSite = ownedNames(
 
 const ceph: FileKind = {
   program: 'ceph',
+  checker: cephChecker,
   harmless: ['log_file', 'pid_file'],
   read: (texts) => withLeastCopies(readCephConf(texts)),
   values: cephValues,

@@ -4,23 +4,14 @@ import { advertCaveats } from './advert-times.ts';
 import { bareTimes } from './bare-times.ts';
 import { cutTimes } from './cut-times.ts';
 import { listeningCaveats } from './haproxy-listening.ts';
-import { referenceCaveats } from './haproxy-references.ts';
 import { ignoredLines } from './ignored-lines.ts';
-import { instanceNeeds } from './instance-needs.ts';
-import { furtherAddresses, invalidAddresses, invalidPeers } from './invalid-addresses.ts';
+import { furtherAddresses, invalidAddresses } from './invalid-addresses.ts';
 import { keptSessions } from './kept-sessions.ts';
 import { misdirectedChecks } from './misdirected-checks.ts';
-import { missingCertificates } from './missing-certificates.ts';
 import { missingTimeouts } from './missing-timeouts.ts';
 import { blockCaveats } from './misspelt-blocks.ts';
 import { newHeaders } from './new-headers.ts';
-import { blockErrors } from './nginx-blocks.ts';
-import { nginxBuffers } from './nginx-buffers.ts';
-import { nginxClashes } from './nginx-clashes.ts';
-import { nginxForms } from './nginx-forms.ts';
-import { nginxLacks } from './nginx-lacks.ts';
 import { clearedCaveats } from './passed-over.ts';
-import { modeCaveats } from './proxy-modes.ts';
 import { repeatedCaveats } from './repeated-blocks.ts';
 import { scriptCaveats } from './script-names.ts';
 import { slowerChecks } from './slower-checks.ts';
@@ -34,11 +25,8 @@ type Caveats = NonNullable<FileKind['caveats']>;
 
 /** All that HAProxy makes of its file otherwise than one would think. */
 export const haproxyCaveats: Caveats = (settings, texts, beside) => [
-  ...referenceCaveats(texts),
   ...listeningCaveats(texts),
   ...missingTimeouts(texts),
-  ...missingCertificates(texts),
-  ...modeCaveats(texts),
   ...ignoredLines(texts),
   ...bareTimes(settings, texts, beside),
   ...misdirectedChecks(texts),
@@ -51,7 +39,6 @@ export const haproxyCaveats: Caveats = (settings, texts, beside) => [
 ];
 
 export const keepalivedCaveats: Caveats = (settings, texts, { machines }) => [
-  ...instanceNeeds(settings, texts),
   ...repeatedCaveats(texts),
   ...weakWeights(settings, machines),
   ...advertCaveats(settings, machines),
@@ -61,18 +48,10 @@ export const keepalivedCaveats: Caveats = (settings, texts, { machines }) => [
   ...(hasConditions(texts) ? [] : scriptCaveats(settings)),
   ...invalidAddresses(settings),
   ...furtherAddresses(settings),
-  ...invalidPeers(settings),
 ];
 
 /** Lines for some machines alone, such as `@high priority 170`: what seems to be missing may be there. */
 const hasConditions = (texts: Texts): boolean =>
   [...texts.values()].some((text) => /^\s*@\w/m.test(text));
 
-export const nginxCaveats: Caveats = (_, texts, { before }) => [
-  ...slowerUpstreams(texts, before),
-  ...blockErrors(texts),
-  ...nginxClashes(texts),
-  ...nginxForms(texts),
-  ...nginxLacks(texts),
-  ...nginxBuffers(texts),
-];
+export const nginxCaveats: Caveats = (_, texts, { before }) => slowerUpstreams(texts, before);

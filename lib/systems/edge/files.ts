@@ -2,15 +2,16 @@ import { type FileKind, ownedNames } from '../../core/file-kind.ts';
 import { beyondNginxRuns } from './beyond-runs.ts';
 import { haproxyCaveats, keepalivedCaveats, nginxCaveats } from './caveats.ts';
 import { haproxyDoors, nginxDoors } from './doors.ts';
+import { haproxyChecker } from './haproxy-checker.ts';
 import { readHaproxyInEffect } from './haproxy-in-effect.ts';
-import { haproxyNames } from './haproxy-names.ts';
 import { idleTimes } from './idle-times.ts';
 import { orderOfHaproxy, orderOfKeepalived, orderOfNginx } from './in-order.ts';
+import { keepalivedChecker } from './keepalived-checker.ts';
 import { readKeepalivedInEffect } from './keepalived-in-effect.ts';
 import { keepalivedNames } from './keepalived-names.ts';
 import { SPARE_ADDRESS } from './names.ts';
+import { nginxChecker } from './nginx-checker.ts';
 import { readNginxInEffect } from './nginx-in-effect.ts';
-import { nginxNames } from './nginx-names.ts';
 import { nginxRisks } from './nginx-risks.ts';
 import { readHaproxy } from './read-haproxy.ts';
 import { includesOfKeepalived } from './read-keepalived.ts';
@@ -19,20 +20,21 @@ import { sharedLimits } from './shared-limits.ts';
 import { translateHaproxy } from './translate-haproxy.ts';
 import { HARNESS_LINES, translateKeepalived } from './translate-keepalived.ts';
 import { translateNginx } from './translate-nginx.ts';
-import { haproxyValues, keepalivedValues, nginxValues } from './value-kinds.ts';
+import { haproxyValues, keepalivedValues } from './value-kinds.ts';
 
 const haproxy: FileKind = {
   program: 'haproxy.cfg',
+  checker: haproxyChecker,
   harmless: ['log *', 'log-send-hostname', 'pidfile'],
   read: readHaproxyInEffect,
   readAll: readHaproxy,
-  names: haproxyNames,
   inOrder: orderOfHaproxy,
   values: haproxyValues,
   caveats: haproxyCaveats,
   doors: (_, texts) => haproxyDoors(texts),
   beyondRuns: idleTimes,
   isOneWhole: true,
+  endsAtBadLine: true,
   // "will not start (no listener)" (2.6.12, `haproxy -c`).
   whenEmpty: 'haproxy does not start: it has no listener',
   // "Missing LF on last line, file might have been truncated", whatever stands there (2.6.12, `haproxy -c`).
@@ -73,6 +75,7 @@ const HEARD_BY = /^(virtual_router_id|auth_type|auth_pass|vrrp_version|version)$
 
 const keepalived: FileKind = {
   program: 'keepalived.conf',
+  checker: keepalivedChecker,
   read: readKeepalivedInEffect,
   names: keepalivedNames,
   inOrder: orderOfKeepalived,
@@ -116,12 +119,12 @@ const keepalived: FileKind = {
 
 const nginx: FileKind = {
   program: 'nginx.conf',
+  checker: nginxChecker,
   harmless: ['error_log', 'access_log', 'pid'],
   read: readNginxInEffect,
-  names: nginxNames,
   inOrder: orderOfNginx,
-  values: nginxValues,
   caveats: nginxCaveats,
+  endsAtBadLine: true,
   beyondRuns: beyondNginxRuns,
   risks: nginxRisks,
   renamesSections: true,

@@ -82,10 +82,9 @@ test('lines that add to each other all count, and the others once', () => {
   ]);
 });
 
-test('a line that HAProxy refuses stays where it is, once', () => {
-  const text = `defaults\n timeout conect 5s\n default-server fall two\n${web}${servers}backend b\n${servers}`;
-  expect(said(text).filter((line) => /conect|default-server/.test(line))).toEqual([
-    'defaults: timeout conect 5s',
+test('a number that HAProxy refuses stays where it is, once', () => {
+  const text = `defaults\n default-server fall two\n${web}${servers}backend b\n${servers}`;
+  expect(said(text).filter((line) => /default-server/.test(line))).toEqual([
     'defaults: default-server fall two',
   ]);
   // Servers have it: without it they would seem to have HAProxy's own.

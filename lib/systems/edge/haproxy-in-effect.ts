@@ -1,6 +1,5 @@
 import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
 import { withOneCheckRequest } from './check-requests.ts';
-import { isKnownToHaproxy } from './haproxy-names.ts';
 import { SERVER_FLAGS } from './haproxy-words.ts';
 import { ownDefaults } from './own-defaults.ts';
 import { proxySettings, type Server, serversIn } from './proxy-settings.ts';
@@ -13,13 +12,13 @@ type Settings = readonly FoundSetting[];
 
 /**
  * What each proxy and each server of haproxy.cfg has in the end, wherever that is said: by itself, by its `defaults`, by
- * `default-server`. A line that HAProxy refuses is nobody's, and stays where it is written.
+ * `default-server`. A number that HAProxy refuses or misreads stays where it is written, so that a caveat can name it.
  */
 export function readHaproxyInEffect(texts: Texts): Reading {
   const reading = readHaproxy(texts);
   const refused = new Set(reading.settings.filter(isRefused));
   // A server without it would seem to have what HAProxy takes by itself.
-  const isHad = (one: FoundSetting) => isKnownToHaproxy(one) && OF_SERVER.test(one.name);
+  const isHad = (one: FoundSetting) => OF_SERVER.test(one.name);
   const taken = reading.settings.filter((one) => !refused.has(one) || isHad(one));
   const settingsOf = proxySettings({ ...reading, settings: taken });
   const said = proxySettings({ ...reading, settings: taken, inherits: new Map() });
@@ -37,9 +36,7 @@ export function readHaproxyInEffect(texts: Texts): Reading {
 
 const OF_SERVER = /^(default-)?server /;
 
-function isRefused(setting: FoundSetting): boolean {
-  const { name, value } = setting;
-  if (!isKnownToHaproxy(setting)) return true;
+function isRefused({ name, value }: FoundSetting): boolean {
   const isAnyValue = value === '' || value === 'no' || value.includes('$');
   return (
     !isAnyValue && haproxyValues.find(({ isOf }) => isOf(name, ''))?.takes.test(value) === false
@@ -168,9 +165,6 @@ function ofAll(option: string, servers: readonly (readonly [string, Server])[]):
     .map(({ server, value }) => `${server} ${value}`);
   return [{ ...here(first), name, value: isOne ? first.value : others.join(', ') }];
 }
-
-/** Whether HAProxy has it anyway, of what `settingsIn` says. */
-export const isByDefault = ({ name, value }: FoundSetting): boolean => DEFAULTS.get(name) === value;
 
 const DEFAULTS: ReadonlyMap<string, string> = new Map(
   readHaproxy(ownDefaults).settings.map(({ name, value }) => [name, value]),

@@ -9,10 +9,7 @@ const found = (text: string) =>
 const app = 'backend app\n server a a:1 check\n';
 const web = 'frontend web\n bind :80\n default_backend app\n';
 
-test('a proxy without a bind is nobody’s, and without any haproxy does not start', () => {
-  expect(found(`frontend web\n default_backend app\n${app}`)).toEqual([
-    '1!: haproxy does not start: no proxy has a bind, and it listens nowhere',
-  ]);
+test('a proxy without a bind is reported', () => {
   const socket = 'global\n stats socket /run/haproxy.sock\n';
   expect(found(`${socket}frontend web\n default_backend app\n${app}`)).toEqual([
     '3: nobody reaches frontend web: it has no bind',

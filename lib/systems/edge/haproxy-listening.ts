@@ -9,21 +9,11 @@ export function listeningCaveats(texts: Texts): readonly Caveat[] {
   return [...unbound(reading), ...boundTwice(reading), ...withoutServers(reading)];
 }
 
-/**
- * "has no 'bind' directive. Please declare it as a backend", and without any in the whole file "will not start (no
- * listener)" (2.6.12, `haproxy -c`).
- */
+/** HAProxy only warns of a proxy without a bind. */
 function unbound({ settings, begins }: HaproxyReading): readonly Caveat[] {
   const isBound = (section: string) =>
     settings.some((one) => one.section === section && one.name === 'bind');
   const proxies = [...begins].filter(([section]) => /^(frontend|listen|backend) /.test(section));
-  const [first] = proxies;
-  // The socket for its administrator is a listener, too.
-  const isAnywhere = settings.some(({ name }) => /^(bind|stats socket)$/.test(name));
-  if (first !== undefined && !isAnywhere) {
-    const words = 'haproxy does not start: no proxy has a bind, and it listens nowhere';
-    return [{ setting: headOf(...first), words, stops: true }];
-  }
   return proxies
     .filter(([section]) => !section.startsWith('backend ') && !isBound(section))
     .map(([section, line]) => ({

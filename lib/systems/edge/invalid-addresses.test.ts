@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { furtherAddresses, invalidAddresses, invalidPeers } from './invalid-addresses.ts';
+import { furtherAddresses, invalidAddresses } from './invalid-addresses.ts';
 import { readKeepalivedInEffect } from './keepalived-in-effect.ts';
 
 const skipped = (address: string) =>
@@ -18,19 +18,6 @@ test.each(['10.20.0.310/24 dev bond0', '10.20.0.310', 'fe80::zz/64', 'vip.exampl
     expect(skipped(address)).toMatchObject([{ setting: { line: 3 }, stops: true }]);
   },
 );
-
-test('machines are told by their addresses', () => {
-  const text = `vrrp_instance a {
-  unicast_src_ip ctl1
-  unicast_peer {
-    ctl2
-    10.0.0.3
-    $PEERS
-  }
-}`;
-  const { settings } = readKeepalivedInEffect(new Map([['keepalived.conf', text]]));
-  expect(invalidPeers(settings).map(({ setting }) => setting.line)).toEqual([2, 4]);
-});
 
 test('of two addresses in a line the second one is nobody’s', () => {
   const further = (line: string) => {

@@ -34,17 +34,3 @@ const isAddress = (word: string): boolean => isIP(word.replace(/(\/\d+)?,?$/, ''
 /** Names of machines are none either, but a variable may stand for one. */
 const isNone = (word: string): boolean =>
   !/^(\$|include$)/.test(word) && isIP(word.replace(/\/.*|,$/g, '')) === 0;
-
-/** Who speaks to whom: "malformed unicast peer address", "malformed src address" (2.2.7, `keepalived -t`). */
-export const invalidPeers = (settings: readonly FoundSetting[]): readonly Caveat[] =>
-  settings.flatMap((setting) => {
-    const { section, name, value } = setting;
-    const [peer = ''] = section.endsWith(' / unicast_peer') ? [name] : [];
-    const [own = ''] = /^(unicast|mcast)_src_ip$/.test(name) ? [value] : [];
-    const word = peer || own;
-    if (word === '' || !isNone(word)) return [];
-    const what = peer === '' ? name : 'unicast_peer';
-    return [
-      { setting, words: `keepalived skips ${what} '${word}': expected an IP address, and no name` },
-    ];
-  });

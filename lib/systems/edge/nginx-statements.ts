@@ -1,12 +1,9 @@
-import type { Caveat } from '../../core/caveat.ts';
 import { type Token, tokensOf, valueBehind } from './read-nginx.ts';
 
 /** A directive of nginx.conf, with what stands in its braces if it has any. */
 export interface Statement {
   readonly name: string;
   readonly value: string;
-  /** How many words stand behind its name. */
-  readonly count: number;
   readonly line: number;
   /** Where it begins and ends in the text. */
   readonly from: number;
@@ -34,7 +31,7 @@ export function statementsIn(text: string): readonly Statement[] | undefined {
     if (first === undefined || around === undefined) return undefined;
     around.found.push({
       ...{ name: first.text, line: first.line, from: first.from, to: token.to },
-      ...{ value: valueBehind(first, said.slice(1)), count: said.length - 1 },
+      value: valueBehind(first, said.slice(1)),
       ...(closed === undefined ? {} : { inner: closed.found }),
     });
   }
@@ -51,9 +48,3 @@ export function isStatus({ name, value, inner = [] }: Statement): boolean {
   const locations = inner.filter((one) => one.name === 'location');
   return name === 'server' && locations.length > 0 && locations.every(isStatus);
 }
-
-/** That nginx does not start, said of a line. */
-export const stopsAt = ({ line, name, value }: Statement, words: string): Caveat => ({
-  ...{ setting: { file: 'nginx.conf', line, section: '', written: name, name, value }, words },
-  stops: true,
-});

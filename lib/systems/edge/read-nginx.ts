@@ -2,7 +2,6 @@ import type { Insert } from '../../core/file-kind.ts';
 import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
 import { readWithIncludes } from '../../core/read-with-includes.ts';
 import { includable } from './names.ts';
-import { isData } from './nginx-names.ts';
 import { NGINX_WORDS } from './nginx-words.ts';
 import { inOneSpelling, NGINX_SIZES, NGINX_TIMES } from './units.ts';
 
@@ -86,7 +85,7 @@ function settingsIn(
     const [first = token, ...rest] = words;
     const said = words.map(({ text }) => text).join(' ');
     const { file, line } = first;
-    if (runsOn(words, token) && !isData(path.join(' / ')))
+    if (runsOn(words, token) && !DATA.test(path.join(' / ')))
       notUnderstood.push({ file, line, why: NO_END });
     words = [];
     if (token.text === '{') {
@@ -114,6 +113,9 @@ function settingsIn(
   }
   return settings;
 }
+
+/** What stands in these blocks is data. */
+const DATA = /(?:^| \/ )(?:types|map|geo|split_clients|charset_map|match|\w+_by_lua_block)\b[^/]*$/;
 
 const NO_END = 'a line without a ;';
 
@@ -144,9 +146,6 @@ function whyCutOff(open: readonly Token[]): string {
 const TIME = /_(timeout|time|delay|interval)$/;
 /** Those of hash tables are counts. */
 const SIZE = /^(?!\w+_hash_)\w+_(size|buffers|rate|buffer|length)$/;
-
-export const isNginxTime = (name: string): boolean => TIME.test(name);
-export const isNginxSize = (name: string): boolean => SIZE.test(name);
 
 /** Parameters that are a time, of `server`, `resolver` and caches. */
 const PARAMETER = /(?<=^(?:fail_timeout|slow_start|valid|inactive)=).+/;

@@ -1,33 +1,16 @@
 import {
-  choice,
   ignored,
   leadingNumber,
   numbersWithin,
   refused,
   type ValueKind,
 } from '../../core/value-kind.ts';
-import { isHaproxyTime } from './read-haproxy.ts';
-import { isNginxSize, isNginxTime } from './read-nginx.ts';
-
-const BALANCES = [
-  ...['roundrobin', 'static-rr', 'leastconn', 'first', 'source', 'hash .+', 'random.*'],
-  ...['uri( .+)?', 'url_param .+', 'hdr\\(.+', 'rdp-cookie.*', 'log-.+', 'sticky'],
-];
 
 const COUNTS =
   /^(maxconn|maxconnrate|maxsslconn|ulimit-n|fullconn|backlog|retries|(server \S+|default-server) (maxconn|minconn|maxqueue))$/;
 
-/** HAProxy names such a value in an alert, and ends. */
+/** HAProxy reads the digits at the beginning, and ignores the rest without a warning. */
 export const haproxyValues: readonly ValueKind[] = [
-  choice('mode', ['tcp', 'http']),
-  {
-    ...choice('balance', BALANCES),
-    expected: 'roundrobin, leastconn, source or another algorithm',
-  },
-  {
-    isOf: isHaproxyTime,
-    ...{ takes: /^\d+(us|ms|s|m|h|d)?$/, expected: 'a time like 10s or 500ms', otherwise: refused },
-  },
   {
     isOf: (name) => /^(server \S+|default-server) (fall|rise)$/.test(name),
     ...{ takes: /^[1-9]\d*$/, expected: 'a number above 0' },
@@ -76,29 +59,5 @@ export const keepalivedValues: readonly ValueKind[] = [
   {
     ...{ isOf: (name) => name === 'state', takes: /^(MASTER|BACKUP)$/ },
     ...{ expected: 'MASTER or BACKUP', otherwise: () => ({ takes: 'BACKUP' }) },
-  },
-];
-
-/** `80`, `10.0.0.1:80 ssl`, `[::]:80` */
-const LISTEN_PORT = /^(?:\S*:)?(\d+)(?: |$)/;
-
-/** nginx ends with "invalid value", or "invalid port". */
-export const nginxValues: readonly ValueKind[] = [
-  {
-    isOf: (name) => name === 'listen',
-    takes: { test: (value) => Number(LISTEN_PORT.exec(value)?.[1] ?? 0) <= 65_535 },
-    ...{ expected: 'a port up to 65535', otherwise: refused },
-  },
-  {
-    isOf: isNginxTime,
-    ...{
-      takes: /^(off|(\d+(ms|[smhdwMy])? ?)+)$/,
-      expected: 'a time like 30s',
-      otherwise: refused,
-    },
-  },
-  {
-    isOf: isNginxSize,
-    ...{ takes: /^(off|(\d+[kmg]? ?)+)$/i, expected: 'a size like 8k', otherwise: refused },
   },
 ];

@@ -4,6 +4,7 @@ import { inMemoryOnly } from '../../core/in-memory-only.ts';
 import { againstToday } from './against-today.ts';
 import { beyondGaleraRuns } from './beyond-runs.ts';
 import { galeraCaveats } from './caveats.ts';
+import { mariadbChecker } from './checker.ts';
 import { galeraDoors } from './doors.ts';
 import { folderPrefix, turnOfFolder } from './included-folders.ts';
 import { galeraNames } from './known-names.ts';
@@ -59,6 +60,7 @@ const WHEN_APART = new Map([
 export const galeraFiles: readonly FileKind[] = [
   {
     program: 'galera',
+    checker: mariadbChecker,
     harmless: ['log_error', 'general_log_file', 'slow_query_log_file', 'pid_file'],
     read: readGaleraServer,
     values: galeraValues,

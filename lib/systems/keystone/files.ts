@@ -1,6 +1,7 @@
 import { type FileKind, ownedNames } from '../../core/file-kind.ts';
 import { inMemoryOnly } from '../../core/in-memory-only.ts';
 import { beyondKeystoneRuns } from './beyond-runs.ts';
+import { keystoneChecker, uwsgiChecker } from './checkers.ts';
 import { keepParameters } from './connection-parameters.ts';
 import { uwsgiDoors } from './doors.ts';
 import { keystoneNames } from './known-names.ts';
@@ -14,6 +15,7 @@ import { keystoneValues } from './value-kinds.ts';
 
 const keystone: FileKind = {
   program: 'keystone',
+  checker: keystoneChecker,
   harmless: ['log_file', 'log_dir'],
   read: readOsloFiles,
   values: keystoneValues,
@@ -60,6 +62,7 @@ const ofSite = ownedNames(
 
 const uwsgi: FileKind = {
   program: 'uwsgi.ini',
+  checker: uwsgiChecker,
   read: (texts) => readUwsgi(texts),
   doors: uwsgiDoors,
   inFolder: /^uwsgi\.ini$/,

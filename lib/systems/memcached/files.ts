@@ -1,6 +1,7 @@
 import { type FileKind, ownedNames } from '../../core/file-kind.ts';
 import { lastOf } from '../../core/found-setting.ts';
 import { beyondMemcachedRuns } from './beyond-runs.ts';
+import { memcachedChecker } from './checker.ts';
 import { memcachedDoors } from './doors.ts';
 import { itemSizeCaveats } from './item-size.ts';
 import { memcachedNames } from './known-names.ts';
@@ -27,6 +28,7 @@ const ofSite: FileKind['owned'] = (setting) => {
 
 const memcached: FileKind = {
   program: 'memcached',
+  checker: memcachedChecker,
   harmless: ['logfile', '-P'],
   read: readMemcachedFiles,
   values: memcachedValues,

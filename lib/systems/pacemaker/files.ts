@@ -2,6 +2,7 @@ import { whyBeyondRuns } from '../../core/beyond-runs.ts';
 import type { FileKind } from '../../core/file-kind.ts';
 import { choice, ignored, refused } from '../../core/value-kind.ts';
 import { cibCaveats } from './caveats.ts';
+import { cibChecker, corosyncChecker } from './checkers.ts';
 import { clashingVotes } from './clashing-votes.ts';
 import { missingResources } from './missing-resources.ts';
 import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
@@ -14,6 +15,7 @@ const asTheyAre = { owned: () => undefined, endsAtBadLine: true } as const;
 const corosync: FileKind = {
   ...asTheyAre,
   program: 'corosync',
+  checker: corosyncChecker,
   harmless: ['logfile'],
   read: readCorosync,
   inFolder: /^corosync\.conf$/,
@@ -63,6 +65,7 @@ const FIRST_ALONE =
 const cib: FileKind = {
   ...asTheyAre,
   program: 'pacemaker',
+  checker: cibChecker,
   read: readCib,
   inFolder: CIB_FILE,
   alone: CIB_FILE,

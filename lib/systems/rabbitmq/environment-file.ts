@@ -2,6 +2,7 @@ import type { Caveat } from '../../core/caveat.ts';
 import type { FileKind, ForAll } from '../../core/file-kind.ts';
 import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
 import { inMemoryOnly } from '../../core/in-memory-only.ts';
+import { environmentChecker } from './checkers.ts';
 import { owned } from './of-site.ts';
 import { COMMAND, ENVIRONMENT, readEnvironment } from './read-environment.ts';
 import { readRabbitmqFiles, termsOfArgument } from './read-files.ts';
@@ -18,6 +19,7 @@ const isForRuns = (setting: FoundSetting): boolean =>
 /** rabbitmq-env.conf. It is a shell script, and nothing here runs it: nodes get the arguments for Erlang that it has. */
 export const environmentFile: FileKind = {
   program: 'rabbitmq-env.conf',
+  checker: environmentChecker,
   harmless: ['LOG_BASE', 'LOGS'],
   read: readEnvironment,
   inFolder: /^rabbitmq-env$/,

@@ -1,6 +1,7 @@
 import type { FileKind } from '../../core/file-kind.ts';
 import { beyondRabbitmqRuns } from './beyond-runs.ts';
 import { rabbitmqCaveats } from './caveats.ts';
+import { rabbitmqChecker } from './checkers.ts';
 import { rabbitmqDoors } from './doors.ts';
 import { environmentFile } from './environment-file.ts';
 import { rabbitmqNames } from './known-names.ts';
@@ -12,6 +13,7 @@ import { rabbitmqValues } from './value-kinds.ts';
 
 const rabbitmq: FileKind = {
   program: 'rabbitmq',
+  checker: rabbitmqChecker,
   harmless: ['log.dir', 'log.file'],
   read: readRabbitmqFiles,
   values: rabbitmqValues,

@@ -2,6 +2,7 @@ import { type FileKind, INCLUDED, ownedNames } from '../../core/file-kind.ts';
 import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 import { MASK } from '../../core/secrets.ts';
 import { beyondRedisRuns } from './beyond-runs.ts';
+import { redisChecker, sentinelChecker } from './checkers.ts';
 import { sentinelDoors, serverDoors } from './doors.ts';
 import { foreignSentinels } from './foreign-sentinels.ts';
 import { redisNames, sentinelNames } from './known-names.ts';
@@ -42,6 +43,7 @@ const inWords: FileKind['inWords'] = ({ name, value }) => {
 
 const redis: FileKind = {
   program: 'redis',
+  checker: redisChecker,
   harmless: ['logfile', 'syslog-*', 'pidfile'],
   read: readServerFiles,
   values: redisValues,
@@ -89,6 +91,7 @@ const redis: FileKind = {
 
 const sentinel: FileKind = {
   program: 'sentinel',
+  checker: sentinelChecker,
   harmless: ['logfile', 'syslog-*', 'pidfile'],
   read: readSentinelFiles,
   values: sentinelValues,

@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import { HarnessError } from '../core/errors.ts';
+import { packageFolder } from '../core/package-folder.ts';
+import type { Sandbox } from '../core/syntax-checker.ts';
+import { findBaseImage } from '../engine/base-image.ts';
+import { connectDocker, ping } from '../engine/docker.ts';
+import { type Environment, resolveEndpoint } from '../engine/endpoint.ts';
+import { findImage } from '../engine/find-image.ts';
+import { imageTag } from '../engine/images.ts';
+import { runInSandbox } from '../engine/sandbox.ts';
+import { type SetUpOptions, setUp } from '../engine/set-up.ts';
+
+const IMAGES = join(packageFolder, 'images');
+
+/** Runs jobs only if Docker answers and has the image. It installs, starts and builds nothing. */
+export const sandboxIfReady =
+  (env: Environment): Sandbox =>
+  async ({ image, ...job }) => {
+    const docker = connectDocker(resolveEndpoint(env));
+    if (!(await ping(docker)).answers) return { notRun: NO_DOCKER };
+    const base = await findBaseImage(docker, env);
+    const found = base && (await findImage(docker, imageTag(image, IMAGES, base)));
+    return found === undefined
+      ? { notRun: `the image ${image} is not built. Next: npx blackstart prepare` }
+      : runInSandbox(docker, { ...job, tag: found.tag });
+  };
+
+/** Gets Docker and the image first, as a run does. Jobs must come one at a time. */
+export function sandboxWithSetUp(options: Omit<SetUpOptions, 'images' | 'folder'>): Sandbox {
+  const ready = new Set<string>();
+  let hasEngine = true;
+  return async (job) => {
+    options.signal?.throwIfAborted();
+    if (hasEngine && !ready.has(job.image)) {
+      try {
+        await setUp({ ...options, images: [job.image], folder: IMAGES });
+        ready.add(job.image);
+      } catch (error) {
+        if (!(error instanceof HarnessError && error.code === 'NO_ENGINE')) throw error;
+        hasEngine = false;
+      }
+    }
+    return hasEngine ? sandboxIfReady(options.env)(job) : { notRun: NO_DOCKER };
+  };
+}
+
+const NO_DOCKER = 'Docker does not answer. Next: npx blackstart doctor';

@@ -1,0 +1,55 @@
+import { inShell } from '../../core/in-shell.ts';
+import { standInCertificate } from '../../core/stand-in-certificate.ts';
+import { makeFolder, standInFiles, standInFolders } from '../../core/stand-ins.ts';
+import { errorsIn, type SyntaxChecker, wordsIn } from '../../core/syntax-checker.ts';
+import { isInSchema } from './known-names.ts';
+
+const place = { image: 'rabbitmq', home: '/etc/rabbitmq' };
+
+const LIBRARIES = '/usr/lib/rabbitmq/lib/rabbitmq_server-*/plugins';
+
+/** What a node does first (rabbit_prelaunch_conf): cuttlefish reads *.conf by the schemas, Erlang reads *.config. */
+const CHECK = `
+  Fail = fun(Errors) -> [io:format("error: ~ts~n", [string:replace(E, "\\n", " ", all)]) || E <- Errors], halt(1) end,
+  Words = fun(Errors) -> Fail([cuttlefish_error:xlate(E) || E <- Errors]) end,
+  logger:remove_handler(default),
+  {Terms, Lines} = lists:partition(fun(F) -> lists:suffix(".config", F) end, init:get_plain_arguments()),
+  [case file:consult(F) of
+     {ok, [List]} when is_list(List) -> ok;
+     {ok, _} -> Fail([[F, ": expected one list that ends with a dot"]]);
+     {error, Why} -> Fail([[F, ":", file:format_error(Why)]])
+   end || F <- Terms],
+  Schema = cuttlefish_schema:files(filelib:wildcard("${LIBRARIES}/*/priv/schema/*.schema")),
+  case cuttlefish_conf:files(Lines) of
+    {errorlist, Unread} -> Words(Unread);
+    Conf -> case cuttlefish_generator:map(Schema, Conf) of
+      {error, _, {errorlist, Invalid}} -> Words(Invalid);
+      _ -> halt(0)
+    end
+  end.`;
+
+/** RabbitMQ has no command for it, and a whole node takes many seconds to start. */
+export const rabbitmqChecker: SyntaxChecker = {
+  ...place,
+  name: 'cuttlefish of rabbitmq-server',
+  script: (files) => [
+    ...standInFiles(
+      wordsIn(files, /^[ \t]*\S*(?:file|definitions|local\.path)[ \t]*=[ \t]*(\/\S+)/gm),
+      standInCertificate(),
+    ),
+    ...standInFolders(files),
+    ...wordsIn(files, /^[ \t]*\S*dir[ \t]*=[ \t]*(\/\S+)/gm).map(makeFolder),
+    `ERL_LIBS=$(echo ${LIBRARIES}) erl +S 1:1 +sbwt none -noshell -eval ${inShell(CHECK)} -extra ${files.mains.map(inShell).join(' ')}`,
+  ],
+  errors: (output) => errorsIn(output, /^error: (.+)$/gm),
+  // The image has only the plugins that runs use.
+  isLimitOfImage: (error) => isInSchema(/unknown variable: (\S+)/i.exec(error)?.[1] ?? ''),
+};
+
+/** rabbitmq-env.conf is a shell script. `-n` reads it, and runs nothing. */
+export const environmentChecker: SyntaxChecker = {
+  ...place,
+  name: 'sh -n',
+  script: ({ mains }) => [mains.map((path) => `sh -n ${inShell(path)}`).join(' && ')],
+  errors: (output) => errorsIn(output, /^(.+)$/gm).map((line) => line.replace(/: (\d+):/, ':$1:')),
+};
