@@ -24,7 +24,7 @@ export function downNodesIn(
         return { ...one, after, untilMs: t, evidence: position };
       }),
     )
-    .filter(counts);
+    .filter((node) => counts(node) && !cameBackLate(node, events));
   return all.filter((one) => all.find((other) => nameOf(other) === nameOf(one)) === one);
 }
 
@@ -45,6 +45,23 @@ export function wasIdle(node: DownNode, history: History): boolean {
   );
   if (used.length * 2 <= samples.length) return false;
   return used.reduce((sum, percent) => sum + percent, 0) / used.length < IDLE_PERCENT;
+}
+
+/**
+ * Whether a node that was still recovering when the wait ended, as in a state transfer, had its role again before
+ * the final restart. It was slow, which the limits on recovery times judge.
+ */
+function cameBackLate(node: DownNode, events: History['events']): boolean {
+  if (node.after === 'restart' || node.state === 'exited') return false;
+  const readAt = events.of('final-read').findLast(({ pass }) => pass === 'live')?.t ?? node.untilMs;
+  const own = events.of('observation').filter(({ machine }) => machine === node.machine);
+  const systemsDownAt = (time: number): readonly string[] => {
+    const latest = new Map(own.filter(({ t }) => t <= time).map((one) => [one.system, one]));
+    return [...latest.values()]
+      .filter(({ reachable, role }) => !reachable || role === 'none')
+      .map(({ system }) => system);
+  };
+  return systemsDownAt(node.untilMs).length > 0 && systemsDownAt(readAt).length === 0;
 }
 
 /** `galera-1/mariadb is down since 12.3 s into the run: it exited with code 1`. */

@@ -16,6 +16,8 @@ interface Run {
   readonly waitedMs: number;
   readonly notRestarted?: DownService[];
   readonly cpuPressurePercent?: number;
+  /** When the node has its role again, counted from the end of the wait. It is read 500 ms after that end. */
+  readonly backAfterMs?: number;
   /** What the node took of one CPU; not known if absent. */
   readonly usedPercent?: number | undefined;
 }
@@ -26,6 +28,7 @@ function historyOf({
   notRestarted = [],
   cpuPressurePercent = 10,
   usedPercent,
+  backAfterMs,
 }: Run) {
   const t = HEALED_AT + waitedMs;
   const proofs = [{ claim: 'a was started', vantage: 'engine', observed: 'pid 7', holds: true }];
@@ -45,11 +48,31 @@ function historyOf({
       (_, second): HistoryEvent => ({ t: second * 1_000, type: 'harness', ...vitals, processors }),
     ),
     { t, type: 'phase', phase: 'final', down },
+    ...(backAfterMs === undefined ? [] : returning(t, backAfterMs)),
     { t: t + 1_000, type: 'end', outcome: 'complete', down: notRestarted },
   ]);
 }
 
+function returning(t: number, backAfterMs: number): HistoryEvent[] {
+  const seen = { type: 'observation', system: 'toy', machine: 'a', state: {} } as const;
+  return [
+    { ...seen, members: [], t: t - 100, reachable: false, role: 'none' },
+    { ...seen, members: [], t: t + backAfterMs, reachable: true, role: 'primary' },
+    { t: t + 500, type: 'final-read', workload: 'set', machine: 'a', pass: 'live', elements: [] },
+  ];
+}
+
 test.each<[string, Run, number]>([
+  [
+    'a silent node is back for the final read',
+    { down: [silent], waitedMs: 60_000, backAfterMs: 400 },
+    0,
+  ],
+  [
+    'it is back only after the final restart',
+    { down: [silent], waitedMs: 60_000, backAfterMs: 900 },
+    1,
+  ],
   ['no node is down', { down: [], waitedMs: 60_000 }, 0],
   ['a process has exited', { down: [exited], waitedMs: 2_000 }, 1],
   ['a process is silent a minute after healing', { down: [silent], waitedMs: 60_000 }, 1],
