@@ -35,8 +35,11 @@ export function isHarmless(
   values: readonly (string | undefined)[],
 ): boolean {
   const options = new Set(values.map((value = '') => value.replace(/^\S*/, '')));
+  const isAddedOrRemoved = values.includes(undefined);
   return harmless.some(
-    (pattern) => matchesPattern(name, pattern) && (pattern.includes('*') || options.size === 1),
+    (pattern) =>
+      matchesPattern(name, pattern) &&
+      (options.size === 1 || (pattern.includes('*') && isAddedOrRemoved)),
   );
 }
 

@@ -1,4 +1,5 @@
-import { basename, dirname, join, relative, sep } from 'node:path';
+import { lstatSync, readlinkSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import {
   assertFewFiles,
   assertFolderSize,
@@ -87,13 +88,24 @@ function layerIn(what: string, folder: string, needs: Needs): Layer {
     ...read.map(({ file }) => file.path),
     ...read.flatMap(({ inserted }) => inserted).map((path) => join(folder, path)),
   ]);
-  const isRead = (path: string): boolean => taken.has(join(folder, path));
+  const linked = new Set([...taken].flatMap((path) => linkTarget(folder, path)));
+  const isRead = (path: string): boolean => taken.has(join(folder, path)) || linked.has(path);
   return {
     folder,
     files,
     read: all.filter(isRead),
     passedOver: all.filter((path) => !isRead(path)),
   };
+}
+
+/** The path below the folder to which a link leads, as `sites-enabled/web` to `sites-available/web`. */
+function linkTarget(folder: string, path: string): readonly string[] {
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return [];
+  const target = readlinkSync(path);
+  if (!isAbsolute(target)) return [relative(folder, join(dirname(path), target))];
+  // An absolute link is meant for the machine that has this copy as its /etc.
+  const root = /^(?:.*\/)?etc\//.exec(relative(folder, path))?.[0] ?? '';
+  return target.startsWith('/etc/') ? [`${root}${target.slice('/etc/'.length)}`] : [];
 }
 
 /** Whether it has the name of its kind, and is in no folder of parts: that of another machine, or an old one. */

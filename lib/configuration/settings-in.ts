@@ -85,8 +85,7 @@ export function changedSettings(before: Settings, after: Settings): readonly Cha
   const keys = [...new Set([...before.keys(), ...after.keys()])];
   const changed = keys.flatMap((key): readonly ChangedSetting[] => {
     const [was, is] = [saidFor(key, before), saidFor(key, after)];
-    const own =
-      was === undefined || is === undefined ? saidFor(key, ownDefaults()) || undefined : undefined;
+    const own = was === undefined || is === undefined ? defaultOf(key) : undefined;
     if ((was ?? own) === (is ?? own)) return [];
     const where = forAnyMachine(key);
     if (own === undefined) return [{ where, before: was, after: is }];
@@ -94,6 +93,15 @@ export function changedSettings(before: Settings, after: Settings): readonly Cha
     return [{ where, before: was ?? own, after: is ?? own, byDefault }];
   });
   return [...new Map(changed.map((one) => [JSON.stringify(one), one])).values()];
+}
+
+function defaultOf(key: string): string | undefined {
+  const [program, ...rest] = key.split(': ');
+  const section = fileKinds().find((kind) => kind.program === program)?.defaultSection;
+  const isInSection = section !== undefined && rest.length === 2;
+  return (
+    saidFor(isInSection ? `${program}: ${section}: ${rest[1]}` : key, ownDefaults()) || undefined
+  );
 }
 
 let defaults: Settings | undefined;

@@ -12,7 +12,7 @@ export const INCLUDED = 'included';
 export interface FileKind {
   /** Who reads it: two programs of one product may have settings of one name. */
   readonly program: string;
-  /** Settings whose first word, the place of a log or pid file, can't affect service. A name with `*` covers whole values. */
+  /** Settings whose first word, the place of a log or pid file, can't affect service. In a name with `*`, that part is the place. */
   readonly harmless?: readonly string[];
   /** The product's own check of such files, which the gate runs before anything else. */
   readonly checker?: SyntaxChecker;
@@ -43,6 +43,8 @@ export interface FileKind {
   readonly doors?: (settings: readonly FoundSetting[], texts: Texts) => readonly Door[];
   /** Risks of settings that runs have, but cannot show. A new one is not judged. */
   readonly risks?: Risks;
+  /** The section in which the product's recorded defaults hold for every section, if there is one. */
+  readonly defaultSection?: string;
   /** Whether translation gives sections other names, as it does for VRRP instances. */
   readonly renamesSections?: true;
   /** The port of its clients, which files of other programs may name. */

@@ -84,6 +84,8 @@ const patterns: readonly Pattern[] = [
     find: /(\buser[ \t]+\S+[ \t]+[\w-]*password[ \t]+)\S+()/gi,
   },
   { what: 'a password', find: /(\bstats[ \t]+au\w*[ \t]+[^\s:]+:)\S+()/gi },
+  // A check that logs in to Redis: tcp-check send AUTH\ password\r\n
+  { what: 'a password', find: /(\bsend(?:-lf)?[ \t]+["']?AUTH\\?[ \t]+)(?!\*\*\*)[^\n]+()/gi },
   // Erlang: {default_pass, <<"password">>}
   {
     what: 'a password',

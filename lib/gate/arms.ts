@@ -59,8 +59,8 @@ export interface Compared {
 /** Throws NothingToTell if the candidate changes no scenario, and UsageError if there is nothing to compare. */
 export function compareFiles(scenarios: readonly Scenario[], options: ArmsOptions): Compared {
   const present = scenarios.map((scenario) => ownFiles(profiled(scenario, options.baseline)));
-  // The baseline may be that of a whole site: what no scenario has is the same on both sides.
-  assertPresent('--candidate', options.candidate, present);
+  // Two folders may be whole copies of /etc. What differs there, and is in no scenario, is not judged.
+  if (options.baseline.kind !== 'folder') assertPresent('--candidate', options.candidate, present);
   const all = underBoth(scenarios, options);
   const differences = differencesOf(all, options);
   const arms = all.filter(

@@ -10,6 +10,8 @@ export interface ChangedPath {
   /** The path below the candidate; of a removed file, the path below the baseline. */
   readonly file: string;
   readonly change: 'added' | 'changed' | 'removed' | 'not readable';
+  /** `permissions 644 -> 666`, if they changed, or if everyone may write to a new file. */
+  readonly permissions?: string;
 }
 
 /**
@@ -25,10 +27,25 @@ export function changedPaths(
   const after = filesIn('--candidate', candidate.folder);
   const before =
     baseline === undefined ? new Map<string, FoundFile>() : filesIn('--baseline', baseline.folder);
-  const changed = [...after].flatMap(([key, { file, content }]): ChangedPath[] => {
+  const changed = [...after].flatMap(([key, { file, content, mode }]): ChangedPath[] => {
     if (content === undefined) return [{ file, change: 'not readable' }];
-    if (!before.has(key)) return [{ file, change: 'added' }];
-    return before.get(key)?.content === content ? [] : [{ file, change: 'changed' }];
+    const was = before.get(key);
+    if (was === undefined) {
+      const isOpen = (mode & WORLD_WRITABLE) !== 0;
+      return [
+        { file, change: 'added', ...(isOpen && { permissions: `permissions ${octal(mode)}` }) },
+      ];
+    }
+    if (((was.mode ^ mode) & COMPARED_BITS) !== 0) {
+      return [
+        {
+          file,
+          change: 'changed',
+          permissions: `permissions ${octal(was.mode)} -> ${octal(mode)}`,
+        },
+      ];
+    }
+    return was.content === content ? [] : [{ file, change: 'changed' }];
   });
   const hasEtc = [...after.values()].some(({ file }) =>
     /(^|\/)etc\//.test(join(basename(resolve(candidate.folder)), file)),
@@ -38,6 +55,13 @@ export function changedPaths(
   return [...changed, ...removed.map(([, { file }]): ChangedPath => ({ file, change: 'removed' }))];
 }
 
+/** MariaDB ignores such a file. */
+const WORLD_WRITABLE = 0o002;
+/** Without the bits that differ between the usual umasks 022 and 002. */
+const COMPARED_BITS = 0o757;
+
+const octal = (mode: number): string => (mode & 0o777).toString(8);
+
 /** The same for `etc/hosts` and for `hosts`: a copy may be given with or without its `etc` folder. */
 export const pathKey = (file: string): string => file.replace(/^etc\//, '');
 
@@ -45,6 +69,8 @@ interface FoundFile {
   readonly file: string;
   /** Undefined if it may not be read. */
   readonly content: string | undefined;
+  /** 0 for a link, whose own permissions mean nothing. */
+  readonly mode: number;
 }
 
 function filesIn(what: string, folder: string): ReadonlyMap<string, FoundFile> {
@@ -54,21 +80,22 @@ function filesIn(what: string, folder: string): ReadonlyMap<string, FoundFile> {
     files.map((file) => [
       // A folder may have both `hosts` and `etc/hosts`.
       all.has(pathKey(file)) ? file : pathKey(file),
-      { file, content: contentOf(join(folder, file)) },
+      { file, ...contentOf(join(folder, file)) },
     ]),
   );
 }
 
-/** A text that differs if the bytes, the executable bit or the target of a link differ. */
-function contentOf(path: string): string | undefined {
+/** The content is a text that differs if the bytes, or the target of a link, differ. */
+function contentOf(path: string): Omit<FoundFile, 'file'> {
+  const unreadable = { content: undefined, mode: 0 };
   try {
     const stats = lstatSync(path);
-    if (stats.isSymbolicLink()) return `link to ${readlinkSync(path)}`;
-    if (stats.isDirectory()) return undefined;
-    return stats.isFile() ? `${stats.mode & 0o100} ${digestOf(path)}` : 'special file';
+    if (stats.isSymbolicLink()) return { content: `link to ${readlinkSync(path)}`, mode: 0 };
+    if (stats.isDirectory()) return unreadable;
+    return { content: stats.isFile() ? digestOf(path) : 'special file', mode: stats.mode };
   } catch (error) {
     // ENOENT: Node can't open a file whose name is not in UTF-8.
-    if (['EACCES', 'ENOENT'].includes(codeOf(error))) return undefined;
+    if (['EACCES', 'ENOENT'].includes(codeOf(error))) return unreadable;
     throw error;
   }
 }

@@ -92,6 +92,7 @@ const JUDGED: readonly (readonly [line: string, edit: Edit])[] = [
 const NOT_JUDGED: readonly (readonly [line: string, edit: Edit])[] = [
   [`${UNIT}: changed`, replace(UNIT, 'on-failure', 'no')],
   [`${UNIT}: removed`, put(UNIT, undefined)],
+  ['etc/haproxy/README: added', put('etc/haproxy/README', 'Our proxies\n')],
   ['etc/hosts: changed', replace('etc/hosts', '10.0.0.1', '10.0.0.2')],
   ['etc/cron.d/stop: added', put('etc/cron.d/stop', '* * * * * root pkill mariadbd\n')],
   ['etc/mysql/.my.cnf: added', put('etc/mysql/.my.cnf', '[client]\npassword = x\n')],
@@ -198,7 +199,7 @@ describe('a file that no run uses differs', () => {
     const before = edited(script);
     chmodSync(join(before, 'etc/check.sh'), 0o755);
     expect(gate(edited(script), [], before).lines).toEqual([
-      expect.stringContaining('not judged: etc/check.sh: changed'),
+      expect.stringContaining('not judged: etc/check.sh: permissions 755 -> 644'),
     ]);
   });
 
@@ -218,6 +219,64 @@ describe('a file that no run uses differs', () => {
       'not judged: override.conf: added (no run uses this file). Next: review it yourself, then add --accept override.conf.',
     ]);
   });
+});
+
+test('permissions with which MariaDB ignores a file are not judged', () => {
+  const candidate = edited(replace(MY_CNF, '[mysqld]', '# why\n[mysqld]'));
+  chmodSync(join(candidate, MY_CNF), 0o666);
+  expect(gate(candidate).lines).toEqual([
+    expect.stringMatching(/^not judged: .*cluster\.cnf: permissions 6\d4 -> 666/),
+  ]);
+});
+
+test('the level of a log is no harmless setting', () => {
+  const logging = (line: string) => edited(replace(HAPROXY, 'global\n', `global\n  log ${line}\n`));
+  const before = logging('/dev/log local0 notice');
+  expect(gate(logging('/dev/log local0 emerg'), [], before).canPass).toBe(false);
+  expect(gate(logging('10.0.0.5:514 local0 notice'), [], before).canPass).toBe(true);
+});
+
+test('a default of Sentinel has the same meaning, whatever the primary is called', () => {
+  const candidate = edited(replace(SENTINEL, 'sentinel parallel-syncs os 1\n', ''));
+  expect(gate(candidate).lines).toEqual([expect.stringMatching(/^same meaning: /)]);
+});
+
+test.for(['../sites-available/web', '/etc/nginx/sites-available/web'])(
+  'a site of nginx that is enabled by a link to %s is read',
+  (target) => {
+    const site = (line: string) => {
+      const folder = edited(
+        put('etc/nginx/nginx.conf', 'events { }\nhttp {\ninclude /etc/nginx/sites-enabled/*;\n}\n'),
+        put('etc/nginx/sites-available/web', `server {\n  listen 80;\n  ${line}\n}\n`),
+      );
+      mkdirSync(join(folder, 'etc/nginx/sites-enabled'));
+      symlinkSync(target, join(folder, 'etc/nginx/sites-enabled/web'));
+      return folder;
+    };
+    expect(gate(site('# why'), [], site('')).canPass).toBe(true);
+    expect(gate(site('deny all;'), [], site('')).canPass).toBe(false);
+  },
+);
+
+test('a change of a system that no scenario has is not judged', () => {
+  const caching = (size: number) => edited(put('etc/memcached.conf', `-c ${size}\n`));
+  expect(gate(caching(10), [], caching(1024)).lines).toEqual([
+    expect.stringMatching(/^not judged: etc\/memcached\.conf line 1: -c/),
+  ]);
+});
+
+test('the password of a check is not shown', () => {
+  const check = (password: string) =>
+    edited(
+      replace(
+        HAPROXY,
+        '  mode tcp\n',
+        `  mode tcp\n  option tcp-check\n  tcp-check send AUTH\\ ${password}\\r\\n\n`,
+      ),
+    );
+  const { lines, because } = gate(check('second'), [], check('first'));
+  expect(lines).toEqual([expect.stringContaining('send AUTH ***')]);
+  expect([...lines, because].join()).not.toMatch(/first|second/);
 });
 
 test('a candidate with only the changed files removes nothing', () => {

@@ -6,8 +6,8 @@ import { leftOut } from '../../configuration/left-out.ts';
 import { copiesOf } from './as-written.ts';
 import { type ChangedPath, changedPaths, pathKey } from './changed-paths.ts';
 
-/** Hidden files of version control, and documentation: no server reads them. */
-const DOCUMENTATION = /(^|\/)(README[^/]*|\.git(ignore|attributes|keep))$/i;
+/** No server reads these. A README further down may be matched by an `include *`. */
+const DOCUMENTATION = /^(etc\/)?README[^/]*$|(^|\/)\.git(ignore|attributes|keep)$/i;
 
 interface Folders {
   readonly candidate: Layer;
@@ -27,11 +27,23 @@ export function fileDifferences(
 ): readonly Difference[] {
   const listed = new Set(inFiles.map(({ file }) => pathKey(file)));
   const paths = changedPaths(candidate, baseline);
+  const hasListedSiblings = ({ file }: ChangedPath, layer = candidate): boolean => {
+    const kind = layer.files.find((one) => copiesOf(layer, one).includes(file))?.kind;
+    return [candidate, layer].some((side) =>
+      side.files
+        .filter((one) => one.kind === kind)
+        .some((one) => copiesOf(side, one).some((path) => listed.has(pathKey(path)))),
+    );
+  };
   const relocated = baseline === undefined ? [] : relocatedFiles(candidate, baseline, paths);
-  return paths.flatMap((path): Difference[] => {
+  return paths.flatMap(({ permissions, ...path }): Difference[] => {
     const layer = path.change === 'removed' ? baseline : candidate;
     if (DOCUMENTATION.test(path.file) && layer?.read.includes(path.file) !== true) {
       return [{ ...path, status: 'harmless', reason: 'no server reads this file' }];
+    }
+    if (permissions !== undefined) {
+      const reason = 'runs give files permissions of their own';
+      return [{ file: path.file, change: permissions, status: 'not judged', reason }];
     }
     const reason = relocated.includes(path.file)
       ? 'the file is moved, or a machine is added or removed'
@@ -42,6 +54,9 @@ export function fileDifferences(
     const before = given && known.get(`${given.system}/${given.name}`);
     // The baseline may have the same file at another path.
     if (path.change === 'added' && before !== undefined && before === given?.text) return [];
+    // A file that is added, removed or renamed may change settings in the other files of its program.
+    if (path.change !== 'changed' && before === undefined && hasListedSiblings(path, layer))
+      return [];
     const change = before === undefined ? path.change : 'changed';
     const same = 'only comments, spelling, defaults or overridden values differ';
     return [{ file: path.file, change, status: 'same meaning', reason: same }];

@@ -6,6 +6,7 @@ import { redisChecker, sentinelChecker } from './checkers.ts';
 import { sentinelDoors, serverDoors } from './doors.ts';
 import { foreignSentinels } from './foreign-sentinels.ts';
 import { redisNames, sentinelNames } from './known-names.ts';
+import { MASTER } from './port.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 import { untoldSentinels } from './renamed-commands.ts';
 import { redisRisks } from './risks.ts';
@@ -99,6 +100,7 @@ const sentinel: FileKind = {
   caveats: sentinelCaveats,
   doors: sentinelDoors,
   renamesSections: true,
+  defaultSection: MASTER,
   caveatsBeside: (texts) => [
     ...foreignSentinels(texts),
     ...untoldSentinels(texts),
