@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import { type Limits, MEMORY_IN_USE } from '../core/service.ts';
+import { memoryLimit } from './attached/kernel-view.ts';
 import { exec } from './exec.ts';
 import { isFirst } from './punctuality.ts';
 import { serviceShares } from './shares.ts';
@@ -76,11 +77,21 @@ async function memoryOf(docker: Docker): Promise<number> {
 
 const limitSchema = z.string().regex(/^(?:max|\d+)$/);
 
-/** As the kernel tells it in the container's own cgroup; undefined is none that could ever be met. */
+/**
+ * The limit in the container's control group; undefined if there is none that could ever be reached.
+ * It is read from the host if possible: a process started in a container that is short of memory may hang there.
+ */
 export async function memoryLimitMiB(
   docker: Docker,
   container: Docker.Container,
 ): Promise<number | undefined> {
+  const { Id: id, State: state } = await container.inspect();
+  const bytes =
+    memoryLimit({ pid: state.Pid, container: id }) ?? (await limitFromInside(docker, container));
+  return bytes / MIB >= (await memoryOf(docker)) / MIB - 1 ? undefined : bytes / MIB;
+}
+
+async function limitFromInside(docker: Docker, container: Docker.Container): Promise<number> {
   const files = ['/sys/fs/cgroup/memory.max', '/sys/fs/cgroup/memory/memory.limit_in_bytes'];
   const { output } = await exec(docker, container, [
     'sh',
@@ -88,6 +99,5 @@ export async function memoryLimitMiB(
     `cat ${files.join(' ')} 2>/dev/null`,
   ]);
   const text = limitSchema.parse(output.trim());
-  const limitMiB = text === 'max' ? Number.POSITIVE_INFINITY : Number(text) / MIB;
-  return limitMiB >= (await memoryOf(docker)) / MIB - 1 ? undefined : limitMiB;
+  return text === 'max' ? Number.POSITIVE_INFINITY : Number(text);
 }
