@@ -38,7 +38,7 @@ test(
 
 test(
   'an API whose idle connections had the database address as their source hangs when that moves',
-  fails(openstackIdlePools, ['rto.redundancy']),
+  fails(openstackIdlePools, ['rto.redundancy', 'nodes-down']),
 );
 
 test('tcp_retries2 bounds that', passes(openstackIdlePoolsBounded));
