@@ -113,6 +113,16 @@ describe('Redis', () => {
     await expect(askRedis(cluster.machine(1), 'SET', 'a', '1')).rejects.toThrow(/NOREPLICAS/);
   });
 
+  test('with INFO renamed, the run keeps its name, and the primary is observed', async () => {
+    const files = folderWith({
+      'redis-site.conf': 'rename-command INFO hidden\n',
+      'sentinel-site.conf': 'sentinel rename-command mymaster INFO hidden\n',
+    });
+    const cluster = await formed(redisSentinel(), { redis: files });
+    await cluster.untilObserved(1, { role: 'primary', state: { sentinel: 'redis-1' } });
+    await cluster.expectKept(3);
+  });
+
   test('with min-replicas-max-lag 0, a primary without replicas is still observed as one', async () => {
     const files = folderWith({
       'redis-site.conf': 'min-replicas-to-write 1\nmin-replicas-max-lag 0\n',

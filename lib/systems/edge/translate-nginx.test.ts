@@ -72,3 +72,9 @@ test.each([
 test('what was written for a run stays as it is', () => {
   expect(translateNginx(ownText, own)).toEqual({ text: ownText, changed: [], missing: [] });
 });
+
+test('a file that was written for a run keeps all but a user that no machine has', () => {
+  const { text, changed } = translateNginx(`user web;\n${ownText}`, own);
+  expect(text).toBe(`\n${ownText}`);
+  expect(changed).toEqual([{ line: 1, key: 'user', value: 'web' }]);
+});

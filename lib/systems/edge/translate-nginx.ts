@@ -20,16 +20,25 @@ const OF_PACKAGE =
 /**
  * nginx.conf of a site, as it answers HAProxy in a run. Of its servers the first that does more than to send people on
  * listens where the scenario's own does, and says what that says; the others, and all that is behind them, are left out.
- * A file whose server says who answered was written for a run, and stays as it is.
+ * A file whose server says who answered was written for a run, and only loses its `user`.
  */
 export function translateNginx(text: string, own: Texts): ForAll {
-  const asItIs: ForAll = { text, changed: [], missing: [] };
   const ownText = own.get(FILE) ?? '';
   const ours = serversIn(statementsIn(ownText))[0];
   const said = statementsIn(text);
-  if (said === undefined || !isReadable(text)) return { ...asItIs, text: withoutPlaces(text) };
+  if (said === undefined || !isReadable(text)) {
+    return { text: withoutPlaces(text), changed: [], missing: [] };
+  }
   if (ours === undefined || /\badd_header\s+X-Backend\b/.test(text)) {
-    return asItIs;
+    const users = said.filter(({ name }) => name === 'user');
+    return {
+      text: replaced(
+        text,
+        users.map((one) => ({ ...one, becomes: '' })),
+      ),
+      changed: users.map((of) => toldOf({ of, becomes: '' }, undefined)),
+      missing: [],
+    };
   }
   const given = nginxInEffect(said);
   const servers = serversIn(given);

@@ -23,10 +23,15 @@ function withoutUsers(...names: readonly string[]): FileKind['owned'] {
   return (setting) => {
     const { name, value } = setting;
     if (isLeftByLimit(setting)) return { key: name, value };
+    if (renamesInfo(setting)) return { key: name, value: MASK };
     const found = owned(setting);
     return found?.key.startsWith('user ') ? { ...found, value: MASK } : found;
   };
 }
+
+/** Only INFO shows a server's role together with the replicas that it hears, so it keeps its name in a run. */
+const renamesInfo = ({ name, value }: Pick<FoundSetting, 'name' | 'value'>): boolean =>
+  /^(sentinel )?rename-command info\b/i.test(`${name} ${value}`);
 
 /**
  * What a machine's limit of open files has left of maxclients, and a server has written down by itself: 32 less than
