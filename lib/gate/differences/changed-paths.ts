@@ -33,15 +33,20 @@ export function changedPaths(
     if (was === undefined) {
       const isOpen = (mode & WORLD_WRITABLE) !== 0;
       return [
-        { file, change: 'added', ...(isOpen && { permissions: `permissions ${octal(mode)}` }) },
+        {
+          file,
+          change: 'added',
+          ...(isOpen && { permissions: `added with permissions ${octal(mode)}` }),
+        },
       ];
     }
     if (((was.mode ^ mode) & COMPARED_BITS) !== 0) {
+      const text = was.content === content ? '' : ', and its text changed';
       return [
         {
           file,
           change: 'changed',
-          permissions: `permissions ${octal(was.mode)} -> ${octal(mode)}`,
+          permissions: `permissions ${octal(was.mode)} -> ${octal(mode)}${text}`,
         },
       ];
     }

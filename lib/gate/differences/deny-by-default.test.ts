@@ -199,7 +199,7 @@ describe('a file that no run uses differs', () => {
     const before = edited(script);
     chmodSync(join(before, 'etc/check.sh'), 0o755);
     expect(gate(edited(script), [], before).lines).toEqual([
-      expect.stringContaining('not judged: etc/check.sh: permissions 755 -> 644'),
+      expect.stringContaining('not judged: etc/check.sh: permissions 755 -> 644 ('),
     ]);
   });
 
@@ -225,7 +225,9 @@ test('permissions with which MariaDB ignores a file are not judged', () => {
   const candidate = edited(replace(MY_CNF, '[mysqld]', '# why\n[mysqld]'));
   chmodSync(join(candidate, MY_CNF), 0o666);
   expect(gate(candidate).lines).toEqual([
-    expect.stringMatching(/^not judged: .*cluster\.cnf: permissions 6\d4 -> 666/),
+    expect.stringMatching(
+      /^not judged: .*cluster\.cnf: permissions 6\d4 -> 666, and its text changed/,
+    ),
   ]);
 });
 
