@@ -1,6 +1,5 @@
 import { UsageError } from '../core/errors.ts';
 import { suggestion } from '../core/nearest.ts';
-import type { Margin } from '../gate/margin.ts';
 import { catchConsole } from '../gate/mutations/catch-console.ts';
 import { catchExitCode, catchJson } from '../gate/mutations/catch-json.ts';
 import { catchMarkdown } from '../gate/mutations/catch-markdown.ts';
@@ -9,6 +8,7 @@ import { type Held, holdMutation } from '../gate/mutations/hold-mutation.ts';
 import { readMutations } from '../gate/mutations/read-mutations.ts';
 import { readResults } from '../gate/mutations/results-file.ts';
 import { runOpenMutations } from '../gate/mutations/run-open-mutations.ts';
+import type { Margin } from '../gate/verdict/margin.ts';
 import { loadScenarios } from '../harness/scenarios.ts';
 import { showActivity } from './activity.ts';
 import { useColour } from './colour.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Comparison } from '../gate/comparison.ts';
+import type { Comparison } from '../gate/verdict/comparison.ts';
 import type { TrialFinding } from '../statistics/trial-findings.ts';
 import { shownBy } from './prove-advice.ts';
 

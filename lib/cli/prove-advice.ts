@@ -8,11 +8,11 @@ import { formatSubject } from '../core/format-subject.ts';
 import { inShell } from '../core/in-shell.ts';
 import { type Baseline, readBaseline } from '../gate/baseline.ts';
 import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
-import type { GateJudgement } from '../gate/gate-judgement.ts';
-import { defaultMargin } from '../gate/margin.ts';
 import { prepareGate } from '../gate/prepare-gate.ts';
 import { prepareOptionsGate } from '../gate/prepare-options-gate.ts';
-import type { GateTrial } from '../gate/trial.ts';
+import type { GateTrial } from '../gate/run/trial.ts';
+import type { GateJudgement } from '../gate/verdict/gate-judgement.ts';
+import { defaultMargin } from '../gate/verdict/margin.ts';
 import type { StoredRun } from '../replay/stored-run.ts';
 import { fullScenario } from '../replay/todays-set-up.ts';
 

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { Command } from 'commander';
 import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
-import { obeyOrder } from '../gate/obey-order.ts';
-import type { TrialOrder, TrialWord } from '../gate/trial-order.ts';
+import { obeyOrder } from '../gate/run/obey-order.ts';
+import type { TrialOrder, TrialWord } from '../gate/run/trial-order.ts';
 import { onInterruption } from './interruption.ts';
 
 /** `blackstart trial`: what `gate` starts for each of its runs, and no person. */

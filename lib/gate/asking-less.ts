@@ -1,8 +1,8 @@
-import type { GateRuns } from './all-runs.ts';
-import type { GateJudgement } from './gate-judgement.ts';
-import { judgeGate } from './judge-gate.ts';
-import { formatMargin } from './margin.ts';
-import { isLonger } from './most-telling-first.ts';
+import { isLonger } from './plan/most-telling-first.ts';
+import type { GateRuns } from './verdict/all-runs.ts';
+import type { GateJudgement } from './verdict/gate-judgement.ts';
+import { judgeGate } from './verdict/judge-gate.ts';
+import { formatMargin } from './verdict/margin.ts';
 
 /** Where nothing but scatter keeps runs from a pass, whoever waited for them is told what they do show. The verdict stays. */
 export function withLesserClaim(judgement: GateJudgement, runs: GateRuns): GateJudgement {

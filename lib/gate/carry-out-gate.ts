@@ -2,8 +2,8 @@ import { type Clock, monotonicClock } from '../core/clock.ts';
 import { acceptedWords } from './differences/summary.ts';
 import type { GateOutlook, GateReport } from './gate-report.ts';
 import { type GateFiles, writeGateReports } from './report/write-gate-reports.ts';
-import { type RunGateOptions, runGate } from './run-gate.ts';
-import type { RunTrial } from './run-pair.ts';
+import { type RunGateOptions, runGate } from './run/run-gate.ts';
+import type { RunTrial } from './run/run-pair.ts';
 import { surprisesIn } from './surprises.ts';
 
 /** A gate before its first run. */

@@ -3,12 +3,12 @@ import { announceRun } from '../harness/announce-run.ts';
 import type { RunOptions } from '../harness/run-scenario.ts';
 import { type CarryOutOptions, carryOutGate, type ReadyGate } from './carry-out-gate.ts';
 import type { GateReport } from './gate-report.ts';
-import { gateTrials } from './gate-trials.ts';
-import { orderOf } from './plan.ts';
+import { orderOf } from './plan/plan.ts';
 import type { PreparedGate } from './prepare-gate.ts';
 import { setAsideWords, shortBudgetWords } from './report/words.ts';
 import type { GateFiles } from './report/write-gate-reports.ts';
-import type { TrialKey } from './trial.ts';
+import { gateTrials } from './run/gate-trials.ts';
+import type { TrialKey } from './run/trial.ts';
 
 export interface CompareOptions
   extends Pick<RunOptions, 'suites' | 'confirm'>,

@@ -1,9 +1,9 @@
 import { formatMs, seconds } from '../core/duration.ts';
 import type { Prediction } from '../core/prediction.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { type Margin, withMargin } from './margin.ts';
-import type { Foretold } from './most-telling-first.ts';
+import type { Foretold } from './plan/most-telling-first.ts';
 import { type PredictedTime, timeOf } from './predicted-times.ts';
+import { type Margin, withMargin } from './verdict/margin.ts';
 
 /** Beyond it a pair of runs would take most of a gate's time. */
 export const LONGEST_MS = seconds(180);

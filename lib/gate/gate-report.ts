@@ -4,13 +4,13 @@ import type { ChangedSetting } from '../configuration/settings-in.ts';
 import type { Translation } from '../configuration/translate.ts';
 import type { Change } from './changes.ts';
 import type { DurabilityChange } from './durability-changes.ts';
-import type { GateJudgement } from './gate-judgement.ts';
-import type { GatePlan } from './plan.ts';
+import type { GatePlan } from './plan/plan.ts';
 import type { BlowOf, PredictedTime } from './predicted-times.ts';
-import type { GateResult } from './run-gate.ts';
+import type { GateResult } from './run/run-gate.ts';
+import type { GateTrial } from './run/trial.ts';
 import type { Surprise } from './surprises.ts';
 import type { SyntaxCheck } from './syntax/syntax-check.ts';
-import type { GateTrial } from './trial.ts';
+import type { GateJudgement } from './verdict/gate-judgement.ts';
 
 /** What a gate is about to do, and what the files alone say: known before anything is started. */
 export interface GateOutlook {

@@ -6,8 +6,8 @@ import { type DurabilityChange, isOfPartition } from './durability-changes.ts';
 import { fittedBlow } from './fitted-blow.ts';
 import { fittedCut } from './fitted-cut.ts';
 import { losesMore } from './known-harm.ts';
-import type { Margin } from './margin.ts';
 import { type Foretold, foretell } from './predicted-times.ts';
+import type { Margin } from './verdict/margin.ts';
 import { writeArms } from './write-arms.ts';
 
 /** A scenario whose files are on the disk, with what they foretell. */

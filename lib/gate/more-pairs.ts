@@ -1,6 +1,6 @@
 import { type Random, seededRandom } from '../core/random.ts';
-import { type CompareOptions, type Comparison, compare } from './comparison.ts';
-import { looksOf } from './plan.ts';
+import { looksOf } from './plan/plan.ts';
+import { type CompareOptions, type Comparison, compare } from './verdict/comparison.ts';
 
 /** How many pairs in all would probably be enough to tell; undefined where more than 40 would be. */
 export interface Enough {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { seconds } from '../core/duration.ts';
 import type { Prediction } from '../core/prediction.ts';
-import { defaultMargin } from './margin.ts';
 import { outOfSightOf, unseenStops } from './out-of-sight.ts';
+import { defaultMargin } from './verdict/margin.ts';
 
 const found = (ms: number): Prediction => ({
   ...{ minMs: ms, maxMs: ms + 500 },

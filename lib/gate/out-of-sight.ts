@@ -5,9 +5,9 @@ import { foundOutMs } from '../core/prediction.ts';
 import { areBeyondRuns } from './beyond-runs.ts';
 import type { DurabilityChange } from './durability-changes.ts';
 import { losesMore } from './known-harm.ts';
-import { type Margin, withMargin } from './margin.ts';
 import type { PredictedTime } from './predicted-times.ts';
 import { durabilityWords } from './report/words.ts';
+import { type Margin, withMargin } from './verdict/margin.ts';
 
 /**
  * What should be found out later under the candidate, and by nobody under either before the blow is over: both cost

@@ -1,5 +1,5 @@
-import type { Comparison } from './comparison.ts';
 import type { PredictedTime } from './predicted-times.ts';
+import type { Comparison } from './verdict/comparison.ts';
 
 /** What was predicted of the recovery time that is compared; undefined where nothing was. */
 export function predictedFor(

@@ -17,9 +17,9 @@ import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { notJudged } from './differences/summary.ts';
 import { harmBeyondRuns } from './harm-beyond-runs.ts';
 import { knownHarm, ofOtherVersions } from './known-harm.ts';
-import { defaultMargin } from './margin.ts';
 import { prepareGate } from './prepare-gate.ts';
 import { outlookReport } from './report/outlook.ts';
+import { defaultMargin } from './verdict/margin.ts';
 import { withWiderSets } from './wider-sets.ts';
 
 const withScatter = { ...defaultMargin, scatter: true } as const;

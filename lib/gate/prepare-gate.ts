@@ -10,10 +10,10 @@ import { notJudgedWords } from './differences/summary.ts';
 import { durabilityChanges } from './durability-changes.ts';
 import type { GateOutlook } from './gate-report.ts';
 import { layOut, layOutFitted } from './lay-out.ts';
-import { isLonger, mostTellingFirst } from './most-telling-first.ts';
 import { newCaveats } from './new-caveats.ts';
 import { outOfSightOf, unseenLosses, unseenStops } from './out-of-sight.ts';
-import type { GatePlan } from './plan.ts';
+import { isLonger, mostTellingFirst } from './plan/most-telling-first.ts';
+import type { GatePlan } from './plan/plan.ts';
 
 export interface PrepareGateOptions extends Omit<GatePlan, 'scenarios' | 'outOfSight' | 'hasSlip'> {
   readonly scenarios: readonly Scenario[];

@@ -9,7 +9,7 @@ import type { ReadyGate } from './carry-out-gate.ts';
 import { type Change, patchOf } from './changes.ts';
 import type { GateOutlook } from './gate-report.ts';
 import type { PrepareGateOptions } from './prepare-gate.ts';
-import { type ArmOfRun, type TrialRunOptions, trialRunner } from './trial-runner.ts';
+import { type ArmOfRun, type TrialRunOptions, trialRunner } from './run/trial-runner.ts';
 
 export interface OptionsGate
   extends Omit<PrepareGateOptions, 'baseline' | 'candidate'>,

@@ -3,7 +3,7 @@
 // is widened by the baseline's own scatter, and the difference that is found must still be within the margin.
 import type { Span } from '../statistics/sample.ts';
 import { shiftBetween } from '../statistics/shift.ts';
-import { type Margin, withMargin } from './margin.ts';
+import { type Margin, withMargin } from './verdict/margin.ts';
 
 /** By how much runs may differ, with their resolution; undefined where that is within the margin, or one never ended. */
 export function scatterOf(spans: readonly Span[], margin: Margin): number | undefined {

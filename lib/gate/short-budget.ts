@@ -1,4 +1,4 @@
-import { FIRST_LOOK } from './plan.ts';
+import { FIRST_LOOK } from './plan/plan.ts';
 
 /** A budget that will probably be used up before times are compared for the first time. */
 export interface ShortBudget {

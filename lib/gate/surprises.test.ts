@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PredictedTime } from './predicted-times.ts';
+import type { GateTrial } from './run/trial.ts';
 import { surprisesIn } from './surprises.ts';
-import type { GateTrial } from './trial.ts';
 
 const subject = { blow: 0, workload: 'set' };
 const trial = (

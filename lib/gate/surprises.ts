@@ -1,6 +1,6 @@
 import type { Arm } from './arms.ts';
 import type { PredictedTime } from './predicted-times.ts';
-import type { GateTrial } from './trial.ts';
+import type { GateTrial } from './run/trial.ts';
 
 /** A recovery time that was longer than its formula allows: the formula or the run missed something. */
 export interface Surprise {

@@ -1,6 +1,6 @@
 import type { TrialFinding } from '../statistics/trial-findings.ts';
-import { type Margin, withMargin } from './margin.ts';
 import { scatterOf } from './scatter.ts';
+import { type Margin, withMargin } from './verdict/margin.ts';
 
 type Findings = readonly (TrialFinding | undefined)[];
 

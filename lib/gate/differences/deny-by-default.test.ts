@@ -9,9 +9,9 @@ import { chaos } from '../../core/chaos.ts';
 import { edge } from '../../systems/edge/index.ts';
 import { galera } from '../../systems/galera/index.ts';
 import { redisSentinel } from '../../systems/redis/index.ts';
-import { defaultMargin } from '../margin.ts';
 import { NothingToTell } from '../nothing-to-tell.ts';
 import { prepareGate } from '../prepare-gate.ts';
+import { defaultMargin } from '../verdict/margin.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { GateTrial } from '../trial.ts';
+import type { GateTrial } from '../run/trial.ts';
 import { measuresAgainst } from './measures-against.ts';
 
 const trial = (changes: Partial<GateTrial>): GateTrial => ({

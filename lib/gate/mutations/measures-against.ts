@@ -1,7 +1,7 @@
-import { neverForms, neverSteady, newLoss, refusal } from '../few-runs.ts';
-import type { GateJudgement } from '../gate-judgement.ts';
-import type { GateTrial } from '../trial.ts';
-import { violationsOf } from '../violations.ts';
+import type { GateTrial } from '../run/trial.ts';
+import { neverForms, neverSteady, newLoss, refusal } from '../verdict/few-runs.ts';
+import type { GateJudgement } from '../verdict/gate-judgement.ts';
+import { violationsOf } from '../verdict/violations.ts';
 
 /** Beside the names of measures: the product refuses the candidate's files. */
 export const DOES_NOT_START = 'does not start';

@@ -1,9 +1,9 @@
 import { readLayer } from '../../configuration/layer.ts';
 import type { ReadyGate } from '../carry-out-gate.ts';
-import { gateTrials } from '../gate-trials.ts';
 import { type PrepareGateOptions, prepareGate } from '../prepare-gate.ts';
 import { prepareOptionsGate } from '../prepare-options-gate.ts';
-import type { TrialRunOptions } from '../trial-runner.ts';
+import { gateTrials } from '../run/gate-trials.ts';
+import type { TrialRunOptions } from '../run/trial-runner.ts';
 import type { Held } from './hold-mutation.ts';
 import { filesOf } from './read-mutations.ts';
 

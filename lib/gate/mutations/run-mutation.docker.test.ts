@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { loadScenarios } from '../../harness/scenarios.ts';
-import { defaultMargin } from '../margin.ts';
+import { defaultMargin } from '../verdict/margin.ts';
 import { outcomeOf } from './catch-table.ts';
 import { holdMutation } from './hold-mutation.ts';
 import { prepareMutation } from './prepare-mutation.ts';

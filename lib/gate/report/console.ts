@@ -2,12 +2,12 @@ import { styleText } from 'node:util';
 import Table from 'cli-table3';
 import { differenceLine } from '../../configuration/difference.ts';
 import type { ConsoleOptions } from '../../reporters/console.ts';
-import type { Comparison } from '../comparison.ts';
-import type { GateVerdict } from '../gate-judgement.ts';
 import type { GateReport } from '../gate-report.ts';
 import { predictedFor } from '../predicted-for.ts';
-import type { Rate } from '../rate.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
+import type { Comparison } from '../verdict/comparison.ts';
+import type { GateVerdict } from '../verdict/gate-judgement.ts';
+import type { Rate } from '../verdict/rate.ts';
 import { differenceWords } from './difference-words.ts';
 import {
   aboutWords,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import { compare } from '../comparison.ts';
-import { defaultMargin } from '../margin.ts';
+import { compare } from '../verdict/comparison.ts';
+import { defaultMargin } from '../verdict/margin.ts';
 import { differenceWords } from './difference-words.ts';
 
 const subject = { blow: 0, workload: 'set' };

@@ -1,6 +1,6 @@
 import { formatValue } from '../../core/format-value.ts';
 import type { Span } from '../../statistics/sample.ts';
-import type { Comparison, Series } from '../comparison.ts';
+import type { Comparison, Series } from '../verdict/comparison.ts';
 
 type Unit = Series['measure'];
 

@@ -1,8 +1,8 @@
 import { formatMs } from '../../core/duration.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
 import type { Span } from '../../statistics/sample.ts';
-import type { Comparison } from '../comparison.ts';
-import { type Margin, withMargin } from '../margin.ts';
+import type { Comparison } from '../verdict/comparison.ts';
+import { type Margin, withMargin } from '../verdict/margin.ts';
 
 const [WIDTH, LEFT, RIGHT] = [320, 6, 26];
 

@@ -4,10 +4,10 @@ import { translationWords } from '../../configuration/translate.ts';
 import { documentOf } from '../../reporters/html/document.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
 import type { GateReport } from '../gate-report.ts';
-import { describeMargin } from '../margin.ts';
 import { predictedFor } from '../predicted-for.ts';
 import { movedParts } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
+import { describeMargin } from '../verdict/margin.ts';
 import { differenceWords } from './difference-words.ts';
 import { dots } from './dots.ts';
 import {

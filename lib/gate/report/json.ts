@@ -1,10 +1,10 @@
 import type { Span } from '../../statistics/sample.ts';
 import type { Arm } from '../arms.ts';
-import type { Comparison } from '../comparison.ts';
-import type { GateVerdict } from '../gate-judgement.ts';
 import type { GateReport } from '../gate-report.ts';
 import { movedParts, type PredictedTime } from '../predicted-times.ts';
-import type { GateTrial } from '../trial.ts';
+import type { GateTrial } from '../run/trial.ts';
+import type { Comparison } from '../verdict/comparison.ts';
+import type { GateVerdict } from '../verdict/gate-judgement.ts';
 
 /** The version of the JSON that a gate writes; a new one where a field goes or means something else. */
 export const GATE_VERSION = 1;

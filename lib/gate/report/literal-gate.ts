@@ -1,8 +1,8 @@
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import { compare } from '../comparison.ts';
 import type { GateReport } from '../gate-report.ts';
-import { defaultMargin } from '../margin.ts';
-import type { GateTrial } from '../trial.ts';
+import type { GateTrial } from '../run/trial.ts';
+import { compare } from '../verdict/comparison.ts';
+import { defaultMargin } from '../verdict/margin.ts';
 
 const subject = { blow: 0, workload: 'set' };
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;

@@ -2,12 +2,12 @@ import { differenceLine } from '../../configuration/difference.ts';
 import { translationWords } from '../../configuration/translate.ts';
 import { shortLine } from '../../core/short-line.ts';
 import { escapeMarkdown, fenced } from '../../reporters/escape-markdown.ts';
-import type { Comparison } from '../comparison.ts';
 import type { GateReport } from '../gate-report.ts';
-import { describeMargin } from '../margin.ts';
 import { predictedFor } from '../predicted-for.ts';
 import { movedParts } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
+import type { Comparison } from '../verdict/comparison.ts';
+import { describeMargin } from '../verdict/margin.ts';
 import { differenceWords } from './difference-words.ts';
 import {
   aboutWords,

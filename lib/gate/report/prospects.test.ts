@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultMargin } from '../margin.ts';
-import { isLonger } from '../most-telling-first.ts';
+import { isLonger } from '../plan/most-telling-first.ts';
+import { defaultMargin } from '../verdict/margin.ts';
 import { prospects } from './prospects.ts';
 
 const plan = { scenarios: [], pairs: 1, seed: 1, margin: defaultMargin };

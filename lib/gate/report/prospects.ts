@@ -1,8 +1,8 @@
 import { isSlower } from '../fitted-blow.ts';
 import type { GateOutlook } from '../gate-report.ts';
 import { isForetold } from '../is-foretold.ts';
-import { withMargin } from '../margin.ts';
 import { timeOf } from '../predicted-times.ts';
+import { withMargin } from '../verdict/margin.ts';
 import { blowsWords } from './words.ts';
 
 /** What to expect of the runs, for whoever reads the last lines alone. */

@@ -10,14 +10,14 @@ import { trialOf } from '../../reporters/trial-of.ts';
 import type { Span, Trial } from '../../statistics/sample.ts';
 import { summarizeTrials } from '../../statistics/summarize-trials.ts';
 import type { Arm } from '../arms.ts';
-import type { Comparison, Series } from '../comparison.ts';
 import type { DurabilityChange } from '../durability-changes.ts';
-import type { GateVerdict } from '../gate-judgement.ts';
 import type { BlowOf, MovedPart, PredictedTime } from '../predicted-times.ts';
-import type { Rate } from '../rate.ts';
+import type { GateTrial } from '../run/trial.ts';
 import type { ShortBudget } from '../short-budget.ts';
 import type { Surprise } from '../surprises.ts';
-import type { GateTrial } from '../trial.ts';
+import type { Comparison, Series } from '../verdict/comparison.ts';
+import type { GateVerdict } from '../verdict/gate-judgement.ts';
+import type { Rate } from '../verdict/rate.ts';
 
 /** The sign beside a word, for who cannot tell the colours apart. */
 export const gateSymbols: Readonly<Record<GateVerdict, string>> = {

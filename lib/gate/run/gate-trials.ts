@@ -1,0 +1,30 @@
+import { join, relative } from 'node:path';
+import type { PreparedGate } from '../prepare-gate.ts';
+import type { RunTrial } from './run-pair.ts';
+import { type TrialRunOptions, trialRunner } from './trial-runner.ts';
+
+/** The same scenario in every run, with the files of one arm or the other on top. */
+export function gateTrials(
+  { arms, folders, baseline, systems, folder }: PreparedGate,
+  options: TrialRunOptions,
+): RunTrial {
+  const scenarios = arms.map(({ scenario }) => scenario);
+  return trialRunner(scenarios, options, ({ scenario: name, arm }) => {
+    const scenario = scenarios.find((one) => one.name === name);
+    const folderOf = folders.get(name)?.[arm];
+    if (scenario === undefined || folderOf === undefined)
+      throw new RangeError(`no arms of ${name}`);
+    const present = scenario.topology.machines.flatMap(({ services }) =>
+      services.map(({ system }) => system),
+    );
+    const used = systems.filter((system) => present.includes(system));
+    return {
+      scenario,
+      reports: join(folder, 'runs'),
+      profile: baseline.kind === 'profile' ? baseline.name : undefined,
+      config: Object.fromEntries(
+        used.map((system) => [system, relative(process.cwd(), folderOf(system))]),
+      ),
+    };
+  });
+}

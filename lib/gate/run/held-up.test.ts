@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import type { EventOf, HistoryEvent } from '../../core/history.ts';
+import { reportOf } from '../../core/report.ts';
+import { rto } from '../../measures/expectations.ts';
+import { measures } from '../../measures/index.ts';
+import { blowAt, goodProbes, literalHistory, probeEvents } from '../../measures/literal-history.ts';
+import { heldUpIn } from './held-up.ts';
+
+const BLOW = 5_000;
+const END = 30_000;
+
+const looks = (seen: Partial<EventOf<'harness'>>): readonly HistoryEvent[] =>
+  Array.from({ length: END / 1_000 }, (_, second) => ({
+    ...({ t: second * 1_000, type: 'harness', loopDelayMaxMs: 1, latenessMaxMs: 1 } as const),
+    ...{ cpuStealPercent: 0, cpuPressurePercent: 10, ...seen },
+  }));
+
+const calmHost = looks({});
+const slowHost = looks({ cpuPressurePercent: 97 });
+const lateHarness = looks({ loopDelayMaxMs: 400 });
+
+const proof = { claim: 'a lives', vantage: 'b', observed: 'it does' };
+
+interface Run {
+  readonly host: readonly HistoryEvent[];
+  /** Nothing is answered for so long after the blow. */
+  readonly awayMs: number;
+  readonly isProven?: boolean;
+}
+
+function heldUp({ host, awayMs, isProven = true }: Run): string | undefined {
+  const probes = [...goodProbes(0, BLOW), ...goodProbes(BLOW + awayMs, END - 100)];
+  const history = literalHistory([
+    { t: 4_000, type: 'steadiness', steady: true, detail: '' },
+    ...[blowAt(BLOW), ...probeEvents(probes), ...host],
+    { t: BLOW + 500, type: 'healed', index: 0, proofs: [{ ...proof, holds: isProven }] },
+    { t: END, type: 'end', outcome: 'complete' },
+  ]);
+  return heldUpIn(reportOf(history, measures, [rto.all.atMost(2_000)]), ['rto.all']);
+}
+
+test('a host that was slow blurs a time that is within its bound, hides one that is not, and one without an end', () => {
+  for (const awayMs of [1_000, 3_000, END]) {
+    expect(heldUp({ host: slowHost, awayMs })).toContain('this host was slow');
+  }
+  expect(heldUp({ host: lateHarness, awayMs: 1_000 })).toContain('the harness itself was slow');
+});
+
+test('on a calm host nothing is held up, however long it takes', () => {
+  for (const awayMs of [1_000, 3_000]) expect(heldUp({ host: calmHost, awayMs })).toBeUndefined();
+});
+
+test('what a faster host would not have taken away is not its doing', () => {
+  expect(heldUp({ host: slowHost, awayMs: 1_000, isProven: false })).toBeUndefined();
+});
+
+test.each([
+  ['TIMEOUT', slowHost, 'this host was slow'],
+  ['TIMEOUT', calmHost, undefined],
+  ['SERVICE_ENDED', slowHost, undefined],
+])('a cluster that did not form, by %s', (code, host, words) => {
+  const error = { code, message: 'it did not form', hint: '' };
+  const history = literalHistory([...host, { t: END, type: 'end', outcome: 'error', error }]);
+  const found = heldUpIn(reportOf(history, measures, []), ['rto.all']);
+  expect(found?.slice(0, 18)).toBe(words);
+});

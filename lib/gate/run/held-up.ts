@@ -1,0 +1,47 @@
+import { busyHostIn } from '../../core/busy-host.ts';
+import { cautionOf, excuseOf } from '../../core/caution.ts';
+import { type Doubt, doubtsWithCause } from '../../core/doubts.ts';
+import type { Finding, Measure } from '../../core/measure.ts';
+import type { Report } from '../../core/report.ts';
+
+/**
+ * What this host alone kept from being known of a run, or from being known as exactly, in a sentence: its processors
+ * were short, or the harness was late. Undefined where it kept nothing, and where anything else is in doubt.
+ *
+ * @param times names of the measures whose times are compared
+ */
+export function heldUpIn(
+  { history, verdict, measurements }: Report,
+  times: readonly string[],
+): string | undefined {
+  const end = history.events.of('end').at(-1);
+  if (end?.error !== undefined) {
+    return end.error.code === 'TIMEOUT' ? busyHostIn(history)?.because : undefined;
+  }
+  const doubts = doubtsWithCause(history);
+  const unknown = verdict.judgements.filter((one) => one.verdict === 'unknown');
+  const isAboutHostAlone =
+    doubts.every(isOfHost) &&
+    (doubts.length > 0 ||
+      unknown.every(
+        ({ heldUpBy, measure, finding }) =>
+          heldUpBy === 'host' || blurOf(measure, finding, history) !== undefined,
+      ));
+  if (!isAboutHostAlone) return undefined;
+  const blurs = measurements
+    .filter(({ measure }) => times.includes(measure.name))
+    .flatMap(({ measure, findings }) => findings.map((one) => blurOf(measure, one, history)));
+  return [...doubts, ...unknown][0]?.because ?? blurs.find((one) => one !== undefined);
+}
+
+/** Where the host was slow while it was waited for, that is said with what to do about it. */
+const isOfHost = ({ about, hint }: Doubt): boolean => about === 'host' || hint !== undefined;
+
+function blurOf(
+  measure: Measure,
+  finding: Finding,
+  history: Report['history'],
+): string | undefined {
+  const caution = cautionOf(measure, finding, history);
+  return caution.kind === 'none' ? excuseOf(measure, finding, history)?.because : caution.because;
+}

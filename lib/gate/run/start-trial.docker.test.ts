@@ -1,0 +1,33 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { HarnessError } from '../../core/errors.ts';
+import { fixtureFolder } from '../../core/package-folder.ts';
+import { startTrial } from './start-trial.ts';
+
+test('a run in another process that is interrupted undoes what it did, and says so', async () => {
+  const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
+  const interruption = new AbortController();
+  const activities: string[] = [];
+  const trial = await startTrial(
+    {
+      key: { scenario: 'calm', arm: 'baseline', pair: 0, seed: 1 },
+      ...{ scenario: 'calm', suites: fixtureFolder('suites'), profile: undefined, config: {} },
+      reports,
+    },
+    {
+      env: process.env,
+      progress: (activity) => {
+        activities.push(activity);
+        if (activity !== 'breaking it') return;
+        interruption.abort(new HarnessError('INTERRUPTED', 'that is enough', { hint: '' }));
+      },
+      tellRoom: () => {},
+      signal: interruption.signal,
+    },
+  );
+  expect(activities).toContain('forming ledger');
+  expect(trial).toMatchObject({ verdict: 'error', error: { code: 'INTERRUPTED' } });
+  rmSync(reports, { recursive: true });
+});

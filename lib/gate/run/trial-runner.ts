@@ -1,0 +1,64 @@
+import { type Progress, withDetail } from '../../core/progress.ts';
+import type { Scenario } from '../../core/scenario.ts';
+import { STEP_SUMMARY } from '../../harness/announce-run.ts';
+import type { RunOptions } from '../../harness/run-scenario.ts';
+import { setUpFor } from '../../harness/set-up-for.ts';
+import type { RunTrial } from './run-pair.ts';
+import { startTrial } from './start-trial.ts';
+import type { TrialKey } from './trial.ts';
+import type { TrialOrder } from './trial-order.ts';
+
+export type TrialRunOptions = Pick<RunOptions, 'suites' | 'progress' | 'confirm' | 'signal'>;
+
+/** What differs from run to run. */
+export interface ArmOfRun extends Pick<TrialOrder, 'profile' | 'reports'> {
+  readonly scenario: Scenario;
+  readonly config?: TrialOrder['config'];
+}
+
+/** A gate's runs on real containers: what all of them need is set up once, before the first one begins. */
+export function trialRunner(
+  scenarios: readonly Scenario[],
+  { suites, progress = () => {}, confirm, signal }: TrialRunOptions,
+  armOf: (key: TrialKey) => ArmOfRun,
+): RunTrial {
+  const env = { ...process.env };
+  // Its own summary is the gate's, not one a run.
+  delete env[STEP_SUMMARY];
+  const topologies = scenarios.map(({ topology }) => topology);
+  const tell = besideEachOther(progress);
+  // Who names the only subnet that runs may have has room for one.
+  const hasSubnets = env['BLACKSTART_SUBNET'] === undefined;
+  let ready: Promise<unknown> | undefined;
+  return async (key, tellRoom) => {
+    const { scenario, config = {}, ...rest } = armOf(key);
+    ready ??= setUpFor(topologies, { env, progress, confirm, signal });
+    await ready;
+    signal?.throwIfAborted();
+    const own = tell(key);
+    const order = { key, scenario: scenario.file ?? scenario.name, suites, config, ...rest };
+    try {
+      return await startTrial(order, {
+        ...{ env, signal, progress: own.progress },
+        tellRoom: hasSubnets ? tellRoom : () => {},
+      });
+    } finally {
+      own.end();
+    }
+  };
+}
+
+/** What a run does, and for who sees it move also what the one beside it does. */
+function besideEachOther(progress: Progress) {
+  const doing = new Map<TrialKey, string>();
+  return (key: TrialKey): { readonly progress: Progress; readonly end: () => void } => ({
+    progress: (activity, detail) => {
+      const words = `pair ${key.pair + 1}, ${key.arm}: ${activity}`;
+      doing.set(key, withDetail(`${key.arm}: ${activity}`, detail));
+      const others = [...doing].flatMap(([other, what]) => (other === key ? [] : [what]));
+      const details = [...(detail === undefined ? [] : [detail]), ...others];
+      progress(words, details.length === 0 ? undefined : details.join('; '));
+    },
+    end: () => doing.delete(key),
+  });
+}

@@ -1,0 +1,312 @@
+import { describe, expect, test } from 'vitest';
+import { type Random, seededRandom } from '../../core/random.ts';
+import type { Span } from '../../statistics/sample.ts';
+import type { TrialFinding } from '../../statistics/trial-findings.ts';
+import { looksOf } from '../plan/plan.ts';
+import { compare } from './comparison.ts';
+import { defaultMargin, type Margin, withMargin } from './margin.ts';
+
+const withScatter: Margin = { ...defaultMargin, scatter: true };
+
+const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
+const subject = { blow: 0, workload: 'set' };
+
+const found = (span: Span | undefined): TrialFinding => ({
+  measure,
+  subject,
+  finding: { status: 'unknown', subject, evidence: [], note: '', reason: 'not asked for' },
+  span,
+  caution: '',
+});
+const exactly = (value: number): Span => ({ atLeast: value, atMost: value });
+const openFrom = (value: number): Span => ({ atLeast: value, atMost: Number.POSITIVE_INFINITY });
+
+function comparisonOf(
+  baseline: readonly Span[],
+  candidate: readonly Span[],
+  planned = 10,
+  margin = defaultMargin,
+) {
+  const pairs = Math.min(baseline.length, candidate.length);
+  return compare(
+    {
+      ...{ scenario: 'a', measure, subject, isClaimed: true },
+      of: { baseline: baseline.map(found), candidate: candidate.map(found) },
+    },
+    {
+      ...{ margin, planned, comparisons: 1 },
+      looks: looksOf(planned).filter((look) => look <= pairs),
+    },
+  );
+}
+
+const six = [6_000, 6_100, 6_200, 6_300, 6_400, 6_500, 6_600].map(exactly);
+
+test('values beyond the margin of all others are worse, within it they are not', () => {
+  const later = (ms: number) => six.map(({ atLeast }) => exactly(atLeast + ms));
+  expect(comparisonOf(six, later(2_000))).toMatchObject({ verdict: 'worse', decidedAfter: 4 });
+  expect(comparisonOf(six, six)).toMatchObject({ verdict: 'no worse', decidedAfter: 4 });
+  expect(comparisonOf(six, later(620))).toMatchObject({ verdict: 'open', decidedAfter: undefined });
+  expect(comparisonOf(six, later(-3_000))).toMatchObject({ verdict: 'no worse' });
+});
+
+const shuffled = [3, 6, 0, 5, 2, 4, 1].map((index) => 6_000 + 100 * index);
+
+test('the difference is shown with what is known of it', () => {
+  const { estimate, interval } = comparisonOf(
+    six,
+    shuffled.map((ms) => exactly(ms + 620)),
+  );
+  expect(estimate).toEqual(exactly(620));
+  expect(interval).toEqual({ atLeast: 320, atMost: 920 });
+  expect(comparisonOf(six.slice(0, 3), six.slice(0, 3)).interval).toEqual({
+    atLeast: -200,
+    atMost: 200,
+  });
+  expect(comparisonOf(six.slice(0, 2), six.slice(0, 2)).interval).toBeUndefined();
+});
+
+describe('where the runs of a pair share what times differ by', () => {
+  const phases = [1_300, 4_100, 1_320, 4_080, 1_280, 4_120, 2_700, 1_310, 4_090, 2_600].map(
+    exactly,
+  );
+  const later = (by: number) =>
+    phases.map(({ atLeast }, n) => exactly(atLeast + by + (n % 2) * 20));
+
+  test('a few pairs tell what all values together do not', () => {
+    expect(comparisonOf(phases, later(0))).toMatchObject({
+      ...{ verdict: 'no worse', decidedAfter: 7 },
+      ...{ estimate: exactly(10), interval: { atLeast: 0, atMost: 20 } },
+    });
+    expect(comparisonOf(phases, later(1_000))).toMatchObject({
+      ...{ verdict: 'worse', decidedAfter: 10 },
+      interval: { atLeast: 1_000, atMost: 1_020 },
+    });
+  });
+
+  test('times that belong to other pairs tell nothing of it', () => {
+    const others = phases.toSorted((one, other) => one.atLeast - other.atLeast);
+    expect(comparisonOf(others, later(0)).verdict).toBe('open');
+  });
+
+  test('a pair of which one has no value is none', () => {
+    const partly = later(0).map((span, n) => (n < 6 ? undefined : found(span)));
+    const { verdict, spans } = compare(
+      {
+        ...{ scenario: 'a', measure, subject, isClaimed: true },
+        of: { baseline: phases.map(found), candidate: partly },
+      },
+      { margin: defaultMargin, planned: 10, comparisons: 1, looks: [4, 7, 10] },
+    );
+    expect([verdict, spans.baseline.length, spans.candidate.length]).toEqual(['open', 10, 4]);
+  });
+});
+
+test('a time that never ended is worse than any, and an arm of such ones shows nothing of the other', () => {
+  const never = six.map(() => openFrom(60_000));
+  expect(comparisonOf(six, never).verdict).toBe('worse');
+  expect(comparisonOf(never, never).verdict).toBe('open');
+});
+
+test('a resolution wider than the margin decides nothing', () => {
+  const blurred = six.map(({ atLeast }) => ({ atLeast: atLeast - 2_000, atMost: atLeast + 2_000 }));
+  expect(comparisonOf(blurred, blurred).verdict).toBe('open');
+});
+
+test('runs without a value do not count', () => {
+  const { spans, verdict } = compare(
+    {
+      ...{ scenario: 'a', measure, subject, isClaimed: true },
+      of: {
+        baseline: six.slice(0, 4).map(found),
+        candidate: [found(six[0]), undefined, found(undefined), found(six[1])],
+      },
+    },
+    { margin: defaultMargin, planned: 10, comparisons: 1, looks: [4] },
+  );
+  expect(spans.candidate).toHaveLength(2);
+  expect(verdict).toBe('open');
+});
+
+describe('where a slow host has spoilt runs of the baseline', () => {
+  const excused = (time: number, byMs: number): TrialFinding => ({
+    ...found({ atLeast: Math.max(0, time - byMs), atMost: time }),
+    caution: byMs === 0 ? '' : 'a hypervisor',
+  });
+  const verdictOf = (baseline: readonly TrialFinding[], candidate: readonly TrialFinding[]) =>
+    compare(
+      { scenario: 'a', measure, subject, isClaimed: true, of: { baseline, candidate } },
+      {
+        ...{ margin: defaultMargin, planned: 10, comparisons: 1 },
+        looks: [4, 7, 10].filter((look) => look <= baseline.length),
+      },
+    ).verdict;
+  const clear = six.map(found);
+  const spoilt = (runs: number) => shuffled.map((ms, n) => excused(ms, n < runs ? 5_000 : 0));
+
+  test('the others show that a candidate is no worse, if they are enough', () => {
+    expect(verdictOf(spoilt(3), clear)).toBe('no worse');
+    expect(verdictOf(spoilt(6), clear)).toBe('open');
+  });
+
+  test('they still show that it is worse', () => {
+    const late = shuffled.map((ms) => excused(ms + 2_000, 0));
+    expect(verdictOf(spoilt(7), late)).toBe('worse');
+  });
+
+  test('no run of the candidate is left out', () => {
+    const late = shuffled.map((ms, n) => (n < 3 ? excused(ms + 9_000, 9_000) : excused(ms, 0)));
+    expect(verdictOf(clear, late)).toBe('open');
+  });
+
+  test.each([0.2, 0.5, 0.9])(
+    'simulated, in %d of all runs: worse by just the margin passes in less than 5 of 100',
+    (often) => {
+      const random = seededRandom(1, `spoilt ${often}`);
+      const time = () => (random.next() < 0.5 ? 2_000 : 9_000) + 600 * random.next();
+      const arm = (change: (time: number) => number) =>
+        Array.from({ length: 10 }, () =>
+          excused(change(time()), random.next() < often ? 8_000 * random.next() : 0),
+        );
+      const verdicts = Array.from({ length: 500 }, () =>
+        verdictOf(
+          arm((same) => same),
+          arm((one) => withMargin(defaultMargin, one)),
+        ),
+      );
+      expect(verdicts.filter((one) => one === 'no worse').length / 500).toBeLessThan(0.05);
+    },
+  );
+});
+
+describe('a time that scatters by more than the margin under the baseline', () => {
+  const allowing = (baseline: readonly Span[], candidate: readonly Span[]) =>
+    comparisonOf(baseline, candidate, 10, withScatter);
+  const wide = [9_000, 15_000, 11_000, 13_000].map(exactly);
+  const later = (ms: number) => wide.toReversed().map(({ atLeast }) => exactly(atLeast + ms));
+
+  test('stays open, and is told to be within that scatter only where the margin allows it', () => {
+    expect(allowing(wide, later(0))).toMatchObject({ verdict: 'open', withinScatter: 6_000 });
+    expect(comparisonOf(wide, later(0))).not.toHaveProperty('withinScatter');
+  });
+
+  test('so is one that is measured more coarsely than the margin', () => {
+    const coarse = six.map(() => ({ atLeast: 7_000, atMost: 9_000 }));
+    expect(allowing(coarse, coarse)).toMatchObject({ verdict: 'open', withinScatter: 2_000 });
+  });
+
+  test.each([
+    ['that is found longer than the margin', wide, later(1_400)],
+    ['with a run far beyond all of the baseline', wide, [...later(0).slice(1), exactly(20_000)]],
+    ['of which the baseline has one long run', [5, 5, 5, 15].map((s) => exactly(s * 1_000)), six],
+    ['that once never ended under the baseline', [...wide.slice(1), openFrom(60_000)], later(0)],
+    ['of three runs', wide.slice(1), wide.slice(1)],
+  ])('not one %s', (_, baseline, candidate) => {
+    expect(allowing(baseline, candidate)).not.toHaveProperty('withinScatter');
+  });
+
+  test('nor one that a slow host has blurred', () => {
+    const blurred = wide.map((span) => ({ ...found(span), caution: 'the harness was late' }));
+    const of = { baseline: blurred, candidate: later(0).map(found) };
+    const options = { margin: withScatter, planned: 10, comparisons: 1, looks: [4] };
+    expect(
+      compare({ scenario: 'a', measure, subject, isClaimed: true, of }, options),
+    ).not.toHaveProperty('withinScatter');
+  });
+
+  test('one blurred run of the baseline adds nothing to the scatter of the others', () => {
+    const blurred = { ...found({ atLeast: 8_000, atMost: 20_000 }), caution: 'the host was slow' };
+    const of = { baseline: [...wide.map(found), blurred], candidate: later(0).map(found) };
+    const options = { margin: withScatter, planned: 10, comparisons: 1, looks: [5] };
+    const { withinScatter } = compare(
+      { scenario: 'a', measure, subject, isClaimed: true, of },
+      options,
+    );
+    expect(withinScatter).toBe(6_000);
+  });
+
+  test('simulated from 9 to 13 s: the same is through in 95 of 100, and 3 s more in less than 5', () => {
+    const random = seededRandom(1, 'scatter');
+    const through = (moreMs: number, margin = withScatter) => {
+      const draw = (from: number) =>
+        Array.from({ length: 10 }, () => exactly(from + 4_000 * random.next()));
+      const all = Array.from({ length: 300 }, () =>
+        comparisonOf(draw(9_000), draw(9_000 + moreMs), 10, margin),
+      );
+      return all.filter((one) => one.verdict === 'no worse' || one.withinScatter).length / 300;
+    };
+    expect(through(0, defaultMargin)).toBeLessThan(0.6);
+    expect(through(0)).toBeGreaterThan(0.95);
+    expect(through(3_000)).toBeLessThan(0.05);
+  });
+});
+
+describe('simulated, over all looks of a gate', () => {
+  const REPETITIONS = 1_000;
+
+  /** How often it is called so, where the candidate's times are the baseline's, changed. */
+  function share(
+    verdict: 'worse' | 'no worse',
+    {
+      pairs,
+      change,
+      spreadMs,
+      sharedMs = 0,
+    }: {
+      readonly pairs: number;
+      readonly change: (time: number) => number;
+      readonly spreadMs: number;
+      /** How much the phases add that the runs of a pair have in common, at most. */
+      readonly sharedMs?: number;
+    },
+  ): number {
+    const random: Random = seededRandom(pairs, `${verdict} ${spreadMs}`);
+    // Most a little above the least, some far: as recovery times are.
+    const draw = () => -spreadMs * Math.log(1 - random.next());
+    // Four of a hundred never come back within what is recorded.
+    const censored = (time: number) => (random.next() < 0.04 ? openFrom(20_000) : exactly(time));
+    const hits = Array.from({ length: REPETITIONS }, () => {
+      const phases = Array.from({ length: pairs }, () => 5_000 + sharedMs * random.next());
+      const baseline = phases.map((phase) => censored(phase + draw()));
+      const candidate = phases.map((phase) => censored(change(phase + draw())));
+      return comparisonOf(baseline, candidate, pairs).verdict === verdict;
+    });
+    return hits.filter(Boolean).length / REPETITIONS;
+  }
+
+  const same = (time: number) => time;
+  const atMargin = (time: number) => withMargin(defaultMargin, time);
+
+  test.each([5, 10, 15])(
+    'of %i pairs: worse by just the margin passes in less than 5 of 100',
+    (pairs) => {
+      const apart = { pairs, change: atMargin, spreadMs: 600 };
+      expect(share('no worse', apart)).toBeLessThan(0.05);
+      expect(share('no worse', { ...apart, sharedMs: 3_000 })).toBeLessThan(0.05);
+    },
+  );
+
+  test.each([5, 10, 15])(
+    'of %i pairs: just the margin fails in less than 5 of 100, the same in 1',
+    (pairs) => {
+      const apart = { pairs, change: atMargin, spreadMs: 600 };
+      expect(share('worse', apart)).toBeLessThan(0.05);
+      expect(share('worse', { ...apart, sharedMs: 3_000 })).toBeLessThan(0.05);
+      expect(share('worse', { pairs, change: same, spreadMs: 600 })).toBeLessThan(0.01);
+    },
+  );
+
+  test('ten pairs show that the same is no worse, where times are not far apart', () => {
+    expect(share('no worse', { pairs: 10, change: same, spreadMs: 300 })).toBeGreaterThan(0.8);
+  });
+
+  test('ten pairs show the same of times that are far apart, but not within a pair', () => {
+    const apart = { pairs: 10, change: same, spreadMs: 100, sharedMs: 3_000 };
+    expect(share('no worse', apart)).toBeGreaterThan(0.7);
+  });
+
+  test('ten pairs show that twice the time is worse, however far apart times are', () => {
+    const twice = (time: number) => 2 * time;
+    expect(share('worse', { pairs: 10, change: twice, spreadMs: 600 })).toBeGreaterThan(0.95);
+  });
+});

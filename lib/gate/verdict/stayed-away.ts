@@ -1,0 +1,52 @@
+// A node may stay down by chance under both configurations. Such runs are counted here, and show no assertion to hold:
+// a candidate with which a node stays down in every second run must not pass by the others.
+import { describeDown, downNodesIn } from '../../core/down-nodes.ts';
+import type { Report } from '../../core/report.ts';
+import type { Arm } from '../arms.ts';
+import type { GateTrial } from '../run/trial.ts';
+
+/** What was not back in time after a blow of a run, in a sentence. If a fault or its healing is not proven, the run says nothing of that. */
+export function stayedAwayIn({ history, verdict }: Report): string | undefined {
+  const { events } = history;
+  const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
+  if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
+  const isDown = verdict.judgements.some((one) => one.measure.implied && one.verdict !== 'pass');
+  const down = isDown ? downNodesIn(history).map(describeDown) : [];
+  const unwell = events
+    .of('steadiness')
+    .flatMap(({ index, steady, detail }) =>
+      steady || index === undefined ? [] : `before blow ${index + 1}: ${detail}`,
+    );
+  return [...down, ...unwell][0];
+}
+
+/** Runs of one scenario in which not all came back, where the candidate has more of them than the baseline. */
+export interface StayedAway {
+  readonly runs: readonly GateTrial[];
+  readonly words: string;
+  /** Whether chance does that in less than 1 of 200 gates, however often it happens under both. */
+  readonly isSure: boolean;
+}
+
+/** Four of four against none of four: p⁴ (1 − p)⁴ is 1 / 256 at most. */
+const SURE_AFTER = 4;
+
+export function stayedAway(trials: readonly GateTrial[], scenario: string): StayedAway | undefined {
+  const of = (arm: Arm) => {
+    const all = trials.filter((trial) => trial.scenario === scenario && trial.arm === arm);
+    return { all: all.length, away: all.filter((trial) => trial.stayedAway !== undefined) };
+  };
+  const [before, after] = [of('baseline'), of('candidate')];
+  // A slow host may be the cause: such a run neither excuses a candidate nor condemns it.
+  const beyondDoubt = (runs: readonly GateTrial[]) => runs.filter((run) => !run.onSlowHost).length;
+  if (after.away.length <= beyondDoubt(before.away)) return undefined;
+  const slow = [...before.away, ...after.away].some((run) => run.onSlowHost);
+  return {
+    runs: after.away,
+    words: `not all came back in ${after.away.length} of ${after.all} runs of the candidate, and in ${before.away.length} of ${before.all} of the baseline (${after.away[0]?.stayedAway})${slow ? '; this host was slow in some of them' : ''}`,
+    isSure:
+      beyondDoubt(after.away) === after.all &&
+      before.away.length === 0 &&
+      Math.min(before.all, after.all) >= SURE_AFTER,
+  };
+}
