@@ -34,8 +34,8 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
   replay: ['core', 'run', 'measures', 'configuration', 'scenarios', 'reporters', 'harness'],
   search: ['core', 'run', 'faults', 'workloads', 'measures', 'systems', 'reporters', 'harness'],
   gate: [
-    ...['core', 'statistics', 'systems', 'predictions', 'configuration', 'scenarios'],
-    ...['reporters', 'harness'],
+    ...['core', 'statistics', 'run', 'faults', 'measures', 'systems', 'predictions'],
+    ...['configuration', 'scenarios', 'reporters', 'harness'],
   ],
   advice: ['core', 'systems', 'predictions', 'scenarios', 'reporters'],
   sweep: ['core', 'statistics', 'predictions', 'reporters', 'harness'],

@@ -257,6 +257,25 @@ export const controlPlaneAllPower = chaos('control-plane-all-power', {
 });
 
 /**
+ * For the gate. Only the first power cut meets the primary of Redis, and a cache that Keystone still asks. Their times have
+ * no limit here, as each sample of them would take a new control plane.
+ */
+export const controlPlaneGate = chaos('control-plane-gate', {
+  ...controlPlaneAllPower,
+  title: 'The controller with the addresses loses power; its HAProxy is killed; all lose power',
+  schedule: [
+    ...controlPlanePower.schedule,
+    afterRecovery(kill({ downFor: seconds(6) }), killed('haproxy', 'edge')),
+    ...controlPlaneAllPower.schedule.map(({ fault, target }) => afterRecovery(fault, target)),
+  ],
+  expect: [
+    ...inTime({ database, web: holder }).map((limit) => ofBlow(1, limit)),
+    ...inTime({ web: loss('haproxy-killed') }).map((limit) => ofBlow(2, limit)),
+    ...soundData,
+  ],
+});
+
+/**
  * Ground truth: the same as Kolla-Ansible deploys it, and with a database that flushes once a second. Acknowledged rows
  * are lost: it must be red. Twice, as a node that has flushed in that very moment spares them all; at a time of its
  * own, as Redis may not be back before it.

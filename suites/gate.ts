@@ -1,38 +1,186 @@
-import { cephBlackout, cephCrash, cephSilence } from './ceph.ts';
-import { controlPlaneAllPower, controlPlaneKills, controlPlanePower } from './control-plane.ts';
-import { edgeBlackStart, edgeLosses } from './edge.ts';
-import { galeraKill, galeraOneNode } from './galera.ts';
-import { galeraBlackStart } from './galera-power.ts';
+import {
+  afterRecovery,
+  all,
+  ceph,
+  cephNodes,
+  chaos,
+  type EdgeLoss,
+  edge,
+  fixtureFolder,
+  galera,
+  kill,
+  machine,
+  noPhantoms,
+  nothingCorrupt,
+  nothingDiverged,
+  nothingLost,
+  ofBlow,
+  one,
+  partition,
+  pause,
+  powerCycle,
+  predictCephLoss,
+  predictEdgeLoss,
+  predictGaleraLoss,
+  predictGaleraSilence,
+  predictRabbitmqKill,
+  predictRabbitmqQuorumSilence,
+  predictRabbitmqSilence,
+  predictRedisLoss,
+  rabbitmq,
+  redisSentinel,
+  requests,
+  role,
+  rto,
+  seconds,
+  service,
+  set,
+  stop,
+  twoPrimaries,
+} from '../lib/index.ts';
+import { cephCrash } from './ceph.ts';
+import { controlPlaneAllPower, controlPlaneGate, controlPlanePower } from './control-plane.ts';
 import { memcachedLosses } from './memcached.ts';
 import { messagingSynRetries } from './messaging.ts';
-import { edgeNginxHangs, rabbitmqCutOff } from './mutations.ts';
-import { cephStall } from './night-ceph.ts';
-import { galeraStall } from './night-galera.ts';
-import { rabbitmqStall } from './night-rabbitmq.ts';
+import { redisCutOff } from './mutations.ts';
 import { pacemakerCrash, pacemakerCut, pacemakerPower } from './pacemaker.ts';
 import * as pacemakerSizes from './pacemaker-sizes.ts';
-import { rabbitmqMirrored, rabbitmqQuorum } from './rabbitmq.ts';
 import { rabbitmq4Quorum } from './rabbitmq-4.ts';
-import { redisMinReplicas, redisPower, redisProcess } from './redis.ts';
+import { stall } from './support/half-ill.ts';
+import { messages, soundData as soundMessages } from './support/rabbitmq.ts';
 
-/**
- * What a change of configuration is held against, by topology: `blackstart gate --topology galera`. Each
- * holds with the files that come along. Where one system goes away in one of three ways it is killed,
- * cut off, or without power, as those cost differently; and all at once, as that is what durability is for.
- * Where one stalled disk holds all clients up, that is among them, too.
- * Keystone stands on all others: it loses one of each with a machine, and comes back after all of them, or before.
- */
+// The faults of the default gate. A failover has a time limit, so the gate must show that it is no slower: timers decide
+// it, and those are what a change of configuration moves. A black start, a restart and a stalled disk have none, as the
+// host decides how long they take. The gate watches their times, and checks that nothing is lost.
+
+const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
+const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
+
+/** Limits for the first faults of a scenario, in their order. */
+const failovers = (...predicted: readonly { readonly maxMs: number }[]) =>
+  predicted.map(({ maxMs }, index) => ofBlow(index + 1, rto.all.atMost(maxMs)));
+
+export const galeraGate = chaos('galera-gate', {
+  title: 'A Galera node is killed, loses power and is cut off; all lose power; one stops or stalls',
+  topology: galera({ nodes: 3 }),
+  workloads: [set({ ratePerSecond: 100 })],
+  schedule: [
+    afterRecovery(kill({ downFor: seconds(15) }), role('primary')),
+    afterRecovery(powerCycle({ offFor: seconds(15) }), role('primary')),
+    afterRecovery(partition({ lasts: seconds(15) }), one()),
+    afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
+    afterRecovery(stop({ downFor: seconds(4) }), one()),
+    afterRecovery(stall(6), machine(2)),
+  ],
+  expect: [
+    ...failovers(predictGaleraLoss(), predictGaleraSilence(), predictGaleraSilence()),
+    ...soundData,
+  ],
+  timing,
+});
+
+const silentLeader = predictRabbitmqSilence();
+
+export const rabbitmqGate = chaos('rabbitmq-gate', {
+  title: 'The leader of a mirrored queue is killed, loses power and is cut off; all lose power',
+  topology: rabbitmq(),
+  workloads: [messages],
+  schedule: [
+    afterRecovery(kill({ downFor: seconds(2) }), role('primary')),
+    afterRecovery(powerCycle({ offFor: silentLeader.maxMs + seconds(1) }), role('primary')),
+    afterRecovery(partition({ lasts: seconds(16) }), role('primary')),
+    afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
+  ],
+  expect: [...failovers(predictRabbitmqKill(), silentLeader), ...soundMessages],
+  timing,
+});
+
+const elected = predictRabbitmqQuorumSilence(fixtureFolder('rabbitmq'));
+
+export const rabbitmqQuorumGate = chaos('rabbitmq-quorum-gate', {
+  title: 'The leader of a quorum queue loses power',
+  topology: rabbitmq({ queue: 'quorum' }),
+  workloads: [messages],
+  schedule: [afterRecovery(powerCycle({ offFor: elected.maxMs + seconds(1) }), role('primary'))],
+  expect: [...failovers(elected), ...soundMessages],
+  timing,
+});
+
+const replaced = predictRedisLoss();
+const awayMs = replaced.maxMs + seconds(2);
+
+export const redisGate = chaos('redis-gate', {
+  title: 'The primary of a Redis group is killed, hangs and loses power; all lose power',
+  topology: redisSentinel({
+    rejoin: 'ask-sentinels',
+    overlays: [fixtureFolder('variants/redis-fsync-always')],
+  }),
+  workloads: [set({ on: 'redis' })],
+  schedule: [
+    afterRecovery(kill({ downFor: awayMs }), service('redis', role('primary'))),
+    afterRecovery(powerCycle({ offFor: awayMs }), role('primary')),
+    afterRecovery(pause({ lasts: awayMs }), service('redis', role('primary'))),
+    afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
+  ],
+  expect: [...failovers(replaced, replaced, replaced), nothingLost, noPhantoms, nothingDiverged],
+  timing,
+});
+
+const edgeLosses: readonly EdgeLoss[] = [
+  'holder-silent',
+  'haproxy-killed',
+  'haproxy-frozen',
+  'backend-hangs',
+];
+
+export const edgeGate = chaos('edge-gate', {
+  title: 'The VRRP master loses power, HAProxy and nginx die and hang, all machines lose power',
+  topology: edge({ preempt: false }),
+  workloads: [requests()],
+  schedule: [
+    afterRecovery(powerCycle({ offFor: seconds(8) }), role('primary')),
+    afterRecovery(kill({ downFor: seconds(6) }), service('haproxy', role('primary'))),
+    afterRecovery(pause({ lasts: seconds(8) }), service('haproxy', role('primary'))),
+    afterRecovery(pause({ lasts: seconds(9) }), service('nginx', machine(3))),
+    afterRecovery(kill({ downFor: seconds(4) }), service('nginx', one())),
+    afterRecovery(stop({ downFor: seconds(4) }), role('primary')),
+    afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
+  ],
+  expect: [...failovers(...edgeLosses.map((loss) => predictEdgeLoss(loss))), twoPrimaries.never],
+  timing,
+});
+
+const silentHost = predictCephLoss('machine-silent');
+
+export const cephGate = chaos('ceph-gate', {
+  title: 'An OSD hangs, the leading monitor dies and loses power, an OSD is killed, all lose power',
+  topology: ceph(),
+  workloads: cephCrash.workloads,
+  schedule: [
+    afterRecovery(pause({ lasts: seconds(18) }), service('osd', role('replica'))),
+    afterRecovery(kill({ downFor: seconds(14) }), role('primary')),
+    afterRecovery(powerCycle({ offFor: seconds(18) }), role('primary')),
+    afterRecovery(kill({ downFor: seconds(6) }), service('osd', role('replica'))),
+    afterRecovery(powerCycle({ offFor: seconds(3) }), cephNodes()),
+  ],
+  expect: [
+    ...failovers(silentHost, predictCephLoss('machine-killed'), silentHost),
+    ...[...soundData, nothingCorrupt],
+  ],
+});
+
+/** The scenarios that a change is compared on, by topology: `blackstart gate --topology galera`. */
 export const gateSets = {
-  galera: [galeraKill, galeraOneNode, galeraBlackStart, galeraStall],
-  rabbitmq: [rabbitmqMirrored, rabbitmqQuorum, rabbitmqCutOff, rabbitmqStall],
+  galera: [galeraGate],
+  rabbitmq: [rabbitmqGate, rabbitmqQuorumGate],
   'rabbitmq-4': [rabbitmq4Quorum],
-  redis: [redisProcess, redisPower, redisMinReplicas],
-  edge: [edgeLosses, edgeNginxHangs, edgeBlackStart],
+  redis: [redisGate, redisCutOff],
+  edge: [edgeGate],
   memcached: [memcachedLosses],
   messaging: [messagingSynRetries],
   // Of these the gate takes those with as many nodes as the files list.
   pacemaker: [pacemakerPower, pacemakerCut, pacemakerCrash, ...Object.values(pacemakerSizes)],
-  ceph: [cephCrash, cephSilence, cephBlackout, cephStall],
+  ceph: [cephGate],
   keystone: [controlPlanePower, controlPlaneAllPower],
-  'control-plane': [controlPlanePower, controlPlaneKills, controlPlaneAllPower],
+  'control-plane': [controlPlaneGate],
 };

@@ -16,6 +16,7 @@ import { METRONOME } from './calibration-servers.ts';
 import { findChromium, NO_CHROMIUM } from './chromium.ts';
 import { clustersReady } from './cluster-ready.ts';
 import { flushTime } from './flush-time.ts';
+import { gateTimes } from './gate-times.ts';
 import { judgingClaims } from './judging.ts';
 import { liveCost } from './live-cost.ts';
 import { elapsed, timed } from './median.ts';
@@ -36,6 +37,8 @@ import { trendSpeed } from './trend-speed.ts';
 const USAGE = `npm run bench                 what takes how long here, beside the plain way to do the same
 npm run bench -- calibration  how far reported times are from the truth
 npm run bench -- flush        what a drive's cache costs
+npm run bench -- gate [change...]
+                              the time to a verdict of real gates; all of them take 100 min
 npm run bench -- processors [topology...] [setting=value...]
                               what formed clusters take of the processors`;
 
@@ -66,9 +69,13 @@ if (part === 'processors') {
   await processorReport({ chosen, note }).then(console.log, tell);
   process.exit();
 }
+if (part === 'gate') {
+  await gateTimes(chosen, note).then(console.log, tell);
+  process.exit();
+}
 if (part !== undefined && !['calibration', 'flush'].includes(part)) {
   console.error(
-    `bench: expected processors, calibration, flush, or nothing for everything, found '${part}'`,
+    `bench: expected gate, processors, calibration, flush, or nothing for everything, found '${part}'`,
   );
   process.exit(64);
 }

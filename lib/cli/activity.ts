@@ -7,6 +7,8 @@ export interface Activity extends Disposable {
   readonly progress: Progress;
   /** A line that stays, also on a terminal. */
   readonly warn: (words: string) => void;
+  /** Lines that are kept up to date below the moving one; absent without a terminal. */
+  readonly board?: (lines: readonly string[]) => void;
   /** Undefined where there is no terminal to ask at. */
   readonly confirm: Confirm | undefined;
 }
@@ -52,6 +54,11 @@ function movingLine(): Activity {
       spinner.stop();
       console.error(`${stamp()}  ${words}`);
       spinner.start();
+    },
+    board: (lines) => {
+      // What does not fit the screen could not be drawn over.
+      const fitting = lines.slice(-Math.max(1, process.stderr.rows - 4));
+      spinner.suffixText = fitting.map((line) => `\n  ${line}`).join('');
     },
     confirm: process.stdin.isTTY === true ? askAtRest : undefined,
     [Symbol.dispose]: () => {

@@ -12,6 +12,8 @@ import { gateScenarios, loadGateSets } from '../gate/gate-sets.ts';
 import { harmBeyondRuns } from '../gate/harm-beyond-runs.ts';
 import { knownHarm, ofOtherVersions } from '../gate/known-harm.ts';
 import { NothingToTell, refusedSyntax } from '../gate/nothing-to-tell.ts';
+import { expectedMs } from '../gate/plan/expected-time.ts';
+import { DEFAULT_PAIRS } from '../gate/plan/plan.ts';
 import { type PreparedGate, prepareGate } from '../gate/prepare-gate.ts';
 import { type Folders, readFolders } from '../gate/read-folders.ts';
 import { gateConsole } from '../gate/report/console.ts';
@@ -76,8 +78,13 @@ export function gateCommand(exit: (code: number) => void): Command {
       'compare on this set of scenarios; that of the systems that change',
     )
     .option('--scenario <name...>', 'compare on these scenarios')
-    .option('--trials <number>', 'run each under both so often at most', atLeastOne, 10)
-    .option('--budget <time>', 'begin no pair of runs that would end later: 30m', timeSpan)
+    .option(
+      '--trials <number>',
+      'the most samples of a fault under each',
+      atLeastOne,
+      DEFAULT_PAIRS,
+    )
+    .option('--budget <time>', 'begin no sample that would end later: 30m', timeSpan)
     .addOption(
       new Option('--margin <margin>', 'how much longer is no worse')
         .argParser(parseMargin)
@@ -250,7 +257,9 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
     const inWords = flags.format !== 'json';
     const colour = useColour(process.stdout);
     console.log(
-      inWords ? outlookReport(outlook, { colour }) : JSON.stringify(outlook, neverInWords, 2),
+      inWords
+        ? outlookReport(outlook, { colour })
+        : JSON.stringify({ ...outlook, expectedMs: expectedMs(outlook.plan) }, neverInWords, 2),
     );
     const harm = knownHarm(outlook);
     if (harm.length > 0) {
@@ -294,9 +303,8 @@ async function gate(flags: CandidateFlags): Promise<number> {
 async function watched<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
   using interruption = onInterruption((words) => console.error(`\n${words}`));
   using activity = showActivity();
-  const { progress, warn, confirm } = activity;
   // Without `await`, what is `using` would end here.
-  return await step({ progress, warn, confirm, signal: interruption.signal });
+  return await step({ ...activity, signal: interruption.signal });
 }
 
 function againOf(flags: CandidateFlags, seed: number): string {

@@ -10,7 +10,7 @@ import { type Baseline, readBaseline } from '../gate/baseline.ts';
 import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
 import { prepareGate } from '../gate/prepare-gate.ts';
 import { prepareOptionsGate } from '../gate/prepare-options-gate.ts';
-import type { GateTrial } from '../gate/run/trial.ts';
+import type { Outcome } from '../gate/run/outcome.ts';
 import type { GateJudgement } from '../gate/verdict/gate-judgement.ts';
 import { defaultMargin } from '../gate/verdict/margin.ts';
 import type { StoredRun } from '../replay/stored-run.ts';
@@ -51,14 +51,11 @@ export async function proveAdvice(
           settings: { topology: advice.options },
           candidate: advice.folder,
         });
-  // A gate ends as soon as it is no worse. Where that does not show it to be faster, all pairs are run for a second look.
-  let wantsAll = false;
-  const goesOn = (judgement: GateJudgement): boolean => {
-    wantsAll ||= fasterIn(judgement).length === 0;
-    return wantsAll && judgement.kind === 'pass';
-  };
+  // A gate ends as soon as the change is no worse. Advice must be shown to be faster.
+  const goesOn = (judgement: GateJudgement): boolean => fasterIn(judgement).length === 0;
   const { report, files } = await compareConfigurations(prepared, { ...run, goesOn });
-  return { ...shownBy(report.judgement, report.trials), page: files.html };
+  const outcomes = report.trials.flatMap((trial) => [trial, ...trial.samples]);
+  return { ...shownBy(report.judgement, outcomes), page: files.html };
 }
 
 /** A gate takes one folder for all systems, and a run one for each. */
@@ -73,11 +70,11 @@ function baselineOf(stored: StoredRun, below: string): Baseline {
 /** A gate passes what is no worse: advice must be faster, and lose nothing even where the run's own files do. */
 export function shownBy(
   { kind, because, comparisons }: Pick<GateJudgement, 'kind' | 'because' | 'comparisons'>,
-  trials: readonly Pick<GateTrial, 'arm' | 'findings'>[],
+  outcomes: readonly Pick<Outcome, 'arm' | 'findings'>[],
 ): Omit<Proven, 'page'> {
   if (kind !== 'pass') return { holds: false, because: `the gate says ${kind}: ${because}` };
   // A finding of no workload says that nobody writes.
-  const loss = trials
+  const loss = outcomes
     .flatMap(({ arm, findings }) => (arm === 'candidate' ? findings : []))
     .filter(({ measure, subject }) => measure.name === 'lost-writes' && subject.workload)
     .find(({ span }) => span?.atMost !== 0);

@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { Command } from 'commander';
 import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
+import type { Guide } from '../gate/run/guide.ts';
 import { obeyOrder } from '../gate/run/obey-order.ts';
-import type { TrialOrder, TrialWord } from '../gate/run/trial-order.ts';
+import type { TrialNext, TrialStart, TrialWord } from '../gate/run/trial-order.ts';
 import { onInterruption } from './interruption.ts';
 
 /** `blackstart trial`: what `gate` starts for each of its runs, and no person. */
@@ -17,10 +18,10 @@ export function trialCommand(): Command {
     const desert = () => process.kill(process.pid, 'SIGTERM');
     process.once('disconnect', desert);
     using interruption = onInterruption(() => {});
-    const [order]: TrialOrder[] = await once(process, 'message');
+    const [order]: TrialStart[] = await once(process, 'message');
     if (order === undefined) return;
     const { signal } = interruption;
-    const last = await obeyOrder(order, { say, signal }).then(
+    const last = await obeyOrder(order, parentAsGuide(order, signal), signal).then(
       (trial): TrialWord => ({ says: 'ended', trial }),
       failed,
     );
@@ -28,6 +29,23 @@ export function trialCommand(): Command {
     process.off('disconnect', desert);
   });
 }
+
+const parentAsGuide = ({ repeats }: TrialStart, signal: AbortSignal): Guide => ({
+  repeats,
+  next: async () => {
+    const answered = once(process, 'message', { signal }).catch(() =>
+      Promise.reject(signal.reason),
+    );
+    const [[answer]]: [TrialNext[], unknown] = await Promise.all([
+      answered,
+      say({ says: 'ready' }),
+    ]);
+    return answer?.next;
+  },
+  onSample: (sample) => void say({ says: 'sample', sample }),
+  onRoom: () => void say({ says: 'room' }),
+  onActivity: (activity) => void say({ says: 'progress', activity }),
+});
 
 /** Resolves when it is on its way, or nobody hears it any more. */
 const say = (word: TrialWord): Promise<void> =>

@@ -234,6 +234,7 @@ const ordered = z.object({
   index: z.int().describe('Position in the schedule, from 0: after those of the header.'),
   blow: scheduled.describe('A blow that was ordered while the run went on.'),
   words: json.optional().describe('Fault and target as files of scenarios have them.'),
+  expect: z.array(expectationSchema).optional().describe('Assertions about this fault alone.'),
 });
 
 const load = z.object({

@@ -12,6 +12,7 @@ export function withOrders(header: Header, events: Events): Header {
   return {
     ...header,
     schedule: [...header.schedule, ...blows],
+    expect: [...header.expect, ...events.of('ordered').flatMap(({ expect = [] }) => expect)],
     workloads: [...workloads.values()],
   };
 }

@@ -25,6 +25,8 @@ export interface Product {
   readonly files?: readonly FileKind[];
   /** Gate: whether a topology is one for a site with these files, today's first; absent where each is. */
   readonly fits?: (topology: Topology, configurations: readonly Texts[]) => boolean;
+  /** Gate: what a run of it usually takes on two fast cores, for the expected time of a gate. */
+  readonly usualMs?: UsualTimes;
   /** Gate: what it says of a setting that its version does not have; the first group is the setting. */
   readonly unknownSetting?: RegExp;
   /** Report: which settings of its files are not in effect once it runs. */
@@ -59,6 +61,13 @@ export interface ProcessorNeeds {
   readonly underLoadPercent: number;
   /** What it may take while nothing is asked of it. */
   readonly idleAtMostPercent?: number;
+}
+
+export interface UsualTimes {
+  /** To form a cluster, and to read, restart and remove it in the end. */
+  readonly cluster: number;
+  /** From the end of a fault to full redundancy. */
+  readonly rejoin: number;
 }
 
 export interface PlainStart {

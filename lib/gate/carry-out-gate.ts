@@ -2,8 +2,8 @@ import { type Clock, monotonicClock } from '../core/clock.ts';
 import { acceptedWords } from './differences/summary.ts';
 import type { GateOutlook, GateReport } from './gate-report.ts';
 import { type GateFiles, writeGateReports } from './report/write-gate-reports.ts';
-import { type RunGateOptions, runGate } from './run/run-gate.ts';
-import type { RunTrial } from './run/run-pair.ts';
+import type { RunTrial } from './run/guide.ts';
+import { type GateEvents, type RunGateOptions, runGate } from './run/run-gate.ts';
 import { surprisesIn } from './surprises.ts';
 
 /** A gate before its first run. */
@@ -14,8 +14,7 @@ export interface ReadyGate {
   readonly run: RunTrial;
 }
 
-export interface CarryOutOptions
-  extends Pick<RunGateOptions, 'goesOn' | 'onTrial' | 'onSetAside' | 'onShortBudget'> {
+export interface CarryOutOptions extends GateEvents, Pick<RunGateOptions, 'goesOn'> {
   readonly clock?: Clock;
 }
 
@@ -25,6 +24,7 @@ export async function carryOutGate(
   { clock = monotonicClock, ...told }: CarryOutOptions = {},
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
   const { plan, budgetMs, predictions } = outlook;
+  const beganAt = clock.now();
   const result = await runGate({ plan, predictions, clock, budgetMs, run, ...told });
   const because = `${result.judgement.because}${acceptedWords(outlook.differences)}`;
   const judgement = { ...result.judgement, because };
@@ -32,7 +32,11 @@ export async function carryOutGate(
     ...outlook,
     ...result,
     judgement,
-    surprises: surprisesIn(predictions, result.trials),
+    durationMs: Math.round(clock.now() - beganAt),
+    surprises: surprisesIn(
+      predictions,
+      result.trials.flatMap(({ samples }) => samples),
+    ),
   };
   return { report, files: writeGateReports(report, folder) };
 }

@@ -1,7 +1,7 @@
 import { formatMs, seconds } from '../core/duration.ts';
 import type { Prediction } from '../core/prediction.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Foretold } from './plan/most-telling-first.ts';
+import type { Predicted } from './plan/plan-sampling.ts';
 import { type PredictedTime, timeOf } from './predicted-times.ts';
 import { type Margin, withMargin } from './verdict/margin.ts';
 
@@ -23,7 +23,7 @@ export interface FittedBlow {
  * recovered, and what is foretold of that is its bound. A scenario's blows fit its own files. With a site's longer
  * timers they are over before either arm notices, or both break the bound.
  */
-export function fittedBlow(all: readonly Foretold[], margin: Margin): FittedBlow | undefined {
+export function fittedBlow(all: readonly Predicted[], margin: Margin): FittedBlow | undefined {
   const [first] = all
     .flatMap(({ scenario, times }) => times.flatMap((time) => slowerIn(scenario, time, margin)))
     .toSorted((one, other) => +other.isApart - +one.isApart || one.boundMs - other.boundMs);

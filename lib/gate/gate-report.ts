@@ -58,5 +58,7 @@ export interface GateReport extends GateOutlook {
   readonly setAside: GateResult['setAside'];
   readonly judgement: GateJudgement;
   readonly endedBy: GateResult['endedBy'];
+  /** From the first run to the verdict. */
+  readonly durationMs: number;
   readonly surprises: readonly Surprise[];
 }

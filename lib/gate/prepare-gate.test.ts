@@ -229,10 +229,10 @@ const withGrace = (before: number, after: number) => {
 test('a blow that is over before a site notices it is run first, for longer than that site needs', () => {
   const { outlook, arms } = withGrace(20, 90);
   expect(outlook.plan.scenarios).toEqual(['hangs-blow-1', 'hangs']);
-  // 35.4 s are foretold at most, and the margin is a tenth.
+  // 35.4 s are foretold at most, and the margin is a quarter.
   expect(readScenario(arms[0]?.scenario.file ?? '')).toMatchObject({
-    schedule: [{ fault: { kind: 'pause', lastsMs: 42_000 } }],
-    expect: [{ measure: 'rto.all', atMost: 38_940, workload: 'objects' }],
+    schedule: [{ fault: { kind: 'pause', lastsMs: 48_000 } }],
+    expect: [{ measure: 'rto.all', atMost: 44_250, workload: 'objects' }],
   });
 });
 

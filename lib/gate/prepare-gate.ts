@@ -12,10 +12,11 @@ import type { GateOutlook } from './gate-report.ts';
 import { layOut, layOutFitted } from './lay-out.ts';
 import { newCaveats } from './new-caveats.ts';
 import { outOfSightOf, unseenLosses, unseenStops } from './out-of-sight.ts';
-import { isLonger, mostTellingFirst } from './plan/most-telling-first.ts';
 import type { GatePlan } from './plan/plan.ts';
+import { isLonger, planSampling } from './plan/plan-sampling.ts';
 
-export interface PrepareGateOptions extends Omit<GatePlan, 'scenarios' | 'outOfSight' | 'hasSlip'> {
+export interface PrepareGateOptions
+  extends Omit<GatePlan, 'scenarios' | 'sampling' | 'outOfSight' | 'hasSlip'> {
   readonly scenarios: readonly Scenario[];
   readonly baseline: Baseline;
   readonly candidate: Layer;
@@ -57,7 +58,6 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
       ? layOutFitted(chosen, { margin, durability }, `${folder}/files`)
       : [];
   const arms = [...fitted, ...chosen];
-  const scenarios = mostTellingFirst(arms, durability);
   const caveats = newCaveats(candidate, baseline.kind === 'folder' ? baseline.layer : undefined);
   const settings = distinct(arms.flatMap((one) => one.settings));
   const notJudged = notJudgedWords(differences);
@@ -74,7 +74,7 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const outlook: GateOutlook = {
     ...{ id, startedAt: startedAt.toISOString(), budgetMs, again },
     plan: {
-      scenarios,
+      ...planSampling(arms, durability),
       pairs,
       seed,
       margin: predictions.some(isLonger) ? strictly : margin,

@@ -8,6 +8,7 @@ import { describeBaseline } from './baseline.ts';
 import type { ReadyGate } from './carry-out-gate.ts';
 import { type Change, patchOf } from './changes.ts';
 import type { GateOutlook } from './gate-report.ts';
+import { planSampling } from './plan/plan-sampling.ts';
 import type { PrepareGateOptions } from './prepare-gate.ts';
 import { type ArmOfRun, type TrialRunOptions, trialRunner } from './run/trial-runner.ts';
 
@@ -35,9 +36,10 @@ export function prepareOptionsGate(options: OptionsGate): ReadyGate {
     const change = changeOf(scenario, before, after);
     return { baseline: scenario, candidate: readScenario(relative(process.cwd(), path)), change };
   });
+  const unpredicted = scenarios.map((scenario) => ({ scenario, times: [] }));
   const outlook: GateOutlook = {
     ...{ id, startedAt: startedAt.toISOString(), budgetMs, again },
-    plan: { scenarios: scenarios.map(({ name }) => name), pairs, seed, margin },
+    plan: { ...planSampling(unpredicted, []), pairs, seed, margin },
     baseline: describeBaseline(
       profile === undefined ? { kind: 'own' } : { kind: 'profile', name: profile },
     ),

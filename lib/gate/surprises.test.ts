@@ -1,17 +1,11 @@
 import { expect, test } from 'vitest';
 import type { PredictedTime } from './predicted-times.ts';
-import type { GateTrial } from './run/trial.ts';
+import type { Outcome } from './run/outcome.ts';
 import { surprisesIn } from './surprises.ts';
 
 const subject = { blow: 0, workload: 'set' };
-const trial = (
-  arm: GateTrial['arm'],
-  pair: number,
-  atLeast: number,
-  atMost: number,
-): GateTrial => ({
-  ...{ scenario: 'a-blow', arm, pair, seed: 1, verdict: 'pass', because: '', steady: 'yes' },
-  ...{ error: undefined, claims: [], replay: '' },
+const trial = (arm: Outcome['arm'], pair: number, atLeast: number, atMost: number): Outcome => ({
+  ...{ scenario: 'a-blow', arm, pair, claims: [] },
   findings: [
     {
       measure: { name: 'rto.all', unit: 'ms', kind: 'timing' },

@@ -1,6 +1,6 @@
 import type { Arm } from './arms.ts';
 import type { PredictedTime } from './predicted-times.ts';
-import type { GateTrial } from './run/trial.ts';
+import type { Outcome } from './run/outcome.ts';
 
 /** A recovery time that was longer than its formula allows: the formula or the run missed something. */
 export interface Surprise {
@@ -16,27 +16,27 @@ export interface Surprise {
   readonly pairs: readonly number[];
 }
 
-/** Every predicted time that runs were surely longer than, under either arm. */
+/** Every predicted time that samples were surely longer than, under either arm. */
 export function surprisesIn(
   predictions: readonly PredictedTime[],
-  trials: readonly GateTrial[],
+  samples: readonly Outcome[],
 ): readonly Surprise[] {
   const arms: readonly Arm[] = ['baseline', 'candidate'];
   return predictions.flatMap(({ scenario, blow, workload, of }) =>
     arms.flatMap((arm) => {
       const predicted = of[arm];
       if ('why' in predicted) return [];
-      const longer = trials
-        .filter((trial) => trial.scenario === scenario && trial.arm === arm)
-        .flatMap((trial) =>
-          trial.findings
+      const longer = samples
+        .filter((sample) => sample.scenario === scenario && sample.arm === arm)
+        .flatMap((sample) =>
+          sample.findings
             .filter(
               ({ measure, subject }) =>
                 measure.name === 'rto.all' &&
                 subject.blow === blow &&
                 subject.workload === workload,
             )
-            .map(({ span }) => ({ pair: trial.pair, atLeast: span?.atLeast ?? 0 })),
+            .map(({ span }) => ({ pair: sample.pair, atLeast: span?.atLeast ?? 0 })),
         )
         .filter(({ atLeast }) => atLeast > predicted.maxMs);
       if (longer.length === 0) return [];

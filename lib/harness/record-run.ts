@@ -16,7 +16,7 @@ import { awaitedRhythms } from '../predictions/rhythms-of.ts';
 import { conduct } from '../run/conductor.ts';
 import { headerOf } from '../run/header.ts';
 import { createHistoryFile } from '../run/history-file.ts';
-import type { Act } from '../run/stage.ts';
+import type { Act, Injector } from '../run/stage.ts';
 import { productNamed } from '../systems/index.ts';
 import { configurationOf } from './configuration.ts';
 import { journalFolder, openJournal } from './journal-file.ts';
@@ -43,6 +43,8 @@ export interface RecordOptions {
   readonly signal?: AbortSignal | undefined;
   /** For a cluster in somebody's hands: what happens in place of the schedule. */
   readonly attend?: ((attended: Attended) => Act) | undefined;
+  /** In place of the schedule: chooses the faults for a steady cluster. */
+  readonly inject?: Injector | undefined;
   /** Workloads that are made ready for, and asked when somebody begins them. */
   readonly idle?: readonly Workload[] | undefined;
   /** What does it again, where that is not to run the scenario; it is given the run's folder. */
@@ -73,6 +75,7 @@ export async function recordRun(
     watch,
     signal,
     attend,
+    inject,
     idle,
     replay,
   }: RecordOptions = {},
@@ -107,7 +110,7 @@ export async function recordRun(
   await using journal = await openJournal(journalFolder(env), run, attached);
   const { lacking } = offered;
   await conduct(scenario, {
-    ...{ run, seed, faults, recorder, progress, signal, idle },
+    ...{ run, seed, faults, recorder, progress, signal, idle, inject },
     platform: platformOf(prepared, { journal, keep, subnet: env['BLACKSTART_SUBNET'] }),
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
     act: attend?.({ run, folder, lacking }),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProcessorUse } from '../core/history.ts';
-import { fitsTwice, hasRoom } from './watch-room.ts';
+import { hasRoom } from './watch-room.ts';
 
 /** A second on two processors. */
 const look = (takenPercent: number, byOthers = 0): ProcessorUse => ({
@@ -31,10 +31,4 @@ test('what others take is no room, until they have ended', () => {
 
 test('a cluster that takes less because a machine is away needs as much as before', () => {
   expect(hasRoom([...looks(look(110)), ...looks(look(60))])).toBe(false);
-});
-
-test('two that boot at one moment need more than two that are asked', () => {
-  expect(fitsTwice(looks(look(60), 9))).toBe(true);
-  expect(fitsTwice([...looks(look(60)), look(120), ...looks(look(60))])).toBe(true);
-  expect(fitsTwice([...looks(look(60)), ...looks(look(120)), ...looks(look(60))])).toBe(false);
 });

@@ -46,15 +46,6 @@ export function hasRoom(uses: readonly ProcessorUse[]): boolean {
   return first.count * 100 - byOthers >= taken + Math.max(taken, USUALLY_TAKEN * 100);
 }
 
-/** Whether a second run like this one would fit also while both take most, as when all machines of a cluster boot. */
-export function fitsTwice(uses: readonly ProcessorUse[]): boolean {
-  if (uses.length < LOOKS) return false;
-  return uses.slice(LOOKS - 1).every(({ count }, index) => {
-    const taken = meanOf(uses.slice(index, index + LOOKS), takenIn);
-    return 2 * taken <= count * 100;
-  });
-}
-
 const takenIn = ({ harnessPercent, servicesPercent }: ProcessorUse): number =>
   Object.values(servicesPercent).reduce((all, one) => all + one, harnessPercent);
 

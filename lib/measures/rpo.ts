@@ -1,13 +1,14 @@
 import type { Finding, Measure } from '../core/measure.ts';
 import { answersOf } from './accounts/index.ts';
 import { fallenBlows, subjectOf } from './blows.ts';
+import { lostTo } from './lost-to-fault.ts';
 
 /**
  * How far back acknowledged data is gone: blow - acknowledgement of the oldest lost write.
  *
  * A write can also be acknowledged after the blow and lost (by the wrong side of a split brain):
  * then the value is its distance from the blow, so that it never is 0 or negative where something
- * was lost. A write between two blows counts for both: nobody knows which of them lost it.
+ * was lost. `lostTo` says which fault lost a write.
  */
 export const rpo: Measure = {
   name: 'rpo',
@@ -18,10 +19,8 @@ export const rpo: Measure = {
     answersOf('lost', history).flatMap(
       ({ workload, count: { gone = [], missing, notApplicable } }) =>
         fallenBlows(history).map((blow): Finding => {
-          const { at, uncertaintyMs, previousAt, nextFrom, evidence } = blow;
-          const mine = gone.filter(
-            ({ settledAt }) => settledAt > previousAt && settledAt < nextFrom,
-          );
+          const { at, uncertaintyMs, evidence } = blow;
+          const mine = lostTo(blow, gone, history);
           const value = mine.map(({ settledAt }) => Math.abs(at - settledAt)).reduce(max, 0);
           const base = {
             subject: { ...subjectOf(blow), workload: workload.name },

@@ -1,7 +1,7 @@
 import { doubtsOf } from '../core/doubts.ts';
 import { seconds } from '../core/duration.ts';
 import { historyOf } from '../core/event-log.ts';
-import type { Expectation, History, HistoryEvent } from '../core/history.ts';
+import type { Expectation, Header, History, HistoryEvent, Recorder } from '../core/history.ts';
 import type { Journal } from '../core/journal.ts';
 import { silent } from '../core/progress.ts';
 import type { RecoveryWay } from '../core/recovery.ts';
@@ -23,6 +23,7 @@ import {
 import { measures } from '../measures/index.ts';
 import { type AskSettings, conduct } from '../run/conductor.ts';
 import { headerOf } from '../run/header.ts';
+import type { Injector } from '../run/stage.ts';
 import { set } from '../workloads/set.ts';
 import { type Dials, soundDials, ToyCluster } from './toy-cluster.ts';
 import { toyPlatform } from './toy-platform.ts';
@@ -40,6 +41,12 @@ export interface MemoryRunOptions {
   readonly fencing?: System['fencing'];
   readonly ways?: readonly RecoveryWay[];
   readonly rhythms?: readonly SystemRhythm[];
+  /** Makes a run that chooses its own faults of the toy's scenario. */
+  readonly sampler?: (scenario: Scenario) => {
+    readonly scenario: Scenario;
+    readonly watch: (header: Header) => Recorder;
+    readonly inject: Injector;
+  };
 }
 
 const electionBound = seconds(2);
@@ -64,13 +71,14 @@ export async function runInMemory({
   fencing,
   ways,
   rhythms,
+  sampler,
 }: MemoryRunOptions = {}): Promise<{ readonly history: History; readonly verdict: Verdict }> {
   const clock = virtualClock();
   const cluster = new ToyCluster(['toy-1', 'toy-2', 'toy-3'], clock, { ...soundDials, ...dials });
   const platform = toyPlatform({ cluster, clock, ...(journal === undefined ? {} : { journal }) });
   const topology = toyTopology(cluster);
   const systems = topology.systems.map((system) => ({ ...system, ...(fencing && { fencing }) }));
-  const scenario: Scenario = {
+  const planned: Scenario = {
     name: 'toy-kill',
     title: 'A toy cluster loses a node',
     topology: { ...topology, systems },
@@ -79,13 +87,20 @@ export async function runInMemory({
     expect,
     timing,
   };
+  const { scenario = planned, watch, inject } = sampler?.(planned) ?? {};
   const { versions } = platform;
   const header = headerOf(scenario, { run: 'memory', seed, startedAt: 0, versions });
   const events: HistoryEvent[] = [];
-  const recorder = { record: (event: HistoryEvent) => events.push(event) };
+  const watcher = watch?.(header);
+  const recorder: Recorder = {
+    record: (event) => {
+      events.push(event);
+      watcher?.record(event);
+    },
+  };
   await clock.run(() =>
     conduct(scenario, {
-      ...{ run: 'memory', seed, platform, faults, recorder, askSettings, ways, rhythms },
+      ...{ run: 'memory', seed, platform, faults, recorder, askSettings, ways, rhythms, inject },
       progress: silent,
     }),
   );

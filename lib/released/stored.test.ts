@@ -113,7 +113,14 @@ function gateWithEveryField() {
     judgement: {
       ...judgement,
       comparisons: [...judgement.comparisons, ...ofSystem],
-      unshown: [{ scenario: 'galera-kill', why: 'galera-kill had 1 run of the candidate' }],
+      unshown: [
+        {
+          scenario: 'galera-kill',
+          takes: 'sample',
+          isUrgent: false,
+          why: 'galera-kill had 1 run of the candidate',
+        },
+      ],
       evidence: trials.map((trial) => ({ trial, words: '4 acknowledged writes are lost' })),
     },
   });

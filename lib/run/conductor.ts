@@ -23,7 +23,7 @@ import { startPreparing } from './preparing.ts';
 import { downAmong, rollOf } from './roll-call.ts';
 import { sabotage } from './saboteur.ts';
 import { startSelfWatch } from './self-watch.ts';
-import type { Act } from './stage.ts';
+import type { Act, Injector } from './stage.ts';
 
 export interface ConductOptions {
   readonly run: string;
@@ -35,6 +35,8 @@ export interface ConductOptions {
   readonly signal?: AbortSignal | undefined;
   /** In place of the scenario's schedule: what is ordered while the cluster stands. */
   readonly act?: Act | undefined;
+  /** In place of the schedule, too: chooses the faults for a steady cluster. */
+  readonly inject?: Injector | undefined;
   /** What machines must offer; what the schedule needs, if nothing is said. */
   readonly needs?: ReadonlySet<Capability> | undefined;
   /** What is made ready for and not asked until somebody begins it: some systems are whole only then. */
@@ -89,6 +91,7 @@ async function sixPhases(
     progress,
     signal,
     act,
+    inject,
     needs,
     idle = [],
     askSettings = async () => [],
@@ -195,6 +198,8 @@ async function sixPhases(
         return load;
       },
     });
+  } else if (inject !== undefined) {
+    calmForMs = await inject({ ...striking, operators, observers });
   } else {
     const recovered = (withinMs: number, until: AbortSignal) =>
       health({ ...witnesses, signal: until }, { forMs, withinMs });

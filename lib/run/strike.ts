@@ -45,6 +45,8 @@ export interface StrikeOptions {
   readonly signal?: AbortSignal | undefined;
   /** Ends the harm before its time: it is cured, and proven to be over, as at its end. */
   readonly cure?: AbortSignal | undefined;
+  /** If given, a timer that was not seen to tick is reported here, and does not make the fault unproven. */
+  readonly onMissedTick?: (() => void) | undefined;
 }
 
 /** Names of the machines that are met, step by step; empty where nobody matches. */
@@ -171,6 +173,8 @@ async function hit(
   });
   const ofHarm = await looked(() => harm.prove());
   const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(harm)) ?? {};
+  const onMissedTick = ofTick.every(({ holds }) => holds) ? undefined : options.onMissedTick;
+  onMissedTick?.();
   recorder.record({
     t: timeline.at(harm.at),
     type: 'injected',
@@ -178,7 +182,7 @@ async function hit(
     uncertaintyMs: harm.uncertaintyMs,
     ...(harm.orderedAt === undefined ? {} : { orderedAt: timeline.at(harm.orderedAt) }),
     ...moment,
-    proofs: [...idle.map(proofOfIdleness), ...missing, ...ofHarm, ...ofTick],
+    proofs: [...idle.map(proofOfIdleness), ...missing, ...ofHarm, ...(onMissedTick ? [] : ofTick)],
   });
   await untilCured(harm.at + spec.lastsMs - clock.now(), options);
   await heal();

@@ -1,19 +1,24 @@
 import { expect, test } from 'vitest';
 import type { GateTrial } from '../run/trial.ts';
+import { simulatedPlan } from '../testing/simulated-gate.ts';
+import { judgeGate } from '../verdict/judge-gate.ts';
 import { measuresAgainst } from './measures-against.ts';
 
 const trial = (changes: Partial<GateTrial>): GateTrial => ({
   ...{ scenario: 'a-blow', arm: 'baseline', pair: 0, seed: 1 },
   ...{ verdict: 'pass', because: '', steady: 'yes', error: undefined },
-  ...{ claims: [], findings: [], replay: '' },
+  ...{ claims: [], findings: [], samples: [], replay: '' },
   ...changes,
 });
 const claim = (name: string, kind: 'safety' | 'timing', verdict: 'pass' | 'fail') => ({
   measure: { name, unit: 'ms', kind } as const,
   ...{ subject: {}, atMost: 0, verdict, because: '' },
 });
-const fourTimes = (pair: readonly GateTrial[]) => [...pair, ...pair, ...pair, ...pair];
-const failed = { kind: 'fail', comparisons: [], rates: [] } as const;
+const plan = simulatedPlan({ scenarios: { 'a-blow': [] } });
+const fourTimes = (both: readonly GateTrial[]) =>
+  [0, 1, 2, 3].flatMap((pair) => both.map((one) => ({ ...one, pair })));
+const against = (trials: readonly GateTrial[]) =>
+  measuresAgainst(judgeGate({ plan, trials }), trials);
 
 test('every expectation that the candidate breaks is named, not only the first', () => {
   const claims = (verdict: 'pass' | 'fail') => [
@@ -24,19 +29,19 @@ test('every expectation that the candidate breaks is named, not only the first',
     trial({ claims: claims('pass') }),
     trial({ arm: 'candidate', claims: claims('fail') }),
   ];
-  expect(measuresAgainst(failed, fourTimes(trials))).toEqual(['two-primaries', 'divergence']);
+  expect(against(fourTimes(trials))).toEqual(['two-primaries', 'divergence']);
 });
 
 test('a product that refuses its files is named as that', () => {
   const error = { code: 'SERVICE_ENDED', message: 'a-1/db ended with code 7' };
   const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error })];
-  expect(measuresAgainst(failed, trials)).toEqual(['does not start']);
+  expect(against(trials)).toEqual(['does not start']);
 });
 
 test('a cluster that did not form in four runs is named as that', () => {
   const error = { code: 'TIMEOUT', message: 'not within 60 s' };
   const late = trial({ arm: 'candidate', verdict: 'error', error });
-  expect(measuresAgainst(failed, fourTimes([trial({}), late]))).toEqual(['does not form']);
+  expect(against(fourTimes([trial({}), late]))).toEqual(['does not form']);
 });
 
 test('against a candidate that did not fail nothing speaks', () => {
@@ -44,5 +49,5 @@ test('against a candidate that did not fail nothing speaks', () => {
     trial({}),
     trial({ arm: 'candidate', claims: [claim('rto.all', 'timing', 'fail')] }),
   ];
-  expect(measuresAgainst({ ...failed, kind: 'unknown' }, trials)).toEqual([]);
+  expect(against(trials)).toEqual([]);
 });

@@ -21,8 +21,5 @@ source of what it costs ([how to add one](../CONTRIBUTING.md#add-a-mutation)); w
 to both.
 
 A result is kept for as long as its files and scenario are the same, **also when the gate has changed since**: \`startedAt\` in that file says when each was measured. With \`--results\` and a new file
-all are measured anew, which takes many hours on two cores. A failure takes at least four pairs, unless the product does not start; rows with fewer were measured under an earlier rule. A later gate that had all of its pairs and could not tell makes a change open again.
-
-**Ten pairs do not always pass a harmless change** whose time scatters by more than the margin: that of \`ceph-osd-killed\` and of \`edge-haproxy-killed\` lies anywhere from 1.2 s to 2.3 s. The gate's report
-estimates how many it takes (\`--trials\`).
+all are measured anew, which takes hours on two cores. A later gate that had all of its pairs and could not tell makes a change open again.
 `;

@@ -30,6 +30,10 @@ const harmful = (...caughtBy: readonly string[]): Mutation => ({
 });
 const harmless: Mutation = { ...shared, name: 'a-dial', effect: 'harmless', kind: 'tuning' };
 
+/** Each run is the whole schedule on a cluster of its own. */
+const fault = { index: 0, name: 'kill', isCompared: true, sampleMs: 0 };
+const sampling = [{ name: 'toy-kill', repeats: false, clusterMs: 0, faults: [fault] }];
+
 /** A mutation that is a dial of the toy cluster, and what its files would have foretold. */
 async function toyMutation(mutation: Mutation, dials: Partial<Dials>, loses = 'all of it') {
   const setting = { system: 'toy', knob: 'replication' };
@@ -49,7 +53,7 @@ async function toyMutation(mutation: Mutation, dials: Partial<Dials>, loses = 'a
       predictions: [],
       notForetold: [],
     },
-    plan: { scenarios: ['toy-kill'], pairs: 4, seed: 7, margin: defaultMargin },
+    plan: { scenarios: ['toy-kill'], sampling, pairs: 4, seed: 7, margin: defaultMargin },
     durability: [
       {
         ...setting,

@@ -1,9 +1,10 @@
 import { monotonicClock } from '../../core/clock.ts';
+import type { Progress } from '../../core/progress.ts';
 import { newSeed } from '../../harness/run-id.ts';
 import type { ReadyGate } from '../carry-out-gate.ts';
 import type { CompareOptions } from '../compare-configurations.ts';
 import { NothingToTell } from '../nothing-to-tell.ts';
-import { setAsideWords } from '../report/words.ts';
+import { showProgress } from '../report/progress.ts';
 import type { Margin } from '../verdict/margin.ts';
 import { isKept } from './catch-table.ts';
 import type { Held } from './hold-mutation.ts';
@@ -53,7 +54,7 @@ export async function runOpenMutations(
 async function measure(
   held: Held,
   options: PrepareMutationOptions,
-  { progress, signal }: CompareOptions,
+  display: CompareOptions,
 ): Promise<MutationResult> {
   const { name } = held.mutation;
   let prepared: ReadyGate;
@@ -63,21 +64,8 @@ async function measure(
     if (!(error instanceof NothingToTell)) throw error;
     return resultWithoutRuns(held, error, options.seed);
   }
-  return runMutation(
-    held,
-    {
-      ...prepared,
-      run: (key, tellRoom) => {
-        signal.throwIfAborted();
-        progress(`${name}: pair ${key.pair + 1} of ${options.pairs}: ${key.scenario}, ${key.arm}`);
-        return prepared.run(key, tellRoom);
-      },
-    },
-    {
-      onTrial: ({ arm, verdict, because }) => progress(`${name}, ${arm}: ${verdict}: ${because}`),
-      onSetAside: (trial) => progress(setAsideWords(trial)),
-    },
-  );
+  const progress: Progress = (activity, detail) => display.progress(`${name}: ${activity}`, detail);
+  return runMutation(held, prepared, showProgress(prepared.outlook.plan, { ...display, progress }));
 }
 
 function unsettled(held: readonly Held[], results: string): readonly Held[] {

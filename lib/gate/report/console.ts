@@ -1,12 +1,14 @@
 import { styleText } from 'node:util';
 import Table from 'cli-table3';
 import { differenceLine } from '../../configuration/difference.ts';
+import { formatMs } from '../../core/duration.ts';
 import type { ConsoleOptions } from '../../reporters/console.ts';
 import type { GateReport } from '../gate-report.ts';
 import { predictedFor } from '../predicted-for.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import type { GateVerdict } from '../verdict/gate-judgement.ts';
+import { nameOf } from '../verdict/groups.ts';
 import type { Rate } from '../verdict/rate.ts';
 import { differenceWords } from './difference-words.ts';
 import {
@@ -16,6 +18,7 @@ import {
   caveatWords,
   comparisonWords,
   gateSymbols,
+  isWorthARow,
   predictedWords,
   rateWords,
   surpriseWords,
@@ -33,9 +36,12 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     wordWrap: true,
     colWidths: [12, 16, 20, 24, 24, 24],
   });
-  table.push(...comparisons.map((one) => comparisonRow(one, report)), ...rates.flatMap(rateRow));
+  const rows = comparisons.filter(isWorthARow);
+  const watched = comparisons.length - rows.length;
+  table.push(...rows.map((one) => comparisonRow(one, report)), ...rates.flatMap(rateRow));
   return [
     ...(table.length === 0 ? [] : [table.toString()]),
+    ...(watched === 0 ? [] : [`  watched: ${watched} times without a limit; the report has them`]),
     ...surprises.map((one) => `  finding: ${surpriseWords(one)}`),
     ...(kind === 'unknown' ? unshown.map(({ why }) => `  not shown: ${why}`) : []),
     ...faults.map((words) => `  of the baseline itself: ${words}`),
@@ -49,7 +55,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     ),
     ...againWords(report.setAside).map((words) => `  done again: ${words}`),
     `  next:   ${next}`,
-    `  again:  ${again}  (${trials.length} runs)`,
+    `  again:  ${again}  (${trials.length} runs, ${formatMs(report.durationMs)})`,
   ].join('\n');
 }
 
@@ -61,7 +67,7 @@ function paint(kind: GateVerdict, colour: ConsoleOptions['colour']): string {
 }
 
 function comparisonRow(comparison: Comparison, report: GateReport): string[] {
-  const { scenario, measure, subject } = comparison;
+  const { measure, subject } = comparison;
   const predicted = predictedFor(comparison, report);
   const cell = (arm: 'baseline' | 'candidate') =>
     [
@@ -71,7 +77,7 @@ function comparisonRow(comparison: Comparison, report: GateReport): string[] {
   return [
     comparisonWords(comparison),
     measure.name,
-    `${scenario}\n${aboutWords(subject)}`,
+    `${nameOf(comparison)}\n${aboutWords(subject)}`,
     cell('baseline'),
     cell('candidate'),
     differenceWords(comparison),

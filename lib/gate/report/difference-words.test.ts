@@ -15,14 +15,16 @@ const found = (value: number, machine: 'sound' | 'slow' = 'sound'): TrialFinding
   caution: machine === 'slow' ? 'the machine was slow' : '',
 });
 
+const inPair = (one: TrialFinding, pair: number) => ({ ...one, pair, isFirst: true });
+
 const difference = (baseline: readonly TrialFinding[], candidate: readonly TrialFinding[]) =>
   differenceWords(
     compare(
       {
         ...{ scenario: 'mine', measure, subject, isClaimed: true },
-        of: { baseline, candidate },
+        of: { baseline: baseline.map(inPair), candidate: candidate.map(inPair) },
       },
-      { margin: defaultMargin, planned: 4, looks: [], comparisons: 1 },
+      { margin: defaultMargin, planned: 4, comparisons: 1 },
     ),
   );
 
@@ -35,7 +37,7 @@ test.each([
   ['both slow', [found(7_490, 'slow')], [found(7_530, 'slow')], 'unknown'],
   [
     'one of two slow',
-    [found(7_500)],
+    [found(7_500), found(7_500)],
     [found(7_540), found(7_540, 'slow')],
     `-3.82 s to +160 ms ${few}`,
   ],

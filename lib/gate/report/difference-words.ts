@@ -1,16 +1,20 @@
 import { formatValue } from '../../core/format-value.ts';
 import type { Span } from '../../statistics/sample.ts';
-import type { Comparison, Series } from '../verdict/comparison.ts';
+import type { Comparison } from '../verdict/comparison.ts';
+import type { Series } from '../verdict/series.ts';
 
 type Unit = Series['measure'];
 
 const UNKNOWN = 'unknown';
 
+/** More than the resolution of two times. */
+const WIDE_MS = 500;
+
 /** By how much the candidate takes longer: `+120 ms (-300 ms to +540 ms)`. */
 export function differenceWords(comparison: Comparison): string {
   const { measure, estimate, interval } = comparison;
   if (estimate === undefined) return UNKNOWN;
-  const difference = isWidened(comparison)
+  const difference = isWidened(comparison, estimate)
     ? rangeWords(withoutEmptyEnds(estimate, comparison), measure)
     : middleWords(estimate, measure);
   if (interval === undefined) {
@@ -20,8 +24,9 @@ export function differenceWords(comparison: Comparison): string {
 }
 
 /** Whether a time may have been far shorter than it was found, as on a slow machine: a middle means nothing then. */
-const isWidened = ({ of }: Series): boolean =>
-  [...of.baseline, ...of.candidate].some((one) => one?.span !== undefined && one.caution !== '');
+const isWidened = ({ of }: Series, { atLeast, atMost }: Span): boolean =>
+  atMost - atLeast > WIDE_MS &&
+  [...of.baseline, ...of.candidate].some((one) => one.span !== undefined && one.caution !== '');
 
 /** An end that only says that nothing takes less than no time says nothing of the difference. */
 function withoutEmptyEnds({ atLeast, atMost }: Span, { spans }: Comparison): Span {

@@ -27,7 +27,7 @@ describe('before anything is started', () => {
       'galera-kill set, blow 1 5.00 s to 8.25 s 2.00 s to 5.25 s evs.suspect_timeout: detected 5.00 s -> 2.00 s',
     );
     expect(text).toContain(
-      'up to 4 pairs of runs of galera-kill; worse is longer by 10 % or 500 ms',
+      'up to 4 samples of each fault of galera-kill; worse is longer by 25 % or 1.00 s',
     );
   });
 
@@ -131,13 +131,13 @@ describe('in a terminal', () => {
 
   test('a time that did not end is no number', () => {
     expect(cells(text, 4)).toContain('median 8.15 s (8.00 s to > 60.00 s), n = 4');
-    expect(cells(text, 5)).toContain('+2.00 s (+1.78 s to no end)');
+    expect(cells(text, 5)).toContain('+2.00 s (+1.68 s to no end)');
   });
 
   test('measured stands beside predicted, and more than that is a finding', () => {
     expect(cells(text, 3)).toContain('predicted 5.00 s to 8.25 s');
     expect(text).toContain(
-      'finding: galera-kill, set, blow 1: 4 runs of the candidate took up to 60.00 s, and 5.25 s is the most that its files predict',
+      'finding: galera-kill, set, blow 1: 4 samples of the candidate took up to 60.00 s, and 5.25 s is the most that its files predict',
     );
   });
 
@@ -145,7 +145,9 @@ describe('in a terminal', () => {
     expect(text).toContain(
       '  not judged: galera/<old>.ini: added (no run uses this file). Next: review it yourself.\n✕ fail: rto.all of set, blow 1 takes longer\n  next:   See which knob.',
     );
-    expect(text).toContain('again:  npx blackstart gate --candidate my-change --seed 7  (2 runs)');
+    expect(text).toContain(
+      'again:  npx blackstart gate --candidate my-change --seed 7  (2 runs, 95.00 s)',
+    );
   });
 });
 
@@ -184,7 +186,8 @@ test('as a page, it holds every part, loads nothing, and escapes what it was giv
 
 test('of a verdict that is open, what was not shown is said', () => {
   const { judgement } = literalGate();
-  const unshown = [{ scenario: 'galera-kill', why: 'galera-kill had 1 run of the candidate' }];
+  const need = { scenario: 'galera-kill', takes: 'sample', isUrgent: false } as const;
+  const unshown = [{ ...need, why: 'galera-kill had 1 run of the candidate' }];
   const report = literalGate({ judgement: { ...judgement, kind: 'unknown', unshown } });
   for (const print of [gateMarkdown, gateHtml, () => gateConsole(report, plain)]) {
     expect(print(report)).toContain('galera-kill had 1 run of the candidate');
@@ -205,4 +208,13 @@ test('a pair that did not count side by side is named, with the reason, in every
     { arm: 'baseline', heldUp: null },
     { arm: 'candidate', heldUp: 'this host was slow' },
   ]);
+});
+
+test('a dry run says how long a pass should take, and whether the budget holds that', () => {
+  const expected = 'expected time to a pass: about 2 min on two fast cores';
+  expect(outlookReport(literalGate(), plain)).toContain(expected);
+  expect(outlookReport(literalGate(), plain)).not.toContain('--budget');
+  expect(outlookReport(literalGate({ budgetMs: 60_000 }), plain)).toContain(
+    '--budget is too short',
+  );
 });

@@ -7,6 +7,7 @@ import type { GateReport } from '../gate-report.ts';
 import { predictedFor } from '../predicted-for.ts';
 import { movedParts } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
+import { nameOf } from '../verdict/groups.ts';
 import { describeMargin } from '../verdict/margin.ts';
 import { differenceWords } from './difference-words.ts';
 import { dots } from './dots.ts';
@@ -99,7 +100,7 @@ function comparisons(report: GateReport): Html | undefined {
   if (judgement.comparisons.length === 0) return undefined;
   return html`<section>
 <h2>Recovery times</h2>
-<p class="soft"><span class="key-baseline">Baseline</span> above, <span class="key-candidate">candidate</span> below; the dashed line is the baseline’s median with its margin (${describeMargin(plan.margin)}). The interval’s ends are each wrong in 5 of 100 gates at most.</p>
+<p class="soft"><span class="key-baseline">Baseline</span> above, <span class="key-candidate">candidate</span> below; the dashed line is the baseline’s median with its margin (${describeMargin(plan.margin)}). The interval’s ends are each wrong in 5 of 100 gates at most; its upper end is the smallest regression that the samples could have shown.</p>
 <div class="wide"><table>
 <thead><tr><th></th><th>Of</th><th>Values</th><th>Baseline</th><th>Candidate</th><th>Difference</th></tr></thead>
 <tbody>${judgement.comparisons.map((one) => {
@@ -107,7 +108,7 @@ function comparisons(report: GateReport): Html | undefined {
     const cell = (arm: 'baseline' | 'candidate') =>
       html`${armWords(one, arm)}${predicted === undefined ? undefined : html`<small>predicted ${predictedWords(predicted.of[arm])}</small>`}`;
     return html`<tr><td>${comparisonWords(one)}</td>
-<td>${one.measure.name}<small>${aboutWords(one.subject)}<br>${one.scenario}</small></td>
+<td>${one.measure.name}<small>${aboutWords(one.subject)}<br>${nameOf(one)}</small></td>
 <td>${dots(one, plan.margin)}</td><td>${cell('baseline')}</td><td>${cell('candidate')}</td>
 <td>${differenceWords(one)}</td></tr>`;
   })}</tbody>
@@ -136,7 +137,7 @@ const runs = ({ trials, setAside }: GateReport): Html => html`<section>
 <h2>Runs, in their order</h2>
 ${setAside.length === 0 ? undefined : html`<p>Done again, one run after the other:</p><ul>${againWords(setAside).map((words) => html`<li>${words}</li>`)}</ul>`}
 <div class="wide"><table>
-<thead><tr><th>Pair</th><th>Scenario</th><th>Arm</th><th>Verdict</th><th>Again</th></tr></thead>
+<thead><tr><th>Pair</th><th>Scenario</th><th>Arm</th><th>Samples</th><th>Verdict</th><th>Again</th></tr></thead>
 <tbody>${trials.map(
   ({
     pair,
@@ -145,7 +146,8 @@ ${setAside.length === 0 ? undefined : html`<p>Done again, one run after the othe
     verdict,
     because,
     replay,
-  }) => html`<tr><td>${pair + 1}</td><td>${scenario}</td><td class="key-${arm}">${arm}</td>
+    samples,
+  }) => html`<tr><td>${pair + 1}</td><td>${scenario}</td><td class="key-${arm}">${arm}</td><td>${samples.length}</td>
 <td>${verdict}<small>${because}</small></td><td><code>${replay}</code></td></tr>`,
 )}</tbody>
 </table></div>

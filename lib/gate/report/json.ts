@@ -1,9 +1,11 @@
 import type { Span } from '../../statistics/sample.ts';
 import type { Arm } from '../arms.ts';
 import type { GateReport } from '../gate-report.ts';
+import { expectedMs } from '../plan/expected-time.ts';
 import { movedParts, type PredictedTime } from '../predicted-times.ts';
 import type { GateTrial } from '../run/trial.ts';
 import type { Comparison } from '../verdict/comparison.ts';
+import { smallestVisible } from '../verdict/conclude.ts';
 import type { GateVerdict } from '../verdict/gate-judgement.ts';
 
 /** The version of the JSON that a gate writes; a new one where a field goes or means something else. */
@@ -31,10 +33,12 @@ export function gateJson(report: GateReport) {
     exitCode: gateExitCodes[judgement.kind],
     baseline: report.baseline,
     candidate: report.candidate,
-    plan: { ...plan, budgetMs: report.budgetMs ?? null },
+    plan: { ...plan, budgetMs: report.budgetMs ?? null, expectedMs: expectedMs(plan) },
     endedBy: report.endedBy,
     pairs: judgement.pairs,
-    enoughPairs: judgement.enough?.pairs ?? null,
+    enoughPairs: judgement.enough ?? null,
+    durationMs: report.durationMs,
+    smallestVisibleMs: finiteOrNull(smallestVisible(judgement.comparisons)),
     changes: report.changes,
     settings: report.settings.map(({ before = null, after = null, ...one }) => ({
       ...{ ...one, before, after },
@@ -94,6 +98,8 @@ function comparisonValue(comparison: Comparison) {
   return {
     ...{ scenario, measure: measure.name, subject, claimed: isClaimed },
     verdict: comparison.verdict,
+    pairs: comparison.pairs,
+    part: comparison.part ?? null,
     decidedAfterPairs: comparison.decidedAfter ?? null,
     withinScatterMs: comparison.withinScatter ?? null,
     baselineMs: spans.baseline.map(spanValue),
@@ -105,11 +111,14 @@ function comparisonValue(comparison: Comparison) {
 
 /** JSON knows no infinity, and would write null for it in silence. */
 const spanValue = ({ atLeast, atMost }: Span) => ({
-  atLeast: Number.isFinite(atLeast) ? atLeast : null,
-  atMost: Number.isFinite(atMost) ? atMost : null,
+  atLeast: finiteOrNull(atLeast),
+  atMost: finiteOrNull(atMost),
 });
 
-const runValue = ({ scenario, arm, pair, seed, verdict, because, replay, folder }: GateTrial) => ({
-  ...{ scenario, arm, pair, seed, verdict, because, replay },
-  folder: folder ?? null,
-});
+const finiteOrNull = (value: number | undefined): number | null =>
+  value !== undefined && Number.isFinite(value) ? value : null;
+
+function runValue(trial: GateTrial) {
+  const { scenario, arm, pair, seed, verdict, because, replay, folder = null, samples } = trial;
+  return { scenario, arm, pair, seed, verdict, because, replay, folder, samples: samples.length };
+}

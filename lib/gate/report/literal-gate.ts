@@ -1,17 +1,19 @@
-import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import type { GateReport } from '../gate-report.ts';
 import type { GateTrial } from '../run/trial.ts';
 import { compare } from '../verdict/comparison.ts';
 import { defaultMargin } from '../verdict/margin.ts';
+import type { Value } from '../verdict/series.ts';
 
 const subject = { blow: 0, workload: 'set' };
+const fault = { index: 0, name: 'kill at role primary', isCompared: true, sampleMs: 15_000 };
+const sampling = [{ name: 'galera-kill', repeats: true, clusterMs: 30_000, faults: [fault] }];
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
 
 /** One time that was found; `open` where it had not ended when the recording did. */
-function found(value: number, end: 'known' | 'open'): TrialFinding {
+function found(value: number, pair: number, end: 'known' | 'open'): Value {
   const base = { subject, evidence: [], note: '', resolution: 10 };
   return {
-    ...{ measure, subject, caution: '' },
+    ...{ measure, subject, pair, isFirst: true, caution: '' },
     finding:
       end === 'known'
         ? { ...base, status: 'known', value }
@@ -26,25 +28,30 @@ function found(value: number, end: 'known' | 'open'): TrialFinding {
 const trial = (arm: GateTrial['arm'], pair: number): GateTrial => ({
   ...{ scenario: 'galera-kill', arm, pair, seed: 7 + pair, verdict: 'pass' },
   ...{ because: 'all 3 expectations hold', steady: 'yes', error: undefined },
-  ...{ claims: [], findings: [], replay: `npx blackstart run galera-kill --seed ${7 + pair}` },
+  ...{
+    claims: [],
+    findings: [],
+    samples: [],
+    replay: `npx blackstart run galera-kill --seed ${7 + pair}`,
+  },
 });
 
 /** A gate written down by hand, for tests: a candidate that is slower, and once did not recover. */
 export function literalGate(changes: Partial<GateReport> = {}): GateReport {
-  const before = [6_000, 6_100, 6_200, 6_300].map((value) => found(value, 'known'));
-  const after = [8_000, 8_100, 8_200].map((value) => found(value, 'known'));
+  const before = [6_000, 6_100, 6_200, 6_300].map((value, pair) => found(value, pair, 'known'));
+  const after = [8_000, 8_100, 8_200].map((value, pair) => found(value, pair, 'known'));
   const comparison = compare(
     {
-      ...{ scenario: 'galera-kill', measure, subject, isClaimed: true },
-      of: { baseline: before, candidate: [...after, found(60_000, 'open')] },
+      ...{ scenario: 'galera-kill', fault, measure, subject, isClaimed: true },
+      of: { baseline: before, candidate: [...after, found(60_000, 3, 'open')] },
     },
-    { margin: defaultMargin, planned: 4, looks: [4], comparisons: 1 },
+    { margin: defaultMargin, planned: 4, comparisons: 1 },
   );
   const runs = [trial('baseline', 0), trial('candidate', 0)];
   return {
     ...{ id: 'a-gate', startedAt: '2026-01-01T00:00:00.000Z', budgetMs: undefined },
     ...{ baseline: 'profile <hardened>', candidate: 'my-change' },
-    plan: { scenarios: ['galera-kill'], pairs: 4, seed: 7, margin: defaultMargin },
+    plan: { scenarios: ['galera-kill'], sampling, pairs: 4, seed: 7, margin: defaultMargin },
     changes: [
       {
         system: 'galera',
@@ -99,7 +106,8 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
         evidence: [],
         unshown: [],
         faults: [],
-        open: [],
+        needs: [],
+        regressions: [],
         pairs: 4,
         enough: undefined,
       },
@@ -116,6 +124,7 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
       ],
     },
     endedBy: 'sure',
+    durationMs: 95_000,
     surprises: [
       {
         ...{ scenario: 'galera-kill', arm: 'candidate', blow: 0, workload: 'set' },

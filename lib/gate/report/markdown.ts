@@ -7,6 +7,7 @@ import { predictedFor } from '../predicted-for.ts';
 import { movedParts } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
 import type { Comparison } from '../verdict/comparison.ts';
+import { nameOf } from '../verdict/groups.ts';
 import { describeMargin } from '../verdict/margin.ts';
 import { differenceWords } from './difference-words.ts';
 import {
@@ -64,7 +65,7 @@ function comparisonTable(report: GateReport): readonly string[] {
   if (comparisons.length === 0) return [];
   const rows = comparisons.map((one) => [
     comparisonWords(one),
-    `${one.measure.name} of ${aboutWords(one.subject)} (${one.scenario})`,
+    `${one.measure.name} of ${aboutWords(one.subject)} (${nameOf(one)})`,
     cell(one, 'baseline', report),
     cell(one, 'candidate', report),
     differenceWords(one),

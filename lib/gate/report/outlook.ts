@@ -11,12 +11,20 @@ import type { Change } from '../changes.ts';
 import type { DurabilityChange } from '../durability-changes.ts';
 import type { GateOutlook } from '../gate-report.ts';
 import { isForetold } from '../is-foretold.ts';
+import { expectedMs } from '../plan/expected-time.ts';
 import { movedParts, type PredictedTime } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
 import { describeMargin } from '../verdict/margin.ts';
 import { prospects } from './prospects.ts';
 import { siteLines } from './site-lines.ts';
-import { blowsWords, caveatWords, durabilityWords, movedWords, predictedWords } from './words.ts';
+import {
+  blowsWords,
+  caveatWords,
+  durabilityWords,
+  minutesWords,
+  movedWords,
+  predictedWords,
+} from './words.ts';
 
 /** Of a longer difference of texts nobody reads the lines: a page and `candidate.diff` have them. */
 const PATCH_LINES = 40;
@@ -66,8 +74,15 @@ export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions):
     ...(isFirstLook ? [NO_BASELINE] : []),
     '',
     ...prospects(outlook).map((line) => shortLine(line, LONGEST)),
-    `up to ${plan.pairs} ${plan.pairs === 1 ? 'pair' : 'pairs'} of runs of ${plan.scenarios.join(', ')}${limit}; worse is longer by ${describeMargin(plan.margin)}`,
+    `up to ${plan.pairs} ${plan.pairs === 1 ? 'sample' : 'samples'} of each fault of ${plan.scenarios.join(', ')}${limit}; worse is longer by ${describeMargin(plan.margin)}`,
+    expectedWords(outlook),
   ].join('\n');
+}
+
+function expectedWords({ plan, budgetMs = Number.POSITIVE_INFINITY }: GateOutlook): string {
+  const ms = expectedMs(plan);
+  const short = ms > budgetMs ? '; --budget is too short for that' : '';
+  return `expected time to a pass: about ${minutesWords(ms)} on two fast cores, and twice that if the host has no room for two clusters${short}`;
 }
 
 const lineOfDurability = (one: DurabilityChange): string =>

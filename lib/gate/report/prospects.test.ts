@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { isLonger } from '../plan/most-telling-first.ts';
+import { isLonger } from '../plan/plan-sampling.ts';
 import { defaultMargin } from '../verdict/margin.ts';
 import { prospects } from './prospects.ts';
 
-const plan = { scenarios: [], pairs: 1, seed: 1, margin: defaultMargin };
+const plan = { scenarios: [], sampling: [], pairs: 1, seed: 1, margin: defaultMargin };
 const time = (minMs: number, maxMs: number) => ({ minMs, maxMs, parts: [] });
 
 test('blows that should cost more than the margin allows are named', () => {

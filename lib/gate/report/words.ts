@@ -13,11 +13,11 @@ import type { Arm } from '../arms.ts';
 import type { DurabilityChange } from '../durability-changes.ts';
 import type { BlowOf, MovedPart, PredictedTime } from '../predicted-times.ts';
 import type { GateTrial } from '../run/trial.ts';
-import type { ShortBudget } from '../short-budget.ts';
 import type { Surprise } from '../surprises.ts';
-import type { Comparison, Series } from '../verdict/comparison.ts';
+import type { Comparison } from '../verdict/comparison.ts';
 import type { GateVerdict } from '../verdict/gate-judgement.ts';
 import type { Rate } from '../verdict/rate.ts';
+import type { Series } from '../verdict/series.ts';
 
 /** The sign beside a word, for who cannot tell the colours apart. */
 export const gateSymbols: Readonly<Record<GateVerdict, string>> = {
@@ -28,16 +28,34 @@ export const gateSymbols: Readonly<Record<GateVerdict, string>> = {
 };
 
 /** What became of a comparison; one that nobody has claims on is only watched. */
-export function comparisonWords({ verdict, isClaimed, withinScatter }: Comparison): string {
+export function comparisonWords({
+  verdict,
+  isClaimed,
+  leansWorse,
+  withinScatter,
+}: Comparison): string {
   switch (verdict) {
     case 'worse':
       return '✕ worse';
     case 'no worse':
       return '✓ no worse';
     case 'open':
+      if (leansWorse) return '? longer';
       if (!isClaimed) return '– watched';
       return withinScatter === undefined ? '? open' : '~ scatter';
   }
+}
+
+/** A short report leaves out the times that have no limit and are not worse. */
+export const isWorthARow = ({ isClaimed, verdict, leansWorse }: Comparison): boolean =>
+  isClaimed || leansWorse || verdict === 'worse';
+
+/** `rto.all of set`. */
+export function figureWords({
+  measure,
+  subject: { blow: _, step: __, ...subject },
+}: Series): string {
+  return `${measure.name} of ${aboutWords(subject)}`;
 }
 
 /** `set, blow 1`. */
@@ -46,7 +64,6 @@ export const aboutWords = (subject: Subject): string => formatSubject(subject) |
 /** What one arm took, in all its runs: `median 6.20 s (5.31 s to 7.12 s), n = 4`. */
 export function armWords({ measure, of }: Series, arm: Arm): string {
   const trials = of[arm].map((one): Trial => {
-    if (one === undefined) return { kind: 'unknown', reason: 'not found in that run' };
     if (one.span === undefined) return { kind: 'unknown', reason: one.caution };
     return trialOf(one.finding);
   });
@@ -76,15 +93,8 @@ export function againWords(setAside: readonly GateTrial[]): readonly string[] {
   });
 }
 
-/** While the gate goes on. */
-export const setAsideWords = ({ scenario, arm, pair, heldUp }: GateTrial): string =>
-  `${scenario}, ${arm}, pair ${pair + 1}: run again: ${heldUp ?? 'this host was too slow for the run beside it'}`;
-
-/** While the gate goes on, so that nobody waits for an unknown. */
-export function shortBudgetWords({ pairs, neededMs, plannedMs }: ShortBudget): string {
-  const minutes = (ms: number): string => `${Math.ceil(ms / 60_000)} min`;
-  return `--budget may be too short for a pass: at this pace ${pairs} pairs of each scenario take about ${minutes(neededMs)}, and all that are planned ${minutes(plannedMs)}; to begin again with a larger one, press Ctrl-C`;
-}
+/** `7 min`, rounded up. */
+export const minutesWords = (ms: number): string => `${Math.ceil(ms / 60_000)} min`;
 
 /** `2 of 10`, by arm. */
 export const rateWords = ({ of }: Rate, arm: Arm): string => `${of[arm].events} of ${of[arm].n}`;
@@ -126,7 +136,7 @@ export const caveatWords = ({ where, words }: FoundCaveat): string => `${words} 
 /** What was measured against what was predicted, where that was too little. */
 export function surpriseWords(surprise: Surprise): string {
   const { scenario, arm, blow, workload, predictedMaxMs, measuredMs, pairs } = surprise;
-  const runs = pairs.length === 1 ? 'a run' : `${pairs.length} runs`;
+  const runs = pairs.length === 1 ? 'a sample' : `${pairs.length} samples`;
   return `${scenario}, ${workload}, blow ${blow + 1}: ${runs} of the ${arm} took up to ${formatMs(measuredMs)}, and ${formatMs(predictedMaxMs)} is the most that its files predict`;
 }
 

@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path';
 import type { PreparedGate } from '../prepare-gate.ts';
-import type { RunTrial } from './run-pair.ts';
+import type { RunTrial } from './guide.ts';
 import { type TrialRunOptions, trialRunner } from './trial-runner.ts';
 
 /** The same scenario in every run, with the files of one arm or the other on top. */

@@ -40,9 +40,11 @@ test(
       4,
     );
     expect(['pass', 'unknown'], judgement.because).toContain(judgement.kind);
-    const losing = trials.filter(({ findings }) =>
-      findings.some(({ measure, span }) => measure.name === 'lost-writes' && span?.atLeast),
-    );
+    const losing = trials
+      .flatMap((trial) => [trial, ...trial.samples])
+      .filter(({ findings }) =>
+        findings.some(({ measure, span }) => measure.name === 'lost-writes' && span?.atLeast),
+      );
     expect(judgement.because.includes('The baseline loses acknowledged writes')).toBe(
       losing.some(({ arm }) => arm === 'baseline'),
     );

@@ -1,296 +1,412 @@
 import { describe, expect, test } from 'vitest';
-import type { Clock } from '../../core/clock.ts';
 import { seconds } from '../../core/duration.ts';
 import { HarnessError } from '../../core/errors.ts';
 import { seededRandom } from '../../core/random.ts';
-import { reportOf } from '../../core/report.ts';
-import { measures } from '../../measures/index.ts';
-import { runInMemory } from '../../memory/run-in-memory.ts';
-import type { Dials } from '../../memory/toy-cluster.ts';
 import { virtualClock } from '../../memory/virtual-clock.ts';
-import { shortBudgetWords } from '../report/words.ts';
-import { defaultMargin } from '../verdict/margin.ts';
-import { runGate } from './run-gate.ts';
-import type { RunTrial } from './run-pair.ts';
-import { gateTrialOf, type TrialKey } from './trial.ts';
+import { expectedMs } from '../plan/expected-time.ts';
+import type { GatePlan } from '../plan/plan.ts';
+import { showProgress } from '../report/progress.ts';
+import {
+  type Cost,
+  figure,
+  type SimulatedFault,
+  type Simulation,
+  simulatedPlan,
+  simulatedRuns,
+} from '../testing/simulated-gate.ts';
+import type { Sample } from './outcome.ts';
+import { type RunGateOptions, runGate } from './run-gate.ts';
 
-interface ToyGate {
-  readonly baseline?: Partial<Dials>;
-  readonly candidate?: Partial<Dials>;
-  readonly pairs?: number;
-  /** Elections take up to this much longer, by chance. */
-  readonly noiseMs?: number;
-  readonly budgetMs?: number;
-  readonly goesOn?: () => boolean;
+const MINUTE_MS = 60_000;
+
+async function gate(
+  simulation: Simulation,
+  changes: Partial<GatePlan> = {},
+  options: Partial<RunGateOptions> = {},
+) {
+  const clock = virtualClock();
+  const plan = simulatedPlan(simulation, changes);
+  const order: Sample[] = [];
+  const run = simulatedRuns(simulation, clock);
+  const onSample = (sample: Sample) => order.push(sample);
+  const result = await clock.run(() => runGate({ plan, clock, run, onSample, ...options }));
+  const samplesOf = (arm: string, scenario = 'a') =>
+    (simulation.scenarios[scenario] ?? []).map(
+      (_, fault) =>
+        order.filter((one) => one.arm === arm && one.scenario === scenario && one.fault === fault)
+          .length,
+    );
+  return { ...result, order, samplesOf, tookMs: clock.now() };
 }
 
-const RUN_MS = 30_000;
+/** A failover of 6 s with a limit of 20 s, and what differs under the candidate. */
+const failover = (
+  candidate: Partial<Cost> = {},
+  more: Partial<SimulatedFault> = {},
+): SimulatedFault => ({
+  limitMs: seconds(20),
+  costs: ({ arm }) => ({
+    rtoMs: 6_000,
+    redundancyMs: 7_000,
+    ...(arm === 'candidate' && candidate),
+  }),
+  ...more,
+});
+const watched = (candidate: Partial<Cost> = {}) => failover(candidate, { limitMs: undefined });
 
-/** A gate on the toy cluster, whose two configurations are the dials of its arms. */
-async function toyGate({ pairs = 10, noiseMs = 200, budgetMs, goesOn, ...dials }: ToyGate) {
-  const ran: TrialKey[] = [];
-  let now = 0;
-  const clock: Clock = { ...virtualClock(), now: () => now };
-  const run: RunTrial = async (key) => {
-    ran.push(key);
-    now += RUN_MS;
-    const own = dials[key.arm] ?? {};
-    const { next } = seededRandom(key.seed, key.arm);
-    const electionMs = (own.electionMs ?? 1_000) + next() * noiseMs;
-    const { history } = await runInMemory({ dials: { ...own, electionMs }, seed: key.seed });
-    return gateTrialOf(reportOf(history, measures), key);
-  };
-  const plan = { scenarios: ['toy-kill'], pairs, seed: 7, margin: defaultMargin };
-  const warned: string[] = [];
-  const result = await runGate({
-    ...{ plan, run, clock, budgetMs, goesOn },
-    onShortBudget: (short) => warned.push(`after ${ran.length} runs: ${shortBudgetWords(short)}`),
-  });
-  return { ...result, ran, warned };
+function noisy(spreadMs: number): SimulatedFault {
+  const { next } = seededRandom(1, 'noisy');
+  return failover({}, { costs: () => ({ rtoMs: 5_000 + spreadMs * next() }) });
 }
 
-test('baseline and candidate take turns, under the same seeds: A B B A A B B A', async () => {
-  const { ran } = await toyGate({});
-  const order = (arms: readonly TrialKey[]) => arms.map(({ arm }) => arm[0]).join('');
-  expect(order(ran)).toBe('bccbbccb');
-  expect(ran.map(({ seed }) => seed)).toEqual([7, 7, 8, 8, 9, 9, 10, 10]);
-});
-
-test('a candidate that is the same passes, as soon as that is sure', async () => {
-  const { judgement, endedBy, trials } = await toyGate({});
-  expect(judgement).toMatchObject({ kind: 'pass', isSure: true, pairs: 4 });
-  expect({ endedBy, runs: trials.length }).toEqual({ endedBy: 'sure', runs: 8 });
-  expect(judgement.comparisons.filter(({ isClaimed }) => isClaimed)).toEqual(
-    ['rto.all', 'rto.redundancy'].map((name) =>
-      expect.objectContaining({
-        measure: expect.objectContaining({ name }),
-        verdict: 'no worse',
-        decidedAfter: 4,
-      }),
-    ),
-  );
-});
-
-test('who wants more than a verdict gets all pairs', async () => {
-  const { judgement, trials } = await toyGate({ pairs: 5, goesOn: () => true });
-  expect([judgement.kind, trials.length]).toEqual(['pass', 10]);
-});
-
-test('a candidate that is slower within every bound fails by comparison alone', async () => {
-  const { judgement } = await toyGate({ candidate: { electionMs: 1_700 } });
-  expect(judgement.kind).toBe('fail');
-  expect(judgement.because).toBe(
-    'rto.all of set, blow 1 (toy-kill) takes longer under the candidate, by more than the margin',
-  );
-  const [slower] = judgement.comparisons;
-  expect(slower?.estimate?.atLeast).toBeGreaterThan(500);
-  expect(slower?.estimate?.atMost).toBeLessThan(900);
-});
-
-test('a candidate that is slower by less than the margin passes', async () => {
-  const { judgement } = await toyGate({ candidate: { electionMs: 1_100 }, noiseMs: 20 });
-  expect(judgement.kind).toBe('pass');
-});
-
-test('a candidate that breaks a bound fails as soon as that is no chance, with the runs that show it', async () => {
-  const { judgement, trials } = await toyGate({ candidate: { electionMs: seconds(3) } });
-  expect(judgement.because).toContain(
-    'toy-kill: an assertion fails in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: set, blow 1: rto.any is 3.',
-  );
-  expect(judgement).toMatchObject({ kind: 'fail', isSure: true });
-  expect(judgement.evidence.map(({ trial }) => [trial.arm, trial.pair])).toEqual(
-    [0, 1, 2, 3].map((pair) => ['candidate', pair]),
-  );
-  expect(trials).toHaveLength(8);
-});
-
-test('a candidate that loses acknowledged writes fails after four pairs', async () => {
-  const { judgement, trials } = await toyGate({ candidate: { replication: 'late' } });
-  expect(judgement.kind).toBe('fail');
-  expect(judgement.because).toMatch(
-    /^toy-kill: set: acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: \d+ in the first/,
-  );
-  expect(trials).toHaveLength(8);
-});
-
-test('a candidate that never recovers fails, and its time is no number', async () => {
-  const { judgement } = await toyGate({ candidate: { recovery: 'never' } });
-  expect(judgement.kind).toBe('fail');
-  expect(judgement.comparisons[0]?.spans.candidate[0]?.atMost).toBe(Number.POSITIVE_INFINITY);
-});
-
-describe('a baseline that breaks an expectation itself', () => {
-  test('lets a candidate pass that is no worse, and is named', async () => {
-    const late = { replication: 'late' } as const;
-    const { judgement } = await toyGate({ baseline: late, candidate: late });
-    expect(judgement.because).toContain('the candidate is no worse than the baseline in 4 pairs');
-    expect(judgement.because).toContain('The baseline itself fails: toy-kill: set: lost-writes is');
-    expect(judgement).toMatchObject({ kind: 'pass', isSure: true });
-  });
-
-  test('does not let one pass of which nothing is known', async () => {
-    const { judgement } = await toyGate({
-      baseline: { replication: 'late' },
-      candidate: { replication: 'late', harms: 'ignored' },
+describe('a harmless change', () => {
+  test('passes on one pair of clusters: four samples of a time with a limit, three of any other', async () => {
+    const { judgement, trials, samplesOf, endedBy } = await gate({
+      scenarios: { a: [failover(), watched()] },
     });
-    expect(judgement.kind).toBe('unknown');
+    expect([judgement.kind, endedBy, trials.length]).toEqual(['pass', 'sure', 2]);
+    expect([samplesOf('baseline'), samplesOf('candidate')]).toEqual([
+      [4, 3],
+      [4, 3],
+    ]);
+    expect(judgement.because).toBe(
+      'no regression in 7 samples. The smallest regression that it could have seen in every time with a limit is 20 ms; 2 without a limit were watched, and not shown to be no worse',
+    );
   });
 
-  test('fails one that takes longer still', async () => {
-    const { judgement } = await toyGate({
-      baseline: { electionMs: seconds(3) },
-      candidate: { electionMs: seconds(5) },
+  test('has only its undecided fault repeated', async () => {
+    const varied: SimulatedFault['costs'] = ({ pair }) => ({ rtoMs: 5_000 + 3_000 * (pair % 2) });
+    const { judgement, samplesOf, trials } = await gate({
+      scenarios: { a: [failover(), failover({}, { costs: varied }), watched()], b: [failover()] },
+    });
+    const [quiet, open = 0, other] = samplesOf('candidate');
+    expect([judgement.kind, quiet, other, samplesOf('candidate', 'b')]).toEqual([
+      'pass',
+      4,
+      3,
+      [4],
+    ]);
+    expect(open).toBeGreaterThan(4);
+    expect(trials).toHaveLength(4);
+  });
+
+  test('passes if it is slower by less than the margin', async () => {
+    const { judgement } = await gate({ scenarios: { a: [failover({ rtoMs: 7_000 })] } });
+    expect(judgement.kind).toBe('pass');
+    expect(judgement.because).toContain('with a limit is 1.02 s');
+  });
+
+  test('passes on a host with room for one cluster, where the arms take turns', async () => {
+    const { judgement, order, trials } = await gate({
+      scenarios: { a: [failover()] },
+      room: 'for one',
+    });
+    expect([judgement.kind, trials.length]).toEqual(['pass', 2]);
+    expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbcccc');
+  });
+
+  test('passes with --trials 3, and not with fewer', async () => {
+    const scenarios = { a: [failover()] };
+    expect((await gate({ scenarios }, { pairs: 3 })).judgement.kind).toBe('pass');
+    const { judgement, endedBy } = await gate({ scenarios }, { pairs: 2 });
+    expect([judgement.kind, endedBy]).toEqual(['unknown', 'pairs']);
+    expect(judgement.because).toContain("2 pairs of samples can't tell whether rto.all");
+    expect(judgement.next).toBe('About 4 pairs would be enough: --trials 4.');
+  });
+
+  test('gets all samples if the caller wants more than a verdict', async () => {
+    const more = await gate(
+      { scenarios: { a: [failover()] } },
+      { pairs: 7 },
+      { goesOn: () => true },
+    );
+    expect([more.judgement.kind, more.samplesOf('candidate')]).toEqual(['pass', [7]]);
+  });
+
+  test('passes with one outlier beyond the limit, after more samples', async () => {
+    const costs: SimulatedFault['costs'] = ({ arm, pair }) => ({
+      rtoMs: arm === 'candidate' && pair === 1 ? 26_000 : 6_000,
+    });
+    const { judgement, samplesOf } = await gate({ scenarios: { a: [failover({}, { costs })] } });
+    expect(judgement.kind).toBe('pass');
+    expect(samplesOf('candidate')[0]).toBeGreaterThan(8);
+  });
+});
+
+describe('a harmful change', () => {
+  const others = [failover(), failover(), watched(), watched(), watched()];
+
+  test('whose recovery went from 7 s to 62 s fails after two samples', async () => {
+    const slow = failover({ redundancyMs: 62_000 });
+    const { judgement, samplesOf, tookMs } = await gate({ scenarios: { a: [slow, ...others] } });
+    expect(judgement).toMatchObject({
+      kind: 'fail',
+      because:
+        'rto.redundancy of set, blow 1 (a, fault 1) rises from 7.01 s to 62.01 s under the candidate, by more than the margin',
+    });
+    expect(samplesOf('candidate')).toEqual([2, 0, 0, 0, 0, 0]);
+    expect(tookMs).toBeLessThan(3 * MINUTE_MS);
+  });
+
+  test('whose RTO is doubled fails within 3 minutes, as the fault at risk is sampled first', async () => {
+    const doubled = failover({ rtoMs: 12_000 }, { risk: 'slower' });
+    const { judgement, order, tookMs } = await gate({ scenarios: { a: [...others, doubled] } });
+    expect(judgement.kind).toBe('fail');
+    expect(new Set(order.map(({ fault }) => fault))).toEqual(new Set([5]));
+    expect(tookMs).toBeLessThan(3 * MINUTE_MS);
+  });
+
+  test('fails on the first pair of clusters, also if the arms take turns', async () => {
+    const doubled = failover({ rtoMs: 12_000 }, { risk: 'slower' });
+    const { judgement, samplesOf } = await gate({
+      scenarios: { a: [...others, doubled] },
+      room: 'for one',
+    });
+    expect([judgement.kind, samplesOf('baseline')]).toEqual(['fail', [0, 0, 0, 0, 0, 7]]);
+  });
+
+  test.each([failover, watched])(
+    'fails although no prediction points to its fault',
+    async (make) => {
+      const scenarios = {
+        a: [failover()],
+        b: [...others, make({ rtoMs: 12_000 })],
+        c: [failover()],
+      };
+      const { judgement, samplesOf } = await gate({ scenarios });
+      expect(judgement.because).toMatch(/^rto.all of set, blow 6 \(b, fault 6\) rises/);
+      expect([judgement.kind, samplesOf('candidate', 'c')]).toEqual(['fail', [0]]);
+    },
+  );
+
+  test('that exceeds a limit by less than the margin fails by that limit', async () => {
+    const { judgement } = await gate({
+      scenarios: { a: [failover({ rtoMs: 7_000 }, { limitMs: 6_500 })] },
+    });
+    expect(judgement.because).toContain(
+      'a, fault 1: an assertion fails in 4 of 4 samples of the candidate, and in 0 of 4 of the baseline',
+    );
+    expect(judgement.evidence.map(({ trial }) => trial.arm)).toEqual(['candidate']);
+  });
+
+  test('that is predicted to lose writes has that fault read first, and fails within 3 minutes', async () => {
+    const lossy = { ...watched({ lost: 30 }), risk: 'loss' } as const;
+    const { judgement, samplesOf, tookMs } = await gate({ scenarios: { a: [...others, lossy] } });
+    expect(judgement.because).toBe(
+      'a, fault 6: set, blow 6: acknowledged writes are lost in 4 of 4 samples of the candidate, and in 0 of 4 of the baseline: 30 in the first',
+    );
+    expect(samplesOf('candidate')).toEqual([0, 0, 0, 0, 0, 4]);
+    expect(tookMs).toBeLessThan(3 * MINUTE_MS);
+  });
+
+  test('that loses writes unpredicted has only that fault repeated after the final read', async () => {
+    const { judgement, samplesOf } = await gate({
+      scenarios: { a: [failover(), watched({ lost: 1 })] },
+    });
+    expect([judgement.kind, samplesOf('candidate')]).toEqual(['fail', [4, 7]]);
+  });
+
+  test('gets a new cluster whenever it does not recover, and fails', async () => {
+    const { judgement, trials } = await gate({
+      scenarios: { a: [failover({ notRecovered: '2 of 3 nodes' }), failover()] },
+    });
+    expect(judgement.because).toContain('did not recover in 4 of 4 samples of the candidate');
+    expect([judgement.kind, trials.length]).toEqual(['fail', 8]);
+  });
+
+  test.each([
+    ['is not steady', { steady: 'no' }],
+    ['does not form', { verdict: 'error', error: { code: 'TIMEOUT', message: 'late' } }],
+    ['has phantoms', figure('phantoms', undefined, 2, 0)],
+  ] as const)('that %s gets four pairs of clusters at once, and fails', async (_, bad) => {
+    const sound = figure('phantoms', undefined, 0, 0);
+    const { judgement, trials } = await gate({
+      scenarios: { a: [failover()], b: [failover()] },
+      runs: ({ arm }) => (arm === 'candidate' ? bad : sound),
     });
     expect(judgement.kind).toBe('fail');
-    expect(judgement.faults[0]).toContain('toy-kill: set, blow 1: rto.any is 3.');
+    expect(trials.map(({ scenario }) => scenario).join('')).toBe('aaaaaaaa');
+  });
+});
+
+describe('a sample that depends on the one before', () => {
+  /** The first failure on a cluster costs a timeout. After that, clients no longer ask the dead server. */
+  const remembered = (timeoutMs: number) =>
+    failover(
+      {},
+      {
+        costs: ({ arm, isFirst }) => ({
+          rtoMs: isFirst ? (arm === 'candidate' ? timeoutMs : 4_000) : 0,
+        }),
+      },
+    );
+
+  test('is found, and its fault gets a new cluster for each sample', async () => {
+    const { judgement, trials, samplesOf } = await gate({
+      scenarios: { a: [remembered(4_000), failover()] },
+    });
+    expect(judgement.comparisons[0]).toMatchObject({ part: 'first', pairs: 4 });
+    expect([judgement.kind, trials.length, samplesOf('candidate')]).toEqual(['pass', 8, [7, 4]]);
+  });
+
+  test('does not hide a regression of the first failover', async () => {
+    const { judgement } = await gate({ scenarios: { a: [remembered(9_000)] } });
+    expect(judgement.kind).toBe('fail');
+  });
+
+  test('does not hide a gross regression of a first failover that is only watched', async () => {
+    const { judgement } = await gate({ scenarios: { a: [{ ...remembered(60_000), limitMs: undefined }] } });
+    expect(judgement.kind).toBe('fail');
+    expect(judgement.because).toContain('first time on a cluster');
+  });
+
+  test('fails a candidate that is slower only from the second time on', async () => {
+    const costs: SimulatedFault['costs'] = ({ arm, isFirst }) => ({
+      rtoMs: arm === 'candidate' && !isFirst ? 12_000 : 6_000,
+    });
+    expect((await gate({ scenarios: { a: [failover({}, { costs })] } })).judgement.kind).toBe(
+      'fail',
+    );
+  });
+
+  test('is not assumed for one outlier, after a second cluster', async () => {
+    const costs: SimulatedFault['costs'] = ({ arm, pair }) => ({
+      rtoMs: arm === 'baseline' && pair === 0 ? 12_000 : 6_000,
+    });
+    const { judgement, trials } = await gate({ scenarios: { a: [failover({}, { costs })] } });
+    expect([judgement.kind, trials.length]).toEqual(['pass', 4]);
+    expect(judgement.comparisons[0]?.part).toBeUndefined();
   });
 });
 
 describe('what can not be known is unknown', () => {
-  test('two pairs are too few, and it says how many are enough', async () => {
-    const { judgement, endedBy } = await toyGate({ pairs: 2 });
-    expect(judgement.kind).toBe('unknown');
-    expect(judgement.because).toContain("2 pairs of runs can't tell whether rto.all");
-    expect(judgement.next).toBe('About 4 pairs would be enough: --trials 4.');
-    expect(endedBy).toBe('pairs');
-  });
-
-  test('one pair says nothing of how many', async () => {
-    const { judgement } = await toyGate({ pairs: 1 });
-    expect(judgement).toMatchObject({ kind: 'unknown', enough: undefined });
-    expect(judgement.next).toBe('Run more pairs than 1: --trials 10.');
-  });
-
-  test('values far apart from each other are not told apart by three', async () => {
-    const { judgement } = await toyGate({ pairs: 4, noiseMs: 900 });
-    expect(judgement.kind).toBe('unknown');
-    expect(judgement.enough?.pairs).toBeGreaterThan(4);
-  });
-
-  test('times that scatter stay unknown, and it says where asking less would pass', async () => {
-    const scattered = { pairs: 4, noiseMs: 1_800 };
-    const same = (await toyGate(scattered)).judgement;
-    expect(same).toMatchObject({ kind: 'unknown', next: expect.stringContaining('500ms,scatter') });
-    const slower = (await toyGate({ ...scattered, candidate: { electionMs: 2_000 } })).judgement;
-    expect(slower.next).not.toContain('scatter');
-  });
-
   test('faults that were not proven show nothing, however often', async () => {
-    const { judgement, trials } = await toyGate({
-      baseline: { harms: 'ignored' },
-      candidate: { harms: 'ignored' },
+    const { judgement } = await gate(
+      { scenarios: { a: [watched({ isProven: false })] } },
+      { pairs: 5 },
+    );
+    expect(judgement).toMatchObject({
+      kind: 'unknown',
+      because:
+        'a, fault 1 had 0 samples of the candidate (of 5: the others are not proven), and 3 are the fewest that show anything',
     });
-    expect(judgement.kind).toBe('unknown');
-    expect(trials).toHaveLength(20);
-    expect(judgement.unshown[0]?.why).toContain('in 0 of 10 runs of the candidate');
   });
 
-  test('no pair is begun that would not end in time', async () => {
-    const { judgement, endedBy, trials } = await toyGate({ budgetMs: 3.5 * 2 * RUN_MS });
-    expect({ kind: judgement.kind, endedBy }).toEqual({ kind: 'unknown', endedBy: 'budget' });
-    expect(trials).toHaveLength(6);
-    expect(judgement.next).toMatch(/^The time was up after 3 of 10 pairs.*a larger --budget\.$/);
+  test('a scenario without a fault needs three runs that pass', async () => {
+    const sampling = [{ name: 'a', repeats: false, clusterMs: 0, faults: [] }];
+    const calm = await gate({ scenarios: { a: [] } }, { sampling });
+    expect([calm.judgement.kind, calm.trials.length]).toEqual(['pass', 6]);
+    const open = await gate(
+      { scenarios: { a: [] }, runs: () => ({ verdict: 'unknown' }) },
+      { sampling },
+    );
+    expect(open.judgement.kind).toBe('unknown');
   });
 
-  test('a budget that holds too few pairs for a pass is named after the first, and once', async () => {
-    expect((await toyGate({ budgetMs: 3.5 * 2 * RUN_MS })).warned).toEqual([
-      'after 2 runs: --budget may be too short for a pass: at this pace 4 pairs of each scenario take about 4 min, and all that are planned 10 min; to begin again with a larger one, press Ctrl-C',
-    ]);
-    const enough = await toyGate({ budgetMs: 4 * 2 * RUN_MS });
-    expect([enough.judgement.kind, enough.warned]).toEqual(['pass', []]);
+  test('a final read that failed leaves its samples without effect', async () => {
+    const { claims } = figure('phantoms', undefined, 0, 0);
+    const unread = { claims: claims.map((one) => ({ ...one, verdict: 'unknown' as const })) };
+    const scenarios = { a: [failover()] };
+    const once = await gate({ scenarios, runs: ({ pair }) => (pair === 0 ? unread : { claims }) });
+    expect([once.judgement.kind, once.samplesOf('candidate')]).toEqual(['pass', [7]]);
+    expect((await gate({ scenarios, runs: () => unread })).judgement.kind).toBe('unknown');
+  });
+
+  test('a difference at the margin says that more samples will hardly tell', async () => {
+    const { judgement } = await gate({ scenarios: { a: [failover({ rtoMs: 7_500 })] } });
+    expect(judgement).toMatchObject({
+      kind: 'unknown',
+      next: expect.stringContaining('hardly tell'),
+    });
+  });
+
+  test('noisy times name the margin with which they would pass', async () => {
+    const margin = { share: 0.1, ms: 500 };
+    const { judgement } = await gate({ scenarios: { a: [noisy(3_000)] } }, { pairs: 8, margin });
+    expect(judgement).toMatchObject({
+      kind: 'unknown',
+      next: expect.stringContaining('500ms,scatter'),
+    });
+  });
+
+  test.each(['for two', 'for one'] as const)('a budget is kept, with room %s', async (room) => {
+    const budgetMs = 3 * MINUTE_MS;
+    const scenarios = { a: [failover(), failover(), failover()] };
+    const { judgement, endedBy, tookMs, samplesOf } = await gate(
+      { scenarios, room },
+      {},
+      { budgetMs },
+    );
+    expect([judgement.kind, endedBy]).toEqual(['unknown', 'budget']);
+    expect(judgement.next).toBe('The time was up: give it a larger --budget.');
+    expect(tookMs).toBeLessThanOrEqual(budgetMs);
+    expect(samplesOf('candidate')[0]).toBeGreaterThan(0);
   });
 });
 
-test('an engine that goes away in between leaves what was seen, and one that was never there an error', async () => {
+describe('a host that is too slow for two clusters', () => {
+  test('has them take turns, and runs that never began do not count', async () => {
+    let runs = 0;
+    const told: string[] = [];
+    const { judgement, setAside, order } = await gate(
+      { scenarios: { a: [failover()] }, runs: () => (++runs === 2 ? { steady: 'slow host' } : {}) },
+      {},
+      { onInTurn: (scenario) => told.push(scenario) },
+    );
+    expect([judgement.kind, setAside.length, told]).toEqual(['pass', 2, ['a']]);
+    expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbcccc');
+  });
+
+  test('is noticed after four spoilt samples', async () => {
+    let samples = 0;
+    const spoilt = { isProven: false, heldUp: 'this host was slow' };
+    const costs = () => ({ rtoMs: 6_000, ...(++samples <= 4 && spoilt) });
+    const { judgement, order } = await gate({ scenarios: { a: [failover({}, { costs })] } });
+    expect(judgement.kind).toBe('pass');
+    expect(order.map(({ arm }) => arm[0]).join('')).toMatch(/^[bc]{4}c+b+$/);
+  });
+});
+
+test('Docker going away leaves what was seen, and its absence from the start is an error', async () => {
   const gone = new HarnessError('NO_ENGINE', 'no Docker Engine answers', { hint: 'Start it.' });
-  const { history } = await runInMemory();
-  const plan = { scenarios: ['toy-kill'], pairs: 4, seed: 1, margin: defaultMargin };
-  const gateThatEndsAfter = (runs: number) => {
-    let ran = 0;
-    const run: RunTrial = async (key) => {
-      ran += 1;
-      if (ran > runs) throw gone;
-      return gateTrialOf(reportOf(history, measures), key);
-    };
-    return runGate({ plan, run, clock: virtualClock() });
-  };
-  await expect(gateThatEndsAfter(0)).rejects.toBe(gone);
-  const { judgement, trials } = await gateThatEndsAfter(2);
-  expect(trials).toHaveLength(3);
-  expect(judgement).toMatchObject({
+  const endingAt = (last: string) =>
+    gate({
+      scenarios: { a: [failover()], b: [failover()] },
+      runs: ({ scenario }) => {
+        if (scenario === last) throw gone;
+        return {};
+      },
+    });
+  await expect(endingAt('a')).rejects.toBe(gone);
+  expect((await endingAt('b')).judgement).toMatchObject({
     kind: 'error',
-    because: 'toy-kill, candidate, pair 2: no Docker Engine answers',
+    because: 'b, baseline, pair 1: no Docker Engine answers',
   });
 });
 
-test('more than one scenario: what is sure of one is run no more', async () => {
-  const ran: string[] = [];
-  const clock = virtualClock();
-  const run: RunTrial = async (key) => {
-    const { scenario, seed, arm } = key;
-    ran.push(scenario);
-    const { next } = seededRandom(seed, `${arm} ${scenario}`);
-    const noiseMs = scenario === 'noisy' ? 900 : 50;
-    const dials = { electionMs: 1_000 + next() * noiseMs };
-    const { history } = await runInMemory({ seed, dials });
-    return gateTrialOf(reportOf(history, measures), key);
-  };
-  const plan = { scenarios: ['quiet', 'noisy'], pairs: 8, seed: 1, margin: defaultMargin };
-  await runGate({ plan, run, clock });
-  const counts = (wanted: string) => ran.filter((name) => name === wanted).length;
-  expect(counts('quiet')).toBe(8);
-  expect(counts('noisy')).toBeGreaterThan(8);
-});
-
-test.each([
-  ['has failed', seconds(3), 8],
-  ['takes longer than it may', 1_700, 14],
-])('a scenario in which the candidate alone %s is run again at once', async (_, slowMs, runs) => {
-  const ran: string[] = [];
-  const run: RunTrial = async (key) => {
-    const { scenario, seed, arm } = key;
-    ran.push(scenario);
-    const isSlow = scenario === 'harmed' && arm === 'candidate';
-    const { history } = await runInMemory({ seed, dials: { electionMs: isSlow ? slowMs : 1_000 } });
-    return gateTrialOf(reportOf(history, measures), key);
-  };
-  const plan = {
-    scenarios: ['harmed', 'sound', 'calm'],
-    ...{ pairs: 10, seed: 7, margin: defaultMargin },
-  };
-  const { judgement } = await runGate({ plan, run, clock: virtualClock() });
-  expect(judgement).toMatchObject({ kind: 'fail', isSure: true });
-  expect(ran).toEqual(Array.from({ length: runs }, () => 'harmed'));
-});
-
-test('so is one in which a slow host excuses it alone', async () => {
-  const ran: string[] = [];
-  const run: RunTrial = async (key) => {
-    ran.push(key.scenario);
-    const isSlow = key.arm === 'candidate';
-    const dials = { electionMs: isSlow ? seconds(3) : 1_000 };
-    const { history } = await runInMemory({ seed: key.seed, dials });
-    const trial = gateTrialOf(reportOf(history, measures), key);
-    if (!isSlow || key.pair > 0) return trial;
-    const claims = trial.claims.map((claim) => ({ ...claim, verdict: 'unknown' as const }));
-    return { ...trial, verdict: 'unknown', claims, findings: [] };
-  };
-  const plan = { scenarios: ['first', 'second'], pairs: 10, seed: 7, margin: defaultMargin };
-  const { judgement } = await runGate({ plan, run, clock: virtualClock() });
-  expect(judgement.kind).toBe('fail');
-  expect(ran).not.toContain('second');
-});
-
-test('so is one in which it alone is not steady', async () => {
-  const ran: string[] = [];
-  const run: RunTrial = async (key) => {
-    ran.push(key.scenario);
-    const { history } = await runInMemory({ seed: key.seed });
-    const trial = gateTrialOf(reportOf(history, measures), key);
-    return key.arm === 'candidate' ? { ...trial, verdict: 'unknown', steady: 'no' } : trial;
-  };
-  const plan = { scenarios: ['first', 'second'], pairs: 10, seed: 7, margin: defaultMargin };
-  const { judgement } = await runGate({ plan, run, clock: virtualClock() });
-  expect(judgement.kind).toBe('fail');
-  expect(ran).toEqual(Array(8).fill('first'));
+test('a running gate prints one line for each pair, with a bar and the interval so far', async () => {
+  const simulation = { scenarios: { a: [failover({ rtoMs: 6_200 }), watched()] } };
+  const lines = new Set<string>();
+  let board: readonly string[] = [];
+  const events = showProgress(simulatedPlan(simulation), {
+    progress: (line) => lines.add(line),
+    board: (rows) => {
+      board = rows;
+    },
+  });
+  const { tookMs } = await gate(simulation, {}, events);
+  expect([...lines].join('\n')).toMatchInlineSnapshot(`
+    "[--------------------] about 3 min left  a: forming clusters, pair 1
+    [##------------------] about 3 min left  fault 1, sample 1: rto.all of set +200 ms (too few to say how surely)
+    [####----------------] about 3 min left  fault 2, sample 1: rto.all of set 0 ms (too few to say how surely)
+    [######--------------] about 2 min left  fault 1, sample 2: rto.all of set +200 ms (too few to say how surely)
+    [########------------] about 2 min left  fault 2, sample 2: rto.all of set 0 ms (too few to say how surely)
+    [##########----------] about 2 min left  fault 1, sample 3: rto.all of set +200 ms (too few to say how surely)
+    [############--------] about 2 min left  fault 2, sample 3: rto.all of set 0 ms (too few to say how surely)
+    [####################] ending  fault 1, sample 4: rto.all of set +200 ms (+180 ms to +220 ms)
+    [####################] ending  a, candidate: pass: 
+    [####################] ending  a, baseline: pass: "
+  `);
+  expect(board).toEqual(['✓ no worse fault 1: rto.all of set +200 ms (+180 ms to +220 ms)']);
+  expect(tookMs / expectedMs(simulatedPlan(simulation))).toBeCloseTo(1, 0);
 });

@@ -1,151 +1,133 @@
 import type { Clock } from '../../core/clock.ts';
 import { failedToBegin } from '../../core/errors.ts';
-import { withLesserClaim } from '../asking-less.ts';
-import { FEWEST_PAIRS, type GatePlan, orderOf } from '../plan/plan.ts';
+import type { Arm } from '../arms.ts';
+import { scenarioMs } from '../plan/expected-time.ts';
+import type { GatePlan } from '../plan/plan.ts';
 import type { PredictedTime } from '../predicted-times.ts';
-import { type ShortBudget, shortBudget } from '../short-budget.ts';
-import type { GateRuns } from '../verdict/all-runs.ts';
-import type { GateJudgement } from '../verdict/gate-judgement.ts';
+import { withAdvice } from '../verdict/advice.ts';
+import type { GateJudgement, Need } from '../verdict/gate-judgement.ts';
 import { judgeGate } from '../verdict/judge-gate.ts';
-import { isUnformed, isUnsteady, regressionsIn } from '../verdict/regressions.ts';
-import { pairRunner, type RunTrial } from './run-pair.ts';
+import { isCrowded, isEvidence, neverBegan } from './crowding.ts';
+import type { RunTrial } from './guide.ts';
+import { nextPair, type PairPlan } from './next-pair.ts';
+import type { Sample } from './outcome.ts';
+import { type PairOptions, runPair } from './run-pair.ts';
 import { brokenTrial, type GateTrial } from './trial.ts';
 
-export interface RunGateOptions {
+/** What is told while a gate runs. */
+export interface GateEvents {
+  readonly onPair?: (pair: PairPlan) => void;
+  readonly onActivity?: (arm: Arm, activity: string) => void;
+  readonly onSample?: (sample: Sample, judgement: GateJudgement) => void;
+  readonly onTrial?: (trial: GateTrial, judgement: GateJudgement) => void;
+  /** The arms of this scenario take turns from now on, which takes twice as long. */
+  readonly onInTurn?: (scenario: string) => void;
+}
+
+export interface RunGateOptions extends GateEvents {
   readonly plan: GatePlan;
   readonly predictions?: readonly PredictedTime[];
   readonly run: RunTrial;
   readonly clock: Clock;
-  /** No pair is begun that would probably end later than this after the gate's begin; ms. */
+  /** Nothing is begun that would probably end later than this after the gate's begin; ms. */
   readonly budgetMs?: number | undefined;
-  /** Whether somebody wants more pairs although the verdict is sure. */
+  /** Whether the caller wants more samples of the compared times, although a pass needs none. */
   readonly goesOn?: ((judgement: GateJudgement) => boolean) | undefined;
-  /** Told of every run, and what all so far say. */
-  readonly onTrial?: (trial: GateTrial, judgement: GateJudgement) => void;
-  /** Told of every run that does not count: `setAside` of the result. */
-  readonly onSetAside?: (trial: GateTrial) => void;
-  /** Told once, as soon as the pairs so far show it. */
-  readonly onShortBudget?: (short: ShortBudget) => void;
 }
 
 export interface GateResult {
   readonly trials: readonly GateTrial[];
-  /** Runs that do not count: this host was too slow for both arms at once, and they were done again. */
+  /** Runs that do not count: this host was too slow to form both clusters at once. */
   readonly setAside: readonly GateTrial[];
   readonly judgement: GateJudgement;
-  /** `sure`: more runs would change nothing. */
+  /** `sure`: more samples would change nothing. */
   readonly endedBy: 'sure' | 'pairs' | 'budget';
 }
 
-/**
- * Runs baseline and candidate in pairs under the same seeds, until the verdict is sure, or the pairs or the time are
- * used up. Which of them begins takes turns (A B B A ...), also where they run side by side.
- */
+/** Samples baseline and candidate until the verdict is sure, or the samples or the time are used up. */
 export async function runGate(options: RunGateOptions): Promise<GateResult> {
-  const { plan, run, clock, budgetMs = Number.POSITIVE_INFINITY } = options;
-  const { predictions = [], onTrial = () => {}, onSetAside = () => {} } = options;
+  const { plan, predictions = [], clock, budgetMs = Number.POSITIVE_INFINITY } = options;
+  const run = unbroken(options.run);
+  const endBy = clock.now() + budgetMs;
   const trials: GateTrial[] = [];
   const setAside: GateTrial[] = [];
-  const runPair = pairRunner(unbroken(run), (trial) => {
-    setAside.push(trial);
-    onSetAside(trial);
-  });
-  const runs = { plan, predictions, trials };
-  const end = (endedBy: GateResult['endedBy']): GateResult => {
-    const over = { ...runs, isOver: true };
-    const last = endedBy === 'budget' ? cutShort(judgeGate(over), over) : judgeGate(over);
-    return { trials, setAside, endedBy, judgement: withLesserClaim(last, over) };
+  const starts = new Map<string, PairOptions['start']>();
+  const tookMs = new Map<string, number>();
+  let live: readonly Sample[] = [];
+  let judgement = judgeGate({ plan, trials });
+  const judge = (): void => {
+    judgement = judgeGate({ plan, trials, live });
   };
-  const beganAt = clock.now();
-  const done = new Map(plan.scenarios.map((scenario) => [scenario, 0]));
-  let longestMs = 0;
-  let short: ShortBudget | undefined;
-  let judgement = judgeGate({ ...runs, isOver: false });
-  for (;;) {
-    const open = judgement.isSure ? plan.scenarios : judgement.open;
-    const scenario = nextScenario({ plan, done, trials, ...judgement, open });
-    if (scenario === undefined) return end('pairs');
-    const pairBeganAt = clock.now();
-    if (pairBeganAt - beganAt + longestMs > budgetMs) return end('budget');
-    const pair = done.get(scenario) ?? 0;
-    const keys = orderOf(pair).map((arm) => ({ scenario, arm, pair, seed: plan.seed + pair }));
-    for await (const ended of runPair(keys)) {
-      trials.push(...ended);
-      // What is sure of a scenario stays so: time is better spent on the others.
-      judgement = judgeGate({ ...runs, isOver: false });
-      for (const trial of ended) onTrial(trial, judgement);
-      if (judgement.isSure && !options.goesOn?.(judgement))
-        return { trials, setAside, judgement, endedBy: 'sure' };
-    }
-    done.set(scenario, pair + 1);
-    longestMs = Math.max(longestMs, clock.now() - pairBeganAt);
-    if (short !== undefined) continue;
-    const usedMs = clock.now() - beganAt;
-    short = shortBudget({ budgetMs, usedMs, planned: plan.pairs, done, open: judgement.open });
-    if (short !== undefined) options.onShortBudget?.(short);
+  const needs = (): readonly Need[] | undefined => {
+    if (judgement.isSure && judgement.kind !== 'pass') return undefined;
+    return [...judgement.needs, ...(options.goesOn?.(judgement) ? moreOfCompared(plan) : [])];
+  };
+  const end = (ranOutOf: 'pairs' | 'budget'): GateResult => {
+    const endedBy = judgement.isSure ? 'sure' : ranOutOf;
+    const advised = withAdvice(judgement, { plan, predictions, trials, endedBy });
+    return { trials, setAside, endedBy, judgement: advised };
+  };
+
+  for (let next = nextPair(plan, trials, judgement.needs); next !== undefined; ) {
+    const { scenario, pair } = next;
+    const { name } = scenario;
+    const beganAt = clock.now();
+    const shortestMs = scenario.repeats ? undefined : tookMs.get(name);
+    const leftMs = endBy - beganAt - (shortestMs ?? scenarioMs(scenario, ({ index }) => +!index));
+    if (trials.length > 0 && leftMs < 0) return end('budget');
+    const samples: Sample[] = [];
+    let isBeside = false;
+    options.onPair?.(next);
+    const ended = await runPair(next, {
+      ...{ run, clock, endBy, seed: plan.seed + pair, start: starts.get(name) ?? 'if room' },
+      needs: () => (isBeside && isCrowded(samples) ? undefined : needs()),
+      onSideBySide: () => {
+        isBeside = true;
+      },
+      onActivity: (arm, activity) => options.onActivity?.(arm, activity),
+      onSample: (sample) => {
+        samples.push(sample);
+        live = [...live, sample];
+        judge();
+        options.onSample?.(sample, judgement);
+      },
+      onTrial: (trial) => {
+        trials.push(trial);
+        live = live.filter(({ arm }) => arm !== trial.arm);
+        judge();
+        options.onTrial?.(trial, judgement);
+      },
+    });
+    tookMs.set(name, clock.now() - beganAt);
+    const runs = trials.filter((trial) => trial.scenario === name);
+    const latest = runs.filter((trial) => trial.pair === pair);
+    if (isBeside && (latest.some(neverBegan) || isCrowded(runs.flatMap((one) => one.samples)))) {
+      starts.set(name, 'in turn');
+      options.onInTurn?.(name);
+      if (!latest.some(isEvidence)) setAside.push(...trials.splice(-latest.length));
+      judge();
+    } else if (isBeside) starts.set(name, 'at once');
+    if (ended === 'out of time') return end('budget');
+    next = nextPair(plan, trials, needs() ?? []);
   }
+  return end('pairs');
 }
 
-/** More pairs are no advice where there was no time for those that were planned. */
-function cutShort(judgement: GateJudgement, { plan, trials }: GateRuns): GateJudgement {
-  const isSuspected = judgement.open.some((one) => regressionsIn(trials, one).length > 0);
-  if (judgement.isSure || (judgement.evidence.length > 0 && !isSuspected)) return judgement;
-  const needed = judgement.enough?.pairs;
-  const estimate = needed === undefined ? '' : `, and about ${needed} would be enough`;
-  const more = needed !== undefined && needed > plan.pairs ? `, with --trials ${needed}` : '';
-  const when =
-    judgement.pairs === 0
-      ? 'before every scenario had run'
-      : `after ${judgement.pairs} of ${plan.pairs} pairs${estimate}`;
-  const next = `The time was up ${when}: give it a larger --budget${more}.`;
-  return { ...judgement, next };
-}
-
-interface SoFar extends Pick<GateResult, 'trials'>, Pick<GateJudgement, 'open' | 'comparisons'> {
-  readonly plan: GatePlan;
-  /** Pairs of runs, by scenario. */
-  readonly done: ReadonlyMap<string, number>;
-}
-
-/**
- * Of which scenario the next pair is: each has its turn, but one in which the candidate alone went wrong, has a
- * regression in most runs, or did worse in every run, is run again at once: a few more tell whether that was chance.
- * Undefined when there is nothing left to run.
- */
-function nextScenario({ plan, done, open, trials, comparisons }: SoFar): string | undefined {
-  const doneOf = (scenario: string) => done.get(scenario) ?? 0;
-  const left = plan.scenarios.filter(
-    (scenario) =>
-      doneOf(scenario) === 0 || (open.includes(scenario) && doneOf(scenario) < plan.pairs),
+const moreOfCompared = ({ sampling }: GatePlan): readonly Need[] =>
+  sampling.flatMap(({ name: scenario, faults }) =>
+    faults
+      .filter(({ isCompared }) => isCompared)
+      .map(({ index: fault }): Need => ({ scenario, fault, takes: 'sample', isUrgent: false })),
   );
-  const hasFailed = (scenario: string, arm: GateTrial['arm']) =>
-    trials.some((one) => one.scenario === scenario && one.arm === arm && wentWrong(one));
-  const suspect = left.find(
-    (scenario) =>
-      comparisons.some((one) => one.scenario === scenario && one.leansWorse) ||
-      regressionsIn(trials, scenario).some(({ runs }) => 2 * runs.length > doneOf(scenario)) ||
-      (doneOf(scenario) < FEWEST_PAIRS &&
-        hasFailed(scenario, 'candidate') &&
-        !hasFailed(scenario, 'baseline')),
-  );
-  return suspect ?? left.toSorted((one, other) => doneOf(one) - doneOf(other))[0];
-}
-
-const wentWrong = (trial: GateTrial): boolean =>
-  trial.verdict === 'fail' ||
-  trial.claims.some(({ verdict }) => verdict === 'unknown') ||
-  trial.stayedAway !== undefined ||
-  isUnsteady(trial) ||
-  isUnformed(trial);
 
 /** What keeps a run from beginning is a trial as well, but for the first one. */
 function unbroken(run: RunTrial): RunTrial {
   let runsBefore = 0;
-  return async (key, tellRoom) => {
+  return async (key, guide) => {
     const before = runsBefore;
     runsBefore += 1;
     try {
-      return await run(key, tellRoom);
+      return await run(key, guide);
     } catch (error) {
       return brokenTrial(failedToBegin(error, { runsBefore: before }), key);
     }

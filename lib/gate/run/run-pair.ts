@@ -1,87 +1,128 @@
 import { allEnded } from '../../core/all-ended.ts';
-import type { GateTrial, TrialKey } from './trial.ts';
+import type { Clock } from '../../core/clock.ts';
+import type { Arm } from '../arms.ts';
+import { orderOf } from '../plan/plan.ts';
+import type { Need } from '../verdict/gate-judgement.ts';
+import type { RunTrial, SampleOrder } from './guide.ts';
+import { type ArmState, countOf, nextFault } from './next-fault.ts';
+import type { PairPlan, Quota } from './next-pair.ts';
+import type { Sample } from './outcome.ts';
+import type { GateTrial } from './trial.ts';
 
-/**
- * Runs one scenario under one arm, whatever that takes. `tellRoom` is called where its cluster stands, and this host
- * has room for another one like it.
- */
-export type RunTrial = (key: TrialKey, tellRoom: () => void) => Promise<GateTrial>;
-
-/** Runs both arms of a pair, and gives their runs: each as it ends, or both together where they ran side by side. */
-export type RunPair = (keys: readonly TrialKey[]) => AsyncIterable<readonly GateTrial[]>;
-
-/**
- * Runs the arms of a pair side by side where there is room, so that what disturbs this host meets both. The second one
- * begins as soon as the first one's cluster stands and shows that there is, and recovers later than it. Where a pair has
- * shown that they fit also while both recover, those after it begin at once.
- *
- * Where this host was too slow for both, they are run again one after the other, and so are further pairs of that
- * scenario: until one shows that two would fit, and for good if they then don't. What a hypervisor held up is run again
- * side by side, as the run beside it was not the cause. Nothing that is evidence in itself is dropped for that.
- *
- * @param setAside told of each run that does not count, as it is done again
- */
-export function pairRunner(run: RunTrial, setAside: (trial: GateTrial) => void): RunPair {
-  const known = new Map<string, 'at once' | 'in turn'>();
-  const crowded = new Map<string, number>();
-
-  async function* oneByOne(keys: readonly TrialKey[], kept: readonly GateTrial[] = []) {
-    const trials: GateTrial[] = [];
-    for (const key of keys) {
-      const trial = kept.find(({ arm }) => arm === key.arm) ?? (await run(key, () => {}));
-      trials.push(trial);
-      yield [trial];
-    }
-    return trials;
-  }
-
-  /** Gives both runs where they stood side by side, and the first one alone where it left no room. */
-  async function besideIfRoom(first: TrialKey, others: readonly TrialKey[]) {
-    const room = Promise.withResolvers<true>();
-    const begun = run(first, () => room.resolve(true));
-    const isBeside =
-      known.get(first.scenario) === 'at once' ||
-      (await Promise.race([room.promise, begun.then(() => false)]));
-    return allEnded([begun, ...(isBeside ? others.map((key) => run(key, () => {})) : [])]);
-  }
-
-  async function* runPair(keys: readonly TrialKey[], isAgain = false): ReturnType<RunPair> {
-    const [first, ...others] = keys;
-    if (first === undefined) return;
-    const { scenario } = first;
-    if (known.get(scenario) === 'in turn') {
-      const alone = yield* oneByOne(keys);
-      if (crowded.get(scenario) === 1 && alone.every(leftRoom)) known.delete(scenario);
-      return;
-    }
-    const trials = await besideIfRoom(first, others);
-    if (trials.length < keys.length) {
-      yield* oneByOne(keys, trials);
-      return;
-    }
-    const isCrowded = trials.some(wasCrowded);
-    if (isCrowded) {
-      known.set(scenario, 'in turn');
-      crowded.set(scenario, (crowded.get(scenario) ?? 0) + 1);
-    } else if (trials.every((trial) => trial.fitsTwice === true)) known.set(scenario, 'at once');
-    const kept = trials.filter(isEvidence);
-    const left = trials.filter((trial) => !isEvidence(trial));
-    if (!left.some(isHeldUp) || (isAgain && !isCrowded)) return yield trials;
-    for (const trial of left) setAside(trial);
-    yield* isCrowded || kept.length > 0 ? oneByOne(keys, kept) : runPair(keys, true);
-  }
-
-  return (keys) => runPair(keys);
+export interface PairOptions {
+  readonly run: RunTrial;
+  readonly clock: Clock;
+  readonly seed: number;
+  /** `if room`: the second cluster is formed as soon as the first one shows that the host has room for it. */
+  readonly start: 'at once' | 'if room' | 'in turn';
+  /** No sample is begun that would make the runs end after this time of the clock. */
+  readonly endBy: number;
+  /** What is open now; undefined if the runs are to end. */
+  readonly needs: () => readonly Need[] | undefined;
+  readonly onSample: (sample: Sample) => void;
+  readonly onTrial: (trial: GateTrial) => void;
+  readonly onActivity: (arm: Arm, activity: string) => void;
+  /** Told as soon as both clusters run at the same time. */
+  readonly onSideBySide: () => void;
 }
 
-const leftRoom = ({ fitsTwice, onSlowHost }: GateTrial): boolean =>
-  fitsTwice === true && onSlowHost !== true;
+/** Reading, restarting and removing a cluster takes about this many times as long as forming it. */
+const ENDING_PER_FORMING = 1.5;
 
-const isHeldUp = ({ heldUp }: GateTrial): boolean => heldUp !== undefined;
+/** The host may be busy for a moment. Taking turns would cost far more than this wait. */
+const WAIT_FOR_ROOM_MS = 10_000;
 
-const wasCrowded = (trial: GateTrial): boolean => isHeldUp(trial) && trial.byHypervisor !== true;
+/**
+ * Runs both arms of a pair, side by side if there is room. Each arm takes its next sample as soon as it has recovered,
+ * and both clusters stay up until neither has anything left to sample.
+ */
+export async function runPair(
+  plan: PairPlan,
+  options: PairOptions,
+): Promise<'done' | 'out of time'> {
+  const { run, clock, seed, start, endBy, needs } = options;
+  const { scenario, pair, quotas } = plan;
+  const stateOf = (arm: Arm): ArmState => ({ arm, phase: 'later', sampled: [] });
+  const [first, second] = [stateOf(orderOf(pair)[0]), stateOf(orderOf(pair)[1])];
+  const beganAt = clock.now();
+  const tookMs = new Map<number, number>();
+  let changed = Promise.withResolvers<void>();
+  let isOutOfTime = false;
+  let endingMs = 0;
 
-/** Doubt excuses timing, never loss; and what ended for another reason than a slow host is not the host's doing. */
-const isEvidence = ({ error, heldUp, findings }: GateTrial): boolean =>
-  (error !== undefined && heldUp === undefined) ||
-  findings.some(({ measure, span }) => measure.kind === 'safety' && (span?.atLeast ?? 0) > 0);
+  const enter = (own: ArmState, phase: ArmState['phase']): void => {
+    own.phase = phase;
+    changed.resolve();
+    changed = Promise.withResolvers();
+  };
+
+  const choose = (own: ArmState, other: ArmState): Quota | undefined => {
+    const open = needs()?.filter((need) => need.scenario === scenario.name);
+    const quota = open && nextFault({ quotas, needs: open, own, other });
+    if (quota === undefined) return undefined;
+    const until = other.phase === 'later' ? (beganAt + endBy) / 2 : endBy;
+    const sampleMs = tookMs.get(quota.fault.index) ?? quota.fault.sampleMs;
+    if (clock.now() + sampleMs + endingMs <= until) return quota;
+    isOutOfTime = true;
+    return undefined;
+  };
+
+  const next = async (own: ArmState, other: ArmState): Promise<SampleOrder | undefined> => {
+    if (start === 'if room' && own.phase === 'forming' && other.phase === 'later') {
+      const cancel = clock.alarm(WAIT_FOR_ROOM_MS, changed.resolve);
+      await changed.promise.then(cancel);
+    }
+    for (enter(own, 'idle'); own.phase === 'idle'; await changed.promise) {
+      // A cluster that forms would disturb the sample.
+      if (other.phase === 'forming') continue;
+      const quota = choose(own, other);
+      if (quota !== undefined) {
+        enter(own, 'sampling');
+        return { fault: quota.fault.index, pair: quota.firstPair + countOf(own, quota) };
+      }
+      const goesOn = other.phase === 'sampling' || (other.phase === 'idle' && choose(other, own));
+      if (!goesOn || needs() === undefined) break;
+    }
+    enter(own, 'over');
+    return undefined;
+  };
+
+  const runArm = async (own: ArmState, other: ArmState, onRoom: () => void): Promise<void> => {
+    enter(own, 'forming');
+    let since = clock.now();
+    const trial = await run(
+      { scenario: scenario.name, arm: own.arm, pair, seed },
+      {
+        ...{ repeats: scenario.repeats, onRoom },
+        next: async () => {
+          endingMs ||= ENDING_PER_FORMING * (clock.now() - since);
+          const order = await next(own, other);
+          since = clock.now();
+          return order;
+        },
+        onSample: (sample) => {
+          own.sampled.push(sample.fault);
+          tookMs.set(sample.fault, Math.max(tookMs.get(sample.fault) ?? 0, clock.now() - since));
+          options.onSample(sample);
+          if (sample.notRecovered !== undefined) enter(own, 'over');
+        },
+        onActivity: (activity) => options.onActivity(own.arm, activity),
+      },
+    ).finally(() => enter(own, 'over'));
+    options.onTrial(trial);
+  };
+
+  let beside: Promise<void> | undefined;
+  const startSecond = (): void => {
+    // Once the first arm has begun to sample alone, a second cluster would disturb it.
+    if (start === 'in turn' || beside !== undefined || first.phase !== 'forming') return;
+    beside = runArm(second, first, () => {});
+    beside.catch(() => 'thrown below, when both runs have ended');
+    options.onSideBySide();
+  };
+  const begun = runArm(first, second, startSecond);
+  if (start === 'at once') startSecond();
+  await allEnded([begun, begun.catch(() => {}).then(() => beside)]);
+  if (beside === undefined && needs() !== undefined) await runArm(second, first, () => {});
+  return isOutOfTime ? 'out of time' : 'done';
+}

@@ -6,7 +6,7 @@ import { HarnessError } from '../../core/errors.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { startTrial } from './start-trial.ts';
 
-test('a run in another process that is interrupted undoes what it did, and says so', async () => {
+test('a run in another process that is interrupted while it waits for its next fault undoes what it did, and says so', async () => {
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   const interruption = new AbortController();
   const activities: string[] = [];
@@ -18,12 +18,14 @@ test('a run in another process that is interrupted undoes what it did, and says 
     },
     {
       env: process.env,
-      progress: (activity) => {
-        activities.push(activity);
-        if (activity !== 'breaking it') return;
-        interruption.abort(new HarnessError('INTERRUPTED', 'that is enough', { hint: '' }));
+      guide: {
+        ...{ repeats: true, onSample() {}, onRoom() {} },
+        onActivity: (activity) => activities.push(activity),
+        next: () => {
+          interruption.abort(new HarnessError('INTERRUPTED', 'that is enough', { hint: '' }));
+          return new Promise(() => {});
+        },
       },
-      tellRoom: () => {},
       signal: interruption.signal,
     },
   );

@@ -8,7 +8,14 @@ const order: TrialOrder = {
   ...{ scenario: 'no-such.yaml', suites: undefined, profile: undefined, config: {} },
   reports: 'reports',
 };
-const surroundings = { env: process.env, progress: () => {}, tellRoom: () => {} };
+const guide = {
+  repeats: true,
+  next: async () => undefined,
+  onSample() {},
+  onRoom() {},
+  onActivity() {},
+};
+const surroundings = { env: process.env, guide };
 
 test('what keeps a run in another process from beginning is told as in this one', async () => {
   const failure = await startTrial(order, surroundings).catch((error: unknown) => error);

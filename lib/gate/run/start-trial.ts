@@ -2,14 +2,13 @@ import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { HarnessError, UsageError } from '../../core/errors.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import type { Progress } from '../../core/progress.ts';
+import type { Guide } from './guide.ts';
 import type { GateTrial } from './trial.ts';
-import type { TrialOrder, TrialWord } from './trial-order.ts';
+import type { TrialNext, TrialOrder, TrialStart, TrialWord } from './trial-order.ts';
 
 export interface StartTrialOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
-  readonly progress: Progress;
-  readonly tellRoom: () => void;
+  readonly guide: Guide;
   /** Ends the run, which undoes what it did and is over then. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -20,7 +19,7 @@ export interface StartTrialOptions {
  */
 export async function startTrial(
   order: TrialOrder,
-  { env, progress, tellRoom, signal }: StartTrialOptions,
+  { env, guide, signal }: StartTrialOptions,
 ): Promise<GateTrial> {
   const child = fork(join(packageFolder, 'bin', 'blackstart.js'), ['trial'], {
     ...{ env: { ...env }, execArgv: [], serialization: 'advanced' },
@@ -28,13 +27,17 @@ export async function startTrial(
   });
   const errors: string[] = [];
   child.stderr?.on('data', (text) => errors.push(String(text)));
+  // A process that has ended meanwhile is reported by `close`.
+  const send = (message: TrialStart | TrialNext) => child.send(message, () => {});
   const interrupt = () => child.kill('SIGINT');
   signal?.addEventListener('abort', interrupt, { once: true });
   try {
     return await new Promise<GateTrial>((resolve, reject) => {
       child.on('message', (word: TrialWord) => {
-        if (word.says === 'progress') progress(word.activity, word.detail);
-        if (word.says === 'room') tellRoom();
+        if (word.says === 'progress') guide.onActivity(word.activity);
+        if (word.says === 'room') guide.onRoom();
+        if (word.says === 'sample') guide.onSample(word.sample);
+        if (word.says === 'ready') guide.next().then((next) => send({ next }), reject);
         if (word.says === 'ended') resolve(word.trial);
         if (word.says === 'failed') reject(failureOf(word));
       });
@@ -44,7 +47,7 @@ export async function startTrial(
         if (signal?.aborted === true) reject(signal.reason);
         else reject(died(by ?? `code ${code}`, errors.join('').trim()));
       });
-      child.send(order);
+      send({ ...order, repeats: guide.repeats });
     });
   } finally {
     signal?.removeEventListener('abort', interrupt);

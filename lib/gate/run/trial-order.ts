@@ -1,7 +1,9 @@
 import type { Configs } from '../../core/with-config.ts';
+import type { SampleOrder } from './guide.ts';
+import type { Sample } from './outcome.ts';
 import type { GateTrial, TrialKey } from './trial.ts';
 
-/** A run of a gate, as a process of its own is told to do it: in the words of a command line. */
+/** A run of a gate, as its process is told to do it: in the words of a command line. */
 export interface TrialOrder {
   readonly key: TrialKey;
   /** By name, or as a file. */
@@ -12,11 +14,22 @@ export interface TrialOrder {
   readonly reports: string;
 }
 
-/** What that process says meanwhile, and in the end. */
+/** The first message to that process. */
+export interface TrialStart extends TrialOrder {
+  readonly repeats: boolean;
+}
+
+/** The answer to `ready`. */
+export interface TrialNext {
+  readonly next: SampleOrder | undefined;
+}
+
+/** What that process says: the calls of its `Guide`, and its result. */
 export type TrialWord =
-  | { readonly says: 'progress'; readonly activity: string; readonly detail?: string | undefined }
-  /** Its cluster stands, and this host has room for another one like it. */
+  | { readonly says: 'progress'; readonly activity: string }
   | { readonly says: 'room' }
+  | { readonly says: 'ready' }
+  | { readonly says: 'sample'; readonly sample: Sample }
   | { readonly says: 'ended'; readonly trial: GateTrial }
   | {
       readonly says: 'failed';

@@ -1,9 +1,8 @@
-import { type Progress, withDetail } from '../../core/progress.ts';
 import type { Scenario } from '../../core/scenario.ts';
 import { STEP_SUMMARY } from '../../harness/announce-run.ts';
 import type { RunOptions } from '../../harness/run-scenario.ts';
 import { setUpFor } from '../../harness/set-up-for.ts';
-import type { RunTrial } from './run-pair.ts';
+import type { RunTrial } from './guide.ts';
 import { startTrial } from './start-trial.ts';
 import type { TrialKey } from './trial.ts';
 import type { TrialOrder } from './trial-order.ts';
@@ -26,39 +25,18 @@ export function trialRunner(
   // Its own summary is the gate's, not one a run.
   delete env[STEP_SUMMARY];
   const topologies = scenarios.map(({ topology }) => topology);
-  const tell = besideEachOther(progress);
   // Who names the only subnet that runs may have has room for one.
   const hasSubnets = env['BLACKSTART_SUBNET'] === undefined;
   let ready: Promise<unknown> | undefined;
-  return async (key, tellRoom) => {
+  return async (key, guide) => {
     const { scenario, config = {}, ...rest } = armOf(key);
     ready ??= setUpFor(topologies, { env, progress, confirm, signal });
     await ready;
     signal?.throwIfAborted();
-    const own = tell(key);
     const order = { key, scenario: scenario.file ?? scenario.name, suites, config, ...rest };
-    try {
-      return await startTrial(order, {
-        ...{ env, signal, progress: own.progress },
-        tellRoom: hasSubnets ? tellRoom : () => {},
-      });
-    } finally {
-      own.end();
-    }
+    return startTrial(order, {
+      ...{ env, signal },
+      guide: hasSubnets ? guide : { ...guide, onRoom: () => {} },
+    });
   };
-}
-
-/** What a run does, and for who sees it move also what the one beside it does. */
-function besideEachOther(progress: Progress) {
-  const doing = new Map<TrialKey, string>();
-  return (key: TrialKey): { readonly progress: Progress; readonly end: () => void } => ({
-    progress: (activity, detail) => {
-      const words = `pair ${key.pair + 1}, ${key.arm}: ${activity}`;
-      doing.set(key, withDetail(`${key.arm}: ${activity}`, detail));
-      const others = [...doing].flatMap(([other, what]) => (other === key ? [] : [what]));
-      const details = [...(detail === undefined ? [] : [detail]), ...others];
-      progress(words, details.length === 0 ? undefined : details.join('; '));
-    },
-    end: () => doing.delete(key),
-  });
 }

@@ -1,7 +1,7 @@
 import { formatSubject } from '../../core/format-subject.ts';
 import type { Subject } from '../../core/measure.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import type { Claim, GateTrial } from '../run/trial.ts';
+import type { Claim, Outcome } from '../run/outcome.ts';
 
 type About = Pick<TrialFinding, 'measure' | 'subject'>;
 
@@ -19,7 +19,7 @@ export const labelOf = ({ measure, subject }: About): string =>
   `${measure.name} of ${formatSubject(subject) || 'the run'}`;
 
 /** The same expectation in another run. */
-export const claimIn = ({ claims }: GateTrial, claim: Claim): Claim | undefined =>
+export const claimIn = ({ claims }: Outcome, claim: Claim): Claim | undefined =>
   claims.find((one) => keyOf(one) === keyOf(claim));
 
 /** By which expectations are told apart. */

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { type Random, seededRandom } from '../../core/random.ts';
 import type { Span } from '../../statistics/sample.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import { looksOf } from '../plan/plan.ts';
 import { compare } from './comparison.ts';
-import { defaultMargin, type Margin, withMargin } from './margin.ts';
+import { type Margin, withMargin } from './margin.ts';
 
+const defaultMargin: Margin = { share: 0.1, ms: 500 };
 const withScatter: Margin = { ...defaultMargin, scatter: true };
 
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
@@ -21,24 +21,24 @@ const found = (span: Span | undefined): TrialFinding => ({
 const exactly = (value: number): Span => ({ atLeast: value, atMost: value });
 const openFrom = (value: number): Span => ({ atLeast: value, atMost: Number.POSITIVE_INFINITY });
 
-function comparisonOf(
-  baseline: readonly Span[],
-  candidate: readonly Span[],
-  planned = 10,
-  margin = defaultMargin,
-) {
-  const pairs = Math.min(baseline.length, candidate.length);
+type Findings = readonly (TrialFinding | undefined)[];
+
+function compared(baseline: Findings, candidate: Findings, planned = 20, margin = defaultMargin) {
+  const valuesOf = (all: Findings) =>
+    all.flatMap((one, pair) => (one === undefined ? [] : [{ ...one, pair, isFirst: true }]));
+  const of = { baseline: valuesOf(baseline), candidate: valuesOf(candidate) };
   return compare(
-    {
-      ...{ scenario: 'a', measure, subject, isClaimed: true },
-      of: { baseline: baseline.map(found), candidate: candidate.map(found) },
-    },
-    {
-      ...{ margin, planned, comparisons: 1 },
-      looks: looksOf(planned).filter((look) => look <= pairs),
-    },
+    { scenario: 'a', measure, subject, isClaimed: true, of },
+    { margin, planned, comparisons: 1 },
   );
 }
+
+const comparisonOf = (
+  baseline: readonly Span[],
+  candidate: readonly Span[],
+  planned?: number,
+  margin?: Margin,
+) => compared(baseline.map(found), candidate.map(found), planned, margin);
 
 const six = [6_000, 6_100, 6_200, 6_300, 6_400, 6_500, 6_600].map(exactly);
 
@@ -57,13 +57,14 @@ test('the difference is shown with what is known of it', () => {
     six,
     shuffled.map((ms) => exactly(ms + 620)),
   );
-  expect(estimate).toEqual(exactly(620));
-  expect(interval).toEqual({ atLeast: 320, atMost: 920 });
-  expect(comparisonOf(six.slice(0, 3), six.slice(0, 3)).interval).toEqual({
+  expect(estimate).toEqual(exactly(520));
+  // The first four of the candidate lie between 6,620 and 7,220, and those of the baseline between 6,000 and 6,300.
+  expect(interval).toEqual({ atLeast: 320, atMost: 1_220 });
+  expect(comparisonOf(six.slice(0, 3), six.slice(0, 3)).interval).toBeUndefined();
+  expect(comparisonOf(six.slice(0, 3), six.slice(0, 3), 3).interval).toEqual({
     atLeast: -200,
     atMost: 200,
   });
-  expect(comparisonOf(six.slice(0, 2), six.slice(0, 2)).interval).toBeUndefined();
 });
 
 describe('where the runs of a pair share what times differ by', () => {
@@ -75,13 +76,11 @@ describe('where the runs of a pair share what times differ by', () => {
 
   test('a few pairs tell what all values together do not', () => {
     expect(comparisonOf(phases, later(0))).toMatchObject({
-      ...{ verdict: 'no worse', decidedAfter: 7 },
-      ...{ estimate: exactly(10), interval: { atLeast: 0, atMost: 20 } },
+      verdict: 'no worse',
+      estimate: exactly(10),
     });
-    expect(comparisonOf(phases, later(1_000))).toMatchObject({
-      ...{ verdict: 'worse', decidedAfter: 10 },
-      interval: { atLeast: 1_000, atMost: 1_020 },
-    });
+    expect(comparisonOf(phases, later(0)).decidedAfter).toBeLessThanOrEqual(7);
+    expect(comparisonOf(phases, later(1_000)).verdict).toBe('worse');
   });
 
   test('times that belong to other pairs tell nothing of it', () => {
@@ -91,13 +90,7 @@ describe('where the runs of a pair share what times differ by', () => {
 
   test('a pair of which one has no value is none', () => {
     const partly = later(0).map((span, n) => (n < 6 ? undefined : found(span)));
-    const { verdict, spans } = compare(
-      {
-        ...{ scenario: 'a', measure, subject, isClaimed: true },
-        of: { baseline: phases.map(found), candidate: partly },
-      },
-      { margin: defaultMargin, planned: 10, comparisons: 1, looks: [4, 7, 10] },
-    );
+    const { verdict, spans } = compared(phases.map(found), partly);
     expect([verdict, spans.baseline.length, spans.candidate.length]).toEqual(['open', 10, 4]);
   });
 });
@@ -114,16 +107,8 @@ test('a resolution wider than the margin decides nothing', () => {
 });
 
 test('runs without a value do not count', () => {
-  const { spans, verdict } = compare(
-    {
-      ...{ scenario: 'a', measure, subject, isClaimed: true },
-      of: {
-        baseline: six.slice(0, 4).map(found),
-        candidate: [found(six[0]), undefined, found(undefined), found(six[1])],
-      },
-    },
-    { margin: defaultMargin, planned: 10, comparisons: 1, looks: [4] },
-  );
+  const some = [found(six[0]), undefined, found(undefined), found(six[1])];
+  const { spans, verdict } = compared(six.slice(0, 4).map(found), some);
   expect(spans.candidate).toHaveLength(2);
   expect(verdict).toBe('open');
 });
@@ -134,13 +119,7 @@ describe('where a slow host has spoilt runs of the baseline', () => {
     caution: byMs === 0 ? '' : 'a hypervisor',
   });
   const verdictOf = (baseline: readonly TrialFinding[], candidate: readonly TrialFinding[]) =>
-    compare(
-      { scenario: 'a', measure, subject, isClaimed: true, of: { baseline, candidate } },
-      {
-        ...{ margin: defaultMargin, planned: 10, comparisons: 1 },
-        looks: [4, 7, 10].filter((look) => look <= baseline.length),
-      },
-    ).verdict;
+    compared(baseline, candidate).verdict;
   const clear = six.map(found);
   const spoilt = (runs: number) => shuffled.map((ms, n) => excused(ms, n < runs ? 5_000 : 0));
 
@@ -207,20 +186,18 @@ describe('a time that scatters by more than the margin under the baseline', () =
 
   test('nor one that a slow host has blurred', () => {
     const blurred = wide.map((span) => ({ ...found(span), caution: 'the harness was late' }));
-    const of = { baseline: blurred, candidate: later(0).map(found) };
-    const options = { margin: withScatter, planned: 10, comparisons: 1, looks: [4] };
-    expect(
-      compare({ scenario: 'a', measure, subject, isClaimed: true, of }, options),
-    ).not.toHaveProperty('withinScatter');
+    expect(compared(blurred, later(0).map(found), 10, withScatter)).not.toHaveProperty(
+      'withinScatter',
+    );
   });
 
   test('one blurred run of the baseline adds nothing to the scatter of the others', () => {
     const blurred = { ...found({ atLeast: 8_000, atMost: 20_000 }), caution: 'the host was slow' };
-    const of = { baseline: [...wide.map(found), blurred], candidate: later(0).map(found) };
-    const options = { margin: withScatter, planned: 10, comparisons: 1, looks: [5] };
-    const { withinScatter } = compare(
-      { scenario: 'a', measure, subject, isClaimed: true, of },
-      options,
+    const { withinScatter } = compared(
+      [...wide.map(found), blurred],
+      later(0).map(found),
+      10,
+      withScatter,
     );
     expect(withinScatter).toBe(6_000);
   });
@@ -229,20 +206,20 @@ describe('a time that scatters by more than the margin under the baseline', () =
     const random = seededRandom(1, 'scatter');
     const through = (moreMs: number, margin = withScatter) => {
       const draw = (from: number) =>
-        Array.from({ length: 10 }, () => exactly(from + 4_000 * random.next()));
+        Array.from({ length: 20 }, () => exactly(from + 4_000 * random.next()));
       const all = Array.from({ length: 300 }, () =>
-        comparisonOf(draw(9_000), draw(9_000 + moreMs), 10, margin),
+        comparisonOf(draw(9_000), draw(9_000 + moreMs), 20, margin),
       );
       return all.filter((one) => one.verdict === 'no worse' || one.withinScatter).length / 300;
     };
-    expect(through(0, defaultMargin)).toBeLessThan(0.6);
+    expect(through(0, defaultMargin)).toBeLessThan(0.8);
     expect(through(0)).toBeGreaterThan(0.95);
     expect(through(3_000)).toBeLessThan(0.05);
   });
 });
 
 describe('simulated, over all looks of a gate', () => {
-  const REPETITIONS = 1_000;
+  const REPETITIONS = 600;
 
   /** How often it is called so, where the candidate's times are the baseline's, changed. */
   function share(
@@ -277,7 +254,7 @@ describe('simulated, over all looks of a gate', () => {
   const same = (time: number) => time;
   const atMargin = (time: number) => withMargin(defaultMargin, time);
 
-  test.each([5, 10, 15])(
+  test.each([5, 20])(
     'of %i pairs: worse by just the margin passes in less than 5 of 100',
     (pairs) => {
       const apart = { pairs, change: atMargin, spreadMs: 600 };
@@ -286,7 +263,7 @@ describe('simulated, over all looks of a gate', () => {
     },
   );
 
-  test.each([5, 10, 15])(
+  test.each([5, 20])(
     'of %i pairs: just the margin fails in less than 5 of 100, the same in 1',
     (pairs) => {
       const apart = { pairs, change: atMargin, spreadMs: 600 };
@@ -296,17 +273,28 @@ describe('simulated, over all looks of a gate', () => {
     },
   );
 
-  test('ten pairs show that the same is no worse, where times are not far apart', () => {
-    expect(share('no worse', { pairs: 10, change: same, spreadMs: 300 })).toBeGreaterThan(0.8);
+  test('twenty pairs show that the same is no worse, if times are not far apart', () => {
+    expect(share('no worse', { pairs: 20, change: same, spreadMs: 300 })).toBeGreaterThan(0.8);
   });
 
-  test('ten pairs show the same of times that are far apart, but not within a pair', () => {
-    const apart = { pairs: 10, change: same, spreadMs: 100, sharedMs: 3_000 };
-    expect(share('no worse', apart)).toBeGreaterThan(0.7);
+  test('twenty pairs show the same of times that are far apart, but not within a pair', () => {
+    const apart = { pairs: 20, change: same, spreadMs: 100, sharedMs: 3_000 };
+    expect(share('no worse', apart)).toBeGreaterThan(0.9);
   });
 
-  test('ten pairs show that twice the time is worse, however far apart times are', () => {
+  test('twenty pairs show that twice the time is worse', () => {
     const twice = (time: number) => 2 * time;
-    expect(share('worse', { pairs: 10, change: twice, spreadMs: 600 })).toBeGreaterThan(0.95);
+    expect(share('worse', { pairs: 20, change: twice, spreadMs: 600 })).toBeGreaterThan(0.95);
   });
+});
+
+test('two samples are enough if they take three times as long as six of the baseline, and 10 s longer', () => {
+  const times = (count: number, ms: number) => Array.from({ length: count }, () => exactly(ms));
+  const verdictOf = (baseline: readonly Span[], ms: number) =>
+    comparisonOf(baseline, times(2, ms)).verdict;
+  expect(verdictOf(times(6, 7_000), 62_000)).toBe('worse');
+  expect(verdictOf(times(5, 7_000), 62_000)).toBe('open');
+  expect(verdictOf(times(6, 7_000), 20_000)).toBe('open');
+  expect(verdictOf(times(6, 0), 9_000)).toBe('open');
+  expect(verdictOf([...times(5, 7_000), exactly(60_000)], 62_000)).toBe('open');
 });

@@ -1,211 +1,115 @@
-import type { Subject } from '../../core/measure.ts';
 import type { Span } from '../../statistics/sample.ts';
-import {
-  boundsOfShift,
-  type Pair,
-  type Shift,
-  shiftBetween,
-  shiftWithin,
-} from '../../statistics/shift.ts';
-import { type Counts, countsToDecide, countsWith, type Look } from '../../statistics/spending.ts';
-import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import type { Arm } from '../arms.ts';
-import { FALSE_FAILURE, FALSE_PASS } from '../plan/plan.ts';
-import { isFoundWithin, scatterOf } from '../scatter.ts';
-import { withoutSpoilt } from '../without-spoilt.ts';
+import { estimateOf, intervalOf, median } from './difference.ts';
 import { type Margin, withMargin } from './margin.ts';
-
-/** One recovery time of one scenario, in all runs of both arms. */
-export interface Series {
-  readonly scenario: string;
-  readonly measure: TrialFinding['measure'];
-  readonly subject: Subject;
-  /** Whether the scenario expects something of it; only then must it be shown to be no worse. */
-  readonly isClaimed: boolean;
-  /** In the order of the pairs, as far as there were runs; undefined where one has nothing to conclude from. */
-  readonly of: Readonly<Record<Arm, readonly (TrialFinding | undefined)[]>>;
-}
+import {
+  mayBeGross,
+  type SpanPair,
+  shownWithinAfter,
+  shownWorseAfter,
+  type TestOptions,
+} from './sequential-tests.ts';
+import type { Series, Value } from './series.ts';
 
 export interface Comparison extends Series {
   readonly spans: Readonly<Record<Arm, readonly Span[]>>;
-  /** The median of all differences, candidate less baseline; undefined where an arm has none. */
+  /** How many pairs count for a pass. */
+  readonly pairs: number;
+  /** Candidate less baseline; undefined if there is no pair. */
   readonly estimate: Span | undefined;
-  /** Where the difference lies, each end wrong with 5 % at most; undefined where so few can't tell. */
+  /** Its upper end is the smallest regression that the samples could have shown. */
   readonly interval: Span | undefined;
   readonly verdict: 'no worse' | 'worse' | 'open';
-  /** Whether every run of the candidate took longer than every one of the baseline with its margin. */
-  readonly isApart: boolean;
-  /** The same after a single pair already, which proves nothing. */
+  /** Whether the candidate was worse by more than the margin in most pairs. */
   readonly leansWorse: boolean;
-  /** After how many pairs that was sure. */
+  /** Whether more samples of the baseline alone may show that it is worse. */
+  readonly awaitsBaseline: boolean;
+  /** After how many pairs the verdict was sure. */
   readonly decidedAfter: number | undefined;
-  /** Of one that is open: it is shown to be within the margin and this much more, by which the baseline's runs differ. */
+  /** Of an open one: it is shown to be within the margin plus this range of the baseline's own samples. */
   readonly withinScatter?: number;
 }
 
-export interface CompareOptions {
-  readonly margin: Margin;
-  /** After how many pairs one has looked, and looks. */
-  readonly looks: readonly number[];
-  /** How many pairs are planned at most. */
-  readonly planned: number;
-  /** How many comparisons share the error of failing a sound candidate. */
-  readonly comparisons: number;
+/** Compares one figure of the candidate with the baseline's. It may be called after every sample. */
+export function compare(series: Series, given: TestOptions): Comparison {
+  const { measure, of } = series;
+  // A time says nothing of what is counted.
+  const margin = measure.unit === 'ms' ? given.margin : { ...given.margin, ms: 0 };
+  const spans = { baseline: spansOf(of.baseline), candidate: spansOf(of.candidate) };
+  const all = pairsOf(of.baseline, of.candidate);
+  const worse = all.filter(
+    (one) => one.candidate.atLeast > withMargin(margin, one.baseline.atMost),
+  );
+  const scatter = margin.scatter ? scatterOf(of.baseline, margin) : undefined;
+  const usable = pairsOf(withoutSpoilt(of.baseline, margin, scatter ?? 0), of.candidate);
+  const found = {
+    ...{ ...series, spans, pairs: usable.length },
+    awaitsBaseline: measure.unit === 'ms' && mayBeGross(spans, { ...given, margin }),
+    estimate: estimateOf(usable.length > 0 ? usable : all),
+    interval: intervalOf(usable, given.planned),
+    leansWorse: 2 * worse.length > all.length,
+  };
+  const worseAfter = shownWorseAfter({ ...spans, pairs: all }, { ...given, margin }, measure.unit);
+  if (worseAfter !== undefined) return { ...found, verdict: 'worse', decidedAfter: worseAfter };
+  const within = (moreMs: number) =>
+    shownWithinAfter(usable, (baseline) => withMargin(margin, baseline) + moreMs, given.planned);
+  const decidedAfter = found.leansWorse ? undefined : within(0);
+  if (decidedAfter !== undefined) return { ...found, verdict: 'no worse', decidedAfter };
+  const isWithinScatter = scatter && isFoundWithin(spans, margin) && within(scatter);
+  return {
+    ...found,
+    verdict: 'open',
+    decidedAfter,
+    ...(isWithinScatter && { withinScatter: scatter }),
+  };
 }
+
+/** Whether a pass must wait for it: it has an assertion, or the candidate was worse in most pairs. */
+export const mustBeShown = ({
+  isClaimed,
+  leansWorse,
+  verdict,
+  withinScatter,
+}: Comparison): boolean =>
+  verdict === 'open' && withinScatter === undefined && (leansWorse || isClaimed);
+
+const spansOf = (values: readonly Value[]): readonly Span[] =>
+  values.flatMap(({ span }) => span ?? []);
+
+const pairsOf = (before: readonly Value[], after: readonly Value[]): readonly SpanPair[] =>
+  before.flatMap(({ pair, span: baseline }) => {
+    const candidate = after.find((one) => one.pair === pair)?.span;
+    return baseline === undefined || candidate === undefined ? [] : [{ baseline, candidate }];
+  });
 
 /**
- * Whether the candidate takes longer than each baseline value with its margin, by exact one-sided tests
- * of ranks at a few looks, of all values and within pairs: distribution-free, with censored values as
- * open ends.
- *
- * A test of the candidate against the baseline *plus its margin* is exact for a margin that depends on
- * the values; an interval compared with a margin that was estimated is not.
- *
- * Recovery times are no bell curves: a timeout and a uniform part, and now and then ten times that. And the runs of a
- * pair share their seed, and so the phases of timers, which may be most of what a time differs by: HAProxy killed costs
- * 1.3 s or 2.1 s, and within a pair the same to 0.1 s. Where chance is most of it, all values show more. So both are
- * asked, each with half of the error; before the sixth pair, when pairs can't be sure of anything, the first alone.
- *
- * The runs of a pair may stand side by side (run-pair.ts). Neither test errs more often for that. Which arm begins takes
- * turns, so that neither has the better place more often, and what disturbs the host meets both. So the two times of a
- * pair are more alike: the test within pairs allows for that, and that of all values, which takes them for independent,
- * is on the safe side. They would be less alike where one run takes the processors that the other needs: such a pair does
- * not count, and is run again one after the other.
+ * Drops the baseline's times that a slow host has blurred by more than a candidate may differ: "up to 6 s" would speak
+ * against a candidate that is the same. No time of the candidate is dropped, as it may be what slows the host.
  */
-export function compare(series: Series, given: CompareOptions): Comparison {
-  const { share } = given.margin;
-  // A time says nothing of what is counted.
-  const options = series.measure.unit === 'ms' ? given : { ...given, margin: { share, ms: 0 } };
-  const { baseline, candidate } = series.of;
-  const all = seenIn(baseline, candidate);
-  return {
-    ...series,
-    spans: { baseline: all.before, candidate: all.after },
-    ...differenceOf(all),
-    ...apart(withMarginOn(all, options.margin)),
-    ...decide(series.of, options),
-  };
-}
-
-/** One run each may differ by chance, and look the same. */
-function apart({ before, after }: Seen): Pick<Comparison, 'isApart' | 'leansWorse'> {
-  const runs = Math.min(before.length, after.length);
-  const lowest = Math.min(...after.map(({ atLeast }) => atLeast));
-  const leansWorse = runs > 0 && lowest > Math.max(...before.map(({ atMost }) => atMost));
-  return { leansWorse, isApart: leansWorse && runs > 1 };
-}
-
-/** What there is to compare, of the baseline and of the candidate, and of pairs that have both. */
-interface Seen {
-  readonly before: readonly Span[];
-  readonly after: readonly Span[];
-  /** Those of the baseline that no slow host has blurred: that is no scatter of the product's. */
-  readonly clear: readonly Span[];
-  readonly pairs: readonly Pair[];
-}
-
-type Findings = Series['of'][Arm];
-
-function seenIn(baseline: Findings, candidate: Findings): Seen {
-  return {
-    before: baseline.flatMap((one) => one?.span ?? []),
-    after: candidate.flatMap((one) => one?.span ?? []),
-    clear: baseline.flatMap((one) => (one?.caution === '' ? (one.span ?? []) : [])),
-    pairs: baseline.flatMap((one, index) => {
-      const other = candidate[index];
-      return one?.span === undefined || other?.span === undefined ? [] : [[one.span, other.span]];
-    }),
-  };
-}
-
-const sizesOf = ({ before, after, pairs }: Seen): Look => ({
-  before: before.length,
-  after: after.length,
-  pairs: pairs.length,
-});
-
-interface Shifts {
-  readonly between: Shift;
-  readonly within: Shift;
-}
-
-const shiftsOf = ({ before, after, pairs }: Seen): Shifts => ({
-  between: shiftBetween(before, after),
-  within: shiftWithin(pairs),
-});
-
-const boundsOf = ({ between, within }: Shifts, counts: Counts): readonly Span[] => [
-  boundsOfShift(between, counts.between),
-  boundsOfShift(within, counts.within),
-];
-
-const ONE_SIDED = 0.05;
-
-/** The narrower of what either test leaves: each has its share of the error, whichever it is. */
-function differenceOf(seen: Seen): Pick<Comparison, 'estimate' | 'interval'> {
-  const shifts = shiftsOf(seen);
-  const counts = countsWith(ONE_SIDED, sizesOf(seen));
-  const [between, within] = boundsOf(shifts, counts);
-  const widthOf = (span: Span | undefined) => (span?.atMost ?? 0) - (span?.atLeast ?? 0);
-  const isPaired = counts.within >= 0 && widthOf(within) < widthOf(between);
-  return isPaired
-    ? { estimate: shifts.within.estimate, interval: within }
-    : {
-        estimate: shifts.between.estimate,
-        interval: counts.between < 0 ? undefined : between,
-      };
-}
-
-/** What the first look that is sure says; that it is worse outweighs that it is not. */
-function decide(
-  { baseline, candidate }: Series['of'],
-  options: CompareOptions,
-): Pick<Comparison, 'verdict' | 'decidedAfter' | 'withinScatter'> {
-  const { margin, looks, comparisons } = options;
-  const all = looks.map((pairs) => seenIn(baseline.slice(0, pairs), candidate.slice(0, pairs)));
-  const toFail = firstSure(all, FALSE_FAILURE.times / comparisons, options);
-  const worse = toFail(({ atLeast }) => atLeast > 0);
-  if (worse !== undefined) return { verdict: 'worse', decidedAfter: worse };
-  const usable = looks.map((pairs) =>
-    seenIn(withoutSpoilt(baseline.slice(0, pairs), margin), candidate.slice(0, pairs)),
+function withoutSpoilt(
+  baseline: readonly Value[],
+  margin: Margin,
+  scatter: number,
+): readonly Value[] {
+  const usual = median(spansOf(baseline).map(({ atMost }) => atMost));
+  const limit = withMargin(margin, usual) - usual + scatter;
+  return baseline.filter(
+    ({ caution, span }) => caution === '' || !(span && span.atMost - span.atLeast > limit),
   );
-  const toPass = firstSure(usable, FALSE_PASS, options);
-  const noWorse = toPass(({ atMost }) => atMost <= 0);
-  if (noWorse !== undefined) return { verdict: 'no worse', decidedAfter: noWorse };
-  const scatters = usable.map(({ before, after, clear }) =>
-    margin.scatter && isFoundWithin(before, after, margin) ? scatterOf(clear, margin) : undefined,
-  );
-  const within = toPass(({ atMost }, look) => atMost <= (scatters[look] ?? 0));
-  const withinScatter = within === undefined ? undefined : scatters[looks.indexOf(within)];
-  return { verdict: 'open', decidedAfter: undefined, ...(withinScatter && { withinScatter }) };
 }
 
-/** Tells after how many pairs the bounds of the excess over the margin first show something, with such an error. */
-function firstSure(
-  seen: readonly Seen[],
-  error: number,
-  { margin, looks, planned }: CompareOptions,
-): (isSure: (bounds: Span, look: number) => boolean) => number | undefined {
-  const counts = countsToDecide(seen.map(sizesOf), { error, planned });
-  const bounds: (readonly Span[])[] = [];
-  const boundsAt = (look: number): readonly Span[] => {
-    const [one, count] = [seen[look], counts[look]];
-    if (one === undefined || count === undefined) return [];
-    bounds[look] ??= boundsOf(shiftsOf(withMarginOn(one, margin)), count);
-    return bounds[look];
-  };
-  return (isSure) => looks.find((_, look) => boundsAt(look).some((span) => isSure(span, look)));
+/** The range of the baseline's own times; undefined if it is within the margin, or one of them never ended. */
+function scatterOf(baseline: readonly Value[], margin: Margin): number | undefined {
+  const clear = spansOf(baseline.filter(({ caution }) => caution === ''));
+  const shortest = Math.min(...clear.map(({ atLeast }) => atLeast));
+  const longest = Math.max(...clear.map(({ atMost }) => atMost));
+  const isScattered = Number.isFinite(longest) && longest > withMargin(margin, shortest);
+  return isScattered ? longest - shortest : undefined;
 }
 
-function withMarginOn({ before, after, clear, pairs }: Seen, margin: Margin): Seen {
-  const moved = ({ atLeast, atMost }: Span): Span => ({
-    atLeast: withMargin(margin, atLeast),
-    atMost: withMargin(margin, atMost),
-  });
-  return {
-    before: before.map(moved),
-    after,
-    clear,
-    pairs: pairs.map(([early, late]) => [moved(early), late]),
-  };
+/** Whether the medians are within the margin. It says nothing of how sure that is. */
+function isFoundWithin({ baseline, candidate }: Comparison['spans'], margin: Margin): boolean {
+  const middleOf = (spans: readonly Span[]): number =>
+    median(spans.map(({ atLeast, atMost }) => (atLeast + atMost) / 2));
+  return middleOf(candidate) <= withMargin(margin, middleOf(baseline));
 }

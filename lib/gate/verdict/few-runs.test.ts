@@ -1,13 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import type { GateTrial } from '../run/trial.ts';
-import { fewRuns } from './few-runs.ts';
+import { simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge-gate.ts';
-import { defaultMargin } from './margin.ts';
+
+const plan = simulatedPlan({ scenarios: { 'a-blow': [{ costs: () => ({ rtoMs: 0 }) }] } });
+
+/** The verdict, if these runs decide it without any sample. */
+function fewRuns(trials: readonly GateTrial[]) {
+  const judgement = judgeGate({ plan, trials });
+  return judgement.isSure ? judgement : undefined;
+}
 
 const trial = (changes: Partial<GateTrial>): GateTrial => ({
   ...{ scenario: 'a-blow', arm: 'baseline', pair: 0, seed: 1 },
   ...{ verdict: 'pass', because: 'all 1 expectations hold', steady: 'yes', error: undefined },
-  ...{ claims: [], findings: [], replay: 'npx blackstart run a-blow --seed 1' },
+  ...{ claims: [], findings: [], samples: [], replay: 'npx blackstart run a-blow --seed 1' },
   ...changes,
 });
 const refused = {
@@ -32,9 +39,7 @@ test('runs that pass decide nothing by themselves', () => {
 
 test('a name that is misspelt fails the candidate that does not start with it', () => {
   const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error: otherVersion })];
-  const plan = { scenarios: ['a-blow'], pairs: 4, seed: 1, margin: defaultMargin };
-  const kindOf = (more: object) =>
-    judgeGate({ plan: { ...plan, ...more }, trials, isOver: false }).kind;
+  const kindOf = (more: object) => judgeGate({ plan: { ...plan, ...more }, trials }).kind;
   expect([kindOf({ hasSlip: true }), kindOf({})]).toEqual(['fail', 'unknown']);
 });
 
@@ -106,9 +111,12 @@ test('a host that was slow is not held against a candidate', () => {
 test('a candidate that once did not become a cluster is run again, and does not pass', () => {
   const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error: late })];
   expect(fewRuns(trials)).toBeUndefined();
-  const plan = { scenarios: ['a-blow'], pairs: 4, seed: 1, margin: defaultMargin };
-  expect(judgeGate({ plan, trials, isOver: true })).toMatchObject({
-    ...{ kind: 'unknown', isSure: false, open: ['a-blow'] },
+  expect(judgeGate({ plan, trials })).toMatchObject({
+    ...{
+      kind: 'unknown',
+      isSure: false,
+      needs: expect.arrayContaining([expect.objectContaining({ takes: 'new cluster' })]),
+    },
     because: expect.stringContaining('a-blow: the cluster did not form in 1 of 1 runs'),
   });
 });

@@ -2,7 +2,8 @@ import { products } from '../../systems/index.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { GateTrial } from '../run/trial.ts';
 import type { Conclusion } from './gate-judgement.ts';
-import { isUnformed, type Regression, regressionsIn } from './regressions.ts';
+import { runsOf } from './groups.ts';
+import { isUnformed, type Regression } from './regressions.ts';
 import { stayedAway } from './stayed-away.ts';
 
 /**
@@ -12,13 +13,14 @@ import { stayedAway } from './stayed-away.ts';
  */
 export function fewRuns(
   trials: readonly GateTrial[],
-  { hasSlip = false }: Pick<GatePlan, 'hasSlip'> = {},
+  { hasSlip = false }: Pick<GatePlan, 'hasSlip'>,
+  regressions: readonly Regression[],
 ): Conclusion | undefined {
   return (
     brokenHarness(trials) ??
     skipped(trials) ??
     (hasSlip ? undefined : ofOtherVersion(trials)) ??
-    candidateFails(trials) ??
+    candidateFails(trials, regressions) ??
     badBaseline(trials)
   );
 }
@@ -69,51 +71,35 @@ function ofOtherVersion(trials: readonly GateTrial[]): Conclusion | undefined {
 const unknownSettingIn = (words: string): string | undefined =>
   products.flatMap(({ unknownSetting }) => unknownSetting?.exec(words)?.[1] ?? [])[0];
 
-function candidateFails(trials: readonly GateTrial[]): Conclusion | undefined {
+function candidateFails(
+  trials: readonly GateTrial[],
+  regressions: readonly Regression[],
+): Conclusion | undefined {
   for (const trial of trials.filter(({ arm }) => arm === 'candidate')) {
     const words = refusal(trial, trials);
-    if (words !== undefined) return failed(trial.scenario, words, [trial]);
+    if (words !== undefined) return failed(`${trial.scenario}: ${words}`, [trial]);
   }
-  for (const scenario of scenariosOf(trials)) {
-    const sure = [...regressionsIn(trials, scenario), stayedAway(trials, scenario)].find(
-      (one) => one?.isSure,
-    );
-    if (sure !== undefined) return failed(scenario, sure.words, sure.runs);
+  const sure = regressions.find(({ isSure }) => isSure);
+  if (sure !== undefined) return failed(sure.words, runsOf(sure.outcomes, trials));
+  for (const [scenario, runs] of Map.groupBy(trials, (trial) => trial.scenario)) {
+    const away = stayedAway(runs);
+    if (away?.isSure) return failed(`${scenario}: ${away.words}`, away.runs);
   }
   return undefined;
 }
 
-const failed = (scenario: string, words: string, runs: readonly GateTrial[]): Conclusion => ({
+const failed = (words: string, runs: readonly GateTrial[]): Conclusion => ({
   kind: 'fail',
-  because: `${scenario}: ${words}`,
+  because: words,
   next: 'Look at the run that shows it, and do it again with its line.',
   evidence: runs.map((trial) => ({ trial, words })),
 });
-
-const scenariosOf = (trials: readonly GateTrial[]): readonly string[] => [
-  ...new Set(trials.map(({ scenario }) => scenario)),
-];
 
 /** Only where the baseline's own run was none of that kind. */
 export function refusal(trial: GateTrial, trials: readonly GateTrial[]): string | undefined {
   if (trial.error?.code !== REFUSED || baselinesOf(trial, trials).every(isBroken)) return undefined;
   return `under the candidate ${trial.error.message}`;
 }
-
-/** The sure loss of acknowledged writes that a run of the candidate shows, in words. */
-export const newLoss = (trial: GateTrial, trials: readonly GateTrial[]): string | undefined =>
-  sureOf('loss', trials, trial.scenario).find(({ runs }) => runs.includes(trial))?.words;
-
-/** The candidate's runs that did not form; none if that may be chance. */
-export const neverForms = (trials: readonly GateTrial[], scenario: string): readonly GateTrial[] =>
-  sureOf('not formed', trials, scenario).flatMap(({ runs }) => runs);
-
-/** The candidate's runs that were not steady; none if that may be chance. */
-export const neverSteady = (trials: readonly GateTrial[], scenario: string): readonly GateTrial[] =>
-  sureOf('not steady', trials, scenario).flatMap(({ runs }) => runs);
-
-const sureOf = (kind: Regression['kind'], trials: readonly GateTrial[], scenario: string) =>
-  regressionsIn(trials, scenario).filter((one) => one.kind === kind && one.isSure);
 
 function badBaseline(trials: readonly GateTrial[]): Conclusion | undefined {
   const own = trials.filter(({ arm }) => arm === 'baseline');

@@ -1,34 +1,47 @@
-import type { Enough } from '../more-pairs.ts';
 import type { GateTrial } from '../run/trial.ts';
 import type { Comparison } from './comparison.ts';
 import type { Rate } from './rate.ts';
+import type { Regression } from './regressions.ts';
 import type { Unshown } from './unshown.ts';
 
 export type GateVerdict = 'pass' | 'fail' | 'unknown' | 'error';
 
-/** What all runs so far say of the candidate. */
+/** What all runs and samples so far say of the candidate. */
 export interface GateJudgement {
   readonly kind: GateVerdict;
   /** Why, in a sentence. */
   readonly because: string;
   /** What a person should do next. */
   readonly next: string;
-  /** Whether further runs can't change it. */
+  /** Whether further samples can't change it. */
   readonly isSure: boolean;
-  /** The runs that it rests on, where single ones decide. */
+  /** The runs that it rests on, if single ones decide. */
   readonly evidence: readonly Evidence[];
   readonly comparisons: readonly Comparison[];
+  readonly regressions: readonly Regression[];
   readonly rates: readonly Rate[];
-  /** Expectations that were never, or too seldom, seen to hold under the candidate. */
+  /** Assertions that were never, or too seldom, seen to hold under the candidate. */
   readonly unshown: readonly Unshown[];
-  /** What the baseline itself breaks, in sentences: so it is today, whatever the candidate does. */
+  /** The assertions that the baseline itself fails, in sentences. */
   readonly faults: readonly string[];
-  /** The scenarios that further runs may still say something of. */
-  readonly open: readonly string[];
-  /** Pairs of which both runs are over, of the scenario that has the fewest. */
+  /** What is still open. */
+  readonly needs: readonly Need[];
+  /** The pairs of samples of the fault that has the fewest. */
   readonly pairs: number;
-  /** How many would probably have been enough, where the verdict is open. */
-  readonly enough: Enough | undefined;
+  /** How many pairs would probably be enough for an open time. */
+  readonly enough?: number | undefined;
+}
+
+/** An open question, and what it takes to answer it. */
+export interface Need {
+  readonly scenario: string;
+  /** Undefined if it is about whole runs. */
+  readonly fault?: number | undefined;
+  readonly takes: 'sample' | 'final read' | 'new cluster' | 'nothing';
+  /** Whether the candidate was worse in most pairs so far. */
+  readonly isUrgent: boolean;
+  /** Whether the baseline alone should go on: another sample of the candidate would take far longer. */
+  readonly awaitsBaseline?: boolean;
 }
 
 /** A run that decides by itself. */

@@ -1,50 +1,95 @@
-import { allRuns, type GateRuns } from './all-runs.ts';
+import type { GatePlan } from '../plan/plan.ts';
+import type { Sample } from '../run/outcome.ts';
+import type { GateTrial } from '../run/trial.ts';
+import { type Comparison, compare, mustBeShown } from './comparison.ts';
+import { conclude, type Found } from './conclude.ts';
+import { splitIfDependent } from './dependence.ts';
 import { fewRuns } from './few-runs.ts';
-import type { GateJudgement } from './gate-judgement.ts';
+import type { GateJudgement, Need } from './gate-judgement.ts';
+import { type Group, groupsOf, nameOf, paired } from './groups.ts';
 import { withNeverBack } from './never-back.ts';
-import { baselineLosses, regressionsIn } from './regressions.ts';
+import { rateOf } from './rate.ts';
+import { isLoss, regressionsIn, takesOf } from './regressions.ts';
+import { comparedSeries, countedSeries } from './series.ts';
+import { unshownIn } from './unshown.ts';
+import { violationsOfBaseline } from './violations.ts';
 
-/**
- * Folds all runs into one verdict. A pure function of the runs, that may be asked after each of them.
- *
- * What a few runs prove comes first: a sure regression, then a baseline that does not run or is not steady (nothing can be
- * compared with it). Then what all show together. Every verdict says so if the baseline loses acknowledged writes.
- */
-export function judgeGate(runs: GateRuns): GateJudgement {
-  const judgement = verdictOf(runs);
-  const losses = baselineLosses(runs.trials);
-  if (losses === undefined) return judgement;
-  return { ...judgement, because: `${judgement.because}. ${losses}` };
+/** What a gate has measured so far. */
+export interface GateRuns {
+  readonly plan: GatePlan;
+  readonly trials: readonly GateTrial[];
+  /** The samples of clusters that are still running. */
+  readonly live?: readonly Sample[];
 }
 
-function verdictOf(runs: GateRuns): GateJudgement {
-  const together = allRuns(runs);
-  const few = fewRuns(runs.trials, runs.plan);
-  if (few !== undefined) {
-    return { ...together, ...few, isSure: true, open: [], enough: undefined };
-  }
-  if (together.kind === 'fail') return together;
-  return withNeverBack(withSuspicion(together, runs), runs.trials);
+/** Folds all runs and samples into one verdict. It is a pure function, and may be called after every sample. */
+export function judgeGate({ plan, trials, live = [] }: GateRuns): GateJudgement {
+  const groups = plan.sampling.flatMap((scenario) => groupsOf(scenario, trials, live));
+  const found = findingsOf(groups, plan, trials);
+  const few = fewRuns(trials, plan, found.regressions);
+  const { isSure, ...conclusion } = few ? { ...few, isSure: true } : conclude(found, plan, trials);
+  const needs = [
+    ...found.regressions,
+    ...found.unshown.filter(({ takes }) => takes !== 'nothing'),
+    ...found.comparisons.filter(mustBeShown).map(needOf),
+  ];
+  const losses = baselineLosses(groups);
+  // Nothing passes before the final read.
+  const isRead = live.length === 0 || conclusion.kind !== 'pass';
+  const judgement = withNeverBack(
+    { ...found, ...conclusion, isSure: isSure && isRead, needs: isSure ? [] : needs },
+    trials,
+  );
+  return losses === undefined
+    ? judgement
+    : { ...judgement, because: `${judgement.because}. ${losses}` };
 }
 
-/** Of ten pairs, six with the problem under the candidate alone are enough. */
-const USUAL_PAIRS = 10;
-
-/** A regression that may be chance neither fails the candidate nor lets it pass: its scenario is run again. */
-function withSuspicion(judgement: GateJudgement, { plan, trials }: GateRuns): GateJudgement {
-  const suspected = plan.scenarios.flatMap((scenario) => regressionsIn(trials, scenario));
-  const [first] = suspected;
-  if (first === undefined) return judgement;
-  const { scenario, words, runs } = first;
-  const pairs = plan.pairs < USUAL_PAIRS ? USUAL_PAIRS : 2 * plan.pairs;
+function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly GateTrial[]): Found {
+  const ofFaults = groups.filter(({ fault }) => fault !== undefined);
+  const counted = groups.filter(({ fault }) => fault === undefined).flatMap(countedSeries);
   return {
-    ...judgement,
-    kind: 'unknown',
-    isSure: false,
-    enough: undefined,
-    because: `${scenario}: ${words}. That may be chance, so it is not blamed on the change`,
-    next: `Look at the runs that show it. More pairs may tell whether the change is the cause: --trials ${pairs}.`,
-    evidence: runs.map((trial) => ({ trial, words })),
-    open: [...new Set([...judgement.open, ...suspected.map((one) => one.scenario)])],
+    comparisons: groups.flatMap((group) => {
+      const series = comparedSeries(group).flatMap((one) => splitIfDependent(one, plan.margin));
+      const comparisons = ofFaults.length * series.length;
+      return series.map((one) => compare(one, { ...plan, comparisons, planned: plan.pairs }));
+    }),
+    regressions: groups.flatMap(regressionsIn),
+    rates: counted.map((one) => rateOf(one, counted.length)),
+    unshown: groups.flatMap((group) =>
+      unshownIn(
+        group,
+        trials.filter(({ scenario }) => scenario === group.scenario),
+      ),
+    ),
+    faults: groups.flatMap((group) =>
+      violationsOfBaseline(group.outcomes).map(({ words }) => `${nameOf(group)}: ${words}`),
+    ),
+    pairs: Math.min(
+      plan.pairs,
+      ...ofFaults.map(({ outcomes }) => paired<GateTrial | Sample>(outcomes).length / 2),
+    ),
   };
+}
+
+function needOf({ scenario, fault, measure, part, leansWorse, awaitsBaseline }: Comparison): Need {
+  const takes = fault === undefined || part === 'first' ? 'new cluster' : takesOf(measure.name);
+  return { scenario, fault: fault?.index, takes, isUrgent: leansWorse, awaitsBaseline };
+}
+
+/** A sentence about the acknowledged writes that the baseline loses; undefined if it lost none. */
+function baselineLosses(groups: readonly Group[]): string | undefined {
+  const losing = groups.flatMap((group) => {
+    const lost = group.outcomes.flatMap(({ arm, findings }) => {
+      const spans =
+        arm === 'baseline' ? findings.filter(isLoss).flatMap(({ span }) => span ?? []) : [];
+      return spans.length === 0 ? [] : [spans.reduce((sum, { atLeast }) => sum + atLeast, 0)];
+    });
+    const count = lost.filter((writes) => writes > 0).length;
+    if (count === 0) return [];
+    const unit = group.fault === undefined ? 'run' : 'sample';
+    return `in ${count} of ${lost.length} ${unit}s of ${nameOf(group)} (up to ${Math.max(...lost).toLocaleString('en')} in a ${unit})`;
+  });
+  if (losing.length === 0) return undefined;
+  return `The baseline loses acknowledged writes without the change: ${losing.join(', ')}`;
 }

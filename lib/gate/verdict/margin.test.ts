@@ -3,14 +3,14 @@ import { defaultMargin, describeMargin, formatMargin, parseMargin, withMargin } 
 
 const withScatter = { ...defaultMargin, scatter: true } as const;
 
-test('a tenth or half a second, whichever is more', () => {
+test('a quarter or a second, whichever is more', () => {
   expect([0, 1_000, 5_000, 20_000].map((time) => withMargin(defaultMargin, time))).toEqual([
-    500, 1_500, 5_500, 22_000,
+    1_000, 2_000, 6_250, 25_000,
   ]);
   for (const margin of [defaultMargin, { share: 0, ms: 500 }]) {
     expect(withMargin(margin, Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);
   }
-  expect(describeMargin(defaultMargin)).toBe('10 % or 500 ms, whichever is more');
+  expect(describeMargin(defaultMargin)).toBe('25 % or 1.00 s, whichever is more');
 });
 
 test.each([
@@ -23,7 +23,7 @@ test.each([
 });
 
 test('scatter counts where it is said, and a margin is read as it is written', () => {
-  expect(formatMargin(withScatter)).toBe('10%,500ms,scatter');
+  expect(formatMargin(withScatter)).toBe('25%,1000ms,scatter');
   for (const margin of [withScatter, defaultMargin, { share: 0, ms: 0 }]) {
     expect(parseMargin(formatMargin(margin))).toEqual(margin);
   }

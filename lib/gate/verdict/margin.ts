@@ -6,12 +6,12 @@ export interface Margin {
   /** Of what the baseline takes, from 0 on: 0.1 is a tenth. */
   readonly share: number;
   readonly ms: number;
-  /** Whether a time that scatters by more than that under the baseline itself is held to its scatter: scatter.ts. */
+  /** Whether a time that scatters by more than that under the baseline itself is held to its scatter. */
   readonly scatter?: true;
 }
 
-/** What people who are on call notice, and what measurements of some seconds can tell. */
-export const defaultMargin: Margin = { share: 0.1, ms: 500 };
+/** A failover of 6 s may take 7.5 s. The timers of most products make it vary by 1 to 2 s, so less takes many samples. */
+export const defaultMargin: Margin = { share: 0.25, ms: 1_000 };
 
 /** A time of the baseline's with its margin: to be longer than that is to be worse. */
 export const withMargin = ({ share, ms }: Margin, time: number): number =>

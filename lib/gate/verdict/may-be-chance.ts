@@ -1,11 +1,11 @@
 import { type Counted, fisher } from '../../statistics/two-rates.ts';
 import type { Arm } from '../arms.ts';
-import type { GateTrial } from '../run/trial.ts';
+import type { Outcome } from '../run/outcome.ts';
 
-/** In how many runs of each arm something went wrong. Runs that could not show it are not counted. */
-export interface Tally extends Readonly<Record<Arm, Counted>> {
-  /** The candidate's runs in which it went wrong. */
-  readonly runs: readonly GateTrial[];
+/** In how many runs or samples of each arm something went wrong. Those that could not show it are not counted. */
+export interface Tally<T = Outcome> extends Readonly<Record<Arm, Counted>> {
+  /** The candidate's in which it went wrong. */
+  readonly outcomes: readonly T[];
 }
 
 /**
@@ -20,24 +20,26 @@ const LEVEL = 0.12;
  * If both arms go wrong equally often, the answer is ever no in less than 0.9 % of gates of 10 pairs, and 1.3 % of gates of
  * 20. The worst case is a problem in half of all runs. For that case pairs need fewer runs than the baseline alone does:
  * after one bad run of the candidate, the same error would take over 40 good runs of the baseline.
+ *
+ * @param comparisons how many such questions share that error
  */
-export const mayBeChance = ({ baseline, candidate }: Pick<Tally, Arm>): boolean =>
-  fisher(baseline, candidate) > LEVEL / Math.max(1, baseline.n + candidate.n);
+export const mayBeChance = ({ baseline, candidate }: Pick<Tally, Arm>, comparisons = 1): boolean =>
+  fisher(baseline, candidate) > LEVEL / comparisons / Math.max(1, baseline.n + candidate.n);
 
 /** Whether it went wrong in a larger share of the candidate's runs, by chance or not. */
 export const isMoreFrequent = ({ baseline, candidate }: Tally): boolean =>
   candidate.events / candidate.n > baseline.events / Math.max(1, baseline.n);
 
-/** @param wentWrong undefined for a run that could not show it */
-export function tallyOf(
-  trials: readonly GateTrial[],
-  wentWrong: (trial: GateTrial) => boolean | undefined,
-): Tally {
+/** @param wentWrong undefined for an outcome that could not show it */
+export function tallyOf<T extends Outcome>(
+  all: readonly T[],
+  wentWrong: (outcome: T) => boolean | undefined,
+): Tally<T> {
   const of = (arm: Arm) => {
-    const known = trials.filter((trial) => trial.arm === arm && wentWrong(trial) !== undefined);
-    const runs = known.filter(wentWrong);
-    return { runs, counted: { events: runs.length, n: known.length } };
+    const known = all.filter((one) => one.arm === arm && wentWrong(one) !== undefined);
+    const outcomes = known.filter(wentWrong);
+    return { outcomes, counted: { events: outcomes.length, n: known.length } };
   };
-  const { runs, counted } = of('candidate');
-  return { runs, candidate: counted, baseline: of('baseline').counted };
+  const { outcomes, counted } = of('candidate');
+  return { outcomes, candidate: counted, baseline: of('baseline').counted };
 }

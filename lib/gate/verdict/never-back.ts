@@ -1,4 +1,4 @@
-import { FEWEST_PAIRS } from '../plan/plan.ts';
+import { FEWEST_SAMPLES } from '../plan/plan.ts';
 import type { GateTrial } from '../run/trial.ts';
 import type { GateJudgement } from './gate-judgement.ts';
 
@@ -17,15 +17,14 @@ export function withNeverBack(
   const hopeless = new Map([...baselines].filter(([, runs]) => isNeverBack(runs)));
   const [runs = []] = hopeless.values();
   const [first] = runs;
-  if (first === undefined || judgement.kind !== 'unknown') return judgement;
+  if (first === undefined || judgement.isSure || judgement.kind !== 'unknown') return judgement;
   const isSlow = runs.some(({ onSlowHost }) => onSlowHost);
   return {
     ...judgement,
     because: `the baseline itself does not come back in ${runs.length} of ${runs.length} runs of ${first.scenario} (${first.stayedAway})${isSlow ? '; this host was slow in some of them' : ''}`,
     next: isSlow ? NEXT_SLOW : NEXT,
     evidence: runs.map((trial) => ({ trial, words: trial.stayedAway ?? '' })),
-    open: judgement.open.filter((scenario) => !hopeless.has(scenario)),
-    enough: undefined,
+    needs: judgement.needs.filter(({ scenario }) => !hopeless.has(scenario)),
   };
 }
 
@@ -35,4 +34,4 @@ const NEXT_SLOW =
   'Look at those runs: the cause may be this host (`npx blackstart doctor`), or lie in the files of both folders.';
 
 const isNeverBack = (runs: readonly GateTrial[]): boolean =>
-  runs.length >= FEWEST_PAIRS && runs.every(({ stayedAway }) => stayedAway !== undefined);
+  runs.length >= FEWEST_SAMPLES && runs.every(({ stayedAway }) => stayedAway !== undefined);

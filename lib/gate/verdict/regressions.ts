@@ -1,119 +1,140 @@
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
+import type { Outcome, Sample } from '../run/outcome.ts';
 import type { GateTrial } from '../run/trial.ts';
 import { aboutOf, isSame, keyOf, labelOf } from './assertions.ts';
+import type { Need } from './gate-judgement.ts';
+import { type Group, nameOf, ofArm, paired } from './groups.ts';
 import { isMoreFrequent, mayBeChance, type Tally, tallyOf } from './may-be-chance.ts';
-import { failedUnder, failuresOf, violationsOf } from './violations.ts';
+import { failedUnder, hasFailed, violationsOfBaseline } from './violations.ts';
+
+/** Beside the names of measures: the cluster starts and does not form, or it forms and is not steady under load. */
+export const DOES_NOT_FORM = 'does not form';
+export const NOT_STEADY = 'not steady';
 
 /** A loss or an outage that is more frequent under the candidate. It rules out a pass, and fails once it is sure. */
-export interface Regression {
-  readonly kind: 'loss' | 'not formed' | 'not steady' | 'assertion';
-  readonly scenario: string;
-  /** What happened, and in how many runs of each arm. */
+export interface Regression extends Need {
+  /** The name of a measure, `DOES_NOT_FORM` or `NOT_STEADY`. */
+  readonly about: string;
+  /** What happened, and how often under each arm. */
   readonly words: string;
-  readonly runs: readonly GateTrial[];
+  /** The candidate's runs or samples that show it. */
+  readonly outcomes: readonly (GateTrial | Sample)[];
   /** Whether chance is an unlikely explanation. */
   readonly isSure: boolean;
 }
 
-/** The regressions in the runs of one scenario, losses first. */
-export function regressionsIn(
-  trials: readonly GateTrial[],
-  scenario: string,
-): readonly Regression[] {
-  const own = trials.filter((trial) => trial.scenario === scenario);
-  const all = [...losses(own), notFormed(own), notSteady(own), ...assertions(own, scenario)];
-  return all
-    .filter(({ tally }) => isMoreFrequent(tally))
-    .map(({ kind, tally, what, detail }) => {
-      const { baseline, candidate, runs } = tally;
-      const counts = `in ${candidate.events} of ${candidate.n} runs of the candidate, and in ${baseline.events} of ${baseline.n} of the baseline`;
-      const words = `${what} ${counts}${detail ? `: ${detail}` : ''}`;
-      return { kind, scenario, words, runs, isSure: !mayBeChance(tally) };
-    });
+interface Problem extends Pick<Regression, 'about' | 'takes'> {
+  readonly tally: Tally<GateTrial | Sample>;
+  readonly what: string;
+  /** From the first outcome of the candidate that has it. */
+  readonly detail: string | undefined;
 }
 
-/** A sentence about the acknowledged writes that the baseline loses; undefined if it lost none. */
-export function baselineLosses(trials: readonly GateTrial[]): string | undefined {
-  const own = trials.filter(({ arm }) => arm === 'baseline');
-  const losing = [...Map.groupBy(own, ({ scenario }) => scenario)].flatMap(([scenario, runs]) => {
-    const lost = runs.flatMap((run) => {
-      const spans = run.findings.filter(isLoss).flatMap(({ span }) => span ?? []);
-      return spans.length === 0 ? [] : [spans.reduce((sum, { atLeast }) => sum + atLeast, 0)];
+/** The regressions in one group, losses first. */
+export function regressionsIn(group: Group): readonly Regression[] {
+  const { scenario, fault } = group;
+  // The baseline may be ahead. The error rate of the test holds for as many outcomes of each arm.
+  const outcomes = fault === undefined ? group.outcomes : paired(group.outcomes);
+  const others =
+    group.fault === undefined
+      ? [notFormed(group.outcomes), notSteady(group.outcomes)]
+      : [notRecovered(paired(group.outcomes))];
+  return [...losses(outcomes), ...others, ...assertions(outcomes)]
+    .filter(({ tally }) => isMoreFrequent(tally))
+    .map(({ about, takes, tally, what, detail }) => {
+      const { baseline, candidate } = tally;
+      const counts = `in ${candidate.events} of ${candidate.n} ${fault ? 'samples' : 'runs'} of the candidate, and in ${baseline.events} of ${baseline.n} of the baseline`;
+      return {
+        ...{ about, scenario, fault: fault?.index, takes: fault ? takes : 'new cluster' },
+        words: `${nameOf(group)}: ${what} ${counts}${detail ? `: ${detail}` : ''}`,
+        outcomes: tally.outcomes,
+        isSure: !mayBeChance(tally),
+        isUrgent: 2 * candidate.events > candidate.n,
+      };
     });
-    const count = lost.filter((writes) => writes > 0).length;
-    if (count === 0) return [];
-    return `in ${count} of ${lost.length} runs of ${scenario} (up to ${formatCount(Math.max(...lost))} in a run)`;
-  });
-  if (losing.length === 0) return undefined;
-  return `The baseline loses acknowledged writes without the change: ${losing.join(', ')}`;
 }
 
 /** The cluster started, and did not form in time. */
 export const isUnformed = ({ error }: GateTrial): boolean => error?.code === 'TIMEOUT';
 
-/** The cluster formed, and was not steady under its usual load. */
-export const isUnsteady = ({ steady }: GateTrial): boolean => steady === 'no';
-
-interface Problem {
-  readonly kind: Regression['kind'];
-  readonly tally: Tally;
-  readonly what: string;
-  /** From the first run of the candidate that has it. */
-  readonly detail: string | undefined;
-}
+export const isLoss = ({ measure }: TrialFinding): boolean => measure.name === 'lost-writes';
 
 /** A loss this many times the baseline's largest has another cause: all that was not flushed, not one write in flight. */
 const FAR_MORE = 10;
 
 /** Lost writes count whether or not the scenario has an assertion about them. */
-function losses(trials: readonly GateTrial[]): readonly Problem[] {
-  const found = trials.flatMap(({ findings }) => findings.filter(isLoss));
+function losses(outcomes: readonly (GateTrial | Sample)[]): readonly Problem[] {
+  const found = outcomes.flatMap(({ findings }) => findings.filter(isLoss));
   const subjects = new Map(found.map((one) => [labelOf(one), one]));
   return [...subjects.values()].flatMap((subject) => {
-    const lossIn = ({ findings }: GateTrial) => findings.find((one) => isSame(one, subject));
+    const lossIn = ({ findings }: Outcome) => findings.find((one) => isSame(one, subject));
     const above = (writes: number, what: string): Problem => {
-      const tally = tallyOf(trials, (trial) => {
-        const span = lossIn(trial)?.span;
+      const tally = tallyOf(outcomes, (outcome) => {
+        const span = lossIn(outcome)?.span;
         return span && span.atLeast > writes;
       });
-      const [first] = tally.runs.map(lossIn);
+      const [first] = tally.outcomes.map(lossIn);
       const note = first?.finding.note ? ` (${first.finding.note})` : '';
-      const detail = `${formatCount(first?.span?.atLeast ?? 0)} in the first${note}`;
-      return { kind: 'loss', tally, what: `${aboutOf(subject)}${what}`, detail };
+      return {
+        ...{ about: 'lost-writes', takes: 'final read', tally, what: `${aboutOf(subject)}${what}` },
+        detail: `${(first?.span?.atLeast ?? 0).toLocaleString('en')} in the first${note}`,
+      };
     };
-    const baseline = trials.filter(({ arm }) => arm === 'baseline');
-    const limit = FAR_MORE * Math.max(0, ...baseline.map((one) => lossIn(one)?.span?.atMost ?? 0));
+    const usual = ofArm(outcomes, 'baseline').map((one) => lossIn(one)?.span?.atMost ?? 0);
+    const limit = FAR_MORE * Math.max(0, ...usual);
     const any = above(0, 'acknowledged writes are lost');
     if (limit === 0) return [any];
-    return [above(limit, `more than ${formatCount(limit)} acknowledged writes are lost`), any];
+    return [
+      above(limit, `more than ${limit.toLocaleString('en')} acknowledged writes are lost`),
+      any,
+    ];
   });
 }
 
-const isLoss = ({ measure }: TrialFinding): boolean => measure.name === 'lost-writes';
-
-const formatCount = (count: number): string => count.toLocaleString('en');
-
-function notFormed(trials: readonly GateTrial[]): Problem {
-  const tally = tallyOf(trials, isUnformed);
-  const detail = tally.runs[0]?.error?.message;
-  return { kind: 'not formed', tally, what: 'the cluster did not form', detail };
+function notFormed(runs: readonly GateTrial[]): Problem {
+  const tally = tallyOf(runs, isUnformed);
+  const [what, detail] = ['the cluster did not form', tally.outcomes[0]?.error?.message];
+  return { about: DOES_NOT_FORM, takes: 'new cluster', tally, what, detail };
 }
 
-function notSteady(trials: readonly GateTrial[]): Problem {
-  const tally = tallyOf(trials, (trial) =>
-    trial.steady === 'slow host' ? undefined : isUnsteady(trial),
+function notSteady(runs: readonly GateTrial[]): Problem {
+  const tally = tallyOf(runs, ({ steady }) =>
+    steady === 'slow host' ? undefined : steady === 'no',
   );
   const what = 'the cluster was not steady before the first fault';
-  return { kind: 'not steady', tally, what, detail: tally.runs[0]?.because };
+  return {
+    about: NOT_STEADY,
+    takes: 'new cluster',
+    tally,
+    what,
+    detail: tally.outcomes[0]?.because,
+  };
 }
 
+function notRecovered(samples: readonly Sample[]): Problem {
+  const tally = tallyOf(samples, (one) =>
+    one.isProven ? one.notRecovered !== undefined : undefined,
+  );
+  const [what, detail] = ['the cluster did not recover', tally.outcomes[0]?.notRecovered];
+  return { about: 'rto.redundancy', takes: 'sample', tally, what, detail };
+}
+
+/** A time limit that the candidate exceeds in no more than this share of its samples is left to the comparison of times. */
+const OUTLIERS = 1 / 5;
+
 /** If the baseline exceeds a time limit too, the times are compared, and a few more failures do not rule out a pass. */
-function assertions(trials: readonly GateTrial[], scenario: string): readonly Problem[] {
-  const ofBaseline = violationsOf('baseline', trials, scenario).map(({ claim }) => keyOf(claim));
-  return failedUnder('candidate', trials).flatMap(({ claim, words }): readonly Problem[] => {
-    const tally = failuresOf(claim, trials);
-    const isCompared = claim.measure.kind !== 'safety' && ofBaseline.includes(keyOf(claim));
+function assertions(outcomes: readonly (GateTrial | Sample)[]): readonly Problem[] {
+  const ofBaseline = violationsOfBaseline(outcomes).map(({ claim }) => keyOf(claim));
+  return failedUnder('candidate', outcomes).flatMap(({ claim, words }): readonly Problem[] => {
+    const { name: about, kind } = claim.measure;
+    const tally = tallyOf(outcomes, (outcome) => hasFailed(outcome, claim));
+    const isRare = tally.candidate.events - tally.baseline.events <= OUTLIERS * tally.candidate.n;
+    const isCompared = kind !== 'safety' && (isRare || ofBaseline.includes(keyOf(claim)));
     if (isCompared && mayBeChance(tally)) return [];
-    return [{ kind: 'assertion', tally, what: 'an assertion fails', detail: words }];
+    return [{ about, takes: takesOf(about), tally, what: 'an assertion fails', detail: words }];
   });
 }
+
+/** What it takes to measure this again for one fault. */
+export const takesOf = (measure: string): Need['takes'] =>
+  ['lost-writes', 'rpo'].includes(measure) ? 'final read' : 'sample';

@@ -1,59 +1,66 @@
-import { formatSubject } from '../../core/format-subject.ts';
+import type { Subject } from '../../core/measure.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import type { Arm } from '../arms.ts';
-import { comparedTimes, type GateTrial } from '../run/trial.ts';
-import type { Series } from './comparison.ts';
-import type { Violation } from './violations.ts';
+import type { PlannedFault } from '../plan/plan.ts';
+import { comparedTimes } from '../plan/repetition.ts';
+import { isSame, labelOf } from './assertions.ts';
+import { type Group, ofArm } from './groups.ts';
+import { failedUnder, violationsOfBaseline } from './violations.ts';
 
-/** What the baseline breaks as well, where no recovery time says it already: what counts then is by how much. */
-export const brokenByBoth = (
-  trials: readonly GateTrial[],
-  scenario: string,
-  faults: readonly Violation[],
-): readonly Series[] =>
-  seriesOf(trials, scenario).filter(
-    (one) => faults.some(({ claim }) => nameOf(claim) === nameOf(one)) && !isTime(one),
+/** One figure of one fault or scenario, under both arms. */
+export interface Series {
+  readonly scenario: string;
+  /** Undefined for a figure of whole runs. */
+  readonly fault?: PlannedFault | undefined;
+  readonly measure: TrialFinding['measure'];
+  readonly subject: Subject;
+  /** Whether the scenario has an assertion about it; only then must it be shown to be no worse. */
+  readonly isClaimed: boolean;
+  /** If a sample depends on the one before: which samples of each cluster these are. */
+  readonly part?: 'first' | 'later';
+  /** In the order of the pairs. */
+  readonly of: Readonly<Record<Arm, readonly Value[]>>;
+}
+
+export interface Value extends TrialFinding {
+  readonly pair: number;
+  /** Whether its cluster had not had this fault before. */
+  readonly isFirst: boolean;
+}
+
+/** The figures whose size is compared: recovery times, and what an assertion forbids and both arms have. */
+export function comparedSeries(group: Group): readonly Series[] {
+  const ofCandidate = failedUnder('candidate', group.outcomes);
+  const failedByBoth = violationsOfBaseline(group.outcomes).filter(({ claim }) =>
+    ofCandidate.some((one) => isSame(one.claim, claim)),
   );
+  return seriesOf(group).filter(
+    (one) => isTime(one) || failedByBoth.some(({ claim }) => isSame(claim, one)),
+  );
+}
 
-/** Every recovery time of one scenario that its runs have, with what each pair found. */
-export const timesOf = (trials: readonly GateTrial[], scenario: string): readonly Series[] =>
-  seriesOf(trials, scenario).filter(isTime);
-
-/** What else a blow costs is compared where it is claimed: it is made of the same outages. */
+/** The longest outage is made of the same outages as the RTO, so it counts only if it has a limit. */
 const isTime = ({ measure: { name }, isClaimed }: Series): boolean =>
   name === 'longest-outage' ? isClaimed : comparedTimes.includes(name);
 
-/**
- * What must not happen at all, where it was looked for and no expectation says so already: one violation
- * of that is enough. How far back a loss goes is no second loss.
- */
-export const countsOf = (trials: readonly GateTrial[], scenario: string): readonly Series[] =>
-  seriesOf(trials, scenario).filter(
+/** What should never happen and has no assertion. How far back a loss goes is no second loss. */
+export const countedSeries = (group: Group): readonly Series[] =>
+  seriesOf(group).filter(
     ({ measure: { kind, name }, isClaimed }) => kind === 'safety' && name !== 'rpo' && !isClaimed,
   );
 
-function seriesOf(trials: readonly GateTrial[], scenario: string): readonly Series[] {
-  const own = trials.filter((trial) => trial.scenario === scenario);
-  const found = own.flatMap(({ findings }) => findings);
-  const claimed = new Set(own.flatMap(({ claims }) => claims).map(nameOf));
-  // A gate that was sure after half of a pair has no other run of it.
-  const runsOf = (arm: Arm) =>
-    Math.max(0, ...own.filter((trial) => trial.arm === arm).map(({ pair }) => pair + 1));
-  const distinct = new Map(found.map((one) => [nameOf(one), one]));
-  return [...distinct].map(([name, { measure, subject }]) => {
-    const of = (arm: Arm) =>
-      Array.from({ length: runsOf(arm) }, (_, pair) =>
-        own
-          .find((trial) => trial.arm === arm && trial.pair === pair)
-          ?.findings.find((one) => nameOf(one) === name),
-      );
-    return {
-      ...{ scenario, measure, subject },
-      isClaimed: claimed.has(name),
-      of: { baseline: of('baseline'), candidate: of('candidate') },
-    };
-  });
+function seriesOf({ scenario, fault, outcomes }: Group): readonly Series[] {
+  const claimed = new Set(outcomes.flatMap(({ claims }) => claims).map(labelOf));
+  const values = outcomes.flatMap((outcome) =>
+    outcome.findings.map((found) => ({
+      ...{ ...found, arm: outcome.arm, pair: outcome.pair },
+      isFirst: !('isFirst' in outcome) || outcome.isFirst,
+    })),
+  );
+  return [...Map.groupBy(values, labelOf)].flatMap(([label, all]) =>
+    all.slice(0, 1).map(({ measure, subject }) => ({
+      ...{ scenario, fault, measure, subject, isClaimed: claimed.has(label) },
+      of: { baseline: ofArm(all, 'baseline'), candidate: ofArm(all, 'candidate') },
+    })),
+  );
 }
-
-const nameOf = ({ measure, subject }: Pick<TrialFinding, 'measure' | 'subject'>): string =>
-  `${measure.name} ${formatSubject(subject)}`;

@@ -4,8 +4,8 @@ import { rto } from '../../measures/expectations.ts';
 import { measures } from '../../measures/index.ts';
 import { blowAt, goodProbes, literalHistory, probeEvents } from '../../measures/literal-history.ts';
 import { gateTrialOf } from '../run/trial.ts';
+import { simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge-gate.ts';
-import { defaultMargin } from './margin.ts';
 
 /** Clients are served again after a second, whether or not the node returns. */
 function reportWhere(isBack: boolean, cpuPressurePercent = 10) {
@@ -43,8 +43,11 @@ const runsOf = (arm: 'baseline' | 'candidate', runs: string) =>
 
 function gate(baseline: string, candidate: string) {
   const trials = [...runsOf('baseline', baseline), ...runsOf('candidate', candidate)];
-  const plan = { scenarios: ['a'], pairs: baseline.length, seed: 0, margin: defaultMargin };
-  return judgeGate({ plan, trials, isOver: true });
+  const plan = simulatedPlan({
+    scenarios: { a: [{ limitMs: 2_000, costs: () => ({ rtoMs: 0 }) }] },
+  });
+  const judgement = judgeGate({ plan, trials });
+  return { ...judgement, open: [...new Set(judgement.needs.map(({ scenario }) => scenario))] };
 }
 
 test('a candidate with which a node stays away more often does not pass by its other runs', () => {

@@ -31,9 +31,10 @@ export interface StayedAway {
 /** Four of four against none of four: p⁴ (1 − p)⁴ is 1 / 256 at most. */
 const SURE_AFTER = 4;
 
-export function stayedAway(trials: readonly GateTrial[], scenario: string): StayedAway | undefined {
+/** @param trials the runs of one scenario */
+export function stayedAway(trials: readonly GateTrial[]): StayedAway | undefined {
   const of = (arm: Arm) => {
-    const all = trials.filter((trial) => trial.scenario === scenario && trial.arm === arm);
+    const all = trials.filter((trial) => trial.arm === arm);
     return { all: all.length, away: all.filter((trial) => trial.stayedAway !== undefined) };
   };
   const [before, after] = [of('baseline'), of('candidate')];

@@ -1,57 +1,84 @@
-import { FEWEST_PAIRS } from '../plan/plan.ts';
-import type { Claim, GateTrial } from '../run/trial.ts';
+import { FEWEST_SAMPLES, type PlannedScenario } from '../plan/plan.ts';
+import type { Claim, Outcome, Sample } from '../run/outcome.ts';
+import type { GateTrial } from '../run/trial.ts';
 import { aboutOf, claimIn, keyOf } from './assertions.ts';
+import type { Need } from './gate-judgement.ts';
+import { type Group, nameOf, ofArm, paired } from './groups.ts';
+import { takesOf } from './regressions.ts';
 import { stayedAway } from './stayed-away.ts';
-import { breaking } from './violations.ts';
+import { violationsOfBaseline } from './violations.ts';
 
-/** An expectation that was not, or not often enough, seen to hold under the candidate. */
-export interface Unshown {
-  readonly scenario: string;
+/** An assertion that was not, or not often enough, seen to hold under the candidate. */
+export interface Unshown extends Need {
   /** A sentence. */
   readonly why: string;
 }
 
 /**
- * Expectations that did not hold beyond doubt in as many runs of the candidate as it takes.
+ * What a pass still lacks in one group. Every assertion about a fault or about its run must hold in three proven samples
+ * of that fault, unless the baseline fails it too.
  *
- * @param isCompared whether the baseline breaks it, too, so that what counts is by how much
+ * @param runs the finished runs of its scenario
  */
-export function unshownClaims(
-  trials: readonly GateTrial[],
-  scenario: string,
-  isCompared: (claim: Claim) => boolean,
-): readonly Unshown[] {
-  const all = trials.filter((trial) => trial.scenario === scenario);
-  const own = all.filter(({ arm }) => arm === 'candidate');
-  const unshown = (why: string): Unshown => ({ scenario, why: `${scenario} ${why}` });
-  if (own.length < FEWEST_PAIRS) {
-    return [unshown(`had ${runsOf(own)}, and ${FEWEST_PAIRS} are the fewest that show anything`)];
+export function unshownIn(group: Group, runs: readonly GateTrial[]): readonly Unshown[] {
+  const unshown = (why: string, takes: Need['takes']): Unshown => ({
+    ...{ scenario: group.scenario, fault: group.fault?.index, takes, isUrgent: false },
+    why: `${nameOf(group)} ${why}`,
+  });
+  if (group.fault === undefined) {
+    const why = whyRunsFallShort(runs, group.planned);
+    return why === undefined
+      ? []
+      : [unshown(why, why === NO_ASSERTION ? 'nothing' : 'new cluster')];
   }
-  const away = stayedAway(trials, scenario);
-  if (away !== undefined) return [unshown(`may be worse: ${away.words}`)];
-  const claims = new Map(own.flatMap((trial) => trial.claims).map((one) => [keyOf(one), one]));
-  if (claims.size === 0) return [unshown('expects nothing that could be shown')];
+  const taken = ofArm(paired(group.outcomes), 'candidate');
+  const proven = taken.filter(({ isProven }) => isProven);
+  if (proven.length < FEWEST_SAMPLES) {
+    const of =
+      proven.length < taken.length ? ` (of ${taken.length}: the others are not proven)` : '';
+    const why = `had ${samplesOf(proven)}${of}, and ${FEWEST_SAMPLES} are the fewest that show anything`;
+    return [unshown(why, 'sample')];
+  }
+  const runOf = ({ run }: Sample): readonly Outcome[] =>
+    ofArm(runs, 'candidate').filter(({ pair }) => pair === run);
+  const seen = proven.map((sample) => [sample, ...runOf(sample)]);
+  const excused = [...violationsOfBaseline(group.outcomes), ...violationsOfBaseline(runs)];
+  const claims = new Map(
+    seen.flat().flatMap((one) => one.claims.map((claim) => [keyOf(claim), claim])),
+  );
   return [...claims.values()].flatMap((claim) => {
-    const why = isCompared(claim) ? undefined : whyUnshown(claim, own, all);
-    return why === undefined ? [] : [unshown(`${aboutOf(claim)}its bound ${why}`)];
+    const results = seen.map((both) => both.flatMap((one) => claimIn(one, claim) ?? [])[0]);
+    const mayFail = excused.some((one) => keyOf(one.claim) === keyOf(claim));
+    const isShown = (result: Claim | undefined): boolean =>
+      result === undefined || result.verdict === 'pass' || (mayFail && result.verdict === 'fail');
+    const held = results.filter(isShown).length;
+    if (held >= FEWEST_SAMPLES) return [];
+    const why = results.find((result) => !isShown(result))?.because;
+    const words = `${aboutOf(claim)}its assertion was seen to hold in ${held} of ${samplesOf(proven)}: ${why}`;
+    return [
+      unshown(words, claim.subject.blow === undefined ? 'sample' : takesOf(claim.measure.name)),
+    ];
   });
 }
 
-function whyUnshown(
-  claim: Claim,
-  own: readonly GateTrial[],
-  all: readonly GateTrial[],
+const NO_ASSERTION = 'has no assertion that could be shown';
+
+function whyRunsFallShort(
+  runs: readonly GateTrial[],
+  { faults }: PlannedScenario,
 ): string | undefined {
-  const [broken, before] = [breaking(all, 'candidate', claim), breaking(all, 'baseline', claim)];
-  if (broken.length > before.length) {
-    return `was broken in ${broken.length} of ${runsOf(own)}, and in ${before.length} of the baseline: too seldom to be told from chance`;
+  const away = stayedAway(runs);
+  if (away !== undefined) return `may be worse: ${away.words}`;
+  const samples = runs.flatMap((run) => run.samples);
+  if (faults.length > 0) {
+    const isEmpty = [...runs, ...samples].every(({ claims }) => claims.length === 0);
+    return isEmpty && samples.length > 0 ? NO_ASSERTION : undefined;
   }
-  const seen = own.flatMap((trial) => claimIn(trial, claim) ?? []);
-  const held = seen.filter(({ verdict }) => verdict === 'pass').length;
-  if (held >= FEWEST_PAIRS) return undefined;
-  const why = seen.find(({ verdict }) => verdict === 'unknown')?.because ?? 'it was not judged';
-  return `was seen to hold in ${held} of ${runsOf(own)}: ${why}`;
+  const passed = ofArm(runs, 'candidate').filter(({ verdict }) => verdict === 'pass').length;
+  return passed < FEWEST_SAMPLES
+    ? `passed ${passed} times, and ${FEWEST_SAMPLES} are the fewest that show anything`
+    : undefined;
 }
 
-const runsOf = ({ length }: readonly GateTrial[]): string =>
-  `${length} ${length === 1 ? 'run' : 'runs'} of the candidate`;
+const samplesOf = ({ length }: readonly Sample[]): string =>
+  `${length} ${length === 1 ? 'sample' : 'samples'} of the candidate`;

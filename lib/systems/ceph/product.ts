@@ -14,6 +14,7 @@ import { cephRecovery } from './recovery.ts';
 export const cephProduct: Product = {
   name: CEPH,
   topology: ceph,
+  usualMs: { cluster: 55_000, rejoin: 9_000 },
   files: cephFiles,
   effective: cephEffective,
   losses: cephLosses,

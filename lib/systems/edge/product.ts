@@ -11,6 +11,7 @@ import { edgeRhythms } from './rhythms.ts';
 export const edgeProduct: Product = {
   name: EDGE,
   topology: edge,
+  usualMs: { cluster: 35_000, rejoin: 2_000 },
   files: edgeFiles,
   unknownSetting: /unknown (?:keyword|directive) ["']([^"']+)/,
   effective: edgeEffective,

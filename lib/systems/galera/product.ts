@@ -14,6 +14,7 @@ import { UNKNOWN_SETTING } from './variables-alone.ts';
 export const galeraProduct: Product = {
   name: GALERA,
   topology: galera,
+  usualMs: { cluster: 45_000, rejoin: 4_500 },
   files: galeraFiles,
   unknownSetting: UNKNOWN_SETTING,
   effective: galeraEffective,

@@ -9,6 +9,7 @@ import { memcachedRecovery } from './recovery.ts';
 export const memcachedProduct: Product = {
   name: MEMCACHED,
   topology: memcached,
+  usualMs: { cluster: 25_000, rejoin: 1_000 },
   files: memcachedFiles,
   effective: memcachedEffective,
   recovery: memcachedRecovery,

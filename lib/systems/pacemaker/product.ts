@@ -13,6 +13,7 @@ import { fitsSite } from './site.ts';
 export const pacemakerProduct: Product = {
   name: PACEMAKER,
   topology: pacemaker,
+  usualMs: { cluster: 35_000, rejoin: 5_000 },
   files: pacemakerFiles,
   fits: fitsSite,
   losses: pacemakerLosses,

@@ -14,6 +14,7 @@ import { rabbitmqRhythms } from './rhythms.ts';
 export const rabbitmqProduct: Product = {
   name: RABBITMQ,
   topology: rabbitmq,
+  usualMs: { cluster: 60_000, rejoin: 6_000 },
   files: rabbitmqFiles,
   unknownSetting: /tried to set ([^\s,]+), but there is no setting with that name/,
   effective: rabbitmqEffective,

@@ -14,6 +14,7 @@ import { redisRhythms } from './rhythms.ts';
 export const redisProduct: Product = {
   name: REDIS,
   topology: redisSentinel,
+  usualMs: { cluster: 25_000, rejoin: 4_500 },
   files: redisFiles,
   unknownSetting: UNKNOWN_SETTING,
   effective: redisEffective,

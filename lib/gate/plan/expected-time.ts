@@ -1,0 +1,60 @@
+import type { UsualTimes } from '../../core/product.ts';
+import { type Scenario, timingOf } from '../../core/scenario.ts';
+import { wellForMs } from '../../run/health.ts';
+import { productNamed } from '../../systems/index.ts';
+import { type PredictedTime, timeOf } from '../predicted-times.ts';
+import { fewestOf, type GatePlan, type PlannedFault, type PlannedScenario } from './plan.ts';
+import { mayHealEarly } from './repetition.ts';
+
+/** For a product that does not state its own. */
+const USUAL: UsualTimes = { cluster: 30_000, rejoin: 4_000 };
+
+/** The wait for the phase of a timer. */
+const AIM_MS = 1_000;
+
+/** The expected time of a pass, in ms, if both arms run side by side on two fast cores. */
+export const expectedMs = ({ sampling }: Pick<GatePlan, 'sampling'>): number =>
+  sum(sampling.map((scenario) => scenarioMs(scenario, usualPairs)));
+
+/** Noise often costs a compared time one more pair. */
+export const usualPairs = (fault: PlannedFault): number =>
+  fewestOf(fault) + Number(fault.isCompared);
+
+/** The time that so many pairs of samples of each fault take, with their clusters. */
+export function scenarioMs(
+  { repeats, clusterMs, faults }: PlannedScenario,
+  pairsOf: (fault: PlannedFault) => number,
+): number {
+  const most = Math.max(0, ...faults.map(pairsOf));
+  if (!repeats) return most * (clusterMs + sum(faults.map(({ sampleMs }) => sampleMs)));
+  return clusterMs + sum(faults.map((fault) => pairsOf(fault) * fault.sampleMs));
+}
+
+export const clusterMsOf = (scenario: Scenario): number =>
+  Math.max(...usualTimesOf(scenario).map(({ cluster }) => cluster));
+
+/** From one injection to the next: the fault, the return of the node, and the wait for a stable cluster. */
+export function sampleMsOf(
+  scenario: Scenario,
+  index: number,
+  times: readonly PredictedTime[],
+): number {
+  const stableMs = wellForMs(timingOf(scenario));
+  const lastsMs = scenario.schedule[index]?.fault.lastsMs ?? 0;
+  const predicted = times.flatMap(({ of }) => timeOf(of.baseline) ?? []);
+  const failoverMs = Math.max(...predicted.map(({ minMs, maxMs }) => (minMs + maxMs) / 2));
+  const isCutShort = predicted.length > 0 && mayHealEarly(scenario, index);
+  const heldMs = isCutShort ? Math.min(lastsMs, failoverMs + stableMs) : lastsMs;
+  const rejoinMs = Math.max(...usualTimesOf(scenario).map(({ rejoin }) => rejoin));
+  return Math.round(AIM_MS + heldMs + rejoinMs + stableMs);
+}
+
+/** A topology of several systems, such as the control plane, may state times of its own. */
+function usualTimesOf({ topology }: Scenario): readonly UsualTimes[] {
+  const own = productNamed(topology.name)?.usualMs;
+  const ofSystems = topology.systems.flatMap(({ name }) => productNamed(name)?.usualMs ?? []);
+  if (own !== undefined) return [own];
+  return ofSystems.length > 0 ? ofSystems : [USUAL];
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);

@@ -1,0 +1,65 @@
+import type { Scenario } from '../../core/scenario.ts';
+import type { Blow } from '../../core/schedule.ts';
+import { describeTarget } from '../../core/target.ts';
+import { type DurabilityChange, isOfPartition } from '../durability-changes.ts';
+import { losesMore } from '../known-harm.ts';
+import { type PredictedTime, timeOf } from '../predicted-times.ts';
+import { clusterMsOf, sampleMsOf } from './expected-time.ts';
+import type { GatePlan, PlannedFault, PlannedScenario } from './plan.ts';
+import { canRepeat, comparedTimes, limitsOf } from './repetition.ts';
+
+/** A scenario with the recovery times that its files predict. */
+export interface Predicted {
+  readonly scenario: Scenario;
+  readonly times: readonly PredictedTime[];
+}
+
+/** How the scenarios are sampled. Those with a fault that the change puts at risk come first, so that a bad change fails soon. */
+export function planSampling(
+  all: readonly Predicted[],
+  durability: readonly DurabilityChange[],
+): Pick<GatePlan, 'scenarios' | 'sampling'> {
+  const rank = ({ faults }: PlannedScenario): number => {
+    const risks = faults.map(({ risk }) => risk);
+    if (risks.includes('slower')) return 0;
+    return risks.includes('loss') ? 1 : 2;
+  };
+  const sampling = all
+    .map((one) => planScenario(one, durability.filter(losesMore)))
+    .toSorted((one, other) => rank(one) - rank(other));
+  return { scenarios: sampling.map(({ name }) => name), sampling };
+}
+
+function planScenario(
+  { scenario, times }: Predicted,
+  losses: readonly DurabilityChange[],
+): PlannedScenario {
+  const faults = scenario.schedule.map((blow, index): PlannedFault => {
+    const own = times.filter((time) => time.blow === index);
+    const mayLose = losses.some((change) => canShow(blow, change));
+    const risk = own.some(isLonger) ? 'slower' : mayLose ? 'loss' : undefined;
+    return {
+      index,
+      name: `${blow.fault.kind} at ${describeTarget(blow.target)}`,
+      isCompared: limitsOf(scenario, index).some(({ measure }) => comparedTimes.includes(measure)),
+      ...(risk && { risk }),
+      sampleMs: sampleMsOf(scenario, index, own),
+    };
+  });
+  const { name } = scenario;
+  return { name, repeats: canRepeat(scenario), clusterMs: clusterMsOf(scenario), faults };
+}
+
+/** Whether the files predict that the candidate may take longer, at its best or at its worst. */
+export function isLonger({ of }: PredictedTime): boolean {
+  const [before, after] = [timeOf(of.baseline), timeOf(of.candidate)];
+  return (['minMs', 'maxMs'] as const).some((end) => (after?.[end] ?? 0) > (before?.[end] ?? 0));
+}
+
+/** The other nodes have what one node loses. So a loss takes a fault of all nodes, or a partition in which both sides write. */
+function canShow({ fault, target: { selection, order } }: Blow, change: DurabilityChange): boolean {
+  if (isOfPartition(change)) return fault.kind === 'partition';
+  const isAll =
+    selection.select === 'all' || (selection.select === 'named' && selection.names.length > 2);
+  return isAll && order.order === 'together' && fault.kind !== 'partition';
+}

@@ -1,0 +1,46 @@
+// Which faults of a scenario can be repeated on one cluster, and which assertions belong to each of them.
+import type { Expectation } from '../../core/history.ts';
+import type { Scenario } from '../../core/scenario.ts';
+
+/** Recovery times that are compared between the arms. */
+export const comparedTimes: readonly string[] = ['rto.all', 'rto.redundancy', 'longest-outage'];
+
+/** Measures that are known as soon as the cluster has recovered from a fault. */
+export const recoveryTimes: readonly string[] = [...comparedTimes, 'rto.any', 'rto.servers'];
+
+const isPerFault = ({ measure }: Expectation): boolean =>
+  recoveryTimes.includes(measure) || measure === 'rpo';
+
+/**
+ * Whether each fault can be injected alone and again. Faults at fixed times may overlap, and a limit such as "at most
+ * one fencing" or "99 % available" means something else for a longer run.
+ */
+export function canRepeat({ schedule, expect }: Scenario): boolean {
+  const isOneByOne = schedule.slice(1).every(({ when }) => 'recoveredWithinMs' in when);
+  const holdsForAnyLength = (one: Expectation): boolean =>
+    one.rate === undefined && (isPerFault(one) || (one.atMost === 0 && one.blow === undefined));
+  return schedule.length > 0 && isOneByOne && expect.every(holdsForAnyLength);
+}
+
+/** The assertions about one fault, by its position. */
+export const limitsOf = ({ expect }: Scenario, index: number): readonly Expectation[] =>
+  expect.filter((one) => isPerFault(one) && (one.blow ?? index) === index);
+
+/** The assertions about a whole run. */
+export const runAssertions = ({ expect }: Scenario): readonly Expectation[] =>
+  expect.filter((one) => !isPerFault(one));
+
+/**
+ * Whether a fault may be healed as soon as service is back and has stayed so: only if the scenario asks how long the
+ * failover takes, and asks nothing about the rest of the fault's duration.
+ */
+export function mayHealEarly(scenario: Scenario, index: number): boolean {
+  const blow = scenario.schedule[index];
+  const limits = limitsOf(scenario, index);
+  if (blow?.target.order.order !== 'together') return false;
+  const isSettledByThen = ({ measure, atMost }: Expectation): boolean =>
+    measure === 'rto.redundancy'
+      ? atMost >= blow.fault.lastsMs
+      : ['rto.all', 'rto.any'].includes(measure);
+  return limits.some(({ measure }) => measure === 'rto.all') && limits.every(isSettledByThen);
+}

@@ -1,0 +1,83 @@
+import type { Measure, Subject } from '../../core/measure.ts';
+import type { Report } from '../../core/report.ts';
+import type { Judgement } from '../../core/verdict.ts';
+import { brief, type TrialFinding, trialFindings } from '../../statistics/trial-findings.ts';
+import type { Arm } from '../arms.ts';
+import { comparedTimes } from '../plan/repetition.ts';
+
+/** What a run or a sample showed. Two with the same scenario, fault and `pair` are compared with each other. */
+export interface Outcome {
+  readonly scenario: string;
+  readonly arm: Arm;
+  /** From 0. */
+  readonly pair: number;
+  readonly claims: readonly Claim[];
+  readonly findings: readonly TrialFinding[];
+}
+
+/** One injection of one fault, from a steady cluster to full recovery. */
+export interface Sample extends Outcome {
+  /** The position of the fault in its scenario, from 0. */
+  readonly fault: number;
+  /** The `pair` of the run that it is from. */
+  readonly run: number;
+  /** Whether this cluster had not had this fault before. */
+  readonly isFirst: boolean;
+  /** Whether the fault and its healing are proven. */
+  readonly isProven: boolean;
+  /** The last state of a cluster that did not recover. */
+  readonly notRecovered?: string | undefined;
+  /** Why a slow host made a time with a limit less exact. */
+  readonly heldUp?: string | undefined;
+  /** A digest that is the same for samples that may stand in for each other. */
+  readonly setUp?: string;
+  /** Whether an earlier gate took it. */
+  readonly isReused?: boolean;
+}
+
+/** An assertion, and whether it held. */
+export interface Claim {
+  readonly measure: Pick<Measure, 'name' | 'unit' | 'kind'>;
+  readonly subject: Subject;
+  readonly atMost: number;
+  readonly verdict: 'pass' | 'fail' | 'unknown';
+  readonly because: string;
+}
+
+export type Shown = Pick<Outcome, 'claims' | 'findings'>;
+
+/** The assertions of a report, and the findings that a gate compares. */
+export function shownIn(report: Report): Shown {
+  const { history, verdict, measurements } = report;
+  const isAsserted = ({ name }: Measure): boolean =>
+    history.header.expect.some(({ measure }) => measure === name);
+  const isJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
+  return {
+    claims: verdict.judgements
+      // Nodes that stay down have their own comparison: stayed-away.ts.
+      .filter(({ measure }) => !measure.implied || isAsserted(measure))
+      .map(claimOf),
+    findings: (isJudged ? measurements : [])
+      .filter(({ measure }) => measure.kind === 'safety' || comparedTimes.includes(measure.name))
+      .flatMap(({ measure }) => trialFindings(measure, report)),
+  };
+}
+
+const claimOf = ({ measure, finding, expectation, verdict, because }: Judgement): Claim => ({
+  ...{ measure: brief(measure), subject: finding.subject, atMost: expectation.atMost },
+  ...{ verdict, because },
+});
+
+type About = Pick<Claim, 'measure' | 'subject'>;
+
+/** The claims and findings that match. */
+export const only = ({ claims, findings }: Shown, matches: (one: About) => boolean): Shown => ({
+  claims: claims.filter(matches),
+  findings: findings.filter(matches),
+});
+
+/** The same, as being about this fault of the scenario. */
+export function aboutFault({ claims, findings }: Shown, blow: number): Shown {
+  const moved = <T extends About>(one: T): T => ({ ...one, subject: { ...one.subject, blow } });
+  return { claims: claims.map(moved), findings: findings.map(moved) };
+}

@@ -1,0 +1,45 @@
+import type { Random } from '../../core/random.ts';
+import type { Rhythm } from '../../core/rhythm.ts';
+import type { Blow } from '../../core/schedule.ts';
+
+/** Aiming takes up to three periods. A longer timer would cost more time than it saves. */
+const LONGEST_AIMED_MS = 5_000;
+
+/** The range of the random delay, whatever timers are known. */
+const DELAY_MS = { atLeast: 1_000, atMost: 15_000 } as const;
+
+const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
+
+/**
+ * Where in a timer's period both samples of a pair are injected, from 0 to 1. Multiples of the golden ratio are spread
+ * evenly, however early the gate stops.
+ */
+export const phaseOf = (pair: number): number => ((pair + 1) * GOLDEN_RATIO) % 1;
+
+/** When to inject: after a delay, and then at a moment after a tick if there is one. */
+export interface Moment extends Pick<Blow, 'tick'> {
+  readonly delayMs: number;
+}
+
+export interface MomentOptions {
+  /** Those that the fault meets, the most important first. */
+  readonly timers: readonly Rhythm[];
+  readonly pair: number;
+  /** Must differ between the arms. */
+  readonly random: Random;
+}
+
+/**
+ * The moment of a fault. Both arms get the same phase of a timer whose ticks can be seen. Other timers get a random phase
+ * in each arm: two clusters that are sampled in step would keep the offset between their timers, and one arm would look
+ * faster in most pairs.
+ */
+export function momentOf(blow: Blow, { timers, pair, random }: MomentOptions): Moment {
+  if (blow.tick !== undefined) return { delayMs: 0, tick: blow.tick };
+  const aimed = timers.find((one) => one.sources !== undefined && one.periodMs <= LONGEST_AIMED_MS);
+  const others = timers.filter((one) => one !== aimed).map(({ periodMs }) => periodMs);
+  const rangeMs = Math.max(aimed ? 0 : DELAY_MS.atLeast, blow.jitterMs, ...others);
+  const delayMs = Math.round(random.next() * Math.min(rangeMs, DELAY_MS.atMost));
+  if (aimed === undefined) return { delayMs };
+  return { delayMs, tick: { of: aimed.name, afterMs: Math.round(phaseOf(pair) * aimed.periodMs) } };
+}

@@ -1,0 +1,91 @@
+import { FEWEST_PAIRS } from '../plan/plan.ts';
+import { isSame } from '../verdict/assertions.ts';
+import { type Margin, withMargin } from '../verdict/margin.ts';
+import type { BaselineStore } from './baseline-store.ts';
+import type { RunTrial } from './guide.ts';
+import type { Sample } from './outcome.ts';
+import type { GateTrial } from './trial.ts';
+
+/** So many new samples of a fault must agree with the stored ones. */
+const CONFIRMING = 2;
+
+/** A new time may lie this share of the margin outside the range of the stored ones. */
+const TOLERANCE = 1 / 4;
+
+/**
+ * Answers the gate's orders for the baseline from an earlier gate's samples, once new ones have confirmed them. It does so
+ * only on a host without room for two clusters: side by side, the baseline costs no time.
+ */
+export const reusingBaseline =
+  (run: RunTrial, store: BaselineStore, margin: Margin): RunTrial =>
+  async (key, guide) => {
+    if (key.arm !== 'baseline' || key.pair > 0) return run(key, guide);
+    const fresh: Sample[] = [];
+    const reused: Sample[] = [];
+    let hasRoom = false;
+    const storedFor = (fault: number, pair: number): Sample | undefined => {
+      const own = fresh.filter((sample) => sample.fault === fault);
+      const setUp = own[0]?.setUp;
+      if (hasRoom || setUp === undefined || own.length < CONFIRMING) return undefined;
+      const stored = store.read(setUp);
+      const isConfirmed = own.every((sample) => agrees(sample, stored, margin));
+      return isConfirmed ? stored.find((sample) => sample.pair === pair) : undefined;
+    };
+    const trial = await run(key, {
+      ...guide,
+      onRoom: () => {
+        hasRoom = true;
+        guide.onRoom();
+      },
+      onSample: (sample) => {
+        fresh.push(sample);
+        guide.onSample(sample);
+      },
+      next: async () => {
+        for (;;) {
+          const order = await guide.next();
+          const stored = order && storedFor(order.fault, order.pair);
+          if (stored === undefined) return order;
+          const sample = { ...stored, scenario: key.scenario, isReused: true };
+          reused.push(sample);
+          guide.onSample(sample);
+        }
+      },
+    });
+    keep(trial, store);
+    return { ...trial, samples: [...trial.samples, ...reused] };
+  };
+
+/** Whether a sample is sound, and each of its times with a limit lies where the stored ones do. */
+function agrees(sample: Sample, stored: readonly Sample[], margin: Margin): boolean {
+  const limited = sample.findings.filter((one) =>
+    sample.claims.some((claim) => isSame(claim, one)),
+  );
+  const isInRange = limited.every((one) => {
+    const spans = stored.flatMap(
+      ({ findings }) => findings.find((its) => isSame(its, one))?.span ?? [],
+    );
+    const shortest = Math.min(...spans.map(({ atLeast }) => atLeast));
+    const longest = Math.max(...spans.map(({ atMost }) => atMost));
+    const tolerance = TOLERANCE * (withMargin(margin, shortest) - shortest);
+    const { atLeast = Number.NaN, atMost = Number.NaN } = one.span ?? {};
+    return atMost >= shortest - tolerance && atLeast <= longest + tolerance;
+  });
+  return isSound(sample) && isInRange;
+}
+
+/** Keeping only the good samples of a fault would flatter the baseline. So one bad sample drops all that are stored of it. */
+function keep({ samples, claims, stayedAway }: GateTrial, store: BaselineStore): void {
+  const isRunSound = stayedAway === undefined && claims.every(({ verdict }) => verdict === 'pass');
+  for (const [setUp, all] of Map.groupBy(samples, (sample) => sample.setUp)) {
+    if (setUp === undefined) continue;
+    if (!isRunSound || !all.every(isSound)) store.write(setUp, []);
+    else if (all.length >= FEWEST_PAIRS) store.write(setUp, all);
+  }
+}
+
+const isSound = ({ isProven, notRecovered, claims, findings }: Sample): boolean =>
+  isProven &&
+  notRecovered === undefined &&
+  claims.every(({ verdict }) => verdict === 'pass') &&
+  findings.every(({ span }) => span === undefined || Number.isFinite(span.atMost));

@@ -1,0 +1,91 @@
+import { doubtsOf } from '../../core/doubts.ts';
+import type { History } from '../../core/history.ts';
+import type { Report } from '../../core/report.ts';
+import { judge } from '../../core/verdict.ts';
+import { lossesByFault } from '../../measures/lost-to-fault.ts';
+import type { TrialFinding } from '../../statistics/trial-findings.ts';
+import { isSame } from '../verdict/assertions.ts';
+import { aboutFault, type Claim, only, type Sample, type Shown } from './outcome.ts';
+import { LIVE_MEASURES } from './sample-report.ts';
+import { type GateTrial, gateTrialOf, type TrialKey } from './trial.ts';
+
+interface SampledRun {
+  readonly key: TrialKey;
+  /** As they were reported while the cluster was running, in their order. */
+  readonly samples: readonly Sample[];
+  readonly folder?: string;
+}
+
+/**
+ * A run that took many samples, after its final read. Each loss goes to the sample that caused it. A failure that the
+ * samples account for is taken off the run, so that it counts once.
+ */
+export function sampledTrialOf(report: Report, { key, samples, folder }: SampledRun): GateTrial {
+  const run = gateTrialOf(withoutDoubtsOfFaults(report), key, folder);
+  const losses = run.findings.filter(({ measure }) => measure.name === 'lost-writes');
+  const attributed = losses.map((loss) => attribute(loss, run.claims, report.history));
+  const whole = samples.map((sample, index): Sample => {
+    const final = run.samples.find(({ fault }) => fault === index) ?? NOTHING;
+    const added = [
+      only(final, ({ measure }) => !LIVE_MEASURES.includes(measure.name)),
+      ...attributed.map((lossOf) => lossOf(index)),
+    ].map((shown) => aboutFault(shown, sample.fault));
+    // A fault that is not proven can show a failure, but not its absence.
+    const counts = (isFailure: boolean): boolean => sample.isProven || isFailure;
+    const claims = added
+      .flatMap((one) => one.claims)
+      .filter((one) => counts(one.verdict === 'fail'));
+    const findings = added.flatMap((one) => one.findings).filter((one) => counts(isAboveZero(one)));
+    return {
+      ...sample,
+      claims: [...sample.claims, ...claims],
+      findings: [...sample.findings, ...findings],
+    };
+  });
+  const inSamples = whole
+    .flatMap(({ findings }) => findings.filter(isAboveZero))
+    .map(({ measure, subject: { blow: _, ...subject } }) => ({ measure, subject }));
+  return {
+    ...run,
+    ...{ verdict: report.verdict.kind, because: report.verdict.because, samples: whole },
+    ...only(run, (one) => !inSamples.some((found) => isSame(found, one))),
+  };
+}
+
+const NOTHING: Shown = { claims: [], findings: [] };
+
+const isAboveZero = ({ span }: TrialFinding): boolean => (span?.atLeast ?? 0) > 0;
+
+/** Each sample answers for the proof of its own fault. The final read is true whether or not all of them are proven. */
+function withoutDoubtsOfFaults({ history, measurements }: Report): Report {
+  const doubts = doubtsOf({ ...history, header: { ...history.header, schedule: [] } });
+  const measures = measurements.map(({ measure }) => measure);
+  return { history, measurements, verdict: judge({ history, measures, doubts }) };
+}
+
+/** The part of a workload's lost writes that each sample caused; nothing if that can't be determined. */
+function attribute(
+  loss: TrialFinding,
+  claims: readonly Claim[],
+  history: History,
+): (index: number) => Shown {
+  const { subject, span, finding } = loss;
+  const counts = span && lossesByFault(history, subject.workload ?? '');
+  return (index) => {
+    const value = counts?.get(index);
+    if (value === undefined || finding.status !== 'known') return NOTHING;
+    const because = `lost-writes is ${value}, expected none`;
+    return {
+      findings: [
+        {
+          ...loss,
+          finding: { ...finding, value, note: '' },
+          span: { atLeast: value, atMost: value },
+        },
+      ],
+      claims: claims
+        .filter((claim) => isSame(claim, loss))
+        .map((claim) => ({ ...claim, because, verdict: value > 0 ? 'fail' : 'pass' })),
+    };
+  };
+}

@@ -1,0 +1,119 @@
+import type { Clock } from '../../core/clock.ts';
+import type { TrialFinding } from '../../statistics/trial-findings.ts';
+import { DEFAULT_PAIRS, type GatePlan, type PlannedFault } from '../plan/plan.ts';
+import type { RunTrial } from '../run/guide.ts';
+import type { Claim, Sample, Shown } from '../run/outcome.ts';
+import type { GateTrial, TrialKey } from '../run/trial.ts';
+import { defaultMargin } from '../verdict/margin.ts';
+
+/** A fault whose cost is computed instead of measured. */
+export interface SimulatedFault extends Pick<PlannedFault, 'risk'> {
+  /** Of `rto.all`; without one the time is only watched. */
+  readonly limitMs?: number | undefined;
+  readonly costs: (sample: Pick<Sample, 'arm' | 'pair' | 'isFirst'>) => Cost;
+}
+
+export interface Cost
+  extends Partial<Pick<Sample, 'isProven' | 'notRecovered' | 'heldUp' | 'setUp'>> {
+  readonly rtoMs: number;
+  readonly redundancyMs?: number;
+  readonly lost?: number;
+}
+
+export interface Simulation {
+  /** The faults of each scenario, by its name. */
+  readonly scenarios: Readonly<Record<string, readonly SimulatedFault[]>>;
+  readonly room?: 'for two' | 'for one';
+  /** What differs from a sound run. With an error, or without a steady cluster, it takes no sample. */
+  readonly runs?: (key: TrialKey) => Partial<GateTrial> | undefined;
+}
+
+export const FORMING_MS = 10_000;
+const ENDING_MS = 15_000;
+/** From the end of an outage to the next injection. */
+const SETTLING_MS = 8_000;
+const RESOLUTION_MS = 10;
+
+export function simulatedPlan(
+  { scenarios }: Simulation,
+  changes: Partial<GatePlan> = {},
+): GatePlan {
+  const sampling = Object.entries(scenarios).map(([name, faults]) => ({
+    ...{ name, repeats: true, clusterMs: 2 * FORMING_MS + ENDING_MS },
+    faults: faults.map(({ limitMs, risk }, index) => ({
+      ...{ index, name: `fault ${index + 1}`, isCompared: limitMs !== undefined, sampleMs: 15_000 },
+      ...(risk && { risk }),
+    })),
+  }));
+  const defaults = { pairs: DEFAULT_PAIRS, seed: 1, margin: defaultMargin };
+  return { scenarios: Object.keys(scenarios), sampling, ...defaults, ...changes };
+}
+
+/** Runs that take their time on a clock and need no cluster. As in a real one, losses are known only in the end. */
+export const simulatedRuns =
+  ({ scenarios, room = 'for two', runs }: Simulation, clock: Clock): RunTrial =>
+  async (key, guide) => {
+    const changes = runs?.(key) ?? {};
+    const samples: Sample[] = [];
+    guide.onActivity('forming');
+    await clock.sleep(FORMING_MS);
+    const isUp = changes.error === undefined && (changes.steady ?? 'yes') === 'yes';
+    if (isUp && room === 'for two') guide.onRoom();
+    for (let order = isUp && (await guide.next()); order; order = await guide.next()) {
+      const { fault: blow } = order;
+      const fault = scenarios[key.scenario]?.[blow];
+      if (fault === undefined) throw new RangeError(`${key.scenario} has no fault ${blow}`);
+      const place = { ...key, ...order, run: key.pair };
+      const isFirst = !samples.some((one) => one.fault === blow);
+      const { rtoMs, redundancyMs, lost = 0, ...rest } = fault.costs({ ...place, isFirst });
+      await clock.sleep(Math.max(rtoMs + SETTLING_MS, redundancyMs ?? 0));
+      const times = [
+        figure('rto.all', blow, rtoMs, fault.limitMs),
+        ...(redundancyMs === undefined ? [] : [figure('rto.redundancy', blow, redundancyMs)]),
+      ];
+      const sample = { ...place, isFirst, isProven: true, ...rest };
+      const known = (all: readonly Shown[]) => together(sample.isProven ? all : []);
+      guide.onSample({ ...sample, ...known(times) });
+      samples.push({ ...sample, ...known([...times, figure('lost-writes', blow, lost, 0)]) });
+      if (rest.notRecovered !== undefined) break;
+    }
+    await clock.sleep(ENDING_MS);
+    return {
+      ...{ ...key, verdict: 'pass', because: '', steady: 'yes', error: undefined, replay: '' },
+      ...{ claims: [], findings: [], samples, ...changes },
+    };
+  };
+
+const together = (all: readonly Shown[]): Shown => ({
+  claims: all.flatMap(({ claims }) => claims),
+  findings: all.flatMap(({ findings }) => findings),
+});
+
+/** A finding, and its assertion if it has a limit. A name that is no `rto` is a count. */
+export function figure(
+  name: string,
+  blow: number | undefined,
+  value: number,
+  atMost?: number,
+): Shown {
+  const isTime = name.startsWith('rto');
+  const measure: TrialFinding['measure'] = isTime
+    ? { name, unit: 'ms', kind: 'timing' }
+    : { name, unit: 'count', kind: 'safety' };
+  const subject = { workload: 'set', ...(blow === undefined ? {} : { blow }) };
+  const resolution = isTime ? RESOLUTION_MS : 0;
+  const claimOf = (limit: number): Claim => ({
+    ...{ measure, subject, atMost: limit, verdict: value > limit ? 'fail' : 'pass' },
+    because: `${name} is ${value}, expected at most ${limit}`,
+  });
+  return {
+    claims: atMost === undefined ? [] : [claimOf(atMost)],
+    findings: [
+      {
+        ...{ measure, subject, caution: '' },
+        finding: { status: 'known', subject, evidence: [], note: '', value, resolution },
+        span: { atLeast: Math.max(0, value - resolution), atMost: value + resolution },
+      },
+    ],
+  };
+}

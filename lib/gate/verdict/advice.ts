@@ -1,0 +1,60 @@
+import { DEFAULT_PAIRS, FEWEST_PAIRS } from '../plan/plan.ts';
+import { isLonger } from '../plan/plan-sampling.ts';
+import type { PredictedTime } from '../predicted-times.ts';
+import { type Comparison, mustBeShown } from './comparison.ts';
+import { median } from './difference.ts';
+import type { GateJudgement } from './gate-judgement.ts';
+import { type GateRuns, judgeGate } from './judge-gate.ts';
+import { formatMargin, type Margin, withMargin } from './margin.ts';
+
+interface Ended extends GateRuns {
+  readonly predictions: readonly PredictedTime[];
+  readonly endedBy: 'sure' | 'pairs' | 'budget';
+}
+
+/** More pairs than this are no advice. */
+const MOST_PAIRS = 60;
+
+/** Says what would decide a gate that ran out of samples or time. The verdict stays. */
+export function withAdvice(judgement: GateJudgement, ended: Ended): GateJudgement {
+  if (judgement.next !== '') return judgement;
+  const { plan, endedBy } = ended;
+  const open = judgement.comparisons.filter(mustBeShown);
+  const needed = Math.max(0, ...open.map((one) => enoughPairs(one, plan.margin)));
+  const enough = needed > plan.pairs && needed <= MOST_PAIRS ? needed : undefined;
+  const more = Math.max(DEFAULT_PAIRS, 2 * plan.pairs);
+  const advice = (): string => {
+    if (endedBy === 'budget') return 'The time was up: give it a larger --budget.';
+    if (judgement.needs.length === 0)
+      return 'Add an assertion that can fail, or choose another scenario.';
+    if (judgement.regressions.length > 0) {
+      return `Look at the runs that show it. More samples may tell whether the change is the cause: --trials ${more}.`;
+    }
+    if (enough !== undefined) return `About ${enough} pairs would be enough: --trials ${enough}.`;
+    if (needed <= MOST_PAIRS || plan.pairs < DEFAULT_PAIRS)
+      return `Take more samples: --trials ${more}.`;
+    return 'The difference is about as large as the margin, or the times vary too much: more samples will hardly tell. Decide with --margin what counts.';
+  };
+  return { ...judgement, enough, next: `${advice()}${withScatter(ended)}` };
+}
+
+/** An estimate: an interval narrows with the square root of the number of pairs. */
+function enoughPairs({ pairs, estimate, interval, spans }: Comparison, margin: Margin): number {
+  if (estimate === undefined || interval === undefined) return Math.max(FEWEST_PAIRS, pairs + 1);
+  const usual = median(spans.baseline.map(({ atLeast }) => atLeast));
+  const allowed = withMargin(margin, usual) - usual;
+  const ratio =
+    estimate.atMost < allowed
+      ? (interval.atMost - estimate.atMost) / (allowed - estimate.atMost)
+      : (estimate.atLeast - interval.atLeast) / Math.max(0, estimate.atLeast - allowed);
+  if (Number.isNaN(ratio)) return Number.POSITIVE_INFINITY;
+  return Math.max(pairs + 2, Math.ceil(pairs * ratio ** 2));
+}
+
+/** If only the baseline's own noise is in the way, the user is told what the samples do show. */
+function withScatter({ plan, predictions, trials }: Ended): string {
+  const margin = { ...plan.margin, scatter: true } as const;
+  if (predictions.some(isLonger)) return '';
+  if (judgeGate({ trials, plan: { ...plan, margin } }).kind !== 'pass') return '';
+  return ` Or ask less: these samples pass with --margin ${formatMargin(margin)}, which lets a time be unsure by as much as the baseline’s own samples differ.`;
+}

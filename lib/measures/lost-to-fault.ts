@@ -1,0 +1,53 @@
+import type { History } from '../core/history.ts';
+import { answersOf } from './accounts/index.ts';
+import { type FallenBlow, fallenBlows } from './blows.ts';
+import type { Probe } from './probes.ts';
+
+/** The wait for recovery lasts this much longer than the stability window (run/health.ts). */
+const QUIET_MS = 1_000;
+
+/**
+ * The lost writes that a fault may have destroyed, by the time at which they were acknowledged.
+ *
+ * If the cluster recovered between two faults, and nothing is lost of the first second after that, this second separates
+ * their losses. Otherwise a write between two faults counts for both.
+ */
+export function lostTo(
+  fault: FallenBlow,
+  lost: readonly Probe[],
+  { header, events }: History,
+): readonly Probe[] {
+  const gapBetween = (from: number, until: number): number | undefined => {
+    const recovered = events
+      .of('steadiness')
+      .find(({ t, index, steady }) => steady && index !== undefined && t > from && t <= until);
+    if (recovered === undefined || !Number.isFinite(from)) return undefined;
+    const gap = recovered.t - header.stabilityMs;
+    const isQuiet = !lost.some(({ settledAt }) => settledAt > gap - QUIET_MS && settledAt <= gap);
+    return isQuiet && gap > from ? gap : undefined;
+  };
+  const from = gapBetween(fault.previousAt, fault.at) ?? fault.previousAt;
+  const isLast = !Number.isFinite(fault.nextFrom);
+  const until = (isLast ? undefined : gapBetween(fault.at, fault.nextFrom)) ?? fault.nextFrom;
+  return lost.filter(({ settledAt }) => settledAt > from && settledAt < until);
+}
+
+/**
+ * How many writes of a workload each fault lost, by its position in the schedule. Undefined if a final read is missing,
+ * or if a lost write can't be attributed to one fault.
+ */
+export function lossesByFault(
+  history: History,
+  workload: string,
+): ReadonlyMap<number, number> | undefined {
+  const count = answersOf('lost', history).find((one) => one.workload.name === workload)?.count;
+  if (count === undefined || count.missing !== undefined) return undefined;
+  const { gone = [], value } = count;
+  const faults = Map.groupBy(fallenBlows(history), ({ index }) => index);
+  const losses = [...faults].map(([index, steps]): [number, number] => [
+    index,
+    new Set(steps.flatMap((step) => lostTo(step, gone, history))).size,
+  ]);
+  const attributed = losses.reduce((sum, [, writes]) => sum + writes, 0);
+  return attributed === value ? new Map(losses) : undefined;
+}

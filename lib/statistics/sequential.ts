@@ -1,0 +1,46 @@
+import { logChoose } from './two-rates.ts';
+
+/** Two values that are compared. The test asks whether `high` tends to be the larger one. */
+export interface Pair {
+  readonly low: number;
+  readonly high: number;
+}
+
+/** The share of its capital that a strategy bets on each pair, and the share of the first capital that it gets. */
+const STRATEGIES = [
+  { stake: 0.9, share: 0.6 },
+  { stake: 0.5, share: 0.4 },
+] as const;
+
+/** A difference of less than this share of the larger value wins or loses only a part of the stake. */
+const CLEAR = 0.1;
+
+/**
+ * A sequential test by betting. A capital of 1 is bet, pair after pair, on `high` being the larger value. If the two values
+ * of a pair are exchangeable, or `high` tends to be smaller, the game is at best fair. The capital then ever reaches 1 / α
+ * with a probability of at most α (Ville's inequality), however often one looks, and whatever the distributions are.
+ *
+ * @returns the capital after each pair
+ */
+export function capitalAfter(pairs: readonly Pair[]): readonly number[] {
+  const capitals: number[] = STRATEGIES.map(({ share }) => share);
+  return pairs.map((pair) => {
+    const won = winningsOf(pair);
+    for (const [index, { stake }] of STRATEGIES.entries()) {
+      capitals[index] = (capitals[index] ?? 0) * (1 + stake * won);
+    }
+    return capitals.reduce((sum, capital) => sum + capital);
+  });
+}
+
+/** From -1 to 1. Swapping the values changes only the sign, which makes the game fair. */
+function winningsOf({ low, high }: Pair): number {
+  if (low === high) return 0;
+  const clear = CLEAR * Math.max(Math.abs(low), Math.abs(high));
+  if (!Number.isFinite(clear)) return high > low ? 1 : -1;
+  return Math.max(-1, Math.min(1, (high - low) / clear));
+}
+
+/** How likely it is that so many values all lie above so many others from the same distribution. */
+export const chanceOfSeparation = (above: number, below: number): number =>
+  Math.exp(-logChoose(above + below, above));
