@@ -27,6 +27,7 @@ import {
   predictRabbitmqQuorumSilence,
   predictRabbitmqSilence,
   predictRedisLoss,
+  queue,
   rabbitmq,
   redisSentinel,
   requests,
@@ -47,7 +48,7 @@ import { pacemakerCrash, pacemakerCut, pacemakerPower } from './pacemaker.ts';
 import * as pacemakerSizes from './pacemaker-sizes.ts';
 import { rabbitmq4Quorum } from './rabbitmq-4.ts';
 import { stall } from './support/half-ill.ts';
-import { messages, soundData as soundMessages } from './support/rabbitmq.ts';
+import { load, soundData as soundMessages } from './support/rabbitmq.ts';
 
 // The faults of the default gate. A failover has a time limit, so the gate must show that it is no slower: timers decide
 // it, and those are what a change of configuration moves. A black start, a restart and a stalled disk have none, as the
@@ -79,12 +80,14 @@ export const galeraGate = chaos('galera-gate', {
   timing,
 });
 
+/** A client's timeout rounds the RTO up. At the usual 2 s, a failover of 7 s or 7.4 s costs 7 s or 10 s. */
+const impatient = queue({ ...load, timeoutMs: seconds(1) });
 const silentLeader = predictRabbitmqSilence();
 
 export const rabbitmqGate = chaos('rabbitmq-gate', {
   title: 'The leader of a mirrored queue is killed, loses power and is cut off; all lose power',
   topology: rabbitmq(),
-  workloads: [messages],
+  workloads: [impatient],
   schedule: [
     afterRecovery(kill({ downFor: seconds(2) }), role('primary')),
     afterRecovery(powerCycle({ offFor: silentLeader.maxMs + seconds(1) }), role('primary')),
@@ -100,7 +103,7 @@ const elected = predictRabbitmqQuorumSilence(fixtureFolder('rabbitmq'));
 export const rabbitmqQuorumGate = chaos('rabbitmq-quorum-gate', {
   title: 'The leader of a quorum queue loses power',
   topology: rabbitmq({ queue: 'quorum' }),
-  workloads: [messages],
+  workloads: [impatient],
   schedule: [afterRecovery(powerCycle({ offFor: elected.maxMs + seconds(1) }), role('primary'))],
   expect: [...failovers(elected), ...soundMessages],
   timing,

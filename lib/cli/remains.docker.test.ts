@@ -77,7 +77,7 @@ test('a gate that is interrupted leaves nothing either', async () => {
   writeFileSync(join(change, 'zz-change.cnf'), '[mariadbd]\nmax_connections = 321\n');
   const words = ['gate', '--candidate', change, '--scenario', 'galera-none', '--reports', reports];
   const { child, ended, says } = spawnBlackstart(words);
-  await says('waiting for 3 Galera nodes');
+  await says('sample 1');
   child.kill('SIGINT');
   const { code, output } = await ended;
   expect(code, output).toBe(3);

@@ -1,5 +1,6 @@
 import type { Arm } from '../arms.ts';
 import type { Need } from '../verdict/gate-judgement.ts';
+import { usefulOfBaseline } from '../verdict/sequential-tests.ts';
 import type { Quota } from './next-pair.ts';
 
 /** How far one arm of a pair is. */
@@ -43,7 +44,7 @@ export function nextFault({ quotas, needs, own, other }: Choice): Quota | undefi
     if (other.phase === 'over') return theirs;
     // A slow candidate leaves the baseline time for more samples, which make a regression sure sooner.
     const runsAhead = own.arm === 'baseline' && other.phase === 'sampling' && isUrgent(quota);
-    return runsAhead ? quota.most : Math.max(quota.fewest, theirs + 1);
+    return runsAhead ? usefulOfBaseline(theirs + 1) : Math.max(quota.fewest, theirs + 1);
   };
   const rank = (quota: Quota): number => {
     if (isUrgent(quota)) return -2;

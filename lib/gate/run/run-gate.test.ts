@@ -271,7 +271,7 @@ describe('a sample that depends on the one before', () => {
 
   test('is not assumed for one outlier, after a second cluster', async () => {
     const costs: SimulatedFault['costs'] = ({ arm, pair }) => ({
-      rtoMs: arm === 'baseline' && pair === 0 ? 12_000 : 6_000,
+      rtoMs: arm === 'baseline' && pair === 0 ? 15_000 : 6_000,
     });
     const { judgement, trials } = await gate({ scenarios: { a: [failover({}, { costs })] } });
     expect([judgement.kind, trials.length]).toEqual(['pass', 4]);

@@ -3,7 +3,7 @@ import type { Arm } from '../arms.ts';
 import { estimateOf, intervalOf, median } from './difference.ts';
 import { type Margin, withMargin } from './margin.ts';
 import {
-  mayBeGross,
+  lacksOnlyBaseline,
   type SpanPair,
   shownWithinAfter,
   shownWorseAfter,
@@ -44,7 +44,7 @@ export function compare(series: Series, given: TestOptions): Comparison {
   const usable = pairsOf(withoutSpoilt(of.baseline, margin, scatter ?? 0), of.candidate);
   const found = {
     ...{ ...series, spans, pairs: usable.length },
-    awaitsBaseline: measure.unit === 'ms' && mayBeGross(spans, { ...given, margin }),
+    awaitsBaseline: lacksOnlyBaseline(spans, { ...given, margin }, measure.unit),
     estimate: estimateOf(usable.length > 0 ? usable : all),
     interval: intervalOf(usable, given.planned),
     leansWorse: 2 * worse.length > all.length,

@@ -3,9 +3,6 @@ import { type Margin, withMargin } from './margin.ts';
 import { GROSS } from './sequential-tests.ts';
 import type { Series, Value } from './series.ts';
 
-/** With fewer, the first sample would often stand out by chance. */
-const FEWEST_LATER = 3;
-
 /**
  * Splits a figure whose samples depend on each other. The first sample of each cluster must then be shown to be no worse,
  * which takes a new cluster for each. The later ones are watched.
@@ -23,22 +20,30 @@ export function splitIfDependent(series: Series, margin: Margin): readonly Serie
   ];
 }
 
+/** With fewer, the first sample would often stand out by chance. */
+const FEWEST_LATER = 3;
+
 /**
- * Whether a fault costs something else on a cluster that has had it before: in either arm, every first sample lies beyond
- * every later one by more than the margin. A client that remembers a dead server does that, and so does a fail count.
- * If one outlier was the cause, the first sample of the next cluster disproves it.
+ * Whether a fault costs something else on a cluster that has had it before: every first sample lies beyond every later
+ * one, by more than the margin in both arms, or by a factor of two in one. A client that remembers a dead server does that,
+ * and so does a fail count. If an outlier was the cause, the first sample of the next cluster disproves it.
  */
-const dependsOnEarlier = ({ of }: Series, margin: Margin): boolean =>
-  [of.baseline, of.candidate].some((values) => {
-    const first = spansOf(values.filter(({ isFirst }) => isFirst));
-    const later = spansOf(values.filter(({ isFirst }) => !isFirst));
-    const isBeyond = (longer: readonly Span[], shorter: readonly Span[]): boolean =>
-      longer.every((one) =>
-        shorter.every(({ atMost }) => one.atLeast > withMargin(margin, atMost)),
-      );
-    if (first.length === 0 || later.length < FEWEST_LATER) return false;
-    return isBeyond(first, later) || isBeyond(later, first);
-  });
+function dependsOnEarlier({ of }: Series, margin: Margin): boolean {
+  const twice = { share: Math.max(1, margin.share), ms: 2 * margin.ms };
+  const [before, after] = [sideOfFirst(of.baseline, margin), sideOfFirst(of.candidate, margin)];
+  const isInOne = [of.baseline, of.candidate].some((values) => sideOfFirst(values, twice));
+  return isInOne || (before !== undefined && before === after);
+}
+
+function sideOfFirst(values: readonly Value[], margin: Margin): 'longer' | 'shorter' | undefined {
+  const first = spansOf(values.filter(({ isFirst }) => isFirst));
+  const later = spansOf(values.filter(({ isFirst }) => !isFirst));
+  const isBeyond = (longer: readonly Span[], shorter: readonly Span[]): boolean =>
+    longer.every((one) => shorter.every(({ atMost }) => one.atLeast > withMargin(margin, atMost)));
+  if (first.length === 0 || later.length < FEWEST_LATER) return undefined;
+  if (isBeyond(first, later)) return 'longer';
+  return isBeyond(later, first) ? 'shorter' : undefined;
+}
 
 /**
  * Watched times are too noisy for that test. But later samples must not explain away a first one that is grossly worse:

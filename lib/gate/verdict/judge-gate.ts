@@ -51,7 +51,7 @@ function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly G
   return {
     comparisons: groups.flatMap((group) => {
       const series = comparedSeries(group).flatMap((one) => splitIfDependent(one, plan.margin));
-      const comparisons = ofFaults.length * series.length;
+      const comparisons = sharesOf(group, ofFaults) * series.length;
       return series.map((one) => compare(one, { ...plan, comparisons, planned: plan.pairs }));
     }),
     regressions: groups.flatMap(regressionsIn),
@@ -70,6 +70,13 @@ function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly G
       ...ofFaults.map(({ outcomes }) => paired<GateTrial | Sample>(outcomes).length / 2),
     ),
   };
+}
+
+/** The faults share the error of failing a sound candidate. The first one that is predicted to be slower gets half of it. */
+function sharesOf(group: Group, ofFaults: readonly Group[]): number {
+  const atRisk = ofFaults.find(({ fault }) => fault?.risk === 'slower');
+  if (atRisk === undefined || ofFaults.length === 1) return Math.max(1, ofFaults.length);
+  return group === atRisk ? 2 : 2 * (ofFaults.length - 1);
 }
 
 function needOf({ scenario, fault, measure, part, leansWorse, awaitsBaseline }: Comparison): Need {

@@ -22,7 +22,7 @@ export interface TestOptions {
   readonly margin: Margin;
   /** The most samples that an arm will have. */
   readonly planned: number;
-  /** How many figures share the error of failing a sound candidate. */
+  /** This figure has one of so many shares of the error of failing a sound candidate. */
   readonly comparisons: number;
 }
 
@@ -61,39 +61,44 @@ export interface Samples extends Arms {
 export const GROSS = { candidate: 2, baseline: 6, margin: { share: 2, ms: 10_000 } } as const;
 
 /** After how many samples of the candidate it was shown to be worse by more than the margin; undefined if it was not. */
-export function shownWorseAfter(
-  samples: Samples,
-  { margin, planned, comparisons }: TestOptions,
-  unit: string,
-): number | undefined {
-  if (unit === 'ms' && areApart(samples, GROSS, [margin, GROSS.margin])) return GROSS.candidate;
-  const sizes = sizesFor(FALSE_FAILURE.separation / comparisons, planned);
-  if (sizes !== undefined && areApart(samples, sizes, [margin])) return sizes.candidate;
+export function shownWorseAfter(samples: Samples, options: TestOptions, unit: string): number | undefined {
+  const apart = separationsOf(options, unit).find((one) => areApart(samples, one));
+  if (apart !== undefined) return apart.candidate;
   const capitals = capitalAfter(
     samples.pairs.map(({ baseline, candidate }) => ({
-      low: withMargin(margin, baseline.atMost),
+      low: withMargin(options.margin, baseline.atMost),
       high: candidate.atLeast,
     })),
   );
-  const needed = comparisons / FALSE_FAILURE.betting;
+  const needed = options.comparisons / FALSE_FAILURE.betting;
   return capitals.findIndex((capital) => capital >= needed) + 1 || undefined;
 }
 
-/** Whether the candidate's samples show a gross regression, and only samples of the baseline are missing. */
-export function mayBeGross(samples: Arms, { margin, planned }: TestOptions): boolean {
+/** Whether the candidate's samples are enough to show a regression, and only samples of the baseline are missing. */
+export function lacksOnlyBaseline(samples: Arms, options: TestOptions, unit: string): boolean {
   const baseline = samples.baseline.length;
-  if (baseline === 0 || baseline >= GROSS.baseline || planned < GROSS.baseline) return false;
-  return areApart(samples, { ...GROSS, baseline }, [margin, GROSS.margin]);
+  return separationsOf(options, unit).some(
+    (one) => baseline > 0 && baseline < one.baseline && areApart(samples, { ...one, baseline }),
+  );
+}
+
+/** So many first samples of the candidate must all lie beyond so many of the baseline, with each of these margins. */
+interface Separation extends Sizes {
+  readonly margins: readonly Margin[];
+}
+
+function separationsOf({ margin, planned, comparisons }: TestOptions, unit: string): readonly Separation[] {
+  const sizes = sizesFor(FALSE_FAILURE.separation / comparisons, planned);
+  const canBeGross = unit === 'ms' && planned >= GROSS.baseline;
+  return [
+    ...(canBeGross ? [{ ...GROSS, margins: [margin, GROSS.margin] }] : []),
+    ...(sizes === undefined ? [] : [{ ...sizes, margins: [margin] }]),
+  ];
 }
 
 type Sizes = Readonly<Record<keyof SpanPair, number>>;
 
-/** Whether the first samples of the candidate all lie beyond the first samples of the baseline with these margins. */
-function areApart(
-  { baseline, candidate }: Arms,
-  sizes: Sizes,
-  margins: readonly Margin[],
-): boolean {
+function areApart({ baseline, candidate }: Arms, { margins, ...sizes }: Separation): boolean {
   if (baseline.length < sizes.baseline || candidate.length < sizes.candidate) return false;
   const longest = Math.max(...baseline.slice(0, sizes.baseline).map(({ atMost }) => atMost));
   const limit = Math.max(...margins.map((margin) => withMargin(margin, longest)));
@@ -102,6 +107,10 @@ function areApart(
 
 /** The baseline recovers sooner than a slower candidate, and can take this many times as many samples meanwhile. */
 const BASELINE_AHEAD = 1.5;
+
+/** How many samples of the baseline can help to show a regression, beside so many of the candidate. */
+export const usefulOfBaseline = (candidate: number): number =>
+  Math.max(GROSS.baseline, Math.floor(BASELINE_AHEAD * candidate));
 
 /** The fewest samples that are apart by chance with no more than this probability. */
 function sizesFor(error: number, planned: number): Sizes | undefined {
