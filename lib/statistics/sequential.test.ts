@@ -8,9 +8,9 @@ test('clear wins multiply the capital, and a tie leaves it', () => {
     { low: 5, high: 5 },
     { low: 3, high: Number.POSITIVE_INFINITY },
   ]);
-  expect(first).toBeCloseTo(0.6 * 1.9 + 0.4 * 1.5);
+  expect(first).toBeCloseTo(0.7 * 1.9 + 0.3 * 1.5);
   expect(second).toBe(first);
-  expect(third).toBeCloseTo(0.6 * 1.9 ** 2 + 0.4 * 1.5 ** 2);
+  expect(third).toBeCloseTo(0.7 * 1.9 ** 2 + 0.3 * 1.5 ** 2);
 });
 
 test.each([
@@ -43,4 +43,5 @@ test.each<[string, (random: Random) => number]>([
 test('four values above four others are 1 order of 70', () => {
   expect(1 / chanceOfSeparation(4, 4)).toBeCloseTo(70);
   expect(1 / chanceOfSeparation(5, 7)).toBeCloseTo(792);
+  expect(924 * chanceOfSeparation(6, 6, 1)).toBeCloseTo(7);
 });

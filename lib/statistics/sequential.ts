@@ -8,8 +8,8 @@ export interface Pair {
 
 /** The share of its capital that a strategy bets on each pair, and the share of the first capital that it gets. */
 const STRATEGIES = [
-  { stake: 0.9, share: 0.6 },
-  { stake: 0.5, share: 0.4 },
+  { stake: 0.9, share: 0.7 },
+  { stake: 0.5, share: 0.3 },
 ] as const;
 
 /** A difference of less than this share of the larger value wins or loses only a part of the stake. */
@@ -41,6 +41,6 @@ function winningsOf({ low, high }: Pair): number {
   return Math.max(-1, Math.min(1, (high - low) / clear));
 }
 
-/** How likely it is that so many values all lie above so many others from the same distribution. */
-export const chanceOfSeparation = (above: number, below: number): number =>
-  Math.exp(-logChoose(above + below, above));
+/** How likely it is that so many values, but for some outliers, all lie beyond so many others from the same distribution. */
+export const chanceOfSeparation = (count: number, others: number, outliers = 0): number =>
+  Math.exp(logChoose(others + outliers, outliers) - logChoose(count + others, count));

@@ -47,6 +47,9 @@ export const FEWEST_SAMPLES = 3;
 /** The fewest pairs that can show a time to be no worse, or a loss to be no chance. */
 export const FEWEST_PAIRS = 4;
 
+/** So many pairs show a time to be no worse although one sample is an outlier. */
+export const SECOND_LOOK = 6;
+
 /** How many samples a fault needs if nothing is in doubt. */
 export const fewestOf = ({ isCompared }: PlannedFault): number =>
   isCompared ? FEWEST_PAIRS : FEWEST_SAMPLES;

@@ -1,4 +1,5 @@
 import type { Arm } from '../arms.ts';
+import { FEWEST_PAIRS, SECOND_LOOK } from '../plan/plan.ts';
 import type { Need } from '../verdict/gate-judgement.ts';
 import { usefulOfBaseline } from '../verdict/sequential-tests.ts';
 import type { Quota } from './next-pair.ts';
@@ -61,11 +62,12 @@ const BATCH = 7;
 
 /**
  * How many samples the first arm takes if the arms take turns. Nothing can be decided yet, and another cluster would cost
- * more than a spare sample. The first pair of clusters is for the fault at risk alone.
+ * more than spare samples. The first pair of clusters is for the fault at risk alone.
  */
 function aloneOf(quota: Quota, all: readonly Quota[]): number {
   const atRisk = all.find(({ fault, firstPair }) => fault.risk === 'slower' && firstPair === 0);
   if (quota.fewest === quota.most) return quota.most;
   if (atRisk !== undefined) return quota === atRisk ? BATCH : 0;
-  return quota.fewest === 0 ? BATCH : quota.fewest + Number(quota.fault.isCompared);
+  if (quota.fewest === 0) return SECOND_LOOK;
+  return quota.fewest + (quota.fault.isCompared ? SECOND_LOOK - FEWEST_PAIRS : 0);
 }

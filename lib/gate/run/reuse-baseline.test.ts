@@ -40,14 +40,14 @@ async function gate(
 
 test('a second gate reuses the baseline after two new samples, is faster, and says so', async () => {
   const [first, second] = [await gate(), await gate()];
-  expect([first.reused, second.reused, second.kind]).toEqual([0, 3, 'pass']);
+  expect([first.reused, second.reused, second.kind]).toEqual([0, 4, 'pass']);
   expect(second.tookMs).toBeLessThan(first.tookMs - 30_000);
-  expect(second.because).toContain('3 samples of the baseline are from an earlier gate');
+  expect(second.because).toContain('4 samples of the baseline are from an earlier gate');
 });
 
 test('a slower candidate still fails', async () => {
   await gate();
-  expect(await gate({}, { rtoMs: 12_000 })).toMatchObject({ kind: 'fail', reused: 3 });
+  expect(await gate({}, { rtoMs: 12_000 })).toMatchObject({ kind: 'fail', reused: 4 });
 });
 
 test.each<[string, Partial<Cost>]>([

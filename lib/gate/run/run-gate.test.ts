@@ -102,7 +102,7 @@ describe('a harmless change', () => {
       room: 'for one',
     });
     expect([judgement.kind, trials.length]).toEqual(['pass', 2]);
-    expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbcccc');
+    expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbbcccc');
   });
 
   test('passes with --trials 3, and not with fewer', async () => {
@@ -123,13 +123,13 @@ describe('a harmless change', () => {
     expect([more.judgement.kind, more.samplesOf('candidate')]).toEqual(['pass', [7]]);
   });
 
-  test('passes with one outlier beyond the limit, after more samples', async () => {
+  test('passes with one outlier beyond the limit, after six samples', async () => {
     const costs: SimulatedFault['costs'] = ({ arm, pair }) => ({
       rtoMs: arm === 'candidate' && pair === 1 ? 26_000 : 6_000,
     });
     const { judgement, samplesOf } = await gate({ scenarios: { a: [failover({}, { costs })] } });
     expect(judgement.kind).toBe('pass');
-    expect(samplesOf('candidate')[0]).toBeGreaterThan(8);
+    expect(samplesOf('candidate')).toEqual([6]);
   });
 });
 
@@ -354,7 +354,7 @@ describe('a host that is too slow for two clusters', () => {
       { onInTurn: (scenario) => told.push(scenario) },
     );
     expect([judgement.kind, setAside.length, told]).toEqual(['pass', 2, ['a']]);
-    expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbcccc');
+    expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbbcccc');
   });
 
   test('is noticed after four spoilt samples', async () => {

@@ -58,8 +58,8 @@ test('the difference is shown with what is known of it', () => {
     shuffled.map((ms) => exactly(ms + 620)),
   );
   expect(estimate).toEqual(exactly(520));
-  // The first four of the candidate lie between 6,620 and 7,220, and those of the baseline between 6,000 and 6,300.
-  expect(interval).toEqual({ atLeast: 320, atMost: 1_220 });
+  // The first four of the candidate are 6,620 or more, and of the baseline 6,300 or less. Five of its first six are 7,120 or less.
+  expect(interval).toEqual({ atLeast: 320, atMost: 1_120 });
   expect(comparisonOf(six.slice(0, 3), six.slice(0, 3)).interval).toBeUndefined();
   expect(comparisonOf(six.slice(0, 3), six.slice(0, 3), 3).interval).toEqual({
     atLeast: -200,

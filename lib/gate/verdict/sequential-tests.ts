@@ -1,10 +1,10 @@
 // The two questions about a figure: is the candidate no worse than the margin, and is it worse? Each has two tests, which
-// share its error rate. Separation looks once, at a number of samples that is fixed in advance, and decides clear cases
+// share its error rate. Separation looks at numbers of samples that are fixed in advance, and decides clear cases
 // soon. Betting may be looked at after every pair. It decides noisy cases, and those in which the phase of a timer makes
 // the pairs differ from each other.
 import type { Span } from '../../statistics/sample.ts';
 import { capitalAfter, chanceOfSeparation } from '../../statistics/sequential.ts';
-import { FEWEST_PAIRS, FEWEST_SAMPLES } from '../plan/plan.ts';
+import { FEWEST_PAIRS, FEWEST_SAMPLES, SECOND_LOOK } from '../plan/plan.ts';
 import { type Margin, withMargin } from './margin.ts';
 
 /** How often a figure that is worse by the margin may be taken for no worse. */
@@ -26,6 +26,12 @@ export interface TestOptions {
   readonly comparisons: number;
 }
 
+/** When separation looks for a pass. One failover in twenty takes far longer than the others, so the second look allows one. */
+const LOOKS = [
+  { count: FEWEST_PAIRS, outliers: 0 },
+  { count: SECOND_LOOK, outliers: 1 },
+];
+
 /**
  * After how many pairs the candidate was shown to stay within a limit; undefined if it was not.
  *
@@ -40,11 +46,17 @@ export function shownWithinAfter(
     low: candidate.atMost,
     high: limitOf(baseline.atLeast),
   }));
-  const count = planned === FEWEST_SAMPLES ? planned : FEWEST_PAIRS;
-  const first = pairs.slice(0, count);
-  const lowest = Math.min(...first.map(({ high }) => high));
-  if (first.length === count && first.every(({ low }) => low <= lowest)) return count;
-  const errorLeft = FALSE_PASS - chanceOfSeparation(count, count);
+  const looks = planned === FEWEST_SAMPLES ? [{ count: planned, outliers: 0 }] : LOOKS;
+  const separated = looks.find(({ count, outliers }) => {
+    const first = pairs.slice(0, count);
+    const lowest = Math.min(...first.map(({ high }) => high));
+    return first.length === count && first.filter(({ low }) => low > lowest).length <= outliers;
+  });
+  if (separated !== undefined) return separated.count;
+  const errorLeft = looks.reduce(
+    (left, { count, outliers }) => left - chanceOfSeparation(count, count, outliers),
+    FALSE_PASS,
+  );
   return capitalAfter(pairs).findIndex((capital) => capital * errorLeft >= 1) + 1 || undefined;
 }
 
