@@ -41,7 +41,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
   table.push(...rows.map((one) => comparisonRow(one, report)), ...rates.flatMap(rateRow));
   return [
     ...(table.length === 0 ? [] : [table.toString()]),
-    ...(watched === 0 ? [] : [`  watched: ${watched} times without a limit; the report has them`]),
+    ...(watched === 0 ? [] : [`  watched, and in the report: ${watched} more without a limit`]),
     ...surprises.map((one) => `  finding: ${surpriseWords(one)}`),
     ...(kind === 'unknown' ? unshown.map(({ why }) => `  not shown: ${why}`) : []),
     ...faults.map((words) => `  of the baseline itself: ${words}`),

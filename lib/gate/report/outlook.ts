@@ -12,6 +12,7 @@ import type { DurabilityChange } from '../durability-changes.ts';
 import type { GateOutlook } from '../gate-report.ts';
 import { isForetold } from '../is-foretold.ts';
 import { expectedMs } from '../plan/expected-time.ts';
+import { FEWEST_SAMPLES } from '../plan/plan.ts';
 import { movedParts, type PredictedTime } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
 import { describeMargin } from '../verdict/margin.ts';
@@ -80,6 +81,7 @@ export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions):
 }
 
 function expectedWords({ plan, budgetMs = Number.POSITIVE_INFINITY }: GateOutlook): string {
+  if (plan.pairs < FEWEST_SAMPLES) return `nothing passes with --trials below ${FEWEST_SAMPLES}`;
   const ms = expectedMs(plan);
   const short = ms > budgetMs ? '; --budget is too short for that' : '';
   return `expected time to a pass: about ${minutesWords(ms)} on two fast cores, and twice that if the host has no room for two clusters${short}`;
