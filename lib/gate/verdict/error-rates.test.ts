@@ -54,7 +54,13 @@ test('an unchanged system fails in at most 5 of 100 gates, and passes in at leas
   const found = await verdictsOf(gates.map((all) => all.map((one) => replayed(one, random))));
   expect(found.fail).toBeLessThanOrEqual(5);
   expect(found.pass).toBeGreaterThanOrEqual(90);
-  expect(found).toMatchInlineSnapshot();
+  expect(found).toMatchInlineSnapshot(`
+    {
+      "fail": 0,
+      "gates": 120,
+      "pass": 96.7,
+    }
+  `);
 }, 120_000);
 
 // Each gate has that one fault alone, without its limit: other faults and the limit could only prevent a pass.
@@ -65,7 +71,13 @@ test('a time that is worse by just the margin passes in at most 5 of 100 gates',
     times(15, limited).map((one) => [replayed({ ...one, limitMs: 1e9 }, random, atMargin)]),
   );
   expect(found.pass).toBeLessThanOrEqual(5);
-  expect(found).toMatchInlineSnapshot();
+  expect(found).toMatchInlineSnapshot(`
+    {
+      "fail": 1.6,
+      "gates": 315,
+      "pass": 1.3,
+    }
+  `);
 }, 120_000);
 
 test('a doubled failover of 2 s or more fails in at least 95 of 100 gates', async () => {
@@ -75,5 +87,11 @@ test('a doubled failover of 2 s or more fails in at least 95 of 100 gates', asyn
     times(10, failovers).map((one) => [replayed(one, random, (ms) => 2 * ms)]),
   );
   expect(found.fail).toBeGreaterThanOrEqual(95);
-  expect(found).toMatchInlineSnapshot();
+  expect(found).toMatchInlineSnapshot(`
+    {
+      "fail": 100,
+      "gates": 190,
+      "pass": 0,
+    }
+  `);
 }, 120_000);
