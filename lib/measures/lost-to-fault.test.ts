@@ -1,10 +1,22 @@
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../core/history.ts';
-import { blowAt, finalReadEvents, goodProbes, literalHistory, probeEvents } from './literal-history.ts';
+import {
+  blowAt,
+  finalReadEvents,
+  goodProbes,
+  literalHistory,
+  probeEvents,
+} from './literal-history.ts';
 import { lossesByFault } from './lost-to-fault.ts';
 import { rpo } from './rpo.ts';
 
-const recovered: HistoryEvent = { t: 9_000, type: 'steadiness', index: 1, steady: true, detail: '' };
+const recovered: HistoryEvent = {
+  t: 9_000,
+  type: 'steadiness',
+  index: 1,
+  steady: true,
+  detail: '',
+};
 
 /** One write every 100 ms, and faults at 2 s and 10 s. The writes that were due in these stretches are lost. */
 function losing(stretches: readonly (readonly [number, number])[], between = [recovered]) {

@@ -215,7 +215,9 @@ test('a dry run says how long a pass should take, and whether the budget holds t
   expect(outlookReport(literalGate(), plain)).toContain(expected);
   expect(outlookReport(literalGate(), plain)).not.toContain('--budget');
   const plan = { ...literalGate().plan, pairs: 2 };
-  expect(outlookReport(literalGate({ plan }), plain)).toMatch(/nothing passes with --trials below 3$/);
+  expect(outlookReport(literalGate({ plan }), plain)).toMatch(
+    /nothing passes with --trials below 3$/,
+  );
   expect(outlookReport(literalGate({ budgetMs: 60_000 }), plain)).toContain(
     '--budget is too short',
   );

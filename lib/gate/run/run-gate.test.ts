@@ -255,7 +255,9 @@ describe('a sample that depends on the one before', () => {
   });
 
   test('does not hide a gross regression of a first failover that is only watched', async () => {
-    const { judgement } = await gate({ scenarios: { a: [{ ...remembered(60_000), limitMs: undefined }] } });
+    const { judgement } = await gate({
+      scenarios: { a: [{ ...remembered(60_000), limitMs: undefined }] },
+    });
     expect(judgement.kind).toBe('fail');
     expect(judgement.because).toContain('first time on a cluster');
   });

@@ -73,7 +73,11 @@ export interface Samples extends Arms {
 export const GROSS = { candidate: 2, baseline: 6, margin: { share: 2, ms: 10_000 } } as const;
 
 /** After how many samples of the candidate it was shown to be worse by more than the margin; undefined if it was not. */
-export function shownWorseAfter(samples: Samples, options: TestOptions, unit: string): number | undefined {
+export function shownWorseAfter(
+  samples: Samples,
+  options: TestOptions,
+  unit: string,
+): number | undefined {
   const apart = separationsOf(options, unit).find((one) => areApart(samples, one));
   if (apart !== undefined) return apart.candidate;
   const capitals = capitalAfter(
@@ -99,7 +103,10 @@ interface Separation extends Sizes {
   readonly margins: readonly Margin[];
 }
 
-function separationsOf({ margin, planned, comparisons }: TestOptions, unit: string): readonly Separation[] {
+function separationsOf(
+  { margin, planned, comparisons }: TestOptions,
+  unit: string,
+): readonly Separation[] {
   const sizes = sizesFor(FALSE_FAILURE.separation / comparisons, planned);
   const canBeGross = unit === 'ms' && planned >= GROSS.baseline;
   return [
