@@ -27,11 +27,13 @@ import {
   predictRabbitmqQuorumSilence,
   predictRabbitmqSilence,
   predictRedisLoss,
+  predictRedisLossWindow,
   queue,
   rabbitmq,
   redisSentinel,
   requests,
   role,
+  rpo,
   rto,
   seconds,
   service,
@@ -43,10 +45,10 @@ import { cephCrash } from './ceph.ts';
 import { controlPlaneAllPower, controlPlaneGate, controlPlanePower } from './control-plane.ts';
 import { memcachedLosses } from './memcached.ts';
 import { messagingSynRetries } from './messaging.ts';
-import { redisCutOff } from './mutations.ts';
 import { pacemakerCrash, pacemakerCut, pacemakerPower } from './pacemaker.ts';
 import * as pacemakerSizes from './pacemaker-sizes.ts';
 import { rabbitmq4Quorum } from './rabbitmq-4.ts';
+import { redisMinReplicas } from './redis.ts';
 import { stall } from './support/half-ill.ts';
 import { load, soundData as soundMessages } from './support/rabbitmq.ts';
 
@@ -129,6 +131,18 @@ export const redisGate = chaos('redis-gate', {
   timing,
 });
 
+const lossWindow = predictRedisLossWindow({
+  overlays: [fixtureFolder('variants/redis-min-replicas')],
+});
+
+/** It flushes once a second, so that a change to `appendfsync always` has a scenario too. */
+export const redisPartitionGate = chaos('redis-partition-gate', {
+  ...redisMinReplicas,
+  title: 'A primary that must have a replica is cut off together with all clients',
+  schedule: redisMinReplicas.schedule.slice(-1),
+  expect: [rpo.atMost(lossWindow.maxMs), noPhantoms, nothingDiverged],
+});
+
 const edgeLosses: readonly EdgeLoss[] = [
   'holder-silent',
   'haproxy-killed',
@@ -177,7 +191,7 @@ export const gateSets = {
   galera: [galeraGate],
   rabbitmq: [rabbitmqGate, rabbitmqQuorumGate],
   'rabbitmq-4': [rabbitmq4Quorum],
-  redis: [redisGate, redisCutOff],
+  redis: [redisGate, redisPartitionGate],
   edge: [edgeGate],
   memcached: [memcachedLosses],
   messaging: [messagingSynRetries],
