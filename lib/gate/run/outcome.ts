@@ -71,7 +71,10 @@ const claimOf = ({ measure, finding, expectation, verdict, because }: Judgement)
 type About = Pick<Claim, 'measure' | 'subject'>;
 
 /** The claims and findings that match. */
-export const only = ({ claims, findings }: Shown, matches: (one: About) => boolean): Shown => ({
+export const filterShown = (
+  { claims, findings }: Shown,
+  matches: (one: About) => boolean,
+): Shown => ({
   claims: claims.filter(matches),
   findings: findings.filter(matches),
 });

@@ -5,7 +5,7 @@ import { judge } from '../../core/verdict.ts';
 import { lossesByFault } from '../../measures/lost-to-fault.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import { isSame } from '../verdict/assertions.ts';
-import { aboutFault, type Claim, only, type Sample, type Shown } from './outcome.ts';
+import { aboutFault, type Claim, filterShown, type Sample, type Shown } from './outcome.ts';
 import { LIVE_MEASURES } from './sample-report.ts';
 import { type GateTrial, gateTrialOf, type TrialKey } from './trial.ts';
 
@@ -27,7 +27,7 @@ export function sampledTrialOf(report: Report, { key, samples, folder }: Sampled
   const whole = samples.map((sample, index): Sample => {
     const final = run.samples.find(({ fault }) => fault === index) ?? NOTHING;
     const added = [
-      only(final, ({ measure }) => !LIVE_MEASURES.includes(measure.name)),
+      filterShown(final, ({ measure }) => !LIVE_MEASURES.includes(measure.name)),
       ...attributed.map((lossOf) => lossOf(index)),
     ].map((shown) => aboutFault(shown, sample.fault));
     // A fault that is not proven can show a failure, but not its absence.
@@ -48,7 +48,7 @@ export function sampledTrialOf(report: Report, { key, samples, folder }: Sampled
   return {
     ...run,
     ...{ verdict: report.verdict.kind, because: report.verdict.because, samples: whole },
-    ...only(run, (one) => !inSamples.some((found) => isSame(found, one))),
+    ...filterShown(run, (one) => !inSamples.some((found) => isSame(found, one))),
   };
 }
 

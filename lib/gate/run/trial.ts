@@ -6,7 +6,7 @@ import type { Arm } from '../arms.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { stayedAwayIn } from '../verdict/stayed-away.ts';
 import { heldUpIn } from './held-up.ts';
-import { type Claim, type Outcome, only, type Sample, shownIn } from './outcome.ts';
+import { type Claim, filterShown, type Outcome, type Sample, shownIn } from './outcome.ts';
 
 /** Which run of a gate: pairs count from 0, and both arms of one have the same seed. */
 export interface TrialKey {
@@ -56,11 +56,11 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     steady: steadiness.every(({ steady }) => steady) ? 'yes' : onSlowHost ? 'slow host' : 'no',
     error: end?.outcome === 'complete' ? undefined : end?.error,
     stayedAway: heldUp === undefined || verdict.kind === 'fail' ? stayedAway : undefined,
-    ...only(shown, ({ subject }) => subject.blow === undefined),
+    ...filterShown(shown, ({ subject }) => subject.blow === undefined),
     samples: [...injected].map((fault) => ({
       ...{ scenario, arm, pair, fault, heldUp, run: pair, isFirst: true },
       isProven: verdict.doubts.length === 0,
-      ...only(shown, ({ subject }) => subject.blow === fault),
+      ...filterShown(shown, ({ subject }) => subject.blow === fault),
     })),
     replay: history.header.replay,
   };
