@@ -2,9 +2,11 @@ import { InvalidArgumentError } from 'commander';
 
 /** A count, as an option has it. */
 export function atLeastOne(text: string): number {
-  const value = wholeNumber(text);
-  if (value >= 1) return value;
-  throw new InvalidArgumentError('Expected at least 1.');
+  const value = Number(text);
+  if (Number.isInteger(value) && value >= 1 && value < 2 ** 31) return value;
+  throw new InvalidArgumentError(
+    value < 1 ? 'Expected at least 1.' : 'Expected a whole number from 1 on.',
+  );
 }
 
 /** A seed, as an option has it. */

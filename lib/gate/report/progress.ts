@@ -52,7 +52,11 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
       const shown = own.filter(isWorthARow);
       const figures = (shown.length > 0 ? shown : own.slice(0, 1)).map(differenceOf).join('; ');
       const about = `${own[0]?.fault?.name ?? sample.scenario}, sample ${sample.pair + 1}`;
-      say(isPaired ? `${about}: ${figures}` : `${about} of the ${sample.arm}`);
+      say(
+        isPaired
+          ? `${about}: ${figures}`
+          : `${about} of the ${sample.arm}${sample.isReused ? ' (reused)' : ''}`,
+      );
     },
     onTrial: (trial, soFar) => {
       samples.push(...trial.samples);
@@ -61,7 +65,9 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
       say(`${trial.scenario}, ${trial.arm}: ${trial.verdict}: ${trial.because}`);
     },
     onInTurn: (scenario) =>
-      warn(`${scenario}: this host is too slow for two clusters, so the arms now take turns`),
+      warn(
+        `${scenario}: this host has no room for two clusters, so the arms take turns, which takes twice as long`,
+      ),
   };
 }
 

@@ -97,10 +97,13 @@ describe('a harmless change', () => {
   });
 
   test('passes on a host with room for one cluster, where the arms take turns', async () => {
-    const { judgement, order, trials } = await gate({
-      scenarios: { a: [failover()] },
-      room: 'for one',
-    });
+    const told: string[] = [];
+    const { judgement, order, trials } = await gate(
+      { scenarios: { a: [failover()] }, room: 'for one' },
+      {},
+      { onInTurn: (scenario) => told.push(scenario) },
+    );
+    expect(told).toEqual(['a']);
     expect([judgement.kind, trials.length]).toEqual(['pass', 2]);
     expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbbcccc');
   });

@@ -84,6 +84,7 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
       onSideBySide: () => {
         isBeside = true;
       },
+      onNoRoom: () => options.onInTurn?.(name),
       onActivity: (arm, activity) => options.onActivity?.(arm, activity),
       onSample: (sample) => {
         samples.push(sample);

@@ -24,6 +24,7 @@ export interface PairOptions {
   readonly onActivity: (arm: Arm, activity: string) => void;
   /** Told as soon as both clusters run at the same time. */
   readonly onSideBySide: () => void;
+  readonly onNoRoom: () => void;
 }
 
 /** Reading, restarting and removing a cluster takes about this many times as long as forming it. */
@@ -71,6 +72,7 @@ export async function runPair(
     if (start === 'if room' && own.phase === 'forming' && other.phase === 'later') {
       const cancel = clock.alarm(WAIT_FOR_ROOM_MS, changed.resolve);
       await changed.promise.then(cancel);
+      if (second.phase === 'later') options.onNoRoom();
     }
     for (enter(own, 'idle'); own.phase === 'idle'; await changed.promise) {
       // A cluster that forms would disturb the sample.
