@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Starts the command line with the Node that the project brings along. Runs on any Node from 20 on.
+// Starts the CLI, with the bundled Node if this one is too old. Runs on Node 20 or later.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -8,7 +8,7 @@ import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { prepare } from './prepare.js';
 
-// A test that starts this runs from node_modules itself: they must not go away under it.
+// A test that starts this script runs from node_modules, so they must not be reinstalled then.
 if (process.env.VITEST === undefined) prepare();
 const self = fileURLToPath(import.meta.url);
 const source = new URL('../lib/cli/main.ts', import.meta.url);
@@ -17,12 +17,14 @@ const nodePackage = `node-${process.platform}-${process.arch}`;
 const own = ownNode();
 const isUnbuilt = existsSync(source) && self.split(sep).includes('node_modules');
 
-/** Exit code 1 is a verdict, and Node's own for whatever goes wrong: it must not get out. */
+/**
+ * Node exits with 1 on any uncaught error, but 1 means the verdict `fail`. Errors use this code.
+ */
 const ERROR = 3;
 
 if (isUnbuilt) {
   console.error(
-    'blackstart: installed from git, but not built: npm did not run its script `prepare`',
+    'blackstart: installed from git, but not built: npm did not run the `prepare` script',
   );
   console.error(
     '  next: npm uninstall blackstart, then npm install the same URL without --ignore-scripts',
@@ -30,7 +32,7 @@ if (isUnbuilt) {
   process.exit(ERROR);
 } else if (Number(process.versions.node.split('.')[0]) >= 24) {
   await import(existsSync(source) ? source : built).catch((error) => {
-    console.error('blackstart: the command line can not be loaded\n ', error);
+    console.error('blackstart: the command line cannot be loaded\n ', error);
     process.exit(ERROR);
   });
 } else if (own !== undefined && existsSync(own)) {
@@ -41,7 +43,7 @@ if (isUnbuilt) {
   process.exit(ERROR);
 }
 
-/** Wherever npm put it: beside Blackstart, if that is a dependency. */
+/** The path of the bundled Node. npm puts it next to Blackstart if Blackstart is a dependency. */
 function ownNode() {
   try {
     const manifest = createRequire(import.meta.url).resolve(`${nodePackage}/package.json`);
@@ -54,7 +56,7 @@ function ownNode() {
 function startAgain() {
   const child = spawn(own, [self, ...process.argv.slice(2)], { stdio: 'inherit' });
   for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
-  // A terminal sends Ctrl-C to both; one that was sent to this process alone is passed on.
+  // A terminal sends Ctrl-C to both processes. Forward SIGINT only if there is no terminal.
   process.on('SIGINT', () => process.stdin.isTTY || child.kill('SIGINT'));
   child.on('error', (error) => {
     console.error(`blackstart: can't start ${own}: ${error.message}`);

@@ -1,11 +1,11 @@
-// Makes the package that npm publishes: laid out as this checkout, with JavaScript and its types in
-// place of TypeScript. `npm run build` puts it into dist, `npm run build -- <folder>` elsewhere.
+// Builds the npm package. It has the layout of this checkout, with JavaScript and type declarations
+// in place of TypeScript. `npm run build` writes to dist, `npm run build -- <folder>` elsewhere.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** What the code reads at run time, and what a reader of the package looks for. */
+/** The files that the code reads at run time, and the documentation. */
 const copied = [
   'bin/blackstart.js',
   'bin/prepare.js',
@@ -25,7 +25,7 @@ const copied = [
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
-/** Makes the package in a folder, which is emptied first. */
+/** Builds the package in a folder, which is emptied first. */
 export function build(target, commit = checkedOut()) {
   rmSync(target, { recursive: true, force: true });
   mkdirSync(target, { recursive: true });
@@ -44,7 +44,7 @@ function compile(target) {
       join(modules, 'typescript', 'bin', 'tsc'),
       '--project',
       join(root, 'tsconfig.build.json'),
-      // Each further thread works out the same types again.
+      // Each additional thread would compute the same types again.
       '--singleThreaded',
       '--outDir',
       target,
@@ -56,14 +56,14 @@ function compile(target) {
   process.exit(1);
 }
 
-/** No source but that of examples, which people copy, and nothing that only tests read. */
+/** Leaves out TypeScript sources (except the examples, which users copy) and test-only fixtures. */
 function belongs(path) {
   const isSource = path.endsWith('.ts') || path.endsWith('tsconfig.json');
   const isExample = path.startsWith(join(root, 'examples'));
   return (isExample || !isSource) && path !== join(root, 'fixtures', 'released');
 }
 
-/** That of the checkout, without what only the checkout needs, and with doors to what was built. */
+/** The checkout's package.json without development fields, and with exports of the built files. */
 function manifest(commit) {
   const {
     private: _,
@@ -73,14 +73,14 @@ function manifest(commit) {
     exports,
     ...kept
   } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const built = Object.entries(exports).map(([door, file]) => {
+  const built = Object.entries(exports).map(([entry, file]) => {
     const stem = file.slice(0, -'.ts'.length);
-    return [door, { types: `${stem}.d.ts`, default: `${stem}.js` }];
+    return [entry, { types: `${stem}.d.ts`, default: `${stem}.js` }];
   });
   return { ...kept, commit, exports: Object.fromEntries(built) };
 }
 
-/** As `blackstart --version` tells it; undefined without git. */
+/** The commit as `blackstart --version` prints it; undefined without git. */
 function checkedOut() {
   if (!existsSync(join(root, '.git'))) return undefined;
   const args = ['describe', '--always', '--dirty', '--abbrev=12', '--exclude=*'];

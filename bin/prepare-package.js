@@ -1,12 +1,12 @@
-// npm runs this as `prepare`. Whoever installs Blackstart from a git URL gets what npm packs of a
-// clone of its own: only there, the checkout turns into the package that `npm run build` makes.
+// npm runs this as `prepare`. For an install from a git URL, npm makes a temporary clone and packs
+// it. Only in such a clone, this script replaces the checkout with the output of `npm run build`.
 import { readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
-/** npm removes this folder when it has packed it; nobody works in it. */
+/** Whether this is npm's temporary clone, which npm removes after packing it. */
 const isCloneOfNpm = /[\\/]_cacache[\\/]tmp[\\/]git-clone[^\\/]*$/.test(root);
 
 if (isCloneOfNpm) await becomePackage();
@@ -23,7 +23,7 @@ async function becomePackage() {
   rmSync(dist, { recursive: true });
 }
 
-/** npm names what it prepares, with the commit at the end; a clone from GitHub has no .git. */
+/** Reads the commit from the URL that npm is preparing, because a clone from GitHub has no .git. */
 function commit() {
   return /#([0-9a-f]{12})[0-9a-f]*$/.exec(process.env._PACOTE_NO_PREPARE_ ?? '')?.[1];
 }

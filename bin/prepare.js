@@ -1,5 +1,5 @@
-// Makes node_modules what package-lock.json says. Runs before anything else is installed, on any
-// Node from 20 on: plain JavaScript, no dependencies.
+// Brings node_modules in line with package-lock.json. It runs before anything is installed, on Node
+// 20 or later, so it is plain JavaScript without dependencies.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ const stampFile = join(root, 'node_modules', '.blackstart-lock');
 const claimFolder = join(root, '.node_modules.installing');
 const ABANDONED_MS = 10 * 60_000;
 
-/** Installs the dependencies if node_modules is not what the lock file says. */
+/** Installs the dependencies if node_modules does not match the lock file. */
 export function prepare() {
   const lockFile = join(root, 'package-lock.json');
   if (!existsSync(lockFile)) return; // installed as a package: npm has done it
@@ -24,14 +24,14 @@ export function prepare() {
   });
 }
 
-/** By a stamp: npm takes most of a second to say the same. */
+/** Checks a stamp file, because the same check with npm takes almost a second. */
 function isInstalled(wanted) {
   return existsSync(stampFile) && readFileSync(stampFile, 'utf8') === wanted;
 }
 
 function install() {
   console.error('blackstart: installing dependencies from package-lock.json ...');
-  // npm names the Node versions that packages want; the Node they get comes with them.
+  // Hide npm's warnings about the Node version: the right Node is installed with the packages.
   const quiet = ['--no-audit', '--no-fund', '--loglevel=error'];
   const { status, error, stdout, stderr } = spawnSync('npm', ['ci', ...quiet], {
     cwd: root,
@@ -42,7 +42,7 @@ function install() {
   const why = error ? `npm does not start: ${error.message}` : `${stdout}${stderr}`.trim();
   fail(
     status === 0
-      ? 'npm installed a Node of its own here, but it does not run.'
+      ? 'npm installed the bundled Node, but it does not run.'
       : `npm ci failed:\n${why}`,
     'Check that the npm registry is reachable, then run `npm ci` in this folder to see more.',
   );
@@ -52,7 +52,7 @@ function runs(binary) {
   return spawnSync(binary, ['--version'], { shell: process.platform === 'win32' }).status === 0;
 }
 
-/** Two commands started at once must not install into each other's folder. */
+/** Runs `work` under a lock, so that two commands do not install into the same folder at once. */
 function claim(wanted, work) {
   while (!tryClaim()) {
     if (isInstalled(wanted)) return;
@@ -80,7 +80,7 @@ function tryClaim() {
   }
 }
 
-/** Whoever claimed the folder may have been killed. Always false: the next try will tell. */
+/** Removes the lock if its owner has died. Always returns false, so the caller tries again. */
 function releaseIfDead() {
   try {
     process.kill(Number(readFileSync(join(claimFolder, 'pid'), 'utf8')), 0);

@@ -1,11 +1,11 @@
-# A ledger: the smallest service that keeps what it acknowledges, and says whether it flushed it
-# first. The harness proves itself on it: what a power cut takes, and what it must not.
+# Ledger: a minimal service that stores what it acknowledges, with or without a flush first. The
+# harness uses it to check that a power cut loses unflushed data and keeps flushed data.
 #
 # By hand:
 #   docker build --build-arg BASE=debian:12-slim -t ledger images/ledger
 #   docker run --rm ledger --port 7000 --file /var/lib/ledger/elements --flush yes
 #
-# Protocol, line by line: `add 7` is answered `ok 7`, `all` with every element and then `end`.
+# Line protocol: `add 7` returns `ok 7`; `all` returns every element and then `end`.
 ARG BASE
 FROM ${BASE}
 

@@ -1,13 +1,12 @@
 /*
- * ledger: appends numbers to a file and acknowledges each one, after a flush or before.
+ * ledger: appends numbers to a file and acknowledges each one, before or after a flush.
  *
  *   ledger --port PORT --file FILE --flush yes|no|direct
  *
- * `add 7` is answered `ok 7`, or `error <why>`; `all` with one element a line and then `end`. An
- * element that was cut off in the midst of its line (no line break) is not an element.
+ * `add 7` returns `ok 7` or `error <why>`. `all` returns one element per line and then `end`. A
+ * line that was cut off (it has no line break) does not count as an element.
  *
- * `direct` writes as a database writes its log: past the page cache, into a file that has its whole
- * size from the start. It never flushes.
+ * `direct` writes like a database log: with O_DIRECT, into a preallocated file. It never flushes.
  */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -30,7 +29,7 @@ struct client {
 
 static int file;
 static int flushes;
-/* With --flush direct: the same file past the page cache, and the sector that is being filled. */
+/* For --flush direct: the same file opened with O_DIRECT, and the sector that is being filled. */
 static int direct = -1;
 static _Alignas(SECTOR) char sector[SECTOR];
 static size_t in_sector;
@@ -58,7 +57,7 @@ static void say(int to, const char *text, size_t length) {
   }
 }
 
-/* No line lies in two sectors, as a drive may keep one of them alone. What is not used stays zero. */
+/* A line never spans two sectors, because a drive may persist only one. Unused bytes stay zero. */
 static int write_direct(const char *text, size_t length) {
   if (in_sector + length > SECTOR) {
     memset(sector, 0, SECTOR);
@@ -70,7 +69,7 @@ static int write_direct(const char *text, size_t length) {
   return pwrite(direct, sector, SECTOR, sectors_full * SECTOR) == SECTOR;
 }
 
-/* Gives the file its size, and goes on after the last sector that has something. */
+/* Preallocates the file and continues after the last sector that has data. */
 static void open_direct(const char *path) {
   char first;
   direct = open(path, O_RDWR | O_DIRECT);
@@ -83,7 +82,7 @@ static void open_direct(const char *path) {
   if (fsync(file) != 0) give_up("fsync");
 }
 
-/* Acknowledged is what write() took; with --flush yes, what fsync() has put on the disk. */
+/* Acknowledges after write(); with --flush yes, after fsync(). */
 static void add(int to, const char *number) {
   char text[LINE_BYTES * 2];
   int length = snprintf(text, sizeof text, "%s\n", number);
@@ -101,7 +100,7 @@ static size_t without_zeroes(char *text, size_t length) {
   return kept;
 }
 
-/* Everything up to the last line break. */
+/* Sends everything up to the last line break. */
 static void tell_all(int to) {
   char text[1 << 16];
   off_t place = 0;
@@ -125,7 +124,7 @@ static void answer(int to, char *line) {
   else say(to, "error no such request\n", 22);
 }
 
-/* False when the client is gone. */
+/* Returns false if the client has disconnected. */
 static int listen_to(int index) {
   struct client *client = &clients[index];
   ssize_t got = recv(sources[index].fd, client->line + client->filled, LINE_BYTES - 1 - client->filled, 0);

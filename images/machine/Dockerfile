@@ -1,11 +1,11 @@
-# What a machine is made of beside its services: the holder of its network namespace and address
-# (which the services join), the keeper of its disk, and the rack with all disks of a run. Network
-# faults and disk faults need no tools in the services' own images.
+# The helper containers of a machine: one owns its network namespace and address (the services join
+# it), one keeps its disk mounted, and one is the disk store (`rack`) with all disks of a run. So
+# network faults and disk faults need no tools in the services' own images.
 #
 # By hand:
 #   docker build --build-arg BASE=debian:12-slim -t machine images/machine
-#   docker run --rm --name holder --cap-add NET_ADMIN machine
-#   docker exec -i holder agent        # its head comment says which orders it takes
+#   docker run --rm --name netns --cap-add NET_ADMIN machine
+#   docker exec -i netns agent         # the comment at the top of agent.c lists the commands
 ARG BASE
 FROM ${BASE}
 

@@ -1,17 +1,17 @@
 /*
- * The agent of a machine: it carries out orders in the machine's network namespace within a
- * millisecond, where starting a program through the engine takes fifty.
+ * The agent of a machine. It runs commands in the machine's network namespace within 1 ms;
+ * starting a program with `docker exec` takes 50 ms.
  *
- * Orders are lines on standard input, answers lines on standard output, in any order:
+ * Commands are lines on standard input. Responses are lines on standard output, in any order:
  *   <number> <verb> ...             ->  <number> ok <json>  |  <number> error <sentence>
  *   nft <not-before-ns> <commands>      applies nftables commands in one transaction
- *   exec <program> ...                  runs a program to its end
- *   spawn <name> <program> ...          starts a program that says `ready`; end <name> ends it
+ *   exec <program> ...                  runs a program until it exits
+ *   spawn <name> <program> ...          starts a program that prints `ready`; end <name> stops it
  *   send <address> <token> <count> <gap-us> <bytes>    sends datagrams to another agent
- *   heard <token>                       what came with this token, and forgets it
+ *   heard <token>                       returns and clears the datagrams received with this token
  *   clone <from> <to>                   a reflink copy of a file: its snapshot
  *   write <path> <text>                 one write of a line to a file
- * Times are CLOCK_MONOTONIC in nanoseconds. The agent ends with its standard input.
+ * Times are CLOCK_MONOTONIC in nanoseconds. The agent exits when its standard input is closed.
  *
  *   agent [--hear PORT]
  */
@@ -69,7 +69,7 @@ int split(char *line, char *words[MAX_WORDS]) {
   return count;
 }
 
-/* Waits for an agreed time, so that a blow at several machines lands on all of them at once. */
+/* Waits for an agreed time, so that a fault on several machines hits all of them at once. */
 static void wait_until(int64_t time_ns) {
   struct timespec time = { .tv_sec = time_ns / BILLION, .tv_nsec = time_ns % BILLION };
   while (clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &time, NULL) == EINTR) continue;
@@ -90,7 +90,7 @@ static void order_nft(const struct order *order) {
   fail(order->number, "%s", sentence);
 }
 
-/* FICLONE: the file as its file system holds it at this moment, in a few milliseconds. */
+/* FICLONE: copies the file's current state in the file system, in a few milliseconds. */
 static void order_clone(const struct order *order) {
   char *words[MAX_WORDS];
   if (split(order->rest, words) != 2) return fail(order->number, "clone: expected two paths");
@@ -134,7 +134,7 @@ static void carry_out(char *line) {
   fail(number, "no such order: %s", verb);
 }
 
-/* Takes what has come on standard input; false at its end. */
+/* Reads the available input. Returns false at the end of standard input. */
 static int take_orders(void) {
   static char buffer[LINE_BYTES];
   static size_t filled;
@@ -157,10 +157,10 @@ static void prepare_nft(void) {
   nft = nft_ctx_new(NFT_CTX_DEFAULT);
   nft_ctx_buffer_error(nft);
   nft_ctx_buffer_output(nft);
-  nft_run_cmd_from_buffer(nft, "list tables"); /* what it loads at first, it loads now */
+  nft_run_cmd_from_buffer(nft, "list tables"); /* warm up: make the library load its state now */
 }
 
-/* Ahead of whatever the services do; an engine that refuses it only makes the agent slower. */
+/* Run at a higher priority than the services. If Docker forbids that, the agent is only slower. */
 static void take_precedence(void) {
   struct sched_param parameters = { .sched_priority = 20 };
   sched_setscheduler(0, SCHED_FIFO | SCHED_RESET_ON_FORK, &parameters);

@@ -1,4 +1,4 @@
-/* Programs that the agent runs: to their end, or until it is told to end them. */
+/* Programs that the agent runs, until they exit or a command stops them. */
 #include "agent.h"
 #include <errno.h>
 #include <signal.h>
@@ -40,7 +40,7 @@ static pid_t start(char *words[], int *input, int *output) {
   return pid;
 }
 
-/* Reads until `word`, the end, or the time is over; what was read ends in a zero. */
+/* Reads until `word`, end of file or the timeout. The result is NUL-terminated. */
 static size_t read_until(int output, const char *word, int within_ms, char *text, size_t size) {
   int64_t give_up = now_ns() + within_ms * 1000000LL;
   size_t filled = 0;
@@ -71,7 +71,7 @@ static int wait_for(pid_t pid, int within_ms) {
   return -1;
 }
 
-/* A text as JSON writes it. */
+/* Encodes a text as a JSON string. */
 static void say_text(const char *text) {
   putchar('"');
   for (; *text != '\0'; text++) {
@@ -116,7 +116,7 @@ static struct child *free_child(void) {
   return NULL;
 }
 
-/* Ends a child by closing its input and SIGTERM; what it said last goes to `text`. */
+/* Stops a child by closing its input and sending SIGTERM. Its last output goes to `text`. */
 static int end_child(struct child *child, char *text, size_t size) {
   close(child->input);
   kill(child->pid, SIGTERM);

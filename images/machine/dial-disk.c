@@ -1,13 +1,13 @@
 /*
- * dial-disk: one disk image that can be made slow, narrow or broken while it is in use, and lose power.
+ * dial-disk: a disk image that can be delayed, throttled, failed or power-cut while it is in use.
  *
  * It is a FUSE file system with two files.  One is named like its backing file and passes reads,
- * writes and hole punching on to it, through a drive's cache (drive-cache.c) that fsync flushes;
- * `dials` says how badly it does so.  It is meant to lie under a loop device where the kernel has no
- * device-mapper (no dm-delay, dm-flakey, dm-error).
+ * writes and hole punching on to it, through a drive cache (drive-cache.c) that fsync flushes.
+ * The other, `dials`, holds the fault settings.  It is meant to back a loop device on kernels
+ * without device-mapper (no dm-delay, dm-flakey, dm-error).
  *
  * It is not a model of a real disk (no seeks, no queue depth), and not a multi-user file system:
- * only the user who started it, root, may enter.
+ * only the user who started it, root, has access.
  *
  * Build:  gcc -O2 -Wall -Wextra -Werror dial-disk.c drive-cache.c -o dial-disk $(pkg-config --cflags --libs fuse3)
  * Use:    dial-disk BACKING-FILE MOUNTPOINT      stays in the foreground, prints `ready` once it serves
@@ -16,17 +16,17 @@
  *         echo clear > MOUNTPOINT/dials          (an empty line does the same)
  *         cat MOUNTPOINT/dials                   one line of JSON
  *
- * A line sets all dials: those it does not name become neutral.  A malformed line gets EINVAL and
- * changes nothing.  Requests that wait are judged anew when the dials turn, so neutral frees them.
+ * A line replaces all settings; omitted ones are switched off.  A malformed line gets EINVAL and
+ * changes nothing.  New settings also apply to waiting requests, so `clear` releases them.
  *     delay-us=N    each read, write and fsync takes at least N microseconds longer, all in parallel
  *     rate-kib=N    reads and writes together move no faster than N KiB/s (0: no limit)
  *     error=WHICH   none, read, write (also fsync and punching) or all fail with EIO, untouched
- * Two lines are orders, and leave the dials as they are:
- *     flush              empties the cache, also where the file system above never asks for that
- *     cut PERCENT SEED   BACKING-FILE.cut is what a power cut leaves that keeps so much of the cache
+ * Two lines are commands, and do not change the settings:
+ *     flush              empties the cache, even if the file system above never flushes
+ *     cut PERCENT SEED   writes BACKING-FILE.cut: the disk after a power cut that keeps PERCENT of the cache
  *
- * SIGTERM, SIGINT or SIGHUP: what waits gets EIO, the mount is detached, exit 0.  After SIGKILL the
- * dead mount stays and needs `umount -l MOUNTPOINT`.  A loop device above survives either, failing.
+ * SIGTERM, SIGINT or SIGHUP: waiting requests get EIO, the mount is detached, exit 0.  After SIGKILL the
+ * dead mount stays and needs `umount -l MOUNTPOINT`.  A loop device above survives both, but its I/O fails.
  * Linux runs one fsync of a file at a time and holds its writes back meanwhile, so a delayed fsync
  * also delays the writes issued behind it; without --direct-io=on writes go one at a time too.
  * Do not put the server under one memory limit with its writers, and do not leave it the last process
@@ -97,7 +97,7 @@ static struct cache_loss last_loss;
 static bool timekeeper;
 static atomic_int unanswered;
 
-/* Tells the time in nanoseconds on the clock that never jumps. */
+/* Returns the monotonic time in nanoseconds. */
 static uint64_t now(void)
 {
     struct timespec time;
@@ -105,7 +105,7 @@ static uint64_t now(void)
     return (uint64_t)time.tv_sec * 1000000000 + (uint64_t)time.tv_nsec;
 }
 
-/* Says when a request may go on under the present dials, and books its share of the rate. */
+/* Returns when a request is due under the current settings, and charges it to the rate limit. */
 static uint64_t due_time(const struct request *request, uint64_t present)
 {
     uint64_t due = request->arrived;
@@ -116,7 +116,7 @@ static uint64_t due_time(const struct request *request, uint64_t present)
     return request->kind == PUNCH_DISK ? due : due + dials.delay_us * 1000;
 }
 
-/* Puts new dials in force, for the requests that wait as well. */
+/* Applies new settings, also to waiting requests. */
 static void turn_dials(const struct dials *wanted)
 {
     pthread_mutex_lock(&lock);
@@ -128,7 +128,7 @@ static void turn_dials(const struct dials *wanted)
     pthread_mutex_unlock(&lock);
 }
 
-/* Reads from the backing file and replies with what there is. */
+/* Reads from the backing file and replies with the data. */
 static void read_backing(const struct request *request)
 {
     char *data = malloc(request->length);
@@ -140,7 +140,7 @@ static void read_backing(const struct request *request)
     free(data);
 }
 
-/* Writes all or replies an error. */
+/* Writes all data, or replies with an error. */
 static void write_backing(const struct request *request)
 {
     int error = cache_write(backing, request->data, request->length, request->offset);
@@ -150,7 +150,7 @@ static void write_backing(const struct request *request)
         fuse_reply_write(request->handle, request->length);
 }
 
-/* Carries a request out on the backing file and replies. */
+/* Performs a request on the backing file and replies. */
 static void pass_on(const struct request *request)
 {
     if (request->kind == READ_DISK)
@@ -164,7 +164,7 @@ static void pass_on(const struct request *request)
                                                   (off_t)request->length) ? errno : 0);
 }
 
-/* Ends a request whose time has come, with EIO if the error dial says so by now. */
+/* Completes a request that is due, with EIO if the current error setting requires it. */
 static void finish(const struct request *request)
 {
     pthread_mutex_lock(&lock);
@@ -178,7 +178,7 @@ static void finish(const struct request *request)
     unanswered--;
 }
 
-/* Queues a copy of a request and of its data, or says that there is no memory for it. */
+/* Queues a copy of a request and its data, or reports that memory has run out. */
 static bool enqueue(const struct request *request)
 {
     size_t data_size = request->data ? request->length : 0;
@@ -195,7 +195,7 @@ static bool enqueue(const struct request *request)
     return true;
 }
 
-/* Takes a new request: it waits in the queue if the dials say so, and is finished here if not. */
+/* Accepts a new request. It is queued if the settings delay it, and completed here if not. */
 static void submit(struct request request)
 {
     unanswered++;
@@ -222,7 +222,9 @@ static struct request **find_first_due(void)
     return first;
 }
 
-/* Sleeps until a moment comes, or the queue or the dials change; zero stands for never. */
+/*
+ * Sleeps until the given time, or until the queue or the settings change. Zero means no timeout.
+ */
 static void sleep_until(uint64_t moment)
 {
     struct timespec time = { (time_t)(moment / 1000000000), (long)(moment % 1000000000) };
@@ -245,7 +247,7 @@ static struct request *take_due(void)
     return request;
 }
 
-/* Finishes waiting requests for ever; one thread at a time keeps the time for all. */
+/* Completes waiting requests in an endless loop. Only one thread at a time waits on the timer. */
 static void *serve_waiting(void *unused)
 {
     for (;;) {
@@ -273,7 +275,7 @@ static bool parse_number(const char *text, uint64_t largest, uint64_t *number)
     return *number <= largest;
 }
 
-/* Reads one word such as `error=write` into the dials. */
+/* Parses one word such as `error=write` into the settings. */
 static bool parse_dial(const char *word, struct dials *wanted)
 {
     if (!strncmp(word, "delay-us=", 9))
@@ -288,7 +290,7 @@ static bool parse_dial(const char *word, struct dials *wanted)
     return false;
 }
 
-/* Reads a whole line of dials, in which those not named are neutral. */
+/* Parses a whole line of settings. Omitted settings are switched off. */
 static bool parse_line(char *line, struct dials *wanted)
 {
     char *rest = NULL;
@@ -300,7 +302,9 @@ static bool parse_line(char *line, struct dials *wanted)
     return true;
 }
 
-/* Leaves what a power cut would beside the backing file, and keeps what that cost for whoever reads `dials`. */
+/*
+ * Writes the image after a power cut next to the backing file, and records the loss for `dials`.
+ */
 static int cut_power(unsigned keep_percent, uint64_t seed)
 {
     struct cache_loss loss;
@@ -311,7 +315,7 @@ static int cut_power(unsigned keep_percent, uint64_t seed)
     return error;
 }
 
-/* Carries out an order, or turns the dials. */
+/* Runs a command, or changes the settings. */
 static int obey(char *line)
 {
     struct dials wanted = { 0 };
@@ -328,7 +332,7 @@ static int obey(char *line)
     return 0;
 }
 
-/* Takes a line written to `dials`. */
+/* Handles a line written to `dials`. */
 static void write_dials(fuse_req_t handle, const char *data, size_t size)
 {
     char line[DIALS_TEXT] = "";
@@ -342,7 +346,7 @@ static void write_dials(fuse_req_t handle, const char *data, size_t size)
         fuse_reply_write(handle, size);
 }
 
-/* Shows the dials as one line, made afresh at each read from the start. */
+/* Returns the settings as one line, regenerated on each read from offset 0. */
 static void read_dials(fuse_req_t handle, char *text, size_t size, off_t offset)
 {
     pthread_mutex_lock(&lock);
@@ -369,7 +373,7 @@ static struct stat describe(fuse_ino_t node)
     return status;
 }
 
-/* Sets what the kernel may send, and says that the server is ready, as this is its first request. */
+/* Sets the limits for kernel requests and prints `ready`, because this is the first request. */
 static void on_init(void *unused, struct fuse_conn_info *connection)
 {
     (void)unused;
@@ -394,7 +398,7 @@ static void on_lookup(fuse_req_t handle, fuse_ino_t parent, const char *name)
         fuse_reply_err(handle, ENOENT);
 }
 
-/* Replies the attributes of a node. */
+/* Replies with the attributes of a node. */
 static void on_getattr(fuse_req_t handle, fuse_ino_t node, struct fuse_file_info *file)
 {
     (void)file;
@@ -422,7 +426,7 @@ static void on_readdir(fuse_req_t handle, fuse_ino_t node, size_t size, off_t of
     fuse_reply_buf(handle, entries, used);
 }
 
-/* Opens a file past the page cache, with room for the text that `dials` shows. */
+/* Opens a file for direct I/O, with a buffer for the text of `dials`. */
 static void on_open(fuse_req_t handle, fuse_ino_t node, struct fuse_file_info *file)
 {
     bool truncates = node == DISK_NODE && (file->flags & O_TRUNC);
@@ -467,7 +471,7 @@ static void on_write(fuse_req_t handle, fuse_ino_t node, const char *data, size_
                                  .length = size, .data = data });
 }
 
-/* Makes the disk durable; `dials` has nothing to keep. */
+/* Flushes the disk. Does nothing for `dials`. */
 static void on_fsync(fuse_req_t handle, fuse_ino_t node, int data_only, struct fuse_file_info *file)
 {
     (void)data_only, (void)file;
@@ -510,7 +514,7 @@ static void *receive_requests(void *unused)
     return unused;
 }
 
-/* Ends the program, after the reason if there is one. */
+/* Exits, and prints the reason first if there is one. */
 static void require(bool holds, const char *what)
 {
     if (holds)
@@ -519,7 +523,10 @@ static void require(bool holds, const char *what)
     exit(1);
 }
 
-/* Keeps this process, and the threads it starts later, from waiting for itself when memory is short. */
+/*
+ * Prevents this process and its later threads from deadlocking on their own I/O when memory is
+ * short.
+ */
 static void avoid_deadlock(void)
 {
     (void)prctl(PR_SET_IO_FLUSHER, 1, 0, 0, 0);
@@ -539,7 +546,7 @@ static void prepare(char *program, const char *backing_path)
     require((backing = open(backing_path, O_RDWR | O_CLOEXEC)) >= 0, backing_path);
     require((disk_size = lseek(backing, 0, SEEK_END)) >= 0, backing_path);
     require(asprintf(&cut_path, "%s.cut", backing_path) >= 0, backing_path);
-    /* What a write replaces is read first: nothing beyond it is wanted. */
+    /* A write first reads the data that it replaces. Read-ahead would be wasted. */
     (void)posix_fadvise(backing, 0, 0, POSIX_FADV_RANDOM);
     session = fuse_session_new(&options, &operations, sizeof operations, NULL);
     require(session != NULL, "session");
@@ -555,7 +562,7 @@ static void start_threads(void)
         require(!(errno = pthread_create(&thread, NULL, serve_waiting, NULL)), "thread");
 }
 
-/* Fails what waits, detaches the mount while the threads still serve it, and cuts the connection. */
+/* Fails waiting requests, detaches the mount while the threads still serve it, and disconnects. */
 static void stop(const char *mountpoint)
 {
     turn_dials(&(struct dials){ .error = FAIL_ALL });

@@ -1,11 +1,11 @@
 /*
- * The volatile cache of a drive. Every write goes into the image at once, and what it replaced is
- * remembered until the next flush. A power cut copies the image and takes writes back in the copy,
- * newest first. So a sector may end as any of its versions since the flush, whatever became of the
- * others: that is every order in which a drive can empty its cache.
+ * The volatile write cache of a drive. Every write goes into the image at once, and the data that
+ * it replaced is kept until the next flush. A power cut copies the image and undoes writes in the
+ * copy, newest first. So each sector may end up as any of its versions since the flush,
+ * independently of the others. This covers every order in which a drive can empty its cache.
  *
- * A loop device turns FUA into a write and a flush. A sector is written whole or not at all. Zeroes
- * that were ordered without data, and what a full cache has made room of, are on the platter.
+ * A loop device turns FUA into a write and a flush. A sector is written whole or not at all.
+ * Write-zeroes requests, and writes evicted from a full cache, are durable.
  */
 #define _GNU_SOURCE
 #include "drive-cache.h"
@@ -52,7 +52,7 @@ static void remember(struct write *write)
         forget_oldest();
 }
 
-/* A loop device takes a short write for a whole one. */
+/* A loop device treats a short write as a complete one. */
 static int write_all(int file, const char *data, size_t length, off_t offset)
 {
     for (size_t done = 0; done < length;) {
@@ -81,7 +81,10 @@ int cache_write(int image, const char *data, size_t length, off_t offset)
     return error;
 }
 
-/* The host keeps its power, so its page cache will do. Only a copy waits for it: it is kept small. */
+/*
+ * The host keeps its power, so its page cache is enough. Only a copy waits for writeback, so keep
+ * the backlog small.
+ */
 int cache_flush(int image)
 {
     pthread_mutex_lock(&lock);

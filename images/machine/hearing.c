@@ -1,4 +1,4 @@
-/* Who hears whom: datagrams that agents send each other, and what arrived of them. */
+/* Reachability checks: agents send each other datagrams and record which ones arrive. */
 #include "agent.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -11,7 +11,7 @@
 
 enum { MAX_SENDERS = 32, MAX_RECEIPTS = 1 << 16, MAX_BYTES = 1400 };
 
-/* What a datagram begins with; behind it, a pattern that tells whether bits were changed. */
+/* The header of a datagram. It is followed by a pattern that reveals flipped bits. */
 struct head {
   uint32_t magic;
   uint32_t token;
@@ -48,10 +48,10 @@ int open_hearing(int at_port) {
   int yes = 1;
   port = at_port;
   hearing = socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-  /* Without a checksum a changed bit is heard, instead of dropped by the kernel. */
+  /* Without a checksum, a corrupted datagram is received instead of dropped by the kernel. */
   setsockopt(hearing, SOL_SOCKET, SO_NO_CHECK, &yes, sizeof yes);
   setsockopt(hearing, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
-  /* When a datagram came is for the kernel to say: this process may have to wait for a processor. */
+  /* Use the kernel's arrival time, because this process may have to wait for a CPU. */
   setsockopt(hearing, SOL_SOCKET, SO_TIMESTAMPNS, &yes, sizeof yes);
   if (bind(hearing, (struct sockaddr *)&address, sizeof address) == 0) return hearing;
   fprintf(stderr, "agent: can't hear at port %d: %s\n", port, strerror(errno));
@@ -86,7 +86,7 @@ void order_send(const struct order *order) {
   sender->next_ns = now_ns();
 }
 
-/* One datagram. A kernel that refuses it has not sent it: the other side will not hear it. */
+/* Sends one datagram. If the kernel refuses it, it is not sent and the peer sees it as lost. */
 static void send_one(struct sender *sender) {
   unsigned char datagram[MAX_BYTES];
   for (size_t position = 0; position < sender->head.bytes; position++)

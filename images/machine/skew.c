@@ -1,8 +1,8 @@
 /*
  * skew JUMP-IN-MICROSECONDS DRIFT-IN-PARTS-PER-MILLION
  *
- * Lets the clock of a machine's services be wrong for as long as this runs. The end of its standard input
- * ends it, and the clock is right again. SIGTERM does not: that would leave the clock wrong.
+ * Skews the wall clock of a machine's services while this program runs. When its standard input is
+ * closed, it restores the clock and exits. It ignores SIGTERM, which would leave the clock skewed.
  */
 #include "skew.h"
 #include <fcntl.h>

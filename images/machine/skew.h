@@ -1,4 +1,6 @@
-/* How wrong the wall clock of a machine is: a file that skew.c writes, and that wrong-clock.c maps into every process. */
+/*
+ * The clock skew of a machine: a file that skew.c writes and wrong-clock.c maps into every process.
+ */
 #include <stdatomic.h>
 #include <stdint.h>
 
@@ -6,7 +8,7 @@
 #define BILLION INT64_C(1000000000)
 
 struct skew {
-    /* The others change only while this is 0. */
+    /* The other fields change only while this is 0. */
     atomic_int is_wrong;
     int64_t jump_ns, since_ns;
     double drift;

@@ -1,7 +1,7 @@
 /*
- * wire - gives frames that the kernel forwards to it the quality of a poor link.
+ * wire - emulates a poor link for the frames that the kernel forwards to it.
  *
- * What it is: a user-space stand-in for the sch_netem queueing discipline, where the kernel
+ * What it is: a user-space stand-in for the sch_netem queueing discipline, for a kernel that
  * lacks it.  It creates a TAP device, reads the frames forwarded there, treats them, and sends
  * them out of a real interface, otherwise unchanged.
  *
@@ -114,7 +114,7 @@ static double fraction(const char *name, const char *text)
     return value;
 }
 
-/* Parses a whole number within bounds. */
+/* Parses an integer within a range. */
 static uint64_t whole(const char *name, const char *text, uint64_t minimum, uint64_t maximum)
 {
     errno = 0;
@@ -175,7 +175,7 @@ static void read_options(struct options *options, int count, char **arguments)
         refuse("missing option", options->out ? "--tap" : "--out", "");
 }
 
-/* Tells the time in nanoseconds. */
+/* Returns the time in nanoseconds. */
 static uint64_t monotonic(void)
 {
     struct timespec time;
@@ -192,7 +192,7 @@ static double draw(uint64_t *state)
     return ((mixed ^ mixed >> 31) >> 11) * 0x1p-53;
 }
 
-/* Tells whether one frame leaves before another; ties keep the order of arrival. */
+/* Whether one frame leaves before another. Ties keep the order of arrival. */
 static bool precedes(const struct frame *one, const struct frame *other)
 {
     return one->due != other->due ? one->due < other->due : one->sequence < other->sequence;
@@ -246,7 +246,7 @@ static uint64_t draw_delay(struct wire *wire)
     return sum > jitter ? sum - jitter : 0;
 }
 
-/* Occupies the link with a frame and tells when the frame's last bit has left. */
+/* Occupies the link with a frame and returns when the frame's last bit has left. */
 static uint64_t serialise(struct wire *wire, uint64_t now, size_t length)
 {
     if (!wire->options.rate_kbit)
@@ -278,7 +278,7 @@ static void admit(struct wire *wire, const unsigned char *bytes, size_t length,
     push(wire, frame);
 }
 
-/* Decides what becomes of a frame that has just arrived. */
+/* Decides what happens to a frame that has just arrived. */
 static void treat(struct wire *wire, const unsigned char *bytes, size_t length)
 {
     uint64_t now = monotonic();
@@ -332,7 +332,7 @@ static void set_timer(struct wire *wire)
         fail("set", "timer");
 }
 
-/* Tells whether the parent has closed stdin; anything it writes there is ignored. */
+/* Whether the parent has closed stdin. Any data on stdin is ignored. */
 static bool stdin_ended(void)
 {
     char ignored[512];

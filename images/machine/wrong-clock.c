@@ -1,9 +1,10 @@
 /*
- * Preloaded into the services of a machine: their wall clock is as wrong as skew.c says, and no other clock is.
+ * Preloaded into the services of a machine. It skews their wall clock as set by skew.c, and no
+ * other clock.
  *
- * It allocates nothing, as allocators ask for the time while they start. A deadline on the wrong clock is turned
- * back for the kernel. Not met: a wait that began before the jump, the times of files, and programs that ask the
- * kernel without the C library, as Go's do.
+ * It allocates nothing, because allocators read the time during their own start-up. A deadline on
+ * the skewed clock is converted back for the kernel. Not affected: waits that began before the
+ * jump, file timestamps, and programs that bypass the C library, such as Go programs.
  */
 #define _GNU_SOURCE
 #include "skew.h"
@@ -19,7 +20,9 @@
 #include <time.h>
 #include <unistd.h>
 
-/* Some 250 years after 1970: a later deadline means "never", and has no room in 64 bits of nanoseconds. */
+/*
+ * About 250 years after 1970. A later deadline means "never", and overflows 64 bits of nanoseconds.
+ */
 #define NEVER_SECONDS (8 * BILLION)
 
 /* The C library's own function of that name: from glibc 2.36 on, in its newest version. */
@@ -74,7 +77,7 @@ time_t time(time_t *copy)
     return copy ? (*copy = now) : now;
 }
 
-/* When the kernel's clock will be there where the wrong one shows this. */
+/* Converts a time on the skewed clock to the kernel's clock. */
 static struct timespec turned_back(clockid_t clock, struct timespec deadline)
 {
     if (!is_wrong(clock) || deadline.tv_sec <= 0 || deadline.tv_sec >= NEVER_SECONDS)
@@ -85,7 +88,10 @@ static struct timespec turned_back(clockid_t clock, struct timespec deadline)
 
 #define BACK(clock, deadline) (struct timespec[]){ turned_back(clock, *(deadline)) }
 
-/* Condition variables and timers don't tell their clock: it is the one that their deadline is nearer to. */
+/*
+ * Condition variables and timers do not expose their clock. Assume the one nearer to their
+ * deadline.
+ */
 static clockid_t clock_of(const struct timespec *deadline)
 {
     if (!is_wrong(CLOCK_REALTIME))

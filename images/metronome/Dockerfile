@@ -1,12 +1,12 @@
-# A metronome: a server whose availability follows a script, on the clock that the harness has, too.
-# The harness is calibrated against it: how near its recovery times are to the truth.
+# Metronome: a server whose availability follows a script, on the same clock as the harness.
+# It calibrates the harness: measured recovery times are compared with the scripted ones.
 #
 # By hand:
 #   docker build --build-arg BASE=debian:12-slim -t metronome images/metronome
 #   docker run --rm metronome --port 7000 --control 7001
 #
-# Protocol, line by line: `beat 7` is answered `ok 7`. The script comes as a datagram to the control
-# port: see metronome.c.
+# Line protocol: `beat 7` returns `ok 7`. The script is sent as a datagram to the control port: see
+# metronome.c.
 ARG BASE
 FROM ${BASE}
 

@@ -3,21 +3,21 @@
  *
  *   metronome --port PORT --control PORT
  *
- * Clients (TCP): `beat 7` is answered `ok 7`, as the mode has it:
+ * Clients (TCP): `beat 7` returns `ok 7`, depending on the mode:
  *
  *   serve   at once
- *   late    so many nanoseconds after it was read
- *   silent  not at all: connections are taken, nothing is read (a process that hangs, or warms up)
+ *   late    the given number of nanoseconds after it was read
+ *   silent  not at all: connections are accepted, nothing is read (a process that hangs, or warms up)
  *   refuse  not at all: every connection is reset, the listening socket is closed (a dead process)
  *
- * What waits when a mode ends is answered as the next mode has it, at once where that is `serve`.
- * A step that keeps the mode is logged, with the number of steps after it: a line at a known time.
+ * Requests that are waiting when a mode ends are handled by the next mode (at once for `serve`).
+ * A step that keeps the mode logs the number of remaining steps. That gives a log line at a known time.
  *
- * Control (UDP, one datagram an order):
+ * Control (UDP, one datagram per command):
  *
- *   `script 100 late 50 200 serve 0`  from these instants of CLOCK_MONOTONIC on (ns, ascending) these
- *                                     modes, each with its delay in ns; answered `armed`
- *   `kept`                            answered `kept 101 202`: when those that began were in force
+ *   `script 100 late 50 200 serve 0`  switches at these CLOCK_MONOTONIC times (ns, ascending) to these
+ *                                     modes, each with its delay in ns; returns `armed`
+ *   `kept`                            returns `kept 101 202`: when each step so far really took effect
  */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -35,8 +35,9 @@
 
 enum { MAX_CLIENTS = 4096, MAX_STEPS = 32, LINE_BYTES = 64, ORDER_BYTES = 2048, BACKLOG = 4096 };
 /*
- * A busy processor takes some milliseconds to wake a process, and the kernel lets a poll be late by a
- * thousandth of its timeout: so it waits for a second at most, and looks without pause before it acts.
+ * A busy CPU takes some milliseconds to wake a process, and the kernel lets poll() be late by a
+ * thousandth of its timeout. So the server sleeps for at most a second, and busy-polls before it
+ * acts.
  */
 enum { WAIT_NS = 1000000000, AWAKE_NS = 5000000 };
 enum { CONTROL, LISTENER, FIRST_CLIENT };
@@ -120,7 +121,7 @@ static void take_steps(void) {
   }
 }
 
-/* False where the order is no script; the one before it stays. */
+/* Returns false if the command is not a valid script. The previous script then stays. */
 static int learn(const char *order) {
   struct step learnt[MAX_STEPS];
   char name[16];
@@ -166,7 +167,7 @@ static void welcome_everybody(void) {
   }
 }
 
-/* False when the client is gone. */
+/* Returns false if the client has disconnected. */
 static int listen_to(int index) {
   struct client *client = &clients[index];
   size_t room = LINE_BYTES - 1 - client->filled;
@@ -194,7 +195,7 @@ static void answer(int index) {
   }
 }
 
-/* The youngest connections first: of a client that has tried often, only the last one is alive. */
+/* Newest connections first: if a client has retried often, only its last connection is alive. */
 static void attend_to_clients(void) {
   for (int index = count - 1; index >= FIRST_CLIENT; index--) {
     if (sources[index].revents != 0 && !listen_to(index)) part_from(index);
@@ -202,13 +203,16 @@ static void attend_to_clients(void) {
   }
 }
 
-/* Hundreds give up in a long silence: to part from them at its end would make that later than the script says. */
+/*
+ * Hundreds of clients give up during a long silence. Closing them only at its end would delay the
+ * next mode.
+ */
 static void forget_the_gone(void) {
   for (int index = count - 1; index >= FIRST_CLIENT; index--)
     if (sources[index].revents & (POLLRDHUP | POLLHUP | POLLERR)) part_from(index);
 }
 
-/* Until there is something to hear, to answer late, or to become; awake when that is near. */
+/* Waits for input, a delayed response or the next step. Busy-polls when the deadline is near. */
 static void wait_for_something(void) {
   int64_t until = INT64_MAX;
   if (steps_taken < step_count) until = steps[steps_taken].at;

@@ -8,48 +8,50 @@ import { between, type Instant } from '../core/instant.ts';
 import { inTime } from '../core/within.ts';
 import { demultiplex } from './demultiplex.ts';
 
-/** Any answer that is not there after this long is never waited for. */
+/** The timeout for every response of the agent. */
 const ANSWER_WITHIN_MS = 40_000;
 const START_WITHIN_MS = 10_000;
 
-/** What a program that the agent ran came to. */
+/** The result of a program that the agent ran. */
 export interface ProgramResult {
   readonly exitCode: number;
   readonly output: string;
 }
 
-/** A resident process in a container, that carries out orders within a millisecond: agent.c. */
+/** A resident process in a container that runs commands within a millisecond. See agent.c. */
 export interface Agent extends Disposable {
-  /** nftables commands in one transaction, not before a clock time. */
+  /** Applies nftables commands in one transaction, not before the given clock time. */
   nft(commands: string, options?: { readonly notBefore?: number | undefined }): Promise<Instant>;
-  /** Runs a program to its end; words without blanks. */
+  /** Runs a program until it exits. The words must not contain spaces. */
   exec(words: readonly string[]): Promise<ProgramResult>;
-  /** Starts a program that says `ready`, under a name; resolves when it has said so. */
+  /** Starts a program under a name, and resolves when it has printed `ready`. */
   spawn(name: string, words: readonly string[]): Promise<void>;
-  /** Ends what was spawned under this name; exit code 0 where there is none. */
+  /** Stops the program that was spawned under this name. The exit code is 0 if there is none. */
   end(name: string): Promise<ProgramResult>;
-  /** A reflink copy of a file. */
+  /** Makes a reflink copy of a file. */
   clone(from: string, to: string): Promise<Instant>;
-  /** One write of a text without line breaks. */
+  /** Writes a text without line breaks in one write(). */
   write(path: string, text: string): Promise<void>;
-  /** Any other order; its answer as it came. */
+  /** Sends any other command and returns the raw response. */
   order(verb: string, ...words: readonly (string | number)[]): Promise<unknown>;
 }
 
 const spanSchema = z.object({ from: z.number(), to: z.number() });
 const resultSchema = z.object({ exitCode: z.number(), output: z.string() });
 
-/** Clock time of a kernel time in nanoseconds. */
+/** Converts kernel time in nanoseconds to clock time. */
 const clockTime = (nanoseconds: number): number => nanoseconds / 1e6;
 
-/** What an agent listens to, and what is to be done once it has ended. */
+/** The agent's UDP port, and the clean-up to run after it exits. */
 export interface AgentOptions {
   readonly hearingPort?: number;
-  /** A script for the shell of its container: also where the harness has been killed. */
+  /** A shell script that runs in the container after the agent, even if the harness was killed. */
   readonly finally?: string;
 }
 
-/** Starts the agent in a container; it ends with its stream, so with the harness. */
+/**
+ * Starts the agent in a container. It exits when its stream closes, so it ends with the harness.
+ */
 export async function startAgent(
   docker: Docker,
   container: Docker.Container,
@@ -98,7 +100,7 @@ interface Orders {
   give(verb: string, words: readonly (string | number)[]): Promise<unknown>;
 }
 
-/** Numbers orders and brings each its answer; all that are open fail when the stream ends. */
+/** Numbers commands and matches responses to them. Pending commands fail when the stream ends. */
 function followAnswers(docker: Docker, stream: Duplex): Orders {
   const open = new Map<string, PromiseWithResolvers<unknown>>();
   const ready = Promise.withResolvers<void>();
@@ -108,16 +110,16 @@ function followAnswers(docker: Docker, stream: Duplex): Orders {
   const end = () => {
     ended = new HarnessError(
       'AGENT',
-      `the agent of a machine ended: ${said.join('; ') || 'no word'}`,
+      `the agent of a machine ended: ${said.join('; ') || 'no output'}`,
       {
-        hint: 'Run `blackstart doctor`; the engine may have been stopped.',
+        hint: 'Run `blackstart doctor`. Docker may have been stopped.',
       },
     );
     ready.reject(ended);
     for (const { reject } of open.values()) reject(ended);
     open.clear();
   };
-  ready.promise.catch(() => 'told by whoever waits for it');
+  ready.promise.catch(() => 'reported by the code that awaits it');
   stream.once('close', end);
   stream.once('end', end);
   stream.once('error', end);
@@ -140,7 +142,7 @@ function followAnswers(docker: Docker, stream: Duplex): Orders {
       number += 1;
       const answer = Promise.withResolvers<unknown>();
       open.set(String(number), answer);
-      // Orders that are given together go through the engine together.
+      // Commands that are issued together are sent to Docker in one write.
       stream.cork();
       process.nextTick(() => stream.uncork());
       stream.write(`${[number, verb, ...words].join(' ')}\n`);

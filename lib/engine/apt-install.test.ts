@@ -4,7 +4,10 @@ import { delimiter, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { aptInstall } from './apt-install.ts';
 
-/** An apt-get that says `errors[command]` for the first two calls of that command, and then does its work. */
+/**
+ * A fake apt-get that fails with `errors[command]` on the first two calls of a command, then
+ * succeeds.
+ */
 function withApt(errors: Record<string, string>) {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   onTestFinished(() => {
@@ -29,7 +32,7 @@ if [ -f "$1.error" ] && [ "$(grep -c "$1" calls)" -le 2 ]; then cat "$1.error" >
   };
 }
 
-test('it waits for whoever updates or installs, and says once for whom', async () => {
+test('it waits for another process that holds an apt lock, and reports that process once', async () => {
   const lists = '/var/lib/apt/lists/lock. It is held by process 7 (apt-get)';
   const dpkg = '/var/lib/dpkg/lock-frontend. It is held by process 8 (unattended-upgr)';
   const apt = withApt({
@@ -49,7 +52,7 @@ test('it waits for whoever updates or installs, and says once for whom', async (
 test.each([
   'E: Unable to locate package nats',
   'E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)',
-])('nothing else is tried again: %s', async (words) => {
+])('other errors are not retried: %s', async (words) => {
   const apt = withApt({ install: words });
   await expect(apt.install()).rejects.toThrow(words);
   expect(apt.calls().filter((call) => call === 'install')).toHaveLength(1);

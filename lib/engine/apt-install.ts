@@ -4,13 +4,16 @@ import { eventually, type Look } from '../core/eventually.ts';
 import type { Progress } from '../core/progress.ts';
 import { runProgram } from './run-program.ts';
 
-/** A machine that has just started often runs its daily upgrade. */
+/** How long to wait for apt's locks. A host that has just booted often runs its daily upgrade. */
 const TURN_WITHIN_MS = 15 * 60_000;
 
-/** The index of packages is brought up to date once, for all that this process installs. */
+/** The package index is updated once per process. */
 let index: 'old' | 'new' = 'old';
 
-/** Installs Debian packages, with the index brought up to date first. It waits for others who install. */
+/**
+ * Updates the package index and installs Debian packages. Waits if another process holds apt's
+ * locks.
+ */
 export async function aptInstall(
   packages: readonly string[],
   why: string,
@@ -35,7 +38,9 @@ export async function aptInstall(
   }
 }
 
-/** apt has three locks, and its own `DPkg::Lock::Timeout` waits for one of them only. */
+/**
+ * Retries while apt is locked. apt has three locks, and `DPkg::Lock::Timeout` waits for only one.
+ */
 async function inTurn(args: readonly string[], tell: Progress, hint: string): Promise<void> {
   let told = '';
   const look = async (): Promise<Look<true>> => {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { mirrorOf } from './apt-mirror.ts';
 
-test('the mirror of a one-line sources file is found behind its options', () => {
+test('the mirror of a one-line sources file is found after its options', () => {
   const text =
     '# deb http://old/debian x main\ndeb [arch=amd64] http://mirror.example/debian bookworm main\n';
   expect(mirrorOf([{ name: 'sources.list', text }])).toBe('http://mirror.example/debian');
 });
 
-test('the mirror of a deb822 file is found, and security updates and vendors are passed over', () => {
+test('the mirror of a deb822 file is found, and security updates and vendors are ignored', () => {
   const vendor = 'deb https://packages.vendor.example/apt stable main\n';
   const text = [
     'Types: deb',

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Where Debian's packages come from if the host does not say. */
+/** The Debian mirror to use if the host has none configured. */
 const DEFAULT_MIRROR = 'http://deb.debian.org/debian';
 
 /** A file of apt's sources, in one of its two formats. */
@@ -10,7 +10,7 @@ export interface SourcesFile {
   readonly text: string;
 }
 
-/** The Debian mirror that this host itself uses: whoever runs it has chosen one that it reaches. */
+/** The Debian mirror that this host uses, which is known to be reachable from here. */
 export function hostMirror(folder = '/etc/apt'): string {
   const parts = join(folder, 'sources.list.d');
   const names = [
@@ -27,7 +27,7 @@ export function hostMirror(folder = '/etc/apt'): string {
   return mirrorOf(files) ?? DEFAULT_MIRROR;
 }
 
-/** The first archive of Debian itself: not its security updates, and nobody else's packages. */
+/** The first main Debian archive. Security updates and third-party repositories are ignored. */
 export function mirrorOf(files: readonly SourcesFile[]): string | undefined {
   const archives = files.flatMap(({ name, text }) =>
     name.endsWith('.sources') ? deb822Archives(text) : oneLineArchives(text),

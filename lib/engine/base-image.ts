@@ -16,7 +16,7 @@ export interface BaseImageOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The image that all product images build on: there already, pulled, or made on the spot. */
+/** The base of all product images. It is taken from the local store, pulled, or built locally. */
 export async function ensureBaseImage(options: BaseImageOptions): Promise<ImageRef> {
   const { docker, env } = options;
   await removeAbandonedBases();
@@ -30,7 +30,7 @@ export async function ensureBaseImage(options: BaseImageOptions): Promise<ImageR
   return presentImage(docker, HOME_MADE);
 }
 
-/** The base image that is here already; undefined where a run would have to get it first. */
+/** The base image if it is present locally; undefined if a run would have to get it first. */
 export async function findBaseImage(
   docker: Docker,
   env: Environment,
@@ -45,8 +45,8 @@ async function chosenBase(tag: string, options: BaseImageOptions): Promise<Image
   if (failure === undefined) return presentImage(options.docker, tag);
   throw new HarnessError(
     'BASE_IMAGE',
-    `BLACKSTART_BASE_IMAGE: ${tag} is not here and can't be pulled: ${failure}`,
-    { hint: 'Name a Debian 12 image that the engine has or can pull, or unset it.' },
+    `BLACKSTART_BASE_IMAGE: ${tag} is not present locally and can't be pulled: ${failure}`,
+    { hint: 'Set it to a Debian 12 image that Docker has or can pull, or unset it.' },
   );
 }
 
@@ -56,7 +56,7 @@ async function presentImage(docker: Docker, tag: string): Promise<ImageRef> {
   return image;
 }
 
-/** Pulls an image; what comes back is why it could not, if so. */
+/** Pulls an image. Returns the error message if that fails. */
 async function pull(
   tag: string,
   { docker, progress, signal }: BaseImageOptions,

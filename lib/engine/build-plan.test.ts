@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { planBuilds, secondsLeft } from './build-plan.ts';
 
-test('the longest is built first, and one that nobody has measured counts as of middling length', () => {
+test('the longest build comes first, and an image without a measurement gets a medium build time', () => {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-plan-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'build-seconds.json'), '{"long":40,"short":2}');
@@ -12,9 +12,10 @@ test('the longest is built first, and one that nobody has measured counts as of 
   expect(names).toEqual(['long', 'own', 'short']);
 });
 
-test('how long it still takes is as long as this machine needs for what it has built', () => {
+test('the remaining time is scaled by the speed of the finished builds', () => {
   const build = (name: string, usualSeconds: number) => ({ name, usualSeconds });
-  // Four times as slow as usual: 40 - 10 and 20 s of the two that run, 20 s of the one that waits.
+  // Four times slower than usual: 40 - 10 s and 20 s for the running builds, 20 s for the waiting
+  // one.
   const soFar = {
     done: [{ ...build('a', 10), tookSeconds: 40 }],
     running: [

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
-/** An image that is not there yet, and how long it took to build on the machine of its developers. */
+/** An image to build, with its usual build time on the developers' machine. */
 export interface PlannedBuild {
   readonly name: string;
   readonly usualSeconds: number;
@@ -10,10 +10,10 @@ export interface PlannedBuild {
 
 const secondsByName = z.record(z.string(), z.number().positive());
 
-/** For an image that nobody has measured. */
+/** The build time in seconds assumed for an image without a measurement. */
 const UNMEASURED = 15;
 
-/** The longest first: whatever is begun last should be short. */
+/** Orders builds longest first, so that the last one to start is short. */
 export function planBuilds(folder: string, names: readonly string[]): readonly PlannedBuild[] {
   const file = join(folder, 'build-seconds.json');
   const usual = existsSync(file) ? secondsByName.parse(JSON.parse(readFileSync(file, 'utf8'))) : {};
@@ -26,11 +26,14 @@ export interface BuildsSoFar {
   readonly done: readonly (PlannedBuild & { readonly tookSeconds: number })[];
   readonly running: readonly (PlannedBuild & { readonly forSeconds: number })[];
   readonly waiting: readonly PlannedBuild[];
-  /** How many are built at a time. Fewer run just after one has ended. */
+  /** The number of parallel builds. Fewer are running just after one has ended. */
   readonly sideBySide: number;
 }
 
-/** How long it still takes, as fast as this machine was so far; undefined before it has built one. */
+/**
+ * Estimates the remaining time from this host's speed so far; undefined before the first build
+ * ends.
+ */
 export function secondsLeft(soFar: BuildsSoFar): number | undefined {
   const { done, running, waiting, sideBySide } = soFar;
   if (done.length === 0) return undefined;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { reportBuilds } from './build-report.ts';
 
-test('there is one line for each image that is ready, and who sees it move sees every step', () => {
+test('there is one line for each finished image, and the live detail shows every step', () => {
   const told: (readonly [string, string | undefined])[] = [];
   let nowMs = 0;
   const planned = [
@@ -29,7 +29,7 @@ test('there is one line for each image that is ready, and who sees it move sees 
   ]);
 });
 
-test('what waits is expected to be built two at a time, where two have been', () => {
+test('the estimate assumes two parallel builds if two have run in parallel', () => {
   const told: string[] = [];
   let nowMs = 0;
   const planned = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => ({ name, usualSeconds: 10 }));

@@ -2,15 +2,15 @@ import { imageName } from '../core/image-name.ts';
 import type { Progress } from '../core/progress.ts';
 import { type PlannedBuild, secondsLeft } from './build-plan.ts';
 
-/** Told of each build as it goes on. */
+/** Receives the progress of each build. */
 export interface BuildReport {
   readonly begun: (name: string) => void;
-  /** `step` as the engine counts them: 3/7. */
+  /** `step` as Docker counts it: 3/7. */
   readonly at: (name: string, step: string) => void;
   readonly done: (name: string) => void;
 }
 
-/** Tells a person how far several builds are together: one line for each image that is ready. */
+/** Reports the combined progress of several builds, with one line for each finished image. */
 export function reportBuilds(
   planned: readonly PlannedBuild[],
   progress: Progress,

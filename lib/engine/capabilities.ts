@@ -10,23 +10,23 @@ import { withoutNetwork } from './no-network.ts';
 import { rackRights } from './rack.ts';
 import { removeRun } from './sweep.ts';
 
-/** What an engine's kernel offers, and why not what it does not. */
+/** What the Docker host's kernel supports, with the reason for each missing capability. */
 export interface Capabilities {
   readonly lacking: ReadonlyMap<Capability, string>;
   readonly degrader: LinkDegrader;
-  /** What every single trial said, in order. */
+  /** The result of each check, in order. */
   readonly trials: readonly Trial[];
 }
 
 export interface Trial {
   readonly name: string;
-  /** Undefined where it worked. */
+  /** Undefined if the check passed. */
   readonly missing: string | undefined;
 }
 
 const PROBE_WITHIN_MS = 60_000;
 
-/** Tries everything out in a container of its own: images/machine/probe. About a second. */
+/** Checks all capabilities in a separate container (images/machine/probe). Takes about a second. */
 export async function probeCapabilities(
   docker: Docker,
   image: string,
@@ -46,12 +46,12 @@ export async function probeCapabilities(
     monotonicClock,
     exec(docker, container, ['probe', run]),
     PROBE_WITHIN_MS,
-    'what this kernel offers to be tried out',
+    'the check of the kernel capabilities',
   );
   return capabilitiesOf(parseTrials(output), without.split(','));
 }
 
-/** Lines of the probe; anything else than a line for each trial is a broken probe. */
+/** Parses the probe's output. Throws unless there is exactly one line for each check. */
 export function parseTrials(output: string): readonly Trial[] {
   const trials = output
     .trim()
@@ -61,17 +61,21 @@ export function parseTrials(output: string): readonly Trial[] {
       return name === undefined ? [] : [{ name, missing }];
     });
   if (trials.length === TRIALS.length) return trials;
-  throw new HarnessError('PROBE', `the probe did not tell what this kernel offers: ${output}`, {
-    hint: 'Run `docker run --rm <image of the machine> probe x` to see why.',
-  });
+  throw new HarnessError(
+    'PROBE',
+    `the probe did not report the capabilities of this kernel: ${output}`,
+    {
+      hint: 'Run `docker run --rm <image of the machine> probe x` to see why.',
+    },
+  );
 }
 
 const TRIALS = ['network-rules', 'netem', 'wire', 'disks', 'faulty-disks', 'skewable-clock'];
 
-/** `without` takes capabilities away, for trying out what a lesser kernel would do. */
+/** `without` disables capabilities, to test the behaviour on a kernel that lacks them. */
 export function capabilitiesOf(trials: readonly Trial[], without: readonly string[]): Capabilities {
   const missing = (name: string): string | undefined => {
-    if (without.includes(name)) return 'taken away by BLACKSTART_WITHOUT';
+    if (without.includes(name)) return 'disabled by BLACKSTART_WITHOUT';
     const trial = trials.find((one) => one.name === name);
     return trial === undefined ? 'not tried' : trial.missing;
   };
@@ -83,7 +87,7 @@ export function capabilitiesOf(trials: readonly Trial[], without: readonly strin
   }
   const degrader =
     missing('netem') === undefined ? 'netem' : missing('wire') === undefined ? 'wire' : 'none';
-  if (degrader === 'none' || missing('link-quality') === 'taken away by BLACKSTART_WITHOUT') {
+  if (degrader === 'none' || missing('link-quality') === 'disabled by BLACKSTART_WITHOUT') {
     lacking.set('link-quality', `netem: ${missing('netem')}; wire: ${missing('wire')}`);
   }
   return { lacking, degrader, trials };

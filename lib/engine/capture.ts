@@ -9,19 +9,19 @@ import { tcpdump } from './tcpdump.ts';
 export interface CaptureOptions {
   readonly run: string;
   readonly machine: string;
-  /** The other machines: what of it comes to them. */
+  /** The other machines, on which its traffic is captured. */
   readonly peers: readonly string[];
 }
 
-/** A capture under way. */
+/** A running packet capture. */
 export interface Capture {
-  /** Ends it; what was captured, as a file for tcpdump and Wireshark. */
+  /** Stops the capture and returns a pcap file for tcpdump or Wireshark. */
   stop(): Promise<Buffer>;
 }
 
 /**
- * Captures what passes between a machine and its peers, at the peers: what a rule has dropped on its
- * way out of the machine is not in it. Ends with this process, however that ends.
+ * Captures the traffic between a machine and its peers. It runs on the peers, so it excludes
+ * packets that a rule dropped on their way out of the machine. It always ends with this process.
  */
 export async function startCapture(
   docker: Docker,
@@ -52,7 +52,9 @@ export async function startCapture(
   };
 }
 
-/** That of its only network; other addresses may move, this one stays. */
+/**
+ * The MAC address on the container's only network. IP addresses may move, but this one does not.
+ */
 async function linkAddress(container: Docker.Container): Promise<string> {
   const { Name, NetworkSettings } = await container.inspect();
   const [network] = Object.values(NetworkSettings.Networks);

@@ -6,6 +6,9 @@ test.each([
   ['systemd', false, undefined],
   ['cgroupfs', true, undefined],
   ['none', false, undefined],
-])('services of an engine with %s, without root %s, are below %s', (driver, rootless, parent) => {
-  expect(parentBy(driver, rootless)).toBe(parent);
-});
+])(
+  'with the cgroup driver %s and rootless %s, the parent cgroup is %s',
+  (driver, rootless, parent) => {
+    expect(parentBy(driver, rootless)).toBe(parent);
+  },
+);

@@ -3,9 +3,10 @@ import type Docker from 'dockerode';
 const found = new WeakMap<Docker, Promise<string | undefined>>();
 
 /**
- * Where the control groups of services, machines and builds lie: beside those of other programs. By itself an engine puts all
- * containers below one group, which gets no more of a busy processor than a single other program. Undefined leaves them
- * there: an engine without root has no other place.
+ * The parent cgroup for services, machines and builds, which puts them at the same level as other
+ * programs. By default Docker puts all containers under one cgroup, which gets no more of a busy
+ * CPU than a single other program. Undefined keeps that default, the only option for rootless
+ * Docker.
  */
 export function cgroupParent(docker: Docker): Promise<string | undefined> {
   const known = found.get(docker) ?? askFor(docker);
@@ -21,7 +22,10 @@ async function askFor(docker: Docker): Promise<string | undefined> {
   );
 }
 
-/** The root of all groups, for the driver that this was tried with; under systemd the engine's own place is kept. */
+/**
+ * The root cgroup for the cgroupfs driver, the only one tested. With systemd, Docker's default is
+ * kept.
+ */
 export function parentBy(driver: string, isRootless: boolean): string | undefined {
   return driver === 'cgroupfs' && !isRootless ? '/' : undefined;
 }

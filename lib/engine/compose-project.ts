@@ -2,16 +2,16 @@ import { execa } from 'execa';
 import { HarnessError } from '../core/errors.ts';
 
 export interface ComposeProjectOptions {
-  /** How Compose is called here. */
+  /** The command that starts Compose on this host. */
   readonly words: readonly string[];
-  /** Those of its containers and networks begin with it. */
+  /** The project name, which prefixes its containers and networks. */
   readonly name: string;
-  /** The first says where relative paths begin; later ones come on top. */
+  /** Relative paths are resolved from the first file. Later files override it. */
   readonly files: readonly string[];
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** What a person does with a Compose file, under a name of its own. */
+/** The Compose commands that a user would run, under a separate project name. */
 export interface ComposeProject {
   /** Builds the images of these services. */
   build(services: readonly string[]): Promise<void>;
@@ -35,13 +35,13 @@ export function composeProject(options: ComposeProjectOptions): ComposeProject {
     });
     if (exitCode === 0) return;
     throw new HarnessError('COMPOSE', `${program} ${args.join(' ')}: code ${exitCode}`, {
-      hint: `It said:\n${output}`,
+      hint: `Its output:\n${output}`,
     });
   };
   return {
     build: (services) => compose('build', ...services),
     up: (profile) => compose('--profile', profile, 'up', '--detach', '--no-build'),
-    // What they keep is thrown away with them: nobody needs to end in order.
+    // Their data is discarded with them, so they need no graceful shutdown.
     down: (profile) => compose('--profile', profile, 'down', '--timeout', '1'),
   };
 }

@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { ServiceState } from '../core/service.ts';
 
-/** How a service stands, by what the engine says of its container. */
+/** The state of a service, from `docker inspect` of its container. */
 export const serviceStateOf = ({ State: state }: Docker.ContainerInspectInfo): ServiceState => ({
   running: state.Running,
   pid: state.Pid,

@@ -1,15 +1,17 @@
 import { readIfThere } from './read-if-there.ts';
 
-/** What the processors of this host did since it was started, summed up, in ticks of 10 ms. */
+/** The time of all CPUs of this host since boot, in ticks of 10 ms. */
 export interface CpuTimes {
   readonly processors: number;
   readonly total: number;
-  /** With a program or the kernel at work. */
+  /** Time spent in programs or in the kernel. */
   readonly busy: number;
   readonly steal: number;
 }
 
-/** Of proc_stat(5): user nice system idle iowait irq softirq steal. Undefined where there is none. */
+/**
+ * Reads /proc/stat (user nice system idle iowait irq softirq steal); undefined if it is missing.
+ */
 export function cpuTimes(): CpuTimes | undefined {
   const text = readIfThere('/proc/stat');
   const numbers = text?.split('\n')[0]?.trim().split(/\s+/).slice(1, 9).map(Number);
@@ -20,5 +22,5 @@ export function cpuTimes(): CpuTimes | undefined {
   return { processors, total, busy: total - idle - iowait - steal, steal };
 }
 
-/** USER_HZ is 100 on every architecture that the engine runs on. */
+/** USER_HZ is 100 on every architecture that Docker runs on. */
 export const TICK_MS = 10;

@@ -10,7 +10,7 @@ import type { ServicePlan } from '../core/topology.ts';
 import { dockerPlatform } from './docker-platform.ts';
 import { type Ready, setUp } from './set-up.ts';
 
-/** Somebody's own image: a program that writes to the file that it is told. */
+/** A user-defined image with a program that writes to the file given as its argument. */
 const image = mkdtempSync(join(tmpdir(), 'blackstart-writer-'));
 writeFileSync(
   join(image, 'Dockerfile'),
@@ -59,14 +59,14 @@ async function provision(
   );
 }
 
-test('a `data` folder that the image lacks is refused by name, and a file is no folder', async () => {
+test('a `data` folder that the image lacks is rejected by name, and a file does not count as a folder', async () => {
   const data = ['/srv/link', '/srv/nowhere', '/srv/data/from-the-image'];
   await expect(provision('lacking', [{ data, arguments: () => ['/tmp/x'] }])).rejects.toThrow(
     'the image of writer has no folder /srv/nowhere, and no /srv/data/from-the-image, which `data` names',
   );
 });
 
-test('data that a power cut would not harm is told before it falls', async () => {
+test('data that a power cut would not affect is reported before the fault is injected', async () => {
   const { machines } = await provision('writers', [
     { data: ['/srv/link', '/srv/other'], arguments: () => ['/srv/data/now'] },
     { data: ['/srv/data'], arguments: () => ['/srv/other/now'] },

@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 import { UsageError } from '../core/errors.ts';
 import type { ServicePlan } from '../core/topology.ts';
 
-/** Somebody's own product, of which nobody has shown that its definition is right. */
+/** Whether the service is a user-defined product, whose definition may have mistakes. */
 export const isOwn = ({ image }: Pick<ServicePlan, 'image'>): boolean => isAbsolute(image);
 
 export interface DataFoldersOptions {
@@ -14,10 +14,11 @@ export interface DataFoldersOptions {
 }
 
 /**
- * A disk would be mounted at a folder that an image lacks all the same, and a power cut would take nothing of a product
- * that writes elsewhere. A link to a folder is one.
+ * Checks that the images of user-defined products contain their `data` folders. Otherwise the disk
+ * would be mounted at the wrong path, and a power cut would not affect the product's real data. A
+ * symlink to a folder counts as a folder.
  *
- * @throws UsageError that names the folders
+ * @throws UsageError that names the missing folders
  */
 export async function assertDataFolders(
   plans: readonly ServicePlan[],
@@ -25,18 +26,18 @@ export async function assertDataFolders(
 ): Promise<void> {
   const own = plans.filter((plan) => isOwn(plan) && plan.data.length > 0);
   for (const { name, image, data } of new Map(own.map((plan) => [plan.image, plan])).values()) {
-    // Never started: what it has is what the image has.
-    const look = await docker.createContainer({
+    // The container is never started, so it has exactly the files of the image.
+    const container = await docker.createContainer({
       Image: imageOf(image),
       Cmd: ['true'],
       Labels: { ...labels },
     });
     try {
-      const has = await Promise.all(data.map((folder) => hasFolder(look, folder)));
+      const has = await Promise.all(data.map((folder) => hasFolder(container, folder)));
       const missing = data.filter((_, index) => !has[index]);
       if (missing.length > 0) throw lacks(name, image, missing);
     } finally {
-      await look.remove({ force: true, v: true });
+      await container.remove({ force: true, v: true });
     }
   }
 }
@@ -45,17 +46,17 @@ const lacks = (name: string, image: string, missing: readonly string[]): UsageEr
   new UsageError(
     `the image of ${name} has no folder ${missing.join(', and no ')}, which \`data\` names`,
     {
-      hint: `\`data\` is where ${name} keeps what a power cut may harm. If the path is right, make the folder in ${image}/Dockerfile: RUN mkdir -p ${missing.join(' ')}`,
+      hint: `\`data\` is where ${name} stores the data that a power cut may damage. If the path is right, create the folder in ${image}/Dockerfile: RUN mkdir -p ${missing.join(' ')}`,
     },
   );
 
-/** With the dot, a link is followed, and a file is none. */
+/** The trailing dot follows a symlink, and fails for a regular file. */
 async function hasFolder(container: Docker.Container, folder: string): Promise<boolean> {
   try {
     await container.infoArchive({ path: `${folder}/.` });
     return true;
   } catch (error) {
-    // 404 where nothing is, 500 at a file.
+    // Docker returns 404 for a missing path and 500 for a regular file.
     if (error instanceof Error && 'statusCode' in error) return false;
     throw error;
   }

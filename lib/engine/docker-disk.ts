@@ -22,44 +22,49 @@ export interface DockerDiskOptions {
   readonly docker: Docker;
   readonly rack: Rack;
   readonly machine: string;
-  /** Of images/machine. */
+  /** The image built from images/machine. */
   readonly image: string;
-  /** What containers and volumes of this machine are called, with the run's prefix. */
+  /** The name prefix of this machine's containers and volumes, which includes the run. */
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
   /** How many folders the services of the machine keep on it. */
   readonly folders: number;
-  /** Whether its file system tells the drive to flush. */
+  /** Whether the file system sends flushes to the drive (write barriers). */
   readonly barriers: 'on' | 'off';
 }
 
 /** A disk that the machine's services can be given, and that can lose power. */
 export interface PoweredDisk extends MachineDisk {
-  /** Names of the volumes, one a folder. */
+  /** The names of the volumes, one per folder. */
   readonly volumes: readonly string[];
   /**
-   * What has been synced until now is what a power cut leaves. Nothing is frozen or unmounted for it, as that
-   * would flush.
+   * Records the disk as a power cut would leave it: with the data synced so far. The file system is
+   * not frozen or unmounted, because that would flush it.
    */
   snapshot(cache?: CacheFate): Promise<CacheLoss | undefined>;
-  /** The file system goes as it is; nothing more is written to what will be its disk. */
+  /**
+   * Takes the file system offline. Later writes do not reach the snapshot that will replace the
+   * disk.
+   */
   cut(): Promise<void>;
-  /** Mounts the disk; with a snapshot in place of what was there since. */
+  /** Mounts the disk. If a snapshot was taken, it replaces the disk first. */
   mount(): Promise<void>;
-  /** Whether services have written into any of these volumes; also where nobody can tell. */
+  /**
+   * Whether services have written to any of these volumes. Also true if that cannot be determined.
+   */
   wasWritten(volumes: readonly string[]): Promise<boolean>;
-  /** Everything that was written so far is put on the platter. */
+  /** Makes all writes so far durable. */
   sync(): Promise<void>;
 }
 
 const GONE_WITHIN_MS = 30_000;
-/** As images/machine/rack makes them on every new disk. */
+/** The prefix of the folders that images/machine/rack creates on every new disk. */
 const FOLDERS = 'folder-';
 
 /**
- * A machine's disk: ext4 on a loop device of the rack, mounted by the engine for as long as a
- * container, its keeper, runs. Services get folders of it as volumes. As the engine mounts it, that may be on
- * another host, and nothing stays mounted where it died.
+ * A machine's disk: ext4 on a loop device of the disk store. Docker keeps it mounted while a helper
+ * container runs, and services get its folders as volumes. Because Docker mounts it, the daemon may
+ * be on another host, and nothing stays mounted if the daemon dies.
  */
 export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDisk> {
   const { docker, rack, machine, image, name, labels, folders, barriers } = options;
@@ -105,32 +110,37 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
       const { State: state } = await keeper.inspect();
       if (state.Running) return;
       await disk.swap();
-      // A journal without barriers may not mend it, and no damaged file system must reach the host's kernel.
+      // Without barriers the journal may not repair it, and the host's kernel must never mount a
+      // damaged file system.
       if (barriers === 'off') await disk.check();
       await mount();
     },
     wasWritten: async (asked) => {
       const paths = asked.map((one) => `/disk/${places[volumes.indexOf(one)]}`);
-      // What came with the image has its time from there.
+      // Files that came from the image keep their older modification time.
       const newer = ['-type', 'f', '-newermt', `@${madeAt / 1_000}`, '-print', '-quit'];
       const { exitCode, output } = await inKeeper(['find', ...paths, ...newer]);
       return exitCode !== 0 || output !== '';
     },
     sync: async () => {
-      // Without --file-system it would also save what the machines of other runs are about to lose.
+      // Without --file-system this would also flush the data that machines of other runs are about
+      // to lose.
       await inKeeper(['sync', '--file-system', '/disk']);
       await disk.flush();
     },
   };
 }
 
-/** The sixteenth field, since Linux 5.5: block/stat in the kernel's documentation. */
+/** The flush count: field 16 of block/stat in the kernel's documentation, since Linux 5.5. */
 const flushesOf = (device: string): string =>
   readIfThere(`/sys/block/${basename(device)}/stat`)
     ?.trim()
     .split(/\s+/)[15] ?? '';
 
-/** A folder of the mounted disk as a volume; the first service that uses it fills it from its image. */
+/**
+ * Creates a volume for each folder of the disk. The first service to use one fills it from its
+ * image.
+ */
 async function folderVolumes(
   { docker, name, labels }: DockerDiskOptions,
   volume: string,
@@ -156,10 +166,10 @@ async function end(keeper: Docker.Container): Promise<void> {
   const { State: state } = await keeper.inspect();
   if (!state.Running) return;
   await keeper.kill({ signal: 'SIGKILL' });
-  await inTime(monotonicClock, keeper.wait(), GONE_WITHIN_MS, 'the end of a machine’s disk');
+  await inTime(monotonicClock, keeper.wait(), GONE_WITHIN_MS, 'a machine’s disk to be unmounted');
 }
 
-/** As dial-disk.c reads it. */
+/** Formats the settings as dial-disk.c reads them. */
 export function dialText({ delayMs, kibPerSecond, error }: DiskDials): string {
   const words = [
     `delay-us=${Math.round(delayMs * 1_000)}`,
@@ -177,12 +187,13 @@ const FILLING = '/disk/.blackstart-filling';
 const TRIAL = '/disk/.blackstart-trial';
 const READ = '/disk/.blackstart-read';
 
-/** Reserves what is free, down to the last block; ENOSPC is how it is known to be all. */
+/** Allocates all free space, and writes until ENOSPC shows that no block is left. */
 async function fill(inKeeper: InKeeper): Promise<void> {
   const script = [
     `free=$(df --output=avail -B1 /disk | tail -n 1)`,
     `fallocate -l $((free - 1048576)) ${FILLING}`,
-    // The rest block by block: what root may still take is what services running as root may.
+    // Fill the rest block by block, because services that run as root can use the reserved blocks
+    // too.
     `dd if=/dev/zero of=${FILLING} oflag=append conv=notrunc bs=4096 2>/dev/null`,
     'true',
   ].join('; ');
@@ -201,7 +212,7 @@ const reasons: Readonly<Record<string, string>> = {
   [NO_ANSWER]: NO_ANSWER,
 };
 
-/** In words of errno(3), from what dd said; its own words where they are no known reason. */
+/** Converts dd's result to an errno(3) name. An unknown error is returned in dd's own words. */
 export function outcomeOf(exitCode: number, output: string): string {
   if (exitCode === 0) return 'ok';
   const reason = Object.keys(reasons).find((words) => output.includes(words));
@@ -210,7 +221,9 @@ export function outcomeOf(exitCode: number, output: string): string {
     : (reasons[reason] ?? '');
 }
 
-/** Tries from the keeper: the same file system, no tools wanted of the services' images. */
+/**
+ * Test reads and writes. They run in the helper container, so the services' images need no tools.
+ */
 function trials(inKeeper: InKeeper): Pick<MachineDisk, 'tryWrite' | 'tryWrites' | 'tryRead'> {
   const timed = async (command: string): Promise<DiskTrial> => {
     const script = `from=$EPOCHREALTIME; said=$(${command} 2>&1); code=$?; to=$EPOCHREALTIME
@@ -218,7 +231,7 @@ function trials(inKeeper: InKeeper): Pick<MachineDisk, 'tryWrite' | 'tryWrites' 
     const { output } = await inKeeper(['bash', '-c', script]);
     const [, code, took] = output.trim().match(/(\d+) (\d+)$/) ?? [];
     if (code === undefined || took === undefined) {
-      throw new Error(`a trial of the disk did not tell how it went: ${output.trim()}`);
+      throw new Error(`a test read or write of the disk reported no result: ${output.trim()}`);
     }
     return { outcome: outcomeOf(Number(code), output), tookMs: Number(took) / 1_000 };
   };
@@ -239,8 +252,9 @@ function trials(inKeeper: InKeeper): Pick<MachineDisk, 'tryWrite' | 'tryWrites' 
 }
 
 /**
- * No signal ends a process that waits for a disk: it is left to end by itself, when the disk answers. It is a new
- * shell, as a forked one would keep the output open, and the engine would wait for that.
+ * Runs a command with a timeout. No signal can end a process that waits for a disk, so it is left
+ * to exit when the disk responds. It runs in a new shell, because a forked one would keep the
+ * output open and Docker would wait for it.
  */
 const leftBehindAfter = (ms: number, command: string): string =>
   `{ read -rt ${ms / 1_000} code words < <(exec sh -c 'words=$(${command} 2>&1); echo $? $words' 2> /dev/null) ||

@@ -31,7 +31,7 @@ export interface DockerMachineOptions {
   readonly hosts: readonly KnownHost[];
   readonly addresses: Addresses;
   readonly network: Network;
-  /** Where its disk lies; undefined where no fault of the run is about disks. */
+  /** The disk store for its disk; undefined if the run has no fault that needs disks. */
   readonly rack: Promise<Rack> | undefined;
   /** The volume of the folder that machines share, if there is one. */
   readonly shared?: string | undefined;
@@ -39,7 +39,7 @@ export interface DockerMachineOptions {
   readonly needs: ReadonlySet<Capability>;
   /** Tag of an image by its folder. */
   readonly imageOf: (name: string) => string;
-  /** What its containers and volumes are called, with the run's prefix. */
+  /** The name prefix of its containers and volumes, which includes the run. */
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly onLog: (line: LogLine) => void;
@@ -49,7 +49,9 @@ export interface DockerMachineOptions {
 const SILENCE = 'power';
 const STOP_WITHIN_MS = 30_000;
 
-/** A machine as containers: the holder of its network, the keeper of its disk, and its services. */
+/**
+ * A machine as containers: one for its network namespace, one for its disk, and one per service.
+ */
 export async function dockerMachine(
   options: DockerMachineOptions,
 ): Promise<Machine & AsyncDisposable> {
@@ -61,15 +63,15 @@ export async function dockerMachine(
   ]);
   const services = servicesOf(options, { holder, disk, marked, clock });
   const network = machineNetwork({ agent, machine: self.name, addresses, degrader });
-  // Who may give the machine addresses.
+  // The services that can add IP addresses to the machine.
   const givers = new Set(
     options.plan.services
       .filter(({ capabilities = [] }) => capabilities.includes('NET_ADMIN'))
       .map(({ name }) => name),
   );
   const off = async (kill: (service: DockerService) => Promise<void>) => {
-    // They go first, so that it loses its addresses at once: on a busy host the end of all others takes longer
-    // than another machine to claim them.
+    // Kill these first, so that the machine loses its addresses at once. On a busy host, killing
+    // all other services takes longer than another machine needs to take the addresses over.
     await allEnded(services.filter(({ name }) => givers.has(name)).map(kill));
     await forgetAddresses(agent, self);
     await allEnded(services.filter(({ name }) => !givers.has(name)).map(kill));
@@ -125,12 +127,12 @@ export async function dockerMachine(
   };
 }
 
-/** States in which a kernel still has something to say on a connection: ss(8). */
+/** The TCP states in which the kernel may still send packets on a connection. See ss(8). */
 const SPEAKING = ['established', 'fin-wait-1', 'close-wait', 'last-ack', 'closing', 'syn-sent'];
 
 /**
- * Lets the kernel forget the connections of processes that lost power: it outlived them, as that of
- * a real machine does not, and would say FIN on them as soon as it can.
+ * Destroys the connections of the processes that lost power. Unlike on a real machine, the kernel
+ * has survived them, and would send FIN as soon as the network is back.
  */
 async function forgetConnections(agent: Agent, machine: string): Promise<void> {
   await agent.exec(['ss', '--kill', '--tcp', '--all']);
@@ -142,14 +144,14 @@ async function forgetConnections(agent: Agent, machine: string): Promise<void> {
     'POWER',
     `${machine}: expected no connection from before its power cut, found: ${left || `code ${exitCode}`}`,
     {
-      hint: 'The kernel must have CONFIG_INET_DIAG_DESTROY, or the machine would say goodbye late.',
+      hint: 'The kernel needs CONFIG_INET_DIAG_DESTROY. Without it, the machine would close its old connections after the power cut.',
     },
   );
 }
 
 /**
- * Takes away the addresses that services gave the machine, a virtual one for example: its network
- * namespace, which outlives the power, would go on holding them.
+ * Removes the addresses that services added to the machine, such as a virtual IP. Its network
+ * namespace survives the power cut and would keep them.
  */
 async function forgetAddresses(agent: Agent, { address }: Host): Promise<void> {
   const { output } = await agent.exec(['ip', '-o', '-4', 'address', 'show', 'dev', 'eth0']);
@@ -160,11 +162,11 @@ async function forgetAddresses(agent: Agent, { address }: Host): Promise<void> {
 }
 
 export const notAskedFor = (machine: string, capability: Capability): HarnessError =>
-  new HarnessError('CAPABILITY', `${machine} was not built to offer ${capability}`, {
-    hint: 'A fault names in `needs` what it wants of a machine.',
+  new HarnessError('CAPABILITY', `${machine} was created without the capability ${capability}`, {
+    hint: 'A fault must list the capabilities that it uses in `needs`.',
   });
 
-/** Its holder, with the agent in it. */
+/** Starts the machine's network container and the agent in it. */
 async function networkOf(
   options: DockerMachineOptions,
   marked: Readonly<Record<string, string>>,
@@ -211,7 +213,7 @@ interface FakeClock {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-/** A volume that begins with what the machine's image has there: the library for a wrong clock. */
+/** Creates a volume that Docker fills with the clock skew library from the machine image. */
 async function fakeClock(
   { docker, needs, name }: DockerMachineOptions,
   marked: Readonly<Record<string, string>>,

@@ -57,7 +57,9 @@ async function startAndListen(): Promise<void> {
   );
 }
 
-/** Tries to connect from the node's own machine; 124 is `timeout`'s word for no answer at all. */
+/**
+ * Tries to connect from the node's own machine. `timeout` exits with 124 if there is no response.
+ */
 async function connectFromNode(address: string | undefined): Promise<number> {
   const attempt = `timeout 2 bash -c 'echo > /dev/tcp/${address}/${PEER_PORT}'`;
   return (await node.exec(['sh', '-c', attempt])).exitCode;
@@ -68,7 +70,7 @@ test('two runs at a time do not share a subnet', () => {
   expect(subnetOf(one)).not.toBe(subnetOf(other));
 });
 
-test('each of them knows that it has a neighbour to give way to', async () => {
+test('each of two parallel runs detects the other', async () => {
   expect([await one.hasNeighbours?.(), await other.hasNeighbours?.()]).toEqual([true, true]);
 });
 
@@ -77,7 +79,7 @@ test('a machine has its own fixed address', async () => {
   expect(output).toContain(`inet ${one.machines[2]?.address}/24`);
 });
 
-test('the link of a machine gets a busy processor before its service does', async () => {
+test('the network container of a machine gets a busy CPU before its service does', async () => {
   const all = await docker.listContainers({ filters: { name: [`test-one-${process.pid}`] } });
   const joined = all.find(({ HostConfig }) => HostConfig.NetworkMode.startsWith('container:'));
   const configOf = async (id = '') => (await docker.getContainer(id).inspect()).HostConfig;
@@ -93,7 +95,7 @@ test('a machine reaches its peers, and nothing beyond its own network', async ()
   expect(await connectFromNode(other.machines[0]?.address)).toBe(124);
 });
 
-test('what a service computes is told under its name, and what others do is not', async () => {
+test('CPU time is reported under the name of the service that used it', async () => {
   vitals();
   await node.exec(['timeout', '2', 'sh', '-c', 'while :; do :; done']);
   const { processors } = vitals();
@@ -104,7 +106,7 @@ test('what a service computes is told under its name, and what others do is not'
   expect(processors?.busyPercent).toBeGreaterThan(busy);
 });
 
-test('what a service writes is heard, line by line, with its name', () => {
+test('the output of a service is captured line by line, with the name of the service', () => {
   expect(lines).toContainEqual(
     expect.objectContaining({
       machine: 'galera-3',
@@ -114,7 +116,7 @@ test('what a service writes is heard, line by line, with its name', () => {
   );
 });
 
-test('a pulse that nobody listens to any more ends', async () => {
+test('the heartbeat process exits when its watch is disposed of', async () => {
   const beating = ['sh', '-c', 'grep -ls "echo bea[t]" /proc/[0-9]*/cmdline'];
   const found = async () => (await node.exec(beating)).output;
   const pulse = await node.watchPulse();
@@ -123,7 +125,7 @@ test('a pulse that nobody listens to any more ends', async () => {
   await expect.poll(found, { timeout: 10_000 }).toBe('');
 });
 
-test('the instant of a death is seen from outside, within 100 ms of the order for it', async () => {
+test('the death of a process is observed from outside within 100 ms of the kill', async () => {
   await using watch = await node.watchDeath();
   const orderedAt = monotonicClock.now();
   await node.kill();
@@ -133,7 +135,7 @@ test('the instant of a death is seen from outside, within 100 ms of the order fo
   await startAndListen();
 });
 
-test('the death of a node that nobody can reach is not seen, and it dies all the same', async () => {
+test('an unreachable node is killed, although its death cannot be observed', async () => {
   const network = one.machines[2]?.network;
   await network?.impose('unreachable', { kind: 'silence' });
   await using watch = await node.watchDeath();
@@ -144,7 +146,7 @@ test('the death of a node that nobody can reach is not seen, and it dies all the
   await startAndListen();
 });
 
-test('a SIGKILL is a death with code 137, and the address and the data outlive it', async () => {
+test('SIGKILL gives exit code 137, and the address and the data survive it', async () => {
   const before = await node.state();
   await node.exec(['touch', '/var/lib/mysql/kept']);
   await node.kill();
@@ -157,7 +159,7 @@ test('a SIGKILL is a death with code 137, and the address and the data outlive i
   expect(await node.exec(['ls', '/var/lib/mysql/kept'])).toMatchObject({ exitCode: 0 });
 });
 
-test('limits are for what ends at this moment, too: they count when it is started again', async () => {
+test('limits that are set while a service is dying apply after its restart', async () => {
   let dead = false;
   const dying = node.kill().then(() => {
     dead = true;

@@ -27,17 +27,17 @@ export interface DockerPlatformOptions {
   /** Tags by folder name under images/. */
   readonly images: ReadonlyMap<string, string>;
   readonly versions: Readonly<Record<string, string>>;
-  /** Whether machines outlive their run, for a person to look at. */
+  /** Whether machines are kept after the run, for inspection. */
   readonly keep: RunLabels['keep'];
   readonly subnet?: string | undefined;
-  /** Where the disks of machines lie. */
+  /** Where the disks of machines are stored. */
   readonly rack?: RackMedium;
-  /** What degrades links on this engine's kernel. */
+  /** The tool that degrades links on the Docker host's kernel. */
   readonly degrader?: LinkDegrader;
   readonly journal?: Journal;
 }
 
-/** Machines as containers: one that holds the network namespace, and one a service. */
+/** Runs each machine as containers: one for the network namespace, and one per service. */
 export function dockerPlatform(options: DockerPlatformOptions): Platform {
   const { docker, versions, keep } = options;
   const containers = new Map<string, string>();
@@ -48,7 +48,8 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
     ...engine,
     vitals: () => ({ ...engine.vitals(), diskWaitMaxMs: disk?.takeWaitMs() ?? null }),
     provision: async (topology, provisioning) => {
-      // Before the harness goes first: it must not hold another run up by loading code.
+      // Load this before the harness raises its priority, so that loading does not delay another
+      // run.
       await machineMaker();
       collectAhead();
       await using unfinished = new AsyncDisposableStack();
@@ -78,20 +79,24 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
   };
 }
 
-/** Most commands make no machine, and testcontainers is the slowest of all packages to load. */
+/**
+ * Loaded lazily: most commands create no machine, and testcontainers is the slowest package to
+ * load.
+ */
 const machineMaker = () => import('./docker-machine.ts');
 
 const ENGINE_GONE =
-  'See its log. `blackstart clean` starts it again and removes what this run left.';
+  "See the Docker daemon's log. `blackstart clean` starts it again and removes what this run left behind.";
 
 interface BuildOptions extends DockerPlatformOptions {
-  /** Takes what services are called, as machine/service, by the ids of their containers. */
+  /** Is filled with the names of services (machine/service) by container id. */
   readonly containers: Map<string, string>;
 }
 
 /**
- * What is built is disposed of in reverse; what carries labels is removed by those, last of all.
- * The rack is made beside the networks of the machines: only their disks wait for it.
+ * Creates the cluster. Its parts are disposed of in reverse order, and labelled resources are
+ * removed last. The disk store starts in parallel with the machines' networks; only their disks
+ * wait for it.
  */
 async function build(
   topology: Topology,

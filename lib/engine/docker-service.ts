@@ -32,25 +32,27 @@ export interface DockerServiceOptions {
   /** `<volume>:<folder>`. */
   readonly binds: readonly string[];
   readonly onLog: (line: LogLine) => void;
-  /** Called with the id of its container when there is one. */
+  /** Called with the id of its container once that is created. */
   readonly onContainer: (id: string) => void;
 }
 
-/** A service that loses its power with its machine. */
+/** A service that loses power together with its machine. */
 export interface DockerService extends Service {
   wasStarted(): boolean;
   /**
-   * Where files of it lie that no disk of its machine holds: its own file system, and volumes that its image asks for.
-   * None while no command can be carried out in it.
+   * The folders that are not on the machine's disk: the container's root file system and the
+   * anonymous volumes of its image. Empty while the container is stopped or paused.
    */
   foldersOffDisk(): Promise<readonly string[]>;
-  /** Whether it leaves processors to others; also one that is started later. */
+  /** Lowers or restores its CPU shares. This also applies if it is started later. */
   giveWay(yes: boolean): Promise<void>;
-  /** Every process is gone when it resolves. A service that ran will run again after `restorePower`. */
+  /**
+   * Resolves when all its processes are gone. If it was running, `restorePower` starts it again.
+   */
   cutPower(): Promise<void>;
-  /** SIGTERM; SIGKILL for one that does not end in time, as an operating system does. */
+  /** Sends SIGTERM, then SIGKILL after the timeout, as an operating system does at shutdown. */
   shutDown(options: { readonly withinMs: number }): Promise<void>;
-  /** Starts it if it ran when the power went, or was to be started since. */
+  /** Starts it if it was running when the power was cut, or if a start was requested since. */
   restorePower(): Promise<void>;
 }
 
@@ -61,7 +63,7 @@ const FUSE = '/dev/fuse';
 const LAST_LINES = 100;
 const ASK_AGAIN_AFTER_MS = 1_000;
 
-/** A service in a container of its own, made at its first start and kept over later ones. */
+/** A service in its own container, which is created at the first start and reused afterwards. */
 export function dockerService(options: DockerServiceOptions): DockerService {
   const { docker, clock, plan, self, onLog } = options;
   const endpoint = { address: self.address, port: plan.port };
@@ -165,7 +167,7 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       if (!(await losePower())) return;
       await created().kill({ signal: 'SIGKILL' }).catch(unlessEnded);
       const gone = created().wait();
-      await inTime(clock, gone, GONE_WITHIN_MS, `${self.name}/${plan.name} to be gone`);
+      await inTime(clock, gone, GONE_WITHIN_MS, `${self.name}/${plan.name} to exit`);
     },
     shutDown: async ({ withinMs }) => {
       if (!(await losePower())) return;
@@ -199,7 +201,7 @@ const neverStarted: ServiceState = {
   outOfMemory: false,
 };
 
-/** testcontainers has no word for shares of the processors, for devices, nor for whose processes are seen. */
+/** testcontainers has no options for CPU shares, devices or the PID namespace. */
 class ServiceContainer extends GenericContainer {
   withProcessesOf(machine: Docker.Container): this {
     this.hostConfig.PidMode = `container:${machine.id}`;
@@ -210,7 +212,7 @@ class ServiceContainer extends GenericContainer {
     this.hostConfig.Devices = [
       { PathOnHost: FUSE, PathInContainer: FUSE, CgroupPermissions: 'rwm' },
     ];
-    // The engine's own profile forbids every mount.
+    // Docker's default AppArmor profile forbids all mounts.
     this.hostConfig.SecurityOpt = ['apparmor=unconfined'];
     return this.withAddedCapabilities('SYS_ADMIN');
   }

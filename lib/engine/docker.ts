@@ -8,7 +8,7 @@ import { type Endpoint, FOUND_ENGINE } from './endpoint.ts';
 
 const ANSWER_WITHIN_MS = 5_000;
 
-/** A client for an endpoint; testcontainers is pointed to the same one. */
+/** Creates a client for an endpoint, and points testcontainers to the same one. */
 export function connectDocker({ host, certificates, explicit }: Endpoint): Docker {
   process.env['DOCKER_HOST'] = host;
   if (!explicit) process.env[FOUND_ENGINE] = host;
@@ -16,7 +16,7 @@ export function connectDocker({ host, certificates, explicit }: Endpoint): Docke
     process.env['DOCKER_TLS_VERIFY'] = '1';
     process.env['DOCKER_CERT_PATH'] = certificates;
   }
-  // Its reaper needs an image from a registry. Our own sweep does not.
+  // Ryuk, the reaper of testcontainers, needs an image from a registry. Our own clean-up does not.
   process.env['TESTCONTAINERS_RYUK_DISABLED'] ??= 'true';
   return new Docker(connection(host, certificates));
 }
@@ -45,7 +45,7 @@ function tlsFiles(folder: string): { ca: Buffer; cert: Buffer; key: Buffer } {
   return { ca: read('ca.pem'), cert: read('cert.pem'), key: read('key.pem') };
 }
 
-/** Whether an engine answers, or in its own words why not. */
+/** Whether the Docker daemon responds, with the error message if it does not. */
 export async function ping(
   docker: Docker,
 ): Promise<{ readonly answers: boolean; readonly why: string }> {
@@ -53,11 +53,11 @@ export async function ping(
     monotonicClock,
     ANSWER_WITHIN_MS,
     docker.ping().then(
-      () => ({ answers: true, why: 'it answers' }),
+      () => ({ answers: true, why: 'it responds' }),
       (error: unknown) => ({ answers: false, why: messageOf(error) }),
     ),
   );
   return answer === 'late'
-    ? { answers: false, why: `no answer within ${ANSWER_WITHIN_MS / 1_000} s` }
+    ? { answers: false, why: `no response within ${ANSWER_WITHIN_MS / 1_000} s` }
     : answer.value;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Door } from './door.ts';
 
-/** Something under way that ends when it is told to. */
+/** An operation that ends when the test ends it. */
 function underWay(log: string[], name: string) {
   const { promise, resolve } = Promise.withResolvers<void>();
   const act = async () => {
@@ -14,7 +14,7 @@ function underWay(log: string[], name: string) {
 
 const soon = () => new Promise((resolve) => setImmediate(resolve));
 
-test('a freeze waits for those who are inside, and those who come for the freeze', async () => {
+test('a pause waits for running commands, and new commands wait for the pause', async () => {
   const log: string[] = [];
   const door = new Door();
   const one = underWay(log, 'one');
@@ -38,7 +38,7 @@ test('a freeze waits for those who are inside, and those who come for the freeze
   await Promise.all(all);
 });
 
-test('who fails inside tells its own caller, and keeps nobody out', async () => {
+test('a failing command rejects for its own caller and does not block others', async () => {
   const door = new Door();
   const failing = door.enter(() => Promise.reject(new Error('no such command')));
   const frozen = door.close(async () => 'frozen');

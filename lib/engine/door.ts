@@ -1,17 +1,17 @@
 /**
- * What enters a container, and what freezes it, keep out of each other's way. A process that is just being
- * started in there when all is frozen keeps the engine waiting, which then does nothing with that container
- * any more: not even remove it.
+ * A reader-writer lock between `docker exec` and `docker pause` of one container. If a container is
+ * paused while a process is being started in it, Docker hangs on that container and cannot even
+ * remove it.
  */
 export class Door {
   readonly #inside = new Set<Promise<unknown>>();
   #closing: Promise<unknown> | undefined;
 
-  /** As soon as nobody freezes it; several may be inside at one time. */
+  /** Runs `visit` once no pause is in progress. Several may run at the same time. */
   async enter<T>(visit: () => Promise<T>): Promise<T> {
     while (this.#closing !== undefined) await this.#closing;
     const visiting = visit();
-    const left = visiting.catch(() => 'told to who entered');
+    const left = visiting.catch(() => 'reported to the caller of enter');
     this.#inside.add(left);
     try {
       return await visiting;
@@ -20,7 +20,7 @@ export class Door {
     }
   }
 
-  /** As soon as nobody is inside; nobody enters meanwhile. */
+  /** Runs `freeze` once all visits have ended. New visits wait until it is done. */
   async close<T>(freeze: () => Promise<T>): Promise<T> {
     while (this.#closing !== undefined) await this.#closing;
     const { promise, resolve } = Promise.withResolvers<void>();

@@ -37,20 +37,20 @@ test('the current context of the Docker configuration is used', () => {
   });
 });
 
-test('without a choice it is the default socket, which nobody chose', () => {
+test('without any setting, the default socket is used and does not count as explicit', () => {
   expect(resolveEndpoint({ DOCKER_CONFIG: folder })).toMatchObject({
     host: 'unix:///var/run/docker.sock',
     explicit: false,
   });
 });
 
-test('a context that is not described is named', () => {
+test('the error for an unknown context names it', () => {
   expect(() => resolveEndpoint({ DOCKER_CONFIG: folder, DOCKER_CONTEXT: 'gone' })).toThrow(
     "'gone'",
   );
 });
 
-test('an engine that was found by an earlier process is still nobody’s choice', () => {
+test('a DOCKER_HOST set by an earlier Blackstart process does not count as explicit', () => {
   const host = 'unix:///var/run/docker.sock';
   const env = { DOCKER_CONFIG: folder, DOCKER_HOST: host, BLACKSTART_FOUND_ENGINE: host };
   expect(resolveEndpoint(env)).toMatchObject({ explicit: false });
@@ -59,6 +59,6 @@ test('an engine that was found by an earlier process is still nobody’s choice'
   });
 });
 
-test('a DOCKER_HOST without a scheme is refused by name', () => {
+test('a DOCKER_HOST without a scheme is rejected, and the error names it', () => {
   expect(() => resolveEndpoint({ DOCKER_HOST: 'engine:2375' })).toThrow("found 'engine:2375'");
 });

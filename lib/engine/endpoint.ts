@@ -4,14 +4,14 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { HarnessError, UsageError } from '../core/errors.ts';
 
-/** Which Docker Engine to talk to, and who said so. */
+/** The Docker daemon to connect to, and where that choice came from. */
 export interface Endpoint {
   readonly source: string;
   /** As in DOCKER_HOST: unix:///..., tcp://..., ssh://..., npipe://... */
   readonly host: string;
   /** Folder with ca.pem, cert.pem and key.pem; undefined for an endpoint without TLS. */
   readonly certificates: string | undefined;
-  /** Whether somebody chose it: then nothing is installed in its place. */
+  /** Whether the user chose it. If so, no other daemon is installed or started. */
   readonly explicit: boolean;
 }
 
@@ -20,12 +20,14 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 export const DEFAULT_SOCKET = '/var/run/docker.sock';
 
 /**
- * An engine that nobody named, but that testcontainers must be pointed to by DOCKER_HOST: other processes inherit both,
- * and may start that engine again when it is gone.
+ * Marks a DOCKER_HOST that Blackstart set for testcontainers, not the user. Child processes inherit
+ * both variables, and so may still restart that daemon if it is gone.
  */
 export const FOUND_ENGINE = 'BLACKSTART_FOUND_ENGINE';
 
-/** The engine that DOCKER_HOST, DOCKER_CONTEXT or the current context names, else the default one. */
+/**
+ * The daemon named by DOCKER_HOST, DOCKER_CONTEXT or the current context, or else the default one.
+ */
 export function resolveEndpoint(env: Environment): Endpoint {
   const host = env['DOCKER_HOST'];
   if (host && host !== env[FOUND_ENGINE]) {
@@ -66,7 +68,10 @@ function currentContext(env: Environment): string | undefined {
   return typeof name === 'string' ? name : undefined;
 }
 
-/** Contexts lie under contexts/meta and contexts/tls, in folders named by the hash of their name. */
+/**
+ * Contexts are stored under contexts/meta and contexts/tls, in folders named by the hash of their
+ * name.
+ */
 function contextEndpoint(name: string, env: Environment): Endpoint {
   const id = createHash('sha256').update(name).digest('hex');
   const contexts = join(dockerFolder(env), 'contexts');
@@ -92,7 +97,7 @@ function readJson(file: string): unknown {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
   } catch (cause) {
-    throw new HarnessError('DOCKER_CONFIG', `${file}: expected JSON that can be read`, {
+    throw new HarnessError('DOCKER_CONFIG', `${file}: expected a readable file with valid JSON`, {
       hint: 'Repair or remove the file, or set DOCKER_HOST.',
       cause,
     });

@@ -11,23 +11,23 @@ const freshServer: HostFacts = {
   permission: undefined,
 };
 
-test('an engine that answers is used, whatever else is the case', () => {
+test('a Docker daemon that responds is always used', () => {
   expect(planEngine({ ...freshServer, answers: true, permission: 'yes' })).toEqual({ kind: 'use' });
 });
 
-test('root on Debian without a terminal installs one', () => {
+test('root on Debian without a terminal installs Docker', () => {
   expect(planEngine(freshServer)).toEqual({ kind: 'install', ask: 'no' });
 });
 
-test('an engine that is installed but not running is only started', () => {
+test('Docker is only started if it is installed but not running', () => {
   expect(planEngine({ ...freshServer, installed: true })).toEqual({ kind: 'start', ask: 'no' });
 });
 
-test('a person at a terminal is asked first', () => {
+test('a user at a terminal is asked first', () => {
   expect(planEngine({ ...freshServer, terminal: true })).toEqual({ kind: 'install', ask: 'first' });
 });
 
-test('BLACKSTART_INSTALL_ENGINE=1 answers for the person', () => {
+test('BLACKSTART_INSTALL_ENGINE=1 skips the question', () => {
   expect(planEngine({ ...freshServer, terminal: true, permission: 'yes' })).toEqual({
     kind: 'install',
     ask: 'no',
@@ -35,7 +35,7 @@ test('BLACKSTART_INSTALL_ENGINE=1 answers for the person', () => {
 });
 
 test.each<[string, Partial<HostFacts>]>([
-  ['a named engine that does not answer', { explicit: true, permission: 'yes' }],
+  ['an explicitly chosen daemon that does not respond', { explicit: true, permission: 'yes' }],
   ['a permission that was denied', { permission: 'no' }],
   ['a user who is not root', { root: false, permission: 'yes' }],
   ['a distribution that is not like Debian', { debian: false }],

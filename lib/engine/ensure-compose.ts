@@ -5,16 +5,19 @@ import type { Environment } from './endpoint.ts';
 import { planEngine } from './engine-plan.ts';
 import { installerFacts } from './ensure-engine.ts';
 
-/** How Compose is called here, or why it can't be. */
+/** The command that starts Compose on this host, or the reason why there is none. */
 export type ComposeProgram =
   | { readonly words: readonly string[] }
   | { readonly words?: undefined; readonly lacking: string };
 
-/** The plugin of Docker's own command, and the program that Debian packages. */
+/** The Docker CLI plugin, and the standalone program that Debian packages. */
 const PROGRAMS: readonly (readonly string[])[] = [['docker', 'compose'], ['docker-compose']];
 const PACKAGE = 'docker-compose';
 
-/** Compose, installed first where an engine would be installed without asking as well. */
+/**
+ * Finds Compose. Installs it under the same conditions under which Docker is installed without
+ * asking.
+ */
 export async function ensureCompose({
   env,
   progress,
@@ -31,9 +34,9 @@ export async function ensureCompose({
     terminal: false,
   });
   if (plan.kind === 'refuse') {
-    return { lacking: `no Compose here: ${plan.why}; next: apt-get install ${PACKAGE}` };
+    return { lacking: `Compose is not installed: ${plan.why}; next: apt-get install ${PACKAGE}` };
   }
-  await aptInstall([PACKAGE], 'no Compose yet', progress);
+  await aptInstall([PACKAGE], 'Compose is not installed', progress);
   return { words: [PACKAGE] };
 }
 

@@ -13,17 +13,19 @@ export interface Engine {
   readonly endpoint: Endpoint;
 }
 
-/** Asks a person whether these commands may be run. */
+/** Asks the user whether these commands may be run. */
 export type Confirm = (question: string, commands: readonly string[]) => Promise<boolean>;
 
 export interface EnsureEngineOptions {
   readonly env: Environment;
   readonly progress: Progress;
-  /** Undefined where nobody is there to be asked. */
+  /** Undefined if there is no terminal to ask at. */
   readonly confirm?: Confirm | undefined;
 }
 
-/** The engine to use; installed or started first where none answers and that is allowed. */
+/**
+ * Connects to Docker. If no daemon responds, it is installed or started first, if that is allowed.
+ */
 export async function ensureEngine({
   env,
   progress,
@@ -42,9 +44,9 @@ export async function ensureEngine({
       throw noEngine(endpoint, `${why}; ${plan.why}`, commands);
     case 'start':
     case 'install': {
-      const question = `No Docker Engine answers at ${endpoint.host}. Run these commands?`;
+      const question = `No Docker Engine responds at ${endpoint.host}. Run these commands?`;
       if (plan.ask === 'first' && !(await confirm?.(question, commands))) {
-        throw noEngine(endpoint, `${why}; it was not to be ${plan.kind}ed`, commands);
+        throw noEngine(endpoint, `${why}; you chose not to ${plan.kind} it`, commands);
       }
       if (plan.kind === 'install') await installEngine({ progress });
       await startEngine({ docker, progress });
@@ -56,9 +58,9 @@ export async function ensureEngine({
 function noEngine(endpoint: Endpoint, why: string, commands: readonly string[]): HarnessError {
   const { source, host, explicit } = endpoint;
   const hint = explicit
-    ? `Start the engine that ${source} names, or unset it.`
-    : `Install and start one, for example:\n${commands.map((line) => `    ${line}`).join('\n')}\n  or name another one in DOCKER_HOST.`;
-  return new HarnessError('NO_ENGINE', `no Docker Engine answers at ${host} (${source}): ${why}`, {
+    ? `Start the Docker daemon that ${source} names, or unset it.`
+    : `Install and start Docker, for example:\n${commands.map((line) => `    ${line}`).join('\n')}\n  or set DOCKER_HOST to another daemon.`;
+  return new HarnessError('NO_ENGINE', `no Docker Engine responds at ${host} (${source}): ${why}`, {
     hint,
     facts: { source, host },
   });
@@ -79,7 +81,7 @@ const hostFacts = ({ answers, explicit, env, confirm }: Known): HostFacts => ({
   terminal: confirm !== undefined,
 });
 
-/** Whether packages can be installed here, and may be. */
+/** Whether installing packages is possible and allowed on this host. */
 export function installerFacts(
   env: Environment,
 ): Pick<HostFacts, 'root' | 'debian' | 'permission'> {
@@ -91,10 +93,10 @@ export function installerFacts(
   };
 }
 
-/** Whether there is an engine here that could be started. */
+/** Whether this host has a Docker daemon that could be started. */
 export const isEngineInstalled = (env: Environment): boolean => isOnPath('dockerd', env);
 
-/** Debian itself, or a distribution that says it is like it: os-release(5). */
+/** Whether os-release(5) reports Debian or a derivative. */
 export function isDebian(): boolean {
   const file = '/etc/os-release';
   if (!existsSync(file)) return false;

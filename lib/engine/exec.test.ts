@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { monotonicClock } from '../core/clock.ts';
 import { startIn } from './exec.ts';
 
-test('a command in a frozen container starts when that goes on', async () => {
+test('a command in a paused container starts when the container resumes', async () => {
   const refusals = ['Container a is paused, unpause the container before exec'];
   const container = {
     exec: async () => {

@@ -7,10 +7,10 @@ import type { ExecResult } from '../core/service.ts';
 import { inTime } from '../core/within.ts';
 import { demultiplex } from './demultiplex.ts';
 
-/** None of ours takes a fraction of it; one that hangs must not hang the harness. */
+/** Far more than any of our commands needs. A command that hangs must not hang the harness. */
 const ENDS_WITHIN_MS = 120_000;
 
-/** Runs a command in a container to its end. */
+/** Runs a command in a container and waits for it to exit. */
 export const exec = (
   docker: Docker,
   container: Docker.Container,
@@ -37,8 +37,9 @@ async function run(
 const THAW_LOOK_MS = 20;
 
 /**
- * Starts a command in a container. The engine refuses that while it is frozen; as all that runs there, this goes on
- * when the container does. An `open` input ends with the stream, also where this process is killed.
+ * Starts a command in a container. Docker refuses that while the container is paused, so this
+ * retries until it resumes. An `open` input is closed with the stream, even if this process is
+ * killed.
  */
 export async function startIn(
   container: Pick<Docker.Container, 'exec'>,

@@ -5,26 +5,26 @@ import { between } from '../core/instant.ts';
 import type { Skew } from '../core/machine.ts';
 import type { Agent } from './agent.ts';
 
-/** What a service needs so that its clock can go wrong: images/machine/wrong-clock.c. */
+/** The environment that lets a service's clock be skewed. See images/machine/wrong-clock.c. */
 export const fakeClockEnvironment: Readonly<Record<string, string>> = {
   LD_PRELOAD: '/skew/wrong-clock.so',
 };
 
-/** Where it lies in every container of the machine. */
+/** The folder of that library in every container of the machine. */
 export const FAKE_CLOCK_FOLDER = '/skew';
 
 const NAME = 'skew';
 
-/** Lets the clock of a machine's services go wrong, or right again: images/machine/skew.c. */
+/** Sets or removes the clock skew of a machine's services. See images/machine/skew.c. */
 export async function setSkew(agent: Agent, skew: Skew | undefined): Promise<Instant> {
   const from = monotonicClock.now();
   const { exitCode, output } = await agent.end(NAME);
   if (exitCode !== 0) {
     throw new HarnessError(
       'SKEW',
-      `expected a machine’s clock to be set right, images/machine/skew.c ended with ${exitCode}: ${output.trim() || 'no word'}`,
+      `expected a machine’s clock to be restored, but images/machine/skew.c exited with ${exitCode}: ${output.trim() || 'no output'}`,
       {
-        hint: 'The machine may be starved of its processor: `blackstart clean`, then run it again on a quieter host.',
+        hint: 'The machine may be starved of CPU. Run `blackstart clean`, then try again on a less busy host.',
       },
     );
   }

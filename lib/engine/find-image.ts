@@ -5,7 +5,7 @@ export interface ImageRef {
   readonly id: string;
 }
 
-/** The image with this tag; undefined where the engine has none. */
+/** The image with this tag; undefined if Docker does not have it. */
 export async function findImage(docker: Docker, tag: string): Promise<ImageRef | undefined> {
   try {
     const { Id: id } = await docker.getImage(tag).inspect();

@@ -14,7 +14,7 @@ export interface FollowOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Follows a long job of the engine to its end; rejects with the engine's words if it failed. */
+/** Waits for a pull, build or import to end. Rejects with Docker's error message if it fails. */
 export function follow(
   docker: Docker,
   stream: NodeJS.ReadableStream,

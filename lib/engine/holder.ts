@@ -5,7 +5,7 @@ import { cgroupParent } from './cgroup-parent.ts';
 import type { Network } from './network.ts';
 import { HARDWARE_SHARES } from './shares.ts';
 
-/** A machine with all names that it goes by. */
+/** A machine with all its host names. */
 export interface KnownHost extends Host {
   readonly aliases: readonly string[];
 }
@@ -16,20 +16,20 @@ export interface HolderOptions {
   readonly name: string;
   readonly network: Network;
   readonly self: Host;
-  /** All machines: each knows the others by every name, as by a file that an operator keeps. */
+  /** All machines. Each gets the names of all of them in /etc/hosts. */
   readonly hosts: readonly KnownHost[];
-  /** What its kernel is set to, for its network namespace. */
+  /** The kernel settings for its network namespace. */
   readonly sysctls: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
   /** `<volume>:<folder>`. */
   readonly binds: readonly string[];
-  /** Devices of the engine's host that it may use. */
+  /** The devices of the Docker host that it may use. */
   readonly devices: readonly string[];
 }
 
 /**
  * Starts the small container that owns a machine's network namespace and address. Services join
- * it, so that the address outlives any of them.
+ * that namespace, so the address survives their restarts.
  */
 export async function startHolder(options: HolderOptions): Promise<Docker.Container> {
   const { docker, name, labels, binds, self, hosts } = options;
@@ -52,14 +52,18 @@ export async function startHolder(options: HolderOptions): Promise<Docker.Contai
 const namesOf = ({ name, aliases, address }: KnownHost) =>
   [name, ...aliases].map((host) => ({ host, ipAddress: address }));
 
-/** testcontainers has no option for an address, a device or the kernel; the create request behind it does. */
+/**
+ * testcontainers has no options for addresses, devices or sysctls, so they go into the create
+ * request.
+ */
 class HolderContainer extends GenericContainer {
   constructor(
     { image, network, self, devices, sysctls }: HolderOptions,
     parent: string | undefined,
   ) {
     super(image);
-    // What delays packets, and what measures that, asks for real time: CONFIG_RT_GROUP_SCHED refuses that to containers.
+    // Delaying packets and measuring the delay need real-time priority, which CONFIG_RT_GROUP_SCHED
+    // denies to containers. High CPU shares replace it.
     this.hostConfig.CpuShares = HARDWARE_SHARES;
     if (parent !== undefined) this.hostConfig.CgroupParent = parent;
     this.hostConfig.Sysctls = { ...sysctls };

@@ -11,15 +11,18 @@ import { isDebian } from './ensure-engine.ts';
 import { follow } from './follow.ts';
 import { runProgram } from './run-program.ts';
 
-/** What stands in for the official image where no registry answers: the same packages. */
+/** The replacement for the official image if no registry is reachable. It has the same packages. */
 export const HOME_MADE = 'blackstart/base:debian-12';
 const SUITE = 'bookworm';
 const FOLDER = 'blackstart-base-';
 
-/** What nobody reads in an image. */
+/** Documentation and translations, which an image does not need. */
 const leftOut = ['doc', 'info', 'lintian', 'locale', 'man'].map((name) => `/usr/share/${name}/*`);
 
-/** Left out of what is installed later, too. As options of mmdebstrap they start a filter for each package. */
+/**
+ * Also excludes them from later installs. As mmdebstrap options, they would start a filter per
+ * package.
+ */
 const leaveOut = [
   `echo '${leftOut.map((path) => `path-exclude=${path}`).join('\n')}' > "$1/etc/dpkg/dpkg.cfg.d/left-out"`,
   `rm -rf ${leftOut.map((path) => `"$1"${path}`).join(' ')}`,
@@ -29,25 +32,29 @@ export interface MakeBaseOptions {
   readonly docker: Docker;
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;
-  /** Why it has to be made at all. */
+  /** Why it has to be built. */
   readonly because: string;
 }
 
-/** Makes a Debian 12 image from the mirror that the host itself uses. Only root on Debian can. */
+/** Builds a Debian 12 image from the host's own mirror. This needs root on Debian. */
 export async function makeBase(options: MakeBaseOptions): Promise<void> {
   const { docker, progress, signal, because } = options;
   if (process.getuid?.() !== 0 || !isDebian()) {
     throw new HarnessError('BASE_IMAGE', because, {
-      hint: 'Give the engine a registry, or name an image it has in BLACKSTART_BASE_IMAGE. (Root on Debian or Ubuntu could make one with mmdebstrap.)',
+      hint: 'Give Docker access to a registry, or set BLACKSTART_BASE_IMAGE to an image that it has. (As root on Debian or Ubuntu, Blackstart builds one with mmdebstrap.)',
     });
   }
   if (!existsSync('/usr/bin/mmdebstrap')) {
-    await aptInstall(['mmdebstrap', 'debian-archive-keyring'], 'no registry answers', progress);
+    await aptInstall(
+      ['mmdebstrap', 'debian-archive-keyring'],
+      'no registry is reachable',
+      progress,
+    );
   }
   signal?.throwIfAborted();
   const mirror = hostMirror();
   const folder = await mkdtemp(join(tmpdir(), `${FOLDER}${process.pid}-`));
-  const activity = `no registry answers: making a Debian 12 base image from ${mirror}`;
+  const activity = `no registry is reachable: building a Debian 12 base image from ${mirror}`;
   progress(activity);
   try {
     await inMemory(folder);
@@ -70,7 +77,7 @@ export async function makeBase(options: MakeBaseOptions): Promise<void> {
     signal?.throwIfAborted();
     throw new HarnessError(
       'BASE_IMAGE',
-      `mmdebstrap could not make a base image from ${mirror}: ${messageOf(cause)}`,
+      `mmdebstrap could not build a base image from ${mirror}: ${messageOf(cause)}`,
       {
         hint: 'Check that the mirror in /etc/apt can be reached, or set BLACKSTART_BASE_IMAGE.',
         cause,
@@ -93,13 +100,16 @@ const argumentsFor = (mirror: string, file: string): readonly string[] => [
   `deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${mirror} ${SUITE} main`,
 ];
 
-/** dpkg flushes its database after every step, which costs nothing in memory. Where it can't be, it is slower. */
+/**
+ * Mounts a tmpfs, because dpkg flushes its database after every step. If the mount fails, the build
+ * is only slower.
+ */
 async function inMemory(folder: string): Promise<void> {
   const options = ['-t', 'tmpfs', '-o', 'size=1g,mode=755', 'blackstart-base', folder];
   await runProgram('mount', options, { reject: false });
 }
 
-/** Removes what attempts left whose processes were killed. */
+/** Removes the folders left by builds whose process was killed. */
 export async function removeAbandonedBases(): Promise<void> {
   const abandoned = readdirSync(tmpdir()).filter((name) => {
     const pid = name.startsWith(FOLDER) ? name.slice(FOLDER.length).split('-')[0] : undefined;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { monotonicClock, sleepBy } from '../core/clock.ts';
 import { watchFlushes, watchHostDisk } from './host-disk.ts';
 
-/** One flush, which ends when the test says so, at the time that it says. */
+/** A file with one flush, whose end and end time the test controls. */
 function oneFlush() {
   const flush = Promise.withResolvers<void>();
   const time = { now: 0 };
@@ -12,7 +12,7 @@ function oneFlush() {
   return { flush, time, watch };
 }
 
-test('a flush that hangs is told while it does, and once more when it has ended', async () => {
+test('a hanging flush is reported while it hangs, and once more after it ends', async () => {
   const { flush, time, watch } = oneFlush();
   time.now = 700;
   expect(watch.takeWaitMs()).toBe(700);
@@ -24,7 +24,7 @@ test('a flush that hangs is told while it does, and once more when it has ended'
   await watch[Symbol.asyncDispose]();
 });
 
-test('a flush that fails is no stall', async () => {
+test('a failed flush does not count as a stall', async () => {
   const { flush, time, watch } = oneFlush();
   flush.reject(new Error('ENOSPC'));
   await settled();

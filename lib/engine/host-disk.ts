@@ -1,25 +1,30 @@
-// Machines without a disk of their own keep their data on this host's. When that stalls they all wait together,
-// which looks like an outage of theirs. The kernel tells averages only, so a flush of our own is timed.
+// Machines without their own disk store their data on the host's disk. If that stalls, they all
+// wait together, which resembles an outage. The kernel reports only averages, so we time our own
+// flushes.
 import { constants, open } from 'node:fs/promises';
 import { type Clock, monotonicClock } from '../core/clock.ts';
 
 export interface DiskWatch extends AsyncDisposable {
-  /** The longest wait since it was last asked, one that still lasts included; null once a flush has failed. */
+  /**
+   * The longest wait since the last call, including one in progress; null once a flush has failed.
+   */
   takeWaitMs(): number | null;
 }
 
-/** Anybody may write here, and unlike /tmp it is on a disk: on most hosts the one that the engine's data are on. */
+/**
+ * World-writable and, unlike /tmp, on a disk. On most hosts that is the disk with Docker's data.
+ */
 const FOLDER = '/var/tmp';
-/** A file without a name, of which nothing is left however this process ends: open(2). */
+/** An unnamed file, which disappears however this process ends. See open(2). */
 const O_TMPFILE = 0o20000000 | constants.O_DIRECTORY;
 const EVERY_MS = 200;
 
-/** Undefined where no such file can be made. */
+/** Starts timing flushes to the host's disk; undefined if the file cannot be created. */
 export async function watchHostDisk(): Promise<DiskWatch | undefined> {
   const flags = O_TMPFILE | constants.O_WRONLY | constants.O_DSYNC;
   const file = await open(FOLDER, flags, 0o600).catch(() => undefined);
   if (file === undefined) return undefined;
-  // It grows, as a database's log does, and so waits for the file system's journal as well.
+  // The file grows like a database log, so each flush also waits for the file system's journal.
   return watchFlushes({ flush: () => file.write('.'), close: () => file.close() }, monotonicClock);
 }
 

@@ -3,18 +3,18 @@ import { monotonicClock } from '../core/clock.ts';
 import { cpuTimes, TICK_MS } from './cpu-times.ts';
 import { programTimes, type Taker, takersBetween } from './program-times.ts';
 
-/** What this host can do at a moment, measured; percent are of one processor. */
+/** The measured CPU capacity of this host. Percentages are relative to one CPU. */
 export interface HostWork {
   readonly processors: number;
-  /** What is taken of them by who runs there already. */
+  /** The CPU used by programs that are already running. */
   readonly takenPercent: number;
-  /** Those of them that can be seen, the busiest first. */
+  /** Those programs, as far as they are visible, the busiest first. */
   readonly takers: readonly Taker[];
-  /** What programs get that want all of them, beside the others. */
+  /** The CPU that programs get alongside them if they try to use all CPUs. */
   readonly givenPercent: number;
   /**
-   * Processor time of a piece of work while all processors do such, in ms: a program that is started, and
-   * as much computing. Undefined where it took too long to tell.
+   * The CPU time in ms of one benchmark unit while all CPUs run the benchmark. A unit is one
+   * program start plus as much computation. Undefined if the benchmark timed out.
    */
   readonly pieceMs: number | undefined;
 }
@@ -23,7 +23,9 @@ const LOOK_MS = 200;
 const PIECES = 15;
 const WORK_WITHIN_MS = 600;
 
-/** Takes some 0.4 s, and 0.9 s on a host that has no time. Undefined where the kernel does not tell. */
+/**
+ * Takes about 0.4 s, or 0.9 s on an overloaded host. Undefined if the kernel reports no CPU times.
+ */
 export async function measureHost(): Promise<HostWork | undefined> {
   const taken = await takenByOthers();
   if (taken === undefined) return undefined;
@@ -31,7 +33,7 @@ export async function measureHost(): Promise<HostWork | undefined> {
   return { ...taken, ...sumOf(each) };
 }
 
-/** Threads of this process still compile what it has just loaded: they are no others. */
+/** Subtracts this process, whose threads are still compiling the code that it has just loaded. */
 async function takenByOthers(): Promise<Omit<HostWork, 'givenPercent' | 'pieceMs'> | undefined> {
   const programs = programTimes();
   const [before, ownBefore, since] = [cpuTimes(), process.cpuUsage(), monotonicClock.now()];
@@ -53,15 +55,17 @@ async function takenByOthers(): Promise<Omit<HostWork, 'givenPercent' | 'pieceMs
 }
 
 interface Work {
-  /** Processor time that it used; undefined where it was not done in time. */
+  /** The CPU time that it used; undefined if it timed out. */
   readonly usedMs: number | undefined;
   readonly tookMs: number;
 }
 
-/** On the host that needs were measured on (processor-needs.ts). */
+/** The time of one benchmark unit on the reference host of processor-needs.ts. */
 export const REFERENCE_PIECE_MS = 9;
 
-/** What was not done in time has got less than it needs on that host. */
+/**
+ * Adds up the workers. One that timed out got less CPU time than it needs on the reference host.
+ */
 export function sumOf(each: readonly Work[]): Pick<HostWork, 'givenPercent' | 'pieceMs'> {
   const needsMs = PIECES * REFERENCE_PIECE_MS;
   const given = each.reduce((sum, { usedMs = needsMs, tookMs }) => sum + usedMs / tookMs, 0);
@@ -91,7 +95,10 @@ function work(): Promise<Work> {
   });
 }
 
-/** `times` of a shell tells user and system time of itself and of its children: `0m0.120000s`. */
+/**
+ * Adds up the output of the shell's `times`: its own and its children's user and system time, as
+ * `0m0.120000s`.
+ */
 export function processorMsIn(told: string): number | undefined {
   const times = [...told.matchAll(/(\d+)m([\d.]+)s/g)];
   if (times.length !== 4) return undefined;

@@ -22,15 +22,15 @@ import { BUILD_SHARES } from './shares.ts';
 export interface ImagesOptions {
   readonly docker: Docker;
   readonly base: ImageRef;
-  /** The folder with one folder an image. */
+  /** The folder that has one sub-folder per image. */
   readonly folder: string;
-  /** Which images are needed: names of folders in it, or paths of others. */
+  /** The images needed: names of its sub-folders, or paths of other folders. */
   readonly names: readonly string[];
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Builds what is needed and not there yet, as many at a time as there are processors. Tags by name. */
+/** Builds the missing images, one per CPU in parallel. Returns the tags by name. */
 export async function ensureImages(options: ImagesOptions): Promise<ReadonlyMap<string, string>> {
   const { docker, base, folder, names, progress } = options;
   const tags = new Map(names.map((name) => [name, imageTag(name, folder, base)]));
@@ -39,7 +39,7 @@ export async function ensureImages(options: ImagesOptions): Promise<ReadonlyMap<
   );
   const planned = planBuilds(folder, missing.flat());
   if (planned.length > 1) {
-    progress('fetching the index of packages');
+    progress('fetching the package index');
     const indexed = await withPackageIndex(docker, base);
     await buildAll(planned, { ...options, on: indexed }).finally(() =>
       docker.getImage(indexed.tag).remove(),
@@ -51,7 +51,7 @@ export async function ensureImages(options: ImagesOptions): Promise<ReadonlyMap<
 }
 
 interface BuildOptions extends ImagesOptions {
-  /** The base image, or what was made of it for these builds. */
+  /** The base image, or a copy of it with the package index for these builds. */
   readonly on: ImageRef;
 }
 
@@ -67,13 +67,16 @@ async function buildAll(planned: readonly PlannedBuild[], options: BuildOptions)
   });
 }
 
-/** Somebody's own image never takes the place of one of Blackstart's, whatever it is called. */
+/**
+ * User-defined images get another prefix, so they never replace a built-in image of the same name.
+ */
 const repositoryOf = (name: string): string =>
   `${isAbsolute(name) ? 'blackstart-own' : 'blackstart'}/${imageName(name)}`;
 
 /**
- * `blackstart/<name>:<hash>`: an unchanged folder on an unchanged base is never built again. The data that
- * clusters start from is made with the image, so that no cache of it can be out of date.
+ * The tag `blackstart/<name>:<hash>`. An unchanged folder on an unchanged base is never rebuilt.
+ * The initial data of clusters is built into the image, so there is no separate cache that could be
+ * stale.
  */
 export function imageTag(name: string, folder: string, base: ImageRef): string {
   const hash = createHash('sha256').update(base.id);
@@ -97,7 +100,10 @@ function filesOf(folder: string): readonly string[] {
     .toSorted();
 }
 
-/** Through the engine's own API: testcontainers' builder keeps a failed build's output to itself. */
+/**
+ * Uses the Docker API directly, because the builder of testcontainers hides a failed build's
+ * output.
+ */
 async function build(
   name: string,
   tag: string,
@@ -141,10 +147,13 @@ async function build(
   }
 }
 
-/** Longer than a run takes from finding its images to making the last of its containers. */
+/** Longer than a run needs between finding its images and creating its last container. */
 const TAKEN_WITHIN_HOURS = 1;
 
-/** Whether an image is there; the engine notes when a tag was given last, so that `removeOlder` knows of its use. */
+/**
+ * Whether an image exists. It is tagged again, so that `removeOlder` sees the use in Docker's last
+ * tag time.
+ */
 async function inUse(docker: Docker, tag: string): Promise<boolean> {
   if ((await findImage(docker, tag)) === undefined) return false;
   const [repo = '', version = ''] = tag.split(':');
@@ -153,8 +162,8 @@ async function inUse(docker: Docker, tag: string): Promise<boolean> {
 }
 
 /**
- * Earlier states of the same folder. One that a container still uses is left, and so is one that was taken of late:
- * another checkout may be about to start it.
+ * Removes older images of the same folder. An image is kept if a container uses it, or if it was
+ * used recently, because another checkout may be about to start it.
  */
 async function removeOlder(name: string, tag: string, docker: Docker): Promise<void> {
   const images = await docker.listImages({ filters: { reference: [repositoryOf(name)] } });

@@ -15,14 +15,14 @@ const LOG_FILE = '/var/log/blackstart-dockerd.log';
 const PID_FILES = ['/var/run/docker.pid', '/var/run/docker/containerd/containerd.pid'];
 const ANSWERS_WITHIN_MS = 60_000;
 
-/** What a person would type to install an engine here. */
+/** The commands that install Docker on this host by hand. */
 export const installCommands: readonly string[] = [
   'apt-get update',
   'apt-get install -y --no-install-recommends docker.io iptables',
   ...startLines(),
 ];
 
-/** What a person would type to start the engine that is installed. */
+/** The commands that start the installed Docker daemon by hand. */
 export const startCommands: readonly string[] = startLines();
 
 function startLines(): readonly string[] {
@@ -33,9 +33,9 @@ function hasSystemd(): boolean {
   return existsSync('/run/systemd/system');
 }
 
-/** Installs the distribution's own engine. */
+/** Installs the distribution's Docker package. */
 export async function installEngine({ progress }: { readonly progress: Progress }): Promise<void> {
-  await aptInstall(['docker.io', 'iptables'], 'no Docker Engine yet', progress);
+  await aptInstall(['docker.io', 'iptables'], 'Docker Engine is not installed', progress);
 }
 
 export interface StartOptions {
@@ -43,7 +43,7 @@ export interface StartOptions {
   readonly progress: Progress;
 }
 
-/** Starts the installed engine and waits until it answers. It outlives this process. */
+/** Starts the installed Docker daemon and waits until it responds. It outlives this process. */
 export async function startEngine({ docker, progress }: StartOptions): Promise<void> {
   progress('starting the Docker Engine');
   const engine = hasSystemd() ? undefined : startDetached();
@@ -52,9 +52,9 @@ export async function startEngine({ docker, progress }: StartOptions): Promise<v
     const { answers, why } = await ping(docker);
     if (answers) return { done: true };
     if (engine === undefined || engine.exitCode === null) return { state: why };
-    throw engineFailed(`the Docker Engine ended with code ${engine.exitCode} while it started`);
+    throw engineFailed(`the Docker Engine exited with code ${engine.exitCode} during start-up`);
   };
-  await eventually('the Docker Engine answers', look, {
+  await eventually('the Docker Engine responds', look, {
     clock: monotonicClock,
     withinMs: ANSWERS_WITHIN_MS,
     everyMs: 100,
@@ -64,12 +64,13 @@ export async function startEngine({ docker, progress }: StartOptions): Promise<v
 }
 
 const engineFailed = (message: string, cause?: unknown): HarnessError =>
-  new HarnessError('NO_ENGINE', message, { hint: `Its log ends:\n${lastLines()}`, cause });
+  new HarnessError('NO_ENGINE', message, { hint: `The end of its log:\n${lastLines()}`, cause });
 
 function startDetached(): ChildProcess {
   for (const file of PID_FILES) removeIfStale(file);
   const log = openSync(LOG_FILE, 'a');
-  // The engine starts several short programs a container, which then end before Go first collects their garbage.
+  // Docker starts several short-lived programs per container. With this, they exit before Go's
+  // first garbage collection.
   const env = { GOGC: '400', ...process.env };
   const engine = spawn('dockerd', { env, detached: true, stdio: ['ignore', log, log] });
   engine.unref();
@@ -78,8 +79,8 @@ function startDetached(): ChildProcess {
 }
 
 /**
- * After a crash the number in a pid file may belong to any process, or to one that is dead and has
- * not been waited for; dockerd would not start.
+ * Removes a stale pid file, which would stop dockerd from starting. After a crash its pid may
+ * belong to another process or to a zombie.
  */
 function removeIfStale(file: string): void {
   const pid = readIfThere(file)?.trim();

@@ -1,14 +1,16 @@
 import { monotonicClock } from '../core/clock.ts';
 import { thisProcess } from './owner.ts';
 
-/** What marks everything that Blackstart makes; nothing without `run` is ever touched. */
+/**
+ * The Docker labels on everything that Blackstart creates. Nothing without `run` is ever touched.
+ */
 export const labels = {
   run: 'org.blackstart.run',
   owner: 'org.blackstart.owner',
   machine: 'org.blackstart.machine',
   service: 'org.blackstart.service',
   keep: 'org.blackstart.keep',
-  /** A Compose project of somebody else that a helper container of ours belongs to. */
+  /** The user's Compose project that one of our helper containers belongs to. */
   project: 'org.blackstart.project',
 } as const;
 
@@ -16,7 +18,7 @@ export interface RunLabels {
   readonly run: string;
   /** See `thisProcess`. */
   readonly owner: string;
-  /** Left standing for a person to look at, until `blackstart clean`. */
+  /** Whether it is left running for inspection, until `blackstart clean`. */
   readonly keep: 'yes' | 'no';
 }
 
@@ -29,7 +31,9 @@ export function runLabels({ run, owner, keep }: RunLabels): Record<string, strin
   };
 }
 
-/** A run's name and labels for what a process needs beside a run: the next sweep knows it, too. */
+/**
+ * A run name and labels for a helper container outside any run, so that the next clean-up finds it.
+ */
 export function helperRun(purpose: string): { run: string; labels: Record<string, string> } {
   const run = `${purpose}-${process.pid}-${Math.round(monotonicClock.now()).toString(36)}`;
   return { run, labels: runLabels({ run, owner: thisProcess(), keep: 'no' }) };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lastOfBuild } from './last-of-build.ts';
 
-test('of a build that failed people read words, not how a terminal shows them', () => {
+test('the output of a failed build is shown without terminal control codes', () => {
   const output = [
     'Step 2/2 : RUN apt-get install nats\n',
     '\x1b[91mE: Unable to locate package nats\n\x1b[0m',
@@ -17,7 +17,7 @@ test('of a build that failed people read words, not how a terminal shows them', 
   ]);
 });
 
-test('the end of a long one is enough', () => {
+test('only the end of a long output is shown', () => {
   const output = Array.from({ length: 40 }, (_, line) => `line ${line}`).join('\n');
   expect(lastOfBuild(output)).toHaveLength(15);
   expect(lastOfBuild(output).at(-1)).toBe('line 39');

@@ -2,7 +2,10 @@ import { stripVTControlCharacters } from 'node:util';
 
 const LINES = 15;
 
-/** How the output of a build ended, for people: without colours, and of a progress bar only where it came to. */
+/**
+ * The last lines of a build's output, without colours, and with only the last state of a progress
+ * bar.
+ */
 export const lastOfBuild = (output: string): readonly string[] =>
   stripVTControlCharacters(output)
     .split('\n')

@@ -10,10 +10,10 @@ import { serviceShares } from './shares.ts';
 
 const PERIOD_US = 100_000;
 const MIB = 2 ** 20;
-/** What the engine takes for no limit at all. */
+/** Docker's value for no limit. */
 const NONE = 0;
 
-/** Limits what a container may use; what is not given is unlimited again. */
+/** Limits the CPU and memory of a container. An omitted limit is removed. */
 export async function limit(
   docker: Docker,
   container: Docker.Container,
@@ -28,26 +28,27 @@ export async function limit(
   await updateAsItIs(container, wanted).catch((cause: unknown) => {
     throw new HarnessError(
       /unable to set memory limit|resource busy/.test(messageOf(cause)) ? MEMORY_IN_USE : 'LIMIT',
-      `the engine refused a limit of ${memoryMiB ?? 'no'} MiB and ${cpus ?? 'all'} processors: ${messageOf(cause)}`,
+      `Docker refused a limit of ${memoryMiB ?? 'no'} MiB and ${cpus ?? 'all'} CPUs: ${messageOf(cause)}`,
       { hint: 'Run `blackstart doctor`.', cause },
     );
   });
 }
 
-/** The shares of a container that gives way to others, or not. */
+/** The CPU shares of a service container, depending on whether it yields to others. */
 export const sharesOf = (yields: boolean): number =>
   serviceShares({ yields, isHarnessFirst: isFirst() });
 
-/** Gives a container fewer shares of the processors than others have, or as many again. */
+/** Lowers the CPU shares of a container, or restores them. */
 export const giveWay = (container: Docker.Container, yes: boolean): Promise<void> =>
   updateAsItIs(container, { CpuShares: sharesOf(yes) });
 
-/** The engine hears this soon that a process has ended. */
+/** Docker notices within this time that a process has exited. */
 const HEARS_WITHIN_MS = 1_000;
 
 /**
- * What does not run takes its limits when it is started. A process that is ending just now has no
- * cgroup any more, in several words of several programs, and the engine does not know it yet.
+ * Updates a container in any state. A stopped one gets its limits when it is started. One that is
+ * just exiting has no cgroup any more while Docker still thinks that it runs. The error text for
+ * that varies, so this waits for Docker to notice the exit and tries again.
  */
 export async function updateAsItIs(container: Docker.Container, wanted: object): Promise<void> {
   const { State: before } = await container.inspect();
@@ -69,7 +70,7 @@ async function runsSince(container: Docker.Container, startedAt: string): Promis
   return now.Running && now.StartedAt === startedAt;
 }
 
-/** The engine has no word for taking a memory limit away: all the memory there is, is none. */
+/** The host's total memory. Docker cannot remove a memory limit, so this is set instead. */
 async function memoryOf(docker: Docker): Promise<number> {
   const { MemTotal: total } = await docker.info();
   return total || NONE;
@@ -78,8 +79,9 @@ async function memoryOf(docker: Docker): Promise<number> {
 const limitSchema = z.string().regex(/^(?:max|\d+)$/);
 
 /**
- * The limit in the container's control group; undefined if there is none that could ever be reached.
- * It is read from the host if possible: a process started in a container that is short of memory may hang there.
+ * The memory limit in the container's cgroup; undefined if there is none that can be reached. It is
+ * read from the host if possible, because a process started in a container that is short of memory
+ * may hang.
  */
 export async function memoryLimitMiB(
   docker: Docker,

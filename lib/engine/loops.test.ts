@@ -3,11 +3,15 @@ import { ownerOfUnknown } from './loops.ts';
 
 test.each([
   [
-    'that lie in a rack are another engine’s',
+    'with files in a disk store, belong to another daemon',
     ['/rack-memory/blackstart-a~rack', '/rack/blackstart-a~1'],
     'elsewhere',
   ],
-  ['whose rack is gone are nobody’s', ['/blackstart-a~rack (deleted)', '/blackstart-a~1'], 'dead'],
-])('loop devices of a run that the engine does not know, %s', (_, files, owner) => {
+  [
+    'with a disk store that is gone, are abandoned',
+    ['/blackstart-a~rack (deleted)', '/blackstart-a~1'],
+    'dead',
+  ],
+])('loop devices of a run that Docker does not know, %s', (_, files, owner) => {
   expect(ownerOfUnknown(files.map((file) => ({ file })))).toBe(owner);
 });

@@ -8,7 +8,7 @@ import type { OwnerState } from './owner.ts';
 import { rackRights } from './rack.ts';
 import { readIfThere } from './read-if-there.ts';
 
-/** A loop device whose backing file says whose it is: blackstart-<run>~<machine>. */
+/** A loop device whose backing file names its run: blackstart-<run>~<machine>. */
 export interface OwnedLoop {
   readonly number: string;
   readonly run: string;
@@ -17,7 +17,7 @@ export interface OwnedLoop {
 
 const OWNED = /\/blackstart-([^/~]+)~/;
 
-/** The loop devices of this host that lie on a disk of some run. Elsewhere there is no telling. */
+/** The loop devices of this host that are backed by a disk of a run. Other hosts cannot be seen. */
 export function ownedLoops(): readonly OwnedLoop[] {
   return devices().flatMap((device) => {
     const file = readIfThere(`/sys/block/${device}/loop/backing_file`)?.trim() ?? '';
@@ -27,8 +27,9 @@ export function ownedLoops(): readonly OwnedLoop[] {
 }
 
 /**
- * Whose the loop devices of a run are that this engine does not know. Those of another engine on this kernel lie in
- * folders of its rack; once that is gone with its mounts, the kernel names their files without any folder.
+ * The owner state of loop devices whose run this Docker daemon does not know. If another daemon on
+ * this kernel owns them, their files are in folders of its disk store. Once that store is
+ * unmounted, the kernel shows the files without a folder.
  */
 export const ownerOfUnknown = (loops: readonly Pick<OwnedLoop, 'file'>[]): OwnerState =>
   loops.every(({ file }) => file.startsWith('/blackstart-')) ? 'dead' : 'elsewhere';
@@ -37,12 +38,15 @@ function devices(): readonly string[] {
   try {
     return readdirSync('/sys/block').filter((name) => /^loop\d+$/.test(name));
   } catch {
-    // No Linux here: the engine is elsewhere.
+    // This is not Linux, so Docker runs on another host.
     return [];
   }
 }
 
-/** Lets go of loop devices from a container: whoever may use the engine needs no rights here. */
+/**
+ * Detaches loop devices from inside a container, so that access to Docker is the only privilege
+ * needed.
+ */
 export async function detachLoops(
   docker: Docker,
   loops: readonly OwnedLoop[],
@@ -59,7 +63,7 @@ export async function detachLoops(
   try {
     await container.start();
     await carryOut(docker, container, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
-    // Disks first, then the rack that they lie on.
+    // Detach the disks first, then the disk store that contains them.
     const ordered = loops.toSorted((one, other) => isRack(one) - isRack(other));
     await carryOut(docker, container, ['rack', 'detach', ...ordered.map(({ number }) => number)]);
   } finally {
@@ -67,7 +71,7 @@ export async function detachLoops(
   }
 }
 
-/** A loop device that could not be let go of must not be taken for one that was. */
+/** Runs a command and throws if it fails, so that a failed detach is not taken for a success. */
 async function carryOut(
   docker: Docker,
   container: Docker.Container,

@@ -11,7 +11,7 @@ import {
   USUAL_DEVICES,
 } from './nft-rules.ts';
 
-/** What degrades links here: the kernel's own netem, or our program on a TAP device. */
+/** The tool that degrades links: the kernel's netem, or our `wire` program on a TAP device. */
 export type LinkDegrader = 'netem' | 'wire' | 'none';
 
 export interface MachineNetworkOptions {
@@ -19,11 +19,11 @@ export interface MachineNetworkOptions {
   readonly machine: string;
   readonly addresses: Addresses;
   readonly degrader: LinkDegrader;
-  /** What it sends and receives through. */
+  /** The machine's network interfaces. */
   readonly devices?: readonly string[];
 }
 
-/** A machine's network through its agent. Every rule lies in a table of its own. */
+/** Controls a machine's network through its agent. Each rule has its own nftables table. */
 export function machineNetwork(options: MachineNetworkOptions): MachineNetwork {
   const { agent, machine, addresses, degrader, devices = USUAL_DEVICES } = options;
   const imposed = new Map<string, { readonly table: RuleTable; readonly rule: NetworkRule }>();
@@ -54,7 +54,7 @@ export function machineNetwork(options: MachineNetworkOptions): MachineNetwork {
       const lifted =
         rule.kind === 'quality' && degrader === 'netem'
           ? await liftNetem(agent, devices)
-          : // Added first, so that deleting it is no error where its harm never got that far.
+          : // Add it first, so that the delete succeeds even if the fault never created it.
             await agent.nft(
               `add table ${table.family} ${table.name}; delete table ${table.family} ${table.name}`,
             );
@@ -78,7 +78,7 @@ const cannotDegrade = (machine: string): HarnessError =>
     hint: 'Run `blackstart doctor`: it names what the kernel lacks.',
   });
 
-/** The program's options: see wire.c, whose words mean what netem's do. */
+/** The options of wire.c, which have the same meaning as those of netem. */
 function wireWords(quality: LinkQuality): readonly string[] {
   const { delayMs, jitterMs, loss, duplicate, reorder, corrupt, kbitPerSecond } = quality;
   const words = [
@@ -93,7 +93,9 @@ function wireWords(quality: LinkQuality): readonly string[] {
   return words.flatMap(([option, value]) => (value === 0 ? [] : [option, String(value)]));
 }
 
-/** tc-netem(8) on a band of its own, with a filter for each peer: other traffic passes as before. */
+/**
+ * Adds tc-netem(8) on a separate band, with a filter for each peer. Other traffic is not affected.
+ */
 async function imposeNetem(
   agent: Agent,
   { to, quality }: Extract<NetworkRule, { kind: 'quality' }>,
@@ -113,10 +115,10 @@ async function imposeNetem(
   return agent.nft('list tables');
 }
 
-/** What our netem is called: what is called so is ours. */
+/** The handle of our netem qdisc. A qdisc with this handle is assumed to be ours. */
 export const NETEM = '40';
 
-/** Filters of one priority are of one protocol. */
+/** All filters of one priority must have the same protocol. */
 const filterWords = (address: string): string =>
   address.includes(':')
     ? `protocol ipv6 parent 1: prio 2 u32 match ip6 dst ${address}/128`
@@ -129,7 +131,7 @@ async function liftNetem(agent: Agent, devices: readonly string[]): Promise<Inst
   return agent.nft('list tables');
 }
 
-/** As tc-netem(8) writes them. */
+/** The link quality in the syntax of tc-netem(8). */
 export function netemWords(quality: LinkQuality): string {
   const { delayMs, jitterMs, loss, duplicate, reorder, corrupt, kbitPerSecond } = quality;
   const percent = (part: number) => `${Number((part * 100).toFixed(4))}%`;

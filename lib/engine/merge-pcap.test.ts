@@ -16,7 +16,7 @@ function packet(seconds: number, micros: number, text: string): Buffer {
   return Buffer.concat([head, Buffer.from(text)]);
 }
 
-test('packets of several captures come in the order of time, under one header', () => {
+test('packets of several captures are merged in time order, under one header', () => {
   const [first, second, third] = [packet(7, 5, 'a'), packet(7, 6, 'bb'), packet(8, 0, 'ccc')];
   const merged = mergePcap([
     Buffer.concat([header, first, third]),
@@ -34,11 +34,11 @@ test('a capture that was cut off ends at its last whole packet', () => {
   expect(countPackets(cut)).toBe(1);
 });
 
-test('nothing that was captured is nothing', () => {
+test('empty captures give an empty result', () => {
   expect(mergePcap([Buffer.alloc(0)])).toHaveLength(0);
   expect(countPackets(Buffer.alloc(0))).toBe(0);
 });
 
-test('what is no capture is not taken for one', () => {
+test('data that is not a capture is rejected', () => {
   expect(() => mergePcap([Buffer.alloc(24)])).toThrow('tcpdump');
 });

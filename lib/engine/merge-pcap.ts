@@ -1,7 +1,7 @@
 const FILE_HEADER_BYTES = 24;
 const RECORD_HEADER_BYTES = 16;
 
-/** As tcpdump writes it where the processor is little-endian: times in seconds and microseconds. */
+/** The magic number of a little-endian pcap file with times in seconds and microseconds. */
 const MAGIC = 0xa1b2c3d4;
 
 interface Packet {
@@ -9,13 +9,16 @@ interface Packet {
   readonly bytes: Buffer;
 }
 
-/** Captures of one kind of link as one, in the order of time; one that was cut off ends at its last whole packet. */
+/**
+ * Merges captures of one link type in time order. A truncated capture ends at its last whole
+ * packet.
+ */
 export function mergePcap(captures: readonly Buffer[]): Buffer {
   const sound = captures.filter((one) => one.length >= FILE_HEADER_BYTES);
   const [header] = sound.map((one) => one.subarray(0, FILE_HEADER_BYTES));
   if (header === undefined) return Buffer.alloc(0);
   if (header.readUInt32LE(0) !== MAGIC)
-    throw new RangeError('expected a capture as tcpdump has it');
+    throw new RangeError('expected a capture in the pcap format of tcpdump');
   const packets = sound.flatMap(packetsOf).toSorted((one, other) => one.micros - other.micros);
   return Buffer.concat([header, ...packets.map(({ bytes }) => bytes)]);
 }

@@ -6,19 +6,20 @@ import { isOwn } from './data-folders.ts';
 import type { PoweredDisk } from './docker-disk.ts';
 import type { DockerService } from './docker-service.ts';
 
-/** A blow waits for it: for some 100 ms, on a host that is not busy. */
+/** The timeout of the check. The fault waits for it, which takes about 100 ms on an idle host. */
 const LOOK_WITHIN_MS = 10_000;
-/** Under load, data is written all the time; what a start writes once is older. */
+/** Under load, data is written all the time. Files written only at start-up are older than this. */
 const LATELY_S = 3;
-/** Where programs write what they need not find again, and files of the engine's. */
+/** Folders for temporary files and logs, and files that Docker manages. */
 const NO_DATA = [
   ...['/run', '/tmp', '/var/tmp', '/var/log', '/var/cache'],
   ...['/etc/hosts', '/etc/hostname', '/etc/resolv.conf', '/.dockerenv'],
 ];
 
 /**
- * What somebody's own products write that does not lie on the disk of their machine, and `data` folders to which they
- * write nothing. Blackstart's own are known to be right.
+ * Checks that user-defined products store their data on the machine's disk. Reports files written
+ * elsewhere, and `data` folders that are never written to. Built-in products are known to be
+ * correct.
  */
 export async function missingData(
   plans: readonly ServicePlan[],
@@ -38,9 +39,9 @@ export async function missingData(
 }
 
 const notSeen: Proof = {
-  claim: 'data lies on the disk of its machine',
+  claim: 'data is stored on the disk of its machine',
   vantage: 'the disk of its machine',
-  observed: `it could not be looked at within ${LOOK_WITHIN_MS / 1_000} s`,
+  observed: `it could not be checked within ${LOOK_WITHIN_MS / 1_000} s`,
   holds: false,
 };
 
@@ -52,15 +53,15 @@ async function nothingIn(
   if (await disk.wasWritten(volumes)) return [];
   return [
     {
-      claim: `${name} keeps its data in ${data.join(', ')}, as \`data\` of its definition says`,
+      claim: `${name} keeps its data in ${data.join(', ')}, as \`data\` of its definition states`,
       vantage: 'the disk of its machine',
-      observed: 'it has never written a file there, so that there was nothing to harm',
+      observed: 'it has never written a file there, so the fault had no data to affect',
       holds: false,
     },
   ];
 }
 
-/** What no disk of its machine holds outlives every power cut. */
+/** Finds recent writes outside the machine's disk, which would survive every power cut. */
 async function elsewhere(service: DockerService | undefined): Promise<readonly Proof[]> {
   const folders = (await service?.foldersOffDisk()) ?? [];
   if (service === undefined || folders.length === 0) return [];
@@ -73,7 +74,7 @@ async function elsewhere(service: DockerService | undefined): Promise<readonly P
   const others = more.length === 0 ? '' : ` and ${more.length} more`;
   return [
     {
-      claim: `${service.name} writes only to folders that \`data\` of its definition names, as no others are harmed (but for logs in /var/log)`,
+      claim: `${service.name} writes only to folders listed in \`data\` of its definition (and logs in /var/log), because the fault affects no others`,
       vantage: 'its file system',
       observed: `it wrote to ${first}${others} in the last ${LATELY_S} s`,
       holds: false,

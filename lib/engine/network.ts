@@ -13,13 +13,13 @@ export interface NetworkOptions {
   readonly docker: Docker;
   readonly run: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** The only subnet to try, as BLACKSTART_SUBNET gives it. */
+  /** The only subnet to try, from BLACKSTART_SUBNET. */
   readonly subnet?: string | undefined;
 }
 
 /**
- * Creates a run's network: internal, so without a route out, on a subnet that no other network of
- * this engine or this host has. The engine refuses an overlap, so two runs never share one.
+ * Creates a run's network. It is internal (no route out), on a subnet that neither Docker nor this
+ * host uses. Docker refuses overlapping subnets, so two runs never share one.
  */
 export async function createNetwork(options: NetworkOptions): Promise<Network> {
   const { run, subnet: wanted } = options;
@@ -38,13 +38,13 @@ export async function createNetwork(options: NetworkOptions): Promise<Network> {
     const network = isFree(subnet) ? await tryCreate(subnet, options) : undefined;
     if (network !== undefined) return network;
   }
-  throw new HarnessError('NO_SUBNET', 'every /24 of 198.18.0.0/15 that runs take is in use', {
+  throw new HarnessError('NO_SUBNET', 'every /24 of 198.18.0.0/15 that a run can use is taken', {
     hint: 'Remove what earlier runs left: blackstart clean.',
     facts: { taken },
   });
 }
 
-/** Whether another run than this one has a network on the engine. */
+/** Whether another run has a network on this Docker daemon. */
 export async function hasOtherRuns(docker: Docker, run: string): Promise<boolean> {
   const networks = await docker.listNetworks({ filters: { label: [labelNames.run] } });
   return networks.some(({ Labels: marks }) => marks?.[labelNames.run] !== run);
@@ -59,7 +59,7 @@ async function takenSubnets(docker: Docker): Promise<readonly string[]> {
   return [...engine, ...host].filter((subnet) => subnet !== null && subnet !== undefined);
 }
 
-/** The new network; undefined where the engine finds that the subnet is taken after all. */
+/** Creates the network; undefined if Docker reports that the subnet is taken after all. */
 async function tryCreate(
   subnet: string,
   { docker, run, labels }: NetworkOptions,
@@ -78,7 +78,7 @@ async function tryCreate(
     if (/overlap/i.test(messageOf(cause))) return undefined;
     throw new HarnessError(
       'NETWORK',
-      `the engine did not create network ${name}: ${messageOf(cause)}`,
+      `Docker could not create network ${name}: ${messageOf(cause)}`,
       {
         hint: 'Run `blackstart doctor`.',
         facts: { subnet },

@@ -6,7 +6,7 @@ const addresses = new Map([
   ['c', ['10.0.0.3', '10.9.0.3', 'fd00::3']],
 ]);
 
-test('what is lost on its way out is lost in silence: a sender that is told of a drop gives up soon', () => {
+test('outgoing packets are lost silently, because a sender that sees a drop gives up early', () => {
   const rule = { kind: 'drop', from: ['b'], to: ['b'] } as const;
   const rules = nftCommands(tableOf('cut', rule), rule, addresses)
     .split('; ')
@@ -19,7 +19,7 @@ test('what is lost on its way out is lost in silence: a sender that is told of a
   ]);
 });
 
-test('where ARP passes, packets alone are lost, as at a router or a firewall', () => {
+test('if ARP passes, only IP packets are lost, as at a router or a firewall', () => {
   const rule = { kind: 'drop', from: ['b'], to: ['b'], arp: 'passes' } as const;
   const commands = nftCommands(tableOf('cut', rule), rule, addresses);
   expect(commands).toContain('ip saddr { 10.0.0.2 } drop');
@@ -27,7 +27,7 @@ test('where ARP passes, packets alone are lost, as at a router or a firewall', (
   expect(commands).not.toContain('arp');
 });
 
-test('a peer in two networks, and in both versions of the protocol, is cut at every device', () => {
+test('a peer in two networks, with IPv4 and IPv6, is cut off on every interface', () => {
   const rule = { kind: 'drop', from: ['c'], to: [] } as const;
   const commands = nftCommands(tableOf('cut', rule), rule, addresses, {
     devices: ['eth0', 'eth1'],
@@ -45,7 +45,7 @@ test('a peer in two networks, and in both versions of the protocol, is cut at ev
   expect(commands).not.toContain('fwd');
 });
 
-test('what goes over a poor link leaves by the degrader of its own device', () => {
+test('traffic on a degraded link goes through the TAP device of its own interface', () => {
   const quality = { delayMs: 1, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0, corrupt: 0 };
   const rule = {
     kind: 'quality',
@@ -63,14 +63,14 @@ test('what goes over a poor link leaves by the degrader of its own device', () =
   expect(commands).toMatch(/egress_eth1 .*ip daddr \{ 10\.0\.0\.2 \} fwd to "two"/);
 });
 
-test('a port is reset in both versions of the protocol', () => {
+test('a port is reset for both IPv4 and IPv6', () => {
   const rule = { kind: 'reset', port: 80 } as const;
   const commands = nftCommands(tableOf('loud', rule), rule, addresses);
   expect(commands).toContain('add table inet blackstart_loud');
   expect(commands).not.toMatch(/ ip6? /);
 });
 
-test('the reset that answers a service gets through to it', () => {
+test('the reset sent in response to a service reaches that service', () => {
   const rule = { kind: 'reset', port: 80 } as const;
   const rules = nftCommands(tableOf('loud', rule), rule, addresses).split('; ').slice(-2);
   expect(rules).toEqual([

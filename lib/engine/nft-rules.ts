@@ -1,16 +1,18 @@
 import { UsageError } from '../core/errors.ts';
 import { CLIENTS, type NetworkRule } from '../core/network.ts';
 
-/** Addresses of peers by name, CLIENTS among them; of each that of every network that it is in. */
+/**
+ * The addresses of peers by name, including CLIENTS. A peer has one for each network that it is in.
+ */
 export type Addresses = ReadonlyMap<string, readonly string[]>;
 
-/** The table that holds one rule: every rule has its own, so that taking it away harms no other. */
+/** The nftables table of one rule. Each rule has its own, so that removing it affects no other. */
 export interface RuleTable {
   readonly family: 'netdev' | 'inet';
   readonly name: string;
 }
 
-/** What the names of all our tables begin with. */
+/** The name prefix of all our tables. */
 export const RULES = 'blackstart_';
 
 /** The table of a rule of this name. */
@@ -19,35 +21,38 @@ export const tableOf = (name: string, rule: Pick<NetworkRule, 'kind'>): RuleTabl
   name: `${RULES}${name.replaceAll(/[^a-z0-9]/gi, '_')}`,
 });
 
-/** Before any other hook of the device: what the machine itself has configured never sees them. */
+/**
+ * Runs before any other hook of the device, so the machine's own rules never see dropped packets.
+ */
 const PRIORITY = -500;
 
 /**
- * How a packet is lost on its way out. A drop there is told to the sender: TCP then takes it for a lack
- * of buffers, tries again twice a second, and gives the connection up after 8 s, which no lost link does.
- * At the loopback device it arrives as somebody else's, and is thrown away.
+ * Loses an outgoing packet silently. A `drop` on egress is reported to the sender: TCP treats it as
+ * a lack of buffers, retries twice a second and gives up after 8 s, unlike on a real broken link.
+ * Forwarded to the loopback device, the packet has a foreign address and is discarded.
  */
 const LOSE = 'fwd to "lo"';
 
 /**
- * Resets pass: the answer to what a service sends comes in at its own port, and a service that did not get
- * it would take the connection for alive, and keep for a client that is gone what others could have.
+ * Lets RST packets pass. The reset for a service's own packet arrives at its port. Without it, the
+ * service would consider the connection alive and keep resources reserved for a client that is
+ * gone.
  */
 const NO_RESET = 'tcp flags & rst != rst';
 
-/** What wire.c puts on the frames that it sends: they have been treated already. */
+/** The mark that wire.c sets on the frames that it has already processed. */
 const WIRE_MARK = '0x77697265';
 
-/** What a machine sends and receives through, as it calls it: of most there is one. */
+/** The default network interfaces of a machine. Most machines have one. */
 export const USUAL_DEVICES: readonly string[] = ['eth0'];
 
 export interface RuleOptions {
   readonly devices?: readonly string[];
-  /** The devices that degrade a link, by those that it leaves through. */
+  /** The TAP devices that degrade a link, by outgoing interface. */
   readonly via?: ReadonlyMap<string, string>;
 }
 
-/** The nftables commands that put a rule in force. */
+/** The nftables commands that apply a rule. */
 export function nftCommands(
   table: RuleTable,
   rule: NetworkRule,
@@ -58,7 +63,7 @@ export function nftCommands(
   const add = (chain: string, what: string) => `add rule ${target} ${chain} ${what}`;
   const chain = (name: string, hook: string, more: string) =>
     `add chain ${target} ${name} { type filter hook ${hook} ${more} policy accept; }`;
-  /** What one device does with what comes in, or goes out. */
+  /** The chain and rules for one direction of one interface. */
   const at = (hook: 'ingress' | 'egress', device: string, doing: readonly string[]) => [
     chain(`${hook}_${device}`, hook, `device "${device}" priority ${PRIORITY};`),
     ...doing.map((what) => add(`${hook}_${device}`, what)),
@@ -113,7 +118,7 @@ export function nftCommands(
 
 type End = 'saddr' | 'daddr';
 
-/** Packets and ARP alike: a peer whose ARP still answered would not look unreachable. */
+/** Matches both IP and ARP, because a peer that still answered ARP would not seem unreachable. */
 function ofPeers(names: readonly string[], addresses: Addresses, end: End): readonly string[] {
   const own = versions(names, addresses).four;
   return [
@@ -131,9 +136,10 @@ function packetsOf(names: readonly string[], addresses: Addresses, end: End): re
 }
 
 /**
- * What a machine says of a virtual address (gratuitous ARP) is for everybody, and would move clients
- * to a machine that they are cut from. At the machines that hear it nothing tells who said it, so
- * those on its own side miss it, too: they find out when they ask.
+ * Matches gratuitous ARP for a virtual IP. It is a broadcast, and would move clients to a machine
+ * that they are cut off from. Receivers cannot identify its sender, so it is dropped at the source.
+ * Machines on the same side therefore miss it too, and learn the address with their next ARP
+ * request.
  */
 function announcements(to: readonly string[], addresses: Addresses): readonly string[] {
   if (!to.includes(CLIENTS)) return [];
@@ -144,7 +150,7 @@ function announcements(to: readonly string[], addresses: Addresses): readonly st
 
 const setOf = (some: readonly string[]): string => `{ ${some.join(', ')} }`;
 
-/** The addresses of these peers, by the version of the protocol. */
+/** The addresses of these peers, by IP version. */
 function versions(
   names: readonly string[],
   addresses: Addresses,

@@ -1,11 +1,11 @@
 import { HarnessError } from '../core/errors.ts';
 import type { PoweredDisk } from './docker-disk.ts';
 
-/** In place of the disk of a machine whose run has no fault about disks: every use is a mistake. */
+/** A placeholder for the disk of a machine whose run has no disk fault. Disk operations throw. */
 export function noDisk(machine: string): PoweredDisk {
   const refuse = (): never => {
     throw new HarnessError('CAPABILITY', `${machine} was built without a disk of its own`, {
-      hint: "A fault that is about disks names 'disks' in its `needs`.",
+      hint: "A fault that uses disks must list 'disks' in its `needs`.",
     });
   };
   return {

@@ -1,8 +1,9 @@
 import type Docker from 'dockerode';
 
 /**
- * For a container that speaks to nobody. For the network `none` alone the engine still sets a namespace up, by
- * programs of its own: a third of the time that such a container takes to start and end.
+ * Options for a container without a network. With only the network mode `none`, Docker still runs
+ * programs to set up a namespace, which is a third of the time that such a container takes to start
+ * and exit.
  */
 export const withoutNetwork = (host: Docker.HostConfig): Docker.ContainerCreateOptions => ({
   NetworkDisabled: true,

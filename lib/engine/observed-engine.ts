@@ -8,13 +8,13 @@ import { pressure, watchVitals } from './vitals.ts';
 
 export interface ObservedEngineOptions {
   readonly docker: Docker;
-  /** What services are called, as machine/service, by the ids of their containers. */
+  /** The names of services (machine/service) by container id. */
   readonly containers: ReadonlyMap<string, string>;
-  /** What to do when the engine is gone. */
+  /** The hint to show if the Docker daemon is gone. */
   readonly hint: string;
 }
 
-/** What a platform says of its engine, whoever has started the containers. */
+/** The platform's monitoring of Docker and its host, for both our own and attached containers. */
 export const observedEngine = ({
   docker,
   containers,
@@ -26,7 +26,7 @@ export const observedEngine = ({
   ailment: async () => {
     const { answers, why } = await ping(docker);
     if (answers) return undefined;
-    return new HarnessError('ENGINE_GONE', `the Docker Engine does not answer any more: ${why}`, {
+    return new HarnessError('ENGINE_GONE', `the Docker Engine no longer responds: ${why}`, {
       hint,
     });
   },

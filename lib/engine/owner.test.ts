@@ -9,12 +9,12 @@ test('this process is alive', () => {
   expect(ownerState(thisProcess())).toBe('alive');
 });
 
-test('a process that took over the number of a dead one is not its owner', () => {
+test('a process that reuses the pid of a dead owner is not the owner', () => {
   const fields = thisProcess().split('/');
   expect(ownerState([...fields.slice(0, 3), '1'].join('/'))).toBe('dead');
 });
 
-test('a process that has ended is dead, though nobody has waited for it', async () => {
+test('a zombie process is dead', async () => {
   const parent = spawn('sh', ['-c', 'sleep 0.2 & echo $!; exec sleep 30']);
   const [text] = await once(parent.stdout, 'data');
   const pid = String(text).trim();
@@ -27,10 +27,10 @@ test('a process that has ended is dead, though nobody has waited for it', async 
   parent.kill();
 });
 
-test('whatever ran before this boot is dead', () => {
+test('a process from before this boot is dead', () => {
   expect(ownerState(`${hostname()}/another-boot/1/1`)).toBe('dead');
 });
 
-test('another host’s process can not be judged from here', () => {
+test('the state of a process on another host cannot be determined', () => {
   expect(ownerState('elsewhere.example/boot/1/1')).toBe('elsewhere');
 });

@@ -2,10 +2,10 @@ import { hostname } from 'node:os';
 import { processStat } from './process-stat.ts';
 import { readIfThere } from './read-if-there.ts';
 
-/** Whether whoever made something may still need it. */
+/** Whether the process that created a resource may still need it. */
 export type OwnerState = 'alive' | 'dead' | 'elsewhere';
 
-/** This process in a way that no other one shares: host, boot, pid and the process's start. */
+/** A unique id of this process: host, boot id, pid and start time. */
 export function thisProcess(): string {
   return [hostname(), bootId(), process.pid, startOf(process.pid) ?? '-'].join('/');
 }

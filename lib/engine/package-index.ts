@@ -4,7 +4,10 @@ import type { ImageRef } from './find-image.ts';
 
 const REPOSITORY = 'blackstart/package-index';
 
-/** As official images have it: no disk is waited for, and no translations. apt reads its index once. */
+/**
+ * Configures apt like the official images: no fsync and no translations. apt parses its index only
+ * once.
+ */
 const fetchIndex = `set -e
 echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/blackstart
 cat > /etc/apt/apt.conf.d/zz-blackstart <<'END'
@@ -15,7 +18,7 @@ END
 apt-get update
 apt-cache gencaches`;
 
-/** The base image with today's index of packages, which several builds then need not fetch each. */
+/** The base image plus a current package index, so that several builds need not each fetch it. */
 export async function withPackageIndex(docker: Docker, base: ImageRef): Promise<ImageRef> {
   const container = await docker.createContainer({
     Image: base.id,
@@ -28,7 +31,7 @@ export async function withPackageIndex(docker: Docker, base: ImageRef): Promise<
     if (code !== 0) {
       const log = await container.logs({ stdout: true, stderr: true });
       throw new HarnessError('IMAGE', `apt-get update ended with code ${code} in ${base.tag}`, {
-        hint: `Containers must reach the Debian mirror. It said:\n${log}`,
+        hint: `Containers must reach the Debian mirror. Its output:\n${log}`,
       });
     }
     const tag = `${process.pid}`;

@@ -13,20 +13,23 @@ import { ledger } from '../systems/ledger/index.ts';
 import { dockerPlatform } from './docker-platform.ts';
 import { setUp } from './set-up.ts';
 
-/** A peer must hear of a killed process this soon: later, and a kill is no process crash. */
+/**
+ * A peer must notice a killed process within this time, or a kill does not resemble a process
+ * crash.
+ */
 const SEEN_WITHIN_MS = 100;
-/** A peer must hear nothing of a machine without power for at least this long. */
+/** A peer must receive nothing from a machine without power for at least this long. */
 const SILENT_FOR_MS = 2_000;
-/** Longer than the 3 s in which a kernel gives up asking for the address of a silent neighbour. */
+/** Longer than the 3 s after which a kernel gives up on ARP for a silent neighbour. */
 const ATTEMPT_MS = 4_000;
 const WITHIN_MS = 10_000;
 
 const kept = new AsyncDisposableStack();
 let machine: Machine;
 let service: Service;
-/** That of the service. */
+/** The port of the service. */
 let port = 0;
-/** On a machine that has spoken with that one, and on one that has not. */
+/** Services on a machine that has talked to the target, and on one that has not. */
 let fellow: Service;
 let stranger: Service;
 
@@ -50,7 +53,7 @@ beforeAll(async () => {
   const [first] = machines;
   if (first === undefined) throw new RangeError('the topology has machines');
   machine = first;
-  // As on a machine that has run for long: what its image brought is on its disk.
+  // Flush the files from the image, as on a machine that has run for a long time.
   await machine.sync();
   [service, fellow, stranger] = [
     serviceAt(machines, 0),
@@ -83,7 +86,7 @@ const serves = (): Promise<true> =>
     { clock: monotonicClock, withinMs: WITHIN_MS, everyMs: 10 },
   );
 
-/** What the other side, or the kernel, said on a connection. */
+/** An event on a connection, from the peer or the kernel. */
 interface Sign {
   /** `data`, `FIN`, or the name of an error. */
   readonly what: string;
@@ -97,7 +100,7 @@ interface Held extends Disposable {
   say(line: string): void;
 }
 
-/** An open connection from where the clients are; what the other side does to it leaves it open. */
+/** Opens a connection from the clients' side. It stays open if the peer closes its half. */
 async function hold(): Promise<Held> {
   const socket = connect({ host: machine.address, port, allowHalfOpen: true });
   await once(socket, 'connect');
@@ -120,7 +123,7 @@ async function hold(): Promise<Held> {
 
 const codeOf = (error: Error): string => ('code' in error ? String(error.code) : error.message);
 
-/** What a new connection from where the clients are comes to. */
+/** The result of a new connection from the clients' side. */
 function attempt(): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect({ host: machine.address, port, timeout: ATTEMPT_MS });
@@ -141,7 +144,7 @@ async function onConnection(peer: Service, script: string): Promise<string> {
   return output.trim();
 }
 
-/** What a new connection from another machine comes to. */
+/** The result of a new connection from another machine. */
 async function attemptFrom(peer: Service): Promise<string> {
   const script = `echo > /dev/tcp/${machine.address}/${port}`;
   const command = ['timeout', `${ATTEMPT_MS / 1_000}`, 'bash', '-c', script];
@@ -151,7 +154,7 @@ async function attemptFrom(peer: Service): Promise<string> {
 
 const ESTABLISHED = '01';
 
-/** By /proc/net/tcp: the other end's port, then the state. */
+/** Waits until /proc/net/tcp shows the remote port followed by the state ESTABLISHED. */
 const holdsConnection = (peer: Service): Promise<true> =>
   eventually(
     `${peer.machine} is connected to ${machine.name}`,
@@ -168,28 +171,28 @@ const holdsConnection = (peer: Service): Promise<true> =>
 const soon = <T>(what: string, promise: Promise<T>): Promise<T> =>
   inTime(monotonicClock, promise, WITHIN_MS, what);
 
-test('clients see a killed service close their connection within 100 ms of the order', async () => {
+test('clients see a killed service close their connection within 100 ms of the kill', async () => {
   using held = await hold();
   const orderedAt = monotonicClock.now();
   await service.kill();
   const { what, at } = await soon('the end of the connection', held.firstSign);
   expect(['FIN', 'ECONNRESET']).toContain(what);
-  expect(at - orderedAt, `ms from the order to the ${what}`).toBeLessThan(SEEN_WITHIN_MS);
+  expect(at - orderedAt, `ms from the kill to the ${what}`).toBeLessThan(SEEN_WITHIN_MS);
   expect(await attempt()).toBe('ECONNREFUSED');
 });
 
-test('so does another machine', async () => {
+test('another machine sees a killed service close its connection within 100 ms', async () => {
   const closed = onConnection(fellow, 'read -r line <&3; echo $EPOCHREALTIME');
   await holdsConnection(fellow);
   const orderedAt = monotonicClock.wallTime();
   await service.kill();
   const tookMs = Number(await closed) * 1_000 - orderedAt;
-  expect(tookMs, 'ms from the order to the end of the connection').toBeLessThan(SEEN_WITHIN_MS);
-  expect(tookMs, 'ms from the order to the end of the connection').toBeGreaterThan(0);
+  expect(tookMs, 'ms from the kill to the end of the connection').toBeLessThan(SEEN_WITHIN_MS);
+  expect(tookMs, 'ms from the kill to the end of the connection').toBeGreaterThan(0);
   expect(await attemptFrom(fellow)).toContain('Connection refused');
 });
 
-test('peers of a machine without power meet silence: no FIN, no RST, nothing refused', async () => {
+test('peers of a machine without power get no FIN, no RST and no refused connection', async () => {
   using idle = await hold();
   using asking = await hold();
   const readCode = onConnection(fellow, 'read -r -t 4 line <&3; echo $?');
@@ -203,21 +206,21 @@ test('peers of a machine without power meet silence: no FIN, no RST, nothing ref
     attemptFrom(fellow),
     attemptFrom(stranger),
   ]);
-  expect(heard, `what clients heard in ${SILENT_FOR_MS} ms`).toBe('late');
+  expect(heard, `what clients received in ${SILENT_FOR_MS} ms`).toBe('late');
   expect(Number(ofFellow), 'code of a read: above 128 is a timeout').toBeGreaterThan(128);
   expect(['unanswered', 'EHOSTUNREACH']).toContain(fromHost);
   expect(fromFellow).toMatch(/^unanswered$|No route to host/);
   expect(fromStranger).toContain('No route to host');
 });
 
-test('a machine that has power again is where it was, and knows no old connection', async () => {
+test('after power is restored, a machine has the same address and none of its old connections', async () => {
   using old = await hold();
   await machine.powerOff();
   await machine.powerOn();
   await serves();
-  // Well beyond the 70 ms after which a kernel that still knew it would say FIN.
+  // Well beyond the 70 ms after which a kernel that still knew the connection would send FIN.
   expect(await within(monotonicClock, 500, old.firstSign)).toBe('late');
   old.say('all');
-  expect(await soon('an answer on the old connection', old.broken)).toBe('ECONNRESET');
+  expect(await soon('a response on the old connection', old.broken)).toBe('ECONNRESET');
   expect(await onConnection(fellow, 'echo all >&3; read -r line <&3; echo $line')).toBe('end');
 });

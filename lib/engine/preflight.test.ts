@@ -28,7 +28,7 @@ test.each<[string, Partial<EngineFacts>]>([
   ['reach', { local: false }],
   ['memory', { memoryAvailableMiB: 700 }],
   ['disk', { diskFreeMiB: 500 }],
-])('too little %s is missing, with what it disables and its cure', (name, facts) => {
+])('too little %s is missing, with what it disables and how to fix it', (name, facts) => {
   const found = missingIn(facts);
   expect(found.map((check) => check.name)).toEqual([name]);
   expect(found[0]?.disables).toBeTruthy();
@@ -36,7 +36,7 @@ test.each<[string, Partial<EngineFacts>]>([
 });
 
 test.each<[string, Partial<EngineHost & OwnHost>, boolean]>([
-  ['an engine on this host', {}, true],
+  ['a Docker daemon on this host', {}, true],
   ['one on another host of a pool, with the same kernel', { Name: 'node-2' }, false],
   ['one that started before its host was renamed', { Name: 'new', overSocket: true }, true],
   ['one on another kernel', { KernelVersion: '6.6.1', overSocket: true }, false],
@@ -47,11 +47,11 @@ test.each<[string, Partial<EngineHost & OwnHost>, boolean]>([
   expect(isLocal(engine, here)).toBe(local);
 });
 
-test('what can not be told is not held against the host', () => {
+test('an unknown fact does not fail its check', () => {
   expect(missingIn({ memoryAvailableMiB: undefined, diskFreeMiB: undefined })).toEqual([]);
 });
 
-test('a harness that may not go first is told what that can cost, and how it may', () => {
+test('without real-time priority, the check explains the risk and how to get the priority', () => {
   const told = assess({ ...enough, goesFirst: false }, needs).find(
     ({ name }) => name === 'punctuality',
   );

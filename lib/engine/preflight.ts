@@ -5,7 +5,7 @@ import type Docker from 'dockerode';
 import type { Topology } from '../core/topology.ts';
 import { mayGoFirst } from './punctuality.ts';
 
-/** What the preflight knows of an engine and its host; undefined where it can't be told. */
+/** Facts about the Docker daemon and its host; undefined if a fact cannot be determined. */
 export interface EngineFacts {
   readonly engine: string;
   readonly api: string;
@@ -13,9 +13,9 @@ export interface EngineFacts {
   readonly storage: string;
   readonly cgroup: string;
   readonly rootless: boolean;
-  /** Whether containers' addresses can be reached from here: the engine runs on this kernel. */
+  /** Whether Docker runs on this kernel, so that container addresses are reachable from here. */
   readonly local: boolean;
-  /** Whether the harness may be scheduled in real time. */
+  /** Whether the harness may use real-time scheduling. */
   readonly goesFirst: boolean;
   readonly memoryAvailableMiB: number | undefined;
   readonly diskFreeMiB: number | undefined;
@@ -31,19 +31,19 @@ export interface Check {
   readonly name: string;
   readonly status: 'ok' | 'missing';
   readonly found: string;
-  /** What does not work without it; only of what is missing. */
+  /** What does not work without it. Only set if it is missing. */
   readonly disables?: string;
-  /** How to get it; also of what is there and scarce. */
+  /** How to fix it. Also set for a resource that is present but scarce. */
   readonly cure?: string;
 }
 
-/** The oldest engine API that the harness uses nothing newer than. */
+/** The oldest Docker API version that has everything the harness uses. */
 const OLDEST_API = 1.41;
 
-/** Written by a run: containers' own layers, its history and its logs. */
+/** The disk space that a run writes: container layers, history and logs. */
 const DISK_FOR_A_RUN_MIB = 1_024;
 
-/** What a topology's services need at most, together. */
+/** The most memory and disk space that a topology's services need together. */
 export function needsOf({ machines }: Topology): Needs {
   const services = machines.flatMap((machine) => machine.services);
   return {
@@ -52,7 +52,7 @@ export function needsOf({ machines }: Topology): Needs {
   };
 }
 
-/** Asks the engine, and this host where that is the engine's. */
+/** Queries Docker, and also this host if Docker runs on it. */
 export async function gatherFacts(docker: Docker): Promise<EngineFacts> {
   const [info, version] = await Promise.all([docker.info(), docker.version()]);
   const local = isLocal(info, {
@@ -76,25 +76,26 @@ export async function gatherFacts(docker: Docker): Promise<EngineFacts> {
   };
 }
 
-/** What an engine says of its host. */
+/** What Docker reports about its host. */
 export interface EngineHost {
   readonly Name: string;
   readonly KernelVersion: string;
   readonly OperatingSystem: string;
 }
 
-/** A host, in its own words. */
+/** What this host reports about itself. */
 export interface OwnHost {
   readonly name: string;
   readonly kernel: string;
   readonly platform: string;
-  /** Whether the engine is reached by a socket in the file system, and not over a network. */
+  /** Whether Docker is reached through a Unix socket rather than over a network. */
   readonly overSocket: boolean;
 }
 
 /**
- * Whether an engine runs on this very host. Hosts of a pool have the same kernel, and names of their own; an
- * engine keeps the name that its host had when it started, so that the name counts over a network alone.
+ * Whether Docker runs on this host. Hosts of a pool have the same kernel, so their names are
+ * compared. Docker keeps the host name from its start, so the name is only compared for a network
+ * connection.
  */
 export const isLocal = (
   engine: EngineHost,
@@ -105,7 +106,7 @@ export const isLocal = (
   (overSocket || engine.Name === name) &&
   !engine.OperatingSystem.includes('Docker Desktop');
 
-/** What programs could still get of this host's memory, as the kernel estimates it. */
+/** The kernel's estimate of the memory available on this host (MemAvailable). */
 export function memoryAvailableMiB(): number | undefined {
   const kib = readFileSync('/proc/meminfo', 'utf8').match(/^MemAvailable:\s+(\d+) kB/m)?.[1];
   return kib === undefined ? undefined : Math.floor(Number(kib) / 1_024);
@@ -117,7 +118,7 @@ async function diskFreeMiB(folder: string): Promise<number | undefined> {
   return Math.floor((bavail * bsize) / 2 ** 20);
 }
 
-/** Holds what there is against what is needed. A fact that can't be told is not held against. */
+/** Compares the facts with the needs of a run. An unknown fact does not fail its check. */
 export function assess(facts: EngineFacts, needs: Needs): readonly Check[] {
   const { engine, api, operatingSystem, storage, cgroup, rootless, local, goesFirst } = facts;
   return [
@@ -134,24 +135,24 @@ export function assess(facts: EngineFacts, needs: Needs): readonly Check[] {
     rootless
       ? missing(
           'rights',
-          'a rootless engine',
+          'rootless Docker',
           'reaching machines by their addresses',
-          'Use an engine that runs as root.',
+          'Use a Docker daemon that runs as root.',
         )
-      : ok('rights', 'the engine runs as root'),
+      : ok('rights', 'Docker runs as root'),
     local
-      ? ok('reach', 'the engine runs on this host')
+      ? ok('reach', 'Docker runs on this host')
       : missing(
           'reach',
-          `an engine on another host or in a virtual machine (${operatingSystem})`,
+          `Docker runs on another host or in a virtual machine (${operatingSystem})`,
           'reaching machines by their addresses',
-          'Run Blackstart on the Linux host that runs the engine.',
+          'Run Blackstart on the Linux host that runs Docker.',
         ),
     ok(
       'punctuality',
       goesFirst
-        ? 'the harness goes first (real time)'
-        : 'the harness waits like everybody: where this host is busy, a run may end unknown (root, or CAP_SYS_NICE and chrt, lets it go first)',
+        ? 'the harness has real-time priority'
+        : 'the harness has normal priority: on a busy host, a run may end as unknown (for real-time priority, run as root, or with CAP_SYS_NICE and chrt)',
     ),
     atLeast(
       'memory',
@@ -163,7 +164,7 @@ export function assess(facts: EngineFacts, needs: Needs): readonly Check[] {
       'disk',
       facts.diskFreeMiB,
       needs.diskMiB,
-      'Make room where the engine keeps its data (docker system df).',
+      'Free disk space in the data directory of Docker (docker system df).',
     ),
   ];
 }

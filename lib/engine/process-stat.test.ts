@@ -8,10 +8,13 @@ test.each([
   ['bash', 'bash'],
   ['a) Z 1 (b', 'a) Z 1 (b'],
   ['two\nlines\u001B', 'two?lines?'],
-])('a process is read whatever it is called: %j', (called, name) => {
+])('a process is parsed whatever its name is: %j', (called, name) => {
   expect(processStatIn(stat(called, 'R'))).toEqual({ name, usedMs: 1_270, startedAt: '4278' });
 });
 
-test.each([stat('bash', 'Z'), stat('bash', 'X'), ''])('one that has ended is none: %j', (text) => {
-  expect(processStatIn(text)).toBeUndefined();
-});
+test.each([stat('bash', 'Z'), stat('bash', 'X'), ''])(
+  'a process that has exited gives undefined: %j',
+  (text) => {
+    expect(processStatIn(text)).toBeUndefined();
+  },
+);

@@ -1,7 +1,7 @@
 import { TICK_MS } from './cpu-times.ts';
 import { readIfThere } from './read-if-there.ts';
 
-/** What the kernel says of a process. */
+/** A process as /proc/<pid>/stat reports it. */
 export interface ProcessStat {
   /** Printable, and without its arguments, which may hold secrets. */
   readonly name: string;
@@ -10,13 +10,13 @@ export interface ProcessStat {
   readonly startedAt: string;
 }
 
-/** Undefined of one that has ended. */
+/** Undefined if the process has exited. */
 export const processStat = (pid: number | string): ProcessStat | undefined =>
   processStatIn(readIfThere(`/proc/${pid}/stat`) ?? '');
 
 /**
- * Fields 2, 3, 14, 15 and 22 of proc_pid_stat(5); a name may have any sign in it. A process that has ended and was not
- * waited for is still listed, as a zombie, for as long as its parent likes.
+ * Parses fields 2, 3, 14, 15 and 22 of proc_pid_stat(5). A name may contain any character. A zombie
+ * counts as exited, because it stays listed until its parent waits for it.
  */
 export function processStatIn(text: string): ProcessStat | undefined {
   const [, name, rest = ''] = /^\d+ \((.*)\) (.*)/s.exec(text) ?? [];

@@ -1,8 +1,8 @@
 import { readIfThere } from './read-if-there.ts';
 
-/** Where control groups of containers are, by their version and by who drives them, and what one of their units is in ms. */
+/** The possible paths of a container's CPU usage file, for each cgroup version and driver. */
 const places: readonly ((id: string) => string)[] = [
-  // Below the root of all groups: cgroup-parent.ts.
+  // Directly under the root cgroup: see cgroup-parent.ts.
   (id) => `/sys/fs/cgroup/cpuacct/${id}/cpuacct.usage`,
   (id) => `/sys/fs/cgroup/${id}/cpu.stat`,
   (id) => `/sys/fs/cgroup/cpuacct/docker/${id}/cpuacct.usage`,
@@ -12,8 +12,8 @@ const places: readonly ((id: string) => string)[] = [
 ];
 
 /**
- * Processor time that a container has used since it was started, in ms; undefined where its control
- * group is not found: it does not run, or the engine keeps them elsewhere.
+ * The CPU time in ms that a container has used since it started. Undefined if its cgroup is not
+ * found, because it is not running or Docker keeps cgroups elsewhere.
  */
 export function processorTimeOf(container: string): number | undefined {
   for (const place of places) {

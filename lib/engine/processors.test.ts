@@ -20,7 +20,7 @@ const before: ProcessorLook = {
   ]),
 };
 
-test('who took the processors is told in percent of one, whoever was started anew meanwhile', () => {
+test('CPU usage is reported in percent of one CPU, also for a container that was restarted', () => {
   const after: ProcessorLook = {
     at: 3_000,
     count: 2,
@@ -40,7 +40,7 @@ test('who took the processors is told in percent of one, whoever was started ane
   });
 });
 
-test('where the kernel tells nothing, nothing is told', () => {
+test('no usage is reported if the kernel reports none', () => {
   expect(useBetween({ ...before, count: 0 }, { ...before, at: 2_000, count: 0 }, names)).toBeNull();
   expect(useBetween(before, before, names)).toBeNull();
   const blind = { ...before, at: 2_000, containers: new Map<string, number>() };
@@ -48,7 +48,7 @@ test('where the kernel tells nothing, nothing is told', () => {
   expect(useBetween(before, blind, new Map())).toMatchObject({ servicesPercent: {} });
 });
 
-test('both versions of control groups are understood', () => {
+test('both cgroup versions are parsed', () => {
   expect(millisecondsIn('1500000000\n')).toBe(1_500);
   expect(millisecondsIn('usage_usec 1500000\nuser_usec 1000000\n')).toBe(1_500);
   expect(millisecondsIn('')).toBeUndefined();

@@ -4,8 +4,8 @@ import { cpuTimes, TICK_MS } from './cpu-times.ts';
 import { processorTimeOf } from './processor-time.ts';
 
 /**
- * Watches who takes the processors of this host: each call tells about the time since the last, null
- * where that is too short or the kernel does not tell. `containers` are those of the run, by id.
+ * Watches the CPU usage on this host. Each call reports the interval since the last call, or null
+ * if that is too short or the kernel reports nothing. `containers` are those of the run, by id.
  */
 export function watchProcessors(
   containers: ReadonlyMap<string, string>,
@@ -19,15 +19,15 @@ export function watchProcessors(
   };
 }
 
-/** What had been used up to a moment, all in ms. */
+/** The cumulative CPU times at one point in time, all in ms. */
 export interface ProcessorLook {
   readonly at: number;
-  /** Processors of this host; 0 where the kernel does not tell. */
+  /** The number of CPUs of this host; 0 if the kernel does not report it. */
   readonly count: number;
-  /** By everybody. */
+  /** Used by all processes. */
   readonly busy: number;
   readonly harness: number;
-  /** By the ids of containers; of those that run. */
+  /** Used by each running container, by id. */
   readonly containers: ReadonlyMap<string, number>;
 }
 
@@ -49,8 +49,9 @@ function look(containers: ReadonlyMap<string, string>): ProcessorLook {
 }
 
 /**
- * Control groups of containers that were started anew count from 0 again. Where none of a run is found,
- * nothing is told: what its services took would be put down to others.
+ * The CPU usage between two samples. The cgroup of a restarted container counts from 0 again.
+ * Returns null if no cgroup of the run is found, because its services' usage would be attributed to
+ * other programs.
  */
 export function useBetween(
   before: ProcessorLook,

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { programTimes, takersBetween } from './program-times.ts';
 
-test('the processes of this host are found, but for the one that looks', () => {
+test('the processes of this host are found, except this one', () => {
   const ids = [...programTimes().keys()].map(Number);
   expect(ids).toContain(process.ppid);
   expect(ids).not.toContain(process.pid);
 });
 
-test('processes of one name count together, new ones too, and idle ones not', () => {
+test('processes of one name are added up, including new ones and excluding idle ones', () => {
   const look = (...times: [string, number][]) =>
     new Map(times.map(([name, usedMs], id) => [`${id}`, { name, usedMs }]));
   const before = look(['java', 9_000], ['cc1', 500], ['cc1', 70]);

@@ -4,14 +4,14 @@ import { type ProcessStat, processStat } from './process-stat.ts';
 /** By process id. */
 export type ProgramTimes = ReadonlyMap<string, Pick<ProcessStat, 'name' | 'usedMs'>>;
 
-/** All processes of one name, and what they took of one processor. */
+/** All processes of one name, with their usage in percent of one CPU. */
 export interface Taker {
   readonly name: string;
   readonly processes: number;
   readonly percent: number;
 }
 
-/** Of the other processes of this host, as far as they can be seen. */
+/** The CPU times of the other visible processes on this host. */
 export function programTimes(): ProgramTimes {
   const entries = existsSync('/proc') ? readdirSync('/proc') : [];
   const others = entries.filter((id) => /^\d+$/.test(id) && Number(id) !== process.pid);
@@ -23,7 +23,7 @@ export function programTimes(): ProgramTimes {
   );
 }
 
-/** Who worked between two looks, the busiest first. */
+/** The programs that used CPU between two samples, the busiest first. */
 export function takersBetween(
   before: ProgramTimes,
   after: ProgramTimes,

@@ -10,13 +10,14 @@ import { exec, startIn } from './exec.ts';
 const BEAT_MS = 10;
 const FIRST_BEAT_WITHIN_MS = 5_000;
 
-/** Listens to a process in a container that says a word every few milliseconds. */
+/** Starts a heartbeat process in a container, which prints a line every few milliseconds. */
 export async function watchPulse(
   docker: Docker,
   container: Docker.Container,
   clock: Clock,
 ): Promise<PulseWatch> {
-  // It ends with its input: the engine goes on taking its output when nobody listens.
+  // It exits when its input closes, because Docker keeps reading its output even without a
+  // listener.
   const beat = `while echo beat; do sleep ${BEAT_MS / 1_000}; done & read _; kill $!; wait`;
   const { stream } = await startIn(container, ['sh', '-c', beat], clock, { input: 'open' });
   const first = Promise.withResolvers<void>();
@@ -31,7 +32,7 @@ export async function watchPulse(
       first.resolve();
     });
   }
-  await inTime(clock, first.promise, FIRST_BEAT_WITHIN_MS, 'the first beat of a pulse');
+  await inTime(clock, first.promise, FIRST_BEAT_WITHIN_MS, 'the first heartbeat from a container');
   return {
     last: () => ({ at: heardAt, uncertaintyMs: Math.max(BEAT_MS, gapMs) + 2 * BEAT_MS }),
     [Symbol.asyncDispose]: async () => {
@@ -40,21 +41,25 @@ export async function watchPulse(
   };
 }
 
-/** Processors that a busy loop beside the service gets: processor time by time, as the shell tells. */
+/**
+ * Measures the CPUs that a busy loop in the service's container gets: CPU time divided by elapsed
+ * time.
+ */
 export async function cpuShare(
   docker: Docker,
   container: Docker.Container,
   { forMs }: { readonly forMs: number },
 ): Promise<number> {
-  // Nanoseconds by sched-stats in the kernel's documentation; else ticks by proc_pid_stat(5), fields 14 and 15. While it
-  // measures, the shell starts no process: of a starved service that alone would take all the time.
+  // Uses nanoseconds from schedstat (sched-stats in the kernel's documentation), or else ticks from
+  // fields 14 and 15 of proc_pid_stat(5). The shell starts no process while it measures, because
+  // that alone would use all the CPU time of a starved service.
   const script = [
-    'if [ -r /proc/$$/schedstat ]; then per=1000000000; look() { read used rest < /proc/$$/schedstat; }',
-    'else per=$(getconf CLK_TCK); look() { read stat < /proc/$$/stat; set -- $stat; shift 13; used=$(($1 + $2)); }; fi',
+    'if [ -r /proc/$$/schedstat ]; then per=1000000000; sample() { read used rest < /proc/$$/schedstat; }',
+    'else per=$(getconf CLK_TCK); sample() { read stat < /proc/$$/stat; set -- $stat; shift 13; used=$(($1 + $2)); }; fi',
     `now() { read up rest < /proc/uptime; hundredths=\${up%.*}\${up#*.}; }`,
-    `now; look; from=$up; before=$used; end=$((hundredths + ${Math.round(forMs / 10)}))`,
+    `now; sample; from=$up; before=$used; end=$((hundredths + ${Math.round(forMs / 10)}))`,
     'while [ $hundredths -lt $end ] || [ $used = $before ]; do',
-    '  i=0; while [ $i -lt 200 ]; do i=$((i + 1)); done; now; look',
+    '  i=0; while [ $i -lt 200 ]; do i=$((i + 1)); done; now; sample',
     'done',
     'echo "share $before $used $from $up $per"',
   ].join('\n');
@@ -62,12 +67,14 @@ export async function cpuShare(
     monotonicClock,
     exec(docker, container, ['sh', '-c', script]),
     forMs + 60_000,
-    'a measurement of the processors that a service gets',
+    'a measurement of the CPU that a service gets',
   );
   return shareOf(output);
 }
 
-/** Throws where any number is missing: what could not be measured is not zero. */
+/**
+ * Parses the measurement. Throws if a number is missing, because a failed measurement is not zero.
+ */
 export function shareOf(output: string): number {
   const [before, after, from, to, perSecond] =
     output
@@ -79,7 +86,7 @@ export function shareOf(output: string): number {
       ? Number.NaN
       : (after - before) / perSecond / ((to ?? Number.NaN) - (from ?? Number.NaN));
   if (share > 0 && Number.isFinite(share)) return share;
-  throw new HarnessError('CPU', `expected a share of processor time, found: ${output.trim()}`, {
+  throw new HarnessError('CPU', `expected a share of CPU time, found: ${output.trim()}`, {
     hint: 'The image of the service needs sh.',
   });
 }

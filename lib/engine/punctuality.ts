@@ -2,16 +2,16 @@ import { spawnSync } from 'node:child_process';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
-/** How many clusters of this process stand. */
+/** The number of running clusters of this process. */
 let standing = 0;
 let granted = false;
 let hasShortPauses = false;
 
 /**
- * Lets the harness go first while a cluster stands, where it and what it measures want a processor
- * at one time: otherwise its own delay is seen as theirs. By real-time scheduling (sched(7)), which a
- * nice value can't stand in for: that counts only among the processes of one session or container.
- * Where it takes rights or a program that are not there, nothing changes.
+ * Gives the harness real-time priority (sched(7)) while a cluster is running. Otherwise its own
+ * wait for a CPU would be measured as the cluster's latency. A nice value is not enough, because it
+ * counts only among the processes of one session or container. Without the privilege or `chrt`,
+ * nothing changes.
  */
 export function goFirst(): Disposable & { readonly granted: boolean } {
   standing += 1;
@@ -25,19 +25,20 @@ export function goFirst(): Disposable & { readonly granted: boolean } {
   };
 }
 
-/** Whether it goes first at this moment. */
+/** Whether the harness has real-time priority now. */
 export const isFirst = (): boolean => standing > 0 && granted;
 
-/** Whether the rights and the program for it are there. */
+/** Whether the privilege and `chrt` are available. */
 export function mayGoFirst(): boolean {
   using first = goFirst();
   return first.granted;
 }
 
 /**
- * Of the thread that measures and of those that it waits for: V8's, which collect garbage beside it, hold
- * it up when a busy machine gives them no processor (priority inversion). All have one priority: with a higher one
- * it spins while it waits for them, and they never run. Programs that it starts are scheduled as everybody is.
+ * Sets the policy of all threads. The measuring thread waits for V8's garbage collection threads,
+ * which would block it on a busy host (priority inversion). All get the same priority: with a
+ * higher one, the main thread would spin while it waits, and they would never run. Child processes
+ * get normal scheduling.
  */
 function schedule(policy: '--rr' | '--other', priority: number): boolean {
   const { status } = spawnSync(
@@ -51,34 +52,35 @@ function schedule(policy: '--rr' | '--other', priority: number): boolean {
 }
 
 /**
- * Has garbage collected often and in little pieces, by this thread alone: a millisecond at a time,
- * where V8 by itself comes to pauses of 10 to 80 ms every few seconds, each of which looks like an
- * outage. To be asked for early: room that V8 has taken is not given back. Reading a history takes
- * a tenth longer by it.
+ * Makes V8 collect garbage often, in steps of about a millisecond, on this thread only. By default
+ * it pauses for 10 to 80 ms every few seconds, and each pause resembles an outage. Call this early,
+ * because V8 does not return heap that it has taken. It makes reading a history 10% slower.
  */
 export function shortPauses(): void {
-  // A thread that sweeps takes the processor of this one as soon as that waits for a lock, and keeps it until it is done.
+  // A sweeper thread takes this thread's CPU as soon as it waits for a lock, and keeps it until it
+  // is done.
   setFlagsFromString('--no-concurrent-sweeping');
-  // The rules must not change beneath threads that are marking.
+  // Finish any marking first: the flags must not change while threads are marking.
   collect();
   hasShortPauses = true;
   setFlagsFromString('--semi-space-growth-factor=1');
   setFlagsFromString('--no-parallel-scavenge');
-  // Moving old objects together is most of the pause of a full collection.
+  // Compaction is most of the pause of a full collection.
   setFlagsFromString('--no-compact');
-  // Threads that mark beside this one are scheduled as it is, and take every processor from what is measured.
+  // Marking threads have the same real-time priority, and would take all CPUs from the cluster.
   setFlagsFromString('--no-concurrent-marking');
   setFlagsFromString('--heap-growing-percent=300');
-  // V8 takes an even load for idleness, and collects everything to give memory back, every 100 s at the latest.
-  // --no-memory-reducer counts only at its start.
+  // V8 mistakes a steady load for idleness, and runs a full collection at least every 100 s to free
+  // memory. --no-memory-reducer works only at start-up.
   setFlagsFromString('--memory-reducer-gc-count=0');
-  // A process that ends while this compiler waits for memory waits for it, for ever: nodejs/node#54918.
+  // A process that exits while this compiler waits for memory hangs forever: nodejs/node#54918.
   setFlagsFromString('--no-concurrent-sparkplug');
 }
 
 /**
- * A full collection still takes a processor for 200 ms, and stops this thread for 10 to 15. One that is made while
- * nothing is measured puts the next off by minutes. The heap of somebody else's program is left alone.
+ * Runs a full collection while nothing is measured, which delays the next one by minutes. A full
+ * collection uses a CPU for 200 ms and stops this thread for 10 to 15 ms. Does nothing if
+ * Blackstart is a library in another program.
  */
 export function collectAhead(): void {
   if (hasShortPauses && standing === 0) collect();

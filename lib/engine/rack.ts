@@ -10,55 +10,57 @@ import { HARDWARE_SHARES } from './shares.ts';
 export interface RackOptions {
   readonly docker: Docker;
   readonly run: string;
-  /** Of images/machine. */
+  /** The image built from images/machine. */
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Where the images of the disks lie: in memory, or where the engine keeps its volumes. */
+  /** Where the disk images are stored: in memory, or in a Docker volume. */
   readonly medium: RackMedium;
-  /** Whether the disks have dials, and a cache. */
+  /** Whether the disks support fault injection and have a drive cache. */
   readonly disks: 'plain' | 'faulty';
 }
 
 export type RackMedium = 'memory' | 'disk';
 
-/** What BLACKSTART_RACK asks for; in memory if it asks for nothing. */
+/** Reads BLACKSTART_RACK. The default is memory. */
 export function rackMedium(env: Environment): RackMedium {
   const wanted = env['BLACKSTART_RACK'] || 'memory';
   if (wanted === 'memory' || wanted === 'disk') return wanted;
   throw new UsageError(`BLACKSTART_RACK: expected memory or disk, found '${wanted}'`, {
-    hint: 'It says where the disks of the machines lie: in memory is faster, on disk takes none of it.',
+    hint: 'It sets where the disks of the machines are stored: `memory` is faster, `disk` uses no memory.',
   });
 }
 
-/** A machine's disk in the rack. */
+/** A machine's disk in the disk store. */
 export interface RackDisk {
-  /** As the engine's host knows it, for example /dev/loop123456. */
+  /** Its path on the Docker host, for example /dev/loop123456. */
   readonly device: string;
-  /** Keeps what a power cut would leave now: what the disk will hold after the next `swap`. Its dials are reset. */
+  /**
+   * Records what a power cut would leave now, for the next `swap`. Also clears its fault settings.
+   */
   snapshot(cache?: CacheFate): Promise<CacheLoss | undefined>;
-  /** Puts what its cache holds on the platter. */
+  /** Flushes its drive cache. */
   flush(): Promise<void>;
-  /** Mends its file system as a boot would. It must not be in use. */
+  /** Repairs its file system as a boot would. It must not be in use. */
   check(): Promise<void>;
-  /** Lets the disk be its last snapshot, or itself where there is none. It must not be in use. */
+  /** Replaces the disk with its last snapshot, if there is one. It must not be in use. */
   swap(): Promise<void>;
-  /** What dial-disk.c understands. */
+  /** Writes fault settings in the syntax of dial-disk.c. */
   dial(text: string): Promise<void>;
-  /** Its ext4 gives up writing, as after an I/O error. */
+  /** Makes its ext4 read-only, as after an I/O error. */
   failFileSystem(): Promise<void>;
 }
 
-/** The disks of all machines of a run: images/machine/rack. */
+/** The disk store, which holds the disks of all machines of a run. See images/machine/rack. */
 export interface Rack extends Disposable {
   attach(machine: string): Promise<RackDisk>;
 }
 
-/** Most that all disks of a run may take, together. Only what is written is taken. */
+/** The maximum size of all disks of a run together. Only written data takes space. */
 const RACK_MIB = 16_384;
 
 /**
- * What the rack and the probe need of an engine. A privileged container is more than that, and
- * refused where the engine itself lacks a capability.
+ * The privileges that the disk store and the probe need. A privileged container would have more,
+ * and cannot be started if the Docker daemon itself lacks a capability.
  */
 export const rackRights: Docker.HostConfig = {
   CapAdd: ['SYS_ADMIN', 'NET_ADMIN', 'NET_RAW', 'IPC_LOCK'],
@@ -67,10 +69,13 @@ export const rackRights: Docker.HostConfig = {
   Tmpfs: { '/rack-memory': `size=${RACK_MIB}m` },
 };
 
-/** Nobody can remove a container that waits for a stalled disk: no dial outlives the harness. */
+/**
+ * Clears all disk faults when the harness ends. A container that waits for a stalled disk cannot be
+ * removed.
+ */
 const FREE_DISKS = 'for dials in /dials/*/dials; do echo clear > $dials; done';
 
-/** Starts the rack. Its container and loop devices are removed with all that is of the run. */
+/** Starts the disk store. Its container and loop devices are removed with the rest of the run. */
 export async function startRack(options: RackOptions): Promise<Rack> {
   const { docker, run, image, labels, medium, disks } = options;
   const container = await docker.createContainer({
@@ -99,7 +104,7 @@ export async function startRack(options: RackOptions): Promise<Rack> {
         snapshot: async (cache) => {
           const loss = cache && (await cutCache(agent, dials, cache));
           if (cache === undefined) await agent.clone(file, `${file}.cut`);
-          // No process that waits for its disk can be killed.
+          // A process that waits for its disk cannot be killed.
           if (disks === 'faulty') await agent.write(dials, 'clear');
           return loss;
         },
@@ -135,12 +140,12 @@ async function diskVolume({ docker, run, labels }: RackOptions): Promise<string>
   return Name;
 }
 
-/** What it said last. */
+/** Runs a command in the disk store and returns its last line of output. */
 async function orderRack(agent: Agent, words: readonly string[]): Promise<string> {
   const { exitCode, output } = await agent.exec(words);
   if (exitCode === 0) return output.trim().split('\n').at(-1) ?? '';
   throw new HarnessError('DISK', `${words.join(' ')}: ${output.trim() || `code ${exitCode}`}`, {
-    hint: 'Run `blackstart doctor`: it tries out what disks need.',
+    hint: 'Run `blackstart doctor`: it checks the requirements for disks.',
     facts: { words, exitCode },
   });
 }

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 
-/** A file of /proc; undefined where there is none: no such process, or another operating system. */
+/**
+ * Reads a file such as one in /proc; undefined if it is missing (no such process, or not Linux).
+ */
 export function readIfThere(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8');

@@ -6,8 +6,8 @@ import { eventually, type Look } from '../core/eventually.ts';
 const FREEZES_WITHIN_MS = 5_000;
 
 /**
- * The freezer of control groups v1 gives up (and thaws again) when processes are forked faster than
- * it freezes them; the engine then says so, and that nothing was done.
+ * Pauses a container, with retries. The cgroup v1 freezer gives up and thaws if processes fork
+ * faster than it freezes them. Docker then reports an error and has changed nothing.
  */
 export async function pauseWhenItFreezes(container: Docker.Container, clock: Clock): Promise<void> {
   const look = async (): Promise<Look<true>> => {
@@ -22,12 +22,12 @@ export async function pauseWhenItFreezes(container: Docker.Container, clock: Clo
   await eventually('its processes freeze', look, { clock, withinMs: FREEZES_WITHIN_MS });
 }
 
-/** 304: it runs, or had ended, by itself. */
+/** Ignores status 304: the container was already running, or already stopped. */
 export function unlessAlready(error: unknown): void {
   if (statusOf(error) !== 304) throw error;
 }
 
-/** 409: it had ended by itself. */
+/** Ignores status 409: the container has already exited. */
 export function unlessEnded(error: unknown): void {
   if (statusOf(error) !== 409) throw error;
 }

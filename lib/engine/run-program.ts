@@ -2,7 +2,10 @@ import type { Options, Result } from 'execa';
 
 type Given = Pick<Options, 'env' | 'reject'>;
 
-/** Runs a program of this host to its end. execa is loaded for the first: most commands start none. */
+/**
+ * Runs a program on this host until it exits. execa is loaded lazily, because most commands run
+ * none.
+ */
 export async function runProgram(
   program: string,
   args: readonly string[],

@@ -26,7 +26,7 @@ test('a script has only the loopback interface, and its output and exit code com
   });
 });
 
-test('a script that hangs is ended, and its labelled container without mounts is removed', async () => {
+test('a script that hangs is stopped, and its labelled container without mounts is removed', async () => {
   const job = { tag: ready.base.tag, script: 'sleep 1000', limitSeconds: 5 };
   const running = runInSandbox(ready.docker, job);
   await expect

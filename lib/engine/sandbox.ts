@@ -18,19 +18,20 @@ const LIMIT_SECONDS = 120;
 const DOCKER_ANSWERS_WITHIN_MS = 60_000;
 const MOST_OUTPUT = 1_000_000;
 const MEMORY_BYTES = 2 ** 30;
-/** What `timeout` exits with. */
+/** The exit code of `timeout` when the time is up. */
 const TIMED_OUT = 124;
 const KILLED = 137;
 
-/** Enough to write stand-ins, to become a service's user and to end it. */
+/** Enough to write placeholder files, to switch to a service's user and to kill the service. */
 const CAPABILITIES = [
   ...['CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'SETUID', 'SETGID'],
   ...['KILL', 'NET_BIND_SERVICE'],
 ];
 
 /**
- * Runs a script in a new container that has no network and no mount, and removes the container. A user's files can make
- * a product run commands, so all of it is confined. The container ends by itself, also if this process is killed.
+ * Runs a script in a new container without network or mounts, and removes the container. It is
+ * confined because a user's files can make a product run commands. The container exits by itself,
+ * even if this process is killed.
  */
 export async function runInSandbox(docker: Docker, options: SandboxOptions): ReturnType<Sandbox> {
   const { tag, script, needsInterfaces, limitSeconds = LIMIT_SECONDS } = options;
@@ -83,7 +84,7 @@ async function runScript(
   const { ExitCode: exitCode } = await process.inspect();
   if (exitCode === TIMED_OUT) return { notRun: `it did not end within ${limitSeconds} s` };
   if (exitCode === null || exitCode === KILLED) {
-    return { notRun: 'it was killed at its limit of time or memory' };
+    return { notRun: 'it was killed at its time or memory limit' };
   }
   return { exitCode, output };
 }

@@ -6,22 +6,25 @@ import { demultiplex } from './demultiplex.ts';
 export interface FollowOptions {
   readonly docker: Docker;
   readonly container: Docker.Container;
-  /** Unix time in seconds, with fraction: lines before it were followed already. */
+  /**
+   * Unix time in seconds, with a fraction. Earlier lines are skipped, because they were already
+   * read.
+   */
   readonly since: number;
   readonly onLine: (line: string) => void;
-  /** It writes to a terminal: both outputs are one. */
+  /** Whether the container has a TTY, so that stdout and stderr are one stream. */
   readonly terminal?: boolean;
 }
 
 /** Logs that are being followed. */
 export interface Following {
-  /** Resolves when the container has ended and its last line was told. */
+  /** Resolves when the container has exited and its last line was delivered. */
   readonly ended: Promise<void>;
 }
 
 /**
- * Calls back for every line that a container writes, until it ends; without colours, which only a terminal can show,
- * and in which no word begins where it seems to.
+ * Calls back for each line that a container writes, until it exits. Colour codes are removed,
+ * because only a terminal can show them and they break matching at word boundaries.
  */
 export async function followLogs(options: FollowOptions): Promise<Following> {
   const { docker, container, since, onLine, terminal = false } = options;

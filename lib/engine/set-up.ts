@@ -8,17 +8,17 @@ import type { ImageRef } from './find-image.ts';
 import { ensureImages } from './images.ts';
 
 export interface SetUpOptions {
-  /** Folders under `folder`, one an image, or paths of others. */
+  /** The images: names of sub-folders of `folder`, or paths of other folders. */
   readonly images: readonly string[];
   readonly folder: string;
   readonly env: Environment;
   readonly progress: Progress;
-  /** Asks a person; undefined where nobody is there. */
+  /** Asks the user; undefined if there is no terminal. */
   readonly confirm?: Confirm | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** An engine that answers, with everything on it that a run needs. */
+/** A responding Docker daemon with all images that a run needs. */
 export interface Ready {
   readonly docker: Docker;
   readonly base: ImageRef;
@@ -27,7 +27,7 @@ export interface Ready {
   readonly versions: Readonly<Record<string, string>>;
 }
 
-/** Gets from a fresh machine to one that can run, doing only what has not been done yet. */
+/** Prepares a fresh host for a run, and skips the steps that are already done. */
 export async function setUp({
   images: names,
   folder,
@@ -36,7 +36,7 @@ export async function setUp({
   confirm,
   signal,
 }: SetUpOptions): Promise<Ready> {
-  progress('looking for a Docker Engine');
+  progress('connecting to Docker');
   const { docker } = await ensureEngine({ env, progress, confirm });
   signal?.throwIfAborted();
   const base = await ensureBaseImage({ docker, env, progress, signal });

@@ -8,8 +8,9 @@ interface SharedFolderOptions {
 }
 
 /**
- * The volume that services of several machines have in common; undefined where none asks for it. It lies in memory for
- * as long as a container has it: the holders of the machines do, which no power cut ends.
+ * Creates the volume that services of several machines share; undefined if none needs it. It is a
+ * tmpfs that lasts while any container mounts it. The machines' network containers do, and they
+ * survive power cuts.
  */
 export async function sharedVolume(
   { machines }: Topology,
@@ -23,7 +24,7 @@ export async function sharedVolume(
   return Name;
 }
 
-/** `<volume>:<folder>`, where there are both. */
+/** `<volume>:<folder>`, if both are given. */
 export const bindsOf = (
   volume: string | undefined,
   folder: string | undefined,

@@ -1,25 +1,26 @@
-/** What a program has of processors that others want as well, and a container unless it is told otherwise. */
+/** The default CPU shares of a program or a container. */
 const PROGRAM = 1_024;
 
-/** Of what somebody waits for: others still get on, more slowly. */
+/** For work that the user is waiting for. Other programs still run, but more slowly. */
 const AHEAD = 4 * PROGRAM;
 
 export const BUILD_SHARES = AHEAD;
 
-/** Of a drive and of a link: hardware does not wait for the processors of its machine. */
+/** For simulated drives and links, because real hardware does not wait for its machine's CPUs. */
 export const HARDWARE_SHARES = 128 * PROGRAM;
 
 export interface Standing {
-  /** Whether it gives way to the services of another cluster. */
+  /** Whether it yields CPU to the services of another cluster. */
   readonly yields: boolean;
-  /** Whether the harness has real time (punctuality.ts). */
+  /** Whether the harness has real-time priority (punctuality.ts). */
   readonly isHarnessFirst: boolean;
 }
 
 /**
- * Services go before what else runs on the host: with the shares of a program, one busy neighbour takes a fifth of two
- * processors from a control plane, whose requests then pile up. Not before a harness without real time: its delay would
- * be taken for theirs.
+ * Gives services priority over other programs on the host. With default shares, one busy program
+ * takes a fifth of two CPUs from a control plane, whose requests then pile up. If the harness has
+ * no real-time priority, services keep the default, or the harness's delay would be measured as
+ * theirs.
  */
 export function serviceShares({ yields, isHarnessFirst }: Standing): number {
   const usual = isHarnessFirst ? AHEAD : PROGRAM;

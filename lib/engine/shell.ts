@@ -3,18 +3,18 @@ import { finished } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import { messageOf, UsageError } from '../core/errors.ts';
 
-/** A person, or a script, at the other end. */
+/** The streams of the user or script that uses the shell. */
 export interface ShellStreams {
   readonly stdin: Readable;
   readonly stdout: Writable;
   readonly stderr: Writable;
-  /** The size of a terminal at the moment of asking; undefined where there is none. */
+  /** Returns the current size of the terminal; undefined if there is none. */
   readonly terminal: (() => { readonly columns: number; readonly rows: number }) | undefined;
-  /** Calls back when the terminal has got another size. */
+  /** Calls back when the terminal is resized. */
   readonly onResize?: (listener: () => void) => void;
 }
 
-/** Runs a command in a container, joined to these streams; resolves to its exit code. */
+/** Runs a command in a container, attached to these streams. Resolves to its exit code. */
 export async function runShell(
   container: Docker.Container,
   command: readonly string[],
@@ -29,8 +29,8 @@ export async function runShell(
       Tty: terminal !== undefined,
     })
     .catch((cause: unknown) => {
-      throw new UsageError(`expected a service that runs: ${messageOf(cause)}`, {
-        hint: 'blackstart status shows what it is under; blackstart heal ends that.',
+      throw new UsageError(`expected a running service: ${messageOf(cause)}`, {
+        hint: 'blackstart status shows the active faults; blackstart heal ends them.',
         cause,
       });
     });
@@ -45,7 +45,7 @@ export async function runShell(
   if (terminal === undefined) container.modem.demuxStream(stream, stdout, stderr);
   else stream.pipe(stdout, { end: false });
   stdin.pipe(stream);
-  await finished(stream, { writable: false }).catch(() => 'the engine closed it');
+  await finished(stream, { writable: false }).catch(() => 'Docker closed it');
   stdin.unpipe(stream);
   const { ExitCode: code } = await process.inspect();
   return code ?? 0;

@@ -18,7 +18,7 @@ import { agentVantage, HEARING_PORT } from './vantage.ts';
 export interface StandingMachineOptions {
   readonly docker: Docker;
   readonly self: Host;
-  /** The container that owns its network namespace, of images/machine. */
+  /** The container that owns its network namespace, from images/machine. */
   readonly holder: Docker.Container;
   readonly services: readonly StandingService[];
 }
@@ -31,7 +31,9 @@ export interface StandingService {
 const LAST_LINES = 100;
 const REACH_WITHIN_MS = 1_000;
 
-/** A machine of containers that somebody else has started: to be looked at, not to be harmed. */
+/**
+ * A read-only machine made of containers that Blackstart did not start. Faults cannot be injected.
+ */
 export async function standingMachine(
   options: StandingMachineOptions,
 ): Promise<Machine & Disposable> {
@@ -76,7 +78,8 @@ function standingService(
     },
     exec: (command) => exec(docker, container, command),
     reach: (at = port) => reach({ address, port: at }, { withinMs: REACH_WITHIN_MS }),
-    // Only what has ended is started: then the product says why.
+    // `start` is only called for a service that has exited, so report the product's reason for
+    // that.
     start: () => assertRunning(service),
     stop: refuse,
     kill: refuse,
@@ -92,7 +95,11 @@ function standingService(
 }
 
 const refuse = (): never => {
-  throw new HarnessError('CAPABILITY', 'this machine is somebody else’s: it is only looked at', {
-    hint: 'Only machines of a run can be started, stopped and harmed.',
-  });
+  throw new HarnessError(
+    'CAPABILITY',
+    'this machine was not started by Blackstart, so it is read-only',
+    {
+      hint: 'Only the machines of a run can be started, stopped or given faults.',
+    },
+  );
 };

@@ -40,7 +40,7 @@ test.each([
 });
 
 test.each(['198.18.7.1/24', '198.18.7.0/25', '10.0.0.0/24', 'next'])(
-  "a wanted subnet '%s' is refused by name",
+  "an invalid subnet '%s' is rejected, and the error names it",
   (text) => {
     expect(() => parseSubnet(text)).toThrow(`found '${text}'`);
   },

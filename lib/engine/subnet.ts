@@ -5,14 +5,16 @@ import { seededRandom } from '../core/random.ts';
 /** The range that RFC 2544 sets aside for benchmarks: no user's network collides with it. */
 const RANGE = '198.18.0.0/15';
 const SUBNETS = 512;
-/** No run takes the first ones by itself: the Compose file names them, and Compose can't choose others. */
+/**
+ * Runs never pick the first subnets, because the Compose file uses them and cannot choose others.
+ */
 const KEPT_FREE = 32;
 
 /** A /24 of the benchmark range, by number from 0 to 511. */
 export const subnetNumber = (number: number): string =>
   `198.${18 + Math.floor(number / 256)}.${number % 256}.0/24`;
 
-/** Every /24 that a run may take, from a start by its name, which spreads runs out. */
+/** Yields every /24 that a run may use. The start depends on its name, which spreads runs out. */
 export function* subnetsFor(run: string): Generator<string> {
   const count = SUBNETS - KEPT_FREE;
   const start = Math.floor(seededRandom(0, run).next() * count);
@@ -25,7 +27,7 @@ export function* subnetsFor(run: string): Generator<string> {
 export const machineAddress = (subnet: string, number: number): string =>
   subnet.replace(/\.0\/24$/, `.${10 + number}`);
 
-/** The address of this host in a /24, as the engine gives it to a network's bridge. */
+/** The address of this host in a /24, which Docker assigns to the network's bridge. */
 export const gatewayAddress = (subnet: string): string => subnet.replace(/\.0\/24$/, '.1');
 
 /** Checks a subnet that a user asks for. */

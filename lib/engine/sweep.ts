@@ -8,14 +8,14 @@ import { type OwnerState, ownerState } from './owner.ts';
 
 const REMOVED_WITHIN_MS = 120_000;
 
-/** A run that left something on an engine. */
+/** The Docker resources that one run has left behind. */
 export interface Remains {
   readonly run: string;
   readonly owner: OwnerState;
   readonly kept: boolean;
-  /** Those of machines. */
+  /** The containers of its machines. */
   readonly containers: readonly string[];
-  /** Those that other containers' disks lie in. */
+  /** Its other containers, such as the disk store that holds the machines' disks. */
   readonly racks: readonly string[];
   readonly networks: readonly string[];
   readonly volumes: readonly string[];
@@ -23,9 +23,10 @@ export interface Remains {
   readonly loops: readonly string[];
 }
 
-/** Everything on the engine that carries our label, by run. */
+/** Finds all Docker resources with our label, grouped by run. */
 export async function findRemains(docker: Docker, run?: string): Promise<readonly Remains[]> {
-  // Looked at first: the rack is labelled before it attaches any, so the listing below knows its run.
+  // List these first. The disk store is labelled before it attaches any, so the listing below has
+  // their run.
   const loops = ownedLoops().filter((loop) => run === undefined || loop.run === run);
   const filters = { label: [run === undefined ? labels.run : `${labels.run}=${run}`] };
   const [containers, networks, volumes] = await Promise.all([
@@ -64,7 +65,7 @@ export async function findRemains(docker: Docker, run?: string): Promise<readonl
   });
 }
 
-/** Removes what a run left. What is gone already is fine. */
+/** Removes the resources of a run. It is not an error if some are already gone. */
 export const remove = (docker: Docker, remains: Remains): Promise<void> =>
   inTime(
     monotonicClock,
@@ -74,8 +75,9 @@ export const remove = (docker: Docker, remains: Remains): Promise<void> =>
   );
 
 /**
- * Disks are unmounted while what they lie on still answers. Networks go last: they say whose run it is, as loop devices
- * don't, and who sweeps meanwhile must not take those of a living process for dead ones.
+ * Disks are unmounted while the disk store still responds. Networks are removed last, because their
+ * labels name the run's owner. Without them, a concurrent clean-up would take the loop devices of a
+ * live process for abandoned ones.
  */
 async function removeInOrder(docker: Docker, remains: Remains): Promise<void> {
   const { run, containers, racks, networks, volumes } = remains;
@@ -84,7 +86,7 @@ async function removeInOrder(docker: Docker, remains: Remains): Promise<void> {
       group.map((id) => docker.getContainer(id).remove({ force: true, v: true }).catch(unlessGone)),
     );
   }
-  // Folders of a disk before the disk that they lie on.
+  // Remove the folder volumes before the disk that contains them.
   for (const name of volumes.toSorted().reverse()) {
     await docker.getVolume(name).remove().catch(unlessGone);
   }
@@ -95,14 +97,16 @@ async function removeInOrder(docker: Docker, remains: Remains): Promise<void> {
   await Promise.all(networks.map((id) => docker.getNetwork(id).remove().catch(unlessGone)));
 }
 
-/** From a container of any version of the machine's image: there is one where there are disks. */
+/**
+ * Detaches from a container of any version of the machine image. A run with disks has built one.
+ */
 async function detach(docker: Docker, loops: readonly OwnedLoop[]): Promise<void> {
   if (loops.length === 0) return;
   const images = await docker.listImages({ filters: { reference: ['blackstart/machine'] } });
   const [image] = images.flatMap(({ RepoTags: tags }) => tags ?? []);
   if (image !== undefined) return detachLoops(docker, loops, image);
   const left = loops.map(({ number }) => `loop${number}`).join(', ');
-  throw new HarnessError('LOOP', `no image of a machine is left to let go of ${left} with`, {
+  throw new HarnessError('LOOP', `cannot detach ${left}: the machine image is missing`, {
     hint: 'Build it, then clean again: blackstart prepare, blackstart clean.',
   });
 }
@@ -113,8 +117,8 @@ export async function removeRun(docker: Docker, run: string): Promise<void> {
 }
 
 /**
- * Removes what runs left whose process is dead. Never a run of a living process, of another host or of
- * another engine; one that was kept for a person only where that is asked for.
+ * Removes the leftovers of runs whose process is dead. It never touches a run of a live process,
+ * another host or another Docker daemon. A run kept for inspection is removed only on request.
  */
 export async function sweep(
   docker: Docker,
@@ -126,7 +130,7 @@ export async function sweep(
   return due;
 }
 
-/** 404: another sweep was faster. 409: its removal is under way already. */
+/** Ignores 404 (another clean-up was faster) and 409 (the removal is already in progress). */
 function unlessGone(error: unknown): void {
   const status = error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;
   if (status === 404) return;

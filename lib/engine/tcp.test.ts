@@ -15,7 +15,7 @@ const watch = (port: number) =>
   watchDeath({ address: '127.0.0.1', port }, monotonicClock, { withinMs: 1_000 });
 
 test.each(['destroy', 'resetAndDestroy'] as const)(
-  'a connection that ends (%s) is a death',
+  'a connection that ends (%s) counts as a death',
   async (way) => {
     const { server, port } = await listening();
     const accepted = once(server, 'connection');
@@ -27,13 +27,13 @@ test.each(['destroy', 'resetAndDestroy'] as const)(
   },
 );
 
-test('a connection that stays is none, also when it was silent for longer than connecting may take', async () => {
+test('an open connection is not a death, even if it is idle for longer than the connect timeout', async () => {
   const { port } = await listening();
   await using death = await watch(port);
   expect(await death.seen({ withinMs: 1_200 })).toBeUndefined();
 });
 
-test('where nobody accepts there is nothing to see', async () => {
+test('no death is observed if nothing accepts the connection', async () => {
   const { server, port } = await listening();
   await new Promise((closed) => server.close(closed));
   await using death = await watch(port);

@@ -7,7 +7,7 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** Tries to connect and says what it met. A refusal is an answer; silence is the lack of one. */
+/** Tries to connect, and reports whether the port accepts, refuses or does not respond. */
 export function reach(
   { address, port }: Endpoint,
   { withinMs }: { readonly withinMs: number },
@@ -26,15 +26,15 @@ export function reach(
   });
 }
 
-/** Of what nobody could connect to: however it dies, that is not seen. */
+/** The watch for a service that accepted no connection, whose death cannot be observed. */
 const unseen: DeathWatch = {
   seen: async () => undefined,
   [Symbol.asyncDispose]: async () => undefined,
 };
 
 /**
- * Holds a connection open, and notes when the other side's kernel closes it. A service that does not
- * accept yet, or whose machine is cut off, can be killed all the same: its death is not seen then.
+ * Keeps a connection open and records when the peer's kernel closes it. A service that does not
+ * accept connections yet, or is cut off, can still be killed, but its death is not observed.
  */
 export function watchDeath(
   { address, port }: Endpoint,
@@ -44,7 +44,7 @@ export function watchDeath(
   return new Promise((resolve) => {
     const socket = connect({ host: address, port, timeout: withinMs });
     const closed = new Promise<number>((close) => {
-      // FIN is told by `end`, RST by `error`; `close` follows when our side is done as well.
+      // FIN raises `end` and RST raises `error`. `close` follows when our side is closed too.
       for (const sign of ['end', 'error', 'close']) socket.once(sign, () => close(clock.now()));
     });
     socket.resume();
@@ -55,7 +55,7 @@ export function watchDeath(
       });
     }
     socket.once('connect', () => {
-      // From now on silence is what is expected.
+      // From now on the connection is expected to be idle.
       socket.setTimeout(0);
       resolve({
         seen: async ({ withinMs: patienceMs }) => {

@@ -1,6 +1,7 @@
 /**
- * A command for the holder of a machine. It ends with its input, so with the harness at the latest. The image has no
- * account `tcpdump`, without which Debian's build does not start unless it is told another one.
+ * The tcpdump command for a machine's network container. It exits when its input closes, so at the
+ * latest with the harness. It needs `-Z`, because Debian's build switches to the user `tcpdump`,
+ * which the image lacks.
  */
 export const tcpdump = (words: readonly string[]): readonly string[] => [
   ...['sh', '-c', '"$0" "$@" & cat > /dev/null; kill -INT $!; wait'],

@@ -4,14 +4,14 @@ import { monotonicClock } from '../core/clock.ts';
 import { CLIENTS, type Receipt, type Vantage } from '../core/network.ts';
 import type { Agent } from './agent.ts';
 
-/** Where agents listen: above the ports that kernels hand out, below none that products use. */
+/** The UDP port of the agents. It is above the ephemeral range and above every product's ports. */
 export const HEARING_PORT = 65_530;
 
 const receiptsSchema = z.array(
   z.tuple([z.string(), z.number(), z.number(), z.number(), z.number()]),
 );
 
-/** A machine's own place in the network: its agent sends and hears. */
+/** The network observer on a machine. Its agent sends and receives the probe datagrams. */
 export function agentVantage(name: string, address: string, agent: Agent): Vantage {
   return {
     name,
@@ -32,11 +32,13 @@ export function agentVantage(name: string, address: string, agent: Agent): Vanta
   };
 }
 
-/** Head of a datagram as hearing.c has it: magic, token, sequence, bytes, time sent in ns. */
+/** The datagram header of hearing.c: magic, token, sequence, bytes, and send time in ns. */
 const HEAD_BYTES = 24;
 const MAGIC = 0x4b535442;
 
-/** The harness's own place: the address at which the machines see this host. */
+/**
+ * The network observer on the clients' side, at the address by which the machines reach this host.
+ */
 export async function hostVantage(address: string): Promise<Vantage & Disposable> {
   const socket = createSocket('udp4');
   const receipts = new Map<number, Receipt[]>();
@@ -68,7 +70,7 @@ export async function hostVantage(address: string): Promise<Vantage & Disposable
         datagram.writeUInt32LE(sequence, 8);
         datagram.writeUInt32LE(datagram.length, 12);
         datagram.writeBigInt64LE(BigInt(Math.round(monotonicClock.now() * 1e6)), 16);
-        // What the kernel refuses has not been sent, and will not be heard.
+        // A datagram that the kernel refuses is not sent, and counts as lost.
         await new Promise<void>((sent) =>
           socket.send(datagram, HEARING_PORT, to.address, () => sent()),
         );

@@ -5,8 +5,8 @@ import { watchProcessors } from './processors.ts';
 import { readIfThere } from './read-if-there.ts';
 
 /**
- * Watches how this process and its host are doing; each call tells about the time since the last.
- * `containers` are those of the run, and may grow: what they are called, by id.
+ * Watches the load of this process and its host. Each call reports the interval since the last
+ * call. `containers` has the names of the run's containers by id, and may grow.
  */
 export function watchVitals(containers: ReadonlyMap<string, string> = new Map()): () => Vitals {
   const delay = monitorEventLoopDelay({ resolution: 5 });
@@ -43,7 +43,10 @@ interface ThreadTimes {
   readonly waited: number;
 }
 
-/** Of the main thread, ns: with a processor, and ready without one (sched-stats in the kernel's documentation). */
+/**
+ * The main thread's time on a CPU and waiting for one, in ns (sched-stats in the kernel's
+ * documentation).
+ */
 function threadTimes(): ThreadTimes | undefined {
   const [computed, waited] = readIfThere('/proc/self/schedstat')?.split(' ').map(Number) ?? [];
   return computed === undefined || waited === undefined ? undefined : { computed, waited };

@@ -11,7 +11,7 @@ const ENDS_WITHIN_MS = 10_000;
 /** The kernel stamps packets by the wall clock, which is read here in whole milliseconds. */
 const UNCERTAINTY_MS = 1;
 
-/** A tick for each packet of a machine that passes a filter. */
+/** Emits a tick for each packet of a machine that matches a filter. */
 export const watchPackets =
   (docker: Docker, holder: Docker.Container, filter: string): TickSource =>
   async (onTick, clock) => {

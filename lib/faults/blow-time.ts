@@ -3,10 +3,10 @@ import type { Clock } from '../core/clock.ts';
 import type { Instant } from '../core/instant.ts';
 import { firstInstant } from '../core/instant.ts';
 
-/** Enough for every agent to have its order before the agreed time, under load, too. */
+/** Enough time for every agent to receive its command before the agreed time, even under load. */
 const LEAD_MS = 30;
 
-/** Does something to several machines at one agreed time, a little ahead. */
+/** Acts on several machines at the same agreed time, slightly in the future. */
 export async function atOnce<T>(
   targets: readonly T[],
   clock: Clock,

@@ -21,10 +21,12 @@ const options = z.strictObject({
   drift: z
     .number()
     .optional()
-    .describe('From then on it gains this many seconds in a second; negative where it loses.'),
+    .describe(
+      'From then on the clock gains this many seconds per second. A negative value makes it slow.',
+    ),
 });
 
-/** Lets the clock of the target's services be wrong for `lasts` ms; then it is right again. */
+/** Skews the clock of the target's services for `lasts` ms, then restores it. */
 export const clockSkew = recipe({
   word: 'clock-skew',
   options,
@@ -35,13 +37,16 @@ export const clockSkew = recipe({
   }),
 });
 
-/** From one look at a drift to the next. */
+/** The interval between two samples of a drifting clock. */
 const STEP_MS = 250;
 const SLACK_MS = 25;
-/** A drift that can't be told from none by then is not proven. */
+/** A drift that is not measurable within this time is not proven. */
 const SHOWS_WITHIN_MS = 10_000;
 
-/** CLOCK_REALTIME only; as seen by a process beside each service, with the same library. */
+/**
+ * Affects only CLOCK_REALTIME. It is verified by a process in each service's container, with the
+ * same library.
+ */
 export const clockSkewFault = fault({
   kind: 'clock-skew',
   builder: clockSkew,
@@ -57,7 +62,7 @@ export const clockSkewFault = fault({
       await allEnded(machines.map((machine) => machine.skew({ jumpMs, drift }))),
     );
     const expected = (at: number) => jumpMs + drift * (at - instant.at);
-    /** With `without`, what there would be to see if nothing had been done. */
+    /** Samples the offset. `without` gives the offset to expect if the fault had no effect. */
     const look = async (service: Service, without: (at: number) => number) => {
       const { at, ms, uncertaintyMs } = await offsetOf(service, clock);
       const tolerance =
@@ -72,17 +77,17 @@ export const clockSkewFault = fault({
     ): Promise<Proof> => {
       const giveUpAt = instant.at + SHOWS_WITHIN_MS;
       let found = await look(service, without);
-      // A drift grows until it can be told from what blurs it.
+      // Wait until the drift has grown beyond the measurement error.
       while (!found.tells && drift !== 0 && clock.now() < giveUpAt) {
         await clock.sleep(STEP_MS);
         found = await look(service, without);
       }
       const { at, ms, tolerance, tells } = found;
       const was = before.get(service);
-      const doubt = tells ? '' : `; the ${what} can't be told from none`;
+      const doubt = tells ? '' : `; the ${what} can't be distinguished from zero`;
       return {
         claim: `the clock of ${nameOf(service)} shows a ${what}: ${Math.round(expected(at))} ms off, within ${Math.round(tolerance)} ms`,
-        vantage: 'a process beside it',
+        vantage: 'a process in its container',
         observed: `${Math.round(ms)} ms off, ${was === undefined ? 'unknown' : Math.round(was.ms)} ms before${doubt}`,
         holds: tells && isRight(was) && Math.abs(ms - expected(at)) <= tolerance,
       };
@@ -109,8 +114,8 @@ export const clockSkewFault = fault({
             unlessExited(service, async () => {
               const found = await offsetOf(service, clock);
               return {
-                claim: `the clock of ${nameOf(service)} is right again`,
-                vantage: 'a process beside it',
+                claim: `the clock of ${nameOf(service)} is correct again`,
+                vantage: 'a process in its container',
                 observed: `${Math.round(found.ms)} ms off`,
                 holds: isRight(found),
               };
@@ -130,15 +135,21 @@ interface Offset {
   readonly uncertaintyMs: number;
 }
 
-/** As right as could be seen by that look: one on a busy machine tells less. */
+/** Whether the offset is zero within the sample's uncertainty, which is larger on a busy host. */
 const isRight = (offset: Offset | undefined): boolean =>
   offset !== undefined && Math.abs(offset.ms) <= offset.uncertaintyMs + SLACK_MS;
 
-/** A look that was quick tells most; on a busy machine some are not. */
+/**
+ * The maximum number of samples. A fast sample is the most precise, and on a busy host some are
+ * slow.
+ */
 const LOOKS = 5;
 const QUICK_MS = 20;
 
-/** How far the clock that a service sees is from ours, by the quickest of some looks (as NTP, RFC 5905, 10). */
+/**
+ * The offset of a service's clock from ours, from the fastest of several samples (as in NTP, RFC
+ * 5905, 10).
+ */
 async function offsetOf(service: Service, clock: Clock): Promise<Offset> {
   let best = await lookAt(service, clock);
   for (let look = 1; look < LOOKS && best.uncertaintyMs > QUICK_MS; look += 1) {
@@ -148,7 +159,7 @@ async function offsetOf(service: Service, clock: Clock): Promise<Offset> {
   return best;
 }
 
-/** Asking takes some tens of milliseconds. */
+/** Takes one sample, which needs some tens of milliseconds. */
 async function lookAt(service: Service, clock: Clock): Promise<Offset> {
   const begun = clock.now();
   const from = clock.wallTime();
@@ -156,7 +167,7 @@ async function lookAt(service: Service, clock: Clock): Promise<Offset> {
   const to = clock.wallTime();
   const shown = Number(output.trim()) / 1e6;
   if (!Number.isFinite(shown) || output.trim() === '') {
-    throw new Error(`${nameOf(service)} does not tell its time: ${output.trim()}`);
+    throw new Error(`${nameOf(service)} did not report its time: ${output.trim()}`);
   }
   const uncertaintyMs = (to - from) / 2 + 1;
   return { at: begun + uncertaintyMs, ms: shown - (from + to) / 2, uncertaintyMs };

@@ -13,10 +13,10 @@ const settingsSchema = z.strictObject({
     .number()
     .min(0.01)
     .max(64)
-    .describe('What is left to each service, in processors: 0.05 is a twentieth of one.'),
+    .describe('The CPU limit of each service: 0.05 is a twentieth of one CPU.'),
 });
 
-/** Leaves every service of the target this much of the processors for `lasts` ms. */
+/** Limits every service of the target to `cpus` CPUs for `lasts` ms. */
 export const cpuStarve = recipe({
   word: 'cpu-starve',
   options: settingsSchema.extend({ lasts: duration.describe('How long it lasts.') }),
@@ -28,12 +28,15 @@ export const cpuStarve = recipe({
 });
 
 const MEASURED_MS = 500;
-/** A kernel lets a process overdraw its limit by a tick, up to 4 ms: the busy loop must be allowed several. */
+/**
+ * The CPU time for the busy loop. The kernel lets a process exceed its limit by a tick (up to 4
+ * ms), so it needs several ticks.
+ */
 const COMPUTES_MS = 25;
-/** A share that is this much larger than what is left is not starved. */
+/** A service that gets this many times the limit is clearly not starved. */
 const CLEARLY = 1.2;
 
-/** A noisy neighbour or a stolen processor. Proven by a busy loop in the same limits. */
+/** Simulates a noisy neighbour or CPU steal. It is verified by a busy loop under the same limit. */
 export const cpuStarveFault = fault({
   kind: 'cpu-starve',
   builder: cpuStarve,
@@ -51,8 +54,8 @@ export const cpuStarveFault = fault({
         return services.map((service, index): Proof => {
           const [was = Number.NaN, is = Number.NaN] = [before[index], now[index]];
           return {
-            claim: `${nameOf(service)} gets at most ${cpus} processors`,
-            vantage: 'a busy loop beside it',
+            claim: `${nameOf(service)} gets at most ${cpus} CPUs`,
+            vantage: 'a busy loop in its container',
             observed: `${was.toFixed(2)} before, ${is.toFixed(3)} now`,
             ...seenInTime({ isSeen: is > 0 && is <= 1.1 * cpus, isInTime: was > CLEARLY * cpus }),
           };
@@ -75,14 +78,14 @@ export const cpuStarveFault = fault({
 async function proofOfShare(service: Service, cpus: number): Promise<Proof> {
   const share = await service.cpuShare({ forMs: MEASURED_MS });
   return {
-    claim: `${nameOf(service)} gets more than ${cpus} processors again`,
-    vantage: 'a busy loop beside it',
+    claim: `${nameOf(service)} gets more than ${cpus} CPUs again`,
+    vantage: 'a busy loop in its container',
     observed: share.toFixed(2),
     holds: share > CLEARLY * cpus,
   };
 }
 
-/** One after another: side by side, each would take from the others. */
+/** Measures one service at a time, because parallel busy loops would compete for the CPUs. */
 async function sharesOf(
   services: readonly Service[],
   forMs = MEASURED_MS,

@@ -11,17 +11,20 @@ import type { Service, ServiceState } from '../core/service.ts';
 import { awaitProof, nameOf, proofOfStart, startWhatIsDown, statesOf } from './proofs.ts';
 
 const settings = z.strictObject({
-  program: z.string().min(1).describe('Its name, as `ps -e` has it: nginx, corosync.'),
+  program: z
+    .string()
+    .min(1)
+    .describe('The name of the program, as `ps -e` shows it: nginx, corosync.'),
 });
 
-/** SIGKILL of one program within the services of the target. Whoever supervises it there must start it again. */
+/** Sends SIGKILL to one program in the target's services. Its supervisor there must restart it. */
 export const crash = recipe({
   word: 'crash',
   options: settings.extend({
     lasts: duration
       .exactOptional()
       .describe(
-        'How long it is left to the service; 3 s if not given. One that has ended with its program is started then.',
+        'How long the service is left to recover by itself (default 3 s). If it has exited with the program, it is then started.',
       ),
   }),
   make: ({ program, lasts = 3_000 }): FaultSpec => ({
@@ -33,16 +36,21 @@ export const crash = recipe({
 
 const GONE_WITHIN_MS = 3_000;
 
-/** The kernel keeps so much of a name. */
+/** The kernel truncates process names to this length. */
 const NAME_LENGTH = 15;
 
-/** Living processes of that name in this control group: a container may see those of others. */
+/**
+ * Lists the live processes of that name in this cgroup. A container may also see those of others.
+ */
 const FIND = `own=$(cat /proc/self/cgroup); cd /proc; for pid in [0-9]*; do
   read -r stat < $pid/stat || continue
   case $stat in "$pid ($1) "[!Z]*) [ $pid != $$ ] && [ "$(cat $pid/cgroup)" = "$own" ] && echo $pid;; esac
 done 2> /dev/null; true`;
 
-/** The death of one process among those of a service. The instant lies between the order and its end. */
+/**
+ * Kills one process of a service. The fault's time is between the start and the end of the kill
+ * command.
+ */
 export const crashFault = fault({
   kind: 'crash',
   builder: crash,
@@ -75,7 +83,10 @@ export const crashFault = fault({
   heal: ({ services }) => startWhatIsDown(services),
 });
 
-/** That the service outlived its program, or was started again. Restarting the program inside it is the product's job. */
+/**
+ * Verifies that the service survived or was started again. Restarting the program inside it is the
+ * product's job.
+ */
 async function proofOfRunning(
   service: Service,
   before: ServiceState,
@@ -86,7 +97,7 @@ async function proofOfRunning(
   await awaitStartup(service, { clock });
   return {
     claim: `${nameOf(service)} runs`,
-    vantage: 'engine',
+    vantage: 'Docker',
     observed: `pid ${pid}`,
     holds: true,
   };
@@ -106,7 +117,7 @@ async function pidsIn(service: Service, program: string): Promise<readonly strin
     'CRASH',
     `the processes of ${nameOf(service)} can't be listed: ${output.trim()}`,
     {
-      hint: 'Its image needs sh and cat; `kill` needs neither.',
+      hint: 'Its image needs sh and cat. The fault `kill` needs neither.',
     },
   );
 }
@@ -116,7 +127,7 @@ interface Victim {
   readonly pids: readonly string[];
 }
 
-/** A service that ends with its program can't be asked for a moment. */
+/** Polls, because a service that exits with its program cannot be queried for a short time. */
 function proofOfCrash(
   program: string,
   victims: readonly Victim[],
@@ -130,14 +141,14 @@ function proofOfCrash(
     );
   return awaitProof({
     claim: `${program} ran on ${machine}, and those processes are gone`,
-    vantage: 'its table of processes',
+    vantage: 'its process table',
     clock,
     withinMs: GONE_WITHIN_MS,
     look: async () => {
       if (there.length === 0)
         return { done: { observed: 'no program of that name ran there', holds: false } };
       const left = (await allEnded(there.map(leftOf))).flat();
-      if (left.length > 0) return { state: `not seen gone: ${left.join(', ')}` };
+      if (left.length > 0) return { state: `not yet confirmed gone: ${left.join(', ')}` };
       return {
         done: { observed: `gone: ${there.flatMap(({ pids }) => pids).join(', ')}`, holds: true },
       };

@@ -5,7 +5,7 @@ import { watchingDeaths } from './deaths.ts';
 const ORDERED_AT = 1_000;
 const DONE_AT = 1_040;
 
-/** A clock that shows when the order was given, and then when it was carried out. */
+/** A clock that returns the time of the command first, and then the time of its completion. */
 function twoTimes(): Clock {
   const times = [ORDERED_AT, DONE_AT];
   return { now: () => times.shift() ?? DONE_AT } as Clock;
@@ -21,7 +21,7 @@ const dying = (seenAt: number | undefined) => ({
 const instantOf = (...seenAt: readonly (number | undefined)[]) =>
   watchingDeaths(seenAt.map(dying), twoTimes(), async () => undefined);
 
-test('deaths that were seen: from the first to the last', async () => {
+test('observed exits give the time from the first to the last', async () => {
   expect(await instantOf(1_010, 1_013)).toEqual({
     at: 1_010,
     uncertaintyMs: 3,
@@ -29,7 +29,7 @@ test('deaths that were seen: from the first to the last', async () => {
   });
 });
 
-test('a death that nobody could see: from the order until it was carried out', async () => {
+test('an unobserved exit gives the time from the command to its completion', async () => {
   expect(await instantOf(1_010, undefined)).toEqual({
     at: ORDERED_AT,
     uncertaintyMs: DONE_AT - ORDERED_AT,

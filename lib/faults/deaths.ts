@@ -6,10 +6,13 @@ import type { Instant } from '../core/instant.ts';
 import { KILLED_AT_STOP, type Service } from '../core/service.ts';
 import { nameOf } from './proofs.ts';
 
-/** How long the end of a process that was ended may take to be seen. */
+/** How long to wait for the exit of a process to be observed. */
 const SEEN_WITHIN_MS = 2_000;
 
-/** Ends services while connections to them are open, and says when the kernel closed those. */
+/**
+ * Ends services while connections to them are open, and returns when the kernel closed those
+ * connections.
+ */
 export async function watchingDeaths(
   services: readonly Pick<Service, 'watchDeath'>[],
   clock: Clock,
@@ -24,16 +27,16 @@ export async function watchingDeaths(
   const doneAt = clock.now();
   const seen = await allEnded(deaths.map((death) => death.seen({ withinMs: SEEN_WITHIN_MS })));
   const times = seen.map((time) => time ?? doneAt);
-  // Where one was not seen, all that is known is when it was ordered.
+  // If an exit was not observed, only the time of the command is known.
   const at = seen.includes(undefined) ? calledAt : Math.min(...times);
-  // Clients of a process may meet its end in the moments before this one is told of it.
+  // Clients may see the exit shortly before the harness does.
   return { at, uncertaintyMs: Math.max(1, ...times.map((time) => time - at)), orderedAt: calledAt };
 }
 
-/** A service that is asked to end has this long for it. */
+/** The time that a service has to exit after SIGTERM. */
 const STOP_WITHIN_MS = 60_000;
 
-/** Asks services to end (SIGTERM) while connections to them are open; as `watchingDeaths`. */
+/** Like `watchingDeaths`, but stops the services with SIGTERM. */
 export const watchingStops = (services: readonly Service[], clock: Clock): Promise<Instant> =>
   watchingDeaths(services, clock, () =>
     allEnded(
@@ -41,21 +44,25 @@ export const watchingStops = (services: readonly Service[], clock: Clock): Promi
     ),
   );
 
-/** A process that ignores SIGTERM is killed, as by systemd. That is the product's behaviour, and no harness error. */
+/**
+ * A process that ignores SIGTERM is killed, as by systemd. That is the product's behaviour, not a
+ * harness error.
+ */
 function unlessKilled(error: unknown): void {
   if (!(error instanceof HarnessError) || error.code !== KILLED_AT_STOP) throw error;
 }
 
 /**
- * That a service's port refuses: its process is gone, its machine is not. Where the address goes with
- * it, that nobody accepts; where no port is known, that the kernel has no such process any more.
+ * Verifies that a service's port refuses connections: its process is gone, but its machine is up.
+ * If the address disappears with the service, it is enough that no connection is accepted. Without
+ * a known port, it checks that the process no longer exists.
  */
 export async function proofOfRefusal(service: Service, pidBefore = 0): Promise<Proof> {
   const { port, machine, takesAddress = false } = service;
   if (port === undefined) return proofOfNoProcess(service, pidBefore);
   const reach = await service.reach();
   return {
-    claim: `port ${port} of ${machine} ${takesAddress ? 'accepts nobody' : 'refuses'}`,
+    claim: `port ${port} of ${machine} ${takesAddress ? 'accepts no connection' : 'refuses'}`,
     vantage: 'client network',
     observed: `it ${reach}`,
     holds: takesAddress ? reach !== 'accepts' : reach === 'refuses',
@@ -68,12 +75,16 @@ function proofOfNoProcess(service: Service, pid: number): Proof {
     claim: `process ${pid} of ${nameOf(service)} is gone`,
     vantage: 'the kernel of this host',
     observed:
-      isThere === undefined ? 'nobody can tell' : isThere ? 'it is there' : 'no such process',
+      isThere === undefined
+        ? 'it cannot be determined'
+        : isThere
+          ? 'it still exists'
+          : 'no such process',
     holds: isThere === false,
   };
 }
 
-/** That a service has ended, with a code that says how. */
+/** Verifies that a service has exited with the expected code. */
 export async function proofOfEnd(
   service: Service,
   how: string,
@@ -82,7 +93,7 @@ export async function proofOfEnd(
   const { running, exitCode } = await service.state();
   return {
     claim: `${nameOf(service)} ${how}`,
-    vantage: 'engine',
+    vantage: 'Docker',
     observed: running ? 'it runs' : `it ended with code ${exitCode}`,
     holds: !running && isExpected(exitCode),
   };

@@ -15,10 +15,12 @@ import { type MeasuredLink, measureLink, measureRate } from './measure-link.ts';
 const part = z.number().min(0).max(1);
 
 const parts = {
-  loss: part.describe('Which part of packets is lost: 0.1 is every tenth.'),
-  duplicate: part.describe('Which part of packets arrives twice.'),
-  reorder: part.describe('Which part of packets overtakes those before, by not being delayed.'),
-  corrupt: part.describe('Which part of packets arrives with a bit turned.'),
+  loss: part.describe('The fraction of packets that is lost: 0.1 is one in ten.'),
+  duplicate: part.describe('The fraction of packets that arrives twice.'),
+  reorder: part.describe(
+    'The fraction of packets that skips the delay and so overtakes earlier packets.',
+  ),
+  corrupt: part.describe('The fraction of packets that arrives with a flipped bit.'),
 };
 
 const settingsSchema = z
@@ -27,7 +29,7 @@ const settingsSchema = z
     delayMs: z.number().min(0).max(60_000),
     jitterMs: z.number().min(0),
     kbitPerSecond: z.number().positive().nullable(),
-    /** Names of peers, separated by blanks; empty is everybody, clients included. */
+    /** Names of peers, separated by spaces. Empty means all machines and the clients. */
     toward: z.string(),
   })
   .refine(({ delayMs, jitterMs }) => jitterMs <= delayMs, {
@@ -48,22 +50,24 @@ type Settings = z.infer<typeof settingsSchema>;
 const options = z.strictObject({
   lasts: duration.describe('How long it lasts.'),
   delayMs: duration.exactOptional().describe('Every packet takes this much longer.'),
-  jitterMs: duration.exactOptional().describe('More or less by up to this.'),
+  jitterMs: duration
+    .exactOptional()
+    .describe('The delay varies by up to this much in either direction.'),
   loss: parts.loss.exactOptional(),
   duplicate: parts.duplicate.exactOptional(),
   reorder: parts.reorder.exactOptional(),
   corrupt: parts.corrupt.exactOptional(),
-  kbitPerSecond: z.number().optional().describe('No more than this is sent.'),
+  kbitPerSecond: z.number().optional().describe('The bandwidth limit for outgoing traffic.'),
   toward: z
     .array(z.string())
     .readonly()
     .optional()
-    .describe(`Peers, '${CLIENTS}' among them; everybody if it is not given.`),
+    .describe(`The peers whose links are degraded, which may include '${CLIENTS}'. Default: all.`),
 });
 
 /**
- * Makes what every machine of the target sends go over a bad link for `lasts` ms, as tc-netem(8)
- * does. A link that is bad both ways is one whose two ends are targets.
+ * Degrades the outgoing traffic of every machine of the target for `lasts` ms, like tc-netem(8). To
+ * degrade a link in both directions, target both of its ends.
  */
 export const degrade = recipe({
   word: 'degrade',
@@ -85,7 +89,10 @@ export const degrade = recipe({
   }),
 });
 
-/** Proven by measuring the direction from every target to one of its peers, before, during and after. */
+/**
+ * Verified by measuring the link from each target to one of its peers before, during and after the
+ * fault.
+ */
 export const degradeFault = fault({
   kind: 'degrade',
   builder: degrade,
@@ -141,13 +148,13 @@ function peersOf(
   if (unknown.length > 0) {
     throw new UsageError(
       `degrade, toward: expected some of ${all.join(', ')}, found ${unknown.join(', ')}`,
-      { hint: 'Name machines of the topology, or `clients`; leave it out for everybody.' },
+      { hint: 'Name machines of the topology, or `clients`; omit it to degrade all links.' },
     );
   }
   return wanted.length === 0 ? all : wanted.filter((name) => name !== self.name);
 }
 
-/** The first peer with an agent; its clock and ours are one. */
+/** The first peer with an agent, which shares our clock. Without one, the clients. */
 function witnessOf(
   self: Machine,
   peers: readonly string[],
@@ -206,11 +213,14 @@ async function proofsOf(
     without,
     measured,
   };
-  // Others on the link take their part of it; the 10 % are of the rate itself.
+  // Other traffic uses part of the bandwidth. The 10 % tolerance is relative to the rate itself.
   return [...proofs, proofOfPart({ ...rate, chance: 0.05 * kbitPerSecond }, direction)];
 }
 
-/** Nearer to what it was than to what was configured, in every part. */
+/**
+ * Verifies that each property of the link is closer to its original value than to the configured
+ * one.
+ */
 async function proofOfHealth(before: Look, quality: LinkQuality, clock: Clock): Promise<Proof> {
   const now = await lookAt(before.from, before.to, quality, clock);
   const { link } = now;
@@ -218,7 +228,7 @@ async function proofOfHealth(before: Look, quality: LinkQuality, clock: Clock): 
     ['delay', link.delayMs - before.link.delayMs, quality.delayMs],
     ['loss', link.loss - before.link.loss, quality.loss],
     ['duplicates', link.duplicate - before.link.duplicate, quality.duplicate],
-    ['changed datagrams', link.corrupt - before.link.corrupt, quality.corrupt],
+    ['corrupted datagrams', link.corrupt - before.link.corrupt, quality.corrupt],
     ['missing rate', slower(before, now), slowerBy(before, quality)],
   ];
   const left = parts.filter(([, found, configured]) => configured > 0 && !(found < configured / 2));

@@ -11,12 +11,10 @@ import { proofOfTrial, proofOfWriting, remount } from './disk-proofs.ts';
 import { startWhatIsDown } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
-  error: z
-    .enum(['read', 'write', 'all'])
-    .describe('Which requests fail; all unless told otherwise.'),
+  error: z.enum(['read', 'write', 'all']).describe('Which requests fail. Default: all.'),
 });
 
-/** Lets requests to the disk of every machine of the target fail with EIO for `lasts` ms. */
+/** Makes disk requests on every machine of the target fail with EIO for `lasts` ms. */
 export const diskError = recipe({
   word: 'disk-error',
   options: settingsSchema.partial().extend({ lasts: duration.describe('How long it lasts.') }),
@@ -27,7 +25,10 @@ export const diskError = recipe({
   }),
 });
 
-/** A dying disk. A file system that gives up over it (EROFS) is part of the harm; a reboot heals it. */
+/**
+ * Simulates a failing disk. If the file system becomes read-only (EROFS), that is part of the
+ * fault, and a reboot heals it.
+ */
 export const diskErrorFault = fault({
   kind: 'disk-error',
   builder: diskError,
@@ -51,7 +52,7 @@ export const diskErrorFault = fault({
         for (const [index, machine] of machines.entries()) {
           const was = before[index];
           for (const what of tried) {
-            // Reading first: a write may make the file system give up altogether.
+            // Read first, because a write may make the file system fail completely.
             const now = await (what === 'read' ? machine.disk.tryRead() : machine.disk.tryWrite());
             const unknown = { outcome: 'not tried', tookMs: 0 };
             const wanted = what === 'read' ? ['EIO'] : ['EIO', 'EROFS'];

@@ -14,10 +14,10 @@ export const diskFull = recipe({
   make: ({ lasts }): FaultSpec => ({ kind: 'disk-full', settings: {}, lastsMs: lasts }),
 });
 
-/** Larger than what a file system keeps back in blocks that were begun. */
+/** The size of the test write. It exceeds the free space in partly used blocks. */
 const TRIAL_KIB = 4_096;
 
-/** Something else has taken all space: writes end in ENOSPC, reads work. */
+/** Simulates another program using all disk space: writes fail with ENOSPC, reads still work. */
 export const diskFullFault = fault({
   kind: 'disk-full',
   builder: diskFull,

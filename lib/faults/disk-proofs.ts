@@ -4,7 +4,9 @@ import type { Machine } from '../core/machine.ts';
 
 const VANTAGE = 'a process that uses the disk';
 
-/** That a write met what was wanted, where one before the harm succeeded. */
+/**
+ * Verifies that a test read or write succeeded before the fault and now has the expected outcome.
+ */
 export function proofOfTrial(
   { name }: Machine,
   what: 'write' | 'read',
@@ -20,18 +22,18 @@ export function proofOfTrial(
   };
 }
 
-/** That the disk takes writes again. */
+/** Verifies that the disk accepts writes again. */
 export async function proofOfWriting({ name, disk }: Machine): Promise<Proof> {
   const { outcome } = await disk.tryWrite();
   return {
-    claim: `the disk of ${name} takes writes again`,
+    claim: `the disk of ${name} accepts writes again`,
     vantage: VANTAGE,
     observed: outcome,
     holds: outcome === 'ok',
   };
 }
 
-/** What an operator does to a file system that has given up: reboot, and with it mount it anew. */
+/** Reboots the machine to mount its failed file system again, as an operator would. */
 export async function remount(machine: Machine): Promise<void> {
   await machine.shutDown();
   await machine.powerOn();

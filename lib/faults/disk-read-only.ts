@@ -7,14 +7,19 @@ import { recipe } from '../core/recipe.ts';
 import { proofOfTrial, proofOfWriting, remount } from './disk-proofs.ts';
 import { startWhatIsDown } from './proofs.ts';
 
-/** Lets the file system of every machine of the target go read-only; rebooted after `lasts` ms. */
+/**
+ * Makes the file system of every machine of the target read-only, and reboots it after `lasts` ms.
+ */
 export const diskReadOnly = recipe({
   word: 'disk-read-only',
   options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
   make: ({ lasts }): FaultSpec => ({ kind: 'disk-read-only', settings: {}, lastsMs: lasts }),
 });
 
-/** What errors=remount-ro does when a file system finds itself damaged: EROFS, until a reboot. */
+/**
+ * What errors=remount-ro does when a file system detects damage: writes fail with EROFS until a
+ * reboot.
+ */
 export const diskReadOnlyFault = fault({
   kind: 'disk-read-only',
   builder: diskReadOnly,
@@ -41,7 +46,7 @@ export const diskReadOnlyFault = fault({
   },
   heal: async ({ machines, services }) => {
     await allEnded(machines.map(remount));
-    // A boot also starts what has ended over the errors.
+    // A boot also starts the services that exited because of the errors.
     await startWhatIsDown(services);
   },
 });

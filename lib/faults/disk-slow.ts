@@ -23,7 +23,10 @@ type Settings = z.infer<typeof settingsSchema>;
 const options = z.strictObject({
   lasts: duration.describe('How long it lasts.'),
   delayMs: duration.optional().describe('Every read, write and flush takes this much longer.'),
-  kibPerSecond: z.number().optional().describe('No more than this is read or written.'),
+  kibPerSecond: z
+    .number()
+    .optional()
+    .describe('The throughput limit for reads and writes together.'),
 });
 
 /** Slows the disk of every machine of the target down for `lasts` ms. */
@@ -38,21 +41,25 @@ export const diskSlow = recipe({
 });
 
 const TRIALS = 5;
-/** So much longer at least that a busy host adds less, by writes one after another: 8 of 25 ms, one of a second. */
+/**
+ * The minimum total delay of a test, which exceeds the noise of a busy host. It is reached by
+ * consecutive writes: 8 for a delay of 25 ms, one for a second.
+ */
 const TOLD_MS = 200;
 const MOST_WRITES = 8;
 const writesFor = ({ delayMs }: Settings): number =>
   Math.min(MOST_WRITES, Math.max(1, Math.ceil(TOLD_MS / delayMs)));
-/** Disks take whole ones only. */
+/** Disks accept only whole blocks. */
 const BLOCK_KIB = 4;
-/** A sized write takes this long where the rate is in force. */
+/** The large test write is sized to take this long under the rate limit. */
 const SIZED_MS = 500;
-/** The fastest counts: what a busy machine adds now and then is not the disk. */
+/** The fastest one counts, because occasional delays of a busy host are not the disk's. */
 const SIZED_TRIALS = 2;
 
 /**
- * Proven by writes past the machine's caches: the fastest of several takes the whole delay, and half of it
- * more than the slowest before. They are not flushed, as that would take as long as this host's own disk likes.
+ * Verified by direct writes. The fastest of several must take the whole delay, and at least half
+ * the delay more than the slowest write before the fault. They are not flushed, because that time
+ * would depend on the host's own disk.
  */
 export const diskSlowFault = fault({
   kind: 'disk-slow',

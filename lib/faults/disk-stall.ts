@@ -8,17 +8,20 @@ import { recipe } from '../core/recipe.ts';
 import { proofOfTrial, proofOfWriting } from './disk-proofs.ts';
 import { startWhatIsDown } from './proofs.ts';
 
-/** Lets the disk of every machine of the target answer nothing for `lasts` ms. */
+/** Makes the disk of every machine of the target stop responding for `lasts` ms. */
 export const diskStall = recipe({
   word: 'disk-stall',
   options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
   make: ({ lasts }): FaultSpec => ({ kind: 'disk-stall', settings: {}, lastsMs: lasts }),
 });
 
-/** A working disk answers a hundred times sooner. The proof waits so long: no stall is shorter. */
+/** A working disk responds 100 times faster. The proof waits this long, so no stall is shorter. */
 const ANSWERS_WITHIN_MS = 400;
 
-/** A controller that resets, or an array that fails over: every request waits, none fails, and in the end all are done. */
+/**
+ * Simulates a controller reset or an array failover: every request waits, none fails, and all
+ * complete in the end.
+ */
 export const diskStallFault = fault({
   kind: 'disk-stall',
   builder: diskStall,

@@ -10,20 +10,23 @@ export type DriveCache = z.output<typeof driveCache>;
 
 const KEPT_PERCENT = { lost: [0], torn: [50], any: [0, 50, 100] } as const;
 
-/** Of one drive; none for one with a battery. */
+/** Chooses what happens to one drive's cache; undefined for a battery-backed cache. */
 export const fateOf = (cache: DriveCache, random: Random): CacheFate | undefined =>
   cache === 'battery'
     ? undefined
     : { keptPercent: random.pick(KEPT_PERCENT[cache]), seed: Math.floor(random.next() * 2 ** 32) };
 
-/** The drive's own count. One that tells nothing, or kept what it had to lose, has not lost its power. */
+/**
+ * Checks the drive's own sector counts. The proof fails if there are none, or if they contradict
+ * the chosen outcome.
+ */
 export function proofOfCache(
   machine: string,
   { keptPercent }: CacheFate,
   loss: CacheLoss | undefined,
 ): Proof {
   const share = keptPercent === 0 ? 'none' : keptPercent === 100 ? 'all' : 'some';
-  const claim = `the drive of ${machine} keeps ${share} of what was not flushed`;
+  const claim = `the drive of ${machine} keeps ${share} of its unflushed writes`;
   if (loss === undefined) return { claim, vantage: 'drive', observed: 'no count', holds: false };
   const { heldSectors, lostSectors } = loss;
   return {

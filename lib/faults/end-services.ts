@@ -5,15 +5,18 @@ import { proofOfEnd, proofOfRefusal } from './deaths.ts';
 import { proofsOfHavingRun, proofsOfStart, statesOf } from './proofs.ts';
 
 export interface EndOfServices {
-  /** Does it, and says when. */
+  /** Ends the services and returns when that happened. */
   readonly end: () => Promise<Instant>;
-  /** How they end, as a proof claims it: `was ended by SIGKILL`. */
+  /** How they end, as the proof words it: `was ended by SIGKILL`. */
   readonly how: string;
-  /** Whether an exit code shows that. */
+  /** Whether an exit code confirms that. */
   readonly isExpected: (code: number | undefined) => boolean;
 }
 
-/** Ends every service of the target, with the proofs that it ran before, ended so, and was started again. */
+/**
+ * Ends every service of the target. The proofs are that it ran before, ended as expected, and was
+ * started again.
+ */
 export async function endServices(
   { services }: FaultContext,
   { end, how, isExpected }: EndOfServices,

@@ -9,7 +9,7 @@ import { directionsOf, key, vantagesOf, whoHearsWhom } from './hearing.ts';
 import type { Outlet } from './outlet.ts';
 import { nameOf, proofOfStart, statesOf } from './proofs.ts';
 
-/** A machine that the switch keeps off. */
+/** A machine that the power switch keeps off. */
 export interface Fence {
   readonly isProven: boolean;
   /** Switches it on again, and records that. */
@@ -22,7 +22,10 @@ interface Ordered {
   readonly orderedAt: number;
 }
 
-/** Switches a machine off, and records it with its proofs: its processes are gone, and nobody hears it. */
+/**
+ * Switches a machine off and records that, with proofs that its processes are gone and its network
+ * is silent.
+ */
 export async function fence(
   outlet: Outlet,
   { by, orderedAt }: Ordered,
@@ -61,7 +64,10 @@ export async function fence(
   };
 }
 
-/** A fenced machine was often silent before. That others are heard in the same look shows that the look works. */
+/**
+ * A fenced machine was often silent before. Traffic between the others shows that the check itself
+ * works.
+ */
 async function proofOfSilence(
   machine: Machine,
   { machines, clients, clock }: FencingContext,
@@ -72,7 +78,7 @@ async function proofOfSilence(
     .map(key)
     .filter((direction) => heard.has(direction));
   return {
-    claim: `${machine.name} hears nobody and is heard by nobody, while others are`,
+    claim: `${machine.name} neither sends nor receives datagrams, while others do`,
     vantage: 'the receiving ends',
     observed:
       open.length > 0
@@ -86,9 +92,9 @@ async function proofOfSilence(
 async function proofOfStayingOff(service: Service): Promise<Proof> {
   const { running, pid } = await service.state();
   return {
-    claim: `${nameOf(service)} is left to the fault that keeps it down`,
-    vantage: 'engine',
-    observed: running ? `pid ${pid}` : 'it does not run',
+    claim: `${nameOf(service)} stays down until its fault is healed`,
+    vantage: 'Docker',
+    observed: running ? `pid ${pid}` : 'it is not running',
     holds: true,
   };
 }

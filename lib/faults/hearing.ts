@@ -5,7 +5,7 @@ import type { Machine } from '../core/machine.ts';
 import type { Vantage } from '../core/network.ts';
 import { awaitProof } from './proofs.ts';
 
-/** A direction between two places in the network, by their names. */
+/** One direction of a link between two machines (or the clients), by name. */
 export interface Direction {
   readonly from: string;
   readonly to: string;
@@ -17,16 +17,16 @@ export type Hearing = ReadonlySet<string>;
 const COUNT = 3;
 const GAP_MS = 10;
 const BYTES = 24;
-/** Far above the round trip in one host; a delay that is longer counts as silence. */
+/** Far above the round-trip time within one host. A longer delay counts as silence. */
 const TRAVEL_MS = 60;
 
 export const key = ({ from, to }: Direction): string => `${from} → ${to}`;
 
-/** Every direction between these places that there is: between those that are in one network. */
+/** All directions between those of these observers that share a network. */
 export const directionsAmong = (vantages: readonly Vantage[]): readonly Direction[] =>
   linksAmong(vantages).map(([from, to]) => ({ from: from.name, to: to.name }));
 
-/** Those from or to these machines. */
+/** The directions from or to these machines. */
 export function directionsOf(
   machines: readonly Machine[],
   vantages: readonly Vantage[],
@@ -42,15 +42,15 @@ const linksAmong = (vantages: readonly Vantage[]): readonly (readonly [Vantage, 
       .map((to) => [from, to] as const),
   );
 
-/** Where machines and clients can be sent to and heard from. */
+/** The network observers of the machines and the clients. */
 export const vantagesOf = (machines: readonly Machine[], clients: Vantage): readonly Vantage[] => [
   ...machines.map(({ vantage }) => vantage),
   clients,
 ];
 
 /**
- * Lets everybody send to everybody else, and asks each whom it heard. Faults of the network ask this first, and
- * so fall some 0.1 s after they are due; what is recorded is when they did.
+ * Sends datagrams between all observers and returns the directions in which they arrived. Network
+ * faults do this first, so they are injected about 0.1 s late. The history records the real time.
  */
 export async function whoHearsWhom(vantages: readonly Vantage[], clock: Clock): Promise<Hearing> {
   await allEnded(vantages.map((vantage) => vantage.ready?.()));
@@ -73,8 +73,8 @@ export async function whoHearsWhom(vantages: readonly Vantage[], clock: Clock): 
 export const tokenOf = (clock: Clock): number => Math.floor(clock.now() * 1_000) % 2 ** 32;
 
 /**
- * That exactly these directions are cut: each carried datagrams before and carries none now, and
- * all others that carried some still do.
+ * Verifies that exactly these directions are cut: each carried datagrams before and carries none
+ * now, and all others that carried datagrams still do.
  */
 export function proofsOfCut(
   cut: readonly Direction[],
@@ -109,7 +109,7 @@ export function proofsOfCut(
 
 const HEARD_WITHIN_MS = 10_000;
 
-/** That all that was heard before is heard again. */
+/** Verifies that every direction that worked before the fault works again. */
 export function proofOfHearing(
   before: Hearing,
   vantages: readonly Vantage[],

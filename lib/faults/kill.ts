@@ -7,7 +7,7 @@ import { watchingDeaths } from './deaths.ts';
 import { endServices } from './end-services.ts';
 import { startWhatIsDown } from './proofs.ts';
 
-/** SIGKILL of every service of the target, started again after `downFor` ms. */
+/** Sends SIGKILL to every service of the target, and starts it again after `downFor` ms. */
 export const kill = recipe({
   word: 'kill',
   options: z.strictObject({ downFor: duration.describe('How long they stay down.') }),
@@ -17,9 +17,9 @@ export const kill = recipe({
 const SIGKILLED = 137;
 
 /**
- * A process crash, and only that: peers see FIN or RST at once, and the page cache survives. The
- * instant is the one at which the kernel closed a connection that was open to the process; where
- * none could be opened, it lies between the order and its end.
+ * A pure process crash: peers see FIN or RST at once, and the page cache survives. The fault's time
+ * is when the kernel closed an open connection to the process. If none could be opened, it is
+ * between the start and the end of the kill command.
  */
 export const killFault = fault({
   kind: 'kill',

@@ -3,32 +3,35 @@ import type { LinkQuality } from '../core/network.ts';
 import { type MeasuredLink, MIDDLE } from './measure-link.ts';
 import { seenInTime } from './proofs.ts';
 
-/** How far a measured value may be from what was configured. */
+/** The relative tolerance between a measured and a configured value. */
 const WITHIN = 0.1;
-/** Deviations of chance that are allowed for on top: one false alarm in some ten thousand. */
+/** Standard deviations allowed for random variation: about one false alarm in 10,000. */
 const SIGMAS = 4;
 
 export interface Told {
   readonly what: string;
   readonly unit: 'ms' | '%' | 'kbit/s';
   readonly expected: number;
-  /** What would be measured if this part of the harm did nothing. */
+  /** The value that would be measured if this part of the fault had no effect. */
   readonly without: number;
   readonly measured: number;
-  /** Allowed for chance, in the same unit, beside the 10 %. */
+  /** The allowance for random variation, in the same unit. It is separate from the 10 %. */
   readonly chance: number;
 }
 
 /**
- * That a part of the quality is as configured: within 10 % and chance, and farther from what would
- * be measured without it than chance explains. A setting too small for that is not proven.
+ * Verifies one property of a link. It must be within the tolerance (10 %, or the random variation)
+ * of the configured value, and clearly differ from its value without the fault. A setting too small
+ * for that is not proven.
  */
 export function proofOfPart(told: Told, direction: string): Proof {
   const { what, unit, expected, without, measured, chance } = told;
   const tolerance = Math.max(WITHIN * Math.min(Math.abs(expected - without), expected), chance);
   const tells = Math.abs(expected - without) > tolerance + chance;
   const write = (value: number) => `${Number(value.toPrecision(4))} ${unit}`;
-  const doubt = tells ? '' : `; can't be told from ${write(without)}, which is none`;
+  const doubt = tells
+    ? ''
+    : `; can't be distinguished from ${write(without)}, the value without the fault`;
   const isRight = Math.abs(measured - expected) <= tolerance;
   return {
     claim: `${direction}: ${what} of ${write(expected)}, within ${write(tolerance)}`,
@@ -38,13 +41,16 @@ export function proofOfPart(told: Told, direction: string): Proof {
   };
 }
 
-/** As a host that holds datagrams up makes a link, down to half of its speed. A count does not change by that. */
+/**
+ * Whether the link is up to twice as slow as configured, as on an overloaded host. Counts are not
+ * affected by that.
+ */
 function isSlower({ unit, expected, measured }: Told): boolean {
   const factor = { ms: measured / expected, 'kbit/s': expected / measured, '%': 0 }[unit];
   return factor > 1 && factor <= 2;
 }
 
-/** One proof for each part of the quality that was asked for. */
+/** One proof for each configured property of the link. */
 export function proofsOfQuality(
   quality: LinkQuality,
   before: MeasuredLink,
@@ -59,14 +65,17 @@ export function proofsOfQuality(
   return sparesNone ? [...proofs, proofOfAll(now, direction)] : proofs;
 }
 
-/** So few may have been sent before the harm was in force, or be held up before they were sent. */
+/**
+ * The fraction that may escape the delay: sent before the fault was active, or held up before
+ * sending.
+ */
 const ESCAPED = 0.01;
 
-/** That the delay meets all of them: half would be enough for what is told of it. */
+/** Verifies that all datagrams are delayed. The median alone would pass if only half were. */
 const proofOfAll = ({ early }: MeasuredLink, direction: string): Proof => ({
-  claim: `${direction}: no datagram is spared the delay`,
+  claim: `${direction}: every datagram is delayed`,
   vantage: 'the receiving end',
-  observed: `${Number((early * 100).toPrecision(2))} % are`,
+  observed: `${Number((early * 100).toPrecision(2))} % are not`,
   holds: early <= ESCAPED,
 });
 
@@ -82,7 +91,7 @@ function partsOf(
     fraction('loss', loss, before.loss, now.loss, now.sent, loss * duplicate + spoiltHeads),
     fraction('duplicates', duplicate, before.duplicate, now.duplicate, now.received),
     fraction(
-      'changed datagrams',
+      'corrupted datagrams',
       corrupt - spoiltHeads,
       before.corrupt,
       now.corrupt,
@@ -92,9 +101,12 @@ function partsOf(
   ];
 }
 
-/** What a busy machine of two processors adds to a time at most, where it does so to most of them. */
+/** The most that scheduling on a busy two-CPU host adds to the typical delay. */
 const SCHEDULING_MS = 0.5;
-/** Part of a probe's bits in its headers, where a changed bit makes it lost: 28 of 228 bytes, and less. */
+/**
+ * The fraction of a probe's bits in its headers, where a flipped bit means loss: at most 28 of 228
+ * bytes.
+ */
 const HEADER_PART = 0.1;
 
 function partsOfDelay(
@@ -103,7 +115,8 @@ function partsOfDelay(
   now: MeasuredLink,
 ): readonly (Told | undefined)[] {
   if (delayMs === 0) return [];
-  // What chance does to a rank among evenly spread delays, of which the overtaking are a part.
+  // The standard errors of quantiles of uniformly spread delays, allowing for the reordered
+  // datagrams.
   const middle = MIDDLE * (1 - reorder);
   const ofMedian = jitterMs * Math.sqrt((1 + reorder) / (1 - reorder) / now.received);
   const ofJitter = jitterMs * Math.sqrt((1 - middle) / middle / now.received);
@@ -126,7 +139,7 @@ function partsOfDelay(
   return [
     delay,
     jitterMs === 0 ? undefined : jitter,
-    fraction('overtaking', reorder, 0, now.early, now.received),
+    fraction('reordering', reorder, 0, now.early, now.received),
   ];
 }
 
@@ -147,7 +160,8 @@ function fraction(
     expected: expected * 100,
     without: before * 100,
     measured: measured * 100,
-    // None of so many would be seen by chance alone where nothing is done: a count tells even then.
+    // Cap the allowance: without the fault the count would be zero, so even a small count is
+    // evidence.
     chance: Math.min(chance, expected / 2.1) * 100,
   };
 }

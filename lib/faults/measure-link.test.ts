@@ -16,7 +16,9 @@ const quality: LinkQuality = {
   kbitPerSecond: undefined,
 };
 
-/** A machine that hears what is sent to it after a delay, but nothing in a time of the first look. */
+/**
+ * A machine that receives datagrams after a delay, but stalls for part of the first measurement.
+ */
 function listener(
   stallsMs: readonly number[],
   delayMs: number,
@@ -54,13 +56,13 @@ async function measured(stallsMs: readonly number[], delayMs = quality.delayMs) 
   return { link, looks: looks() };
 }
 
-test('a measurement that stood still is made again', async () => {
+test('a measurement that stalled is repeated', async () => {
   const { link, looks } = await measured([110, 0]);
   expect(looks).toBe(2);
   expect(link.delayMs).toBeCloseTo(30, 1);
 });
 
-test('where all of them do, the least disturbed tells, by the middle of its delays', async () => {
+test('if all measurements stall, the median delay of the least stalled one is used', async () => {
   const { link, looks } = await measured([110, 150, 90, 200, 120]);
   expect(looks).toBe(5);
   expect(link.stalledMs).toBeGreaterThan(50);
@@ -68,25 +70,25 @@ test('where all of them do, the least disturbed tells, by the middle of its dela
   expect(link.received).toBe(1_000);
 });
 
-test('what was mostly held up tells by the rest of all looks', async () => {
+test('if most datagrams were held up, the undisturbed ones of all measurements are used', async () => {
   const { link } = await measured([310, 310, 310, 310, 310]);
   expect(link.delayMs).toBeCloseTo(30, 1);
 });
 
-test('a delay that is not the configured one is seen through standstills', async () => {
+test('a wrong delay is detected despite stalls', async () => {
   const { link } = await measured([110, 150, 90, 200, 120], 36);
   expect(link.delayMs).toBeGreaterThan(35.9);
 });
 
-test('what chance thins out is no stall', () => {
-  // One in ten arrives, and twice nothing for four times the mean.
+test('gaps caused by random loss are not a stall', () => {
+  // One in ten arrives, with two gaps of four times the mean.
   const sparse = [0, 5, 10, 30, 35, 40, 60, 65];
   expect(stalledMs(sparse)).toBe(0);
   expect(stalledMs([])).toBe(0);
   expect(stalledMs([7])).toBe(0);
 });
 
-test('the proofs see a link that spares some, is slower than it should be, or varies too little', async () => {
+test('the proofs detect a link that skips the delay for some datagrams, is too slow, or has too little jitter', async () => {
   const none = {
     sent: 1_000,
     received: 1_000,
@@ -129,7 +131,10 @@ test.each([
   },
 );
 
-/** Whether a jitter of 10 ms is proven of a link that stands still for the end of each period, in every look. */
+/**
+ * Whether a jitter of 10 ms is proven on a link that stalls at the end of each period, in every
+ * measurement.
+ */
 async function provesJitter(
   seed: number,
   { jitterMs, stillMs, periodMs }: Record<'jitterMs' | 'stillMs' | 'periodMs', number>,
@@ -158,7 +163,7 @@ test.each([
   { stillMs: 25, periodMs: 150 },
   { stillMs: 60, periodMs: 250 },
 ])(
-  'a host that stands still for $stillMs of $periodMs ms hides neither the right jitter nor a wrong one',
+  'a host that stalls for $stillMs of $periodMs ms hides neither the right jitter nor a wrong one',
   async (host) => {
     for (let seed = 1; seed <= 5; seed += 1) {
       expect(await provesJitter(seed, { ...host, jitterMs: 10 })).toBe(true);

@@ -4,20 +4,20 @@ import type { LinkQuality, Receipt, Vantage } from '../core/network.ts';
 import { tokenOf } from './hearing.ts';
 import { stalledMs, undisturbed } from './standstills.ts';
 
-/** What a direction did to datagrams that were sent over it. Fractions are 0 to 1. */
+/** The measured quality of one direction of a link. Fractions are 0 to 1. */
 export interface MeasuredLink {
   readonly sent: number;
   readonly received: number;
-  /** Half of those that are not to overtake took longer than this. */
+  /** The median delay of the datagrams that were not reordered. */
   readonly delayMs: number;
-  /** The delay was by up to this much more or less, if it varied evenly. */
+  /** The largest deviation from that delay, assuming a uniform distribution. */
   readonly jitterMs: number;
   readonly loss: number;
   readonly duplicate: number;
   readonly corrupt: number;
-  /** Part of the datagrams that took less than half of the shortest delay of the configured ones. */
+  /** The fraction of datagrams that took less than half of the shortest configured delay. */
   readonly early: number;
-  /** For how long no datagram came beyond what chance explains, ms. */
+  /** The time in ms without arrivals, beyond what random variation explains. */
   readonly stalledMs: number;
 }
 
@@ -25,16 +25,19 @@ const GAP_MS = 0.5;
 const BYTES = 200;
 const AFTER_MS = 300;
 
-/** Datagrams enough to see the rarest of the configured events about sixty times. */
+/** Enough datagrams to see the rarest configured event about 60 times. */
 function countFor({ loss, duplicate, reorder, corrupt }: LinkQuality): number {
   const rarest = Math.min(...[loss, duplicate, reorder, corrupt].filter((part) => part > 0), 1);
   return Math.min(12_000, Math.max(1_000, Math.round(60 / rarest)));
 }
 
-/** A measurement that stood still is made again, so often at most: the one that did so least counts. */
+/** The maximum number of attempts if a measurement stalls. The least stalled one counts. */
 const LOOKS = 5;
 
-/** Measurements, the least disturbed first: a busy machine that holds one up says nothing of the link. */
+/**
+ * Repeats a measurement while it stalls, because a busy host distorts it. Returns the least stalled
+ * first.
+ */
 async function untilUnstalled<T extends { readonly stalledMs: number }>(
   measure: () => Promise<T>,
 ): Promise<readonly [T, ...T[]]> {
@@ -46,7 +49,7 @@ async function untilUnstalled<T extends { readonly stalledMs: number }>(
   return looks;
 }
 
-/** What came of one series of datagrams. */
+/** The result of one series of datagrams. */
 interface Heard {
   readonly sent: number;
   /** The first copy of each. */
@@ -56,8 +59,8 @@ interface Heard {
 }
 
 /**
- * Sends datagrams over a direction and says what became of them. Where every series stood still, times are told by
- * the undisturbed datagrams of all, if those are as many as one series has.
+ * Measures one direction of a link with datagrams. If every series stalled, the times come from the
+ * undisturbed datagrams of all series, provided that they are as many as one series has.
  */
 export async function measureLink(
   from: Vantage,
@@ -82,7 +85,7 @@ async function measureOnce(
 ): Promise<Heard> {
   await bothReady(from, to);
   const token = tokenOf(clock);
-  // Slower than a tenth of a limited link: the probe must not be its own congestion.
+  // Use at most a tenth of a limited link, so that the probe does not congest it.
   const kbit = quality.kbitPerSecond;
   const gapMs = kbit === undefined ? GAP_MS : Math.max(GAP_MS, (BYTES * 8 * 10) / kbit);
   const count = kbit === undefined ? countFor(quality) : Math.min(countFor(quality), 2_000 / gapMs);
@@ -100,12 +103,14 @@ async function measureOnce(
   };
 }
 
-/** Of the delays, so much is taken for the jitter: the rest is left out, at both ends alike. */
+/**
+ * The middle fraction of the delays that is used for the jitter. Both tails are trimmed equally.
+ */
 export const MIDDLE = 0.8;
 
 /**
- * What the receipts of a measurement amount to. Times are those of the first copies, and told by their
- * ranks: a busy machine holds some datagrams up by much, which changes a mean.
+ * Summarizes a measurement. Times are those of the first copies. They are quantiles, because a busy
+ * host delays some datagrams by a lot, which would distort a mean.
  */
 function summarize(
   heard: Heard,
@@ -115,7 +120,7 @@ function summarize(
   const { sent, firsts, duplicates } = heard;
   const received = firsts.length;
   const delays = timed.map(delayOf).toSorted((one, other) => one - other);
-  // Those that overtake are the first.
+  // The reordered datagrams have the shortest delays, so skip them.
   const ofDelayed = (part: number) =>
     delays[Math.floor((reorder + (1 - reorder) * part) * delays.length)] ?? Number.NaN;
   const part = (count: number) => count / received;
@@ -138,7 +143,10 @@ const BURST_MS = 800;
 const BURST_BYTES = 1_200;
 const FRAME_BYTES = BURST_BYTES + 42;
 
-/** What a direction carries at most, in kbit/s: a burst of twice the rate, from its first to its last. */
+/**
+ * Measures the bandwidth of a direction in kbit/s, from the first to the last arrival of a burst at
+ * twice the rate.
+ */
 export async function measureRate(
   from: Vantage,
   to: Vantage,

@@ -11,10 +11,10 @@ import { proofOfEnd } from './deaths.ts';
 import { nameOf, startWhatIsDown, unlessExited } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
-  memoryMiB: z.number().min(8).describe('What is left to each service.'),
+  memoryMiB: z.number().min(8).describe('The memory limit of each service.'),
 });
 
-/** Leaves every service of the target this much memory for `lasts` ms. */
+/** Limits every service of the target to `memoryMiB` of memory for `lasts` ms. */
 export const memorySqueeze = recipe({
   word: 'memory-squeeze',
   options: settingsSchema.extend({ lasts: duration.describe('How long it lasts.') }),
@@ -25,7 +25,10 @@ export const memorySqueeze = recipe({
   }),
 });
 
-/** A service that needs more is ended by the kernel: that is part of the harm, and it is started again. */
+/**
+ * The kernel kills a service that needs more. That is part of the fault, and healing starts it
+ * again.
+ */
 export const memorySqueezeFault = fault({
   kind: 'memory-squeeze',
   builder: memorySqueeze,
@@ -74,7 +77,10 @@ export const memorySqueezeFault = fault({
 
 const SIGKILLED = 137;
 
-/** Where a service does not fit even after its caches are taken, control groups v2 kill it. Those of v1 refuse: then we do. */
+/**
+ * If a service does not fit even without its caches, cgroup v2 kills it. cgroup v1 refuses the
+ * limit, so we kill it.
+ */
 async function squeeze(service: Service, memoryMiB: number): Promise<'limited' | 'killed'> {
   try {
     await service.limit({ memoryMiB });
@@ -94,8 +100,8 @@ async function proofOfLimit(
   const claim = `${nameOf(service)} has at most ${memoryMiB} MiB`;
   const { running, outOfMemory } = await service.state();
   if (!running) {
-    const observed = outOfMemory ? 'the kernel ended it, out of memory' : 'it does not run';
-    return { claim, vantage: 'engine', observed, holds: outOfMemory };
+    const observed = outOfMemory ? 'the kernel killed it, out of memory' : 'it is not running';
+    return { claim, vantage: 'Docker', observed, holds: outOfMemory };
   }
   const now = await service.memoryLimitMiB();
   return {

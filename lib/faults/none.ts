@@ -5,7 +5,7 @@ import type { Proof } from '../core/history.ts';
 import { recipe } from '../core/recipe.ts';
 import { nameOf, statesOf } from './proofs.ts';
 
-/** The control: nothing is done, and that it was nothing is proven like any harm. */
+/** The control: it does nothing, and that is verified like any other fault. */
 export const none = recipe({
   word: 'none',
   options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
@@ -25,7 +25,7 @@ export const noneFault = fault({
       const now = await statesOf(services);
       return [...now].map(([service, { pid }]) => ({
         claim: `${nameOf(service)} is left alone (pid ${before.get(service)?.pid})`,
-        vantage: 'engine',
+        vantage: 'Docker',
         observed: `pid ${pid}`,
         holds: pid !== 0 && pid === before.get(service)?.pid,
       }));

@@ -4,12 +4,12 @@ import { inTurns } from '../core/in-turn.ts';
 import type { Instant } from '../core/instant.ts';
 import type { Machine, PowerCut } from '../core/machine.ts';
 
-/** A machine behind a power switch: it has power where both the switch and the mains give it. */
+/** A machine behind a power switch. It has power only if both the switch and the mains are on. */
 export interface Outlet {
-  /** The machine as blows meet it: they cut the mains. */
+  /** The machine as faults see it. They cut the mains. */
   readonly machine: Machine;
   switchOff(): Promise<Instant>;
-  /** Whether the machine has power then. */
+  /** Resolves to whether the machine has power afterwards. */
   switchOn(): Promise<boolean>;
 }
 

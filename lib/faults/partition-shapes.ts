@@ -3,16 +3,16 @@ import { CLIENTS } from '../core/network.ts';
 import type { Direction } from './hearing.ts';
 
 /**
- * Who does not hear whom, as pure maps: Jepsen's grammar of partitions (jepsen.nemesis). Each
- * shape is a list of directions that are cut.
+ * The directions that a partition cuts. The shapes are pure functions, modelled on Jepsen's
+ * partitions (jepsen.nemesis).
  */
 export type Cut = readonly Direction[];
 
-/** Nothing goes from one group to the other. */
+/** Cuts traffic from one group to the other. */
 export const oneWay = (from: readonly string[], to: readonly string[]): Cut =>
   from.flatMap((one) => to.map((other) => ({ from: one, to: other })));
 
-/** Nothing goes between two groups. */
+/** Cuts traffic between two groups in both directions. */
 export const between = (some: readonly string[], others: readonly string[]): Cut => [
   ...oneWay(some, others),
   ...oneWay(others, some),
@@ -24,7 +24,7 @@ export function bisect(nodes: readonly string[]): readonly [readonly string[], r
   return [nodes.slice(0, half), nodes.slice(half)];
 }
 
-/** Nobody hears anybody. */
+/** Cuts every node off from every other. */
 export const apart = (nodes: readonly string[]): Cut =>
   nodes.flatMap((to) =>
     oneWay(
@@ -33,7 +33,7 @@ export const apart = (nodes: readonly string[]): Cut =>
     ),
   );
 
-/** Two halves that don't hear each other, and one node in the middle that hears, and is heard by, all. */
+/** Two halves that cannot reach each other, and one bridge node that is connected to both. */
 export function bridge(nodes: readonly string[]): Cut {
   const [middle, ...rest] = nodes;
   if (middle === undefined) return [];
@@ -41,9 +41,9 @@ export function bridge(nodes: readonly string[]): Cut {
 }
 
 /**
- * Every node hears a majority, itself included, and no two the same one: node i hears those up to
- * `floor(n / 2) / 2` places to either side of it. With three nodes that is everybody, so there
- * each one does not hear its next.
+ * Every node receives from a majority (including itself), and no two from the same one. Node i
+ * receives from the nodes up to `floor(n / 2) / 2` places on either side. With three nodes that
+ * would be all of them, so there each node is cut off from one neighbour.
  */
 export function majoritiesRing(nodes: readonly string[]): Cut {
   const count = nodes.length;
@@ -77,10 +77,10 @@ export function parseCuts(text: string): Cut {
     });
 }
 
-/** On whose side clients are: they hear that one only. */
+/** The side of the partition that clients can reach. */
 export type ClientSide = 'everywhere' | 'with-targets' | 'with-others';
 
-/** What is cut between clients and the machines of the other side. */
+/** The directions to cut between the clients and the machines of the other side. */
 export function clientCut(
   side: ClientSide,
   targets: readonly string[],

@@ -25,32 +25,34 @@ export const partitionSettings = z.strictObject({
   shape: z
     .enum(['isolate', 'halves', 'bridge', 'ring', 'apart', 'custom'])
     .describe(
-      'isolate: the targets from the rest. The others take the targets as their nodes: aim them at all.',
+      'isolate: cuts the targets off from the rest. The other shapes partition the targets among themselves, so target all machines.',
     ),
   direction: z
     .enum(['both', 'in', 'out'])
     .describe(
-      "in: the targets (the first half) don't hear the rest; out: the rest doesn't hear them.",
+      'in: the targets (or the first half) receive nothing from the rest. out: the rest receives nothing from them.',
     ),
-  clients: z.enum(['everywhere', 'with-targets', 'with-others']).describe('Whom clients reach.'),
+  clients: z
+    .enum(['everywhere', 'with-targets', 'with-others'])
+    .describe('Which side the clients can reach.'),
   cuts: z
     .string()
     .describe(
-      'For the shape custom: a > b; b <> c; clients are called so. a.broker is the machine that a itself names as its broker.',
+      'For the shape custom: a > b; b <> c. The clients are named clients. a.broker is the machine that a reports as its broker.',
     ),
   arp: z
     .literal('passes')
     .exactOptional()
     .describe(
-      'Packets alone are dropped, as by a router or a firewall. Else a machine finds out within a minute that no neighbour is there, and connecting fails at once.',
+      'Drops only IP packets and lets ARP pass, like a router or a firewall. Otherwise ARP fails within a minute, and new connections then fail at once.',
     ),
 });
 
 type Settings = z.infer<typeof partitionSettings>;
 
 /**
- * Cuts directions between machines for `lasts` ms. By default the targets are isolated from the
- * rest, both ways, and clients reach everybody.
+ * Partitions the network for `lasts` ms. By default the targets are isolated from the rest in both
+ * directions, and clients still reach all machines.
  */
 export const partition = recipe({
   word: 'partition',
@@ -104,7 +106,7 @@ export const partitionFault = fault({
   },
 });
 
-/** Of what is to be cut, what there is: between those that are in no common network nothing is. */
+/** The directions to cut, without those between machines that share no network. */
 function cutNow(
   settings: Settings,
   { machines, others, saidBy }: Pick<FaultContext, 'machines' | 'others' | 'saidBy'>,
@@ -123,7 +125,7 @@ function cutNow(
     const [one, other] = [placeOf(from), placeOf(to)];
     return one === undefined || other === undefined || (one.meets?.(other) ?? true);
   });
-  return nonEmpty(cut, 'those that it would part are in no common network');
+  return nonEmpty(cut, 'the machines to separate share no network');
 }
 
 /** The directions that are cut, by names. A partition that cuts nothing is a mistake in the schedule. */
@@ -143,7 +145,10 @@ export function cutOf(
         `${targets.join(', ')} has no peers to be isolated from`,
       );
     case 'halves':
-      return nonEmpty(halves(...bisect(targets)), `${targets.join(', ')} can't be halved`);
+      return nonEmpty(
+        halves(...bisect(targets)),
+        `${targets.join(', ')} can't be split into halves`,
+      );
     case 'bridge':
       return nonEmpty(bridge(targets), `a bridge needs three machines, found ${targets.length}`);
     case 'ring':
@@ -152,7 +157,7 @@ export function cutOf(
         `a ring needs three machines, found ${targets.length}`,
       );
     case 'apart':
-      return nonEmpty(apart(targets), `${targets.join(', ')} has no peers to be apart from`);
+      return nonEmpty(apart(targets), `${targets.join(', ')} has no peers to be separated from`);
     case 'custom':
       return nonEmpty(parseCuts(cuts), 'custom: no cuts are given');
   }
@@ -161,7 +166,7 @@ export function cutOf(
 function nonEmpty(cut: Cut, why: string): Cut {
   if (cut.length > 0) return cut;
   throw new UsageError(`partition: ${why}`, {
-    hint: 'Aim `isolate` at some machines, every other shape at all().',
+    hint: 'Use `isolate` with some machines as the target, and every other shape with all().',
   });
 }
 

@@ -16,13 +16,14 @@ export const pause = recipe({
   make: ({ lasts }): FaultSpec => ({ kind: 'pause', settings: {}, lastsMs: lasts }),
 });
 
-/** A pulse that beats every 10 ms is dead when it has not been heard for this long. */
+/** A 10 ms heartbeat counts as stopped after this long without a beat. */
 const SILENT_MS = 200;
 const BEATS_WITHIN_MS = 5_000;
 
 /**
- * A process that hangs: connections stay open, nothing answers. Shorter or longer than the failure
- * detector's timeout are two different tests. Seen from among the frozen: their pulse stops.
+ * Simulates a hanging process: connections stay open, but nothing responds. A pause shorter than
+ * the failure detector's timeout is a different test from a longer one. It is verified by a
+ * heartbeat inside the container.
  */
 export const pauseFault = fault({
   kind: 'pause',
@@ -50,7 +51,7 @@ export const pauseFault = fault({
           pulses.map(({ service, pulse }) =>
             unlessExited(service, async () => {
               const was = before.get(service);
-              // A frozen machine that was fenced does not thaw: it begins anew.
+              // A frozen machine that was fenced restarts instead of resuming.
               return was === undefined || (await service.state()).pid === was.pid
                 ? proofOfThaw(service, pulse, clock)
                 : proofOfStart(service, was);
@@ -78,8 +79,8 @@ async function proofOfFreeze(
   const reach = port === undefined ? undefined : await service.reach();
   const silentMs = clock.now() - at;
   const stands = at <= pausedAt + uncertaintyMs && silentMs >= SILENT_MS;
-  const claim = `the processes of ${nameOf(service)} stand still`;
-  const observed = `last beat ${Math.round(silentMs)} ms ago`;
+  const claim = `the processes of ${nameOf(service)} are frozen`;
+  const observed = `last heartbeat ${Math.round(silentMs)} ms ago`;
   if (reach === undefined) return { claim, vantage: tellerOf(pulse), observed, holds: stands };
   return {
     claim: `${claim}, its connections are open`,
@@ -90,7 +91,7 @@ async function proofOfFreeze(
   };
 }
 
-const tellerOf = ({ toldBy = 'a process among them' }: PulseWatch): string => toldBy;
+const tellerOf = ({ toldBy = 'a process in its container' }: PulseWatch): string => toldBy;
 
 function proofOfThaw(service: Service, pulse: PulseWatch, clock: Clock): Promise<Proof> {
   const since = clock.now();
@@ -101,8 +102,8 @@ function proofOfThaw(service: Service, pulse: PulseWatch, clock: Clock): Promise
     withinMs: BEATS_WITHIN_MS,
     look: async () => {
       const { at } = pulse.last();
-      if (at > since) return { done: { observed: 'it beats', holds: true } };
-      return { state: `last beat ${Math.round(clock.now() - at)} ms ago` };
+      if (at > since) return { done: { observed: 'the heartbeat is back', holds: true } };
+      return { state: `last heartbeat ${Math.round(clock.now() - at)} ms ago` };
     },
   });
 }

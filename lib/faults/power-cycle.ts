@@ -11,22 +11,24 @@ import { powerless } from './powered.ts';
 const order = z.enum(['forward', 'reverse']);
 
 const options = z.strictObject({
-  offFor: duration.describe('How long there is no power.'),
+  offFor: duration.describe('How long the power is off.'),
   backEveryMs: duration
     .exactOptional()
     .describe(
-      'Of several machines, each is back so long after the one before; all at once if not given.',
+      'With several machines, the time between one powering on and the next. Default: all at once.',
     ),
-  backIn: order.exactOptional().describe('In which order of their names; forward if not given.'),
+  backIn: order
+    .exactOptional()
+    .describe('The order, by name, in which they power on. Default: forward.'),
   driveCache: driveCache
     .exactOptional()
     .describe(
-      'What a drive has taken and not flushed is lost, torn (some sectors are kept, in any order), or saved by a battery; if not given, any of the three, by the seed.',
+      'What happens to unflushed writes in the drive cache: lost, torn (some sectors are kept, in any order), or saved by a battery. Default: the seed picks one of the three.',
     ),
 });
 
 /**
- * Takes the power of every machine of the target away, for `offFor` ms; with `backEveryMs` they come back
+ * Cuts the power of every machine of the target for `offFor` ms. With `backEveryMs` they power on
  * one after another, the first after `offFor`.
  */
 export const powerCycle = recipe({
@@ -49,8 +51,8 @@ const settingsSchema = z.strictObject({
 });
 
 /**
- * A power cut: silence instead of FIN and RST, and whatever was not synced to the disk is gone,
- * or at the mercy of the drive's cache. Several machines lose power within a few milliseconds of each other.
+ * A power cut: peers get silence instead of FIN or RST. Data that was not synced is lost, or
+ * depends on the drive cache. Several machines lose power within a few milliseconds of each other.
  */
 export const powerCycleFault = fault({
   kind: 'power-cycle',

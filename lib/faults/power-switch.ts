@@ -4,28 +4,35 @@ import { inTurns } from '../core/in-turn.ts';
 import { type Fence, fence } from './fence.ts';
 import { type Outlet, outletOf } from './outlet.ts';
 
-/** What a machine wants of the switch. */
+/** A machine's request to the power switch. */
 export interface PowerOrder {
   readonly action: 'off' | 'on' | 'reboot';
   readonly machine: string;
   readonly by: string;
-  /** Tells who ordered it whether it is proven done. Never rejects. */
+  /** Reports to the requester whether the action is proven to be done. Never rejects. */
   answer(outcome: { readonly isProven: boolean }): Promise<void>;
 }
 
 export interface PowerSwitchOptions {
-  /** As they come, until the signal aborts. */
+  /** The requests as they arrive, until the signal aborts. */
   readonly orders: (signal: AbortSignal) => AsyncIterable<PowerOrder>;
-  /** From an order to the cut. An order that was taken is carried out, also where its sender is gone by then. */
+  /**
+   * The time from a request to the power cut. An accepted request is carried out even if its sender
+   * is gone by then.
+   */
   readonly takesMs: number;
-  /** For how long a reboot keeps a machine away. */
+  /** How long a reboot keeps a machine off. */
   readonly rebootMs: number;
 }
 
-/** Machines that go on shooting each other leave no calm for a proof: then it does not hold. */
+/**
+ * The maximum attempts at a proof. It fails if machines keep fencing each other during all of them.
+ */
 const MOST_LOOKS = 3;
 
-/** Carries out the orders of machines to cut each other's power. */
+/**
+ * Starts the fencing device, which carries out the machines' requests to cut each other's power.
+ */
 export function startPowerSwitch(context: FencingContext, options: PowerSwitchOptions): Fencing {
   const { clock } = context;
   const ending = new AbortController();
@@ -91,7 +98,7 @@ interface Plug extends Pick<Outlet, 'machine'> {
   isOff(): boolean;
 }
 
-/** One order at a time; to switch off what is off changes nothing. */
+/** Handles one request at a time. Switching off a machine that is off changes nothing. */
 function plugOf(outlet: Outlet, context: FencingContext): Plug {
   const inTurn = inTurns();
   let inForce: Fence | undefined;

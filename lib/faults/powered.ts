@@ -17,8 +17,8 @@ import {
 import { proofsOfHavingRun, proofsOfStart, statesOf } from './proofs.ts';
 
 /**
- * Takes the power of the targets away by `off`, and proves it: nobody hears them, they hear nobody,
- * and their processes are gone.
+ * Cuts the power of the targets with `off`. The proofs are that they neither send nor receive, and
+ * that their processes are gone.
  */
 export async function powerless(
   { clock, machines, others, clients }: FaultContext,
@@ -53,8 +53,9 @@ export async function powerless(
 }
 
 /**
- * A fence takes the power of a machine that is cut off already: its silence shows in the directions that were or are open.
- * Where none was, nothing can show it, and all stay to be proven.
+ * The directions that can prove the power cut: those that were or are open. A machine that is
+ * fenced is often partly cut off already. If none was open, all are returned, so that the proof
+ * fails.
  */
 function leftToCut(all: readonly Direction[], heard: Hearing): readonly Direction[] {
   const open = all.filter((direction) => heard.has(key(direction)));

@@ -9,13 +9,16 @@ import type { Service, ServiceState } from '../core/service.ts';
 /** A service as a proof names it. */
 export const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
 
-/** What was seen, and whether it is what was claimed. */
+/** What was observed, and whether it confirms the proof's statement. */
 export interface Sight {
   readonly observed: string;
   readonly holds: boolean;
 }
 
-/** Of a proof that needs two things: that the harm is seen, and that nothing else was too slow to tell. */
+/**
+ * The result of a proof with two conditions: the fault is observed, and the host was fast enough to
+ * measure it.
+ */
 export function seenInTime(found: {
   readonly isSeen: boolean;
   readonly isInTime: boolean;
@@ -29,11 +32,11 @@ export interface AwaitedProof {
   readonly vantage: string;
   readonly clock: Clock;
   readonly withinMs: number;
-  /** `done` ends the wait, whatever it saw. */
+  /** One poll. `done` ends the wait, whether the proof holds or not. */
   readonly look: () => Promise<Look<Sight>>;
 }
 
-/** A proof of something that takes its time. What is not seen in time does not hold. */
+/** Polls for a proof. If it is not observed in time, the proof fails. */
 export async function awaitProof(awaited: AwaitedProof): Promise<Proof> {
   const { claim, vantage, clock, withinMs, look } = awaited;
   return eventually(claim, look, { clock, withinMs, everyMs: 100 }).then(
@@ -45,25 +48,28 @@ export async function awaitProof(awaited: AwaitedProof): Promise<Proof> {
   );
 }
 
-/** What Docker says of services before a fault. */
+/** The states of services, as Docker reports them before a fault. */
 export async function statesOf(
   services: readonly Service[],
 ): Promise<ReadonlyMap<Service, ServiceState>> {
   return new Map(await allEnded(services.map(async (one) => [one, await one.state()] as const)));
 }
 
-/** That a service was started since it was as `before`. It holds also if the new process has exited at once. */
+/**
+ * Verifies that a service was started since the state `before`, even if the new process exited at
+ * once.
+ */
 export async function proofOfStart(service: Service, before: ServiceState): Promise<Proof> {
   const { running, pid, exitCode, startedAt } = await service.state();
   return {
     claim: `${nameOf(service)} was started as another process than ${before.pid}`,
-    vantage: 'engine',
+    vantage: 'Docker',
     observed: running ? `pid ${pid}` : `it ${await howEnded(service, exitCode)}`,
     holds: (running && pid !== before.pid) || startedAt !== before.startedAt,
   };
 }
 
-/** That each service which ran before a fault was started again. */
+/** Verifies that each service that ran before a fault was started again. */
 export const proofsOfStart = (
   before: ReadonlyMap<Service, ServiceState>,
 ): Promise<readonly Proof[]> =>
@@ -87,24 +93,27 @@ export async function unlessExited(service: Service, prove: () => Promise<Proof>
   }
   return {
     claim: `the fault affects no process of ${nameOf(service)}`,
-    vantage: 'engine',
+    vantage: 'Docker',
     observed: `it ${await howEnded(service, exitCode)}${outOfMemory ? ', out of memory' : ''}`,
     // A limit that was not lifted may have ended it.
     holds: !outOfMemory,
   };
 }
 
-/** That there was something to harm: what did not run before has not been ended by a fault. */
+/**
+ * Verifies that the services ran before the fault. A service that was already down was not ended by
+ * it.
+ */
 export const proofsOfHavingRun = (before: ReadonlyMap<Service, ServiceState>): readonly Proof[] =>
   [...before].map(([service, { running, pid }]) => ({
     claim: `${nameOf(service)} ran before`,
-    vantage: 'engine',
-    observed: running ? `pid ${pid}` : 'it did not run',
+    vantage: 'Docker',
+    observed: running ? `pid ${pid}` : 'it was not running',
     holds: running,
     ...(!running && { alreadyDown: true }),
   }));
 
-/** Starts every service that is not running: the cure of whatever ended some. */
+/** Starts every service that is not running. This heals any fault that ended services. */
 export async function startWhatIsDown(services: readonly Service[]): Promise<void> {
   for (const service of services) {
     if (!(await service.state()).running) await service.start();

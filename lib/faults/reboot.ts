@@ -6,14 +6,14 @@ import { firstInstant } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import { powerless } from './powered.ts';
 
-/** Shuts every machine of the target down in order, and starts it again after `offFor` ms. */
+/** Shuts every machine of the target down cleanly, and starts it again after `offFor` ms. */
 export const reboot = recipe({
   word: 'reboot',
-  options: z.strictObject({ offFor: duration.describe('How long there is no power.') }),
+  options: z.strictObject({ offFor: duration.describe('How long the power is off.') }),
   make: ({ offFor }): FaultSpec => ({ kind: 'reboot', settings: {}, lastsMs: offFor }),
 });
 
-/** Services are asked to end and the disk is unmounted before the power goes: nothing is lost. */
+/** Services are stopped and the disk is unmounted before the power goes off, so no data is lost. */
 export const rebootFault = fault({
   kind: 'reboot',
   builder: reboot,

@@ -10,14 +10,17 @@ import type { Service } from '../core/service.ts';
 import { atOnce } from './blow-time.ts';
 import { nameOf } from './proofs.ts';
 
-/** Answers every TCP segment to and from the clients' port of every service with RST for `lasts` ms. */
+/** Rejects every TCP segment to or from each service's client port with RST, for `lasts` ms. */
 export const reset = recipe({
   word: 'reset',
   options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
   make: ({ lasts }): FaultSpec => ({ kind: 'reset', settings: {}, lastsMs: lasts }),
 });
 
-/** A firewall or a balancer that cuts connections loudly: each end is told as soon as it sends. */
+/**
+ * Simulates a firewall or load balancer that resets connections. Each end notices as soon as it
+ * sends.
+ */
 export const resetFault = fault({
   kind: 'reset',
   builder: reset,
@@ -67,14 +70,17 @@ function assertPorts(services: readonly Service[]): void {
   const without = services.filter(({ port }) => port === undefined).map(nameOf);
   if (without.length === 0) return;
   throw new UsageError(
-    `reset: expected services with a port, found none of ${without.join(', ')}`,
+    `reset: expected services with a port, found no port for ${without.join(', ')}`,
     {
-      hint: 'Aim it at a service that listens.',
+      hint: 'Target a service that listens on a port.',
     },
   );
 }
 
-/** From outside, a port that is reset looks like one that the product has closed. */
+/**
+ * Checks the rule itself, because from outside a reset port is the same as one that the product has
+ * closed.
+ */
 async function proofOfRemoval(
   { name, network }: Machine,
   port: number,

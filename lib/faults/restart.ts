@@ -11,7 +11,7 @@ export const restart = recipe({
   make: (): FaultSpec => ({ kind: 'restart', settings: {}, lastsMs: 0 }),
 });
 
-/** As `systemctl restart`: what is away is what the product needs for its end and its beginning. */
+/** Like `systemctl restart`: the downtime is the time that the product needs to stop and start. */
 export const restartFault = fault({
   kind: 'restart',
   builder: restart,

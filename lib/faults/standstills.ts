@@ -1,15 +1,15 @@
 import type { LinkQuality, Receipt } from '../core/network.ts';
 
-/** A time in which nothing arrived, for longer than chance explains: this host held the link up. */
+/** A gap between arrivals that is too long to be random: the host has held up the link. */
 interface Standstill {
   readonly from: number;
   readonly until: number;
   readonly beyondChanceMs: number;
 }
 
-/** Longer than the mean time between two arrivals by this factor is more than chance (e^-10 a time). */
+/** A gap of this many times the mean interval is not random (probability e^-10 per gap). */
 const CHANCE = 10;
-/** What changes no result by more than is allowed for. */
+/** Stalls up to this total change no result by more than its tolerance. */
 const NO_STALL_MS = 10;
 
 function standstills(arrivals: readonly number[]): readonly Standstill[] {
@@ -22,15 +22,15 @@ function standstills(arrivals: readonly number[]): readonly Standstill[] {
   });
 }
 
-/** For how long nothing came beyond what chance explains, in all: many short times harm as one long one does. */
+/** The total stall time. Many short stalls distort a measurement as much as one long one. */
 export function stalledMs(arrivals: readonly number[]): number {
   const allMs = standstills(arrivals).reduce((sum, one) => sum + one.beyondChanceMs, 0);
   return Math.max(0, allMs - NO_STALL_MS);
 }
 
 /**
- * Those that were neither sent nor could be due in a standstill. They are chosen by
- * when they were sent, never by how long they took: a wrong delay shows in them as it does in all.
+ * The datagrams that were neither sent nor due during a stall. They are chosen by send time, never
+ * by delay, so a wrong delay still shows in them.
  */
 export function undisturbed(
   receipts: readonly Receipt[],

@@ -13,7 +13,7 @@ export const stop = recipe({
   make: ({ downFor }): FaultSpec => ({ kind: 'stop', settings: {}, lastsMs: downFor }),
 });
 
-/** What an operator does before maintenance: the service says goodbye to its peers. */
+/** What an operator does before maintenance: the service leaves its cluster gracefully. */
 export const stopFault = fault({
   kind: 'stop',
   builder: stop,
@@ -25,7 +25,7 @@ export const stopFault = fault({
     return endServices(context, {
       end: () => watchingStops(services, clock),
       how: 'has ended',
-      // By any code: a process that does not heed SIGTERM is killed when its time is over.
+      // Any exit code will do, because a process that ignores SIGTERM is killed after the timeout.
       isExpected: (code) => code !== undefined,
     });
   },

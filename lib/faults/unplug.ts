@@ -13,7 +13,7 @@ export const unplug = recipe({
   make: ({ lasts }): FaultSpec => ({ kind: 'unplug', settings: {}, lastsMs: lasts }),
 });
 
-/** All traffic of a machine is gone, ARP included: silence, no RST. Its processes run on. */
+/** Drops all traffic of a machine, including ARP, without any RST. Its processes keep running. */
 export const unplugFault = fault({
   kind: 'unplug',
   builder: unplug,

@@ -1,7 +1,10 @@
 import { styleText } from 'node:util';
 import stringWidth from 'string-width';
 
-/** How a piece of text looks where there are colours; never all that tells it from another. */
+/**
+ * The style of a piece of text if colours are on. Style is never the only way to convey
+ * information.
+ */
 export type Look = 'plain' | 'strong' | 'dim' | 'good' | 'attention' | 'bad';
 
 export interface Span {
@@ -9,7 +12,7 @@ export interface Span {
   readonly look: Look;
 }
 
-/** One line on a terminal, without its end. */
+/** One line on a terminal, without the line break. */
 export type Line = readonly Span[];
 
 const styles = {
@@ -20,24 +23,30 @@ const styles = {
   bad: ['red', 'bold'],
 } as const;
 
-/** Of one column each: ASCII, and the signs of this view. To look a width up takes 30 µs, 50 times a frame. */
+/**
+ * Characters that are one column wide: ASCII and this view's symbols. A real width lookup takes 30
+ * µs, 50 times a frame.
+ */
 const narrow = /^[\x20-\x7e…–·◆◇●○✓✕▶]*$/;
 const graphemes = new Intl.Segmenter();
 
-/** A piece of a line. What would move the cursor becomes a space: products say what they like. */
+/**
+ * A piece of a line. Control characters become spaces, because product output could move the
+ * cursor.
+ */
 export const span = (text: string, look: Look = 'plain'): Span => ({
   text: narrow.test(text) ? text : text.replace(/\p{Cc}/gu, ' '),
   look,
 });
 
-/** Columns that a text takes; quick where nothing needs to be looked up, which is nearly always. */
+/** The width of a text in columns, with a fast path for the usual narrow characters. */
 export const widthOf = (text: string): number =>
   narrow.test(text) ? text.length : stringWidth(text);
 
 export const lineWidth = (line: Line): number =>
   line.reduce((sum, { text }) => sum + widthOf(text), 0);
 
-/** As much of a line as fits, with an ellipsis where something is left out. */
+/** Truncates a line to a width, with an ellipsis if something is cut off. */
 export function cut(line: Line, columns: number): Line {
   if (lineWidth(line) <= columns) return line;
   let left = Math.max(0, columns - 1);
@@ -65,21 +74,21 @@ function startOf(text: string, columns: number): string {
   return start;
 }
 
-/** A line with another one at its right end, which stays whole. */
+/** Appends a right-aligned part to a line. Only the left part is truncated. */
 export function withRight(line: Line, right: Line, columns: number): Line {
   const gap = columns - lineWidth(right);
   const left = cut(line, Math.max(0, gap - 2));
   return cut([...left, span(' '.repeat(Math.max(0, gap - lineWidth(left)))), ...right], columns);
 }
 
-/** Cells side by side, each as wide as its column; a cell that is too long takes the room it needs. */
+/** Lays out cells in columns of the given widths. A cell that is too long is not truncated. */
 export const row = (cells: readonly Span[], widths: readonly number[]): Line =>
   cells.map(({ text, look }, index) => {
     const gap = (widths[index] ?? 0) - widthOf(text);
     return { text: text + ' '.repeat(Math.max(0, gap) + 2), look };
   });
 
-/** A line as it is written to a terminal, without blanks at its end. */
+/** Renders a line for a terminal, without trailing spaces. */
 export const paint = (line: Line, colour: 'yes' | 'no'): string =>
   withoutTail(line)
     .map(({ text, look }) =>

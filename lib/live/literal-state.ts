@@ -1,6 +1,6 @@
 import type { LiveState, LoadState, RunState } from './state.ts';
 
-/** A load that is well, for tests; what is given differs. */
+/** The state of a healthy load for tests, with overrides. */
 export const literalLoad = (changes: Partial<LoadState> = {}): LoadState => ({
   name: 'set',
   stage: 'under way',
@@ -39,7 +39,7 @@ const run: RunState = {
   outcome: undefined,
 };
 
-/** A trial in the midst of chaos, for tests; what is given differs. */
+/** The state of a trial in the chaos phase for tests, with overrides. */
 export const literalState = (
   changes: Partial<LiveState> = {},
   runChanges: Partial<RunState> = {},

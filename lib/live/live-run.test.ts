@@ -12,7 +12,7 @@ import { liveRun } from './live-run.ts';
 import { stateDuring } from './state-during.ts';
 import { powerFaults } from './track-machines.ts';
 
-/** When something of a history happened. */
+/** The time of an event in a history. */
 const timeOf = (type: 'injected' | 'healed', { events }: History, nth = 0): number =>
   events.of(type)[nth]?.t ?? Number.NaN;
 
@@ -21,7 +21,7 @@ const stages = (history: History, t: number) =>
 
 const killOfFirst = at(seconds(1), kill({ downFor: seconds(5) }), machine(1), { jitterMs: 0 });
 
-test('what is seen while a primary is dead: nobody served, it silent, redundancy lacking, until when', async () => {
+test('while the primary is dead, the view shows the outage, the silent node, the lost redundancy and the time until healing', async () => {
   const { history } = await runInMemory({ schedule: [killOfFirst], dials: { electionMs: 3_000 } });
   const fell = timeOf('injected', history);
   const { phases, loads, machines, redundancies, blows } = stateDuring(history, fell + 2_000);
@@ -54,7 +54,7 @@ test('what is seen while a primary is dead: nobody served, it silent, redundancy
   ]);
 });
 
-test('what is seen of a run that is over: every phase, and as many answers as its history has', async () => {
+test('a finished run shows every phase, and as many responses as its history has', async () => {
   const { history } = await runInMemory();
   const state = stateDuring(history, Number.POSITIVE_INFINITY);
   expect(state.outcome).toBe('complete');
@@ -73,7 +73,7 @@ test('what is seen of a run that is over: every phase, and as many answers as it
   expect(state.blows).toMatchObject([{ stage: { is: 'healed' }, proven: 'yes' }]);
 });
 
-test('how late the harness was is what it was under load', async () => {
+test('the harness delay covers only the time under load', async () => {
   const { history } = await runInMemory();
   const [form, steady, , , , final] = history.events.of('phase').map(({ t }) => t);
   const harnessAt = (t = Number.NaN) => stateDuring(history, t).harness;
@@ -87,7 +87,7 @@ test('how late the harness was is what it was under load', async () => {
   expect(run.at(2_000).harness).toMatchObject({ lateMs: 7, worstMs: 300 });
 });
 
-test('a blow is to come, then in force, then healed; one after recovery waits for that', async () => {
+test('a fault is pending, then active, then healed; a fault scheduled after recovery waits for it', async () => {
   const { history } = await runInMemory({
     schedule: [killOfFirst, afterRecovery(kill({ downFor: seconds(5) }), machine(2))],
   });
@@ -110,7 +110,7 @@ test('a blow is to come, then in force, then healed; one after recovery waits fo
   ]);
 });
 
-test('a blow whose recovery does not come is withheld', async () => {
+test('a fault is withheld if the recovery before it does not happen', async () => {
   const { history } = await runInMemory({
     schedule: [
       killOfFirst,
@@ -124,7 +124,7 @@ test('a blow whose recovery does not come is withheld', async () => {
   ]);
 });
 
-test('a cluster that is never steady has none of its blows', async () => {
+test('no fault is injected into a cluster that never becomes steady', async () => {
   const { history } = await runInMemory({ schedule: [killOfFirst, killOfFirst] });
   const state = stateDuring(
     { ...history, events: { ...history.events, [Symbol.iterator]: unsteady } },
@@ -137,7 +137,7 @@ test('a cluster that is never steady has none of its blows', async () => {
   }
 });
 
-test('machines that are met one after another are counted within their blow', async () => {
+test('the steps of a rolling fault are numbered within that fault', async () => {
   const { history } = await runInMemory({
     schedule: [at(seconds(1), kill({ downFor: seconds(4) }), rolling(all()), { jitterMs: 0 })],
   });
@@ -147,12 +147,12 @@ test('machines that are met one after another are counted within their blow', as
   ]);
 });
 
-test('a harm that is not proven says so', async () => {
+test('a fault that is not proven is marked', async () => {
   const { history } = await runInMemory({ schedule: [killOfFirst], dials: { harms: 'ignored' } });
   expect(stateDuring(history, timeOf('injected', history) + 100).blows[0]?.proven).toBe('no');
 });
 
-test('a machine has no power while a power cut is in force, and has it again', async () => {
+test('a machine is shown without power only while a power cut is active', async () => {
   const { history } = await runInMemory({
     schedule: [at(seconds(1), powerCycle({ offFor: seconds(5) }), machine(2), { jitterMs: 0 })],
   });
@@ -162,12 +162,12 @@ test('a machine has no power while a power cut is in force, and has it again', a
   expect(power(timeOf('healed', history) + 1_000)).toEqual(['on', 'on', 'on']);
 });
 
-test('what takes power is among the faults that there are', () => {
+test('every power fault is a known fault', () => {
   const kinds = new Set(faults.map(({ kind }) => kind));
   expect([...powerFaults].filter((kind) => !kinds.has(kind))).toEqual([]);
 });
 
-test('a blow and a load that are ordered while the run goes on are seen from then on', async () => {
+test('a fault and a load that are added during the run are shown from then on', async () => {
   const { history } = await runInMemory({ schedule: [] });
   const { schedule, workloads, ...header } = history.header;
   const [facts] = workloads;

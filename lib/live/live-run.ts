@@ -4,7 +4,9 @@ import { trackBlows } from './track-blows.ts';
 import { trackLoad } from './track-load.ts';
 import { trackMachines } from './track-machines.ts';
 
-/** A run that is watched: takes its events as they are recorded, and says what they come to. */
+/**
+ * The live view of a run. It receives events as they are recorded and computes the current state.
+ */
 export interface LiveRun extends Recorder {
   /** @param t on the run's own clock, not before the latest event */
   at(t: number): RunState;
@@ -12,7 +14,10 @@ export interface LiveRun extends Recorder {
 
 const phases: readonly Phase[] = ['form', 'steady', 'chaos', 'heal', 'settle', 'final'];
 
-/** Nothing has happened yet. Keeps what is to be seen and no more, however long a run is. */
+/**
+ * Creates an empty live view. It keeps only what is displayed, so its memory does not grow with the
+ * run.
+ */
 export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRun {
   const loads = new Map(workloads.map((workload) => [workload.name, trackLoad(workload)]));
   const machines = trackMachines(topology.machines);
@@ -54,7 +59,7 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
         break;
       }
       case 'harness': {
-        // As measures have it: after the load, nobody waits for the harness.
+        // As in the measures, harness delays after the end of the load do not matter.
         if (begun.has('final')) break;
         const lateMs = Math.max(event.latenessMaxMs, event.loopDelayMaxMs);
         late = { lateMs, worstMs: Math.max(late.worstMs, lateMs) };

@@ -1,12 +1,12 @@
 import { type Line, span } from './line.ts';
 
-/** A line, and how readily one does without it where a terminal is low: the lowest rank stays longest. */
+/** A line with its priority on a short terminal. The lowest rank is dropped last. */
 export interface Ranked {
   readonly line: Line;
   readonly rank: number;
 }
 
-/** From what must be seen to what only makes it easier to read. */
+/** From essential lines to lines that only help readability. */
 export const ranks = {
   title: 0,
   notice: 1,
@@ -26,7 +26,7 @@ export const ranks = {
 
 export const gap: Ranked = { line: [], rank: ranks.gap };
 
-/** As many as fit; what else there would be is counted in the last line. */
+/** Keeps as many lines as fit. The last line then counts the omitted ones. */
 export function squeeze(lines: readonly Ranked[], rows: number): readonly Line[] {
   const readable = withoutGaps(lines, lines.length - rows);
   if (readable.length <= rows) return readable.map(({ line }) => line);
@@ -40,11 +40,11 @@ export function squeeze(lines: readonly Ranked[], rows: number): readonly Line[]
   const left = readable.length - kept.size;
   return [
     ...readable.filter((one) => kept.has(one)).map(({ line }) => line),
-    [span(`… ${left} more lines on a higher terminal`, 'dim')],
+    [span(`… ${left} more lines on a taller terminal`, 'dim')],
   ].slice(0, Math.max(0, rows));
 }
 
-/** Nobody needs to hear of an empty line that was left out. */
+/** Drops empty lines first. They are not counted as omitted. */
 function withoutGaps(lines: readonly Ranked[], tooMany: number): readonly Ranked[] {
   let left = tooMany;
   return lines.filter(({ rank }) => {

@@ -4,22 +4,22 @@ import { type Ranked, ranks } from './ranked.ts';
 import type { BlowStage, BlowState } from './state.ts';
 import { formatPassing } from './words.ts';
 
-/** Of blows that are over, and of those to come, so many are shown; the others are counted. */
+/** How many past and how many pending faults are shown. The others are only counted. */
 const SHOWN = 3;
 
-/** The schedule around this moment: what is over, what is in force, what comes next. */
+/** Renders the current part of the schedule: past, active and pending faults. */
 export function renderBlows(blows: readonly BlowState[]): readonly Ranked[] {
   const over = blows.filter(({ stage }) => timeOf(stage) === 'over');
   const underWay = blows.filter(({ stage }) => timeOf(stage) === 'under way');
   const toCome = blows.filter(({ stage }) => timeOf(stage) === 'to come');
   const longOver = over.length - SHOWN;
   return [
-    ...(longOver > 0 ? [counted(`${longOver} more blows before`, ranks.blowOver)] : []),
+    ...(longOver > 0 ? [counted(`${longOver} earlier faults`, ranks.blowOver)] : []),
     ...over.slice(-SHOWN).map((blow) => ({ line: lineOf(blow), rank: ranks.blowOver })),
     ...underWay.map((blow) => ({ line: lineOf(blow), rank: ranks.blowUnderWay })),
     ...toCome.slice(0, SHOWN).map((blow) => ({ line: lineOf(blow), rank: ranks.blowToCome })),
     ...(toCome.length > SHOWN
-      ? [counted(`${toCome.length - SHOWN} more blows to come`, ranks.blowToCome)]
+      ? [counted(`${toCome.length - SHOWN} more faults to come`, ranks.blowToCome)]
       : []),
   ];
 }
@@ -58,7 +58,7 @@ function saying(stage: BlowStage): readonly [Span, string] {
     case 'after recovery':
       return [span('·', 'dim'), 'after recovery'];
     case 'falling':
-      return [span('▶', 'attention'), `falling for ${formatPassing(stage.forMs)}`];
+      return [span('▶', 'attention'), `injecting for ${formatPassing(stage.forMs)}`];
     case 'in force': {
       const { forMs, healsInMs } = stage;
       const isOpen = forMs + healsInMs >= UNTIL_HEALED_MS;
@@ -67,7 +67,7 @@ function saying(stage: BlowStage): readonly [Span, string] {
         : healsInMs > 0
           ? `heals in ${formatPassing(healsInMs)}`
           : 'being healed';
-      return [span('▶', 'attention'), `in force for ${formatPassing(forMs)}, ${then}`];
+      return [span('▶', 'attention'), `active for ${formatPassing(forMs)}, ${then}`];
     }
     case 'healed':
       return [
@@ -77,16 +77,16 @@ function saying(stage: BlowStage): readonly [Span, string] {
     case 'not done':
       return [
         span('?', 'attention'),
-        `could not be done, given up ${formatPassing(stage.agoMs)} ago`,
+        `could not be injected, given up ${formatPassing(stage.agoMs)} ago`,
       ];
     case 'met nobody':
-      return [span('?', 'attention'), 'met nobody'];
+      return [span('?', 'attention'), 'no machine matched the target'];
     case 'withheld':
-      return [span('–', 'attention'), 'did not fall: not well before it'];
+      return [span('–', 'attention'), 'not injected: the cluster was not healthy'];
   }
 }
 
 function inWords({ atMs, inMs }: Extract<BlowStage, { is: 'to come' }>): string {
   if (inMs === undefined) return `${formatPassing(atMs)} into chaos`;
-  return inMs > 0 ? `in ${formatPassing(inMs)}` : 'any moment';
+  return inMs > 0 ? `in ${formatPassing(inMs)}` : 'due now';
 }

@@ -7,7 +7,7 @@ import { formatPassing } from './words.ts';
 const NUMBER = 7;
 const headings = ['good/s', 'late', 'failed', 'unknown', 'overdue', 'p50', 'p99'];
 
-/** A row a workload: how many answers of which kind in the last second, and how long they took. */
+/** One row per workload, with the counts and latencies of its responses in the last second. */
 export function renderLoads(loads: readonly LoadState[]): readonly Ranked[] {
   if (loads.every(({ stage }) => stage === 'to come')) return [];
   const name = Math.max(4, ...loads.map((load) => load.name.length));
@@ -37,11 +37,11 @@ function loadLine(load: LoadState, widths: readonly number[]): Line {
   return row([...cells, ...latencyCells(load)], widths);
 }
 
-/** While nobody is served, for how long that has been is what counts. */
+/** During an outage, shows its duration in place of the latencies. */
 const latencyCells = ({ p50Ms, p99Ms, awayMs }: LoadState): readonly Span[] =>
   awayMs === undefined
     ? [span(latency(p50Ms)), span(latency(p99Ms))]
-    : [span(`no good for ${formatPassing(awayMs)}`, 'bad')];
+    : [span(`down for ${formatPassing(awayMs)}`, 'bad')];
 
 function signOf({ lately, overdue, awayMs }: LoadState): Span {
   if (awayMs !== undefined) return span('✕', 'bad');
@@ -54,7 +54,7 @@ const figure = (count: number): string => count.toLocaleString('en').padStart(NU
 const latency = (ms: number | undefined): string =>
   (ms === undefined ? '–' : formatMs(ms)).padStart(NUMBER);
 
-/** All answers of the run, where the load is over. */
+/** The totals of each workload, shown when the load is over. */
 export function renderTotals(loads: readonly LoadState[]): readonly Ranked[] {
   const name = Math.max(4, ...loads.map((load) => load.name.length));
   return loads.map((load) => ({

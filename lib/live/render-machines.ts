@@ -11,7 +11,9 @@ const signs = {
   silent: span('✕', 'bad'),
 } as const satisfies Readonly<Record<Claim['is'], Span>>;
 
-/** A row a machine: its power, what it claims in each system, and what it is under. */
+/**
+ * One row per machine: its power, the role that it reports in each system, and its active faults.
+ */
 export function renderMachines(
   machines: readonly MachineState[],
   columns: number,
@@ -32,7 +34,7 @@ function tableInWords(machines: readonly MachineState[], systems: readonly strin
     ...claimCells(machine, systems, claimInWords),
     span(machine.harms.map(({ fault, number }) => `${fault} (${number})`).join(', '), 'attention'),
   ]);
-  return tableOf(['', 'machine', 'power', ...systems, 'under'], rows);
+  return tableOf(['', 'machine', 'power', ...systems, 'faults'], rows);
 }
 
 function tableInSigns(machines: readonly MachineState[], systems: readonly string[]) {
@@ -44,7 +46,7 @@ function tableInSigns(machines: readonly MachineState[], systems: readonly strin
   ]);
   const legend = '   ● power  ○ none  ◆ primary  ◇ replica  · no role  ✕ silent';
   return [
-    ...tableOf(['', 'machine', ...systems, 'blow'], rows),
+    ...tableOf(['', 'machine', ...systems, 'fault'], rows),
     { line: [span(legend, 'dim')], rank: ranks.heading },
   ];
 }
@@ -76,7 +78,7 @@ function tableOf(words: readonly string[], rows: readonly (readonly Span[])[]): 
 const claimInWords = ({ is, forMs }: Claim): string =>
   is === 'silent' ? `✕ silent ${formatPassing(forMs)}` : `${signs[is].text} ${is}`;
 
-/** A line a system that lacks redundancy, and one for those that have all of theirs. */
+/** One line for each system that lacks redundancy, and one for all systems with full redundancy. */
 export function renderRedundancy(redundancies: readonly RedundancyState[]): readonly Ranked[] {
   const lacking = redundancies.filter(({ full }) => !full);
   const full = redundancies.filter((one) => one.full);

@@ -14,7 +14,7 @@ import { stateDuring } from './state-during.ts';
 
 const wide: Sheet = { columns: 100, rows: 40, colour: 'no' };
 
-test('a trial in the midst of chaos reads as this', () => {
+test('a trial in the chaos phase is rendered like this', () => {
   expect(render(literalState(), wide)).toEqual([
     'toy-kill: A toy cluster loses a node',
     `  12.0 s  breaking it${' '.repeat(73)}seed 7`,
@@ -24,7 +24,7 @@ test('a trial in the midst of chaos reads as this', () => {
     '   load   good/s     late   failed  unknown  overdue      p50      p99',
     '●  set       100        0        0        0        0   3.2 ms    24 ms',
     '',
-    '   machine  power  toy        under',
+    '   machine  power  toy        faults',
     '●  toy-1    on',
     '●  toy-2    on     ◆ primary',
     '',
@@ -34,7 +34,7 @@ test('a trial in the midst of chaos reads as this', () => {
   ]);
 });
 
-test('before the run there is what set-up does', () => {
+test('before the run, the set-up activity is shown', () => {
   const activity = 'building image galera';
   expect(render(literalState({ activity, run: undefined }), wide)).toEqual([
     'toy-kill: A toy cluster loses a node',
@@ -47,13 +47,13 @@ test.each([
   [1, 3, 'trial 2 of 3'],
   [5, 1, 'scenario 4 of 5'],
   [5, 3, 'scenario 4 of 5, trial 2 of 3'],
-])('of %i scenarios and %i trials it says which one this is', (scenarios, trials, words) => {
+])('with %i scenarios and %i trials, the current position is shown', (scenarios, trials, words) => {
   const place = { scenario: 4, scenarios, trial: 2, trials };
   const [title = ''] = render(literalState({ place }), wide);
   expect(title.replace('toy-kill: A toy cluster loses a node', '').trim()).toBe(words);
 });
 
-test('an interruption is told below what is being done', () => {
+test('an interruption is shown below the current activity', () => {
   const notice = 'SIGINT: undoing what was done';
   expect(render(literalState({ notice }), wide)[2]).toBe(`! ${notice}`);
 });
@@ -62,7 +62,7 @@ describe('loads', () => {
   const lineOf = (load: ReturnType<typeof literalLoad>) =>
     render(literalState({}, { loads: [load] }), wide).find((line) => line.includes('set '));
 
-  test('one that is served has a dot, one with anything amiss a mark, one without service a cross', () => {
+  test('a healthy load has a dot, one with errors an exclamation mark, one in an outage a cross', () => {
     expect(lineOf(literalLoad())).toMatch(/^● {2}set {7}100 /);
     for (const amiss of [
       { lately: { good: 9, late: 1, failed: 0, unknown: 0 } },
@@ -75,24 +75,24 @@ describe('loads', () => {
     const away = { awayMs: 7_040, p50Ms: undefined, p99Ms: undefined };
     const none = { good: 0, late: 0, failed: 50, unknown: 2 };
     expect(lineOf(literalLoad({ ...away, lately: none, overdue: 6 }))).toBe(
-      '✕  set         0        0       50        2        6  no good for 7.0 s',
+      '✕  set         0        0       50        2        6  down for 7.0 s',
     );
   });
 
-  test('when the load is over, what it came to', () => {
+  test('when the load is over, its totals are shown', () => {
     expect(lineOf(literalLoad({ stage: 'over' }))).toBe(
       '✓  set   1,777 good, 0 late, 493 failed, 34 unknown',
     );
   });
 
-  test('one that was stopped by hand is told as that, and what it is asked of goes on being shown', () => {
+  test('a load stopped by hand is shown as stopped, and its system is still shown', () => {
     expect(lineOf(literalLoad({ stage: 'stopped' }))).toBe('·  set   stopped');
     const loads = [literalLoad({ stage: 'stopped' })];
     expect(render(literalState({}, { loads }), wide).join('\n')).toContain('redundancy full');
     expect(render(literalState({}, { loads: [] }), wide).join('\n')).toContain('redundancy full');
   });
 
-  test('before the load there is nothing to say of it', () => {
+  test('no load is shown before the load starts', () => {
     expect(lineOf(literalLoad({ stage: 'to come' }))).toBeUndefined();
   });
 });
@@ -113,38 +113,38 @@ describe('machines', () => {
       /machine|controller|◇/.test(line),
     );
 
-  test('one says its power, its roles and what it is under', () => {
+  test('a machine shows its power, its roles and its active faults', () => {
     expect(linesAt(100)).toEqual([
-      '   machine       power  galera          redis      under',
+      '   machine       power  galera          redis      faults',
       '○  controller-1  off    ✕ silent 3.2 s  ◇ replica  power-cycle (2.1)',
     ]);
   });
 
-  test('where that is too wide, in signs, with what they mean', () => {
+  test('a table that is too wide uses symbols and a legend', () => {
     expect(linesAt(66)).toEqual([
-      '   machine       galera  redis  blow',
+      '   machine       galera  redis  fault',
       '○  controller-1  ✕       ◇      2.1',
       '   ● power  ○ none  ◆ primary  ◇ replica  · no role  ✕ silent',
     ]);
   });
 });
 
-test('a system that lacks redundancy has a line of its own, those that have it share one', () => {
+test('a system without full redundancy has its own line, and the others share one', () => {
   const redundancies = [
     { system: 'galera', full: true, detail: '', forMs: 2_000 },
-    { system: 'redis', full: false, detail: 'primary nobody', forMs: 6_500 },
+    { system: 'redis', full: false, detail: 'no primary', forMs: 6_500 },
     { system: 'edge', full: true, detail: '', forMs: 61_000 },
   ];
   const lines = render(literalState({}, { redundancies }), wide).filter((line) =>
     line.includes('redundancy'),
   );
   expect(lines).toEqual([
-    '✕  redis lacks redundancy for 6.5 s: primary nobody',
+    '✕  redis lacks redundancy for 6.5 s: no primary',
     '●  redundancy full: galera 2.0 s, edge 61.0 s',
   ]);
 });
 
-describe('blows', () => {
+describe('faults', () => {
   const blow = (number: string, stage: BlowStage): BlowState => ({
     number,
     fault: 'kill',
@@ -159,20 +159,20 @@ describe('blows', () => {
   test.each<[BlowStage, string]>([
     [{ is: 'to come', atMs: 1_000, inMs: undefined }, '·  1  kill at toy-1: 1.0 s into chaos'],
     [{ is: 'to come', atMs: 1_000, inMs: 400 }, '·  1  kill at toy-1: in 0.4 s'],
-    [{ is: 'to come', atMs: 1_000, inMs: 0 }, '·  1  kill at toy-1: any moment'],
+    [{ is: 'to come', atMs: 1_000, inMs: 0 }, '·  1  kill at toy-1: due now'],
     [{ is: 'after recovery' }, '·  1  kill at toy-1: after recovery'],
-    [{ is: 'falling', forMs: 100 }, '▶  1  kill at toy-1: falling for 0.1 s'],
+    [{ is: 'falling', forMs: 100 }, '▶  1  kill at toy-1: injecting for 0.1 s'],
     [
       { is: 'in force', forMs: 4_000, healsInMs: 6_000 },
-      '▶  1  kill at toy-1: in force for 4.0 s, heals in 6.0 s',
+      '▶  1  kill at toy-1: active for 4.0 s, heals in 6.0 s',
     ],
     [
       { is: 'in force', forMs: 4_000, healsInMs: UNTIL_HEALED_MS - 4_000 },
-      '▶  1  kill at toy-1: in force for 4.0 s, until it is healed',
+      '▶  1  kill at toy-1: active for 4.0 s, until it is healed',
     ],
     [
       { is: 'in force', forMs: 11_000, healsInMs: 0 },
-      '▶  1  kill at toy-1: in force for 11.0 s, being healed',
+      '▶  1  kill at toy-1: active for 11.0 s, being healed',
     ],
     [
       { is: 'healed', lastedMs: 10_100, agoMs: 110_000 },
@@ -180,49 +180,49 @@ describe('blows', () => {
     ],
     [
       { is: 'not done', agoMs: 4_000 },
-      '?  1  kill at toy-1: could not be done, given up 4.0 s ago',
+      '?  1  kill at toy-1: could not be injected, given up 4.0 s ago',
     ],
-    [{ is: 'met nobody' }, '?  1  kill at toy-1: met nobody'],
-    [{ is: 'withheld' }, '–  1  kill at toy-1: did not fall: not well before it'],
+    [{ is: 'met nobody' }, '?  1  kill at toy-1: no machine matched the target'],
+    [{ is: 'withheld' }, '–  1  kill at toy-1: not injected: the cluster was not healthy'],
   ])('%o', (stage, line) => {
     expect(linesOf([blow('1', stage)])).toEqual([line]);
   });
 
-  test('what is not proven says so', () => {
+  test('a fault that is not proven is marked', () => {
     const [line] = linesOf([{ ...blow('1', { is: 'falling', forMs: 0 }), proven: 'no' }]);
-    expect(line).toBe('▶  1  kill at toy-1: falling for 0.0 s  ? not proven');
+    expect(line).toBe('▶  1  kill at toy-1: injecting for 0.0 s  ? not proven');
   });
 
-  test('of many, those around this moment are shown and the others counted', () => {
+  test('of many faults, the recent and the next ones are shown and the others counted', () => {
     const healed = { is: 'healed', lastedMs: 1_000, agoMs: 1_000 } as const;
     const toCome = { is: 'to come', atMs: 0, inMs: 1_000 } as const;
     const inForce = { is: 'in force', forMs: 0, healsInMs: 1_000 } as const;
     const stage = (index: number) => (index < 10 ? healed : index === 10 ? inForce : toCome);
     const blows = Array.from({ length: 20 }, (_, index) => blow(`${index + 1}`, stage(index)));
     expect(linesOf(blows).map((line) => line.slice(0, 25).trim())).toEqual([
-      '… 7 more blows before',
+      '… 7 earlier faults',
       '✓  8  kill at toy-1: last',
       '✓  9  kill at toy-1: last',
       '✓  10  kill at toy-1: las',
-      '▶  11  kill at toy-1: in',
+      '▶  11  kill at toy-1: act',
       '·  12  kill at toy-1: in',
       '·  13  kill at toy-1: in',
       '·  14  kill at toy-1: in',
-      '… 6 more blows to come',
+      '… 6 more faults to com',
     ]);
   });
 });
 
-test('when the load is over, redundancy is: the restart that follows is our own doing', () => {
+test('redundancy is hidden after the load, because the harness itself restarts the cluster', () => {
   const loads = [literalLoad({ stage: 'over' })];
   const text = render(literalState({}, { loads }), wide).join('\n');
   expect(text).not.toContain('redundancy');
 });
 
-test('a harness that is late enough to blur results stands out', () => {
+test('a harness delay that reduces accuracy is highlighted', () => {
   const harness = { lateMs: 1, worstMs: 251, toleratedMs: 250 };
   expect(render(literalState({}, { harness }), wide).at(-1)).toBe(
-    '!  harness late by at most 1.0 ms in the last second, 251 ms in the run: blurs results',
+    '!  harness late by at most 1.0 ms in the last second, 251 ms in the run: this reduces accuracy',
   );
 });
 
@@ -239,7 +239,7 @@ describe('on any terminal', () => {
     );
   };
 
-  test('no line is wider than it, and there are no more than it has', async () => {
+  test('the output fits the width and the height', async () => {
     for (const state of await states()) {
       for (let columns = 1; columns <= 120; columns += 1) {
         const lines = render(state, { columns, rows: 40, colour: 'yes' });
@@ -251,7 +251,7 @@ describe('on any terminal', () => {
     }
   });
 
-  test('colours add nothing but colours', async () => {
+  test('colours do not change the text', async () => {
     for (const state of await states()) {
       const coloured = render(state, { ...wide, colour: 'yes' });
       const plain = render(state, wide);
@@ -260,7 +260,7 @@ describe('on any terminal', () => {
     }
   });
 
-  test('a low one loses empty lines first, then what matters least, and says how many', () => {
+  test('a short terminal drops empty lines first, then the least important, and shows how many', () => {
     const rows = (count: number) => render(literalState(), { ...wide, rows: count });
     expect(rows(15)).toHaveLength(15);
     expect(rows(10)).toEqual(rows(15).filter((line) => line !== ''));
@@ -270,11 +270,11 @@ describe('on any terminal', () => {
       rows(15)[3],
       '●  set       100        0        0        0        0   3.2 ms    24 ms',
       '●  toy-1    on',
-      '… 5 more lines on a higher terminal',
+      '… 5 more lines on a taller terminal',
     ]);
   });
 
-  test('what a product says can not move the cursor', () => {
+  test('product output cannot move the cursor', () => {
     const redundancies = [{ system: 'toy', full: false, detail: 'a\u001B[2Jb\r\nc', forMs: 0 }];
     const lines = render(literalState({ activity: 'x\u0007\ny' }, { redundancies }), wide);
     expect(lines.join('')).not.toMatch(/\p{Cc}/u);

@@ -6,15 +6,15 @@ import { renderMachines, renderRedundancy } from './render-machines.ts';
 import type { HarnessState, LiveState, PhaseState, Place, RunState } from './state.ts';
 import { formatPassing } from './words.ts';
 
-/** Where it is to be shown. */
+/** The size and capabilities of the terminal. */
 export interface Sheet {
   readonly columns: number;
-  /** At most so many lines. */
+  /** The maximum number of lines. */
   readonly rows: number;
   readonly colour: 'yes' | 'no';
 }
 
-/** A trial as lines for a terminal: none wider than that, and not more than it has room for. */
+/** Renders a trial as lines that fit the terminal's width and height. */
 export function render(state: LiveState, { columns, rows, colour }: Sheet): readonly string[] {
   const lines = [...heading(state, columns), ...(state.run ? body(state.run, columns) : [])];
   return squeeze(lines, rows).map((line) => paint(cut(line, columns), colour));
@@ -46,7 +46,7 @@ function body(run: RunState, columns: number): readonly Ranked[] {
     [{ line: run.phases.flatMap(phaseSpans), rank: ranks.phases }],
     isOver ? renderTotals(run.loads) : renderLoads(run.loads),
     renderMachines(run.machines, columns),
-    // Redundancy ends with the load: the restart that follows is our own doing.
+    // Hide redundancy after the load ends, because the harness itself restarts the cluster then.
     isOver ? [] : renderRedundancy(run.redundancies),
     renderBlows(run.blows),
     run.harness === undefined ? [] : [{ line: harnessLine(run.harness), rank: ranks.harness }],
@@ -68,7 +68,7 @@ function phaseSpans({ phase, stage, forMs }: PhaseState): readonly Span[] {
 function harnessLine({ lateMs, worstMs, toleratedMs }: HarnessState): Line {
   const words = `harness late by at most ${round(lateMs)} ms in the last second, ${round(worstMs)} ms in the run`;
   if (worstMs <= toleratedMs) return [span('●  ', 'dim'), span(words, 'dim')];
-  return [span('!  ', 'attention'), span(`${words}: blurs results`, 'attention')];
+  return [span('!  ', 'attention'), span(`${words}: this reduces accuracy`, 'attention')];
 }
 
 const round = (ms: number): string => ms.toFixed(ms < 10 ? 1 : 0);

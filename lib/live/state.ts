@@ -1,15 +1,15 @@
 import type { EventOf, Phase } from '../core/history.ts';
 
-/** What there is to see of one trial at one moment. Data; all durations in ms. */
+/** Everything that the live view shows of one trial at one time. All durations are in ms. */
 export interface LiveState {
   readonly scenario: string;
   readonly title: string;
   readonly place: Place;
-  /** What is being done now, as one short line. */
+  /** The current activity, as one short line. */
   readonly activity: string;
   /** Since the trial began, set-up included. */
   readonly forMs: number;
-  /** What the person at the terminal must not miss: an interruption. */
+  /** A message that the user must not miss, such as an interruption. */
   readonly notice: string | undefined;
   /** Undefined while the trial is still being set up. */
   readonly run: RunState | undefined;
@@ -23,7 +23,7 @@ export interface Place {
   readonly trials: number;
 }
 
-/** What a run's events so far come to. */
+/** The state of a run, computed from its events so far. */
 export interface RunState {
   readonly seed: number;
   readonly phases: readonly PhaseState[];
@@ -31,9 +31,9 @@ export interface RunState {
   readonly machines: readonly MachineState[];
   readonly redundancies: readonly RedundancyState[];
   readonly blows: readonly BlowState[];
-  /** Undefined where there is no load that could wait for it. */
+  /** Undefined while no load is running that a harness delay could affect. */
   readonly harness: HarnessState | undefined;
-  /** Undefined while it goes on. */
+  /** Undefined while the run is in progress. */
   readonly outcome: EventOf<'end'>['outcome'] | undefined;
 }
 
@@ -43,30 +43,33 @@ export interface PhaseState {
   readonly forMs: number;
 }
 
-/** Answers of one workload, as measures count them. */
+/** The responses of one workload, counted as the measures count them. */
 export interface Answers {
-  /** Within the deadline of their due time. */
+  /** Succeeded within the deadline, counted from the due time. */
   readonly good: number;
-  /** After it. */
+  /** Succeeded after the deadline. */
   readonly late: number;
   readonly failed: number;
-  /** May have happened. */
+  /** May or may not have taken effect. */
   readonly unknown: number;
 }
 
 export interface LoadState {
   readonly name: string;
-  /** `stopped`: by hand, and may go on. */
+  /** `stopped` means stopped by hand; it may be resumed. */
   readonly stage: 'to come' | 'under way' | 'stopped' | 'over';
   /** In the last second. */
   readonly lately: Answers;
   readonly all: Answers;
-  /** Operations that are still without an answer, past their deadline. */
+  /** Operations that are past their deadline and have no response yet. */
   readonly overdue: number;
-  /** Latency of what was answered in the last second, good or late, from the due time. */
+  /** The latency of the last second's good and late responses, from the due time. */
   readonly p50Ms: number | undefined;
   readonly p99Ms: number | undefined;
-  /** Since the last good answer, or the first operation where there was none; undefined while it is served. */
+  /**
+   * The downtime since the last good response (or the first operation); undefined while the service
+   * is up.
+   */
   readonly awayMs: number | undefined;
 }
 
@@ -74,14 +77,14 @@ export interface MachineState {
   readonly name: string;
   readonly power: 'on' | 'off';
   readonly claims: readonly Claim[];
-  /** What it is under. */
+  /** Its active faults. */
   readonly harms: readonly Pick<BlowState, 'fault' | 'number'>[];
 }
 
-/** What a machine last said of itself in one system. */
+/** The role that a machine last reported in one system. */
 export interface Claim {
   readonly system: string;
-  /** `runs`: which role it has, nobody can tell. */
+  /** `runs` means that it is reachable but its role is unknown. */
   readonly is: 'primary' | 'replica' | 'no role' | 'runs' | 'silent';
   readonly forMs: number;
 }
@@ -94,35 +97,37 @@ export interface RedundancyState {
 }
 
 export interface BlowState {
-  /** As people count: `2`, or `2.1` for the first of several machines that are met one after another. */
+  /** Counted from 1: `2`, or `2.1` for the first machine of a rolling fault. */
   readonly number: string;
   readonly fault: string;
-  /** The target as the scenario names it, until it is known whom it meets. */
+  /**
+   * The affected machines or services; until they are known, the target as the scenario names it.
+   */
   readonly whom: string;
   readonly machines: readonly string[];
   readonly stage: BlowStage;
-  /** `no` as soon as a proof does not hold. */
+  /** `no` as soon as a proof fails. */
   readonly proven: 'yes' | 'no' | 'not yet';
 }
 
 export type BlowStage =
-  /** `inMs` is undefined before the chaos phase; `atMs` counts from its begin. */
+  /** `inMs` is undefined before the chaos phase; `atMs` counts from the start of that phase. */
   | { readonly is: 'to come'; readonly atMs: number; readonly inMs: number | undefined }
   | { readonly is: 'after recovery' }
   | { readonly is: 'falling'; readonly forMs: number }
   /** `healsInMs` is 0 while it is being healed. */
   | { readonly is: 'in force'; readonly forMs: number; readonly healsInMs: number }
   | { readonly is: 'healed'; readonly lastedMs: number; readonly agoMs: number }
-  /** Whoever struck was told why; what had been begun of it is undone. */
+  /** The injection failed. The caller got the reason, and any partial effect is undone. */
   | { readonly is: 'not done'; readonly agoMs: number }
   | { readonly is: 'met nobody' }
   | { readonly is: 'withheld' };
 
-/** How late the harness itself was. */
+/** The scheduling delay of the harness itself. */
 export interface HarnessState {
-  /** In the last second that it looked at. */
+  /** In the last sampled second. */
   readonly lateMs: number;
   readonly worstMs: number;
-  /** Above this a measure is blurred: see `stallsOf`. */
+  /** A larger delay makes measures inaccurate. See `stallsOf`. */
   readonly toleratedMs: number;
 }

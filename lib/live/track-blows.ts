@@ -1,11 +1,11 @@
 import type { EventOf, Header, Proof } from '../core/history.ts';
 import type { BlowStage, BlowState } from './state.ts';
 
-/** Follows a schedule while it is carried out. */
+/** Tracks the progress of a schedule. */
 export interface BlowsTrack {
   /** The chaos phase has begun. */
   begin(t: number): void;
-  /** One more was added while the run went on. */
+  /** Adds a fault that was requested during the run. */
   order(blow: Planned): void;
   record(event: EventOf<'blow' | 'injected' | 'healed' | 'steadiness'>): void;
   at(t: number): readonly BlowState[];
@@ -13,14 +13,14 @@ export interface BlowsTrack {
 
 type Planned = Header['schedule'][number];
 
-/** One harm: a blow, or what of it one machine gets where they are met one after another. */
+/** One injection: a whole fault, or one machine's step of a rolling fault. */
 interface Harm {
   readonly blow: EventOf<'blow'>;
   injected?: EventOf<'injected'>;
   healed?: EventOf<'healed'>;
 }
 
-/** Nothing has fallen yet. */
+/** Creates a tracker in which no fault has been injected yet. */
 export function trackBlows(planned: readonly Planned[]): BlowsTrack {
   const schedule = [...planned];
   const harms = schedule.map((): Harm[] => []);
@@ -43,7 +43,7 @@ export function trackBlows(planned: readonly Planned[]): BlowsTrack {
         return;
       }
       if (event.type === 'steadiness') {
-        // Unsteady at first, none of them falls.
+        // If the cluster is not steady at the start, no fault is injected.
         if (!event.steady) for (const index of indexesOf(event, schedule)) withheld.add(index);
         return;
       }

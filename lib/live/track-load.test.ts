@@ -13,7 +13,7 @@ const facts: WorkloadFacts = {
 
 interface Literal {
   readonly due: number;
-  /** No answer yet where this is not given. */
+  /** If omitted, the operation has no response yet. */
   readonly answeredAt?: number;
   readonly type?: Completion['type'];
 }
@@ -30,7 +30,7 @@ function loadAt(t: number, operations: readonly Literal[]) {
   return load.at(t);
 }
 
-test('answers count for a second, each as measures count it', () => {
+test('responses count for one second, classified as the measures classify them', () => {
   const { lately, all } = loadAt(2_000, [
     { due: 900, answeredAt: 999 },
     { due: 1_000, answeredAt: 1_010 },
@@ -43,14 +43,14 @@ test('answers count for a second, each as measures count it', () => {
   expect(all).toEqual({ good: 3, late: 1, failed: 1, unknown: 1 });
 });
 
-test('latencies are those of answers, from the due time, by nearest rank', () => {
+test('latencies are nearest-rank percentiles of the responses, from the due time', () => {
   const hundred = Array.from({ length: 100 }, (_, i) => ({ due: 1_000, answeredAt: 1_001 + i }));
   const refused = { due: 1_000, answeredAt: 1_900, type: 'fail' } as const;
   expect(loadAt(1_950, [...hundred, refused])).toMatchObject({ p50Ms: 50, p99Ms: 99 });
   expect(loadAt(1_950, [refused])).toMatchObject({ p50Ms: undefined, p99Ms: undefined });
 });
 
-test('what has no answer at its deadline is overdue', () => {
+test('an operation without a response at its deadline is overdue', () => {
   const operations = [{ due: 0 }, { due: 100 }, { due: 200, answeredAt: 250 }, { due: 300 }];
   expect(loadAt(500, operations).overdue).toBe(0);
   expect(loadAt(501, operations).overdue).toBe(1);
@@ -58,7 +58,7 @@ test('what has no answer at its deadline is overdue', () => {
   expect(loadAt(801, operations).overdue).toBe(3);
 });
 
-test('service is away when a second has brought no good answer, since the last one', () => {
+test('a service is down after a second without a good response, counted from the last one', () => {
   const operations = [
     { due: 0, answeredAt: 10 },
     { due: 100, answeredAt: 700 },
@@ -70,7 +70,7 @@ test('service is away when a second has brought no good answer, since the last o
   expect(loadAt(5_000, []).awayMs).toBeUndefined();
 });
 
-test('a load that nobody looks at keeps no more than two seconds', () => {
+test('a tracker that is never read keeps at most two seconds', () => {
   const load = trackLoad(facts);
   for (let id = 0; id < 10_000; id += 1) {
     load.begin({

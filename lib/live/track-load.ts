@@ -1,10 +1,10 @@
 import type { Completion, EventOf, WorkloadFacts } from '../core/history.ts';
 import type { Answers, LoadState } from './state.ts';
 
-/** What `lately` means. */
+/** The time window of `lately`. */
 const WINDOW_MS = 1_000;
 
-/** Follows the operations of one workload. */
+/** Tracks the operations of one workload. */
 export interface LoadTrack {
   begin(event: EventOf<'invoke'>): void;
   settle(event: Completion): void;
@@ -18,7 +18,7 @@ interface Settled {
   readonly latencyMs: number;
 }
 
-/** Nothing has happened yet; keeps no more than the last second and what is under way. */
+/** Creates an empty tracker. It keeps only the last second and the pending operations. */
 export function trackLoad({ name, deadlineMs, intervalMs }: WorkloadFacts): LoadTrack {
   const underWay = new Map<number, number>();
   const all = none();
@@ -50,7 +50,7 @@ export function trackLoad({ name, deadlineMs, intervalMs }: WorkloadFacts): Load
       all[as] += 1;
       if (as === 'good') servedAt = t;
       settled.push({ t, as, latencyMs });
-      // Also where nobody looks, it must not grow.
+      // The list must not grow even if `at` is never called.
       if (t - (settled[0]?.t ?? t) > 2 * WINDOW_MS) forget(t);
     },
     at: (t) => {

@@ -1,10 +1,10 @@
 import type { EventOf } from '../core/history.ts';
 import type { BlowState, Claim, MachineState } from './state.ts';
 
-/** Faults that take a machine's power for as long as they are in force. */
+/** The faults that keep a machine's power off while they are active. */
 export const powerFaults: ReadonlySet<string> = new Set(['power-cycle', 'reboot']);
 
-/** Follows what machines say of themselves. */
+/** Tracks the roles that machines report. */
 export interface MachinesTrack {
   record(event: EventOf<'observation'>): void;
   at(t: number, blows: readonly BlowState[]): readonly MachineState[];
@@ -14,7 +14,7 @@ interface Held extends Omit<Claim, 'forMs'> {
   readonly since: number;
 }
 
-/** Nobody has said anything yet. */
+/** Creates a tracker without any observations. */
 export function trackMachines(names: readonly string[]): MachinesTrack {
   const claims = new Map(names.map((name) => [name, new Map<string, Held>()]));
   return {

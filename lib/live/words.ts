@@ -1,4 +1,4 @@
-/** A duration as it counts up before one's eyes: always of the same precision. */
+/** Formats a running duration with a fixed precision, so that it does not jump as it counts up. */
 export function formatPassing(ms: number): string {
   if (ms < 99_950) return `${(ms / 1_000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1_000);

@@ -16,7 +16,7 @@ import { type MemoryRunOptions, runInMemory } from './run-in-memory.ts';
 
 const lasts = seconds(10);
 
-/** Blows fall at 3 s, and toy-2 gives its order at 6 s. */
+/** Faults are injected at 3 s, and toy-2 requests fencing at 6 s. */
 async function fencedDuring(
   fault = partition({ lasts }),
   {
@@ -53,7 +53,7 @@ async function fencedDuring(
   return { history, verdict, answers, backAtSecond: Math.round((back?.t ?? 0) / 1_000) };
 }
 
-test('a fence is proven before it is answered, is counted, and is no blow', async () => {
+test('fencing is proven before it is confirmed, is counted, and is not an injected fault', async () => {
   const { history, verdict, answers, backAtSecond } = await fencedDuring();
   expect({ answers, backAtSecond }).toEqual({ answers: [true], backAtSecond: 9 });
   expect(history.events.of('injected')).toHaveLength(1);
@@ -64,14 +64,14 @@ test('a fence is proven before it is answered, is counted, and is no blow', asyn
   expect(fenceClauses(history)).toEqual(['toy-2 fenced toy-1']);
 });
 
-test('a switch that cuts nothing answers so, and the run is unknown', async () => {
+test('a switch that fails to cut the power reports that, and the verdict is unknown', async () => {
   const { verdict, answers } = await fencedDuring(none({ lasts }), { dials: { harms: 'ignored' } });
   expect(answers).toEqual([false]);
   expect(verdict.kind).toBe('unknown');
   expect(verdict.because).toContain('switching toy-1 off not proven');
 });
 
-test('an order for a machine that is none of the run is refused', async () => {
+test('a request to fence a machine outside the run is refused', async () => {
   const { history, answers } = await fencedDuring(none({ lasts }), { machine: 'elsewhere' });
   expect([answers, history.events.of('fence')]).toEqual([[false], []]);
 });
@@ -82,7 +82,7 @@ test('a reboot does not end a power cut, nor the end of a power cut a reboot', a
   expect((await fencedDuring(cut, { rebootMs: seconds(20) })).backAtSecond).toBe(27);
 });
 
-test('what is switched off stays off until the blow is healed', async () => {
+test('a machine that is switched off stays off until the fault is healed', async () => {
   expect((await fencedDuring(partition({ lasts }), { action: 'off' })).backAtSecond).toBe(13);
 });
 
@@ -92,7 +92,7 @@ test.each([
   partition({ lasts }),
   unplug({ lasts }),
   powerCycle({ offFor: lasts }),
-])('$kind is proven healed also where its machine is still fenced by then', async (fault) => {
+])('$kind is proven healed even if its machine is still fenced by then', async (fault) => {
   const { verdict, answers } = await fencedDuring(fault, { rebootMs: seconds(30) });
   expect([answers, verdict.doubts]).toEqual([[true], []]);
 });

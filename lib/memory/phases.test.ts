@@ -26,7 +26,7 @@ async function split(logs: Record<string, number>) {
   return { way: outage.way, seen };
 }
 
-test('each phase is found as long as the cluster was told to take', async () => {
+test('each phase is measured with the duration that the cluster was configured with', async () => {
   const { way, seen } = await split({ gone: 1_700, elected: 2_300, leads: 2_600 });
   const truth = { noticed: 1_700, decided: 600, moved: 300, served: 400, 'clients back': 0 };
   expect([way, seen.map(({ phase }) => phase)]).toEqual(['the election', Object.keys(truth)]);
@@ -36,29 +36,29 @@ test('each phase is found as long as the cluster was told to take', async () => 
   }
 });
 
-test('a phase that nobody logs is not seen, and its time is part of the next', async () => {
+test('a phase that no node logs is not seen, and its time is part of the next', async () => {
   const { seen } = await split({ elected: 2_300 });
   expect(seen.map(({ phase }) => phase)).toEqual(['decided', 'served', 'clients back']);
   expect(seen[0]?.ms).toBeCloseTo(2_300, -1);
 });
 
-test('a line after the outage, or before the phase that precedes it, ends nothing', async () => {
+test('a log line after the outage, or before the preceding phase, ends no phase', async () => {
   const { seen } = await split({ elected: 500, gone: 1_700, leads: 3_500 });
   expect(seen.map(({ phase }) => phase)).toEqual(['noticed', 'served', 'clients back']);
 });
 
-test('clients have waited for the recovery that ended last, of those that concern them', async () => {
+test('an outage is attributed to the last of the recoveries that affect its clients', async () => {
   expect((await split({ gone: 100, leads: 900, DOWN: 2_000, other: 2_900 })).way).toBe('the proxy');
   expect((await split({ other: 2_900 })).way).toBeUndefined();
 });
 
-test('a line that the first answer has overtaken still ends its phase', async () => {
+test('a log line that arrives after the first success still ends its phase', async () => {
   const { seen } = await split({ gone: 1_700, leads: 3_019 });
   expect(seen.map(({ phase }) => phase)).toContain('moved');
   expect(seen.every(({ ms }) => ms >= 0)).toBe(true);
 });
 
-test('the metrics have the phases of an outage of which something is expected', async () => {
+test('the metrics include the phases of an outage that has an assertion', async () => {
   const { history } = await runInMemory({
     dials: { electionMs: 1_500, logs: { gone: 1_000 } },
     ways: [election],

@@ -42,7 +42,7 @@ import type { Dials } from './toy-cluster.ts';
 const failedMeasures = ({ judgements }: Awaited<ReturnType<typeof runInMemory>>['verdict']) =>
   judgements.filter(({ verdict }) => verdict === 'fail').map(({ measure }) => measure.name);
 
-test('a sound cluster that loses its primary passes', async () => {
+test('a healthy cluster that loses its primary passes', async () => {
   const { verdict } = await runInMemory();
   expect(verdict).toMatchObject({ kind: 'pass', doubts: [] });
 });
@@ -63,7 +63,7 @@ test.each([
   expect(back).toEqual(backAfter);
 });
 
-test('machines are looked at as often as the scenario says, and no measure claims to know better', async () => {
+test('machines are polled at the interval of the scenario, and no measure reports a finer precision', async () => {
   const { verdict, history } = await runInMemory({ timing: { observeEveryMs: 400 } });
   const looks = history.events
     .recorded('observation')
@@ -78,7 +78,7 @@ test('machines are looked at as often as the scenario says, and no measure claim
   ).toBeGreaterThan(400);
 });
 
-test('a sound cluster is read while it is written, and no read is stale or forgets', async () => {
+test('a healthy cluster is read while it is written, and no read is stale or loses elements', async () => {
   const { verdict, history } = await runInMemory({
     expect: [noStaleReads, noFlicker, noDuplicates],
   });
@@ -99,7 +99,7 @@ test.each<[Dials['reads'], string[]]>([
   expect(failedMeasures(verdict)).toEqual(caught);
 });
 
-test('a blow at a service that does not run harms nobody, and is not proven', async () => {
+test('a fault on a service that is not running has no effect, and is not proven', async () => {
   const { verdict } = await runInMemory({
     schedule: [
       at(seconds(1), kill({ downFor: seconds(5) }), machine(2), { jitterMs: 0 }),
@@ -115,7 +115,7 @@ test.each([
   ['disk-full', diskFull({ lasts: seconds(3) }), 'unknown'],
   ['kill', kill({ downFor: seconds(3) }), 'pass'],
 ])(
-  '%s of a machine on whose disk nothing is kept is no proof that it was survived (%#)',
+  '%s of a machine without data on its disk does not prove that the data survives (%#)',
   async (_, fault, kind) => {
     const { verdict } = await runInMemory({
       dials: { data: 'elsewhere' },
@@ -126,7 +126,7 @@ test.each([
   },
 );
 
-test('a blow after recovery falls when the one before costs nothing any more, and the rest is for its own', async () => {
+test('a fault scheduled after recovery is injected once the previous one has no effect, and later downtime counts for it', async () => {
   const { verdict, history } = await runInMemory({
     schedule: [
       at(seconds(1), kill({ downFor: seconds(5) }), role('primary')),
@@ -140,12 +140,13 @@ test('a blow after recovery falls when the one before costs nothing any more, an
     .of('redundancy')
     .find(({ t, full }) => full && t > (healed?.t ?? Infinity))?.t;
   const waited = (second?.t ?? Number.NaN) - (full ?? Number.NaN);
-  // The stability window, a margin of a second, a jitter of half a second, and the toy's own pace.
+  // The stability window, a margin of a second, a jitter of half a second, and the toy's own
+  // timing.
   expect(waited).toBeGreaterThanOrEqual(seconds(4));
   expect(waited).toBeLessThan(seconds(5.5));
 });
 
-test('blows after a recovery that does not come do not fall, and are in doubt once each', async () => {
+test('faults after a recovery that never happens are not injected, and each is reported as inconclusive once', async () => {
   const { verdict, history } = await runInMemory({
     schedule: [
       at(seconds(1), kill({ downFor: seconds(5) }), role('primary')),
@@ -161,7 +162,7 @@ test('blows after a recovery that does not come do not fall, and are in doubt on
   expect(verdict.doubts).toHaveLength(2);
 });
 
-test('a cluster that never becomes steady is given up, and not restarted and read for nothing', async () => {
+test('a cluster that never becomes steady is given up without a restart or a final read', async () => {
   const { verdict, history } = await runInMemory({ dials: { start: 'stumbles' } });
   const steadyAt = history.events.of('phase').find(({ phase }) => phase === 'steady')?.t ?? 0;
   expect(history.events.endMs - steadyAt).toBeLessThan(seconds(32));
@@ -177,14 +178,14 @@ test('a cluster that never becomes steady is given up, and not restarted and rea
   expect(unread?.because).toContain('nothing was read in the end, as the cluster was never steady');
 });
 
-test('a cluster that gets better all the time is waited for longer, and judged', async () => {
+test('a cluster that keeps improving gets more time, and then a verdict', async () => {
   const { verdict, history } = await runInMemory({ dials: { start: 'warms-up' } });
   const at = (name: string) => history.events.of('phase').find(({ phase }) => phase === name)?.t;
   expect((at('chaos') ?? 0) - (at('steady') ?? 0)).toBeGreaterThan(seconds(30));
   expect(verdict).toMatchObject({ kind: 'pass', doubts: [] });
 });
 
-test('the control, fault none, costs nothing', async () => {
+test('the control, fault none, causes no downtime', async () => {
   const { verdict } = await runInMemory({
     schedule: [at(seconds(1), none({ lasts: seconds(5) }), role('primary'))],
   });
@@ -205,7 +206,7 @@ test.each([500, 1_500])('an election of %i ms is measured as that', async (elect
   expect(Math.abs(found.value - electionMs)).toBeLessThanOrEqual(found.resolution + 5);
 });
 
-test('an election slower than the bound fails on the clocks of service', async () => {
+test('an election slower than the limit fails the service RTO assertions', async () => {
   const { verdict } = await runInMemory({ dials: { electionMs: 4_000 } });
   expect(verdict.kind).toBe('fail');
   expect(failedMeasures(verdict)).toEqual(['rto.any', 'rto.all']);
@@ -224,7 +225,7 @@ test('a cluster that never comes back has a censored recovery time, not 0', asyn
   expect(verdict.judgements[0]?.finding.status).toBe('censored');
 });
 
-test('two primaries are seen', async () => {
+test('split brain (two primaries) is detected', async () => {
   const { verdict } = await runInMemory({ dials: { primaries: 'two' } });
   expect(verdict.kind).toBe('fail');
   expect(failedMeasures(verdict)).toEqual(['two-primaries']);
@@ -236,7 +237,7 @@ test('a replica that skips writes diverges, and has lost them', async () => {
   expect(failedMeasures(verdict)).toEqual(['lost-writes', 'divergence']);
 });
 
-test('a failed write that was applied all the same is a phantom', async () => {
+test('a failed write that was applied anyway is a phantom', async () => {
   const { verdict } = await runInMemory({ dials: { failedWrites: 'applies' } });
   expect(verdict.kind).toBe('fail');
   expect(failedMeasures(verdict)).toEqual(['phantoms']);
@@ -244,7 +245,7 @@ test('a failed write that was applied all the same is a phantom', async () => {
 
 const ms = { lasts: seconds(12) };
 
-/** Every kind of fault, with settings that can be told from nothing. */
+/** Every kind of fault, with settings large enough to measure. */
 const everyFault: readonly (readonly [string, FaultSpec, Target])[] = [
   ['kill', kill({ downFor: seconds(5) }), role('primary')],
   ['stop', stop({ downFor: seconds(5) }), role('primary')],
@@ -264,7 +265,7 @@ const everyFault: readonly (readonly [string, FaultSpec, Target])[] = [
   ['partition in halves', partition({ ...ms, shape: 'halves' }), all()],
   ['partition as a bridge', partition({ ...ms, shape: 'bridge' }), all()],
   ['partition as a ring', partition({ ...ms, shape: 'ring' }), all()],
-  ['partition that leaves nobody to anybody', partition({ ...ms, shape: 'apart' }), all()],
+  ['partition of every node from every other', partition({ ...ms, shape: 'apart' }), all()],
   ['partition by hand', partition({ ...ms, shape: 'custom', cuts: 'toy-1 > toy-2' }), all()],
   ['unplug', unplug(ms), one()],
   ['degrade: delay and jitter', degrade({ ...ms, delayMs: 50, jitterMs: 20 }), one()],
@@ -291,7 +292,7 @@ const everyFault: readonly (readonly [string, FaultSpec, Target])[] = [
   ['memory-squeeze', memorySqueeze({ ...ms, memoryMiB: 64 }), one()],
 ];
 
-test('every kind of fault is among those tried here', () => {
+test('every kind of fault is tested here', () => {
   const tried = new Set(everyFault.map(([, { kind }]) => kind));
   const known = faults.map(({ kind }) => kind);
   expect(known.filter((kind) => !tried.has(kind))).toEqual(['none']);
@@ -302,27 +303,27 @@ const doubtsAbout = async (blow: Blow, dials: Partial<Dials> = {}) => {
   return verdict.doubts;
 };
 
-test('the crash of a program that does not run there is not proven', async () => {
+test('the crash of a program that is not running there is not proven', async () => {
   const [doubt] = await doubtsAbout(at(0, crash({ program: 'toy' }), one()));
   expect(doubt).toContain('no program of that name ran there');
 });
 
-test('a process that has to be killed at the end of a stop was stopped all the same', async () => {
+test('a process that has to be killed at the end of a stop still counts as stopped', async () => {
   const blow = at(seconds(1), stop({ downFor: seconds(5) }), role('primary'));
   expect(await doubtsAbout(blow, { stops: 'when-killed' })).toEqual([]);
 });
 
-test.each(everyFault)('%s is proven where it is done', async (_, fault, target) => {
+test.each(everyFault)('%s is proven if it takes effect', async (_, fault, target) => {
   expect(await doubtsAbout(at(seconds(1), fault, target))).toEqual([]);
 });
 
 test.each(everyFault)(
-  '%s is not proven where it does nothing, and the verdict unknown',
+  '%s is not proven if it has no effect, and the verdict is unknown',
   async (_, fault, target) => {
     const blow = at(seconds(1), fault, target);
     const { verdict } = await runInMemory({ schedule: [blow], dials: { harms: 'ignored' } });
     expect(verdict.kind).toBe('unknown');
-    expect(verdict.because).toContain('fault not proven');
+    expect(verdict.because).toContain('injection not proven');
   },
 );
 
@@ -331,14 +332,14 @@ test.each([
   ['jitter', degrade({ ...ms, delayMs: 50, jitterMs: 0.2 })],
   ['jump', clockSkew({ ...ms, jumpMs: 20 })],
   ['drift', clockSkew({ ...ms, drift: 0.00001 })],
-] as const)('a %s too small to be told from none is not proven', async (_, fault) => {
+] as const)('a %s too small to measure is not proven', async (_, fault) => {
   const [doubt = ''] = await doubtsAbout(at(seconds(1), fault, one()));
-  expect(doubt).toContain("can't be told from");
+  expect(doubt).toContain("can't be distinguished from");
 });
 
 test.each([
-  ['is proven where clients still heard it', 'everywhere', true],
-  ['is not where nobody did', 'with-others', false],
+  ['is proven if clients could still reach it', 'everywhere', true],
+  ['is not proven if nothing could reach it', 'with-others', false],
 ] as const)('the power cut of a machine that is cut off %s', async (_, clients, proven) => {
   const { history } = await runInMemory({
     schedule: [
@@ -349,7 +350,7 @@ test.each([
   expect(history.events.of('injected')[1]?.proofs.every(({ holds }) => holds)).toBe(proven);
 });
 
-test('a rolling fault meets every machine in turn, each healed before the next', async () => {
+test('a rolling fault hits every machine in turn, and each is healed before the next', async () => {
   const { history, verdict } = await runInMemory({
     schedule: [at(seconds(1), kill({ downFor: seconds(4) }), rolling(all()))],
     expect: [],
@@ -368,7 +369,7 @@ test('a rolling fault meets every machine in turn, each healed before the next',
   ]);
 });
 
-test('a staggered fault meets the next machine after the pause, healed or not', async () => {
+test('a staggered fault hits the next machine after the pause, healed or not', async () => {
   const { history } = await runInMemory({
     schedule: [at(seconds(1), unplug({ lasts: seconds(5) }), staggered(all(), 1_000))],
     expect: [],
@@ -377,14 +378,14 @@ test('a staggered fault meets the next machine after the pause, healed or not', 
   expect(times.map((time) => Math.round((time - (times[0] ?? 0)) / 1_000))).toEqual([0, 1, 2]);
 });
 
-test('a service that no machine has is refused before anything is started', async () => {
+test('a service that no machine has is rejected before anything is started', async () => {
   const blow = at(seconds(1), kill({ downFor: seconds(1) }), service('mariadb', all()));
   await expect(runInMemory({ schedule: [blow] })).rejects.toThrow(
     "blow 1: expected a service of the topology (toyd), found 'mariadb'",
   );
 });
 
-test('a blow that finds nobody in the role that it wants did not happen', async () => {
+test('a fault whose target role no machine has is not injected', async () => {
   const { verdict } = await runInMemory({
     schedule: [
       at(seconds(1), kill({ downFor: seconds(4) }), all(), { jitterMs: 0 }),
@@ -394,7 +395,7 @@ test('a blow that finds nobody in the role that it wants did not happen', async 
   expect(verdict.doubts.join()).toContain('it did not happen');
 });
 
-test('every harm is written down before it is done, and struck off when it is cured', async () => {
+test('every fault is journalled before it is injected, and removed when it is healed', async () => {
   const entries: string[] = [];
   const journal: Journal = {
     begin: async ({ id, fault, machines }) => {
@@ -412,7 +413,7 @@ test('every harm is written down before it is done, and struck off when it is cu
   expect(history.events.of('healed')).toHaveLength(1);
 });
 
-test('a schedule with a wrong setting is refused, with the setting, before anything starts', async () => {
+test('a schedule with an invalid setting is rejected before anything starts, and the error names the setting', async () => {
   const wrong = { ...degrade({ ...ms, loss: 0.5 }), settings: { loss: 7 } };
   await expect(
     runInMemory({ schedule: [at(0, { ...degrade(ms), ...wrong }, one())] }),
@@ -429,7 +430,7 @@ test('the same seed gives the same history', async () => {
   expect([...one.history.events]).toEqual([...other.history.events]);
 });
 
-test('systems are asked for their settings when they have formed, and before anything else is asked of them', async () => {
+test('the settings of systems are queried after they have formed, and before any other request', async () => {
   const told = { system: 'toy', asInFiles: 1, others: [] };
   const { history } = await runInMemory({
     askSettings: async (systems) =>

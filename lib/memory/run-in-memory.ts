@@ -41,7 +41,7 @@ export interface MemoryRunOptions {
   readonly fencing?: System['fencing'];
   readonly ways?: readonly RecoveryWay[];
   readonly rhythms?: readonly SystemRhythm[];
-  /** Makes a run that chooses its own faults of the toy's scenario. */
+  /** Turns the toy scenario into a run that chooses its own faults. */
   readonly sampler?: (scenario: Scenario) => {
     readonly scenario: Scenario;
     readonly watch: (header: Header) => Recorder;

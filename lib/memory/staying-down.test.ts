@@ -72,7 +72,7 @@ test.each([
   ['exits', diskReadOnly({ lasts })],
   ['hangs', diskReadOnly({ lasts })],
 ] as const)(
-  'one node that %s fails the run, though the others serve (%#)',
+  'one node that %s fails the run, although the others serve (%#)',
   async (restarts, fault) => {
     const { verdict } = await runInMemory({
       ...{ dials: { restarts }, timing },

@@ -28,7 +28,7 @@ async function aimed(afterMs: number, ...sources: TickSource[]) {
 }
 
 test.each([100, 850])(
-  'a blow falls %i ms after a tick, and its history says so',
+  'a fault is injected %i ms after a tick, and the history records that',
   async (afterMs) => {
     const { verdict, harm } = await aimed(afterMs, every(1_000));
     const truthMs = (Number(harm?.t) - 137) % 1_000;
@@ -40,7 +40,7 @@ test.each([100, 850])(
   },
 );
 
-test('of several machines the latest tick counts', async () => {
+test('with several machines, the latest tick counts', async () => {
   const { harm } = await aimed(700, every(1_000), every(1_000, 637));
   expect(Math.abs(Number(harm?.sinceTick?.ms) - 200)).toBeLessThan(20);
 });
@@ -48,8 +48,8 @@ test('of several machines the latest tick counts', async () => {
 test.each([
   ['never', every(1e9)],
   ['all the time', every(10)],
-  ['at another pace', every(400)],
-])('where it ticks %s, no moment is told and nothing passes', async (_, source) => {
+  ['at another rate', every(400)],
+])('if the timer ticks %s, no time is reported and the run does not pass', async (_, source) => {
   const { verdict, harm } = await aimed(100, source);
   expect([verdict.kind, harm?.sinceTick]).toEqual(['unknown', undefined]);
   expect(verdict.because).toContain('a flush was not seen every 1.00 s');

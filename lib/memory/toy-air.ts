@@ -20,7 +20,7 @@ const perfect: LinkQuality = {
   kbitPerSecond: undefined,
 };
 
-/** What carries datagrams between toy machines, and what rules do to them. */
+/** A simulated network that carries datagrams between toy machines and applies their rules. */
 export class ToyAir {
   readonly #clock: Clock;
   readonly #random = seededRandom(1, 'air');
@@ -31,7 +31,7 @@ export class ToyAir {
     this.#clock = clock;
   }
 
-  /** The rules of one machine; `ignore` takes none in. */
+  /** The network of one machine. With `ignored`, rules have no effect. */
   networkOf(machine: string, harms: 'done' | 'ignored'): MachineNetwork {
     const rules = new Map<string, NetworkRule>();
     this.#rules.set(machine, rules);
@@ -49,7 +49,7 @@ export class ToyAir {
     };
   }
 
-  /** A place of this name; its address is the name. */
+  /** The network observer of this name. Its address is the name. */
   vantageOf(name: string): Vantage {
     return {
       name,
@@ -64,7 +64,7 @@ export class ToyAir {
     };
   }
 
-  /** Whether frames get from one place to another. */
+  /** Whether frames get from one machine to another. */
   carries(from: string, to: string): boolean {
     const out = this.#of(from).every((rule) => {
       if (rule.kind === 'silence') return false;

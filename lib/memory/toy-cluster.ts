@@ -1,34 +1,37 @@
 import type { Clock } from '../core/clock.ts';
 import type { Outcome } from '../core/system.ts';
 
-/** How a toy cluster behaves, and misbehaves. */
+/** The settings of a toy cluster, including the bugs that it simulates. */
 export interface Dials {
   /** From the death of the primary until another one serves. */
   readonly electionMs: number;
-  /** What the next primary logs, each line so many ms after that death. */
+  /** The lines that the next primary logs, each with its delay in ms after that death. */
   readonly logs: Readonly<Record<string, number>>;
-  /** `late` acknowledges before it replicates: what is under way dies with the primary. */
+  /** `late` acknowledges before it replicates, so unreplicated writes are lost with the primary. */
   readonly replication: 'first' | 'late';
-  /** `never`: nobody takes over, and the old primary does not either. */
+  /** `never`: no node takes over, not even the old primary after its restart. */
   readonly recovery: 'elects' | 'never';
-  /** `two` lets a second machine claim to be primary when a new one is elected. */
+  /** `two` makes a second machine report the primary role when a new one is elected. */
   readonly primaries: 'one' | 'two';
   /** `skips` leaves every tenth write out on the last machine. */
   readonly replicas: 'complete' | 'skips';
-  /** `applies` does what it told the client had failed. */
+  /** `applies` applies writes that it reported to the client as failed. */
   readonly failedWrites: 'refuses' | 'applies';
-  /** `lagging` shows what the read before could have seen, `flickering` every second time nothing. */
+  /**
+   * `lagging` returns the state as of the previous read. `flickering` returns nothing on every
+   * second read.
+   */
   readonly reads: 'current' | 'lagging' | 'flickering';
   /**
-   * `warms-up` refuses a write now and then after its first start, ever less often, and none after 40 s;
-   * `stumbles` refuses one every second, for ever.
+   * `warms-up` refuses occasional writes after its first start, less and less often, and none after
+   * 40 s. `stumbles` refuses one every second, forever.
    */
   readonly start: 'sound' | 'warms-up' | 'stumbles';
-  /** `when-killed`: a node that is asked to end goes on, and is killed when its time for that is over. */
+  /** `when-killed`: a node ignores SIGTERM, and is killed after the stop timeout. */
   readonly stops: 'when-asked' | 'when-killed';
   /** What a node does at every start after its first. With `ignored`, the harness fails to start it. */
   readonly restarts: 'sound' | 'exits' | 'hangs' | 'ignored';
-  /** `elsewhere` than on the disk of its machine, where no fault of disks harms it. */
+  /** `elsewhere` stores data outside the machine's disk, so disk faults do not affect it. */
   readonly data: 'on-disk' | 'elsewhere';
   /** `ignored` makes every fault a no-op. */
   readonly harms: 'done' | 'ignored';
@@ -53,7 +56,7 @@ export const soundDials: Dials = {
 export interface ToyNode {
   readonly name: string;
   running: boolean;
-  /** Its process exists, and neither listens nor takes part. */
+  /** Its process exists, but does not listen or join the cluster. */
   hangs: boolean;
   startedAt: number | undefined;
   pid: number;
@@ -71,7 +74,7 @@ const WARM_AFTER_MS = 40_000;
 const LATE_REPLICATION_MS = 200;
 const SECOND_PRIMARY_MS = 700;
 
-/** Three nodes in memory, one of them primary: the double against which measures are tested. */
+/** A simulated cluster of three nodes with one primary: the test double for measures. */
 export class ToyCluster {
   readonly nodes: readonly ToyNode[];
   readonly #clock: Clock;
@@ -109,7 +112,10 @@ export class ToyCluster {
     return this.running.find(({ claimsPrimary }) => claimsPrimary);
   }
 
-  /** Starts a node; it copies what the primary has, or leads if all are there and nobody does. */
+  /**
+   * Starts a node. It copies the primary's data. If all nodes are up and there is no primary, one
+   * is elected.
+   */
   start(node: ToyNode): void {
     const how = node.startedAt === undefined ? 'sound' : this.dials.restarts;
     if (how === 'ignored') return;
@@ -133,7 +139,7 @@ export class ToyCluster {
     }
   }
 
-  /** Resolves when nothing acknowledged is still on its way to the replicas. */
+  /** Resolves when all acknowledged writes have reached the replicas. */
   async replicated(): Promise<void> {
     await this.#clock.sleep(LATE_REPLICATION_MS);
   }
@@ -153,7 +159,7 @@ export class ToyCluster {
     const { primary } = this;
     if (primary === undefined) {
       if (this.dials.failedWrites === 'applies') this.#applyEverywhere(element);
-      return { type: 'fail', error: { code: 'NO_PRIMARY', message: 'nobody leads' } };
+      return { type: 'fail', error: { code: 'NO_PRIMARY', message: 'there is no primary' } };
     }
     if (this.#refuses()) return { type: 'fail', error: { code: 'BUSY', message: 'not now' } };
     const { pid } = primary;
@@ -173,7 +179,7 @@ export class ToyCluster {
   async read(): Promise<Outcome> {
     const { primary } = this;
     if (primary === undefined) {
-      return { type: 'fail', error: { code: 'NO_PRIMARY', message: 'nobody leads' } };
+      return { type: 'fail', error: { code: 'NO_PRIMARY', message: 'there is no primary' } };
     }
     const current = [...primary.elements];
     const shown = {

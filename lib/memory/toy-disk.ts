@@ -8,7 +8,7 @@ import {
 
 const WRITE_MS = 0.5;
 
-/** A disk in memory that behaves as its dials say; `remount` is what a reboot does to it. */
+/** A simulated disk with fault settings. `remount` simulates a reboot. */
 export interface ToyDisk extends MachineDisk {
   remount(): void;
 }

@@ -19,7 +19,7 @@ export interface ToyMachineOptions {
   readonly harms: 'done' | 'ignored';
 }
 
-/** A machine around a toy node: everything that a fault may do to one, in memory. */
+/** A simulated machine around a toy node. It supports every fault. */
 export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptions): Machine {
   const network = air.networkOf(node.name, harms);
   const disk = toyDisk(harms);
@@ -130,7 +130,7 @@ function toyService(
       ...(node.startedAt !== undefined && { startedAt: node.startedAt }),
     }),
     lastLines: async () => node.lines,
-    // The scripts of `crash` have a name; all else asks for the time.
+    // The scripts of `crash` pass their name. Every other command is a query for the time.
     exec: async ([, , , script, program]) => {
       if (script === 'kill' && harms === 'done') cluster.kill(node);
       if (script === 'find')

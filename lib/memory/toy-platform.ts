@@ -12,7 +12,7 @@ export interface ToyPlatformOptions {
   readonly journal?: Journal;
 }
 
-/** Machines in memory, around a toy cluster: a platform without an engine. */
+/** A platform without Docker: simulated machines around a toy cluster. */
 export function toyPlatform({ cluster, clock, journal = noJournal }: ToyPlatformOptions): Platform {
   const air = new ToyAir(clock);
   const { harms } = cluster.dials;

@@ -4,7 +4,7 @@ import type { Observation, System } from '../core/system.ts';
 import type { ServicePlan, Topology } from '../core/topology.ts';
 import type { ToyCluster, ToyNode } from './toy-cluster.ts';
 
-/** The toy cluster as a system: what the harness may ask of it. */
+/** The toy cluster as a `System`, the interface that the harness uses. */
 export function toySystem(cluster: ToyCluster): System {
   const nodeOf = (name: string): ToyNode => {
     const node = cluster.nodes.find((candidate) => candidate.name === name);

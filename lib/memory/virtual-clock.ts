@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Clock, sleepBy } from '../core/clock.ts';
 
-/** A clock on which an hour passes as soon as everybody is asleep. */
+/** A simulated clock that jumps ahead as soon as all tasks are sleeping. */
 export interface VirtualClock extends Clock {
   /** Runs work that waits on this clock only, and lets time pass whenever it waits. */
   run<T>(work: () => Promise<T>): Promise<T>;
@@ -16,7 +16,9 @@ interface Sleeper {
 /** Real turns of the event loop without progress after which work counts as stuck. */
 const STUCK_TURNS = 10_000;
 
-/** A new clock at time 0. Equal times wake in the order in which they were asked for. */
+/**
+ * A new clock at time 0. Sleepers with equal times wake in the order in which they were scheduled.
+ */
 export function virtualClock(): VirtualClock {
   const sleepers = new Set<Sleeper>();
   let time = 0;
@@ -50,7 +52,8 @@ export function virtualClock(): VirtualClock {
         await nextTurn();
         if (settled) break;
         idle = wakeNext() ? 0 : idle + 1;
-        if (idle > STUCK_TURNS) throw new Error('stuck: work waits for something but the clock');
+        if (idle > STUCK_TURNS)
+          throw new Error('stuck: the work waits for something other than the clock');
       }
       return result;
     },

@@ -7,28 +7,28 @@ import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   accounts: z.int().exactOptional().describe('How many accounts there are.'),
-  total: z.int().exactOptional().describe('What all accounts hold together.'),
-  atMost: z.int().exactOptional().describe('A transfer moves between 1 and this.'),
+  total: z.int().exactOptional().describe('The sum of all balances.'),
+  atMost: z.int().exactOptional().describe('The largest amount of a transfer. The smallest is 1.'),
   locks: z
     .enum(['for-update', 'none'])
     .exactOptional()
-    .describe('Whether a transfer locks what it reads before it writes; none loses updates.'),
+    .describe(
+      'Whether a transfer locks the rows that it reads before it writes. With none, updates are lost.',
+    ),
   thinkMs: duration
     .exactOptional()
     .describe(
-      'What an application takes between reading and writing; other clients meet it there.',
+      'The pause between the read and the write of a transfer, in which other clients can conflict with it.',
     ),
-  readEvery: z
-    .int()
-    .exactOptional()
-    .describe('Every so-many-th operation reads every account instead.'),
+  readEvery: z.int().exactOptional().describe('Every nth operation reads all accounts instead.'),
 });
 
 /**
- * Moves money between accounts, and reads all of them in one transaction: no read may show another
- * total. After jepsen.tests.bank.
+ * Transfers money between accounts, and reads all of them in one transaction. Every read must show
+ * the same total. Modelled on jepsen.tests.bank.
  *
- * The defaults open eight accounts, so that transfers often meet, and read every fourth time.
+ * By default there are eight accounts, so that transfers often conflict, and every fourth operation
+ * is a read.
  */
 export const bank = recipe({ word: 'bank', options: optionsSchema, make: transfers });
 

@@ -12,28 +12,25 @@ const optionsSchema = loadOptions.extend({
   blocks: z
     .int()
     .exactOptional()
-    .describe('How many blocks of 4 KiB are in use, evenly apart over the image.'),
+    .describe('How many blocks of 4 KiB are used. They are spread evenly over the image.'),
   imageMiB: z
     .number()
     .exactOptional()
-    .describe('Size of the image; what was never written takes no room.'),
-  writeEvery: z
-    .int()
-    .exactOptional()
-    .describe('Every so-many-th operation writes; the others read.'),
+    .describe('The size of the image. Unwritten parts take no space.'),
+  writeEvery: z.int().exactOptional().describe('Every nth operation writes; the others read.'),
   flushEvery: z
     .int()
     .exactOptional()
     .describe(
-      'Every so-many-th write is flushed before it counts as acknowledged. The others count when the block device has taken them: it may keep those in a cache, as disks do, and lose them there.',
+      'Every nth write is flushed before it counts as acknowledged. The others count once the block device has accepted them, so they may be lost from its cache, as on a real disk.',
     ),
 });
 
 /**
- * Writes whole blocks of a block device, each time a higher version, and reads them: every read
- * must show the last version acknowledged before it, and so must every node in the end.
+ * Writes increasing versions of whole blocks to a block device, and reads them. Every read must
+ * return the last version acknowledged before it, and so must every node at the end.
  *
- * The defaults put each of 20 blocks into an RBD object of its own (4 MiB), and flush every write.
+ * By default each of 20 blocks is in its own RBD object (4 MiB), and every write is flushed.
  */
 export const block = recipe({ word: 'block', options: optionsSchema, make: wholeBlocks });
 
@@ -62,6 +59,6 @@ function assertRoom(blocks: number, imageMiB: number): void {
   }
   throw new UsageError(
     `block: expected 1 to ${room} blocks (imageMiB ${imageMiB}, 256 each), found ${blocks}`,
-    { hint: 'Both are whole numbers; blocks have 4 KiB and lie evenly apart over the image.' },
+    { hint: 'Both must be whole numbers. Blocks are 4 KiB and are spread evenly over the image.' },
   );
 }

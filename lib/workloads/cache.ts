@@ -6,16 +6,16 @@ import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   keys: z.int().exactOptional().describe('How many entries there are.'),
-  keyPrefix: z.string().exactOptional().describe('What every key begins with.'),
+  keyPrefix: z.string().exactOptional().describe('The prefix of every key.'),
   valueBytes: z.int().exactOptional().describe('How large the value of an entry is.'),
 });
 
 /**
- * Fetches entries of a cache, and makes anew and stores what is not there; one operation in five
- * updates an entry instead. An entry's version is the operation that made it.
+ * Fetches cache entries, and recreates and stores any that are missing. One operation in five
+ * updates an entry instead. An entry's version is the id of the operation that created it.
  *
- * Operations walk through the keys, so that the time between two on one key is known. By default 25
- * keys and 6 clients have no factor in common: every client meets every key.
+ * Operations cycle through the keys, so the time between two operations on one key is known. The
+ * default 25 keys and 6 clients have no common factor, so every client uses every key.
  */
 export const cache = recipe({ word: 'cache', options: optionsSchema, make: entries });
 

@@ -3,7 +3,10 @@ import { recipe } from '../core/recipe.ts';
 import type { Workload } from '../core/workload.ts';
 import { load, loadOptions } from './load.ts';
 
-/** A server on each compute host, visited twice a second: good when each of them runs on some host. */
+/**
+ * Checks a guest on each compute host twice a second. A check is good if every guest runs on some
+ * host.
+ */
 export const guests = recipe({
   word: 'guests',
   options: loadOptions.extend({
@@ -11,7 +14,7 @@ export const guests = recipe({
       .enum(['local', 'volume'])
       .exactOptional()
       .describe(
-        'What they boot from: a file on their host if it is not given, or a volume of Cinder.',
+        'What the guests boot from: a file on their host (the default) or a Cinder volume.',
       ),
   }),
   make: ({ disk = 'local', ...options }): Workload =>

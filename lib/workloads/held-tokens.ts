@@ -3,13 +3,13 @@ import { recipe } from '../core/recipe.ts';
 import type { Workload } from '../core/workload.ts';
 import { KEYSTONE_TIMEOUT_MS, load, loadOptions } from './load.ts';
 
-/** Gets a token, and shows one that it got a while ago, as a long upload or a migration does. */
+/** Gets a token, and uses one that it got earlier, as a long upload or a migration does. */
 export const heldTokens = recipe({
   word: 'held-tokens',
   options: loadOptions.extend({
     heldFor: duration
       .exactOptional()
-      .describe('How old a token is when it is shown: 10 s if it is not given.'),
+      .describe('The age of a token when it is used. Default: 10 s.'),
   }),
   make: ({ heldFor = 10_000, ...options }): Workload =>
     load(

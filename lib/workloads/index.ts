@@ -18,7 +18,7 @@ import { set } from './set.ts';
 import { tcp } from './tcp.ts';
 import { tokens } from './tokens.ts';
 
-/** Every workload that a file of scenarios can name. */
+/** Every workload that a scenario file can name. */
 export const workloads: readonly Recipe<Workload>[] = [
   bank,
   block,

@@ -9,22 +9,25 @@ const optionsSchema = loadOptions.extend({
   isolation: z
     .enum(isolationLevels)
     .exactOptional()
-    .describe('What the system promises; what a weaker level allows is no anomaly.'),
+    .describe(
+      'The isolation level that the system promises. Behaviour that this level allows is not an anomaly.',
+    ),
   keys: z.int().exactOptional().describe('How many lists are in use at one time.'),
   transactionsPerKeys: z
     .int()
     .exactOptional()
-    .describe('After so many transactions other lists take their places.'),
+    .describe('The number of transactions after which new lists replace the current ones.'),
 });
 
-/** The most operations in one transaction. */
+/** The maximum number of operations in one transaction. */
 const LONGEST = 4;
 
 /**
- * Transactions of one to four operations, each of which appends a unique number to a list, or reads
- * one. After Elle's list-append.
+ * Runs transactions of one to four operations. Each operation appends a unique number to a list or
+ * reads a list. Modelled on Elle's list-append.
  *
- * The defaults use eight lists for 2.5 s: a read is as long as its list, some 40 numbers in the end.
+ * By default eight lists are used for 2.5 s. A read returns a whole list, which grows to about 40
+ * numbers.
  */
 export const listAppend = recipe({
   word: 'list-append',

@@ -2,48 +2,50 @@ import { z } from 'zod';
 import { duration } from '../core/duration-schema.ts';
 import type { Workload } from '../core/workload.ts';
 
-/** What every workload can be told. */
+/** The options that every workload accepts. */
 export const loadOptions = z.strictObject({
   name: z
     .string()
     .exactOptional()
-    .describe('What the history calls it; two of one vocabulary in a scenario need two names.'),
-  on: z.string().exactOptional().describe('The system that is asked.'),
+    .describe(
+      'Its name in the history. Two workloads of the same data model in one scenario need different names.',
+    ),
+  on: z.string().exactOptional().describe('The system that receives the load.'),
   ratePerSecond: z
     .number()
     .positive()
     .exactOptional()
-    .describe('Operations a second, of all clients together.'),
+    .describe('Operations per second, for all clients together.'),
   lanes: z.int().positive().exactOptional().describe('How many clients share the rate.'),
   deadlineMs: duration
     .exactOptional()
-    .describe('An operation is good if it is answered within this of its due time.'),
+    .describe('An operation is good if it succeeds within this time after it was due.'),
   timeoutMs: duration
     .exactOptional()
-    .describe('A client gives up after this; the deadline unless told otherwise.'),
+    .describe('A client gives up after this time. Default: the deadline.'),
 });
 
 export type LoadOptions = z.output<typeof loadOptions>;
 
 /**
- * For how long a client of Keystone waits for an answer; what is later than its deadline is not good
- * all the same. OpenStack's services wait without end (keystoneauth has no timeout by default). Clients
- * that give up after a second and ask again keep a slow Keystone busy with answers that nobody reads:
- * seven such requests a second, of 60 ms each, were enough that two processors answered none in time.
+ * How long a Keystone client waits for a response. A response after the deadline still counts as
+ * late. OpenStack's services wait forever (keystoneauth has no default timeout). Clients that give
+ * up after a second and retry keep a slow Keystone busy with abandoned requests: with seven such
+ * requests per second, of 60 ms each, two CPUs answer none in time.
  */
 export const KEYSTONE_TIMEOUT_MS = 5_000;
 
-/** How often a service of unknown strength is asked unless told otherwise: a fifth of what ours are. */
+/** The default rate for a service of unknown capacity: a fifth of the usual rate. */
 export const carefulPace = { ratePerSecond: 20, lanes: 4 } satisfies LoadOptions;
 
-/** What a vocabulary asks, and of whom unless told otherwise. */
+/** The operations of a workload, and the system that it targets by default. */
 export interface Load extends Pick<Workload, 'vocabulary' | 'settings' | 'operation'> {
   readonly on: string;
 }
 
 /**
- * A workload at the usual pace: the defaults ask every 10 ms, so that recovery is known to that,
- * with two clients for each of three nodes.
+ * Creates a workload with the usual defaults: one operation every 10 ms, which is the resolution of
+ * recovery times, and two clients for each of three nodes.
  */
 export function load(
   { on: usually, ...asked }: Load,

@@ -4,8 +4,8 @@ import { KEYSTONE_TIMEOUT_MS, loadOptions } from './load.ts';
 import { requests } from './requests.ts';
 
 /**
- * Logs in by password. Each costs Keystone 0.2 s of a processor (bcrypt), so there is one a second,
- * and recovery is known to that.
+ * Logs in with a password. Each login costs Keystone 0.2 s of CPU (bcrypt), so there is only one
+ * per second, and recovery times have that resolution.
  */
 export const logins = recipe({
   word: 'logins',

@@ -7,24 +7,22 @@ import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   names: z.int().exactOptional().describe('How many objects there are.'),
-  writeEvery: z
-    .int()
-    .exactOptional()
-    .describe('Every so-many-th operation writes; the others read.'),
+  writeEvery: z.int().exactOptional().describe('Every nth operation writes; the others read.'),
   deleteEvery: z
     .int()
     .exactOptional()
     .describe(
-      'Every so-many-th write deletes instead; 0 never does, as where there are places, not names.',
+      'Every nth write deletes instead. 0 never deletes, as needed if the names are positions in an image.',
     ),
 });
 
 /**
- * Writes whole objects, each time a higher version, and reads them: every read must show the last
- * version acknowledged before it, and so must every node in the end. Names may be places of an
- * image as well.
+ * Writes increasing versions of whole objects, and reads them. Every read must return the last
+ * version acknowledged before it, and so must every node at the end. A name may also be a position
+ * in an image.
  *
- * The defaults write each of 20 objects every 0.4 s, in turn, so that writes of one seldom meet.
+ * By default 20 objects are written in turn, each every 0.4 s, so writes to one object rarely
+ * overlap.
  */
 export const objects = recipe({ word: 'objects', options: optionsSchema, make: wholeObjects });
 

@@ -2,28 +2,28 @@ import { recipe } from '../core/recipe.ts';
 import type { Workload } from '../core/workload.ts';
 import { type LoadOptions, load, loadOptions } from './load.ts';
 
-/** Starts servers: good when one is ACTIVE. */
+/** Starts servers. An operation is good when its server is ACTIVE. */
 export const servers = recipe({
   word: 'servers',
   options: loadOptions,
   make: orders('servers', 'nova-api'),
 });
 
-/** Makes volumes: good when one is available. */
+/** Creates volumes. An operation is good when its volume is available. */
 export const volumes = recipe({
   word: 'volumes',
   options: loadOptions,
   make: orders('volumes', 'cinder-api'),
 });
 
-/** Makes ports of a network. */
+/** Creates network ports. */
 export const ports = recipe({
   word: 'ports',
   options: loadOptions,
   make: orders('ports', 'neutron-api'),
 });
 
-/** Uploads images: good when one was read back, byte by byte. */
+/** Uploads images. An operation is good when its image was read back byte for byte. */
 export const images = recipe({
   word: 'images',
   options: loadOptions,
@@ -31,10 +31,11 @@ export const images = recipe({
 });
 
 /**
- * Users who order things of an API of OpenStack, each under a number of its own, and wait until they are done. What was
- * accepted must be done in the end.
+ * Simulates users who create numbered resources through an OpenStack API and wait until they are
+ * ready. Every accepted request must be completed by the end.
  *
- * A server takes all services together about a second of a processor, so the pace is slow: one order in 4 s.
+ * A server costs about a second of CPU across all services, so the rate is low: one request every 4
+ * s.
  */
 function orders(name: string, on: string): (options: LoadOptions) => Workload {
   return (options) =>

@@ -4,10 +4,11 @@ import { KEYSTONE_TIMEOUT_MS } from './load.ts';
 import { set, setOptions } from './set.ts';
 
 /**
- * Creates projects, each under a number of its own: to Keystone it is what adding to a set is, and
- * every measure of sets holds. What was answered with 201 must be listed in the end.
+ * Creates numbered Keystone projects. This is the set workload, so all set measures apply. Every
+ * project that got a 201 must be listed at the end.
  *
- * A request takes Keystone 15 to 60 ms of a processor, so the pace is slow; lists only in the end.
+ * A request costs Keystone 15 to 60 ms of CPU, so the rate is low, and projects are listed only at
+ * the end.
  */
 export const projects = recipe({
   word: 'projects',

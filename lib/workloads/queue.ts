@@ -4,25 +4,22 @@ import type { Workload } from '../core/workload.ts';
 import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
-  receiveEvery: z
-    .int()
-    .exactOptional()
-    .describe('Every so-many-th operation receives; the others send.'),
+  receiveEvery: z.int().exactOptional().describe('Every nth operation receives; the others send.'),
   kib: z
     .int()
     .min(1)
     .max(1_024)
     .exactOptional()
-    .describe('The size of a message; a few bytes if it is not given.'),
+    .describe('The size of a message. Default: a few bytes.'),
 });
 
 /**
- * Sends unique numbers to one queue, and receives: what was confirmed must be consumed, or be
- * there in the end.
+ * Sends unique numbers to one queue, and receives them. Every confirmed message must be consumed,
+ * or still be in the queue at the end.
  *
- * The defaults send two messages for each receive. As that takes a whole batch, consumers keep up,
- * and catch up after an outage. Of the six clients, four send and two receive, so that order has
- * producers and consumers to be told of.
+ * By default there are two sends for each receive. A receive takes a whole batch, so consumers keep
+ * up, and catch up after an outage. Four of the six clients send and two receive, so that ordering
+ * can be checked per producer and consumer.
  */
 export const queue = recipe({ word: 'queue', options: optionsSchema, make: messages });
 

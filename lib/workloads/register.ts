@@ -10,15 +10,18 @@ const optionsSchema = loadOptions.extend({
   operationsPerKey: z
     .int()
     .exactOptional()
-    .describe('After so many operations on each of them, others take their places.'),
+    .describe(
+      'The number of operations on each register after which new registers replace the current ones.',
+    ),
 });
 
 /**
- * Reads, writes, and compares and sets registers, half of it reads: there must be an order of
- * single instants that explains every answer.
+ * Runs reads (half of all operations), writes and compare-and-set on registers. The history must be
+ * linearizable.
  *
- * Numbers written are unique, so that each answer says whose write it saw. The defaults use five
- * registers for 5 s: the search for an order may take exponential time in the operations on one.
+ * Written numbers are unique, so each response identifies the write that it saw. By default five
+ * registers are used for 5 s, because the check may take time exponential in the operations on one
+ * register.
  */
 export const register = recipe({ word: 'register', options: optionsSchema, make: registers });
 
@@ -60,7 +63,9 @@ function verbOf(id: number): 'read' | 'write' | 'cas' {
   return seededRandom(id, 'register').pick(['read', 'read', 'read', 'write', 'write', 'cas']);
 }
 
-/** What a register probably holds, so that comparisons succeed; null for nothing yet. */
+/**
+ * The probable value of a register, so that compare-and-set succeeds; null if it was never written.
+ */
 function lastWritten(id: number, size: Size): number | null {
   for (let before = id - size.keys; before >= 0; before -= size.keys) {
     if (keyOf(before, size) !== keyOf(id, size)) return null;

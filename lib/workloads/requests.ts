@@ -10,31 +10,32 @@ const optionsSchema = loadOptions.extend({
     .string()
     .nullable()
     .exactOptional()
-    .describe('What is asked for; what the system has for this by default if it is not given.'),
+    .describe("The path to request. Default: the system's own default path."),
   to: z
     .enum(['virtual-address', 'each-machine', 'each-backend'])
     .exactOptional()
-    .describe('Of an edge: where clients connect; to the virtual address unless told otherwise.'),
+    .describe('For edge: where clients connect. Default: the virtual IP.'),
   address: z
     .int()
     .min(1)
     .max(32)
     .exactOptional()
-    .describe(
-      'Of Pacemaker: at which of the addresses that it moves; the first one unless told otherwise.',
-    ),
+    .describe('For Pacemaker: which of its virtual IPs to use. Default: the first.'),
   url: z
     .url({
       protocol: /^http$/,
-      error: 'expected a URL as http://web:80/, without https',
+      error: 'expected a URL such as http://web:80/ (https is not supported)',
     })
     .exactOptional()
     .describe(
-      'Of an attached project: a service and its port, as http://web:80/healthz, or a port that it publishes on this host. What is answered below 500 is good.',
+      'For an attached project: a service and its port, such as http://web:80/healthz, or a port that it publishes on this host. A status below 500 is good.',
     ),
 });
 
-/** Asks for one and the same thing, through a proxy, at a virtual address, or at a URL. Nothing is kept. */
+/**
+ * Sends the same HTTP request repeatedly, through a proxy, to a virtual IP or to a URL. It stores
+ * no data.
+ */
 export const requests = recipe({ word: 'requests', options: optionsSchema, make: gets });
 
 function gets({
@@ -63,13 +64,13 @@ function getsOf(
 ): Workload {
   const { username, password } = new URL(url);
   if (path !== null && path !== undefined) {
-    throw new UsageError('requests path: expected none beside a url, which has its own', {
+    throw new UsageError('requests path: expected no path together with a url, which has its own', {
       hint: 'url=http://web:80/healthz, for example.',
     });
   }
   if (username !== '' || password !== '') {
-    throw new UsageError('requests url: expected no name and no password in it', {
-      hint: 'It is written into the history and the report.',
+    throw new UsageError('requests url: expected no user name or password in it', {
+      hint: 'The URL is written to the history and the report.',
     });
   }
   return load(

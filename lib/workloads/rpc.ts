@@ -9,19 +9,22 @@ const optionsSchema = loadOptions.extend({
     .int()
     .positive()
     .exactOptional()
-    .describe('Every so-many-th operation is a cast: no answer, and any server may carry it out.'),
+    .describe(
+      'Every nth operation is a cast: it has no response, and any one server may execute it.',
+    ),
   fanoutEvery: z
     .int()
     .positive()
     .exactOptional()
-    .describe('Every so-many-th is a fanout, unless it is a cast: every server carries it out.'),
+    .describe('Every nth operation is a fanout, unless it is a cast: every server executes it.'),
 });
 
 /**
- * Asks servers to carry out numbers. The answer of a call acknowledges it; of casts and fanouts only
- * the servers know.
+ * Sends numbered RPC requests to servers. The response to a call acknowledges it. For casts and
+ * fanouts, only the servers know whether they were executed.
  *
- * The defaults have three callers for each of two servers, and let each of them do all three.
+ * By default there are three callers for each of two servers, and each caller sends all three
+ * kinds.
  */
 export const rpc = recipe({ word: 'rpc', options: optionsSchema, make: procedures });
 

@@ -8,15 +8,15 @@ export const setOptions = loadOptions.extend({
     .int()
     .exactOptional()
     .describe(
-      'Every so-many-th operation reads the whole set instead; 0 never reads before the end.',
+      'Every nth operation reads the whole set instead. With 0, it is read only at the end.',
     ),
 });
 
 /**
- * Adds unique numbers to one set: what was acknowledged must be there in the end, and in every
- * read after that. Now and then a client reads all of it.
+ * Adds unique numbers to one set, and occasionally reads all of it. Every acknowledged number must
+ * be in every later read, and in the set at the end.
  *
- * The defaults read every 5 s: a read is as long as the set.
+ * By default there is one read every 5 s, because a read returns the whole set.
  */
 export const set = recipe({ word: 'set', options: setOptions, make: adds });
 

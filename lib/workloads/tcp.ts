@@ -7,13 +7,13 @@ import { carefulPace, load, loadOptions } from './load.ts';
 const optionsSchema = loadOptions.extend({
   port: z
     .string()
-    .regex(/^[^\s:]+:\d{1,5}$/, { error: 'expected a service and a port, as web:80' })
+    .regex(/^[^\s:]+:\d{1,5}$/, { error: 'expected a service and a port, such as web:80' })
     .describe(
-      'Of an attached project: a service and its port, as web:80, or a port that it publishes on this host, as 127.0.0.1:8080.',
+      'For an attached project: a service and its port, such as web:80, or a port that it publishes on this host, such as 127.0.0.1:8080.',
     ),
 });
 
-/** Connects to one port and hangs up. Nothing is sent, and nothing is kept. */
+/** Connects to one port and disconnects. It sends and stores no data. */
 export const tcp = recipe({ word: 'tcp', options: optionsSchema, make: connects });
 
 function connects({ port, ...options }: z.output<typeof optionsSchema>): Workload {

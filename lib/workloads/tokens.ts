@@ -4,8 +4,8 @@ import { KEYSTONE_TIMEOUT_MS, loadOptions } from './load.ts';
 import { requests } from './requests.ts';
 
 /**
- * Asks Keystone whether a token is valid, as every OpenStack service does of every request that it
- * gets: the read path, cache included. Nothing is kept.
+ * Validates a token with Keystone, as every OpenStack service does for each request. This tests the
+ * read path, including the cache. It stores no data.
  */
 export const tokens = recipe({
   word: 'tokens',

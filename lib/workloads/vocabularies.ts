@@ -1,4 +1,4 @@
-/** What workloads ask for, each word with operations of its own: docs/measures.md has them. */
+/** The data models of workloads. Each has its own operations, which docs/measures.md lists. */
 export const vocabularies = [
   'bank',
   'block',

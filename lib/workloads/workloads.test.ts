@@ -39,13 +39,13 @@ const all: readonly (readonly [string, (options?: LoadOptions) => Workload, ZodT
 
 const operationsOf = (workload: Workload) => IDS.map(workload.operation);
 
-/** How many of the first operations are of each verb. */
+/** Counts the first operations by verb. */
 const verbsOf = (workload: Workload) =>
   Object.fromEntries(
     [...Map.groupBy(operationsOf(workload), ({ f }) => f)].map(([f, own]) => [f, own.length]),
   );
 
-test.each(all)('%s speaks the vocabulary that its measures understand', (name, make, schema) => {
+test.each(all)('%s uses the data model that its measures understand', (name, make, schema) => {
   const workload = make();
   expect(workload).toMatchObject({ name, vocabulary: name });
   for (const operation of operationsOf(workload)) {
@@ -53,13 +53,13 @@ test.each(all)('%s speaks the vocabulary that its measures understand', (name, m
   }
 });
 
-test.each(all)('%s asks the same of the same id, in any order', (_, make) => {
+test.each(all)('%s gives the same operation for the same id, in any order', (_, make) => {
   const [one, other] = [make(), make()];
   const backwards = IDS.toReversed().map(other.operation).toReversed();
   expect(backwards).toEqual(operationsOf(one));
 });
 
-test.each(all)('%s takes the options that all take', (_, make) => {
+test.each(all)('%s accepts the common load options', (_, make) => {
   const options = {
     name: 'mine',
     ratePerSecond: 7,
@@ -78,7 +78,7 @@ test('a queue is sent two messages for each receive, each message once', () => {
   expect(new Set(sent).size).toBe(sent.length);
 });
 
-test('a register is read half of the time, and left after so many operations', () => {
+test('half of the register operations are reads, and a register is replaced after a fixed number of operations', () => {
   const verbs = verbsOf(register());
   expect(verbs['read']).toBeGreaterThan(900);
   expect(verbs['read']).toBeLessThan(1_100);
@@ -89,7 +89,7 @@ test('a register is read half of the time, and left after so many operations', (
   expect(counts.length).toBe(2_000 / 50);
 });
 
-test('a register is compared with what was last written to it, where nobody else is quicker', () => {
+test('compare-and-set expects the last value written to the register, unless another client is faster', () => {
   const held = new Map<unknown, unknown>();
   for (const { f, value } of operationsOf(register())) {
     const [key, second, third] = value as number[];
@@ -101,7 +101,7 @@ test('a register is compared with what was last written to it, where nobody else
 const registerOperations = (options: Parameters<typeof register>[0]) =>
   operationsOf(register(options)).map(({ value }) => value as number[]);
 
-test('transactions are short, append each number once, and leave their lists', () => {
+test('transactions are short, append each number once, and move on to new lists', () => {
   const transactions = operationsOf(listAppend()).map(({ value }) => value as unknown[][]);
   const lengths = new Set(transactions.map(({ length }) => length));
   expect([...lengths].toSorted()).toEqual([1, 2, 3, 4]);
@@ -112,7 +112,7 @@ test('transactions are short, append each number once, and leave their lists', (
   expect(Math.max(...perKey.map(({ length }) => length))).toBeLessThan(80);
 });
 
-test('a bank moves money between two different accounts of those that it has', () => {
+test('a transfer is between two different existing accounts', () => {
   const { settings } = bank({ accounts: 3, total: 30 });
   expect(settings).toEqual({ accounts: 3, total: 30, locks: 'for-update', thinkMs: 0 });
   for (const { f, value } of operationsOf(bank({ accounts: 3 }))) {
@@ -125,7 +125,7 @@ test('a bank moves money between two different accounts of those that it has', (
   }
 });
 
-test('objects are written in turn, in versions that grow, and deleted only on demand', () => {
+test('objects are written in turn with increasing versions, and deleted only on request', () => {
   const versions = new Map<unknown, number>();
   for (const { f, value } of operationsOf(objects())) {
     const [name, version = -1] = value as number[];
@@ -139,7 +139,7 @@ test('objects are written in turn, in versions that grow, and deleted only on de
   expect(verbsOf(objects({ deleteEvery: 10 }))).toEqual({ write: 900, delete: 100, read: 1_000 });
 });
 
-test('blocks are written as objects are, and each write is flushed unless told otherwise', () => {
+test('blocks are written like objects, and each write is flushed by default', () => {
   const { settings, ...usual } = block();
   expect(settings).toEqual({ blocks: 20, imageMiB: 80 });
   expect(operationsOf(usual)).toEqual(operationsOf(objects()));
@@ -156,11 +156,11 @@ test.each([
     'block: expected 1 to 256 blocks (imageMiB 1, 256 each), found 257',
   ],
   [{ imageMiB: 0.5 }, 'block: expected 1 to 128 blocks (imageMiB 0.5, 256 each), found 20'],
-])('blocks that have no room on their image are refused: %j', (options, message) => {
+])('blocks that do not fit on their image are rejected: %j', (options, message) => {
   expect(() => block(options)).toThrow(message);
 });
 
-test('a url is asked at a pace that a stranger stands, and is no edge’s', () => {
+test('a url gets a low default rate, and targets the attached system instead of edge', () => {
   const url = 'http://web:80/healthz?deep=1';
   const asked = requests({ url });
   expect(asked).toMatchObject({ system: 'project', settings: { url }, ratePerSecond: 20 });
@@ -170,7 +170,7 @@ test('a url is asked at a pace that a stranger stands, and is no edge’s', () =
   expect(() => requests({ url: 'http://me:secret@web/' })).toThrow('no name and no password');
 });
 
-test('requests ask for what they are told to', () => {
+test('requests use the configured path', () => {
   expect(requests().operation(3)).toEqual({ f: 'get', value: null });
   expect(requests({ path: '/healthz' }).operation(3)).toEqual({ f: 'get', value: '/healthz' });
 });

@@ -12,23 +12,23 @@ function book(): AddressBook {
   return made;
 }
 
-test('one is found where the other can find it: in a network that both are in', () => {
+test('a machine is reached by its address in a network that both machines share', () => {
   expect(book().addressFrom('db', 'web')).toBe('10.0.2.2');
   expect(book().addressFrom('proxy', 'web')).toBe('10.0.1.2');
   expect(book().addressFrom('proxy', 'db')).toBeUndefined();
 });
 
-test('whatever address it is heard by, it is one machine', () => {
+test('every address of a machine maps to its name', () => {
   expect(book().nameOf('10.0.2.2')).toBe('web');
   expect(book().addressOf('web')).toBe('10.0.1.2');
   expect(book().nameOf('10.0.9.9')).toBeUndefined();
 });
 
-test('rules are about every address, of both versions', () => {
+test('rules cover every address, IPv4 and IPv6', () => {
   expect(book().addresses.get('proxy')).toEqual(['10.0.1.4', 'fd00::4']);
 });
 
-test('one that does not run is where it was; one that came back elsewhere is news', () => {
+test('a stopped machine keeps its addresses, and a new address is reported as a change', () => {
   const known = book();
   expect(known.note('db', [])).toBe(false);
   expect(known.addressOf('db')).toBe('10.0.2.3');

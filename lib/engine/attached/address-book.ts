@@ -6,17 +6,21 @@ export interface Placed {
   readonly address: string;
 }
 
-/** Where each machine was last seen: somebody else's containers may have other addresses after a start. */
+/**
+ * The last known addresses of each machine. Attached containers may get new ones when they restart.
+ */
 export class AddressBook {
   readonly #places = new Map<string, readonly Placed[]>();
   readonly #addresses = new Map<string, readonly string[]>();
 
-  /** Addresses by name, as they are at the moment of asking. */
+  /** A live view of the addresses by name. */
   get addresses(): Addresses {
     return this.#addresses;
   }
 
-  /** Whether that is news. One that is nowhere, as it does not run, is where it was. */
+  /**
+   * Records addresses and returns whether they changed. A stopped machine keeps its last addresses.
+   */
   note(name: string, places: readonly Placed[]): boolean {
     const known = this.#addresses.get(name);
     if (places.length === 0 && known !== undefined) return false;
@@ -27,12 +31,12 @@ export class AddressBook {
     return true;
   }
 
-  /** What it is called by from anywhere; empty where it has no address. */
+  /** The primary address of a machine; empty if it has none. */
   addressOf(name: string): string {
     return this.#four(name)[0]?.address ?? '';
   }
 
-  /** Where one is found from the place of another one. */
+  /** The address of `to` in a network that it shares with `from`. */
   addressFrom(from: string, to: string): string | undefined {
     const networks = this.#four(from).map(({ network }) => network);
     return this.#four(to).find(({ network }) => networks.includes(network))?.address;
@@ -42,7 +46,7 @@ export class AddressBook {
     return [...this.#addresses].find(([, own]) => own.includes(address))?.[0];
   }
 
-  /** Of version 4: the agents speak that alone. */
+  /** The IPv4 addresses. The agents support only IPv4. */
   #four(name: string): readonly Placed[] {
     return (this.#places.get(name) ?? []).filter(({ address }) => !address.includes(':'));
   }

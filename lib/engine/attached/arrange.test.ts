@@ -15,7 +15,7 @@ const found = (service: string, more: Partial<FoundContainer> = {}): FoundContai
 const namesOf = (...all: readonly FoundContainer[]) =>
   arrange('shop', all).machines.map(({ name }) => name);
 
-test('a container is a machine, called as its service', () => {
+test('a container is a machine, named after its service', () => {
   expect(arrange('shop', [found('web'), found('db')])).toMatchObject({
     project: 'shop',
     machines: [
@@ -26,12 +26,12 @@ test('a container is a machine, called as its service', () => {
   });
 });
 
-test('replicas go by their numbers, in their order', () => {
+test('replicas are named and ordered by their numbers', () => {
   const replicas = ['10', '2', '1'].map((number) => found('web', { number }));
   expect(namesOf(...replicas, found('db'))).toEqual(['db', 'web-1', 'web-2', 'web-10']);
 });
 
-test('what would be called as another one, or as the clients, goes by its container', () => {
+test('a machine whose name would clash with another or with the clients is named after its container', () => {
   const replicas = ['1', '2'].map((number) => found('web', { number }));
   const names = namesOf(...replicas, found('web-1'), found('clients'));
   expect(names).toEqual(['shop-clients-1', 'shop-web-1', 'web-2', 'shop-web-1-1']);
@@ -50,14 +50,14 @@ describe('containers that share a network', () => {
     },
   );
 
-  test('are services of that machine as well where they join one that has joined it', () => {
+  test('are services of that machine also if they join it through another container', () => {
     const third = found('third', { networkMode: 'container:shop-side-1', networks: [] });
     const [machine, ...more] = arrange('shop', [side, third, found('web')]).machines;
     expect(machine?.services.map(({ name }) => name)).toEqual(['web', 'side', 'third']);
     expect(more).toEqual([]);
   });
 
-  test('are machines of their own where the owner is none that may be touched', () => {
+  test('are separate machines if the owner of the network cannot be attached to', () => {
     const gone = found('web', { state: 'exited' });
     expect(arrange('shop', [side, gone])).toMatchObject({
       machines: [{ name: 'side', network: 'foreign', networks: [] }],
@@ -78,7 +78,7 @@ test.each([
   ['what is paused', { state: 'paused' }, 'it does not run (paused)'],
   ['what is being restarted', { state: 'restarting' }, 'it does not run (restarting)'],
   ['what was made for one command', { oneOff: true }, 'it was made for one command'],
-])('%s is left alone, and that is said', (_, more, because) => {
+])('%s is left alone, with the reason', (_, more, because) => {
   expect(arrange('shop', [found('web', more)])).toEqual({
     project: 'shop',
     machines: [],

@@ -5,9 +5,9 @@ import type {
 } from '../../core/attached-project.ts';
 import { CLIENTS } from '../../core/network.ts';
 
-/** A container of a Compose project, as the engine shows it. */
+/** A container of a Compose project, as Docker reports it. */
 export interface FoundContainer extends Omit<AttachedService, 'name'> {
-  /** As the Compose file names it, and which of its replicas this is. */
+  /** Its service name in the Compose file, and its replica number. */
   readonly service: string;
   readonly number: string;
   /** Made by `docker compose run`, for one command. */
@@ -18,7 +18,7 @@ export interface FoundContainer extends Omit<AttachedService, 'name'> {
   readonly networks: readonly string[];
 }
 
-/** Puts containers that share a network together: what has one address is one machine. */
+/** Groups containers into machines. Containers that share a network namespace form one machine. */
 export function arrange(project: string, found: readonly FoundContainer[]): AttachedProject {
   const ordered = found.toSorted(
     (one, other) =>
@@ -47,17 +47,19 @@ export function arrange(project: string, found: readonly FoundContainer[]): Atta
 }
 
 function reasonToLeave({ state, oneOff }: FoundContainer): string | undefined {
-  if (oneOff) return 'it was made for one command';
-  return state === 'running' ? undefined : `it does not run (${state})`;
+  if (oneOff) return 'it is a one-off container of docker compose run';
+  return state === 'running' ? undefined : `it is not running (${state})`;
 }
 
 const JOINS = 'container:';
 
-/** The container whose network one has joined, as its file named it: engines may keep that. */
+/**
+ * The container whose network this one has joined. Docker may keep the name from the Compose file.
+ */
 const joinedBy = ({ networkMode }: FoundContainer): string | undefined =>
   networkMode.startsWith(JOINS) ? networkMode.slice(JOINS.length) : undefined;
 
-/** As the engine finds a container (GetContainer): by its id, its name, or how its id begins. */
+/** Finds a container as Docker does (GetContainer): by id, name or id prefix. */
 const named = (
   reference: string | undefined,
   all: readonly FoundContainer[],
@@ -75,8 +77,8 @@ function networkOf({ networkMode, networks }: FoundContainer): AttachedMachine['
 }
 
 /**
- * By the service, and by its number where there are several; by the container where that would be the
- * name of another one, or of the clients.
+ * Names each machine after its service, plus its number if there are several replicas. If that name
+ * clashes with another machine or with the clients, the container name is used.
  */
 function namesOf(owners: readonly FoundContainer[]): readonly string[] {
   const wanted = owners.map(({ service, number }) => {

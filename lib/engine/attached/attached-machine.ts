@@ -21,31 +21,31 @@ export interface AttachedMachineOptions {
   readonly helper: HelperOptions;
   readonly book: AddressBook;
   readonly onLog: (line: LogLine) => void;
-  /** Called when it is seen at another address than before. */
+  /** Called when its address has changed. */
   readonly moved: () => void;
 }
 
-/** A machine that is let go of in the end. */
+/** An attached machine, which is restored and released at the end. */
 export interface BorrowedMachine extends Machine {
-  /** Joins its network and finds out where it listens; nothing of it is changed by that. */
+  /** Joins its network and finds its listening ports, without changing anything. */
   join(): Promise<void>;
-  /** Its rules in force, anew. */
+  /** Applies its active network rules again. */
   renew(): Promise<void>;
-  /** Takes away every rule, and lets all of it run as it was found. */
+  /** Removes all rules and restores its containers to their original state. */
   letGo(): Promise<void>;
 }
 
-/** Where one finds what lives in this host's network. */
+/** The address of a container that uses the host's network. */
 const THIS_HOST = '127.0.0.1';
 
-/** A container that somebody else has started, with those that share its network, as a machine. */
+/** A machine made of an attached container and the containers that share its network. */
 export function attachedMachine(options: AttachedMachineOptions): BorrowedMachine {
   const { docker, found, book, onLog, moved } = options;
   const { name } = found;
   const note = (line: string) => onLog({ machine: name, service: NOTES, line });
   const network = networkOf(options, note);
   const address = () => (found.network === 'host' ? THIS_HOST : book.addressOf(name));
-  /** Ports of its network, whoever of it listens there. */
+  /** The listening ports of its network namespace, from any of its containers. */
   let listening: readonly number[] = [];
 
   const services = found.services.map((own, index) => {
@@ -91,7 +91,7 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
     shutDown: refuse,
     powerOn: refuse,
     skew: refuse,
-    // What somebody else's containers write, and which processors they get, is theirs to decide.
+    // Blackstart does not flush attached containers or change their CPU shares.
     sync: async () => undefined,
     giveWay: async () => undefined,
     join: async () => {
@@ -102,7 +102,7 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
     letGo: async () => {
       const failures: unknown[] = [];
       await network?.leave().catch((error: unknown) => failures.push(error));
-      // The owner of the network before those that have joined it.
+      // The owner of the network comes first, before the containers that joined it.
       for (const own of found.services) {
         const done = await restore(docker, own).catch((error: unknown) => {
           failures.push(error);
@@ -134,12 +134,14 @@ const placesIn = ({ NetworkSettings }: Docker.ContainerInspectInfo) =>
       .map((address) => ({ network, address })),
   );
 
-/** The namespace is the host's, or somebody's who is none of the project: no rule of ours belongs there. */
+/**
+ * For a namespace of the host or of a container outside the project, where we must not add rules.
+ */
 function withoutNetwork(machine: string): MachineNetwork {
   return {
     impose: async () => {
       throw new HarnessError('CAPABILITY', `${machine} has no network of its own`, {
-        hint: 'Only what has a network namespace of its own can be cut off.',
+        hint: 'Only a container with its own network namespace can be cut off.',
       });
     },
     lift: async () => ({ at: monotonicClock.now(), uncertaintyMs: 0 }),
@@ -147,7 +149,7 @@ function withoutNetwork(machine: string): MachineNetwork {
   };
 }
 
-/** Nobody meets it, and it hears nothing. */
+/** An observer that shares no network with any other and receives nothing. */
 const nowhere = (name: string): Vantage => ({
   name,
   address: '',
@@ -159,9 +161,9 @@ const nowhere = (name: string): Vantage => ({
 const refuse = (): never => {
   throw new HarnessError(
     'CAPABILITY',
-    'this machine is somebody else’s: it has no power cord here',
+    'this machine was not started by Blackstart, which cannot control its power or its clock',
     {
-      hint: 'Only machines of a run lose power, or have their clocks turned.',
+      hint: 'Power faults and clock skew work only on the machines of a run.',
     },
   );
 };
@@ -169,6 +171,6 @@ const refuse = (): never => {
 const notAsFound = (machine: string, failures: readonly unknown[]): HarnessError =>
   new HarnessError(
     'NOT_AS_FOUND',
-    `${machine} could not be left as it was found: ${failures.map(messageOf).join('; ')}`,
-    { hint: 'See docker ps -a; a restart of a container takes away what rules are left in it.' },
+    `${machine} could not be restored to its original state: ${failures.map(messageOf).join('; ')}`,
+    { hint: 'See docker ps -a. Restarting a container removes any rules that are left in it.' },
   );

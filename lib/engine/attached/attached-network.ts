@@ -16,27 +16,29 @@ import { devicesOf, listeningAt } from './seen-inside.ts';
 export interface AttachedNetworkOptions {
   readonly docker: Docker;
   readonly machine: string;
-  /** The container whose network namespace it is. */
+  /** The container that owns the network namespace. */
   readonly owner: Docker.Container;
-  /** Joined to it: made here, removed by its labels. */
+  /** The helper container that joins it. It is created here and removed by its labels. */
   readonly helper: HelperOptions;
   readonly book: AddressBook;
-  /** What a reader of the history should know. */
+  /** Writes a note to the history. */
   readonly note: (line: string) => void;
 }
 
-/** The network of somebody else's container, through an agent in a container that has joined it. */
+/** Controls the network of an attached container, through an agent in a helper container. */
 export interface AttachedNetwork extends MachineNetwork {
   readonly vantage: Vantage;
-  /** Takes every rule away. */
+  /** Removes all rules. */
   leave(): Promise<void>;
-  /** Says in which of its lives the container is; undefined where it does not run. */
+  /**
+   * Records the container's current incarnation (its start time); undefined if it is not running.
+   */
   lives(life: string | undefined): void;
-  /** The rules in force, anew: addresses have changed. Never rejects. */
+  /** Applies the active rules again after addresses have changed. Never rejects. */
   renew(): Promise<void>;
-  /** Resolves when rules in force are so in the present life of the container. */
+  /** Resolves when the active rules are applied to the container's current incarnation. */
   settled(): Promise<void>;
-  /** TCP ports that somebody listens at, for others than itself. */
+  /** The TCP ports that are listening on other addresses than loopback. */
   listening(): Promise<readonly number[]>;
 }
 
@@ -47,8 +49,8 @@ interface Joined {
 }
 
 /**
- * A namespace ends with the container's life, and the rules in it: what is in force is imposed again in
- * the next one. When this process is killed, the agent ends, and what is then run takes all rules away.
+ * A namespace and its rules end when the container stops, so active rules are applied again after a
+ * restart. If this process is killed, the agent exits and its clean-up script removes all rules.
  */
 export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwork {
   const { docker, machine, owner, book, note } = options;
@@ -63,7 +65,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
     joined?.agent[Symbol.dispose]();
     joined = undefined;
   };
-  /** In the present life of the container; undefined where there is none. */
+  /** Joins the container's current incarnation; undefined if it is not running. */
   const join = async (): Promise<Joined | undefined> => {
     if (life === undefined) return undefined;
     if (joined?.life === life) return joined;
@@ -87,7 +89,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
     for (const [name, rule] of inForce) await network.impose(name, rule);
     return joined;
   };
-  /** One that has just ended is joined when it is back. */
+  /** A container that has just exited is joined when it restarts. */
   const joinIfItRuns = () =>
     join().catch(async (error: unknown) => {
       part();
@@ -105,7 +107,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
         await now.network.impose(name, rule);
       }
     }
-    note(`it, or a peer, was started anew: ${inForce.size} rules were imposed again`);
+    note(`it or a peer was restarted: ${inForce.size} rules were applied again`);
   };
   return {
     impose: (name, rule, when) =>
@@ -117,10 +119,11 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
     lift: (name) =>
       inTurn(async () => {
         inForce.delete(name);
-        // With an earlier life its rules have ended as well.
+        // The rules of an earlier incarnation ended with it.
         if (joined === undefined || joined.life !== life) return thisInstant();
         return joined.network.lift(name).catch(async () => {
-          // Whoever has ended the helper: to join anew takes away all that is not in force.
+          // The helper was stopped from outside. Joining again removes all rules that are not
+          // active.
           part();
           await joinIfItRuns();
           return thisInstant();
@@ -153,7 +156,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
 }
 
 const told = (note: (line: string) => void) => (error: unknown) =>
-  note(`rules in force could not be imposed again: ${messageOf(error)}`);
+  note(`the active rules could not be applied again: ${messageOf(error)}`);
 
 function thisInstant(): Instant {
   return { at: monotonicClock.now(), uncertaintyMs: 0 };

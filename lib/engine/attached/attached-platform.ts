@@ -18,14 +18,14 @@ import { hostPlaces, hostVantages } from './host-places.ts';
 export interface AttachedPlatformOptions {
   readonly docker: Docker;
   readonly project: AttachedProject;
-  /** Tags by folder name under images/: of our helpers alone. */
+  /** The tags of our helper images, by folder name under images/. */
   readonly images: ReadonlyMap<string, string>;
   readonly versions: Readonly<Record<string, string>>;
   readonly degrader: LinkDegrader;
   readonly journal?: Journal;
 }
 
-/** Machines that somebody else has started: nothing of them is made here, and nothing removed. */
+/** A platform for containers that the user has started. It neither creates nor removes them. */
 export function attachedPlatform(options: AttachedPlatformOptions): Platform {
   const { docker, versions, project } = options;
   const containers = new Map(
@@ -39,7 +39,7 @@ export function attachedPlatform(options: AttachedPlatformOptions): Platform {
     ...observedEngine({ docker, containers, hint: ENGINE_GONE }),
     provision: async (_, provisioning) => {
       await using unfinished = new AsyncDisposableStack();
-      // Our helpers, which carry labels; last of all.
+      // Our labelled helper containers are removed last.
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(goFirst());
       const built = await attach(options, provisioning, unfinished);
@@ -86,10 +86,10 @@ async function attach(
   });
   signal?.throwIfAborted();
   await allEnded(machines.map((machine) => machine.join()));
-  // Of two who looked at one time, at least one sees the other one's helpers now.
+  // If two processes attached at the same time, at least one now sees the other's helpers.
   await assertFree(docker, project.project, run);
   return { machines, clients };
 }
 
 const ENGINE_GONE =
-  'See its log. `blackstart clean` cures what is left in the containers of the project.';
+  "See the Docker daemon's log. `blackstart clean` heals the faults that are left in the project's containers.";

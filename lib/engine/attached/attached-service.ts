@@ -19,15 +19,15 @@ export interface AttachedServiceOptions {
   readonly docker: Docker;
   readonly machine: string;
   readonly found: AttachedService;
-  /** Whether the machine's network namespace is that of its container. */
+  /** Whether its container owns the machine's network namespace. */
   readonly ownsNetwork: boolean;
-  /** Its machine's, as that is now. */
+  /** The current address of its machine. */
   readonly address: () => string;
-  /** Of those that were seen to listen, the one that its clients use. */
+  /** The listening port that its clients use. */
   readonly port: () => number | undefined;
-  /** Called with all that the engine says of its container, whenever somebody asks. */
+  /** Called with the result of every `docker inspect` of its container. */
   readonly seen: (info: Docker.ContainerInspectInfo) => void;
-  /** What is to be done once it has been started. */
+  /** Called after it has been started. */
   readonly started: () => Promise<void>;
 }
 
@@ -35,7 +35,7 @@ const LAST_LINES = 100;
 const REACH_WITHIN_MS = 1_000;
 const MIB = 2 ** 20;
 
-/** A service in a container that somebody else has started, and will have back as it was. */
+/** A service in a container that the user has started, and that is restored at the end. */
 export function attachedService(options: AttachedServiceOptions): Service {
   const { docker, machine, found, address, ownsNetwork } = options;
   const clock: Clock = monotonicClock;
@@ -63,7 +63,8 @@ export function attachedService(options: AttachedServiceOptions): Service {
       await inspect();
       await options.started();
     },
-    // In its own time, as `docker compose stop` gives it: what is killed then is told by its code.
+    // Uses the container's own stop timeout, like `docker compose stop`. The exit code shows a
+    // kill.
     stop: async () => {
       await container.stop().catch(unlessAlready);
     },
@@ -93,7 +94,7 @@ export function attachedService(options: AttachedServiceOptions): Service {
         if (isThere) return cpuShare(docker, container, how);
         throw new UsageError(
           `${machine}/${found.name}: expected an image with sh, date and getconf, found none`,
-          { hint: 'What it gets of the processors is measured by a busy loop beside it.' },
+          { hint: 'Its share of the CPUs is measured by a busy loop in its container.' },
         );
       }),
     hasProcess: (pid) => hasProcess({ container: found.container, pid }),
@@ -130,19 +131,19 @@ export function attachedService(options: AttachedServiceOptions): Service {
   };
 }
 
-/** Nothing can be cured any more of what is gone, and nothing be done to it. */
+/** Turns a 404 into a clear error: a removed container can neither be healed nor given a fault. */
 export const unlessRemoved =
   (container: string) =>
   (error: unknown): never => {
     if (statusOf(error) !== 404) throw error;
     throw new HarnessError('CONTAINER_GONE', `the container ${container} is gone: it was removed`, {
-      hint: 'blackstart down lets go of the others; attach again to what is there now.',
+      hint: 'blackstart down releases the other containers. Then attach again.',
       cause: error,
     });
   };
 
-/** Nothing could prove what is to be done, so it is not done. */
+/** The error for a fault that could not be verified, and is therefore not injected. */
 const unseen = (container: string, what: string): UsageError =>
   new UsageError(`expected to see the ${what} of ${container} in its control group, found none`, {
-    hint: 'Control groups must lie below /sys/fs/cgroup, and processes below /proc, as this host has them.',
+    hint: 'This host must have its control groups under /sys/fs/cgroup and its processes under /proc.',
   });

@@ -3,7 +3,10 @@ import type { Agent } from '../agent.ts';
 import { agentVantage } from '../vantage.ts';
 import type { AddressBook } from './address-book.ts';
 
-/** Its agent's, at whatever address it has now; nothing is sent or heard while it does not run. */
+/**
+ * The network observer of an attached machine, at its current address. It is silent while the
+ * machine is stopped.
+ */
 export function attachedVantage(
   name: string,
   book: AddressBook,
@@ -33,7 +36,7 @@ export function attachedVantage(
   };
 }
 
-/** By whichever of its addresses one is heard, it is called by the first. */
+/** Replaces the sender's address in a receipt with that machine's primary address. */
 export function heardAs<Heard extends { readonly from: string }>(
   receipt: Heard,
   book: AddressBook,

@@ -1,17 +1,17 @@
 import type { AttachedService } from '../../core/attached-project.ts';
 
 interface OfNetwork {
-  /** Ports that somebody in its network listens at. */
+  /** The listening ports of its network namespace. */
   readonly ofNetwork: readonly number[];
-  /** Whether nobody else lives in that. */
+  /** Whether it is the only container in that namespace. */
   readonly isAlone: boolean;
 }
 
 /**
- * The port that clients of a service use: the lowest that it declares and listens at, or the lowest
- * that it listens at. Undefined where nobody can tell that it listens: a declaration alone proves nothing.
+ * The port that clients of a service use: the lowest that it both declares and listens on, or else
+ * the lowest that it listens on. Undefined if it is not known to listen; declaring is not enough.
  *
- * @param own ports that it listens at itself; undefined where this account can't see that
+ * @param own the ports that it listens on itself; undefined if this user may not see them
  */
 export function clientPort(
   { ports: declared }: Pick<AttachedService, 'ports'>,

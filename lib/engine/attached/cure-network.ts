@@ -6,8 +6,8 @@ import { removeRun } from '../sweep.ts';
 import { forgetRules } from './forget-rules.ts';
 
 /**
- * Takes every rule of ours away from the network of somebody else's container, whoever has imposed it:
- * through a container that joins it for that. In one that does not run there is none.
+ * Removes all Blackstart rules, of any process, from the network of an attached container. It uses
+ * a temporary helper container. A stopped container has no rules.
  */
 export async function cureNetwork(docker: Docker, container: string): Promise<void> {
   const short = container.slice(0, 12);
@@ -41,19 +41,19 @@ async function isRunning(docker: Docker, container: string): Promise<boolean> {
   return info?.State.Running === true;
 }
 
-/** Of any version: all have nftables. */
+/** Any version of the machine image will do, because all have nftables. */
 async function anyMachineImage(docker: Docker): Promise<string> {
   const images = await docker
     .listImages({ filters: { reference: ['blackstart/machine'] } })
     .catch((cause: unknown) => {
-      throw new HarnessError('ENGINE', `the engine lists no images: ${messageOf(cause)}`, {
+      throw new HarnessError('ENGINE', `Docker could not list its images: ${messageOf(cause)}`, {
         hint: 'Run `blackstart doctor`.',
         cause,
       });
     });
   const [tag] = images.flatMap(({ RepoTags: tags }) => tags ?? []);
   if (tag !== undefined) return tag;
-  throw new HarnessError('IMAGE', 'no image of a machine is left to take rules away with', {
+  throw new HarnessError('IMAGE', 'cannot remove the network rules: the machine image is missing', {
     hint: 'Build it, then clean again: blackstart prepare, blackstart clean.',
   });
 }

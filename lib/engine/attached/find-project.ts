@@ -5,7 +5,7 @@ import { labels } from '../labels.ts';
 import { ownerState } from '../owner.ts';
 import { arrange, type FoundContainer } from './arrange.ts';
 
-/** What Compose marks its containers with. */
+/** The labels that Compose puts on its containers. */
 export const composeLabels = {
   project: 'com.docker.compose.project',
   service: 'com.docker.compose.service',
@@ -13,7 +13,7 @@ export const composeLabels = {
   oneOff: 'com.docker.compose.oneoff',
 } as const;
 
-/** Names of the Compose projects on an engine that are not Blackstart's own. */
+/** The names of the Compose projects on this Docker daemon, except Blackstart's own. */
 export async function composeProjects(docker: Docker): Promise<readonly string[]> {
   const all = await docker.listContainers({
     all: true,
@@ -24,10 +24,10 @@ export async function composeProjects(docker: Docker): Promise<readonly string[]
 }
 
 /**
- * A Compose project by its name, as it runs now. Only looks.
+ * Finds a Compose project by name, in its current state. Changes nothing.
  *
- * @throws UsageError where it can't be attached to: nobody has started it, nothing of it runs, it is
- * Blackstart's own, or somebody is attached to it already
+ * @throws UsageError if the project does not exist, has no running container, is Blackstart's own,
+ * or is already attached
  */
 export async function findProject(docker: Docker, project: string): Promise<AttachedProject> {
   const found = await docker.listContainers({
@@ -44,7 +44,7 @@ export async function findProject(docker: Docker, project: string): Promise<Atta
   );
   if (arranged.machines.length > 0) return arranged;
   const why = arranged.leftAlone.map(({ name, because }) => `${name}: ${because}`).join('; ');
-  throw new UsageError(`${project}: expected containers that run, found none (${why})`, {
+  throw new UsageError(`${project}: expected running containers, found none (${why})`, {
     hint: `Start it: docker compose -p ${project} start`,
   });
 }
@@ -53,9 +53,9 @@ async function unknownProject(docker: Docker, project: string): Promise<UsageErr
   const names = await composeProjects(docker);
   return names.length === 0
     ? new UsageError(
-        `expected a Compose project, found none on this engine, '${project}' neither`,
+        `expected the Compose project '${project}', found no Compose project on this Docker host`,
         {
-          hint: 'Start it with docker compose up -d; or bring a cluster of Blackstart’s up: blackstart up galera.',
+          hint: 'Start it with docker compose up -d, or start a Blackstart cluster: blackstart up galera.',
         },
       )
     : new UsageError(`expected a Compose project (${names.join(', ')}), found '${project}'`, {
@@ -65,14 +65,17 @@ async function unknownProject(docker: Docker, project: string): Promise<UsageErr
 
 function assertForeign(project: string, found: readonly Docker.ContainerInfo[]): void {
   if (!found.some(({ Labels }) => labels.run in Labels)) return;
-  throw new UsageError(`${project}: expected a project of somebody else, found Blackstart's own`, {
-    hint: 'Blackstart harms its own containers by: blackstart up, blackstart run.',
-  });
+  throw new UsageError(
+    `${project}: expected one of your own projects, found one that Blackstart started`,
+    {
+      hint: "To inject faults into Blackstart's own containers, use blackstart up or blackstart run.",
+    },
+  );
 }
 
 /**
- * Rejects where somebody is attached to a project, but for one run: two that cured the same containers would
- * undo each other's harm.
+ * Rejects if any run except `but` is attached to the project. Two runs that heal the same
+ * containers would undo each other's faults.
  */
 export async function assertFree(docker: Docker, project: string, but?: string): Promise<void> {
   const helpers = await docker.listContainers({
@@ -89,7 +92,7 @@ export async function assertFree(docker: Docker, project: string, but?: string):
   );
 }
 
-/** Undefined where it has just been removed. */
+/** Undefined if the container has just been removed. */
 async function foundContainer(docker: Docker, id: string): Promise<FoundContainer | undefined> {
   const info = await docker.getContainer(id).inspect().catch(unlessGone);
   if (info === undefined) return undefined;
@@ -120,7 +123,7 @@ async function foundContainer(docker: Docker, id: string): Promise<FoundContaine
   };
 }
 
-/** `8080/tcp`, as the engine writes it. */
+/** Parses Docker's notation `8080/tcp`. */
 const tcpPort = (text: string): number | undefined => {
   const [port, protocol] = text.split('/');
   return protocol === 'tcp' ? Number(port) : undefined;
@@ -131,7 +134,7 @@ const portsIn = (ports: object): number[] =>
     .flatMap((text) => tcpPort(text) ?? [])
     .toSorted((one, other) => one - other);
 
-/** Of a port that is published for both versions of the protocol once. */
+/** The published TCP ports. A port that is published for both IPv4 and IPv6 is listed once. */
 function publishedIn(
   ports: Docker.ContainerInspectInfo['NetworkSettings']['Ports'],
 ): PublishedPort[] {

@@ -4,7 +4,7 @@ import { monotonicClock } from '../../core/clock.ts';
 import { messageOf } from '../../core/errors.ts';
 import { type Following, followLogs } from '../service-logs.ts';
 
-/** Follows what a container writes from now on, over all its lives. */
+/** Follows a container's log from now on, across restarts. */
 export function followed(
   docker: Docker,
   found: AttachedService,
@@ -27,7 +27,7 @@ export function followed(
       void following.then(async (one) => {
         await one?.ended;
         since = monotonicClock.wallTime() / 1_000;
-        // One that can't be followed is not tried again.
+        // If following failed, do not try again.
         if (one !== undefined) following = undefined;
       });
     },

@@ -5,8 +5,8 @@ import { NETEM } from '../machine-network.ts';
 import { RULES } from '../nft-rules.ts';
 
 /**
- * Takes away every rule of ours in the network namespace of the container that it runs in, and says
- * which are left. Ours are told by their names.
+ * A script that removes all our rules from the network namespace that it runs in, and prints any
+ * that remain. Our rules are recognised by name.
  */
 export const FORGET_RULES = `
 ours() { nft list tables | grep ' ${RULES}'; }
@@ -17,13 +17,13 @@ done
 ! ours
 `;
 
-/** Rejects with what is left, where something is. */
+/** Removes all our rules. Rejects with the remaining rules if there are any. */
 export async function forgetRules(docker: Docker, helper: Docker.Container): Promise<void> {
   const { exitCode, output } = await exec(docker, helper, ['sh', '-c', FORGET_RULES]);
   if (exitCode === 0) return;
   throw new HarnessError(
     'RULES',
     `rules are left in the network of a container: ${output.trim() || `code ${exitCode}`}`,
-    { hint: 'A restart of that container takes them away: docker compose restart <service>.' },
+    { hint: 'Restart that container to remove them: docker compose restart <service>.' },
   );
 }

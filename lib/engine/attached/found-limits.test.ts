@@ -4,20 +4,20 @@ import { cpuUpdate, sameLimits } from './found-limits.ts';
 const none = { nanoCpus: 0, cpuQuota: 0, cpuPeriod: 0, memory: 0, memorySwap: 0 };
 const TOTAL = 8 * 2 ** 30;
 
-test('what the engine holds after a limit was taken away is what it held before', () => {
+test('the values that Docker stores after a limit is removed count as the original ones', () => {
   const lifted = { ...none, cpuQuota: -1, memory: TOTAL, memorySwap: -1 };
   expect(sameLimits(lifted, none, TOTAL)).toBe(true);
 });
 
 test.each([
-  ['a tenth of a processor', { cpuQuota: 10_000, cpuPeriod: 100_000 }],
-  ['half a processor', { nanoCpus: 5e8 }],
+  ['a tenth of a CPU', { cpuQuota: 10_000, cpuPeriod: 100_000 }],
+  ['half a CPU', { nanoCpus: 5e8 }],
   ['64 MiB', { memory: 64 * 2 ** 20 }],
 ])('%s is a limit', (_, limits) => {
   expect(sameLimits({ ...none, ...limits }, none, TOTAL)).toBe(false);
 });
 
-test('a number of processors is the same as the quota that it stands for', () => {
+test('a number of CPUs equals the corresponding quota', () => {
   const quota = { ...none, cpuQuota: 50_000, cpuPeriod: 100_000 };
   expect(sameLimits(quota, { ...none, nanoCpus: 5e8 }, TOTAL)).toBe(true);
 });

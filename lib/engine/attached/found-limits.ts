@@ -8,8 +8,8 @@ const MIB = 2 ** 20;
 const NANO = 1e9;
 
 /**
- * Limits what a container may use; what is not given is as it was found. What is so already is not
- * touched.
+ * Limits the CPU and memory of an attached container. An omitted limit returns to its original
+ * value, and is not touched if it already has that value.
  */
 export async function limitAttached(
   docker: Docker,
@@ -28,7 +28,7 @@ export async function limitAttached(
   if (Object.keys(wanted).length > 0) await updateAsItIs(container, wanted);
 }
 
-/** As the engine holds them. */
+/** The current limits, as Docker stores them. */
 export const limitsNow = ({
   HostConfig: { NanoCpus, CpuQuota, CpuPeriod, Memory, MemorySwap },
 }: Docker.ContainerInspectInfo): FoundLimits => ({
@@ -39,7 +39,7 @@ export const limitsNow = ({
   memorySwap: MemorySwap ?? 0,
 });
 
-/** Whether the kernel allows the same: a limit of all the memory there is, is none. */
+/** Whether the effective limits are equal. A limit of all the host's memory counts as no limit. */
 export const sameLimits = (one: FoundLimits, other: FoundLimits, memoryTotal: number): boolean =>
   sameCpus(one, other) && sameMemory(one, other, memoryTotal);
 
@@ -57,9 +57,9 @@ const memoryOf = ({ memory }: FoundLimits, total: number): number =>
   memory === 0 || memory >= total ? Number.POSITIVE_INFINITY : memory;
 
 /**
- * The engine takes no quota for a container that was given a number of processors, and the other way round
- * (UpdateContainer, container/container_unix.go). It has no word for taking a period away either, so that one that
- * has none is given none: its owner could not say `docker update --cpus` any more.
+ * Docker accepts either a quota or `--cpus` for a container, never both (UpdateContainer in
+ * container/container_unix.go). It also cannot remove a period. So a container without a period
+ * never gets one, or its owner could no longer run `docker update --cpus`.
  */
 export function cpuUpdate(found: FoundLimits, cpus: number | undefined): object {
   if (found.nanoCpus > 0) {
@@ -73,7 +73,7 @@ export function cpuUpdate(found: FoundLimits, cpus: number | undefined): object 
   };
 }
 
-/** The engine has no word for taking a memory limit away. */
+/** Docker cannot remove a memory limit, so the host's total memory is set instead. */
 function memoryUpdate(found: FoundLimits, memoryMiB: number | undefined, total: number): object {
   if (memoryMiB !== undefined) return { Memory: Math.round(memoryMiB * MIB), MemorySwap: -1 };
   return { Memory: found.memory || total, MemorySwap: found.memorySwap || -1 };

@@ -2,7 +2,7 @@ import type Docker from 'dockerode';
 import type { LinkDegrader } from '../machine-network.ts';
 import { statusOf } from '../refused-orders.ts';
 
-/** A container of ours that joins the network of somebody else's. */
+/** Our helper container, which joins the network of an attached container. */
 export interface HelperOptions {
   readonly image: string;
   readonly name: string;
@@ -10,7 +10,7 @@ export interface HelperOptions {
   readonly degrader: LinkDegrader;
 }
 
-/** A helper that is started again joins the namespace that is there then. */
+/** Creates or restarts the helper. A restarted helper joins the owner's current namespace. */
 export async function joinHelper(
   docker: Docker,
   owner: Docker.Container,
@@ -44,14 +44,14 @@ export async function joinHelper(
     },
   });
   await made.start().catch(async (error: unknown) => {
-    // Its owner has just ended: the next one wants its name.
+    // The owner has just exited. Remove the helper, because the next one needs its name.
     await made.remove({ force: true });
     throw error;
   });
   return made;
 }
 
-/** Somebody may have removed it. */
+/** The helper may have been removed from outside. */
 function unlessGone(error: unknown): false {
   if (statusOf(error) === 404) return false;
   throw error;

@@ -6,7 +6,7 @@ import { hostVantage } from '../vantage.ts';
 import type { AddressBook, Placed } from './address-book.ts';
 import { heardAs } from './attached-vantage.ts';
 
-/** This host's own addresses in these networks; in a network that leads elsewhere it has none. */
+/** This host's addresses in these networks. It has none in a network that is not bridged to it. */
 export async function hostPlaces(
   docker: Docker,
   networks: readonly string[],
@@ -25,14 +25,14 @@ export async function hostPlaces(
   return places.flat();
 }
 
-/** This host as a peer of machines in several networks: a place in each. */
+/** The network observer on this host, with one socket in each network. */
 export async function hostVantages(
   book: AddressBook,
   places: readonly Placed[],
 ): Promise<Vantage & Disposable> {
   const own = new Map<string, Vantage & Disposable>();
   for (const { address } of places) {
-    // Where another one listens there already, that is the one who hears.
+    // Skip an address whose port another process already listens on.
     const vantage = await hostVantage(address).catch(() => undefined);
     if (vantage !== undefined) own.set(address, vantage);
   }

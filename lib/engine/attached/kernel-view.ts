@@ -4,7 +4,7 @@ import type { DeathWatch, PulseWatch } from '../../core/service.ts';
 import { processStat } from '../process-stat.ts';
 import { readIfThere } from '../read-if-there.ts';
 
-/** The process of a container, by its number on this host. */
+/** The process of a container, by its pid on this host. */
 export interface Watched {
   /** Id of the container. */
   readonly container: string;
@@ -12,8 +12,8 @@ export interface Watched {
 }
 
 /**
- * Whether a process of a container exists, as this host's kernel tells. Somebody else's image may have
- * no tools, and its ports may mind being connected to.
+ * Whether a process of a container exists, according to the host's /proc. A user's image may have
+ * no tools, and test connections to its ports may have side effects.
  */
 export const hasProcess = ({ container, pid }: Watched): boolean =>
   pid > 0 && cgroupsOf(pid).includes(container);
@@ -22,7 +22,7 @@ const cgroupsOf = (pid: number): string => readIfThere(`/proc/${pid}/cgroup`) ??
 
 const LOOK_MS = 2;
 
-/** Watches for the instant at which a process is gone. Sees nothing where it is not this kernel's. */
+/** Watches for the time at which a process exits. Sees nothing if it runs on another kernel. */
 export function watchProcess(watched: Watched, clock: Clock): DeathWatch {
   const stopping = new AbortController();
   let goneAt: number | undefined;
@@ -56,8 +56,8 @@ const isThere = (watched: Watched): boolean =>
 const BEAT_MS = 10;
 
 /**
- * Notes when the kernel last said that the processes of a container are not frozen. Undefined where they
- * are frozen already, or where that is not to be seen.
+ * Records when the kernel last reported that a container is not frozen. Undefined if it is already
+ * frozen, or if its freezer state is not visible.
  */
 export function watchFreezer(watched: Watched, clock: Clock): PulseWatch | undefined {
   const path = freezerOf(watched);
@@ -87,7 +87,7 @@ export function watchFreezer(watched: Watched, clock: Clock): PulseWatch | undef
   };
 }
 
-/** Of control groups v1 and v2; undefined where neither is to be seen. */
+/** The freezer state file of cgroup v1 or v2; undefined if neither is visible. */
 function freezerOf({ pid, container }: Watched): string | undefined {
   const files = ['freezer.state', 'cgroup.events'].flatMap((file) =>
     cgroupPaths({ pid, container }, 'freezer').map((folder) => `${folder}/${file}`),
@@ -98,7 +98,10 @@ function freezerOf({ pid, container }: Watched): string | undefined {
 const isFrozen = (path: string): boolean =>
   /^(FROZEN|FREEZING)|^frozen 1/m.test(readIfThere(path) ?? '');
 
-/** The limit of a container's memory, in bytes, as the kernel enforces it; undefined where that can't be told. */
+/**
+ * The memory limit in bytes that the kernel enforces for a container; undefined if it is not
+ * visible.
+ */
 export function memoryLimit(watched: Watched): number | undefined {
   const files = ['memory.max', 'memory.limit_in_bytes'].flatMap((file) =>
     cgroupPaths(watched, 'memory').map((folder) => readIfThere(`${folder}/${file}`)?.trim()),
@@ -108,7 +111,7 @@ export function memoryLimit(watched: Watched): number | undefined {
   return found === 'max' ? Number.POSITIVE_INFINITY : Number(found);
 }
 
-/** Where the control groups of a container lie: cgroups(7), one tree each, or one for all. */
+/** The cgroup folders of a container, for v1 (one tree per controller) or v2. See cgroups(7). */
 export function cgroupPaths({ pid, container }: Watched, controller: string): readonly string[] {
   return cgroupsOf(pid)
     .split('\n')

@@ -4,8 +4,8 @@ import { readIfThere } from '../read-if-there.ts';
 import { cgroupPaths, hasProcess, type Watched } from './kernel-view.ts';
 
 /**
- * TCP ports at which processes of a container listen for others than themselves; undefined where that is
- * not for this account to see.
+ * The TCP ports that a container's processes listen on, except on loopback. Undefined if this user
+ * may not see them.
  */
 export function listeningPorts(watched: Watched): readonly number[] | undefined {
   if (!hasProcess(watched)) return undefined;
@@ -39,7 +39,7 @@ function socketsOf(watched: Watched): ReadonlySet<string> | undefined {
   }
 }
 
-/** Undefined where it was closed meanwhile. */
+/** Undefined if the descriptor was closed meanwhile. */
 function linkAt(path: string): string | undefined {
   try {
     return readlinkSync(path);

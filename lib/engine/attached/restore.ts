@@ -4,8 +4,8 @@ import { statusOf, unlessAlready } from '../refused-orders.ts';
 import { limitAttached, limitsNow, sameLimits } from './found-limits.ts';
 
 /**
- * Makes a container run as it was found: not paused, with the limits that it had. Says what had to be
- * done; nothing to one that was removed.
+ * Restores a container to its original state: running, not paused, with its original limits.
+ * Returns what had to be done. A removed container cannot be restored.
  */
 export async function restore(
   docker: Docker,
@@ -13,25 +13,25 @@ export async function restore(
 ): Promise<readonly string[]> {
   const container = docker.getContainer(found.container);
   const info = await container.inspect().catch(unlessGone);
-  if (info === undefined) return ['it was removed by somebody else: nothing can be done for it'];
+  if (info === undefined) return ['it was removed from outside and cannot be restored'];
   const done: string[] = [];
   if (info.State.Paused) {
     await container.unpause();
-    done.push('it was paused: it goes on');
+    done.push('it was paused: it was resumed');
   }
   if (!info.State.Running) {
     await container.start().catch(unlessAlready);
-    done.push(`it had ended with code ${info.State.ExitCode}: it was started again`);
+    done.push(`it had exited with code ${info.State.ExitCode}: it was started again`);
   }
   const { MemTotal } = await docker.info();
   if (!sameLimits(limitsNow(info), found.limits, MemTotal)) {
     await limitAttached(docker, container, found.limits, {});
-    done.push('it had been limited: it may use again what it might before');
+    done.push('it had been limited: its original limits were restored');
   }
   return done;
 }
 
-/** In what a container is not as it was found; empty where it is. Only looks. */
+/** How a container differs from its original state; empty if it does not. Changes nothing. */
 export async function unlikeFound(
   docker: Docker,
   found: Pick<AttachedService, 'container' | 'limits'>,
@@ -40,7 +40,9 @@ export async function unlikeFound(
   if (info === undefined) return ['it was removed'];
   const { MemTotal } = await docker.info();
   return [
-    ...(info.State.Running ? [] : [`it does not run: it ended with code ${info.State.ExitCode}`]),
+    ...(info.State.Running
+      ? []
+      : [`it is not running: it exited with code ${info.State.ExitCode}`]),
     ...(info.State.Paused ? ['it is paused'] : []),
     ...(sameLimits(limitsNow(info), found.limits, MemTotal) ? [] : ['it is limited']),
   ];
