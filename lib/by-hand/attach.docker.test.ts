@@ -22,7 +22,7 @@ import { removeRun } from '../engine/sweep.ts';
 import { judgeFile } from '../harness/judge-file.ts';
 import { clusters } from './clusters.ts';
 
-/** As somebody's own: nothing of it carries a label of Blackstart. */
+/** The project imitates a user's own, so none of its parts has a Blackstart label. */
 const OWNER = 'attach-test.owner';
 const PROFILE = 'all';
 const project = `attach_test_${process.pid}`;
@@ -54,14 +54,14 @@ beforeAll(async () => {
     await docker.getImage(ready.images.get(image) ?? '').tag({ repo: `attach-test/${image}` });
   }
   const file = join(home, 'compose.yml');
-  // docker-compose reads YAML 1.1, in which a bare `yes` is no text.
+  // docker-compose reads YAML 1.1, in which a bare `yes` is a boolean.
   writeFileSync(file, stringify(described(), { version: '1.1' }));
   compose = composeProject({ words: program.words, name: project, files: [file], env: {} });
   await compose.up(PROFILE);
   for (const service of ['db', 'web']) await accepts(service);
 });
 afterEach(async () => {
-  // Whatever became of a test, the next one finds nobody attached.
+  // Detach even after a failed test, so that the next test starts clean.
   for (const cluster of clusters(env())) await blackstart('down', '--name', cluster.name);
 });
 afterAll(async () => {
@@ -77,7 +77,7 @@ afterAll(async () => {
 
 const IMAGES = ['ledger', 'edge'];
 
-/** Three services in two networks; `side` shares that of `web`. */
+/** Three services in two networks, plus `side`, which shares the network namespace of `web`. */
 function described(): object {
   const marks = { [OWNER]: thisProcess() };
   const own = { labels: marks, profiles: [PROFILE] };
@@ -110,7 +110,7 @@ function described(): object {
   };
 }
 
-/** Of a test that was killed. */
+/** Removes the containers and networks that a killed test run left behind. */
 async function removeDead(): Promise<void> {
   const filters = { label: [OWNER] };
   const isDead = ({ Labels }: { readonly Labels?: Record<string, string> | undefined }) =>
@@ -127,14 +127,14 @@ const env = () => ({ XDG_STATE_HOME: join(home, 'state') });
 const reports = () => join(home, 'reports');
 const blackstart = (...words: readonly string[]) => spawnBlackstart(words, env()).ended;
 
-/** What must end well. */
+/** Runs a command that must succeed, and returns its output. */
 async function done(...words: readonly string[]): Promise<string> {
   const { code, output } = await blackstart(...words);
   expect(code, output).toBe(0);
   return output;
 }
 
-/** What must be refused as wrong usage, with these words. */
+/** Runs a command that must fail with a usage error that contains these texts. */
 async function refused(words: readonly string[], ...said: readonly string[]): Promise<void> {
   const { code, output } = await blackstart(...words);
   expect(code, output).toBe(64);
@@ -152,7 +152,7 @@ async function containerOf(service: string): Promise<Docker.Container> {
 
 const SERVICES = ['web', 'side', 'db', 'worker'];
 
-/** What of a container somebody would miss: how it runs, since when, what it may use. */
+/** The container state that must be preserved: status, process, start time, limits and ports. */
 async function lookOf(service: string) {
   const { State, HostConfig, NetworkSettings } = await (await containerOf(service)).inspect();
   const { Status, Pid, StartedAt } = State;
@@ -162,7 +162,7 @@ async function lookOf(service: string) {
 
 const statusOf = async (service: string) => (await lookOf(service)).Status;
 
-/** Whether one service is let in by another one. */
+/** Whether one service can open a TCP connection to another. */
 async function hears(from: string, to: string, port: number): Promise<boolean> {
   const { NetworkSettings } = await (await containerOf(to)).inspect();
   const own = await (await containerOf(from)).inspect();
@@ -187,7 +187,7 @@ const accepts = (service: string) =>
     hears(service === 'web' ? 'db' : 'worker', service, service === 'web' ? 8080 : 7000),
   );
 
-/** Tables of Blackstart in the network of a service, seen by nobody of Blackstart's own. */
+/** Blackstart's nftables tables and netem queues at a service, read by an independent helper. */
 async function rulesAt(service: string): Promise<string> {
   const { run, labels: marks } = helperRun(`look-${service}`);
   const helper = await docker.createContainer({
@@ -215,11 +215,11 @@ async function keeperPid(): Promise<number> {
   return Number(pid);
 }
 
-/** Our containers beside theirs. */
+/** Blackstart's helper containers for the project. */
 const helpers = () =>
   docker.listContainers({ filters: { label: [`${labels.project}=${project}`] } });
 
-/** Of the run below the reports that was begun last. */
+/** The report of the most recent run in the reports folder. */
 function lastReport(): Promise<Report> {
   const runs = readdirSync(reports()).filter((one) => one.endsWith('-attached'));
   const folder = runs.toSorted().at(-1) ?? '';
@@ -234,15 +234,13 @@ const recoveryOf = (report: Report, workload: string, blow: number) =>
     ({ subject }) => subject.workload === workload && subject.blow === blow - 1,
   );
 
-/** More than this was away, as far as clients saw. */
+/** Matches a known downtime, as seen by clients, of more than `ms`. */
 const away = (ms: number) => ({
   status: 'known',
   value: expect.toSatisfy((value: number) => value > ms, `more than ${ms} ms`),
 });
 
-test('nobody is attached to whom nobody has named, and nothing is touched that is Blackstart’s own', async ({
-  skip,
-}) => {
+test('attach requires a project name and refuses Blackstart’s own containers', async ({ skip }) => {
   if (compose === undefined) return skip(lacking);
   await refused(['attach'], project, '--project');
   await refused(['attach', '--project', 'none-such'], project, "found 'none-such'");
@@ -256,7 +254,7 @@ test('nobody is attached to whom nobody has named, and nothing is touched that i
   await removeRun(docker, run);
   const before = await Promise.all(SERVICES.map(lookOf));
   const shown = await done('attach', '--project', project, '--dry-run');
-  for (const words of [...SERVICES, 'front', 'back', 'not here: power-cycle']) {
+  for (const words of [...SERVICES, 'front', 'back', 'not available: power-cycle']) {
     expect(shown).toContain(words);
   }
   expect(await Promise.all(SERVICES.map(lookOf))).toEqual(before);
@@ -264,7 +262,7 @@ test('nobody is attached to whom nobody has named, and nothing is touched that i
   expect(clusters(env())).toEqual([]);
 });
 
-test('what is done to a project is proven, measured and healed, and the project left as it was', async ({
+test('faults in a project are verified, measured and healed, and the project is restored', async ({
   skip,
 }) => {
   if (compose === undefined) return skip(lacking);
@@ -307,9 +305,9 @@ test('what is done to a project is proven, measured and healed, and the project 
   await monotonicClock.sleep(4_000);
 
   const down = await done('down');
-  expect(down).toContain(`${project} was let go of, as it was found: db, web, worker`);
+  expect(down).toContain(`${project} was detached and restored: db, web, worker`);
   const after = await Promise.all(SERVICES.map(lookOf));
-  // Who was not harmed never noticed: the same process, as it was.
+  // Services that were not killed or stopped still have the same process and settings.
   const ofDb = SERVICES.indexOf('db');
   expect(after.filter((_, index) => index !== ofDb)).toEqual(
     before.filter((_, index) => index !== ofDb),
@@ -327,25 +325,25 @@ test('what is done to a project is proven, measured and healed, and the project 
     expect(recoveryOf(report, load, 1)).toMatchObject({ status: 'known', value: 0 });
     expect(recoveryOf(report, load, 3)).toMatchObject(away(1_500));
   }
-  // Between others clients see nothing; their own side of a cut they do.
+  // Clients do not notice a partition between other services, only one that cuts them off.
   expect(recoveryOf(report, 'tcp', 4)).toMatchObject({ status: 'known', value: 0 });
   expect(recoveryOf(report, 'tcp', 6)).toMatchObject(away(1_500));
-  // What nobody can tell is not shown as if it were known.
+  // A value that cannot be measured is not reported as known.
   expect(findingsOf(report, 'two-primaries')).toMatchObject([{ status: 'unknown' }]);
   for (const measure of ['rto.redundancy', 'lost-writes']) {
     expect(findingsOf(report, measure), measure).toEqual([]);
   }
 });
 
-test('what is not possible is refused in a sentence, and changes nothing', async ({ skip }) => {
+test('an impossible request is refused with a reason and changes nothing', async ({ skip }) => {
   if (compose === undefined) return skip(lacking);
   await attach();
   const before = await Promise.all(SERVICES.map(lookOf));
   await refused(['attach', '--project', project, '--name', 'second'], 'attached already');
-  await refused(['fault', 'power-cycle', 'web'], 'started by somebody else', 'their disks');
+  await refused(['fault', 'power-cycle', 'web'], 'not started by Blackstart', 'their disks');
   await refused(['fault', 'kill', 'none-such'], 'db, web, worker', "found 'none-such'");
-  await refused(['fault', 'kill', 'web/web'], 'that of side as well');
-  await refused(['fault', 'partition', 'web', '/', 'worker'], 'no network leads');
+  await refused(['fault', 'kill', 'web/web'], 'shared with side');
+  await refused(['fault', 'partition', 'web', '/', 'worker'], 'shares no network');
   await refused(['load', 'start', 'requests', 'url=http://192.0.2.1/'], 'expected a service of');
   await refused(['scenario', 'save', 'mine'], 'the attached project');
   expect(await Promise.all(SERVICES.map(lookOf))).toEqual(before);
@@ -353,7 +351,7 @@ test('what is not possible is refused in a sentence, and changes nothing', async
   expect((await lastReport()).history.header.schedule).toEqual([]);
 });
 
-test('a cut outlives the life of a container that it is at', async ({ skip }) => {
+test('a partition survives a restart of the partitioned container', async ({ skip }) => {
   if (compose === undefined) return skip(lacking);
   await attach();
   await done('fault', 'partition', 'db', '/', 'worker');
@@ -361,7 +359,7 @@ test('a cut outlives the life of a container that it is at', async ({ skip }) =>
   await soon('it is cut off again', async () => (await rulesAt('db')) !== '');
   expect(await hears('worker', 'db', 7000)).toBe(false);
   expect(await hears('web', 'db', 7000)).toBe(true);
-  // What ends by itself meanwhile is found running, too.
+  // A container that exits while the project is attached is also started again.
   await (await containerOf('side')).kill();
   expect(await done('down')).toContain('side: it had ended with code 137: it was started again');
   expect(await Promise.all(SERVICES.map(statusOf))).toEqual(SERVICES.map(() => 'running'));
@@ -373,7 +371,7 @@ test('a cut outlives the life of a container that it is at', async ({ skip }) =>
   expect(notes.map(({ line }) => line).join('\n')).toContain('imposed again');
 });
 
-test('a keeper that is killed takes its rules along, before anybody does anything about it', async ({
+test('network rules disappear when the daemon is killed, without any further command', async ({
   skip,
 }) => {
   if (compose === undefined) return skip(lacking);
@@ -388,7 +386,7 @@ test('a keeper that is killed takes its rules along, before anybody does anythin
   expect(await hears('worker', 'db', 7000)).toBe(true);
 });
 
-test('whatever a killed keeper has left in force, the next command cures', async ({ skip }) => {
+test('the next command heals the faults that a killed daemon left active', async ({ skip }) => {
   if (compose === undefined) return skip(lacking);
   const before = await Promise.all(SERVICES.map(lookOf));
   await attach();
@@ -396,7 +394,7 @@ test('whatever a killed keeper has left in force, the next command cures', async
   await done('fault', 'pause', 'web');
   await done('fault', 'stop', 'worker');
   await done('fault', 'memory-squeeze', 'db', 'memoryMiB=64');
-  // Its helpers as well, so that nobody is left to take the rules away.
+  // Kill its helpers too, so that they cannot remove the rules.
   process.kill(await keeperPid(), 'SIGSTOP');
   for (const { Id } of await helpers()) await docker.getContainer(Id).kill();
   process.kill(await keeperPid(), 'SIGKILL');

@@ -8,15 +8,15 @@ import { assertName } from './bring-up.ts';
 import type { Claim } from './clusters.ts';
 
 export interface AttachWanted {
-  /** The Compose project; nobody is attached to that was not named. */
+  /** The Compose project. It must be named: Blackstart never picks one itself. */
   readonly project: string | undefined;
-  /** What other commands call it; the project's name if it is not given. */
+  /** The cluster name that other commands use. Defaults to the project's name. */
   readonly name: string | undefined;
   readonly seed: number | undefined;
   readonly reports: string;
 }
 
-/** What may be touched of a project, and what is to be claimed for it. Only looks. */
+/** Finds the project's containers and builds the request for the daemon. Changes nothing. */
 export async function planAttach(
   docker: Docker,
   { project: wanted, name: called, seed = newSeed(), reports }: AttachWanted,
@@ -39,8 +39,8 @@ export async function planAttach(
 
 async function unnamed(docker: Docker): Promise<UsageError> {
   const names = await composeProjects(docker);
-  const there = names.length === 0 ? 'none on this engine' : names.join(', ');
+  const there = names.length === 0 ? 'Docker has none' : names.join(', ');
   return new UsageError(`expected --project with the name of a Compose project: ${there}`, {
-    hint: 'Only what is named is touched: blackstart attach --project <name>.',
+    hint: 'Blackstart touches only the project that you name: blackstart attach --project <name>.',
   });
 }

@@ -26,20 +26,20 @@ const project = literalProject(
 
 const lasts = seconds(1);
 
-/** Why a fault is refused there; undefined where it is not. */
+/** Why a fault is refused in the project, or undefined if it is accepted. */
 function why(fault: FaultSpec, machines: readonly string[], service?: string): string | undefined {
   const error = refusalAt(project)(fault, { fault: fault.kind, machines, service });
   if (error !== undefined) expect(error).toBeInstanceOf(UsageError);
   return error?.message;
 }
 
-test('a kind of fault is either possible there, or refused with a sentence and a way out', () => {
+test('every fault kind is either supported or refused with a reason and a hint', () => {
   const withheld = withheldOf(project, new Map());
   for (const { kind, needs } of faults.filter((one) => one.kind !== 'none')) {
     const reasons = needs.flatMap((need) => withheld.get(need) ?? []);
     expect(kindsOf(reasons.length === 0 ? 'here' : 'never'), kind).toContain(kind);
     for (const { because, cure } of reasons) {
-      expect(because).toContain('the containers of shop were started by somebody else');
+      expect(because).toContain('the containers of shop were not started by Blackstart');
       expect(cure).toContain('blackstart up');
     }
   }
@@ -51,7 +51,7 @@ test('a kind of fault is either possible there, or refused with a sentence and a
   );
 });
 
-test('what this kernel lacks is withheld as it is from machines of a run', () => {
+test('a capability that the kernel lacks is unavailable, as it is in a normal run', () => {
   const lacking = new Map([
     ['link-quality', 'no netem'],
     ['disks', 'no loop devices'],
@@ -61,11 +61,11 @@ test('what this kernel lacks is withheld as it is from machines of a run', () =>
   expect(withheld.get('disks')?.because).not.toContain('no loop devices');
 });
 
-describe('faults of the network', () => {
+describe('network faults', () => {
   test.each([
-    ['agent', 'in the network of this host'],
+    ['agent', 'uses the host network'],
     ['batch', 'it has no network'],
-    ['guest', 'none of the project'],
+    ['guest', 'outside the project'],
   ])('are refused at %s', (name, words) => {
     for (const fault of [
       unplug({ lasts }),
@@ -73,15 +73,15 @@ describe('faults of the network', () => {
       degrade({ lasts, delayMs: 10 }),
       partition({ lasts }),
     ]) {
-      expect(why(fault, [name])).toContain(`${fault.kind}: ${name} can't be harmed so: `);
+      expect(why(fault, [name])).toContain(`${fault.kind}: cannot be injected into ${name}: `);
       expect(why(fault, [name])).toContain(words);
     }
     expect(why(kill({ downFor: lasts }), [name])).toBeUndefined();
   });
 
-  test('that would cut where nothing leads are refused', () => {
+  test('are refused if the two sides share no network', () => {
     const apart = partition({ lasts, shape: 'custom', cuts: 'proxy <> db' });
-    expect(why(apart, ['proxy', 'db'])).toContain('no network leads');
+    expect(why(apart, ['proxy', 'db'])).toContain('shares no network');
     expect(why(partition({ lasts, shape: 'custom', cuts: 'web <> db' }), ['web', 'db'])).toBe(
       undefined,
     );
@@ -89,20 +89,20 @@ describe('faults of the network', () => {
     expect(why(partition({ lasts, clients: 'with-others' }), ['proxy'])).toBeUndefined();
   });
 
-  test('that name nobody are refused', () => {
+  test('are refused if they name an unknown machine', () => {
     const strange = partition({ lasts, shape: 'custom', cuts: 'web > cache' });
     expect(why(strange, ['web'])).toContain("found 'cache'");
   });
 });
 
-describe('the owner of a network that others live in', () => {
-  test('is not ended alone: they would be cut off for good', () => {
+describe('the owner of a shared network namespace', () => {
+  test('cannot be ended alone, because the others would lose their network', () => {
     expect(why(kill({ downFor: lasts }), ['web'], 'web')).toContain(
-      'that of side and log as well; all of them: blackstart fault kill web',
+      'shared with side and log; to target all of them: blackstart fault kill web',
     );
   });
 
-  test('is ended with them, and paused alone; they are ended alone', () => {
+  test('can be ended with the others or paused alone, and the others can be ended alone', () => {
     expect(why(kill({ downFor: lasts }), ['web'])).toBeUndefined();
     expect(why(pause({ lasts }), ['web'], 'web')).toBeUndefined();
     expect(why(kill({ downFor: lasts }), ['web'], 'side')).toBeUndefined();

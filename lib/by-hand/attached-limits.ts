@@ -9,46 +9,52 @@ import type { Refusal, Withheld } from './blows-by-hand.ts';
 import type { Meant } from './harm.ts';
 import { withheldBy } from './offer.ts';
 
-/** What can be done to a container that somebody else has started, where this engine's kernel can. */
+/** What containers that Blackstart did not start support, if the Docker host's kernel allows it. */
 export const ATTACHED_OFFER: ReadonlySet<Capability> = new Set(['network-rules', 'link-quality']);
 
-const DISKS = 'their disks are not Blackstart’s, so that none can lose power, fill up or fail';
+const DISKS =
+  'Blackstart does not manage their disks, so it cannot cut their power, fill them or make them fail';
 
-/** What only a machine offers that was built for it. */
+/** Capabilities that only machines built by Blackstart have, each with the reason. */
 const NOT_THERE: ReadonlyMap<Capability, string> = new Map([
   ['disks', DISKS],
   ['faulty-disks', DISKS],
-  ['skewable-clock', 'a clock can be turned only under services that were started for that'],
+  [
+    'skewable-clock',
+    'a clock can be skewed only for services that were started with a skewable clock',
+  ],
 ]);
 
-/** Kinds of faults, by whether an attached project takes them. */
+/** Fault kinds, grouped by whether an attached project supports them. */
 export const attachedFaults = Map.groupBy(
   faults.filter(({ kind }) => kind !== 'none'),
   ({ needs }) => (needs.some((need) => NOT_THERE.has(need)) ? 'never' : 'here'),
 );
 
-/** Names of the kinds that an attached project takes, or never takes. */
+/** Names of the fault kinds that an attached project supports (`here`) or does not (`never`). */
 export const kindsOf = (which: 'here' | 'never'): readonly string[] =>
   (attachedFaults.get(which) ?? []).map(({ kind }) => kind);
 
-/** What the containers of a project do not offer, and why. */
+/** The capabilities that a project's containers lack, each with the reason. */
 export function withheldOf(
   { project }: Pick<AttachedProject, 'project'>,
   lacking: ReadonlyMap<Capability, string>,
 ): ReadonlyMap<Capability, Withheld> {
-  const cure = `Here there are ${kindsOf('here').join(', ')}; machines that offer all: blackstart up.`;
+  const cure = `Available faults: ${kindsOf('here').join(', ')}. For the others, start a cluster with blackstart up.`;
   const notThere = [...NOT_THERE].map(
     ([capability, why]) =>
       [
         capability,
-        { because: `the containers of ${project} were started by somebody else: ${why}`, cure },
+        { because: `the containers of ${project} were not started by Blackstart: ${why}`, cure },
       ] as const,
   );
   const short = [...lacking].filter(([capability]) => ATTACHED_OFFER.has(capability));
   return new Map([...notThere, ...withheldBy(new Map(short))]);
 }
 
-/** Why a fault can't be done to those of a project that it is aimed at. */
+/**
+ * Returns why a fault cannot be injected into its targets in this project, if there is a reason.
+ */
 export const refusalAt =
   (project: AttachedProject): Refusal =>
   (fault, meant) =>
@@ -57,9 +63,9 @@ export const refusalAt =
     ofNothingToCut(fault, meant, project);
 
 const whoseNetwork: Readonly<Record<Exclude<AttachedMachine['network'], 'own'>, string>> = {
-  host: 'it lives in the network of this host, and a rule there would be one for all of it',
+  host: 'it uses the host network, so a rule would affect the whole host',
   none: 'it has no network',
-  foreign: 'it shares the network of a container that is none of the project, or does not run',
+  foreign: 'it shares the network of a container that is outside the project or is not running',
 };
 
 function withoutNetwork(
@@ -75,10 +81,13 @@ function withoutNetwork(
   return undefined;
 }
 
-/** What ends the process of a service. */
+/** Faults that end a service's process. */
 const ENDING: readonly string[] = ['kill', 'stop', 'restart', 'memory-squeeze'];
 
-/** Whoever has joined a network that ends is cut off until it is started again itself. */
+/**
+ * Refuses to end only the container that owns a shared network namespace. The containers that
+ * joined it would have no network until they are restarted too.
+ */
 function ofSharedNetwork(
   { kind }: FaultSpec,
   { machines: names, service }: Meant,
@@ -96,7 +105,7 @@ function ofSharedNetwork(
   return refused(
     kind,
     `${found.name}/${service}`,
-    `its network, which ends with it, is that of ${joined.join(' and ')} as well; all of them: blackstart fault ${kind} ${found.name}`,
+    `its network ends with it and is shared with ${joined.join(' and ')}; to target all of them: blackstart fault ${kind} ${found.name}`,
   );
 }
 
@@ -112,7 +121,7 @@ function ofNothingToCut(
   const strange = cut.flatMap(({ from, to }) => [from, to]).find((name) => !known.includes(name));
   if (strange !== undefined) {
     return new UsageError(`partition: expected one of ${known.join(', ')}, found '${strange}'`, {
-      hint: 'blackstart status shows them.',
+      hint: 'blackstart status lists the machines.',
     });
   }
   const networksOf = (name: string) =>
@@ -124,11 +133,11 @@ function ofNothingToCut(
   return refused(
     kind,
     names.join(', '),
-    'no network leads from there to those that it would be cut from',
+    'the target shares no network with the other side of the partition',
   );
 }
 
 const refused = (kind: string, whom: string, why: string): UsageError =>
-  new UsageError(`${kind}: ${whom} can't be harmed so: ${why}`, {
-    hint: 'blackstart attach --project <name> --dry-run shows who is in which network.',
+  new UsageError(`${kind}: cannot be injected into ${whom}: ${why}`, {
+    hint: 'blackstart attach --project <name> --dry-run shows the networks of each service.',
   });

@@ -11,44 +11,46 @@ import type { Stage } from '../run/stage.ts';
 import { type Steps, type StrikeOptions, strike, whomNow } from '../run/strike.ts';
 import { type Harm, isCalled, type Meant, overlapping, whomOf, wordsOfHarm } from './harm.ts';
 
-/** A blow as it is ordered; `words` are those of files of scenarios, for the history. */
+/** A request to inject a fault. `words` is the same in scenario file syntax, for the history. */
 export interface BlowOrder {
   readonly fault: FaultSpec;
   readonly target: Target;
   readonly words: Json;
 }
 
-/** What became of a blow so far. Data. */
+/** The current state of an injected fault, as plain data. */
 export interface Struck {
-  /** As people count them, from 1. */
+  /** Counted from 1, as shown to the user. */
   readonly number: number;
   readonly fault: string;
   readonly whom: string;
   readonly note?: string;
   readonly lastsMs: number;
-  /** That it is done; or, of one that was healed, that it is over. */
+  /** Evidence that the fault took effect or, after healing, that it is gone. */
   readonly proofs: readonly Proof[];
 }
 
-/** Blows while a cluster stands. */
+/** Injects and heals faults while a cluster is running. */
 export interface Blows {
-  /** Resolves when the harm is done and looked at, and stays in force. */
+  /** Resolves when the fault is injected and verified. The fault stays active. */
   strike(order: BlowOrder): Promise<Struck>;
-  /** Cures a blow by its number, those of a kind or at a machine, or all that are in force. */
+  /** Heals the faults that match a number, a kind or a machine, or all active faults. */
   heal(what: string | undefined): Promise<readonly Struck[]>;
-  /** Cures all, and waits for that; nothing rejects. */
+  /** Heals all faults and waits until they are gone. Never rejects. */
   end(): Promise<void>;
-  /** For how long nothing has been in force, in ms: since the last cure, or ever since it stands. */
+  /**
+   * Milliseconds without an active fault, since the last heal or since the cluster became ready.
+   */
   calmForMs(): number;
 }
 
-/** Why machines don't offer something, and what would change that. */
+/** Why the machines lack a capability, and how to get it. */
 export interface Withheld {
   readonly because: string;
   readonly cure: string;
 }
 
-/** Why a fault can't be done to those that it is aimed at, where it can't. */
+/** Returns why a fault cannot be injected into its targets, or undefined if it can. */
 export type Refusal = (fault: FaultSpec, meant: Meant) => UsageError | undefined;
 
 export interface BlowsOptions {
@@ -58,7 +60,7 @@ export interface BlowsOptions {
   readonly refusal?: Refusal;
 }
 
-/** Nothing has been struck yet. */
+/** Creates the fault control of a running cluster, with no active faults. */
 export function blowsByHand({ striking }: Stage, options: BlowsOptions): Blows {
   const { clock, timeline, recorder } = striking;
   const beganAt = clock.now();
@@ -77,8 +79,8 @@ export function blowsByHand({ striking }: Stage, options: BlowsOptions): Blows {
     if (refused !== undefined) throw refused;
     const other = overlapping(meant, [...harms]);
     if (other !== undefined) {
-      throw new UsageError(`in force already: ${wordsOfHarm(other, clock.now())}`, {
-        hint: `blackstart heal ${other.number} ends it.`,
+      throw new UsageError(`this fault is already active: ${wordsOfHarm(other, clock.now())}`, {
+        hint: `blackstart heal ${other.number} heals it.`,
       });
     }
     const index = count;
@@ -118,7 +120,7 @@ export function blowsByHand({ striking }: Stage, options: BlowsOptions): Blows {
   };
 }
 
-/** Strikes, and tells from what is recorded of it how far it is. */
+/** Injects a fault and follows its progress through the events that it records. */
 function watched(
   checked: CheckedBlow,
   index: number,
@@ -137,7 +139,7 @@ function watched(
     return healed;
   });
   over.catch(injected.reject);
-  injected.promise.catch(() => 'told to whoever struck');
+  injected.promise.catch(() => 'reported to the caller that injected the fault');
   return { injected: injected.promise, over };
 }
 
@@ -150,19 +152,19 @@ const told = (harm: Harm, proofs: readonly Proof[]): Struck => ({
   proofs,
 });
 
-/** By hand a blow stands alone: what is wrong is told without its place in a schedule. */
+/** Validates a single fault. Errors omit its position, because there is no schedule here. */
 function checkedAlone(
   blow: CheckedBlow['blow'],
   { topology, faults, withheld }: BlowsOptions,
 ): CheckedBlow {
   try {
     const [checked] = checkSchedule({ schedule: [blow], topology }, faults);
-    if (checked === undefined) throw new RangeError('a blow was lost');
+    if (checked === undefined) throw new RangeError('the checked schedule is empty');
     assertOffered(checked, withheld);
     return checked;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const message = error.message.replace(/^blow 1(: |, )/, '');
+    const message = error.message.replace(/^fault 1(: |, )/, '');
     throw new UsageError(message, { hint: error.hint, cause: error });
   }
 }
@@ -176,32 +178,31 @@ function assertOffered({ fault }: CheckedBlow, withheld: ReadonlyMap<Capability,
   });
 }
 
-/** A role that nobody has now. */
+/** The error for a role that no machine currently has. */
 function nobody(target: Target, { observations }: StrikeOptions): UsageError {
   const claims = [...observations()].flatMap(([system, seen]) =>
     [...seen].map(
       ([machine, { reachable, role }]) =>
-        `${machine} ${reachable ? wordOf(role) : 'silent'}${observations().size > 1 ? ` in ${system}` : ''}`,
+        `${machine} ${reachable ? wordOf(role) : 'unreachable'}${observations().size > 1 ? ` in ${system}` : ''}`,
     ),
   );
   return new UsageError(
-    `${describeTarget(target)}: expected somebody to be that now, found nobody`,
+    `${describeTarget(target)}: expected a machine that has this role now, found none`,
     {
-      hint: `There are: ${claims.join(', ')}.`,
+      hint: `Current roles: ${claims.join(', ')}.`,
     },
   );
 }
 
-const wordOf = (role: string): string =>
-  role === 'unknown' ? 'of a role that nobody knows' : role;
+const wordOf = (role: string): string => (role === 'unknown' ? 'with an unknown role' : role);
 
 function nothingToHeal(what: string | undefined, harms: readonly Harm[], now: number): UsageError {
   if (harms.length === 0) {
-    return new UsageError('nothing is in force that could be healed', {
-      hint: 'blackstart status shows what fell before.',
+    return new UsageError('there is no active fault to heal', {
+      hint: 'blackstart status shows the earlier faults.',
     });
   }
-  return new UsageError(`expected a blow that is in force, found '${what}'`, {
-    hint: `In force: ${harms.map((harm) => wordsOfHarm(harm, now)).join('; ')}.`,
+  return new UsageError(`expected an active fault, found '${what}'`, {
+    hint: `Active faults: ${harms.map((harm) => wordsOfHarm(harm, now)).join('; ')}.`,
   });
 }

@@ -26,7 +26,7 @@ const filesIn = (asked: ReturnType<typeof planCluster>['asked']) =>
     services.flatMap(({ config }) => configFiles(config).map(({ source }) => source)),
   );
 
-test('a topology is brought up under its own name, with the usual load of each of its systems', () => {
+test('a cluster is named after its topology and gets the default load for each system', () => {
   const { asked, scenario } = planCluster(wanted({ settings: { nodes: 5 } }));
   expect(asked).toMatchObject({ name: 'galera', seed: 7, load: 'usual', clock: 'plain' });
   expect(scenario.topology.machines).toHaveLength(5);
@@ -34,7 +34,7 @@ test('a topology is brought up under its own name, with the usual load of each o
   expect(scenario).toMatchObject({ name: 'galera-by-hand', schedule: [], expect: [] });
 });
 
-test('systems that are asked the same are told apart by their names', () => {
+test('systems with the same workload get distinct workload names', () => {
   const { scenario } = planCluster(wanted({ what: 'control-plane' }));
   const names = scenario.workloads.map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);
@@ -42,7 +42,7 @@ test('systems that are asked the same are told apart by their names', () => {
   expect(new Set(systems)).toEqual(new Set(scenario.topology.systems.map(({ name }) => name)));
 });
 
-test('of a file all is taken but its schedule and what it expects, and its folders are those that it means', () => {
+test('a scenario file is used without its schedule and assertions, and its folders are resolved', () => {
   const file = join(folder, 'incident.yaml');
   writeFileSync(
     file,
@@ -62,7 +62,7 @@ timing: { recoverWithinMs: 20s }
   expect(filesIn(asked)).toContain(join(folder, 'mine', 'mine.cnf'));
 });
 
-test('files on top are looked at before anything is claimed', () => {
+test('configuration files are validated before the cluster name is reserved', () => {
   const config = { galera: join(folder, 'mine') };
   expect(planCluster(wanted({ config })).asked.config).toEqual(config);
   expect(() => planCluster(wanted({ config: { galera: join(folder, 'none') } }))).toThrow(
@@ -73,8 +73,8 @@ test('files on top are looked at before anything is claimed', () => {
   );
 });
 
-test('what a file has already is not told twice', () => {
+test('settings are refused together with a scenario file', () => {
   expect(() => planCluster(wanted({ what: 'x.yaml', settings: { nodes: 3 } }))).toThrow(
-    'expected no settings beside a file',
+    'expected no key=value settings',
   );
 });

@@ -21,9 +21,9 @@ import { written } from '../scenarios/write-scenario.ts';
 import { type Claim, keeperLogIn, socketIn } from './clusters.ts';
 import { usualLoad } from './usual-load.ts';
 
-/** What is to be brought up, as a command line says it. */
+/** The cluster to start, as given on the command line. */
 export interface Wanted {
-  /** A topology by its name, or a file of a scenario, of which all is taken but the schedule and what is expected. */
+  /** A topology name or a scenario file. A file's schedule and assertions are ignored. */
   readonly what: string;
   readonly settings: Readonly<Record<string, unknown>>;
   readonly name: string | undefined;
@@ -35,7 +35,7 @@ export interface Wanted {
   readonly reports: string;
 }
 
-/** What is to be claimed, and the scenario that it means; refuses what could not be brought up. */
+/** Builds the request for the daemon and its scenario. Rejects a cluster that could not start. */
 export function planCluster(wanted: Wanted): {
   readonly asked: Omit<Claim, 'protocol' | 'owner'>;
   readonly scenario: Scenario;
@@ -68,10 +68,10 @@ export function planCluster(wanted: Wanted): {
   };
 }
 
-/** Rejects what no folder, scenario and command could be called by. */
+/** Rejects a name that is not valid for a folder, a scenario and a command argument. */
 export function assertName(name: string): void {
   if (/^[a-z][a-z0-9-]{0,39}$/.test(name)) return;
-  throw new UsageError(`--name: expected small letters, digits and '-', found '${name}'`, {
+  throw new UsageError(`--name: expected lower-case letters, digits and '-', found '${name}'`, {
     hint: 'For example --name incident-42.',
   });
 }
@@ -80,7 +80,7 @@ interface Said {
   readonly topology: Named;
   readonly workloads: readonly Named[];
   readonly timing?: WrittenDocument['timing'];
-  /** What it is called unless told otherwise. */
+  /** The default cluster name. */
   readonly usually: string;
 }
 
@@ -90,14 +90,17 @@ function said({ what, settings }: Wanted): Said {
     return { topology, workloads: usualLoad(topologyInWords(topology)), usually: what };
   }
   if (Object.keys(settings).length > 0) {
-    throw new UsageError(`${what}: expected no settings beside a file, which has its own`, {
-      hint: 'Change the file, or bring a topology up by its name.',
-    });
+    throw new UsageError(
+      `${what}: expected no key=value settings, because a scenario file has its own`,
+      {
+        hint: 'Edit the file, or start a topology by name.',
+      },
+    );
   }
   const scenario = readScenario(what);
   const document = documentOf(scenario);
   if ('because' in document) throw new RangeError(`${what}: ${document.because.join('; ')}`);
-  // As a command line has folders, which are read below.
+  // Make folders relative to the working directory, because they are resolved against it later.
   const { topology, workloads, timing } = written(document, process.cwd());
   return {
     ...{ topology, workloads, usually: scenario.name },
@@ -105,12 +108,14 @@ function said({ what, settings }: Wanted): Said {
   };
 }
 
-/** It loads its own code and looks for a socket to listen at: no more than that. */
+/**
+ * Time for the daemon to load its code and open its socket. It does not cover the cluster's start.
+ */
 const LISTENS_WITHIN_MS = 30_000;
 
 /**
- * Starts the process that keeps a claimed cluster, detached from this one. When it resolves it takes orders, or is over
- * already and has written down why: `tell` finds that.
+ * Starts the cluster's daemon as a detached process. On resolving, the daemon either accepts
+ * requests or has already exited and stored the reason, which `tell` then reports.
  */
 export async function startKeeper(place: string, env: Environment): Promise<void> {
   const log = openSync(keeperLogIn(place), 'a', 0o600);
@@ -127,24 +132,24 @@ export async function startKeeper(place: string, env: Environment): Promise<void
   let isOver = false;
   keeper.once('exit', (code, signal) => {
     isOver = code === 0;
-    ended = `it ended with ${signal ?? `code ${code}`}`;
+    ended = `it exited with ${signal ?? `code ${code}`}`;
   });
   const look = async (): Promise<Look<true>> => {
     if (isOver || (await listens(socketIn(place)))) return { done: true };
-    if (ended === undefined) return { state: 'nobody listens' };
+    if (ended === undefined) return { state: 'the socket is not open yet' };
     const words = readFileSync(keeperLogIn(place), 'utf8').trim();
-    throw new HarnessError('KEEPER', `the process that was to keep it did not start: ${ended}`, {
-      hint: words === '' ? 'It said nothing.' : `It said:\n${words}`,
+    throw new HarnessError('KEEPER', `the cluster's daemon did not start: ${ended}`, {
+      hint: words === '' ? 'Its log is empty.' : `Its log:\n${words}`,
     });
   };
   try {
-    await eventually('the keeper takes orders', look, {
+    await eventually('the daemon accepts requests', look, {
       clock: monotonicClock,
       withinMs: LISTENS_WITHIN_MS,
-      hint: 'This host is too busy for anything to be measured on it.',
+      hint: 'This host is too busy for reliable measurements.',
     });
   } catch (error) {
-    // Nobody would know of it any more.
+    // Otherwise the daemon would keep running unnoticed.
     keeper.kill();
     throw error;
   }

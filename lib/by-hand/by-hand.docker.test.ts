@@ -15,7 +15,7 @@ beforeAll(() => {
   home = mkdtempSync(join(tmpdir(), 'bs-'));
 });
 afterAll(async () => {
-  // Whatever became of a test, nobody keeps anything after it.
+  // Leave no daemon running, even after a failed test.
   for (const { name } of clusters(env())) await blackstart('down', '--name', name);
   rmSync(home, { recursive: true });
 });
@@ -28,13 +28,13 @@ const blackstart = (...words: readonly string[]) => spawnBlackstart(words, env()
 const up = (name: string) =>
   blackstart('up', 'ledger', 'flush=before', '--name', name, '--reports', reports());
 
-/** The one run below the reports, whose folder ends with the name of its cluster. */
+/** The report of the run whose folder name ends with the cluster's name. */
 const historyOf = (name: string) => {
   const folder = readdirSync(reports()).find((one) => one.endsWith(`-${name}-by-hand`)) ?? '';
   return judgeFile(join(reports(), folder, 'history.jsonl'));
 };
 
-test('what is done by hand ends with a report, and leaves nothing behind', async () => {
+test('a manual session ends with a report and leaves nothing behind', async () => {
   expect(await up('whole')).toMatchObject({ code: 0 });
   const killed = await blackstart('fault', 'kill', 'ledger-1', '--name', 'whole');
   expect(killed).toMatchObject({
@@ -42,7 +42,7 @@ test('what is done by hand ends with a report, and leaves nothing behind', async
     output: expect.stringContaining('was ended by SIGKILL'),
   });
   const again = await blackstart('fault', 'kill', 'ledger-1', '--name', 'whole');
-  expect(again).toMatchObject({ code: 64, output: expect.stringContaining('in force already') });
+  expect(again).toMatchObject({ code: 64, output: expect.stringContaining('already active') });
   expect(await blackstart('heal', '--name', 'whole')).toMatchObject({ code: 0 });
   const inside = await blackstart('shell', 'ledger-1', '--name', 'whole', '--', 'hostname');
   expect(inside).toMatchObject({ code: 0, output: expect.stringContaining('ledger-1') });
@@ -54,7 +54,7 @@ test('what is done by hand ends with a report, and leaves nothing behind', async
   expect(await leftBehind(connectDocker(resolveEndpoint(process.env)))).toEqual([]);
 });
 
-test('a capture holds what a machine has sent to its peer', async () => {
+test('a capture contains the packets that a machine sent to its peer', async () => {
   const name = ['--name', 'captured'];
   expect(
     await blackstart('up', 'ledger', 'flush=before', 'machines=2', ...name, '--reports', reports()),
@@ -76,14 +76,14 @@ test('a capture holds what a machine has sent to its peer', async () => {
   expect(output).toMatch(/: [1-9]\d* packets/);
 });
 
-test('a keeper that is killed leaves a report, and nothing else, as soon as somebody takes it down', async () => {
+test('after the daemon is killed, down writes a report and removes everything else', async () => {
   expect(await up('killed')).toMatchObject({ code: 0 });
   const disk = await blackstart('fault', 'disk-full', 'ledger-1', '--name', 'killed');
   expect(disk.code, disk.output).toBe(0);
   const [, , pid = ''] = (clusters(env())[0]?.keeper?.owner ?? '').split('/');
   process.kill(Number(pid), 'SIGKILL');
   const status = await blackstart('status');
-  expect(status.output).toContain('the process that kept killed is gone');
+  expect(status.output).toContain('the daemon of killed is gone');
   expect(status.code).toBe(3);
   await blackstart('down');
   expect(clusters(env())).toEqual([]);

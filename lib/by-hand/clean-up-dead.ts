@@ -9,23 +9,23 @@ import { journalFolder, removeDeadJournals } from '../harness/journal-file.ts';
 import type { RunResult } from '../harness/report-run.ts';
 import { type Cluster, clusters, forget } from './clusters.ts';
 
-/** A cluster whose keeper is gone, and the report of what was recorded before that, if anything was. */
+/** A cluster whose daemon is gone, with a report if anything was recorded. */
 export interface DeadCluster {
   readonly cluster: Cluster;
   readonly result: RunResult | undefined;
 }
 
-/** What was done after dead processes. */
+/** The result of cleaning up after dead processes. */
 export interface CleanedUp {
-  /** Somebody else's containers that they had harmed. */
+  /** Attached projects in which their faults were healed. */
   readonly cured: readonly CuredProject[];
   readonly removed: readonly Remains[];
   readonly reported: readonly DeadCluster[];
 }
 
 /**
- * Cures what dead processes did to somebody else's containers, removes all that they left on an engine, and
- * makes reports of what their runs recorded.
+ * Cleans up after dead Blackstart processes. It heals their faults in attached projects, removes
+ * what they left in Docker, and writes reports from what their runs recorded.
  */
 export async function cleanUpDead(
   docker: Docker,
@@ -45,7 +45,7 @@ export async function cleanUpDead(
 export interface CleanUpOptions {
   readonly env: Environment;
   readonly progress: Progress;
-  /** What was kept for a person to look at. */
+  /** What to do with clusters that were deliberately kept for inspection. */
   readonly kept: 'remove' | 'leave';
 }
 
@@ -55,7 +55,7 @@ async function reportOfDead(
 ): Promise<RunResult | undefined> {
   const folder = keeper?.folder;
   if (folder === undefined || !existsSync(join(folder, 'history.jsonl'))) return undefined;
-  // Seldom needed, and half of all that `clean` would load.
+  // Imported lazily: it is rarely needed, and is half of the code that `clean` would load.
   const { reportRun } = await import('../harness/report-run.ts');
   return reportRun(folder, surroundings);
 }

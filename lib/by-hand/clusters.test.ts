@@ -30,7 +30,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(state, { recursive: true }));
 
-/** A process of this host that has ended: its start time is none that a process has. */
+/** A dead process on this host: no process has this start time. */
 const gone = thisProcess().replace(/[^/]*$/, '1');
 
 function claim(name: string): string {
@@ -45,7 +45,7 @@ function claim(name: string): string {
   return claimName({ ...asked, name }, env);
 }
 
-test('a name belongs to one: the second who wants it is told what to do', () => {
+test('a name can be reserved only once, and the second attempt gets a hint', () => {
   claim('galera');
   expect(() => claim('galera')).toThrow("a cluster named 'galera' is up already");
   claim('other');
@@ -55,51 +55,49 @@ test('a name belongs to one: the second who wants it is told what to do', () => 
   ]);
 });
 
-test('what is claimed is for this account alone', () => {
+test('only this user can read the state folder', () => {
   const place = claim('galera');
   expect(statSync(place).mode & 0o777).toBe(0o700);
 });
 
-test('a cluster is found by its name, or where it is the only one', () => {
+test('a cluster is found by name, or without a name if it is the only one', () => {
   expect(() => findCluster(undefined, env)).toThrow('nothing is up');
   claim('galera');
   expect(findCluster(undefined, env).name).toBe('galera');
   claim('other');
   expect(() => findCluster(undefined, env)).toThrow(
-    'expected --name, as several clusters are up: galera, other',
+    'expected --name, because several clusters are up: galera, other',
   );
   expect(findCluster('other', env).name).toBe('other');
   expect(() => findCluster('third', env)).toThrow("found 'third'");
 });
 
-test('a keeper that is gone is told by every command, and its name stays taken', () => {
+test('every command reports a dead daemon, and the name stays reserved', () => {
   const place = claim('galera');
   writeKeeper(place, { owner: gone, run: 'x', folder: '/reports/x' });
   expect(readCluster(place)?.state).toBe('dead');
   expect(() => livingCluster(undefined, env)).toThrow(
-    'the process that kept galera is gone: it was killed, or it crashed; what it recorded is in /reports/x',
+    'the daemon of galera is gone: it was killed or it crashed; its recorded data is in /reports/x',
   );
   expect(() => claim('galera')).toThrow("'galera' was left behind by a process that is gone");
   forget(place);
   expect(clusters(env)).toEqual([]);
 });
 
-test('a run that ended by itself says why, to whoever asks next', () => {
+test('the next command reports why a run ended by itself', () => {
   const place = claim('galera');
   writeKeeper(place, { owner: gone });
-  writeEnded(place, { message: 'the engine is gone', hint: 'Start it.' });
-  expect(() => livingCluster('galera', env)).toThrow(
-    'galera is not up any more: the engine is gone',
-  );
+  writeEnded(place, { message: 'Docker is gone', hint: 'Start it.' });
+  expect(() => livingCluster('galera', env)).toThrow('galera is not up any more: Docker is gone');
 });
 
-test('what is written by halves is no cluster', () => {
+test('a partly written state folder is not a cluster', () => {
   const place = claim('galera');
   writeFileSync(join(place, 'claim.json'), '{"protocol":1,');
   expect(clusters(env)).toEqual([]);
 });
 
-test('an order is obeyed, its progress told, and its answer given', async () => {
+test('a request is executed, and its progress and response are delivered', async () => {
   const place = claim('galera');
   const orders: Order[] = [];
   await using _ = await serveOrders(socketIn(place), async (order, progress) => {
@@ -116,7 +114,7 @@ test('an order is obeyed, its progress told, and its answer given', async () => 
   expect(statSync(socketIn(place)).mode & 0o777).toBe(0o600);
 });
 
-test('what is refused is refused as it was, and an order that is none as well', async () => {
+test('a refusal reaches the caller unchanged, and an invalid request is refused', async () => {
   const place = claim('galera');
   await using _ = await serveOrders(socketIn(place), async () => {
     throw new UsageError('nothing is in force', { hint: 'Strike.' });
@@ -130,7 +128,7 @@ test('what is refused is refused as it was, and an order that is none as well', 
   expect(JSON.parse(String(said))).toMatchObject({ refused: { code: 'USAGE' } });
 });
 
-test('who says nothing, or does not read, keeps no keeper from its end', async () => {
+test('a client that sends or reads nothing does not block the shutdown of the daemon', async () => {
   const place = claim('galera');
   const serving = await serveOrders(socketIn(place), async () => ['set']);
   const mute = connect(socketIn(place));
@@ -144,7 +142,7 @@ test('who says nothing, or does not read, keeps no keeper from its end', async (
   deaf.destroy();
 });
 
-test('a cluster that is taken down while somebody looks on is told as that', async () => {
+test('a cluster that is taken down during a request is reported as taken down', async () => {
   const place = claim('galera');
   forget(place);
   await expect(tell({ place, name: 'galera' }, { order: 'status' })).rejects.toThrow(
@@ -152,11 +150,11 @@ test('a cluster that is taken down while somebody looks on is told as that', asy
   );
 });
 
-test('a keeper that dies while it is asked is told as that', async () => {
+test('a daemon that dies during a request is reported as gone', async () => {
   const place = claim('galera');
   const dying = await serveOrders(socketIn(place), async () => new Promise(() => undefined));
   const asking = tell({ place, name: 'galera' }, { order: 'status' });
-  asking.catch(() => 'looked at below');
+  asking.catch(() => 'checked below');
   writeKeeper(place, { owner: gone });
   expect(dying).toBeDefined();
   rmSync(socketIn(place));
@@ -165,8 +163,8 @@ test('a keeper that dies while it is asked is told as that', async () => {
   });
 });
 
-test('a state folder whose socket would have too long a name is refused before anything is made', () => {
+test('a socket path that is too long is refused before anything is created', () => {
   env = { XDG_STATE_HOME: join(state, 'x'.repeat(100)) };
-  expect(() => claim('galera')).toThrow("expected a socket's path of at most 107 bytes");
+  expect(() => claim('galera')).toThrow('expected a socket path of at most 107 bytes');
   expect(clusters(env)).toEqual([]);
 });

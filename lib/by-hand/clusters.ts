@@ -8,49 +8,49 @@ import { ownerState, thisProcess } from '../engine/owner.ts';
 import { journalFolder } from '../harness/journal-file.ts';
 import { replaceFile } from '../harness/replace-file.ts';
 
-/** What is said between processes of one release; another one's is refused. */
+/** The version of the protocol between the commands and the daemon. Other versions are refused. */
 export const PROTOCOL = 1;
 
-/** What was asked for, as the command that claims a name writes it down. */
+/** The requested cluster, as stored by the command that reserves its name. */
 const claimSchema = z.object({
   protocol: z.int(),
   name: z.string(),
-  /** The process that claimed the name; it starts the keeper. */
+  /** The process that reserved the name and starts the daemon. */
   owner: z.string(),
-  document: z.json().describe('As a file of scenarios has it, folders absolute.'),
+  document: z.json().describe('In scenario file syntax, with absolute folders.'),
   load: z.enum(['usual', 'none']),
   clock: z.enum(['plain', 'skewable']),
   seed: z.int(),
   config: z.record(z.string(), z.string()),
   profile: z.string().optional(),
   reports: z.string(),
-  /** In place of the document: what somebody else has started. */
+  /** An attached Compose project, used instead of the document. */
   project: attachedProjectSchema.optional(),
 });
 
-/** Who keeps the cluster; the run is known as soon as it begins. */
+/** The cluster's daemon. `run` and `folder` are set when the run starts. */
 const keeperSchema = z.object({
   owner: z.string(),
   run: z.string().optional(),
   folder: z.string().optional(),
 });
 
-/** What became of a run while nobody waited for it. */
+/** Why a run ended while no command was waiting for it. */
 const endedSchema = z.object({ message: z.string(), hint: z.string() });
 
 export type Claim = z.infer<typeof claimSchema>;
 export type Keeper = z.infer<typeof keeperSchema>;
 export type Ended = z.infer<typeof endedSchema>;
 
-/** A cluster as it is written down, whether or not anybody keeps it. */
+/** The stored state of a cluster, whether or not its daemon is running. */
 export interface Cluster {
   readonly name: string;
-  /** Where what is known of it lies. */
+  /** The cluster's state folder. */
   readonly place: string;
   readonly claim: Claim;
   readonly keeper: Keeper | undefined;
   readonly ended: Ended | undefined;
-  /** `dead`: whoever kept it is gone, and has not said why. */
+  /** `dead`: the daemon is gone and stored no reason. */
   readonly state: 'alive' | 'dead' | 'ended';
 }
 
@@ -58,22 +58,22 @@ const CLAIM = 'claim.json';
 const KEEPER = 'keeper.json';
 const ENDED = 'ended.json';
 
-/** Where orders are taken. */
+/** The socket on which the daemon accepts requests. */
 export const socketIn = (place: string): string => join(place, 'socket');
 
-/** What a keeper says where nobody listens. */
+/** The file that receives the daemon's output. */
 export const keeperLogIn = (place: string): string => join(place, 'keeper.log');
 
-/** The longest path that a Unix socket may have: unix(7), without the zero at its end. */
+/** The maximum length of a Unix socket path, without the terminating zero: see unix(7). */
 const SOCKET_PATH_BYTES = 107;
 
-/** Every cluster that somebody has brought up and nobody has taken down, on this account. */
+/** All clusters of this user that were started and not yet taken down. */
 export const clusters = (env: Environment): readonly Cluster[] =>
   foldersIn(journalFolder(env))
     .toSorted()
     .flatMap((name) => readCluster(join(journalFolder(env), name)) ?? []);
 
-/** What is written down at a place; undefined where that is no cluster. */
+/** Reads a cluster's state folder. Returns undefined if the folder holds no cluster. */
 export function readCluster(place: string): Cluster | undefined {
   const claim = readJson(join(place, CLAIM), claimSchema);
   if (claim === undefined) return undefined;
@@ -85,19 +85,18 @@ export function readCluster(place: string): Cluster | undefined {
 }
 
 /**
- * Writes down what is asked for, in a folder of its own that nobody else may read: of two who want one
- * name, one gets it.
+ * Reserves a cluster name and stores the request in a new folder that only this user can read. If
+ * two processes ask for the same name, exactly one gets it.
  */
 export function claimName(asked: Omit<Claim, 'protocol' | 'owner'>, env: Environment): string {
   const parent = journalFolder(env);
   const place = join(parent, asked.name);
-  const hint = 'Name another folder for state in XDG_STATE_HOME.';
+  const hint = 'Set XDG_STATE_HOME to another folder.';
   if (Buffer.byteLength(socketIn(place)) > SOCKET_PATH_BYTES) {
     const found = `${socketIn(place)} has ${Buffer.byteLength(socketIn(place))}`;
-    throw new UsageError(
-      `expected a socket's path of at most ${SOCKET_PATH_BYTES} bytes, ${found}`,
-      { hint },
-    );
+    throw new UsageError(`expected a socket path of at most ${SOCKET_PATH_BYTES} bytes, ${found}`, {
+      hint,
+    });
   }
   try {
     mkdirSync(parent, { recursive: true });
@@ -106,7 +105,7 @@ export function claimName(asked: Omit<Claim, 'protocol' | 'owner'>, env: Environ
     if (cause instanceof Error && 'code' in cause && cause.code === 'EEXIST') {
       throw taken(asked.name, readCluster(place));
     }
-    throw new UsageError(`${place}: expected a folder that can be made, ${messageOf(cause)}`, {
+    throw new UsageError(`${place}: expected a folder that can be created, ${messageOf(cause)}`, {
       hint,
       cause,
     });
@@ -119,33 +118,33 @@ export function claimName(asked: Omit<Claim, 'protocol' | 'owner'>, env: Environ
 function taken(name: string, cluster: Cluster | undefined): UsageError {
   if (cluster === undefined || cluster.state === 'alive') {
     return new UsageError(`a cluster named '${name}' is up already`, {
-      hint: `blackstart status --name ${name} shows it; another one beside it needs another --name.`,
+      hint: `blackstart status --name ${name} shows it. To start a second cluster, use another --name.`,
     });
   }
   return new UsageError(`a cluster named '${name}' was left behind by a process that is gone`, {
-    hint: `blackstart down --name ${name} removes what it left, and writes its report.`,
+    hint: `blackstart down --name ${name} removes its leftovers and writes its report.`,
   });
 }
 
-/** Says who keeps it, and which run that is. */
+/** Stores the daemon's process and its run. */
 export const writeKeeper = (place: string, keeper: Keeper): void =>
   replaceFile(join(place, KEEPER), JSON.stringify(keeper));
 
-/** Says what became of it, for whoever asks next. */
+/** Stores why the run ended, for the next command to report. */
 export const writeEnded = (place: string, ended: Ended): void =>
   replaceFile(join(place, ENDED), JSON.stringify(ended));
 
-/** Its name may be taken again. */
+/** Deletes a cluster's state folder, which frees its name. */
 export const forget = (place: string): void => rmSync(place, { recursive: true, force: true });
 
-/** The one that is meant: by its name, or the only one there is. */
+/** Finds a cluster by name. Without a name, there must be exactly one cluster. */
 export function findCluster(name: string | undefined, env: Environment): Cluster {
   const all = clusters(env);
   const names = all.map((cluster) => cluster.name).join(', ');
   if (all.length === 0) {
     throw new UsageError(
       name === undefined ? 'nothing is up' : `expected a cluster that is up, found '${name}'`,
-      { hint: 'blackstart up galera brings a cluster up, for example.' },
+      { hint: 'To start a cluster, run for example: blackstart up galera.' },
     );
   }
   const [only] = all.filter((cluster) => name === undefined || cluster.name === name);
@@ -155,38 +154,38 @@ export function findCluster(name: string | undefined, env: Environment): Cluster
     });
   }
   if (name === undefined && all.length > 1) {
-    throw new UsageError(`expected --name, as several clusters are up: ${names}`, {
+    throw new UsageError(`expected --name, because several clusters are up: ${names}`, {
       hint: `For example --name ${only.name}.`,
     });
   }
   return only;
 }
 
-/** The one that is meant, if somebody keeps it. */
+/** Like `findCluster`, but also requires a running daemon of this release. */
 export function livingCluster(name: string | undefined, env: Environment): Cluster {
   const cluster = findCluster(name, env);
   if (cluster.state !== 'alive') throw departed(cluster);
   if (cluster.claim.protocol === PROTOCOL) return cluster;
   throw new HarnessError(
     'RELEASE',
-    `${cluster.name} was brought up by another release of Blackstart`,
-    { hint: 'Take it down with that one; or end its process, and then: blackstart down.' },
+    `${cluster.name} was started by another release of Blackstart`,
+    { hint: 'Take it down with that release, or end its daemon and then run: blackstart down.' },
   );
 }
 
-/** Why nobody answers for a cluster any more, and what to do. */
+/** The error for a cluster whose daemon no longer runs. */
 export function departed({ name, ended, keeper }: Cluster): HarnessError {
   const report = `blackstart down --name ${name}`;
   if (ended !== undefined) {
     return new HarnessError('ENDED', `${name} is not up any more: ${ended.message}`, {
-      hint: `${ended.hint}\n        ${report} closes it.`,
+      hint: `${ended.hint}\n        ${report} removes it.`,
     });
   }
-  const where = keeper?.folder === undefined ? '' : `; what it recorded is in ${keeper.folder}`;
+  const where = keeper?.folder === undefined ? '' : `; its recorded data is in ${keeper.folder}`;
   return new HarnessError(
     'KEEPER_GONE',
-    `the process that kept ${name} is gone: it was killed, or it crashed${where}`,
-    { hint: `${report} removes what it left, and makes a report of what it recorded.` },
+    `the daemon of ${name} is gone: it was killed or it crashed${where}`,
+    { hint: `${report} removes its leftovers and writes a report from the recorded data.` },
   );
 }
 
@@ -196,12 +195,12 @@ function foldersIn(folder: string): readonly string[] {
       .filter((entry) => entry.isDirectory())
       .map(({ name }) => name);
   } catch {
-    // There has never been one.
+    // The folder has never been created.
     return [];
   }
 }
 
-/** Undefined where there is no such file, or none that is whole. */
+/** Returns undefined if the file is missing, incomplete or invalid. */
 function readJson<T>(path: string, schema: z.ZodType<T>): T | undefined {
   try {
     return schema.safeParse(JSON.parse(readFileSync(path, 'utf8'))).data;

@@ -2,32 +2,32 @@ import { formatMs } from '../core/duration.ts';
 import { UNTIL_HEALED_MS } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 
-/** At whom a fault is aimed, once that is known. */
+/** A fault with its target resolved to machines. */
 export interface Meant {
   readonly fault: string;
   readonly machines: readonly string[];
-  /** Only this service of them. */
+  /** If set, only this service on those machines. */
   readonly service: string | undefined;
   /** Says that the fault affects more than the service that the user named. */
   readonly note?: string | undefined;
 }
 
-/** A blow that has been ordered and is not over yet. */
+/** A fault that was requested and is not over yet. */
 export interface Harm extends Meant {
-  /** As people count blows, from 1. */
+  /** Counted from 1, as shown to the user. */
   readonly number: number;
   readonly lastsMs: number;
-  /** Clock time of its order. */
+  /** The clock time of the request. */
   readonly since: number;
-  /** What was seen of it; rejects where it could not be done. */
+  /** Evidence that the fault took effect. Rejects if the injection failed. */
   readonly injected: Promise<readonly Proof[]>;
-  /** Settles when nothing of it is left: what was seen of that. */
+  /** Settles when the fault is gone, with the evidence for that. */
   readonly over: Promise<readonly Proof[]>;
-  /** Ends it before its time. */
+  /** Heals the fault early. */
   cure(): void;
 }
 
-/** One that does the same to some of the same. */
+/** Finds an active fault of the same kind on at least one of the same targets. */
 export const overlapping = (meant: Meant, harms: readonly Harm[]): Harm | undefined =>
   harms.find(
     ({ fault, machines, service }) =>
@@ -36,7 +36,7 @@ export const overlapping = (meant: Meant, harms: readonly Harm[]): Harm | undefi
       (service === undefined || meant.service === undefined || service === meant.service),
   );
 
-/** Whether it is that one: by its number, its kind, or a machine that it is at. */
+/** Whether `what` is the fault's number, its kind or one of its machines. */
 export const isCalled = ({ number, fault, machines }: Harm, what: string): boolean =>
   what === String(number) || what === fault || machines.includes(what);
 
@@ -49,6 +49,6 @@ export function wordsOfHarm(harm: Harm, now: number): string {
   return `${number}: ${fault} at ${whomOf(harm)}, ${until}`;
 }
 
-/** `galera-1, galera-2`, or `galera-1/galera` where one service is meant. */
+/** `galera-1, galera-2`, or `galera-1/galera` if one service is targeted. */
 export const whomOf = ({ machines, service }: Meant): string =>
   machines.map((name) => (service === undefined ? name : `${name}/${service}`)).join(', ');

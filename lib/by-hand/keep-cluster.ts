@@ -28,30 +28,32 @@ import { serveOrders } from './serve.ts';
 import { scenarioOfClaim } from './topology-of.ts';
 import { type WatchedRun, watchedRun } from './watched-run.ts';
 
-/** The file of a run's folder that says what was brought up: a scenario without a schedule. */
+/** The file in a run's folder that describes the started cluster: a scenario without a schedule. */
 export const BROUGHT_UP = 'brought-up.yaml';
 
 export interface KeepOptions {
   readonly env: Environment;
   readonly progress: Progress;
-  /** Ends the run, with everything undone and a report. */
+  /** Ends the run, undoes everything and writes a report. */
   readonly interruption: AbortSignal;
 }
 
 /**
- * Keeps the cluster that was claimed at a place: brings it up, takes orders while it stands, and is over
- * when it has been taken down, with its report. One process has the clock, the load and the blows, as in a
- * run: commands that each did their part would have to agree on the time.
+ * The daemon's main function. It starts the cluster requested in a state folder, serves requests,
+ * and returns when the cluster is down and its report is written.
+ *
+ * As in a normal run, one process owns the clock, the load and the faults. Separate commands would
+ * have to synchronise their clocks.
  */
 export async function keepCluster(place: string, options: KeepOptions): Promise<void> {
   const claim = readCluster(place)?.claim;
   if (claim === undefined) {
-    throw new UsageError(`${place}: expected what is to be kept, found nothing`, {
-      hint: 'blackstart up galera brings a cluster up, and starts its keeper.',
+    throw new UsageError(`${place}: expected the state folder of a cluster, found none`, {
+      hint: 'blackstart up galera starts a cluster and its daemon.',
     });
   }
   writeKeeper(place, { owner: thisProcess() });
-  // Whoever waits for an answer when it ends gets it; whoever asks later finds it written down.
+  // A command that is waiting when the run ends gets the result. Otherwise it is stored for later.
   const kept = beginKeeping(claim, place, options);
   {
     await using _ = await serveOrders(socketIn(place), kept.answer);
@@ -63,11 +65,11 @@ export async function keepCluster(place: string, options: KeepOptions): Promise<
 
 interface Kept {
   readonly answer: Parameters<typeof serveOrders>[1];
-  /** Settles when there is nothing more to keep; never rejects. */
+  /** Settles when the run has ended. Never rejects. */
   readonly over: Promise<unknown>;
-  /** What became of it, in words. */
+  /** Why the run ended, as a message. */
   readonly ending: Promise<Ended>;
-  /** Whether somebody has heard of that. */
+  /** Whether a command has received that message. */
   wasTold(): boolean;
 }
 
@@ -168,14 +170,14 @@ function beginKeeping(
 }
 
 function notYet(name: string, watched: WatchedRun): never {
-  throw new UsageError(`${name} does not stand yet: ${watched.state().activity}`, {
-    hint: `blackstart status --name ${name} shows how far it is.`,
+  throw new UsageError(`${name} is not ready yet: ${watched.state().activity}`, {
+    hint: `blackstart status --name ${name} shows its progress.`,
   });
 }
 
 const calledOffEarly = (name: string): HarnessError =>
-  new HarnessError('INTERRUPTED', `${name} was taken down before it stood`, {
-    hint: 'Bring it up again; nothing was left behind.',
+  new HarnessError('INTERRUPTED', `${name} was taken down before it was ready`, {
+    hint: 'Start it again; nothing was left behind.',
   });
 
 interface Ending extends Ended {
@@ -191,12 +193,12 @@ function endOf({ report, folder }: RunResult): Ending {
   };
 }
 
-/** No run could begin. */
+/** The ending of a run that could not start. */
 function failureOf(error: unknown): Ending {
   const isKnown = error instanceof HarnessError;
   return {
     code: isKnown ? error.code : 'UNEXPECTED',
     message: messageOf(error),
-    hint: isKnown ? error.hint : 'This is a defect of Blackstart; please report it.',
+    hint: isKnown ? error.hint : 'This is a bug in Blackstart; please report it.',
   };
 }

@@ -6,24 +6,24 @@ import { factsOf } from '../run/header.ts';
 import type { Load } from '../run/loads.ts';
 import type { Stage } from '../run/stage.ts';
 
-/** A workload as it is ordered; `words` are those of files of scenarios, for the history. */
+/** A request to start a workload. `words` is the same in scenario file syntax, for the history. */
 export interface LoadOrder {
   readonly workload: Workload;
   readonly words: Json;
 }
 
-/** Workloads while a cluster stands. */
+/** Starts and stops workloads while a cluster is running. */
 export interface LoadsByHand {
   underWay(): readonly string[];
-  /** One that was stopped goes on where it ended, as it was. */
+  /** Starts a workload. A stopped one resumes where it stopped, with the same settings. */
   begin(order: LoadOrder): Promise<void>;
-  /** Begins all that were stopped; returns which. */
+  /** Resumes all stopped workloads and returns their names. */
   resume(): Promise<readonly string[]>;
-  /** Stops one, or all; returns which. */
+  /** Stops one workload, or all, and returns their names. */
   end(name: string | undefined): Promise<readonly string[]>;
 }
 
-/** Those of the stage are under way. */
+/** Creates the load control of a running cluster. The stage's workloads are already running. */
 export function loadsByHand(
   { loading, prepare, striking: { timeline, recorder } }: Stage,
   topology: Topology,
@@ -37,8 +37,8 @@ export function loadsByHand(
     begin: async ({ workload, words }) => {
       const { name } = workload;
       if (underWay().includes(name)) {
-        throw new UsageError(`${name} is under way already`, {
-          hint: `blackstart load stop ${name} stops it; one more beside it needs a name: name=...`,
+        throw new UsageError(`${name} is already running`, {
+          hint: `blackstart load stop ${name} stops it. To start a second one, give it a name: name=...`,
         });
       }
       const known = loading.loads.find((load) => load.workload.name === name);
@@ -64,8 +64,8 @@ export function loadsByHand(
       const chosen = underWay().filter((one) => name === undefined || one === name);
       if (chosen.length === 0) {
         const found = name === undefined ? 'none' : `'${name}'`;
-        throw new UsageError(`expected a load that is under way, found ${found}`, {
-          hint: `Under way: ${underWay().join(', ') || 'nothing'}.`,
+        throw new UsageError(`expected a running workload, found ${found}`, {
+          hint: `Running: ${underWay().join(', ') || 'nothing'}.`,
         });
       }
       for (const one of chosen) {
@@ -77,15 +77,18 @@ export function loadsByHand(
   };
 }
 
-/** Whether settings are given, beside the name of a workload. */
+/** Whether the request has settings in addition to the workload's name. */
 const isTold = (words: Json): boolean => typeof words !== 'string';
 
 const asItWas = (name: string): UsageError =>
-  new UsageError(`${name} was stopped, and goes on as it was: expected no settings for it`, {
-    hint: `blackstart load start ${name}; asked in another way, it is another cluster: blackstart down, and up with --no-load.`,
+  new UsageError(`${name} was stopped and can only resume unchanged: expected no settings for it`, {
+    hint: `blackstart load start ${name} resumes it. For other settings, run blackstart down, then up with --no-load.`,
   });
 
-/** Of two that keep the same, nobody could say in the end whose an element is. */
+/**
+ * Refuses a second workload on the same stored data. The final read could not attribute an element
+ * to either of them.
+ */
 function assertAlone(
   { name, system, vocabulary }: Workload,
   loads: readonly Load[],
@@ -98,7 +101,7 @@ function assertAlone(
   );
   if (keeps === undefined || other === undefined) return;
   throw new UsageError(
-    `${name}: expected the only ${vocabulary} of ${system}, found '${other.workload.name}' beside it: they would share what is kept`,
-    { hint: `Ask something else, or begin without: blackstart up ... --no-load.` },
+    `${name}: expected only one ${vocabulary} workload on ${system}, found '${other.workload.name}' as well: they would share the same data`,
+    { hint: 'Choose another workload, or start without load: blackstart up ... --no-load.' },
   );
 }

@@ -47,14 +47,14 @@ interface Hands {
 }
 
 interface Setting {
-  /** Somebody else's machines, of which nobody can tell how redundant they are. */
+  /** Attached machines, whose redundancy cannot be determined. */
   readonly borrowed?: true;
   readonly refusal?: Refusal;
   readonly withheld?: ReadonlyMap<Capability, Withheld>;
   readonly load?: 'from the start' | 'none';
   readonly signal?: AbortSignal;
   readonly dials?: Dials;
-  /** Is told of each system in which something is made ready for a load. */
+  /** Called for each system that is prepared for a workload. */
   readonly onPrepare?: (system: string) => void;
 }
 
@@ -63,7 +63,7 @@ const toy = () =>
 
 const toyLoad = set({ on: 'toy', readEvery: 99 });
 
-/** Brings a toy cluster up, does by hand what is told, and brings it down. */
+/** Starts a toy cluster, runs the given manual steps, and takes the cluster down. */
 async function byHand(
   act: (hands: Hands) => Promise<void>,
   {
@@ -108,7 +108,7 @@ async function byHand(
   return historyOf(headerOf(scenario, { run: 'memory', seed: 1, startedAt: 0, versions }), events);
 }
 
-/** The same topology, which tells when something is made ready for a load. */
+/** The same topology, with a callback when a system is prepared for a workload. */
 const noticing = (topology: Topology, notice: (system: string) => void): Topology => ({
   ...topology,
   systems: topology.systems.map((system) => {
@@ -128,7 +128,7 @@ const borrowing = (own: Platform): Platform => ({
   provision: async (...asked) => ({ ...(await own.provision(...asked)), borrowed: true }),
 });
 
-/** With systems that nobody can tell anything of, as attached ones are. */
+/** The same topology with systems whose state is unknown, like attached ones. */
 const unknownTo = (topology: Topology): Topology => ({
   ...topology,
   systems: topology.systems.map((system) => ({
@@ -140,7 +140,7 @@ const unknownTo = (topology: Topology): Topology => ({
 const strike = ({ control }: Hands, fault: ReturnType<typeof kill>, target = role('primary')) =>
   control.blows().strike({ fault, target, words: wordsOf(fault, target) });
 
-/** As a file has them. */
+/** In scenario file syntax. */
 function wordsOf(fault: FaultSpec, target: Target): Json {
   const [document] = [at(0, fault, target)].map((blow) =>
     documentOf({ ...nothing, workloads: [toyLoad], schedule: [blow] }),
@@ -171,7 +171,7 @@ test('unplug at a service is reported at its machine, with a note; pause stays a
   });
 });
 
-test('what is somebody else’s is not restarted in the end, and its redundancy is nowhere', async () => {
+test('attached machines are not restarted at the end, and their redundancy is not reported', async () => {
   const history = await byHand(
     async (hands) => {
       await strike(hands, kill({ downFor: seconds(5) }));
@@ -189,7 +189,7 @@ test('what is somebody else’s is not restarted in the end, and its redundancy 
   expect(rtoAll.of(history)).toMatchObject([{ status: 'known' }]);
 });
 
-test('what some of its machines can’t take is refused before it is ordered', async () => {
+test('a fault that a machine does not support is refused before it is recorded', async () => {
   const history = await byHand(
     async (hands) => {
       const struck = strike(hands, kill({ downFor: seconds(1) }), named('toy-2'));
@@ -205,7 +205,7 @@ test('what some of its machines can’t take is refused before it is ordered', a
   expect(doubtsOf(history)).toEqual([]);
 });
 
-test('what is done by hand is a history that is measured like any other', async () => {
+test('a manual session produces a history that is measured like any other', async () => {
   const history = await byHand(async (hands) => {
     await strike(hands, kill({ downFor: seconds(5) }));
     await hands.sleep(seconds(12));
@@ -221,7 +221,7 @@ test('what is done by hand is a history that is measured like any other', async 
   expect(lostWrites.of(history)).toMatchObject([{ status: 'known', value: 0 }]);
 });
 
-test('a blow is told when it is done and looked at, and stays in force', async () => {
+test('a fault is reported once it is injected and verified, and stays active', async () => {
   const history = await byHand(async (hands) => {
     const struck = await strike(hands, pause({ lasts: seconds(40) }), named('toy-2'));
     expect(struck).toMatchObject({ number: 1, fault: 'pause', whom: 'toy-2', lastsMs: 40_000 });
@@ -231,7 +231,7 @@ test('a blow is told when it is done and looked at, and stays in force', async (
   expect(history.events.of('healed')).toHaveLength(1);
 });
 
-test('a blow is healed before its time, by its number, its kind, its machine, or all at once', async () => {
+test('faults are healed early by number, kind or machine, or all at once', async () => {
   const history = await byHand(async (hands) => {
     const { control, sleep } = hands;
     for (const what of ['1', 'pause', 'toy-2', undefined]) {
@@ -240,8 +240,7 @@ test('a blow is healed before its time, by its number, its kind, its machine, or
       const healed = await control.blows().heal(what);
       expect(healed.map(({ whom }) => whom)).toEqual(['toy-2']);
       expect(healed.flatMap(({ proofs }) => proofs).every(({ holds }) => holds)).toBe(true);
-      if (what === '1')
-        await expect(control.blows().heal('1')).rejects.toThrow('nothing is in force');
+      if (what === '1') await expect(control.blows().heal('1')).rejects.toThrow('no active fault');
     }
   });
   const lasted = history.events.of('healed').map(({ t }, place) => {
@@ -251,7 +250,7 @@ test('a blow is healed before its time, by its number, its kind, its machine, or
   expect(doubtsOf(history)).toEqual([]);
 });
 
-test('a rolling blow that is healed meets nobody else', async () => {
+test('a healed rolling fault does not continue to further machines', async () => {
   const history = await byHand(async (hands) => {
     const rolled = rolling(all());
     await strike(hands, kill({ downFor: seconds(40) }), rolled);
@@ -262,7 +261,7 @@ test('a rolling blow that is healed meets nobody else', async () => {
   expect(doubtsOf(history)).toEqual([]);
 });
 
-test('going down cures what is in force, and proves it', async () => {
+test('taking the cluster down heals the active faults and verifies it', async () => {
   const history = await byHand(async (hands) => {
     await strike(hands, kill({ downFor: seconds(3_600) }));
     await strike(hands, partition({ lasts: seconds(3_600) }), named('toy-3'));
@@ -275,13 +274,23 @@ test('going down cures what is in force, and proves it', async () => {
 test.each([
   ['a machine that is not there', kill({ downFor: 1 }), named('toy-9'), 'toy-1, toy-2, toy-3'],
   [
-    'the same at the same',
+    'the same fault on the same machine',
     pause({ lasts: 1 }),
     named('toy-1', 'toy-2'),
-    'in force already: 1: pause',
+    'already active: 1: pause',
   ],
-  ['what the host lacks', partition({ lasts: 1 }), named('toy-1'), 'this engine lacks'],
-  ['a clock that is as it is', clockSkew({ lasts: 1, jumpMs: 1 }), named('toy-1'), 'skewed'],
+  [
+    'a fault that the host does not support',
+    partition({ lasts: 1 }),
+    named('toy-1'),
+    'the Docker host lacks',
+  ],
+  [
+    'a clock skew without skewable clocks',
+    clockSkew({ lasts: 1, jumpMs: 1 }),
+    named('toy-1'),
+    'without skewable clocks',
+  ],
 ])('%s is refused, and nothing is changed', async (_, fault, target, words) => {
   const withheld = withheldFrom(offerOf('plain'), new Map([['network-rules', 'no nftables']]));
   const history = await byHand(
@@ -289,7 +298,7 @@ test.each([
       await strike(hands, pause({ lasts: seconds(30) }), named('toy-2'));
       const refused = strike(hands, fault, target);
       await expect(refused).rejects.toThrow(words);
-      await expect(refused).rejects.not.toThrow(/^blow/);
+      await expect(refused).rejects.not.toThrow(/^fault \d/);
     },
     { withheld },
   );
@@ -297,18 +306,18 @@ test.each([
   expect(history.events.of('blow')).toHaveLength(1);
 });
 
-test('a role that nobody has now is refused with what everybody is', async () => {
+test('a role that no machine has is refused with a list of the current roles', async () => {
   await byHand(async (hands) => {
     await strike(hands, kill({ downFor: seconds(30) }), all());
     await hands.sleep(seconds(1));
     await expect(strike(hands, restart())).rejects.toMatchObject({
-      message: 'role primary: expected somebody to be that now, found nobody',
-      hint: 'There are: toy-1 silent, toy-2 silent, toy-3 silent.',
+      message: 'role primary: expected a machine that has this role now, found none',
+      hint: 'Current roles: toy-1 unreachable, toy-2 unreachable, toy-3 unreachable.',
     });
   });
 });
 
-test('a fault that can not be done is cured and told, and the control goes on', async () => {
+test('a fault that cannot be injected is undone and reported, and the session continues', async () => {
   const history = await byHand(async (hands) => {
     await expect(strike(hands, partition({ lasts: 1_000 }), all())).rejects.toThrow(
       'has no peers to be isolated from',
@@ -335,16 +344,16 @@ test('a fault that can not be done is cured and told, and the control goes on', 
   expect(history.events.of('end')).toMatchObject([{ outcome: 'complete' }]);
 });
 
-test('a load begins, ends and goes on: every operation is asked for once', async () => {
+test('a load starts, stops and resumes without repeating an operation', async () => {
   const history = await byHand(
     async ({ control, sleep }) => {
       await control.loads().begin({ workload: toyLoad, words: 'set' });
       await expect(control.loads().begin({ workload: toyLoad, words: 'set' })).rejects.toThrow(
-        'set is under way already',
+        'set is already running',
       );
       await sleep(seconds(5));
       expect(await control.loads().end(undefined)).toEqual(['set']);
-      await expect(control.loads().end('set')).rejects.toThrow('expected a load that is under way');
+      await expect(control.loads().end('set')).rejects.toThrow('expected a running workload');
       await sleep(seconds(5));
       expect(await control.loads().resume()).toEqual(['set']);
       await sleep(seconds(5));
@@ -358,14 +367,18 @@ test('a load begins, ends and goes on: every operation is asked for once', async
   expect(lostWrites.of(history)).toMatchObject([{ status: 'known', value: 0 }]);
 });
 
-test('what was stopped is not asked in another way, and nothing is asked twice of what is kept once', async () => {
+test('a stopped workload cannot change its settings, and two workloads cannot share data', async () => {
   const history = await byHand(async ({ control }) => {
     const loads = control.loads();
     await loads.end(undefined);
     const faster = { workload: { ...toyLoad, ratePerSecond: 300 }, words: { set: { on: 'toy' } } };
-    await expect(loads.begin(faster)).rejects.toThrow('set was stopped, and goes on as it was');
+    await expect(loads.begin(faster)).rejects.toThrow(
+      'set was stopped and can only resume unchanged',
+    );
     const second = { workload: { ...toyLoad, name: 'more' }, words: { set: { name: 'more' } } };
-    await expect(loads.begin(second)).rejects.toThrow("expected the only set of toy, found 'set'");
+    await expect(loads.begin(second)).rejects.toThrow(
+      "expected only one set workload on toy, found 'set'",
+    );
     await loads.begin({ workload: toyLoad, words: 'set' });
   });
   expect(history.events.of('load').map(({ stage }) => stage)).toEqual(['ends', 'begins']);
@@ -376,7 +389,7 @@ test.each([
   [45, 15],
   [100, 0],
 ])(
-  'a cluster that is not well %i s after the last cure is waited for another %i s',
+  'a cluster that is unhealthy %i s after the last heal gets another %i s',
   async (looked, left) => {
     const never: Dials = { ...soundDials, recovery: 'never' };
     const history = await byHand(
@@ -393,7 +406,7 @@ test.each([
   },
 );
 
-test('what a load needs is there before it is asked, and is not made twice', async () => {
+test('a system is prepared for a workload before it starts, and only once', async () => {
   const made: string[] = [];
   const history = await byHand(
     async ({ control, sleep }) => {
@@ -407,7 +420,7 @@ test('what a load needs is there before it is asked, and is not made twice', asy
   expect([...history.events.operations('set')].length).toBeGreaterThan(400);
 });
 
-test('while nobody asks, nothing is said of recovery', async () => {
+test('recovery is not reported while no load is running', async () => {
   const history = await byHand(async (hands) => {
     const { control, sleep } = hands;
     await control.loads().end(undefined);
@@ -422,7 +435,7 @@ test('while nobody asks, nothing is said of recovery', async () => {
     await control.loads().resume();
     await sleep(seconds(8));
   });
-  const reason = 'its load was stopped';
+  const reason = 'the workload was not running';
   for (const measure of [rtoAll, longestOutage]) {
     expect(measure.of(history)).toMatchObject([
       { status: 'unknown', subject: { blow: 0 }, reason: expect.stringContaining(reason) },
@@ -443,7 +456,7 @@ test('an interruption undoes everything, as it does in a run', async () => {
   await expect(run).rejects.toThrow('enough');
 });
 
-describe('what was done by hand, as a scenario', () => {
+describe('a manual session saved as a scenario', () => {
   const recorded = (history: History, topology: Topology) =>
     recordedScenario(
       history,
@@ -451,7 +464,7 @@ describe('what was done by hand, as a scenario', () => {
       { name: 'kept', title: 'what happened' },
     );
 
-  test('has the same blows after each other, each for as long as it lasted', async () => {
+  test('has the same faults in the same order, with their actual durations', async () => {
     const history = await byHand(async (hands) => {
       await hands.sleep(seconds(30));
       await strike(hands, pause({ lasts: seconds(40) }), named('toy-2'));
@@ -476,11 +489,11 @@ describe('what was done by hand, as a scenario', () => {
     expect(times[2]?.[1]).toEqual(expect.closeTo(4_000, -3));
     expect(schedule.every(({ jitterMs }) => jitterMs === 0)).toBe(true);
     expect(expected).toContainEqual(nothingLost);
-    // A cluster may be read where it lags, and nobody said that this one may not.
+    // Reads from a lagging replica are allowed unless the user asserts otherwise.
     expect(expected).not.toContainEqual(noStaleReads);
   });
 
-  test('asks what was asked, not what would have been', async () => {
+  test('has the workloads that ran, not the default ones', async () => {
     const slow = { set: { on: 'ledger', ratePerSecond: 20 } };
     const history = await byHand(
       async ({ control }) => {
@@ -493,7 +506,7 @@ describe('what was done by hand, as a scenario', () => {
     ]);
   });
 
-  test('asks what it was brought up with, and what was begun beside it', () => {
+  test('has the initial workloads and those that were started later', () => {
     const topology = galera({ nodes: 3 });
     const begun = bank({ ratePerSecond: 20 });
     const words = { bank: { ratePerSecond: 20 } };
@@ -512,7 +525,7 @@ describe('what was done by hand, as a scenario', () => {
     ]);
   });
 
-  test('expects that nothing is lost, also where nobody could be read in the end', async () => {
+  test('asserts that no data is lost, even if the final read failed', async () => {
     const history = await byHand(async (hands) => {
       await strike(hands, kill({ downFor: seconds(1) }));
       await hands.sleep(seconds(2));
@@ -530,12 +543,12 @@ describe('what was done by hand, as a scenario', () => {
     expect(recorded(unread, toy()).expect).toContainEqual(nothingLost);
   });
 
-  test('asks the usual where nothing was asked', async () => {
+  test('has the default workloads if none ran', async () => {
     const history = await byHand((hands) => hands.sleep(seconds(1)), { load: 'none' });
     expect(recorded(history, nothing.topology).workloads).toEqual([toyLoad]);
   });
 
-  test('leaves out what could not be done', async () => {
+  test('omits faults that could not be injected', async () => {
     const history = await byHand(async (hands) => {
       await strike(hands, partition({ lasts: 1_000 }), all()).catch(() => 'refused');
       await strike(hands, kill({ downFor: seconds(1) }));

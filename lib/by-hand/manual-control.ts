@@ -10,29 +10,29 @@ import { type LoadsByHand, loadsByHand } from './loads-by-hand.ts';
 export interface ManualControlOptions {
   readonly topology: Topology;
   readonly faults: readonly AnyFault[];
-  /** What its machines do not offer. */
+  /** The capabilities that the machines lack. */
   readonly withheld: ReadonlyMap<Capability, Withheld>;
-  /** Further reasons of some of its machines not to be harmed so; absent where there are none. */
+  /** An additional check that can refuse a fault for particular machines. */
   readonly refusal?: Refusal;
 }
 
 /**
- * A cluster in somebody's hands. Whatever can't be done is refused with a UsageError, and nothing is
- * changed then.
+ * Manual control of a cluster. An impossible request is refused with a UsageError and changes
+ * nothing.
  */
 export interface ManualControl {
-  /** Takes the place of a schedule; lasts until `end` is called, and cures what is in force then. */
+  /** Replaces the schedule. Runs until `end` is called, then heals the active faults. */
   readonly act: Act;
-  /** When it stands; rejects if it never will. */
+  /** Resolves when the cluster is ready. Rejects if it never will be. */
   standing(): Promise<Health>;
-  /** Only while it stands. */
+  /** Available only while the cluster is running. */
   blows(): Blows;
-  /** Only while it stands. */
+  /** Available only while the cluster is running. */
   loads(): LoadsByHand;
   end(): void;
 }
 
-/** Nothing stands yet. */
+/** Creates the control for a cluster that has not started yet. */
 export function manualControl(options: ManualControlOptions): ManualControl {
   const { topology } = options;
   const standing = Promise.withResolvers<Health>();
@@ -41,8 +41,8 @@ export function manualControl(options: ManualControlOptions): ManualControl {
 
   const now = () => {
     if (hands !== undefined) return hands;
-    throw new UsageError(`${topology.name} does not stand: it is forming, or going down`, {
-      hint: 'blackstart status shows how far it is.',
+    throw new UsageError(`${topology.name} is not ready: it is starting or shutting down`, {
+      hint: 'blackstart status shows its progress.',
     });
   };
   return {
@@ -65,7 +65,7 @@ export function manualControl(options: ManualControlOptions): ManualControl {
   };
 }
 
-/** Until it is ended; rejects with the reason if the run is interrupted before. */
+/** Waits for `ended`. Rejects with the reason if the run is interrupted first. */
 function endedOr(ended: Promise<void>, { striking: { signal } }: Stage): Promise<void> {
   if (signal === undefined) return ended;
   const interrupted = Promise.withResolvers<void>();

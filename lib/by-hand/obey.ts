@@ -6,10 +6,10 @@ import type { ManualControl } from './manual-control.ts';
 import type { Order } from './protocol.ts';
 import { usualLoad } from './usual-load.ts';
 
-/** What is done with a cluster that stands: all but to bring it up, look at it, and take it down. */
+/** The requests that act on a running cluster: all except `stand`, `status` and `down`. */
 export type Deed = Exclude<Order, { readonly order: 'stand' | 'status' | 'down' }>;
 
-/** Does by hand what an order says in words. */
+/** Parses a request's fault or workload and executes the request. */
 export function obey(order: Deed, control: ManualControl, topology: Topology): Promise<unknown> {
   switch (order.order) {
     case 'fault': {
@@ -26,7 +26,10 @@ export function obey(order: Deed, control: ManualControl, topology: Topology): P
   }
 }
 
-/** What was stopped goes on, where nothing is named; or the usual, where nothing was asked before. */
+/**
+ * Starts the given workload. Without one, it resumes the stopped workloads or, if none has run yet,
+ * starts the default load.
+ */
 async function startLoad(
   said: Json | undefined,
   control: ManualControl,
@@ -37,8 +40,8 @@ async function startLoad(
   const resumed = await loads.resume();
   if (resumed.length > 0) return resumed;
   if (loads.underWay().length > 0) {
-    throw new UsageError(`under way already: ${loads.underWay().join(', ')}`, {
-      hint: 'blackstart status shows them; blackstart load start <workload> begins another one.',
+    throw new UsageError(`already running: ${loads.underWay().join(', ')}`, {
+      hint: 'blackstart status shows them; blackstart load start <workload> starts another one.',
     });
   }
   const begun: string[] = [];

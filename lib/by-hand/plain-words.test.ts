@@ -4,7 +4,7 @@ import { blowFromWords, type FaultFlags } from './plain-words.ts';
 
 const said = (line: string, flags: FaultFlags = {}) => blowFromWords(line.split(' '), flags);
 
-describe('what a person types is what a file would say', () => {
+describe('command-line arguments are converted to scenario file syntax', () => {
   test.each<[string, FaultFlags, unknown, unknown]>([
     ['pause galera-2', { for: '40s' }, { pause: { lasts: '40s' } }, { named: ['galera-2'] }],
     [
@@ -56,7 +56,7 @@ describe('what a person types is what a file would say', () => {
   });
 });
 
-test('a machine that somebody else has named as a role is that machine', () => {
+test('an attached machine that is named like a role is targeted by name', () => {
   const names = ['primary', 'replica', 'all'];
   const target = (word: string) => blowFromWords(['restart', word], {}, names).target;
   expect(names.map(target)).toEqual(names.map((name) => ({ named: [name] })));
@@ -64,13 +64,17 @@ test('a machine that somebody else has named as a role is that machine', () => {
   expect(target('one')).toEqual({ role: 'any' });
 });
 
-describe('what makes no sense is refused, with what there is', () => {
+describe('invalid arguments are refused with a list of the valid ones', () => {
   test.each<[string, FaultFlags, string]>([
     ['kil galera-1', {}, "expected a kind of fault, found 'kil'; did you mean 'kill'?"],
     ['kill', {}, 'kill: expected a target, found none'],
-    ['kill a / b', {}, 'kill: expected one target, found sides with / between them'],
-    ['restart all', { for: '4s' }, "restart: expected no --for: it is over by itself, found '4s'"],
-    ['kill a/x,b/y', {}, "expected one service, the same of all machines, found 'a/x,b/y'"],
+    ['kill a / b', {}, 'kill: expected one target, found several sides separated by /'],
+    [
+      'restart all',
+      { for: '4s' },
+      "restart: expected no --for, because this fault ends by itself, found '4s'",
+    ],
+    ['kill a/x,b/y', {}, "expected the same service on all machines, found 'a/x,b/y'"],
   ])('%s', (line, flags, words) => {
     expect(() => said(line, flags)).toThrow(words);
   });

@@ -6,16 +6,16 @@ import type { Recipe } from '../core/recipe.ts';
 import { keysAt } from '../core/schema-keys.ts';
 import { faults } from '../faults/index.ts';
 
-/** What the options of a command line add to its words. */
+/** The options of `blackstart fault`. */
 export interface FaultFlags {
-  /** How long, as a duration in words; until it is healed if it is not given. */
+  /** A duration such as `10s`. Without it, the fault lasts until it is healed. */
   readonly for?: string | undefined;
   readonly of?: string | undefined;
   readonly rolling?: true | undefined;
   readonly every?: string | undefined;
 }
 
-/** A blow in the words of files of scenarios. */
+/** A fault and its target in scenario file syntax. */
 export interface SaidBlow {
   readonly fault: unknown;
   readonly target: unknown;
@@ -24,10 +24,11 @@ export interface SaidBlow {
 type Told = Readonly<Record<string, unknown>>;
 
 /**
- * What a person types, `pause controller-2`, `partition galera-1 / galera-2,galera-3`, `degrade primary
- * delayMs=200ms`, in the words of files. Whether it makes sense is for who knows the cluster.
+ * Converts the arguments of `blackstart fault` to scenario file syntax. Examples: `pause controller-2`,
+ * `partition galera-1 / galera-2,galera-3`, `degrade primary delayMs=200ms`. The daemon checks
+ * the result against the cluster.
  *
- * @param names machines that somebody else has named: they come before words for roles and groups
+ * @param names machine names of an attached project; they take precedence over roles and groups
  */
 export function blowFromWords(
   words: readonly string[],
@@ -40,7 +41,7 @@ export function blowFromWords(
   const said = rest.filter((word) => !isSetting(word));
   const sides = sidesOf(said);
   if (sides.length > 1 && kind !== 'partition') {
-    throw new UsageError(`${kind}: expected one target, found sides with / between them`, {
+    throw new UsageError(`${kind}: expected one target, found several sides separated by /`, {
       hint: 'Only partition has sides: blackstart fault partition galera-1 / galera-2,galera-3.',
     });
   }
@@ -65,10 +66,10 @@ function recipeOf(kind: string): Recipe<object> {
   });
 }
 
-/** A word of settings, as `delayMs=200ms`. */
+/** Whether an argument is a setting, such as `delayMs=200ms`. */
 export const isSetting = (word: string): boolean => /^[A-Za-z][\w-]*=/.test(word);
 
-/** Settings by their names; values as YAML has them. */
+/** The settings among the arguments, by name. Values are parsed as YAML. */
 export const settingsIn = (words: readonly string[]): Told =>
   Object.fromEntries(
     words.filter(isSetting).map((word) => {
@@ -77,19 +78,22 @@ export const settingsIn = (words: readonly string[]): Told =>
     }),
   );
 
-/** How long a harm lasts, by the fault's own word. */
+/** The keys that faults use for their duration. */
 const LASTS = ['lasts', 'downFor', 'offFor'];
 
 function timeOf({ word, options }: Recipe<object>, lasts: string | undefined): Told {
   const key = keysAt(options, []).find((one) => LASTS.includes(one));
   if (key !== undefined) return { [key]: lasts ?? UNTIL_HEALED_MS };
   if (lasts === undefined) return {};
-  throw new UsageError(`${word}: expected no --for: it is over by itself, found '${lasts}'`, {
-    hint: `blackstart fault ${word} <target>`,
-  });
+  throw new UsageError(
+    `${word}: expected no --for, because this fault ends by itself, found '${lasts}'`,
+    {
+      hint: `blackstart fault ${word} <target>`,
+    },
+  );
 }
 
-/** What stands between blanks with a stroke of its own. */
+/** Splits the arguments into the sides of a partition, at each `/` that has spaces around it. */
 function sidesOf(words: readonly string[]): readonly (readonly string[])[] {
   return words
     .join(' ')
@@ -97,7 +101,7 @@ function sidesOf(words: readonly string[]): readonly (readonly string[])[] {
     .map((side) => side.split(/[ ,]+/).filter((name) => name !== ''));
 }
 
-/** Nothing goes from one side to another. */
+/** Cuts all traffic between different sides. */
 const cutsBetween = (sides: readonly (readonly string[])[]): string =>
   sides
     .flatMap((side, place) =>
@@ -112,7 +116,7 @@ const groups = ['all', 'minority', 'majority', 'primaries', 'replicas'];
 function targetOf(text: string, kind: string, given: readonly string[]): Told {
   if (text === '') {
     throw new UsageError(`${kind}: expected a target, found none`, {
-      hint: 'A machine (galera-1), several (galera-1,galera-2), a service on one (controller-2/haproxy), primary, replica, one, all, minority, majority, primaries or replicas.',
+      hint: 'A target is a machine (galera-1), several machines (galera-1,galera-2), a service on a machine (controller-2/haproxy), primary, replica, one, all, minority, majority, primaries or replicas.',
     });
   }
   if (given.includes(text)) return { named: [text] };
@@ -123,8 +127,8 @@ function targetOf(text: string, kind: string, given: readonly string[]): Told {
   const services = [...new Set(parts.map(([, service]) => service))];
   const [service] = services;
   if (services.length > 1) {
-    throw new UsageError(`expected one service, the same of all machines, found '${text}'`, {
-      hint: 'Strike twice: one blow a service.',
+    throw new UsageError(`expected the same service on all machines, found '${text}'`, {
+      hint: 'Inject one fault for each service.',
     });
   }
   const [[first = ''] = []] = parts;

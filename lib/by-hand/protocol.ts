@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-/** What a keeper can be told; one order a connection, a line of JSON. */
+/** The requests that the daemon accepts. Each connection carries one request, as a line of JSON. */
 export const orderSchema = z.discriminatedUnion('order', [
-  z.strictObject({ order: z.literal('stand') }).describe('Answered when the cluster stands.'),
+  z.strictObject({ order: z.literal('stand') }).describe('Answered when the cluster is ready.'),
   z.strictObject({ order: z.literal('status') }),
   z.strictObject({ order: z.literal('fault'), fault: z.json(), target: z.json() }),
   z.strictObject({ order: z.literal('heal'), what: z.string().optional() }),
@@ -13,7 +13,7 @@ export const orderSchema = z.discriminatedUnion('order', [
 
 export type Order = z.infer<typeof orderSchema>;
 
-/** What a keeper says: any number of activities, and then one answer. */
+/** The daemon's replies: any number of progress messages, then one response. */
 export const replySchema = z.union([
   z.strictObject({ progress: z.string() }),
   z.strictObject({ done: z.json() }),
@@ -40,7 +40,7 @@ const struck = z.object({
   proofs: z.array(proof),
 });
 
-/** What each order is answered with. */
+/** The response to each request. */
 export const answerSchemas = {
   stand: z.object({ steady: z.boolean(), detail: z.string() }),
   status: z.object({ folder: z.string(), live: z.looseObject({ activity: z.string() }) }),

@@ -9,17 +9,17 @@ import { measures } from '../measures/index.ts';
 import { wordedExpectations } from '../scenarios/expectation-words.ts';
 import { blowInWords, workloadInWords } from '../scenarios/in-words.ts';
 
-/** A person waits before the first blow; a scenario need not. */
+/** The time of the first fault. The user's wait before it is not reproduced. */
 const FIRST_AT_MS = 1_000;
 
-/** Finer than hands are. */
+/** Times are rounded to this, which is finer than manual timing. */
 const ROUND_MS = 100;
 
 /**
- * What was done by hand as a scenario: the same blows after each other, each for as long as it lasted, at
- * whom they were aimed; and what of the data must hold, whether or not it did.
+ * Converts a manual session to a scenario with the same faults, order, durations and targets. It
+ * adds the data safety assertions, whether or not they held in the session.
  *
- * @param broughtUp the scenario without a schedule that the cluster was brought up as
+ * @param broughtUp the scenario, without a schedule, that the cluster was started from
  */
 export function recordedScenario(
   history: History,
@@ -38,8 +38,8 @@ export function recordedScenario(
 }
 
 /**
- * What was asked: of what it was brought up with, that which was begun with it, and what was begun by
- * hand. Where nothing was asked, what would have been: a scenario asks for something.
+ * The workloads that ran: the initial ones that were started, plus those started by hand. If none
+ * ran, it returns the default ones, because a scenario needs a workload.
  */
 function workloadsOf(
   { events, header }: History,
@@ -62,7 +62,7 @@ function blowsOf(history: History, topology: Topology): readonly Blow[] {
   return events.of('ordered').flatMap(({ index, words, blow }) => {
     const own = injected.filter((event) => event.index === index);
     const from = own[0]?.t;
-    // What met nothing harmed nothing.
+    // Skip faults that were never injected.
     if (from === undefined || !isSaid(words)) return [];
     const { fault, target } = blowInWords(words, topology);
     const lastsMs = lastedMs(history, index) ?? blow.lastsMs;
@@ -83,7 +83,7 @@ function blowsOf(history: History, topology: Topology): readonly Blow[] {
 const isSaid = (words: unknown): words is { readonly fault: unknown; readonly target: unknown } =>
   typeof words === 'object' && words !== null && 'fault' in words && 'target' in words;
 
-/** How long a blow was in force, where that is not what had been ordered. */
+/** How long a fault was active, or undefined if that matches the requested duration. */
 function lastedMs({ events, header }: History, index: number): number | undefined {
   const orderedMs = header.schedule[index]?.lastsMs ?? 0;
   if (orderedMs === 0) return undefined;
@@ -101,7 +101,7 @@ function lastedMs({ events, header }: History, index: number): number | undefine
 
 const byChance = ['some', 'minority', 'majority'];
 
-/** At the same role again; but at the same machines where chance had chosen them. */
+/** Keeps a target as it is, but replaces a random selection with the machines that were chosen. */
 function metBy(target: Target, blows: readonly EventOf<'blow'>[]): Target {
   const { selection } = target;
   const isChance =
@@ -114,8 +114,9 @@ function metBy(target: Target, blows: readonly EventOf<'blow'>[]): Target {
 }
 
 /**
- * What not every product promises, with the vocabularies in which it is more than a wish: a queue delivers at
- * least once, a cluster may be read where it lags. Who knows that his promises more, expects it himself.
+ * Guarantees that not every product gives, each with the data models for which it is asserted. For
+ * example, a queue delivers at least once, and a replica may serve stale reads. Users whose product
+ * guarantees more can add the assertion themselves.
  */
 const seldomPromised: ReadonlyMap<string, readonly string[]> = new Map([
   ['duplicates', []],
@@ -126,8 +127,9 @@ const seldomPromised: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 /**
- * That nothing is lost, and what else there is to know of the data, also where an incident left nothing to be
- * read: a scenario that keeps it fixed.
+ * The assertions that no data is lost, plus the other applicable data safety assertions. They are
+ * included even if the incident prevented the final read, so that the scenario works as a
+ * regression test.
  */
 function soundData(history: History): readonly Expectation[] {
   const { workloads } = history.header;

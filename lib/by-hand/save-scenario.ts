@@ -19,7 +19,7 @@ import { recordedScenario } from './recorded-scenario.ts';
 export interface SaveOptions {
   readonly name: string;
   readonly title: string | undefined;
-  /** The folder of a run; that of the cluster that is up, or of the last one, if it is not given. */
+  /** A run's folder. Defaults to that of the running cluster, or else of the latest run. */
   readonly from: string | undefined;
   readonly env: Environment;
 }
@@ -27,11 +27,11 @@ export interface SaveOptions {
 export interface SavedScenario {
   readonly file: string;
   readonly blows: number;
-  /** What it was brought up with and no scenario says, as options of `run`; empty where that is nothing. */
+  /** The options of `run` needed for settings that a scenario file cannot hold. May be empty. */
   readonly options: readonly string[];
 }
 
-/** Writes what was done by hand as a file of a scenario. */
+/** Saves a manual session as a scenario file. */
 export async function saveScenario({
   name,
   title,
@@ -42,21 +42,24 @@ export async function saveScenario({
   const broughtUp = join(folder, BROUGHT_UP);
   if (!existsSync(broughtUp)) {
     await assertNotAttached(folder);
-    throw new UsageError(`${folder}: expected what was done by hand, found no ${BROUGHT_UP}`, {
-      hint: 'Name the folder of its run with --from; a scenario that was run is: blackstart scenario export.',
-    });
+    throw new UsageError(
+      `${folder}: expected the folder of a manual session, found no ${BROUGHT_UP}`,
+      {
+        hint: "Give the session's run folder with --from. To write an existing scenario to a file, use blackstart scenario export.",
+      },
+    );
   }
   const history = await readHistoryFile(join(folder, 'history.jsonl'));
   const asked = readScenario(broughtUp);
   const scenario = recordedScenario(history, asked, {
     name,
-    title: title ?? `What was done by hand on ${history.header.startedAt.slice(0, 10)}`,
+    title: title ?? `Manual session of ${history.header.startedAt.slice(0, 10)}`,
   });
-  // Refuses a name that no scenario may have.
+  // Throws if the scenario name is invalid.
   chaos(name, scenario);
   if (scenario.schedule.length === 0) {
-    throw new UsageError(`${folder}: expected a blow that was struck, found none`, {
-      hint: 'blackstart fault kill <machine> --for 10s strikes one.',
+    throw new UsageError(`${folder}: expected at least one injected fault, found none`, {
+      hint: 'blackstart fault kill <machine> --for 10s injects one.',
     });
   }
   const document = documentOf(scenario);
@@ -67,7 +70,7 @@ export async function saveScenario({
   return { file, blows: scenario.schedule.length, options };
 }
 
-/** `--profile` and `--config`, as a person in this folder would write them. */
+/** The `--profile` and `--config` options, with paths as typed in the working directory. */
 function optionsBeside({ header }: History, { topology }: Scenario): readonly string[] {
   const { settings } = header.topology;
   const { profile } = settings;
@@ -81,7 +84,7 @@ function optionsBeside({ header }: History, { topology }: Scenario): readonly st
   ];
 }
 
-/** A run starts machines of its own: what was done to somebody else's can't be asked of those. */
+/** Refuses a session on an attached project, because a scenario always starts its own machines. */
 async function assertNotAttached(folder: string): Promise<void> {
   const path = join(folder, 'history.jsonl');
   if (!existsSync(path)) return;
@@ -89,8 +92,10 @@ async function assertNotAttached(folder: string): Promise<void> {
   const project = header.topology.settings[ATTACHED_SETTING];
   if (project === undefined) return;
   throw new UsageError(
-    `${folder}: expected a cluster of Blackstart's own, found the attached project ${project}`,
-    { hint: 'A scenario starts its machines itself; attach again, and strike again by hand.' },
+    `${folder}: expected a cluster that Blackstart started, found the attached project ${project}`,
+    {
+      hint: 'A scenario starts its own machines. To repeat this session, attach again and inject the faults by hand.',
+    },
   );
 }
 
@@ -99,7 +104,7 @@ function lastFolder(env: Environment): string {
   const [only] = all;
   if (only !== undefined && all.length === 1) return only;
   if (all.length === 0) return join('reports', 'latest');
-  throw new UsageError('expected --from, as several clusters are up', {
+  throw new UsageError('expected --from, because several clusters are up', {
     hint: `One of: ${all.join(', ')}.`,
   });
 }
@@ -108,8 +113,8 @@ function writeNew(file: string, text: string): void {
   try {
     writeFileSync(file, text, { flag: 'wx' });
   } catch (cause) {
-    throw new UsageError(`${file}: expected a file that can be made, ${messageOf(cause)}`, {
-      hint: 'Give the scenario another name, or move the file away.',
+    throw new UsageError(`${file}: expected a file that can be created, ${messageOf(cause)}`, {
+      hint: 'Give the scenario another name, or move the existing file.',
       cause,
     });
   }

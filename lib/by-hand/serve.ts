@@ -5,15 +5,15 @@ import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
 import type { Progress } from '../core/progress.ts';
 import { type Order, orderSchema, type Reply } from './protocol.ts';
 
-/** Carries an order out; what it resolves to must be JSON. */
+/** Executes a request. The result must be serialisable as JSON. */
 export type Obey = (order: Order, progress: Progress) => Promise<unknown>;
 
-/** Takes orders, from this account alone, until it is disposed of: then those under way are answered. */
+/** Serves requests from this user only. On disposal, requests in progress are still answered. */
 export async function serveOrders(path: string, obey: Obey): Promise<AsyncDisposable> {
   const underWay = new Set<Promise<void>>();
   const silent = new Set<Socket>();
   const server = createServer((socket) => {
-    // Who has hung up is told nothing more: what was ordered is done all the same.
+    // If the client disconnects, it gets no more replies, but its request is still executed.
     socket.on('error', () => socket.destroy());
     silent.add(socket);
     const heard = (order: Order, progress: Progress) => {
@@ -32,7 +32,7 @@ export async function serveOrders(path: string, obey: Obey): Promise<AsyncDispos
   return {
     [Symbol.asyncDispose]: async () => {
       server.close();
-      // Who has ordered nothing yet has nothing to be told.
+      // Close the connections that have not sent a request yet.
       for (const socket of silent) socket.destroy();
       await Promise.all(underWay);
     },
@@ -52,16 +52,16 @@ async function answer(socket: Socket, obey: Obey): Promise<void> {
     const [code, hint] =
       error instanceof HarnessError
         ? [error.code, error.hint]
-        : ['UNEXPECTED', 'This is a defect of Blackstart; please report it.'];
+        : ['UNEXPECTED', 'This is a bug in Blackstart; please report it.'];
     say({ refused: { code, message: messageOf(error), hint } });
   }
   if (socket.destroyed) return;
-  // Until it is sent, not until it is read: whoever asked may have been stopped (Ctrl-Z).
+  // Wait until the reply is sent, not until it is read: the client may be suspended (Ctrl-Z).
   await new Promise<void>((sent) => socket.end(() => sent()));
   socket.destroy();
 }
 
-/** Undefined where somebody only looked whether anybody is there. */
+/** Returns undefined if the client only checked that the socket is open. */
 async function firstLine(socket: Socket): Promise<string | undefined> {
   let text = '';
   for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
@@ -75,8 +75,8 @@ async function firstLine(socket: Socket): Promise<string | undefined> {
 function orderIn(line: string): Order {
   const order = orderSchema.safeParse(parsed(line));
   if (order.success) return order.data;
-  throw new UsageError(`expected an order, found ${line.slice(0, 80)}`, {
-    hint: 'Orders are given by the commands of the same release: blackstart status.',
+  throw new UsageError(`expected a request, found ${line.slice(0, 80)}`, {
+    hint: 'Use the commands of the same Blackstart release, such as blackstart status.',
   });
 }
 

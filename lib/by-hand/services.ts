@@ -7,7 +7,9 @@ export interface Placed {
   readonly service: string;
 }
 
-/** `galera-1/galera`, or its machine or its name alone where that leaves no doubt. */
+/**
+ * Finds a service by `galera-1/galera`, or by the machine or service name alone if that is unique.
+ */
 export function serviceNamed(text: string, { machines }: Topology): Placed {
   const all = machines.flatMap(({ name, services }) =>
     services.map((service): Placed => ({ machine: name, service: service.name })),

@@ -8,8 +8,8 @@ import { type Cluster, departed, readCluster, socketIn } from './clusters.ts';
 import { type Answer, answerSchemas, type Order, replySchema } from './protocol.ts';
 
 /**
- * Gives an order to whoever keeps a cluster, and waits for the answer. Rejects with what the keeper
- * refused it for, or with what became of the keeper.
+ * Sends a request to a cluster's daemon and waits for the response. Rejects with the daemon's
+ * error, or with the reason why the daemon is gone.
  */
 export async function tell<Name extends Order['order']>(
   cluster: Pick<Cluster, 'place' | 'name'>,
@@ -35,11 +35,11 @@ export async function tell<Name extends Order['order']>(
   const now = readCluster(place);
   if (now === undefined) {
     throw new HarnessError('ENDED', `${name} is not up any more: it was taken down`, {
-      hint: 'blackstart up brings one up.',
+      hint: 'blackstart up starts a new cluster.',
     });
   }
   if (now.state !== 'alive') throw departed(now);
-  throw new HarnessError('NO_ANSWER', `whoever keeps ${name} did not answer`, {
+  throw new HarnessError('NO_ANSWER', `the daemon of ${name} did not respond`, {
     hint: `See ${place}/keeper.log.`,
   });
 }
@@ -55,6 +55,6 @@ function refusal({ code, message, hint }: Record<'code' | 'message' | 'hint', st
     : new HarnessError(code, message, { hint });
 }
 
-/** The connection was not, or is no longer, there. */
+/** Whether the connection failed or was lost. */
 const isLost = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && /^(E[A-Z]+|ERR_STREAM)/.test(messageOf(error.code));

@@ -5,10 +5,10 @@ import { scenarioInWords } from '../scenarios/in-words.ts';
 import { attachedTopology } from '../systems/attached/topology.ts';
 import type { Claim } from './clusters.ts';
 
-/** What a claim is about, for who needs its machines and services alone. */
+/** The topology of a requested cluster, for callers that need only its machines and services. */
 export const topologyOf = (claim: Claim): Topology => scenarioOfClaim(claim).topology;
 
-/** What a claim is about: a scenario without a schedule. */
+/** The scenario of a requested cluster. It has no schedule. */
 export const scenarioOfClaim = ({ name, document, project }: Claim): Scenario =>
   project === undefined
     ? relativeTo('/', () => scenarioInWords(document)).scenario
@@ -23,9 +23,10 @@ export const scenarioOfClaim = ({ name, document, project }: Claim): Scenario =>
       };
 
 /**
- * Whether a container runs, the engine is asked; more often than that would be a load by itself. Steady
- * is who runs for a second: nothing is asked of it yet. What has ended by itself is not waited for long in
- * the end: it is started when the project is let go of.
+ * Timing for an attached project. Container state is polled from Docker, and faster polling would
+ * itself add load. A container counts as steady after running for one second, because there is no
+ * workload yet. The final wait is short, because containers that exited are started again on
+ * detach.
  */
 const ATTACHED_TIMING = {
   ...{ observeEveryMs: 250, steadyMs: 1_000, steadyWithinMs: 10_000 },

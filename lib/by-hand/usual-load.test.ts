@@ -3,11 +3,11 @@ import { controlPlane } from '../systems/control-plane/index.ts';
 import { galera } from '../systems/galera/index.ts';
 import { usualLoad } from './usual-load.ts';
 
-test('one system is asked at the pace that its workload has by itself', () => {
+test('a single system gets the default rate of its workload', () => {
   expect(usualLoad(galera())).toEqual(['set']);
 });
 
-test('a product that knows registers alone is asked those', () => {
+test('a product that supports only registers gets the register workload', () => {
   const systems = galera().systems.map((system) => {
     const [register] = Object.values(system.vocabularies);
     return { ...system, name: 'own', vocabularies: register === undefined ? {} : { register } };
@@ -15,7 +15,7 @@ test('a product that knows registers alone is asked those', () => {
   expect(usualLoad({ ...galera(), systems })).toEqual([{ register: { on: 'own' } }]);
 });
 
-test('several share that pace, and workloads of one kind have names of their own', () => {
+test('several systems share the rate, and workloads of the same kind get distinct names', () => {
   expect(usualLoad(controlPlane({ storage: 'ceph' }))).toEqual([
     { set: { ratePerSecond: 15 } },
     { queue: { ratePerSecond: 15 } },

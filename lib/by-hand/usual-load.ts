@@ -4,7 +4,7 @@ import type { Topology } from '../core/topology.ts';
 import { type Named, nameOf } from '../scenarios/named.ts';
 import { workloads } from '../workloads/index.ts';
 
-/** What is asked where nobody says what: those that show losses before those that keep nothing. */
+/** The default workloads in order of preference. Those that can detect data loss come first. */
 const USUALLY = [
   ...['set', 'queue', 'objects', 'cache', 'projects', 'requests', 'rpc'],
   ...['servers', 'volumes', 'ports', 'images', 'guests'],
@@ -12,8 +12,8 @@ const USUALLY = [
 ];
 
 /**
- * A workload for each system of a topology, in the words of files. Several share the pace that one
- * would have alone, as they share the processors.
+ * One workload for each system of a topology, in scenario file syntax. Several workloads divide
+ * their default rates by their number, because they share the CPUs.
  */
 export function usualLoad({ name, systems }: Topology): readonly [Named, ...Named[]] {
   const loads = systems.flatMap((system) => loadFor(system) ?? []);
@@ -26,12 +26,12 @@ export function usualLoad({ name, systems }: Topology): readonly [Named, ...Name
     return nameOf(word, { ...told, ...own, ...pace });
   });
   if (first !== undefined) return [first, ...more];
-  throw new UsageError(`${name}: nothing is known that could be asked of it`, {
-    hint: 'Bring up another topology: docs/scenario-settings.md has them.',
+  throw new UsageError(`${name}: there is no default workload for this topology`, {
+    hint: 'Start another topology; docs/scenario-settings.md lists them.',
   });
 }
 
-/** A whole number, unless the pace is less than one a second as it is. */
+/** One workload's share of a rate. It is a whole number, unless the rate is already below 1/s. */
 const shareOf = (ratePerSecond: number, loads: number): number =>
   Math.min(ratePerSecond, Math.ceil(ratePerSecond / loads));
 

@@ -4,16 +4,16 @@ import type { Progress } from '../core/progress.ts';
 import { liveRun } from '../live/live-run.ts';
 import type { LiveState, RunState } from '../live/state.ts';
 
-/** A run that goes on, as those see it who ask. */
+/** The live state of a run, for `blackstart status`. */
 export interface WatchedRun {
   readonly progress: Progress;
   readonly watch: (header: Header) => Recorder;
-  /** Whether it is in the phase in which things are done by hand. */
+  /** Whether the run is in the phase that accepts manual faults and loads. */
   isStanding(): boolean;
   state(): LiveState;
 }
 
-/** Nothing has happened yet. */
+/** Creates the live state of a run that has not started yet. */
 export function watchedRun(name: string, title: string): WatchedRun {
   const { now } = monotonicClock;
   const startedAt = now();
@@ -32,7 +32,8 @@ export function watchedRun(name: string, title: string): WatchedRun {
       runAt = () => run.at(Math.max(0, now() - origin));
       return {
         record: (event) => {
-          // No event is recorded before it happens: the quickest one tells best when the run began.
+          // Events are never recorded early, so the least delayed one best estimates the run's
+          // start.
           origin = Math.min(origin, now() - event.t);
           run.record(event);
         },
@@ -40,7 +41,7 @@ export function watchedRun(name: string, title: string): WatchedRun {
     },
     isStanding,
     state: () => ({
-      ...{ scenario: name, title, activity: isStanding() ? 'it stands' : activity },
+      ...{ scenario: name, title, activity: isStanding() ? 'running' : activity },
       place: { scenario: 1, scenarios: 1, trial: 1, trials: 1 },
       forMs: now() - startedAt,
       notice: undefined,

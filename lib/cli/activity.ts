@@ -2,24 +2,24 @@ import ora from 'ora';
 import { type Progress, withDetail } from '../core/progress.ts';
 import { ask, type Confirm } from './ask.ts';
 
-/** Shows what is being done: one moving line on a terminal, one line an activity elsewhere. */
+/** Shows progress: a spinner line on a terminal, otherwise one line for each activity. */
 export interface Activity extends Disposable {
   readonly progress: Progress;
-  /** A line that stays, also on a terminal. */
+  /** Prints a permanent line, also on a terminal. */
   readonly warn: (words: string) => void;
-  /** Lines that are kept up to date below the moving one; absent without a terminal. */
+  /** Updates the lines below the spinner. Absent without a terminal. */
   readonly board?: (lines: readonly string[]) => void;
-  /** Undefined where there is no terminal to ask at. */
+  /** Undefined if there is no terminal to prompt on. */
   readonly confirm: Confirm | undefined;
 }
 
-/** Begins to show activities on standard error, each with the seconds since it began. */
+/** Starts showing activities on standard error, with the seconds elapsed since this call. */
 export function showActivity(): Activity {
   const { isTTY, columns } = process.stderr;
   return isTTY === true && columns > 0 ? movingLine() : plainLines();
 }
 
-/** One line for each activity, as they come, and none for how far it is. */
+/** Prints one line for each new activity, without progress details. */
 export function plainLines(): Activity {
   const stamp = stampsFromNow();
   let last = '';
@@ -56,7 +56,7 @@ function movingLine(): Activity {
       spinner.start();
     },
     board: (lines) => {
-      // What does not fit the screen could not be drawn over.
+      // Lines that do not fit on the screen could not be redrawn.
       const fitting = lines.slice(-Math.max(1, process.stderr.rows - 4));
       spinner.suffixText = fitting.map((line) => `\n  ${line}`).join('');
     },

@@ -25,13 +25,13 @@ interface AdviseFlags {
   readonly json?: true;
 }
 
-/** `blackstart advise`: which settings would shorten the outages of a run. */
+/** `blackstart advise`: suggests settings that would shorten the outages of a run. */
 export function adviseCommand(): Command {
   return new Command('advise')
-    .argument('<run>', 'its folder, its name below reports, or its id')
-    .option('--prove', 'hold each change against the gate, and keep what is shown to be faster')
-    .option('--trials <number>', 'pairs of runs for each change at most', atLeastOne, 10)
-    .option('--reports <folder>', 'look for the run below this folder', 'reports')
+    .argument('<run>', 'the run: its folder, its folder name in --reports, or its id')
+    .option('--prove', 'test each change with the gate, and keep those that recover faster')
+    .option('--trials <number>', 'maximum number of run pairs for each change', atLeastOne, 10)
+    .option('--reports <folder>', 'folder in which to find the run', 'reports')
     .option('--json', 'print the advice as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (wanted: string, flags: AdviseFlags) => {
@@ -62,28 +62,36 @@ export function adviseCommand(): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart advise reports/latest            at most three changes, from the files alone
-  blackstart advise reports/latest --prove    each against the gate: minutes a change`;
+  blackstart advise reports/latest            suggest up to three changes; starts nothing
+  blackstart advise reports/latest --prove    test each with the gate (minutes per change)`;
 
-/** Of a run that could not measure, nobody knows that nothing is to be gained. */
+/** Rejects a run without a pass or fail verdict. Finding no outages in it proves nothing. */
 function assertJudged({ report: { verdict, history } }: StoredRun): void {
   if (verdict.kind === 'pass' || verdict.kind === 'fail') return;
   throw new UsageError(
-    `expected a run that has measured its outages, found ${verdict.kind}: ${verdict.because}`,
-    { hint: `Mend that, and ask of a new run: ${history.header.replay}` },
+    `expected a run with measured outages, found ${verdict.kind}: ${verdict.because}`,
+    {
+      hint: `Fix the cause, repeat the run, and use advise on the new run: ${history.header.replay}`,
+    },
   );
 }
 
-/** A run keeps no copy of its files: advice on other ones would explain nothing that it has found. */
+/**
+ * Rejects a run whose configuration files have changed since. A run stores no copy of them, and
+ * advice based on other files would not explain its results.
+ */
 function assertSameFiles({ report }: StoredRun, today: Readonly<Record<string, string>>): void {
   const { versions, replay } = report.history.header;
   const changed = Object.keys(versions).filter(
     (name) => name.startsWith('configuration ') && versions[name] !== today[name],
   );
   if (changed.length === 0) return;
-  throw new UsageError(`expected the files that the run had, found another ${changed.join(', ')}`, {
-    hint: `Run it with today's files, and ask of that run: ${replay}`,
-  });
+  throw new UsageError(
+    `expected the configuration files that the run used, found a changed ${changed.join(', ')}`,
+    {
+      hint: `Repeat the run with the current files, and use advise on the new run: ${replay}`,
+    },
+  );
 }
 
 async function proven(

@@ -1,9 +1,9 @@
 import { createInterface } from 'node:readline/promises';
 
-/** Asks a person whether commands may be run. */
+/** Asks the user for permission to run commands. */
 export type Confirm = (question: string, commands: readonly string[]) => Promise<boolean>;
 
-/** Asks at the terminal; whoever just presses Enter agrees. */
+/** Prompts on the terminal. Pressing only Enter means yes. */
 export const ask: Confirm = async (question, commands) => {
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const lines = [question, ...commands.map((command) => `    ${command}`), '[Y/n] '];

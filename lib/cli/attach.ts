@@ -17,20 +17,21 @@ interface AttachFlags {
   readonly json?: true;
 }
 
-/** `blackstart attach`: somebody else's containers, to be broken by hand and left as they were. */
+/** `blackstart attach`: attaches to a running Compose project, to inject faults by hand. */
 export function attachCommand(): Command {
   return new Command('attach')
-    .option('--project <name>', 'the Compose project; nothing else is touched')
-    .option('--name <name>', 'what other commands call it; the project’s name, if not given')
-    .option('--dry-run', 'only show what may be touched')
-    .option('--seed <number>', 'decides whom `one` and `minority` mean', wholeNumber)
-    .option('--reports <folder>', 'write the report below this folder', 'reports')
-    .option('--json', 'print what there is as JSON')
+    .option('--project <name>', 'the Compose project; no other container is touched')
+    .option('--name <name>', 'cluster name for other commands (default: the project name)')
+    .option('--dry-run', 'only list the containers that would be attached')
+    .option('--seed <number>', 'seed for random targets such as `one` and `minority`', wholeNumber)
+    .option('--reports <folder>', 'write the report into this folder', 'reports')
+    .option('--json', 'print the attached containers as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (flags: AttachFlags) => {
       const { project: wanted, name, seed, reports, dryRun, json } = flags;
       const { docker } = await connect();
-      // What a dead process left in force is no state to begin with, or to return to.
+      // Heal faults that a dead process left active, so that they are not taken as the original
+      // state.
       const cured = await cureAttached(docker, journalFolder(process.env));
       const { asked, project } = await planAttach(docker, { project: wanted, name, seed, reports });
       if (json !== true) {
@@ -40,7 +41,7 @@ export function attachCommand(): Command {
         if (json === true) console.log(JSON.stringify(attachedAsJson(project), null, 2));
         return;
       }
-      // The image of our helpers alone.
+      // Only the image of the helper containers is needed.
       const { steady, detail } = await standUp(asked, ['machine']);
       if (json === true) {
         const all = { name: asked.name, ...attachedAsJson(project), steady, detail };
@@ -48,15 +49,15 @@ export function attachCommand(): Command {
         return;
       }
       console.log(`attached to ${project.project} as ${asked.name}`);
-      if (!steady) console.log(`  not all of it ran, though: ${detail}`);
+      if (!steady) console.log(`  warning: not all containers are running: ${detail}`);
       for (const words of firstWords(project)) console.log(`  ${words}`);
     });
 }
 
 const EXAMPLES = `
 Examples:
-  blackstart attach --project shop --dry-run    what may be touched, and what is left alone
+  blackstart attach --project shop --dry-run    list the containers; change nothing
   blackstart attach --project shop
   blackstart load start requests url=http://web:80/
   blackstart fault pause db --for 20s
-  blackstart down                               its report; shop runs as it did before`;
+  blackstart down                               restore shop and write the report`;

@@ -1,7 +1,7 @@
 import { kindsOf } from '../by-hand/attached-limits.ts';
 import { type AttachedProject, placesOf } from '../core/attached-project.ts';
 
-/** What may be touched of a project, and what is not possible there, as a person reads it before. */
+/** The containers that Blackstart may touch, and the faults that are and are not available. */
 export function attachedLines(project: AttachedProject): readonly string[] {
   const rows = placesOf(project).map(({ machine, service }) => [
     machine.services.length === 1 ? machine.name : `${machine.name}/${service.name}`,
@@ -14,11 +14,11 @@ export function attachedLines(project: AttachedProject): readonly string[] {
   );
   const isPlain = project.machines.every(({ network }) => network === 'own');
   return [
-    `${project.project}: what may be touched, all of it left as it is found`,
+    `${project.project}: these containers may be touched, and are restored at the end`,
     ...rows.map((row) => `  ${row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join('  ')}`),
-    ...project.leftAlone.map(({ name, because }) => `  left alone: ${name}, ${because}`),
-    `  faults: ${kindsOf('here').join(', ')}${isPlain ? '' : '; those of the network only where there is one of its own'}`,
-    `  not here: ${kindsOf('never').join(', ')}`,
+    ...project.leftAlone.map(({ name, because }) => `  not touched: ${name}, ${because}`),
+    `  faults: ${kindsOf('here').join(', ')}${isPlain ? '' : '; network faults only for containers with their own network'}`,
+    `  not available: ${kindsOf('never').join(', ')}`,
   ];
 }
 
@@ -27,7 +27,7 @@ const whereOf = ({ network, networks }: AttachedProject['machines'][number]): st
     case 'own':
       return `in ${networks.join(', ')}`;
     case 'host':
-      return 'in the network of this host';
+      return 'in the host network';
     case 'none':
       return 'in no network';
     case 'foreign':
@@ -39,7 +39,7 @@ const publishedWords = ({ address, port, to }: Published): string => `${address}
 
 type Published = AttachedProject['machines'][number]['services'][number]['published'][number];
 
-/** The same for programs. */
+/** The same information as JSON. */
 export const attachedAsJson = ({ project, machines, leftAlone }: AttachedProject) => ({
   project,
   machines: machines.map(({ name, network, networks, services }) => ({
@@ -52,7 +52,7 @@ export const attachedAsJson = ({ project, machines, leftAlone }: AttachedProject
   faults: kindsOf('here'),
 });
 
-/** What to type next. */
+/** Suggests the next commands. */
 export function firstWords(project: AttachedProject): readonly string[] {
   const places = placesOf(project);
   const published = places.flatMap(({ service }) =>
@@ -61,6 +61,6 @@ export function firstWords(project: AttachedProject): readonly string[] {
   const [first] = places;
   return [
     `next: blackstart load start tcp port=${published[0] ?? '<service>:<port>'}, blackstart fault kill ${first?.machine.name} --for 10s, blackstart status --watch`,
-    'in the end: blackstart down',
+    'when you are done: blackstart down',
   ];
 }

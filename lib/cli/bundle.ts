@@ -10,13 +10,13 @@ interface BundleFlags {
   readonly json?: true;
 }
 
-/** `blackstart bundle`: a run as one archive that may be given away. */
+/** `blackstart bundle`: packs a run into one archive that can be shared. */
 export function bundleCommand(): Command {
   return new Command('bundle')
-    .argument('<run>', 'its folder, its name below reports, or its id')
-    .option('--output <file>', 'write the archive there; <run>.tar.gz here if not given')
-    .option('--reports <folder>', 'look for runs below this folder', 'reports')
-    .option('--json', 'print what is in it as JSON')
+    .argument('<run>', 'the run: its folder, its folder name in --reports, or its id')
+    .option('--output <file>', 'archive to write (default: ./<run>.tar.gz)')
+    .option('--reports <folder>', 'folder in which to find the run', 'reports')
+    .option('--json', 'print the archive’s contents as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (wanted: string, { output, reports, json }: BundleFlags) => {
       const folder = findRun(wanted, reports);
@@ -31,21 +31,22 @@ Examples:
   blackstart bundle reports/latest
   blackstart bundle 20261122-085258-dibw --output incident-4711.tar.gz
 
-History, logs, configuration, versions, captures and reports. Passwords, tokens and keys become ***, where
-their name or form gives them away; what was masked is printed, and is in bundle.json. Look before you send it.`;
+The archive holds the history, logs, configuration, versions, packet captures and reports.
+Passwords, tokens and keys that are recognised by name or format are replaced with ***.
+The masked values are listed in the output and in bundle.json. Check the archive before you send it.`;
 
-/** `latest` is a name for a run, and not its own. */
+/** The real name of a run's folder: `latest` is only a link. */
 const nameOf = (folder: string): string => basename(realpathSync(folder));
 
 function bundleReport({ path, bytes, files, masked, captures, without }: Bundle): string {
   const size = `${(bytes / 1_000).toFixed(0)} kB`;
   return [
     `${relative(process.cwd(), path)}: ${files.length} files, ${size}`,
-    masked.length === 0 ? 'masked: nothing; no name and no form gave a secret away' : 'masked:',
+    masked.length === 0 ? 'masked: nothing; no secret was recognised by name or format' : 'masked:',
     ...masked.map(
       ({ file, what, times }) => `  ${file}: ${what}${times > 1 ? `, ${times} times` : ''}`,
     ),
-    ...captures.map((name) => `not masked: ${name}: packets as they were`),
+    ...captures.map((name) => `not masked: ${name}: raw packets`),
     ...without.map((why) => `left out: ${why}`),
   ].join('\n');
 }

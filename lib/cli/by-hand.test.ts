@@ -14,7 +14,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(state, { recursive: true }));
 
-/** Runs the command line on a host without an engine. */
+/** Runs the command line on a host without Docker. */
 const blackstart = (args: readonly string[], stateFolder = join(state, 'none')) =>
   runInProcess(args, {
     cwd: state,
@@ -25,23 +25,31 @@ const blackstart = (args: readonly string[], stateFolder = join(state, 'none')) 
     },
   });
 
-describe('wrong usage ends with 64, a sentence and the next step, and changes nothing', () => {
+describe('wrong usage exits with 64, prints a message and the next step, and changes nothing', () => {
   test.each<[string, string[], string[]]>([
-    ['a status of nothing', ['status'], ['nothing is up', 'blackstart up']],
-    ['a fault at nothing', ['fault', 'kill', 'galera-1'], ['nothing is up']],
-    ['a heal of nothing', ['heal'], ['nothing is up']],
-    ['the end of nothing', ['down', '--name', 'galera'], ["found 'galera'"]],
-    ['a topology that is none', ['up', 'galerra'], ["'galerra'", "did you mean 'galera'?"]],
-    ['a setting that is none', ['up', 'galera', 'node=3'], ["'node'", "did you mean 'nodes'?"]],
+    ['status without a cluster', ['status'], ['nothing is up', 'blackstart up']],
+    ['fault without a cluster', ['fault', 'kill', 'galera-1'], ['nothing is up']],
+    ['heal without a cluster', ['heal'], ['nothing is up']],
+    ['down without a cluster', ['down', '--name', 'galera'], ["found 'galera'"]],
+    ['an unknown topology', ['up', 'galerra'], ["'galerra'", "did you mean 'galera'?"]],
+    ['an unknown setting', ['up', 'galera', 'node=3'], ["'node'", "did you mean 'nodes'?"]],
     [
-      'a setting that must be told',
+      'a missing required setting',
       ['up', 'ledger'],
       ['topology.ledger.flush', "'before' or 'never'"],
     ],
-    ['a name that can be none', ['up', 'galera', '--name', 'A b'], ["'A b'", 'small letters']],
-    ['files of nobody', ['up', 'galera', '--config', 'nova=x'], ["'nova'", 'galera']],
+    ['an invalid name', ['up', 'galera', '--name', 'A b'], ["'A b'", 'lower-case letters']],
+    [
+      '--config for an unknown system',
+      ['up', 'galera', '--config', 'nova=x'],
+      ["'nova'", 'galera'],
+    ],
     ['a file that is not there', ['up', 'none.yaml'], ['none.yaml']],
-    ['a scenario of nothing', ['scenario', 'save', 'mine'], ['brought-up.yaml', '--from']],
+    [
+      'scenario save without a session',
+      ['scenario', 'save', 'mine'],
+      ['brought-up.yaml', '--from'],
+    ],
   ])('%s', async (_, args, words) => {
     const { status, stderr } = await blackstart(args);
     expect(status).toBe(64);
@@ -50,7 +58,7 @@ describe('wrong usage ends with 64, a sentence and the next step, and changes no
   });
 });
 
-test('where no engine is, nothing is brought up, and the name is free again', async () => {
+test('without Docker, up starts nothing and frees the name again', async () => {
   const folder = join(state, 'engineless');
   for (const _ of ['first', 'again']) {
     const { status, stderr } = await blackstart(['up', 'galera'], folder);
@@ -60,20 +68,20 @@ test('where no engine is, nothing is brought up, and the name is free again', as
   }
 });
 
-test('where no engine is, nobody can be attached to, and nothing is installed for it', async () => {
+test('without Docker, attach fails and installs nothing', async () => {
   const folder = join(state, 'unattached');
   for (const more of [['--dry-run'], ['--json']]) {
     const { status, stdout, stderr } = await blackstart(
       ['attach', '--project', 'shop', ...more],
       folder,
     );
-    expect(`${stdout}${stderr}`).toContain('no Docker Engine answers');
+    expect(`${stdout}${stderr}`).toContain('no Docker Engine responds');
     expect(status).toBe(3);
   }
   expect(existsSync(folder)).toBe(false);
 });
 
-test('a keeper that was killed is told in a sentence, by every command, and is no verdict', async () => {
+test('every command reports a killed daemon as an error, not as a verdict', async () => {
   const folder = join(state, 'killed');
   const asked = {
     load: 'usual',
@@ -84,11 +92,11 @@ test('a keeper that was killed is told in a sentence, by every command, and is n
     document: {},
   } as const;
   const place = claimName({ ...asked, name: 'galera' }, { XDG_STATE_HOME: folder });
-  // This very process, had it begun at another time.
+  // This process's id with another start time, so it counts as dead.
   writeKeeper(place, { owner: thisProcess().replace(/[^/]*$/, '1') });
   for (const args of [['status'], ['fault', 'kill', 'galera-1']]) {
     const { status, stderr } = await blackstart(args, folder);
-    expect(stderr).toContain('the process that kept galera is gone: it was killed, or it crashed');
+    expect(stderr).toContain('the daemon of galera is gone: it was killed or it crashed');
     expect(stderr).toContain('blackstart down --name galera');
     expect(status).toBe(3);
   }
@@ -108,7 +116,7 @@ describe('completion', () => {
     return replies.trim().split(' ');
   };
 
-  test('bash completes commands, what is inside of them, and their options', () => {
+  test('bash completes commands, subcommands and options', () => {
     expect(completed(['blackstart', 'sta'])).toEqual(['status']);
     expect(completed(['blackstart', 'fault', 'power'])).toEqual(['power-cycle']);
     expect(completed(['blackstart', 'load', 'st'])).toEqual(['start', 'stop']);
@@ -117,7 +125,7 @@ describe('completion', () => {
     expect(completed(['blackstart', ''])).not.toContain('keeper');
   });
 
-  test('zsh takes the same, and fish has a line each', async () => {
+  test('zsh reuses the bash script, and fish gets one line for each word', async () => {
     expect((await blackstart(['completion', 'zsh'])).stdout).toContain('bashcompinit');
     expect((await blackstart(['completion', 'fish'])).stdout).toContain(
       "complete -c blackstart -n '__fish_seen_subcommand_from fault' -a power-cycle -d ''",

@@ -17,22 +17,22 @@ interface CaptureFlags extends OfCluster {
   readonly json?: true;
 }
 
-/** `blackstart capture`: what a machine's peers see of it, for Wireshark. */
+/** `blackstart capture`: records a machine's traffic, as its peers see it, for Wireshark. */
 export function captureCommand(): Command {
   return new Command('capture')
-    .argument('<machine>')
-    .option('--for <duration>', 'how long (10s); until Ctrl-C, if not given')
-    .option('--write <file>', 'where to; <machine>.pcap, if not given')
+    .argument('<machine>', 'the machine whose traffic is captured, as its peers see it')
+    .option('--for <duration>', 'how long to capture, such as 10s (default: until Ctrl-C)')
+    .option('--write <file>', 'file to write (default: <machine>.pcap)')
     .addOption(nameOption())
-    .option('--json', 'print what was written as JSON')
+    .option('--json', 'print the file name and the packet count as JSON')
     .addHelpText('after', '\nExamples:\n  blackstart capture galera-1 --for 10s')
     .action(async (text: string, flags: CaptureFlags) => {
       const cluster = livingCluster(flags.name, process.env);
       if (cluster.claim.project !== undefined) {
         throw new UsageError(
-          `capture: expected machines of a run, found ${cluster.name}, attached`,
+          `capture: expected a cluster that Blackstart started, found the attached project ${cluster.name}`,
           {
-            hint: 'tcpdump -i br-<network> on this host sees what passes between its containers.',
+            hint: 'To capture the traffic between its containers, run tcpdump -i br-<network> on this host.',
           },
         );
       }
@@ -42,17 +42,17 @@ export function captureCommand(): Command {
       const run = cluster.keeper?.run;
       if (run === undefined || peers.length === 0) {
         throw new UsageError(`expected a machine that has peers, found ${machine} alone`, {
-          hint: 'Bring up a topology of several machines; blackstart status shows how far it is.',
+          hint: 'Start a topology with several machines, and wait until blackstart status shows it running.',
         });
       }
       const forMs = lasting(flags.for);
       const file = flags.write ?? `${machine}.pcap`;
-      // Written to before anything is captured: a place that can't be is told at once.
+      // Create the file first, so that an unwritable path fails before the capture.
       write(file, Buffer.alloc(0));
       const { docker } = await connect();
       const capture = await startCapture(docker, { run, machine, peers });
       console.error(
-        `capturing ${machine} at ${peers.join(', ')}${forMs === undefined ? '; Ctrl-C ends it' : ''}`,
+        `capturing ${machine} at ${peers.join(', ')}${forMs === undefined ? '; Ctrl-C stops it' : ''}`,
       );
       await enough(forMs);
       const captured = await capture.stop();
@@ -76,18 +76,18 @@ function write(file: string, bytes: Buffer): void {
     writeFileSync(file, bytes);
   } catch (cause) {
     throw new UsageError(`--write: expected a file that can be written, ${messageOf(cause)}`, {
-      hint: 'Name another one.',
+      hint: 'Choose another path.',
       cause,
     });
   }
 }
 
-/** So long, or until somebody has seen enough. */
+/** Waits for the given time, or until Ctrl-C. */
 async function enough(forMs: number | undefined): Promise<void> {
   const stopping = new AbortController();
   const stop = () => stopping.abort();
   process.once('SIGINT', stop);
   const longestMs = 24 * 3_600_000;
-  await monotonicClock.sleep(forMs ?? longestMs, stopping.signal).catch(() => 'it is enough');
+  await monotonicClock.sleep(forMs ?? longestMs, stopping.signal).catch(() => 'stopped by Ctrl-C');
   process.off('SIGINT', stop);
 }

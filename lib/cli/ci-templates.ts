@@ -14,7 +14,7 @@ export interface CiJob {
   readonly matrix: readonly string[];
   /** Globs of the files that the job uploads. */
   readonly artifacts: readonly string[];
-  /** The folder that is kept from one night to the next. */
+  /** The folder that is kept between nightly runs. */
   readonly cache: string | undefined;
 }
 

@@ -124,7 +124,7 @@ describe.each(services)('$name', ({ template, checkedOut }) => {
     expect(status, output).toBe(0);
   });
 
-  test('the nightly job ends with its verdict, and the trend keeps earlier nights', () => {
+  test('the nightly job ends with its verdict, and the trend keeps earlier nightly runs', () => {
     const cache = mkdtempSync(join(home, 'cache-'));
     expect(template.night.matrix).toContain('memcached-losses');
     const first = night('memcached-losses', cache);

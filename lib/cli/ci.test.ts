@@ -35,7 +35,7 @@ describe.each([
   });
 });
 
-test('what it says of exit codes is what the command line does', () => {
+test('the exit codes that it documents match the command line', () => {
   const page = readFileSync(join(packageFolder, 'docs', 'ci', 'README.md'), 'utf8');
   const codes = [...page.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));
   expect(codes).toEqual([...new Set(Object.values(gateExitCodes)), 64].toSorted((a, b) => a - b));

@@ -8,11 +8,14 @@ import { curedLines, isCured } from './cure-lines.ts';
 
 const ERROR = 3;
 
-/** `blackstart clean`: removes whatever any run left, and nothing that is not ours. */
+/** `blackstart clean`: removes what earlier runs left behind, and nothing else. */
 export function cleanCommand(exit: (code: number) => void): Command {
   return new Command('clean')
     .option('--json', 'print what was removed as JSON')
-    .addHelpText('after', '\nExamples:\n  blackstart clean')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  blackstart clean\n\nRemoves the containers, networks, volumes, disks, mounts and loop devices of earlier runs,\nand heals the faults that they left in attached projects. Runs in progress are not touched.',
+    )
     .action(async ({ json }: { readonly json?: true }) => {
       const { docker } = await connectOrStart();
       await removeAbandonedBases();
@@ -33,12 +36,13 @@ export function cleanCommand(exit: (code: number) => void): Command {
         );
       }
       for (const { run, owner } of left) {
-        const why = owner === 'alive' ? 'it is still running' : 'another host or engine runs it';
-        console.log(`left run ${run}: ${why}`);
+        const why =
+          owner === 'alive' ? 'it is still running' : 'it belongs to another host or Docker daemon';
+        console.log(`kept run ${run}: ${why}`);
       }
       for (const { cluster, result } of reported) {
         const report = result === undefined ? 'nothing was recorded' : result.files.html;
-        console.log(`closed ${cluster.name}, whose process is gone: ${report}`);
+        console.log(`closed ${cluster.name}, whose daemon is gone: ${report}`);
       }
       if (cured.length + removed.length + left.length + reported.length === 0)
         console.log('nothing to remove');

@@ -40,15 +40,19 @@ function historyFile(name: string, lines: readonly string[]): string {
   return path;
 }
 
-describe('wrong usage ends with 64 and one message that names the value and the next step', () => {
+describe('wrong usage exits with 64 and one message that names the value and the next step', () => {
   test.each<[string, string[], string[]]>([
     ['an unknown command', ['explode'], ["unknown command 'explode'", '--help']],
     ['an unknown option', ['run', '--sed', '7'], ["unknown option '--sed'", '--seed']],
     ['an unknown scenario', ['run', 'galera-kil'], ["found 'galera-kil'", 'galera-kill']],
-    ['a seed that is no number', ['run', '--seed', 'x'], ["'x'", 'whole number']],
-    ['no trial at all', ['run', '--trials', '0'], ["'0'", 'at least 1']],
+    ['a seed that is not a number', ['run', '--seed', 'x'], ["'x'", 'whole number']],
+    ['zero trials', ['run', '--trials', '0'], ["'0'", 'at least 1']],
     ['an unknown format', ['judge', 'x', '--format', 'pdf'], ["'pdf'", 'markdown']],
-    ['one file of several runs', ['judge', 'x', 'y', '--format', 'junit'], ['found 2', '--json']],
+    [
+      '--format with several histories',
+      ['judge', 'x', 'y', '--format', 'junit'],
+      ['found 2', '--json'],
+    ],
     ['a scenario file that is not there', ['run', 'none.yaml'], ['none.yaml', 'docs/scenarios.md']],
     [
       'an unknown scenario to export',
@@ -67,7 +71,7 @@ describe('wrong usage ends with 64 and one message that names the value and the 
       ['is the same as', 'next:'],
     ],
     [
-      'a candidate of nobody’s files',
+      'a candidate with files that no system reads',
       ['gate', '--candidate', join(packageFolder, 'docs', 'measures')],
       ['expected files that a system reads', 'haproxy.cfg'],
     ],
@@ -97,18 +101,18 @@ describe('wrong usage ends with 64 and one message that names the value and the 
       ['explore', 'galera', '--profile', 'x'],
       ["found 'x'", 'kolla'],
     ],
-    ['more than all repeats', ['shrink', 'x', '--repeat', '3/2'], ["found '3/2'", '1/3']],
+    ['more failures than repeats', ['shrink', 'x', '--repeat', '3/2'], ["found '3/2'", '1/3']],
     ['a scenario file to shrink that is not there', ['shrink', 'none.yaml'], ['none.yaml']],
     ['a run to shrink that is not there', ['shrink', 'nope'], ["found 'nope'", 'next:']],
     ['a run to replay that is not there', ['replay', 'nope'], ["found 'nope'", 'next:']],
     ['a run to bundle that is not there', ['bundle', 'nope'], ["found 'nope'", 'next:']],
     [
-      'a mutation that there is not',
+      'an unknown mutation',
       ['gate', '--mutations', '--only', 'redis-fsync'],
       ["found 'redis-fsync'", 'redis-fsync-no'],
     ],
     [
-      'a system of mutations without those',
+      'a system without mutations',
       ['gate', '--candidate', fixtureFolder('redis'), '--system', 'redis'],
       ['--system', '--mutations'],
     ],
@@ -130,20 +134,20 @@ describe('wrong usage ends with 64 and one message that names the value and the 
     for (const word of words) expect(stderr).toContain(word);
   });
 
-  test('a file that is no history', async () => {
+  test('a file that is not a history', async () => {
     const { status, stderr } = await blackstart(['judge', historyFile('text.jsonl', ['hello'])]);
     expect(status).toBe(64);
     expect(stderr).toContain("expected a history's header");
   });
 
-  test('an engine address without a scheme', async () => {
+  test('a Docker address without a scheme', async () => {
     const { status, stderr } = await blackstart(['doctor'], { DOCKER_HOST: 'here' });
     expect(status).toBe(64);
     expect(stderr).toContain("found 'here'");
   });
 });
 
-describe('no engine ends with 3 and says which one did not answer', () => {
+describe('without Docker, a command exits with 3 and names the address that did not respond', () => {
   test.each([[['run', 'galera-none']], [['doctor']], [['clean']]])('%j', async (args) => {
     const { status, stderr } = await blackstart(args, noEngine);
     expect(status).toBe(3);
@@ -151,14 +155,14 @@ describe('no engine ends with 3 and says which one did not answer', () => {
     expect(stderr).toContain('next:');
   });
 
-  test('as JSON where that is asked for', async () => {
+  test('as JSON with --json', async () => {
     const { status, stdout } = await blackstart(['doctor', '--json'], noEngine);
     expect(status).toBe(3);
     expect(JSON.parse(stdout)).toMatchObject({ error: { code: 'NO_ENGINE' } });
   });
 });
 
-test('a gate says what differs and what that should cost before it needs an engine', async () => {
+test('the gate prints the differences and the predictions before it needs Docker', async () => {
   const candidate = fixtureFolder('variants/galera-flush-0');
   const args = [
     'gate',
@@ -172,7 +176,7 @@ test('a gate says what differs and what that should cost before it needs an engi
   const { status, stdout, stderr } = await blackstart(args, noEngine);
   expect(status).toBe(3);
   expect(stdout).toContain('+innodb_flush_log_at_trx_commit = 0\n');
-  expect(stdout).toContain('no formula reads what differs');
+  expect(stdout).toContain('no formula uses the changed settings');
   expect(stdout).toContain('durability: innodb_flush_log_at_trx_commit 1 -> 0: may lose');
   expect(stderr).toContain('next:');
 
@@ -184,14 +188,14 @@ test('a gate says what differs and what that should cost before it needs an engi
   expect(dry.status).toBe(1);
 });
 
-test('a dry run ends with 0 where the files alone tell no harm', async () => {
+test('a dry run exits with 0 if the files alone show no regression', async () => {
   const candidate = fixtureFolder('variants/redis-fsync-always');
   const { status, stderr } = await blackstart(['gate', '--candidate', candidate, '--dry-run']);
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });
 
 test.each([
-  ['innodb_redo_log_capacity = 1G', 2, 'unknown: of another version'],
+  ['innodb_redo_log_capacity = 1G', 2, 'unknown: these settings belong to another version'],
   ['tx_isolation = READ-COMMITTED', 1, 'did you mean transaction_isolation?'],
 ])('a dry run of %s ends with %i', async (line, code, words) => {
   const candidate = mkdtempSync(join(folder, 'version-'));
@@ -200,7 +204,7 @@ test.each([
   expect({ status, stderr }).toEqual({ status: code, stderr: expect.stringContaining(words) });
 });
 
-test('a gate that needs no run leaves its reports as any other, and its dry run none', async () => {
+test('a gate that needs no run still writes its reports, but its dry run writes none', async () => {
   const site = (name: string, address: string) => {
     mkdirSync(join(folder, name));
     writeFileSync(join(folder, name, 'redis.conf'), `protected-mode no\nbind ${address}\n`);
@@ -219,17 +223,17 @@ test('a gate that needs no run leaves its reports as any other, and its dry run 
   expect(readFileSync(page, 'utf8')).toMatch(/<b>✕ fail<.*<li>redis.redis\.conf line 2/s);
   const json = JSON.parse(readFileSync(join(page, '../gate.json'), 'utf8'));
   expect(json).toMatchObject({ format: 'blackstart-gate', verdict: 'fail', exitCode: 1 });
-  expect(readFileSync(summary, 'utf8')).toMatch(/^### ✕ fail: by the files alone.*\n- redis/s);
+  expect(readFileSync(summary, 'utf8')).toMatch(/^### ✕ fail: decided from the files.*\n- redis/s);
 });
 
-test('the line that does a gate again keeps the name of a folder in one word', async () => {
+test('the command that repeats a gate quotes folder names', async () => {
   const candidate = join(folder, 'my change');
   cpSync(fixtureFolder('variants/redis-fsync-always'), candidate, { recursive: true });
   const { stdout } = await blackstart(['gate', '--candidate', candidate, '--dry-run', '--json']);
   expect(JSON.parse(stdout).again).toContain(`--candidate '${candidate}' `);
 });
 
-test('a catch table says of everything that was not run that it was not', async () => {
+test('the mutation table marks every mutation that was not run', async () => {
   const results = join(folder, 'none.jsonl');
   const args = ['gate', '--mutations', '--table-only', '--system', 'edge', '--results', results];
   const { status, stdout } = await blackstart([...args, '--json'], noEngine);
@@ -262,7 +266,7 @@ describe('judge', () => {
     expect(stdout).toContain(words);
   });
 
-  test('judges the sound part of a history that was cut off, as unknown at best', async () => {
+  test('evaluates the intact part of a truncated history, as unknown at best', async () => {
     const cut = historyLines.slice(0, -50).join('\n').slice(0, -10);
     const { status, stdout } = await blackstart(['judge', historyFile('cut.jsonl', [cut])]);
     expect(status).toBe(2);
@@ -271,7 +275,7 @@ describe('judge', () => {
 });
 
 describe('judge --expect', () => {
-  test('holds a history against other expectations than its own', async () => {
+  test('checks a history against other assertions than its own', async () => {
     const expectations = historyFile('strict.yaml', ['- { measure: rto.all, atMost: 1 }']);
     const path = historyFile('judged.jsonl', historyLines);
     const { status, stdout } = await blackstart(['judge', path, '--expect', expectations]);
@@ -326,7 +330,7 @@ test.each([
   expect(stdout).toContain('Examples:');
 });
 
-test('list names every scenario with what happens in it', async () => {
+test('list shows every scenario with its faults', async () => {
   const { status, stdout } = await blackstart(['list', '--json']);
   expect(status).toBe(0);
   expect(JSON.parse(stdout)).toContainEqual(
@@ -347,7 +351,7 @@ expect: [nothing-lost]
 `;
   const fileWith = (name: string, contents: string) => historyFile(name, [contents]);
 
-  test('is run by its path: wrong usage names file, line, value and expectation', async () => {
+  test('is run by its path, and an error names the file, the line, the value and what was expected', async () => {
     const path = fileWith('wrong.yaml', text.replace('machine: 1', 'machine: 2'));
     const { status, stdout, stderr } = await blackstart(['run', path], noEngine);
     expect({ status, stdout }).toEqual({ status: 64, stdout: '' });
@@ -356,13 +360,13 @@ expect: [nothing-lost]
     );
   });
 
-  test('needs an engine like any other', async () => {
+  test('needs Docker like any other scenario', async () => {
     const { status, stderr } = await blackstart(['run', fileWith('right.yaml', text)], noEngine);
     expect(status).toBe(3);
     expect(stderr).toContain('no Docker Engine');
   });
 
-  test('is listed, alone, with others, and with all of its folder', async () => {
+  test('can be listed alone, with other scenarios, or with its whole folder', async () => {
     const path = fileWith('listed.yaml', text);
     const own = join(folder, 'own');
     mkdirSync(own);
@@ -378,7 +382,7 @@ expect: [nothing-lost]
     ]);
   });
 
-  test('a folder without any is wrong usage', async () => {
+  test('a folder without scenarios is wrong usage', async () => {
     const empty = join(folder, 'empty');
     mkdirSync(empty);
     const { status, stderr } = await blackstart(['run', empty], noEngine);
@@ -386,7 +390,7 @@ expect: [nothing-lost]
     expect(stderr).toContain('expected a folder with scenarios');
   });
 
-  test('a dry run starts nothing, and needs no engine', async () => {
+  test('a dry run starts nothing and does not need Docker', async () => {
     const path = fileWith('dry.yaml', text);
     const { status, stdout } = await blackstart(
       ['run', path, '--dry-run', '--seed', '7'],
@@ -397,7 +401,7 @@ expect: [nothing-lost]
     expect(stdout).toContain(`next: npx blackstart run ${path} --seed 7`);
   });
 
-  test('a workload that nobody can be asked is refused, and a dry run says so', async () => {
+  test('a workload that no system supports is refused, also in a dry run', async () => {
     const suites = join(folder, 'unasked');
     mkdirSync(suites);
     const door = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
@@ -414,10 +418,10 @@ export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
     expect(status).toBe(64);
     expect(stderr).toContain(refusal);
     const dry = await blackstart([...args, '--dry-run'], noEngine);
-    expect(dry.stdout).toContain(`a run of it will be refused: ${refusal}`);
+    expect(dry.stdout).toContain(`the run will be refused: ${refusal}`);
   });
 
-  test('as JSON it is a list of plans', async () => {
+  test('a dry run prints a list of plans as JSON', async () => {
     const { status, stdout } = await blackstart(
       ['run', 'redis-power', '--dry-run', '--json', '--seed', '7'],
       noEngine,
@@ -435,7 +439,7 @@ export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
     );
   });
 
-  test('a dry run looks at the configuration that it is given', async () => {
+  test('a dry run uses the configuration that it is given', async () => {
     const slow = join(folder, 'slow');
     mkdirSync(slow);
     writeFileSync(
@@ -449,7 +453,7 @@ export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
     expect(stdout).toContain('predicted: 9.00 s to 20.25 s');
   });
 
-  test('is printed in each form, and the same again', async () => {
+  test('is exported in each format, and reads back the same', async () => {
     const yaml = (await blackstart(['scenario', 'export', 'galera-one-node'])).stdout;
     const json = (await blackstart(['scenario', 'export', 'galera-one-node', '--json'])).stdout;
     expect(parse(yaml)).toEqual(JSON.parse(json));
@@ -459,7 +463,7 @@ export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
     expect(suite).toContain("export const galeraOneNode = chaos('galera-one-node', {");
   });
 
-  test('what no file can say stays a suite, and says why', async () => {
+  test('a scenario that a file cannot express is refused with the reason', async () => {
     const suites = join(folder, 'suites');
     mkdirSync(suites);
     const door = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
@@ -473,7 +477,9 @@ export const own = chaos('own', { title: 'x', topology, workloads, schedule: [],
     );
     const { status, stderr } = await blackstart(['scenario', 'export', 'own', '--suites', suites]);
     expect(status).toBe(64);
-    expect(stderr).toContain('topology galera: galera was told what no file can say');
+    expect(stderr).toContain(
+      'topology galera: galera has options that a scenario file cannot express',
+    );
     expect(stderr).toContain('workload set: it was put together, or changed, in TypeScript');
   });
 });

@@ -1,4 +1,6 @@
-/** Whether a stream is to get colours: a terminal, unless NO_COLOR (no-color.org) says no. */
+/**
+ * Whether to use colours on a stream: on a terminal or with FORCE_COLOR, unless NO_COLOR is set.
+ */
 export function useColour(stream: NodeJS.WriteStream): 'yes' | 'no' {
   const { NO_COLOR: noColour, FORCE_COLOR: force } = process.env;
   if (noColour) return 'no';

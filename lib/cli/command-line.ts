@@ -8,17 +8,19 @@ import { withVersion } from './version.ts';
 
 const USAGE = 64;
 const ERROR = 3;
-/** Of a line of a message: longer than any path, shorter than what files may hold. */
+/** The maximum length of a message line. Any path fits, but the content of a file may be cut. */
 const LONGEST = 5_000;
 
-/** Runs a command line; what comes back is the exit code. */
+/** Runs a command line and returns its exit code. */
 export async function commandLine(argv: readonly string[]): Promise<number> {
   let code = 0;
   const exit = (of: number) => {
     code = of;
   };
   const program = withVersion(new Command('blackstart'))
-    .description('Chaos tests against real containers: what does it cost to lose a node?')
+    .description(
+      'Chaos tests for high-availability clusters: inject faults, measure downtime and data loss.',
+    )
     .addHelpText('after', EXAMPLES)
     .showHelpAfterError('(blackstart --help shows the commands and examples)')
     .configureHelp({ subcommandTerm: (command) => command.name() });
@@ -33,7 +35,7 @@ export async function commandLine(argv: readonly string[]): Promise<number> {
   }
 }
 
-/** Itself and all that is under it. */
+/** A command and all of its subcommands, recursively. */
 const withCommands = (command: Command): readonly Command[] => [
   command,
   ...command.commands.flatMap(withCommands),
@@ -41,23 +43,23 @@ const withCommands = (command: Command): readonly Command[] => [
 
 const EXAMPLES = `
 Examples:
-  blackstart run galera-kill             kill a Galera node and judge what it cost
-  blackstart run galera-kill --seed 7    the same choices again
+  blackstart run galera-kill             kill a Galera node; measure downtime and data loss
+  blackstart run galera-kill --seed 7    repeat a run with the same random choices
   blackstart judge reports/latest/history.jsonl
-  blackstart up galera                   a cluster to break by hand: docs/by-hand.md
-  blackstart attach --project shop       somebody else's containers, left as they were: docs/attach.md
-  blackstart trend                       what all runs show together: reports/index.html
-  blackstart gate --candidate my-change  is this configuration change safe?
-  blackstart doctor                      what this machine lacks, and the cure
+  blackstart up galera                   start a cluster to inject faults by hand
+  blackstart attach --project shop       inject faults into your own Compose project
+  blackstart trend                       summarise all runs in reports/index.html
+  blackstart gate --candidate my-change  check whether a configuration change is safe
+  blackstart doctor                      check this host and show how to fix problems
 
 Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage.`;
 
-/** One clear message with the next step, or one JSON value; and the exit code. */
+/** Prints an error with the next step, as text or as one JSON value. Returns the exit code. */
 export function complain(error: unknown, json: boolean): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : USAGE;
   const known = error instanceof HarnessError;
   const code = known ? error.code : 'UNEXPECTED';
-  const hint = known ? error.hint : 'This is a defect of Blackstart; please report it.';
+  const hint = known ? error.hint : 'This is a bug in Blackstart; please report it.';
   const message = withoutSecrets(messageOf(error)).text;
   if (json) console.log(JSON.stringify({ error: { code, message, hint } }, null, 2));
   else {

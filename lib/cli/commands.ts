@@ -1,15 +1,15 @@
 import { Command } from 'commander';
 
-/** What the overview says of a command, and where the rest of it is. */
+/** A command's entry in the top-level help, and how to load the command. */
 interface Listed {
-  /** None for a command that no person uses. */
+  /** Absent for internal commands, which are hidden. */
   readonly description?: string;
   readonly load: (exit: (code: number) => void, program: Command) => Promise<Command>;
 }
 
 /**
- * All commands, in the order of the overview. A file is read only if its command may be the one that is
- * used: all of them together take a second or two.
+ * Adds all commands, in the order of the top-level help. A command's module is loaded only if the
+ * arguments name it, because loading all of them takes a second or two.
  */
 export async function addCommands(
   program: Command,
@@ -25,128 +25,126 @@ export async function addCommands(
   }
 }
 
-/** It prints the options of every other one. */
+/** This command needs all others loaded, because it prints their options. */
 const NAMES_ALL = 'completion';
 
 const commands: Readonly<Record<string, Listed>> = {
   run: {
-    description: 'run scenarios, judge them and write their reports',
+    description: 'run scenarios, check their assertions and write reports',
     load: async (exit) => (await import('./run.ts')).runCommand(exit),
   },
   gate: {
-    description: 'compare a configuration with another one, and say whether it is no worse',
+    description: 'check that a configuration change makes downtime and data loss no worse',
     load: async (exit) => (await import('./gate.ts')).gateCommand(exit),
   },
   advise: {
-    description: 'say which settings would shorten the outages of a run, and prove it',
+    description: 'suggest settings that would shorten the outages of a run, and test them',
     load: async () => (await import('./advise.ts')).adviseCommand(),
   },
   sweep: {
-    description:
-      'let one blow fall at moments spread over a timer’s period, and draw what it costs',
+    description: 'inject one fault at different times in a timer’s period and plot the downtime',
     load: async (exit) => (await import('./sweep.ts')).sweepCommand(exit),
   },
   trial: {
     load: async () => (await import('./trial.ts')).trialCommand(),
   },
   explore: {
-    description: 'try random schedules on a topology until one breaks what it promises',
+    description: 'run random fault schedules on a topology until one violates a guarantee',
     load: async (exit) => (await import('./explore.ts')).exploreCommand(exit),
   },
   shrink: {
-    description: 'drop and shorten blows for as long as the same expectation fails',
+    description: 'reduce a failing scenario to the fewest and shortest faults that still fail',
     load: async (exit) => (await import('./shrink.ts')).shrinkCommand(exit),
   },
   replay: {
-    description: 'run a stored run again as it was, and compare both',
+    description: 'repeat a stored run and compare the two results',
     load: async (exit) => (await import('./replay.ts')).replayCommand(exit),
   },
   bundle: {
-    description: 'put a run into one archive, without secrets',
+    description: 'pack a run into one archive, with secrets masked',
     load: async () => (await import('./bundle.ts')).bundleCommand(),
   },
   list: {
-    description: 'show the scenarios that can be run',
+    description: 'list the scenarios that can be run',
     load: async () => (await import('./list.ts')).listCommand(),
   },
   scenario: {
-    description: 'scenarios as files: docs/scenarios.md',
+    description: 'export and save scenario files (docs/scenarios.md)',
     load: async () => (await import('./scenario.ts')).scenarioCommand(),
   },
   up: {
-    description: 'bring a cluster up, to break it by hand: docs/by-hand.md',
+    description: 'start a cluster to inject faults by hand (docs/by-hand.md)',
     load: async () => (await import('./up.ts')).upCommand(),
   },
   attach: {
-    description: 'break a running Compose project by hand, and leave it as it was: docs/attach.md',
+    description: 'attach to a running Compose project to inject faults by hand (docs/attach.md)',
     load: async () => (await import('./attach.ts')).attachCommand(),
   },
   status: {
-    description: 'show roles, redundancy, load, and the faults in force',
+    description: 'show roles, redundancy, load and active faults',
     load: async () => (await import('./status.ts')).statusCommand(),
   },
   fault: {
-    description: 'do harm, now: returns when it is done and proven, and it stays in force',
+    description: 'inject a fault now and verify that it took effect',
     load: async (exit) => (await import('./fault.ts')).faultCommand(exit),
   },
   heal: {
-    description: 'end a fault that is in force, or all of them',
+    description: 'heal one active fault, or all of them',
     load: async (exit) => (await import('./heal.ts')).healCommand(exit),
   },
   load: {
-    description: 'begin and end what is asked of the cluster in the background',
+    description: 'start or stop background load',
     load: async () => (await import('./load.ts')).loadCommand(),
   },
   shell: {
-    description: 'open a shell, or run a command, beside the processes of a service',
+    description: 'open a shell or run a command in the container of a service',
     load: async (exit) => (await import('./shell.ts')).shellCommand(exit),
   },
   logs: {
-    description: 'show what a service has written, with the seconds of the run before it',
+    description: 'show the log of a service, with times in seconds since the run started',
     load: async () => (await import('./logs.ts')).logsCommand(),
   },
   capture: {
-    description: 'capture what passes between a machine and its peers, as the peers see it (pcap)',
+    description: 'capture the traffic between a machine and its peers as a pcap file',
     load: async () => (await import('./capture.ts')).captureCommand(),
   },
   down: {
-    description: 'heal everything, read every node, and take the cluster down: writes its report',
+    description: 'heal all faults, check the data, stop the cluster and write the report',
     load: async (exit) => (await import('./down.ts')).downCommand(exit),
   },
   keeper: {
     load: async () => (await import('./keeper.ts')).keeperCommand(),
   },
   prepare: {
-    description: 'set everything up that runs need: the engine, the base image, all images',
+    description: 'set up Docker and build all images in advance',
     load: async () => (await import('./prepare.ts')).prepareCommand(),
   },
   doctor: {
-    description: 'show what this machine has and lacks, and the cure',
+    description: 'check that this host can run scenarios, and show how to fix problems',
     load: async (exit) => (await import('./doctor.ts')).doctorCommand(exit),
   },
   clean: {
-    description:
-      'remove whatever earlier runs left: containers, networks, volumes, disks with their mounts and loop devices; cure what they left in attached projects',
+    description: 'remove what earlier runs left behind, and heal attached projects',
     load: async (exit) => (await import('./clean.ts')).cleanCommand(exit),
   },
   judge: {
-    description: 'measure and judge stored histories again; several are trials of one scenario',
+    description: 'evaluate stored histories again, without starting a cluster',
     load: async (exit) => (await import('./judge.ts')).judgeCommand(exit),
   },
   trend: {
-    description: 'show what all runs show together: the night, histories, what is flaky or drifts',
+    description: 'summarise all stored runs: latest results, flaky scenarios and drift',
     load: async () => (await import('./trend.ts')).trendCommand(),
   },
   report: {
-    description: "write a run's report anew from its history, with today's measures",
+    description: 'rebuild the report of a run from its history, with the current measures',
     load: async (exit) => (await import('./report.ts')).reportCommand(exit),
   },
   mcp: {
-    description: 'serve these commands to assistants and programs: docs/mcp.md',
+    description: 'serve Blackstart to AI assistants and other MCP clients (docs/mcp.md)',
     load: async () => (await import('./mcp.ts')).mcpCommand(),
   },
   [NAMES_ALL]: {
-    description: 'print what bash, zsh or fish read to complete commands',
+    description: 'print a completion script for bash, zsh or fish',
     load: async (_, program) => (await import('./completion.ts')).completionCommand(program),
   },
 };

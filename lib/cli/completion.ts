@@ -5,17 +5,19 @@ import { workloads } from '../workloads/index.ts';
 
 const shells = { bash, zsh, fish } as const;
 
-/** `blackstart completion`: what a shell reads to complete a command line, made of the commands themselves. */
+/** `blackstart completion`: prints a shell completion script, generated from the commands. */
 export function completionCommand(program: Command): Command {
   return new Command('completion')
-    .addArgument(new Argument('<shell>').choices(Object.keys(shells)))
+    .addArgument(
+      new Argument('<shell>', 'the shell to print the script for').choices(Object.keys(shells)),
+    )
     .addHelpText('after', EXAMPLES)
     .action((shell: keyof typeof shells) => console.log(shells[shell](placesIn(program))));
 }
 
-/** Where something can be completed: behind these commands. */
+/** The completions that are available after one command. */
 interface Place {
-  /** `load start`; empty at first. */
+  /** For example `load start`. Empty at the top level. */
   readonly path: string;
   readonly words: readonly Word[];
   readonly options: readonly Word[];
@@ -26,7 +28,7 @@ interface Word {
   readonly description: string;
 }
 
-/** What comes behind a command, beside its options and its own commands. */
+/** The argument values to complete after a command, in addition to its options and subcommands. */
 const further = (): Readonly<Record<string, readonly string[]>> => ({
   fault: faults.map(({ kind }) => kind),
   up: topologies.map(({ word }) => word),
@@ -44,7 +46,7 @@ function placesIn(command: Command, path = ''): readonly Place[] {
         ...inner.map((one) => ({ word: one.name(), description: one.description() })),
         ...(further()[path] ?? []).map((word) => ({ word, description: '' })),
       ],
-      options: [...options, new Option('--help', 'what it does, with examples')].flatMap(
+      options: [...options, new Option('--help', 'show help and examples')].flatMap(
         ({ long, description }) => (long ? [{ word: long, description }] : []),
       ),
     },
@@ -52,7 +54,7 @@ function placesIn(command: Command, path = ''): readonly Place[] {
   ];
 }
 
-/** Commander's own is none of the tree. */
+/** Excludes commander's built-in `help` command. */
 const isOwn = (command: Command): boolean => command.name() !== 'help';
 
 function bash(places: readonly Place[]): string {
@@ -76,7 +78,7 @@ ${cases.join('\n')}
 complete -o default -F _blackstart blackstart`;
 }
 
-/** zsh takes what is made for bash. */
+/** zsh reuses the bash script through bashcompinit. */
 function zsh(places: readonly Place[]): string {
   return `autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n${bash(places)}`;
 }
@@ -99,6 +101,6 @@ function fish(places: readonly Place[]): string {
 
 const EXAMPLES = `
 Examples:
-  source <(blackstart completion bash)                                      in ~/.bashrc
-  source <(blackstart completion zsh)                                       in ~/.zshrc
+  source <(blackstart completion bash)                                      add to ~/.bashrc
+  source <(blackstart completion zsh)                                       add to ~/.zshrc
   blackstart completion fish > ~/.config/fish/completions/blackstart.fish`;

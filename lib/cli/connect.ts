@@ -10,7 +10,7 @@ export interface Connection {
   readonly endpoint: Endpoint;
 }
 
-/** The engine, if it answers; for commands that look and tidy up, and so install nothing. */
+/** Connects to a running Docker daemon. Installs nothing, so it suits inspection and clean-up. */
 export async function connect(): Promise<Connection> {
   const endpoint = resolveEndpoint(process.env);
   const docker = connectDocker(endpoint);
@@ -18,14 +18,16 @@ export async function connect(): Promise<Connection> {
   if (answers) return { docker, endpoint };
   throw new HarnessError(
     'NO_ENGINE',
-    `no Docker Engine answers at ${endpoint.host} (${endpoint.source}): ${why}`,
-    { hint: 'Start it, or name another one in DOCKER_HOST; `blackstart run` can install one.' },
+    `no Docker Engine responds at ${endpoint.host} (${endpoint.source}): ${why}`,
+    {
+      hint: 'Start Docker, or set DOCKER_HOST to another daemon. `blackstart run` can install Docker.',
+    },
   );
 }
 
 /**
- * The engine, started again where it is installed but dead: what a run left in an engine that died
- * can only be removed by that engine. Nothing is installed for it.
+ * Connects to Docker, and restarts the daemon if it is installed but not running. Only that daemon
+ * can remove what a run left in it. Installs nothing.
  */
 export async function connectOrStart(): Promise<Connection> {
   if (!isEngineInstalled(process.env)) return connect();

@@ -1,11 +1,11 @@
 import type { CuredProject } from '../harness/cure-attached.ts';
 
-/** What was cured in somebody else's containers, a line each. */
+/** The faults that were healed in attached projects, one on each line. */
 export const curedLines = (all: readonly CuredProject[]): readonly string[] =>
   all.flatMap(({ project, cured, failed }) => [
-    `${project} is let go of${cured.length === 0 ? ': nothing was in force' : ', cured:'}`,
+    `${project} was detached${cured.length === 0 ? ': no fault was active' : ', healed:'}`,
     ...cured.map((what) => `  ${what}`),
-    ...failed.map((what) => `  could not be cured: ${what}; next: blackstart clean`),
+    ...failed.map((what) => `  could not be healed: ${what}; next: blackstart clean`),
   ]);
 
 export const isCured = (all: readonly CuredProject[]): boolean =>

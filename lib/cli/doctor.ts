@@ -14,7 +14,7 @@ import { checkProcessors } from '../harness/processor-needs.ts';
 import { beginnersTopology } from '../systems/index.ts';
 import { connect } from './connect.ts';
 
-/** `blackstart doctor`: what this machine has and lacks, changing nothing. */
+/** `blackstart doctor`: checks whether this host can run scenarios. Changes nothing. */
 export function doctorCommand(exit: (code: number) => void): Command {
   return new Command('doctor')
     .option('--json', 'print the checks as JSON')
@@ -36,14 +36,14 @@ export function doctorCommand(exit: (code: number) => void): Command {
     });
 }
 
-/** What the kernel offers, tried out in a container; what it lacks keeps some scenarios from running. */
+/** Probes the kernel's capabilities in a container. A missing one disables some scenarios. */
 async function capabilityChecks(
   docker: Docker,
   base: ImageRef | undefined,
 ): Promise<readonly Check[]> {
   const tag = base && imageTag('machine', join(packageFolder, 'images'), base);
   if (tag === undefined || (await findImage(docker, tag)) === undefined) {
-    const found = 'not tried yet: the image of a machine is not built (blackstart prepare)';
+    const found = 'not checked yet: the machine image is not built (blackstart prepare)';
     return [{ name: 'kernel', status: 'ok', found }];
   }
   const { trials, degrader, lacking } = await probeCapabilities(docker, tag, {
@@ -60,11 +60,11 @@ async function capabilityChecks(
   });
 }
 
-/** An image that is not there is no lack: the first run makes it. */
+/** A missing image is not a problem, because the first run builds it. */
 async function imageChecks(docker: Docker, base: ImageRef | undefined): Promise<readonly Check[]> {
   const folder = join(packageFolder, 'images');
   const ok = (name: string, found: string): Check => ({ name, status: 'ok', found });
-  if (base === undefined) return [ok('images', 'none yet; the first run pulls or makes them')];
+  if (base === undefined) return [ok('images', 'none yet; the first run pulls or builds them')];
   const names = readdirSync(folder).filter((name) => existsSync(join(folder, name, 'Dockerfile')));
   const checks = names.map(async (name) => {
     const tag = imageTag(name, folder, base);
@@ -81,15 +81,15 @@ function print(checks: readonly Check[], lacking: number): void {
     const mark = isScarce(check) ? '!' : status === 'ok' ? '✔' : '✘';
     console.log(`${mark} ${name.padEnd(width)}  ${found}`);
     if (disables !== undefined) console.log(`  ${' '.repeat(width)}  without it: no ${disables}`);
-    if (cure !== undefined) console.log(`  ${' '.repeat(width)}  cure: ${cure}`);
+    if (cure !== undefined) console.log(`  ${' '.repeat(width)}  fix: ${cure}`);
   }
   const scarce = checks.filter(isScarce).map(({ name }) => name);
   const there =
     scarce.length === 0
-      ? 'Everything is there'
-      : `Nothing is missing, but this host is short of ${scarce.join(' and ')}: see the cure above`;
+      ? 'All checks passed'
+      : `Nothing is missing, but this host is short of ${scarce.join(' and ')}: see the fix above`;
   const next = `${there}. Next: npx blackstart run galera-kill`;
-  console.log(lacking === 0 ? `\n${next}` : `\n${lacking} missing; see the cures above.`);
+  console.log(lacking === 0 ? `\n${next}` : `\n${lacking} missing; see the fixes above.`);
 }
 
 const isScarce = ({ status, cure }: Check): boolean => status === 'ok' && cure !== undefined;

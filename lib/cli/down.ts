@@ -22,7 +22,7 @@ interface DownFlags extends OfCluster {
 
 const ERROR = 3;
 
-/** `blackstart down`: the end of what was done by hand, and its report. */
+/** `blackstart down`: ends a manual session and prints its report. */
 export function downCommand(exit: (code: number) => void): Command {
   return new Command('down')
     .addOption(nameOption())
@@ -35,7 +35,7 @@ export function downCommand(exit: (code: number) => void): Command {
       const left = project === undefined ? [] : await unlikeBefore(project);
       const isLeft = left.length > 0;
       if (folder === undefined) {
-        console.log(`${cluster.name} is gone; nothing had been recorded`);
+        console.log(`${cluster.name} was removed; nothing had been recorded`);
       } else {
         const report = await judgeFile(`${folder}/history.jsonl`);
         if (json === true) console.log(JSON.stringify(jsonReport(report), null, 2));
@@ -48,7 +48,7 @@ export function downCommand(exit: (code: number) => void): Command {
     });
 }
 
-/** What was done to let a project run as it was found. */
+/** The steps that were taken to restore an attached project. */
 function notesOf({ history: { events } }: Report): readonly string[] {
   const final = events.of('phase').find(({ phase }) => phase === 'final');
   return events
@@ -57,7 +57,7 @@ function notesOf({ history: { events } }: Report): readonly string[] {
     .map(({ machine, line }) => `${machine}: ${line}`);
 }
 
-/** What of a project is not as it was found. */
+/** How a project's containers differ from their state at attach time. */
 async function unlikeBefore(project: AttachedProject): Promise<readonly string[]> {
   const { docker } = await connectOrStart();
   const all = await Promise.all(
@@ -68,17 +68,17 @@ async function unlikeBefore(project: AttachedProject): Promise<readonly string[]
   return all.flat();
 }
 
-/** Beside the report, which standard output may hold alone. */
+/** Prints to standard error, because standard output may have to hold only the report. */
 function tellOfProject({ project, machines }: AttachedProject, left: readonly string[]): void {
   const names = machines.map(({ name }) => name).join(', ');
   console.error(
     left.length === 0
-      ? `  ${project} was let go of, as it was found: ${names}`
-      : `  ${project} was let go of, but is not as it was found:\n    ${left.join('\n    ')}`,
+      ? `  ${project} was detached and restored: ${names}`
+      : `  ${project} was detached, but differs from its original state:\n    ${left.join('\n    ')}`,
   );
 }
 
-/** Where its report is; undefined where its run never began. */
+/** Takes a cluster down. Returns its run's folder, or undefined if the run never started. */
 async function takeDown(cluster: Cluster): Promise<string | undefined> {
   using activity = showActivity();
   switch (cluster.state) {
@@ -88,7 +88,7 @@ async function takeDown(cluster: Cluster): Promise<string | undefined> {
       forget(cluster.place);
       return cluster.keeper?.folder;
     case 'dead': {
-      activity.progress(`the process that kept ${cluster.name} is gone: removing what it left`);
+      activity.progress(`the daemon of ${cluster.name} is gone: removing its leftovers`);
       const { docker } = await connectOrStart();
       const surroundings = { env: process.env, progress: silent, kept: 'leave' } as const;
       const { reported, cured } = await cleanUpDead(docker, surroundings);

@@ -13,7 +13,7 @@ export interface DryRunFlags {
   readonly reports: string;
 }
 
-/** `blackstart run --dry-run`: what each run would do; a list of them as JSON. */
+/** `blackstart run --dry-run`: prints the plan of each run. With `--json` it prints a list. */
 export async function dryRun(scenarios: readonly Scenario[], flags: DryRunFlags): Promise<void> {
   const { seed, config, profile, suites, reports, json } = flags;
   const plans = [];

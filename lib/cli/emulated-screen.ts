@@ -1,13 +1,13 @@
 import xterm from '@xterm/headless';
 import type { Screen } from './screen.ts';
 
-/** A terminal as people have one, for tests: it breaks lines anew when its size changes. */
+/** An emulated terminal for tests. Like a real one, it rewraps its lines when it is resized. */
 export interface EmulatedScreen extends Screen {
-  /** What is to be read on it, scrolled out of sight or not, without empty lines at the end. */
+  /** The visible text and the scrollback, without trailing empty lines. */
   text(): Promise<readonly string[]>;
   cursorIsVisible(): boolean;
   resize(columns: number, rows: number): Promise<void>;
-  /** As after Ctrl-S: it takes nothing more. */
+  /** Stops accepting output, as after Ctrl-S. */
   stop(): void;
   /** Every text that was written. */
   readonly written: readonly string[];
@@ -15,10 +15,10 @@ export interface EmulatedScreen extends Screen {
 
 const ESC = '\u001B[';
 
-/** An empty one. */
+/** Creates an empty terminal. */
 export function emulatedScreen(columns: number, rows: number): EmulatedScreen {
   const terminal = new xterm.Terminal({ cols: columns, rows, allowProposedApi: true });
-  // The line discipline of a terminal adds the return to a line feed; nobody is between here.
+  // There is no line discipline here to add a carriage return to each line feed.
   terminal.options.convertEol = true;
   const written: string[] = [];
   let isIdle = true;
@@ -40,7 +40,7 @@ export function emulatedScreen(columns: number, rows: number): EmulatedScreen {
       if (shown !== hidden) isCursorVisible = shown > hidden;
     },
     flushed: taken,
-    // Within the callback, what is written later has not been taken yet.
+    // Read inside the callback, before any later write is processed.
     text: () => new Promise((resolve) => terminal.write('', () => resolve(textOf(terminal)))),
     cursorIsVisible: () => isCursorVisible,
     resize: async (newColumns, newRows) => {

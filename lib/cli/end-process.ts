@@ -1,8 +1,8 @@
 let firstCode: number | undefined;
 
 /**
- * Ends the process as soon as all that it said is written, or nobody reads it any more. Node writes to a
- * pipe behind the writer's back, and `process.exit` alone loses what is still on its way. The first code counts.
+ * Exits as soon as all output is written or its reader is gone. Node writes to pipes
+ * asynchronously, so `process.exit` alone would lose pending output. The first exit code wins.
  */
 export async function endProcess(code: number): Promise<never> {
   firstCode ??= code;
@@ -10,7 +10,7 @@ export async function endProcess(code: number): Promise<never> {
   process.exit(firstCode);
 }
 
-/** Who has read enough (`| head`) may go: that is no failure of a command. */
+/** Ignores write errors, because a reader that exits early (`| head`) is not a failure. */
 export function outliveReaders(): void {
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
 }

@@ -8,10 +8,10 @@ import { setUp } from '../engine/set-up.ts';
 import { leftBehind } from './left-behind.ts';
 import { spawnBlackstart } from './spawn-blackstart.ts';
 
-/** Only where it is said that the engine is nobody else's: it is killed with all that runs in it. */
+/** Opt-in, for a dedicated Docker daemon only: the test kills it and everything that runs in it. */
 const mayKill = process.env['BLACKSTART_TEST_KILLS_ENGINE'] === '1';
 
-test.runIf(mayKill)('what lies in an engine that was killed is removed as well', async () => {
+test.runIf(mayKill)('clean removes what a run left in a killed Docker daemon', async () => {
   const home = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   const env = { XDG_STATE_HOME: home };
   const folder = join(packageFolder, 'images');

@@ -37,7 +37,7 @@ npx blackstart run a.yaml
 \`\`\`
 `;
 
-test('each section has its commands, with what comments promise of them', () => {
+test('each section has its commands, with the expected results from their comments', () => {
   expect(sectionsOf(page)).toEqual([
     {
       title: 'First',
@@ -68,7 +68,7 @@ test.each([
   ['```sh\nls\n```', 'line 2: a command before the first ## heading'],
   ['## A\n```sh\n# nothing\n```', 'line 3: a promise without a command before it'],
   ["## A\n```sh\ncat <<'END'\n```", 'line 3: a document without its end, END'],
-])('a page that could not be meant so is refused', (text, words) => {
+])('a malformed page is refused', (text, words) => {
   expect(() => sectionsOf(text)).toThrow(words);
 });
 
@@ -77,12 +77,12 @@ const output = '│ ✕ fail    │ lost-writes     │ set  │ 41; of 9100 │
 test.each<[string[], string | undefined]>([
   [['✕ fail … lost-writes', '✓ pass │ divergence'], undefined],
   [['lost-writes … of … │'], undefined],
-  // In their order, each on a line of its own.
+  // The texts must appear in order, each on its own line.
   [['divergence', 'lost-writes'], 'lost-writes'],
   [['✕ fail', 'lost-writes'], 'lost-writes'],
   [['✕ fail … divergence'], '✕ fail … divergence'],
-  // Nothing but … is a pattern.
+  // Only … is a wildcard.
   [['of 91.. │'], 'of 91.. │'],
-])('%j: the first that is broken is %s', (promises, broken) => {
+])('%j: the first missing text is %s', (promises, broken) => {
   expect(brokenPromise(promises, output)).toBe(broken);
 });

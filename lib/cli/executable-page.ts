@@ -1,15 +1,15 @@
-/** A command of a page, with what the page says of it. */
+/** A command on a documentation page, with its documented result. */
 export interface PageCommand {
-  /** As it stands there: a line, or several where it has a document in it (`<<'EOF'`). */
+  /** The command as written: one line, or several with a here-document (`<<'EOF'`). */
   readonly text: string;
-  /** Where it begins, counted from 1. */
+  /** Its first line, counted from 1. */
   readonly line: number;
   readonly exitCode: number;
-  /** What its output holds, in this order; `…` stands for what differs from run to run. */
+  /** Texts that its output must contain, in this order. `…` matches what varies between runs. */
   readonly promises: readonly string[];
 }
 
-/** A section of a page whose commands follow one another in one folder. */
+/** A section of a page. Its commands run in order in one folder. */
 export interface PageSection {
   readonly title: string;
   readonly commands: readonly PageCommand[];
@@ -18,8 +18,8 @@ export interface PageSection {
 const EXITS = /^# exits with (\d+)$/;
 
 /**
- * The sections of a page, for tests: every `sh` block is a list of commands. A comment after a command is
- * what it promises: `# exits with 1`, if that is not 0, or part of a line that it prints.
+ * Parses a page for tests. Every `sh` block is a list of commands. A comment after a command gives
+ * its expected result: a non-zero exit code (`# exits with 1`), or part of an output line.
  */
 export function sectionsOf(page: string): readonly PageSection[] {
   const sections: { title: string; commands: PageCommand[] }[] = [];
@@ -44,7 +44,7 @@ export function sectionsOf(page: string): readonly PageSection[] {
   return sections.filter(({ commands }) => commands.length > 0);
 }
 
-/** The last line of a command that begins on a line. */
+/** The last line of the command that starts at line `at`. */
 function endOf(lines: readonly string[], at: number): number {
   const [, word] = /<<'(\w+)'/.exec(lines[at] ?? '') ?? [];
   if (word === undefined) return at;
@@ -66,7 +66,7 @@ function promise(commands: PageCommand[], line: string, at: number): void {
 
 const mistake = (at: number, what: string): RangeError => new RangeError(`line ${at + 1}: ${what}`);
 
-/** The first promise that an output does not keep; undefined where it keeps all, in their order. */
+/** The first expected text that is missing from the output, or undefined if all appear in order. */
 export function brokenPromise(promises: readonly string[], output: string): string | undefined {
   const lines = output.split('\n').map(withSingleSpaces);
   let from = 0;
@@ -80,7 +80,7 @@ export function brokenPromise(promises: readonly string[], output: string): stri
 
 const withSingleSpaces = (text: string): string => text.trim().replaceAll(/\s+/g, ' ');
 
-/** Whether a line has all parts, one after another. */
+/** Whether a line contains all parts in order. */
 function holds(line: string, parts: readonly string[]): boolean {
   let from = 0;
   return parts.every((part) => {

@@ -33,21 +33,29 @@ interface ExploreFlags {
   readonly json?: true;
 }
 
-/** `blackstart explore`: schedules by chance, until one breaks a promise or the time is over. */
+/** `blackstart explore`: runs random schedules until one violates a guarantee or time runs out. */
 export function exploreCommand(exit: (code: number) => void): Command {
   return new Command('explore')
-    .argument('<topology>', 'its name as files have it, or a scenario that lends its own')
+    .argument('<topology>', 'a topology name, or a scenario whose topology and workloads are used')
     .addOption(
-      new Option('--for <time>', 'begin no run that would end later')
+      new Option('--for <time>', 'time budget; no run is started that would exceed it')
         .argParser(timeSpan)
         .default(30 * 60_000, '30m'),
     )
-    .option('--seed <number>', 'decides every schedule and its choices', wholeNumber)
-    .option('--beyond', 'also do what the topology does not promise to survive')
-    .option('--config <system=folder>', 'its files on top of that system’s own', parseConfig, {})
-    .option('--profile <name>', 'a folder of fixtures/profiles on top, a folder a system in it')
-    .option('--suites <folder>', 'take scenarios from this folder')
-    .option('--reports <folder>', 'write files and reports below this folder', 'reports')
+    .option('--seed <number>', 'seed for all schedules and their random choices', wholeNumber)
+    .option('--beyond', 'also inject faults that the topology is not designed to survive')
+    .option(
+      '--config <system=folder>',
+      'apply this folder’s files on top of the system’s configuration',
+      parseConfig,
+      {},
+    )
+    .option(
+      '--profile <name>',
+      'apply a configuration profile from fixtures/profiles, such as kolla',
+    )
+    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--reports <folder>', 'write scenario files and reports into this folder', 'reports')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (topology: string, flags: ExploreFlags) => {
@@ -64,15 +72,15 @@ export function exploreCommand(exit: (code: number) => void): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart explore galera --for 30m --seed 7      the same schedules as another search with seed 7
-  blackstart explore control-plane --profile kolla  as Kolla-Ansible deploys it
+  blackstart explore galera --for 30m --seed 7      the same seed gives the same schedules
+  blackstart explore control-plane --profile kolla  with Kolla-Ansible's configuration
   blackstart explore galera --config galera=my-change --for 1h
-  blackstart explore incident.yaml                  on its topology, under its workloads
-  blackstart explore redis-sentinel --beyond        what it does not promise, too
-  blackstart shrink reports/explore-.../runs/...    then: what is the least that shows it?
+  blackstart explore incident.yaml                  use this file's topology and workloads
+  blackstart explore redis-sentinel --beyond        include faults that it need not survive
+  blackstart shrink reports/explore-.../runs/...    afterwards, reduce a failing run
 
-Every schedule is kept as a scenario file. What each topology promises: docs/explore.md.
-Exit codes: 0 no violation, 1 a violation, 2 not known, 3 error, 64 wrong usage.`;
+Every schedule is saved as a scenario file. docs/explore.md lists the guarantees of each topology.
+Exit codes: 0 no violation, 1 a violation, 2 unknown, 3 error, 64 wrong usage.`;
 
 async function exploration(name: string, flags: ExploreFlags): Promise<ExplorationReport> {
   const { seed = newSeed(), suites, config, profile, reports } = flags;
@@ -103,7 +111,7 @@ async function exploration(name: string, flags: ExploreFlags): Promise<Explorati
   };
 }
 
-/** Wrong usage is told before a folder is made. */
+/** Rejects wrong usage before any folder is created. */
 function assertUsable(
   { topology, workloads }: SurvivalPromise,
   { config, profile }: Pick<ExploreFlags, 'config' | 'profile'>,

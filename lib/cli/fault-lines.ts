@@ -4,7 +4,7 @@ import { UNTIL_HEALED_MS } from '../core/fault.ts';
 
 type Blow = Answer<'fault'>;
 
-/** What became of a blow, as lines. */
+/** The lines that describe an injected fault and its verification. */
 export function faultLines(blow: Blow): readonly string[] {
   const { number, fault, whom, lastsMs, note, proofs } = blow;
   const until =
@@ -28,8 +28,8 @@ export const healedLines = ({ number, fault, whom, proofs }: Blow): readonly str
 const proofLine = ({ claim, observed, holds }: Blow['proofs'][number]): string =>
   holds
     ? `  ✓ ${claim}: ${observed}`
-    : `  ? not proven: expected that ${claim}, observed: ${observed}`;
+    : `  ? not verified: expected that ${claim}, observed: ${observed}`;
 
-/** Whether somebody looked, and it is as claimed. */
+/** Whether the fault has at least one check, and all of its checks hold. */
 export const isProven = ({ proofs }: Blow): boolean =>
   proofs.length > 0 && proofs.every(({ holds }) => holds);

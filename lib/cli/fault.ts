@@ -14,23 +14,26 @@ interface FaultFlags extends OfCluster {
   readonly json?: true;
 }
 
-/** The harm is done, but nobody could see it: the same as a verdict. */
+/** The exit code if a fault was injected but not verified. It is that of the verdict `unknown`. */
 const UNKNOWN = 2;
 
-/** `blackstart fault`: one blow, now. */
+/** `blackstart fault`: injects one fault now. */
 export function faultCommand(exit: (code: number) => void): Command {
   return new Command('fault')
-    .argument('<kind>', 'one of docs/scenario-settings.md: kill, pause, partition, power-cycle ...')
+    .argument('<kind>', 'kill, pause, partition, power-cycle, ... (see docs/scenario-settings.md)')
     .argument(
       '<target...>',
-      'machines, a service on one, or a role; sides with / between them; and settings (name=value)',
+      'machines, machine/service or a role, then any settings as name=value; separate the sides of a partition with " / "',
     )
-    .option('--for <duration>', 'how long (40s, 1m30s); until `blackstart heal`, if not given')
-    .option('--of <system>', 'whose machines, and whose word on roles counts')
-    .option('--rolling', 'one machine after another, each when the one before is healed')
-    .option('--every <duration>', 'one machine after another, with this pause')
+    .option(
+      '--for <duration>',
+      'how long the fault lasts, such as 40s or 1m30s (default: until `blackstart heal`)',
+    )
+    .option('--of <system>', 'choose machines and roles from this system')
+    .option('--rolling', 'one machine at a time, each after the previous one is healed')
+    .option('--every <duration>', 'one machine after another, at this interval')
     .addOption(nameOption())
-    .option('--json', 'print what was done as JSON')
+    .option('--json', 'print the injected fault as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (kind: string, words: readonly string[], flags: FaultFlags) => {
       const cluster = livingCluster(flags.name, process.env);
@@ -50,7 +53,7 @@ export function faultCommand(exit: (code: number) => void): Command {
 const EXAMPLES = `
 Examples:
   blackstart fault pause controller-2 --for 40s
-  blackstart fault kill controller-2/haproxy             one service; until it is healed
-  blackstart fault power-cycle primary --for 20s         whoever is that now
+  blackstart fault kill controller-2/haproxy             kill one service until it is healed
+  blackstart fault power-cycle primary --for 20s         target the current primary
   blackstart fault partition galera-1 / galera-2,galera-3
   blackstart fault degrade galera-3 delayMs=200ms loss=0.01 --for 1m`;

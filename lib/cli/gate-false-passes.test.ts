@@ -29,13 +29,13 @@ test.for([
   expect(stdout.split('\n').find((line) => line.includes(words))).toMatch(/not judged: .* Next: /);
 });
 
-test('without Docker a dry run says that the syntax was not checked, and is no pass', async () => {
+test('without Docker, a dry run reports that the syntax was not checked and does not pass', async () => {
   const { status, stdout } = await gate('haproxy-refuses-a-value', '--dry-run');
   expect(stdout).toContain('syntax not checked (haproxy -c): Docker does not answer');
   expect(status).toBe(2);
 });
 
-test('what is accepted is named by the verdict, and stored with it', async () => {
+test('accepted changes are named in the verdict and stored with it', async () => {
   const reports = mkdtempSync(join(folder, 'reports-'));
   const { status, stdout } = await gate(
     'unit-never-restarts',

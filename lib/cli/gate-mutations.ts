@@ -15,7 +15,7 @@ import { useColour } from './colour.ts';
 import { onInterruption } from './interruption.ts';
 
 export interface MutationFlags {
-  /** A folder of them; true for those that come with Blackstart. */
+  /** A folder of mutations, or true for those that come with Blackstart. */
   readonly mutations: string | true;
   readonly only?: readonly string[];
   readonly system?: readonly string[];
@@ -32,16 +32,19 @@ export interface MutationFlags {
   readonly reports: string;
 }
 
-/** `blackstart gate --mutations`: puts the gate itself to the test, and prints what it caught and missed. */
+/** `blackstart gate --mutations`: tests the gate itself, and prints what it caught and missed. */
 export async function gateMutations(flags: MutationFlags): Promise<number> {
   if (flags.format === 'html') {
-    throw new UsageError('--format: expected console, json or markdown of mutations, found html', {
-      hint: 'The gate of each mutation has a page of its own, below reports.',
-    });
+    throw new UsageError(
+      '--format: expected console, json or markdown with --mutations, found html',
+      {
+        hint: 'Each mutation has its own HTML report in the reports folder.',
+      },
+    );
   }
   if (flags.dryRun === true) {
-    throw new UsageError('--dry-run: expected it beside --candidate, found it beside --mutations', {
-      hint: '--table-only starts nothing, and shows which of them are open or not run.',
+    throw new UsageError('--dry-run: expected it with --candidate, found it with --mutations', {
+      hint: 'Use --table-only: it starts nothing, and shows which mutations are undecided or not run.',
     });
   }
   const scenarios = await loadScenarios(flags.suites);
@@ -56,7 +59,7 @@ export async function gateMutations(flags: MutationFlags): Promise<number> {
   return catchExitCode(table);
 }
 
-/** Those that were asked for. */
+/** The mutations selected by `--only` and `--system`. */
 function chosen(held: readonly Held[], { only, system }: MutationFlags): readonly Held[] {
   const names = held.map(({ mutation }) => mutation.name);
   const strange = only?.find((name) => !names.includes(name));
@@ -72,9 +75,12 @@ function chosen(held: readonly Held[], { only, system }: MutationFlags): readonl
   );
   if (left.length > 0) return left;
   const systems = [...new Set(held.map(({ mutation }) => mutation.system))];
-  throw new UsageError(`--system: expected one with mutations, found '${system?.join(' ')}'`, {
-    hint: `There are: ${systems.join(', ')}.`,
-  });
+  throw new UsageError(
+    `--system: expected a system that has mutations, found '${system?.join(' ')}'`,
+    {
+      hint: `There are: ${systems.join(', ')}.`,
+    },
+  );
 }
 
 async function runOpen(held: readonly Held[], flags: MutationFlags): Promise<void> {

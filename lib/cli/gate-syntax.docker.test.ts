@@ -29,7 +29,7 @@ function withLine(section: string, line: string): string {
 
 const WORDS = "[/etc/haproxy/haproxy.cfg:3] : 'TLS1.3' : unknown ssl/tls version";
 
-test('a value that HAProxy refuses fails with its words, also if it is accepted', async () => {
+test('a value that HAProxy rejects fails with its message, even with --accept', async () => {
   const { status, stdout, reports } = await gate(side('after'), '--accept', 'haproxy.cfg');
   expect(stdout).toContain(WORDS);
   expect(status).toBe(1);

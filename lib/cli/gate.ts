@@ -64,48 +64,63 @@ interface GateFlags {
 
 type CandidateFlags = GateFlags & Required<Pick<GateFlags, 'candidate' | 'format'>>;
 
-/** `blackstart gate`: whether a change of configuration is safe, before it is merged. */
+/** `blackstart gate`: checks whether a configuration change is safe, before it is merged. */
 export function gateCommand(exit: (code: number) => void): Command {
   return new Command('gate')
-    .option('--candidate <folder>', 'the files that change, on top of the baseline’s')
-    .option('--baseline <folder|profile>', 'on top of the scenarios’ own files; those if not given')
+    .option('--candidate <folder>', 'the changed files, applied on top of the baseline')
+    .option(
+      '--baseline <folder|profile>',
+      'the configuration to compare with, applied on top of the scenarios’ own files (default: those files alone)',
+    )
     .option(
       '--accept <glob|setting...>',
-      'let these files or settings pass although no run judges them',
+      'accept changes to these files or settings even though no run tests them',
     )
     .option(
       '--topology <name>',
-      'compare on this set of scenarios; that of the systems that change',
+      'run this set of scenarios (default: the set for the changed systems)',
     )
-    .option('--scenario <name...>', 'compare on these scenarios')
+    .option('--scenario <name...>', 'run only these scenarios')
     .option(
       '--trials <number>',
-      'the most samples of a fault under each',
+      'maximum number of samples for each fault and configuration',
       atLeastOne,
       DEFAULT_PAIRS,
     )
-    .option('--budget <time>', 'begin no sample that would end later: 30m', timeSpan)
+    .option(
+      '--budget <time>',
+      'time budget, such as 30m; no sample is started that would exceed it',
+      timeSpan,
+    )
     .addOption(
-      new Option('--margin <margin>', 'how much longer is no worse')
+      new Option('--margin <margin>', 'extra downtime that still counts as no worse')
         .argParser(parseMargin)
         .default(defaultMargin, formatMargin(defaultMargin)),
     )
-    .option('--seed <number>', 'of the first pair; it counts up', wholeNumber)
+    .option(
+      '--seed <number>',
+      'seed of the first pair of runs; later pairs count up from it',
+      wholeNumber,
+    )
     .addOption(
       new Option(
         '--mutations [folder]',
-        'hold changes that are known to be bad, or harmless, against a baseline: does the gate see it?',
+        'test the gate itself with changes that are known to be harmful or harmless',
       ).conflicts(['candidate', 'baseline', 'accept', 'topology', 'scenario']),
     )
-    .option('--only <name...>', 'of those changes these')
-    .option('--system <name...>', 'and those of these systems')
-    .option('--results <file>', 'keep what they cost here, to go on another day', RESULTS)
-    .option('--table-only', 'show what is kept of them, and run nothing')
-    .option('--suites <folder>', 'take scenarios from this folder')
-    .option('--reports <folder>', 'write the reports below this folder', 'reports')
+    .option('--only <name...>', 'with --mutations: run only these changes')
+    .option('--system <name...>', 'with --mutations: run only the changes of these systems')
+    .option(
+      '--results <file>',
+      'with --mutations: store results here, so that a later call can resume',
+      RESULTS,
+    )
+    .option('--table-only', 'with --mutations: print the stored results and run nothing')
+    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--reports <folder>', 'write the reports into this folder', 'reports')
     .option(
       '--dry-run',
-      'start no cluster: say what differs, whether it is valid, and what it should cost',
+      'start no cluster; show the differences, the syntax checks and the predicted effect',
     )
     .option('--json', 'print the result as JSON')
     .addOption(
@@ -118,7 +133,7 @@ export function gateCommand(exit: (code: number) => void): Command {
       const { mutations, candidate, only, system, tableOnly } = flags;
       if (mutations !== undefined) return exit(await gateMutations({ ...flags, mutations }));
       if ((only ?? system ?? tableOnly) !== undefined) {
-        throw new UsageError(ONLY_MUTATIONS, { hint: 'Add --mutations, or leave them out.' });
+        throw new UsageError(ONLY_MUTATIONS, { hint: 'Add --mutations, or remove these options.' });
       }
       if (candidate === undefined) throw new UsageError(NO_CANDIDATE, { hint: CANDIDATE_HINT });
       const format = flags.json === true ? 'json' : (flags.format ?? 'console');
@@ -129,7 +144,7 @@ export function gateCommand(exit: (code: number) => void): Command {
 
 type Format = keyof FilesVerdict;
 
-/** A dry run leaves nothing behind. */
+/** Prints a verdict that needs no runs. Writes its reports too, except in a dry run. */
 function endWithoutRuns(
   { told, syntax }: WithoutRuns,
   { format, reports, dryRun }: CandidateFlags,
@@ -155,35 +170,40 @@ const formats: Readonly<Record<Format, (report: GateReport) => string>> = {
 
 const RESULTS = 'reports/mutations.jsonl';
 
-const ONLY_MUTATIONS = 'gate: expected --only, --system and --table-only beside --mutations alone';
+const ONLY_MUTATIONS =
+  'gate: expected --only, --system and --table-only to be used only with --mutations';
 const NO_CANDIDATE = 'gate: expected --candidate <folder>, or --mutations, found neither';
-const CANDIDATE_HINT =
-  'Name the folder of the files that change; docs/gate.md says what may lie there.';
+const CANDIDATE_HINT = 'Give the folder with the changed files; docs/gate.md describes its layout.';
 
 const EXAMPLES = `
 Examples:
-  blackstart gate --candidate my-change                  against the files of this project
+  blackstart gate --candidate my-change                  compare with Blackstart's default files
   blackstart gate --baseline hardened --candidate my-change --topology control-plane
   blackstart gate --baseline production --candidate my-change --budget 30m
   blackstart gate --baseline today --candidate new --accept 'etc/ssl/**' bind-address
   blackstart gate --candidate my-change --scenario galera-kill galera-black-start --trials 4
-  blackstart gate --candidate /etc/mysql --dry-run       what it makes of deployed files, in a second
+  blackstart gate --candidate /etc/mysql --dry-run       show how deployed files are interpreted
   blackstart gate --candidate my-change --format markdown > comment.md
-  blackstart gate --mutations --system redis --budget 30m   put the gate itself to the test
+  blackstart gate --mutations --system redis --budget 30m   test the gate itself
 
-my-change holds files as their product names them (haproxy.cfg, redis.conf, *.cnf), or folders named after
-systems. Baseline and candidate run side by side where this host has room for two clusters: leave it alone
-meanwhile. Exit codes: 0 no worse, 1 worse, 2 not known, 3 error, 64 wrong usage. With --dry-run,
-1 means that the files alone tell harm (a product does not start, no other machine reaches it, or acknowledged writes
-may be lost), 2 that a difference is not judged, and 0 only that they do not: runs must show the rest.`;
+The candidate folder holds files under their usual names (haproxy.cfg, redis.conf, *.cnf), or one
+folder for each system. Baseline and candidate run side by side if this host has room for two
+clusters. Do not put other load on the host meanwhile.
 
-/** A verdict by the files alone. */
+Exit codes: 0 no worse, 1 worse, 2 unknown, 3 error, 64 wrong usage.
+Exit codes with --dry-run:
+  0  the files alone show no regression; only runs can show that the change is safe
+  1  the files alone show a regression: a product does not start, other machines cannot reach it,
+     or acknowledged writes may be lost
+  2  a difference is not evaluated`;
+
+/** A verdict based on the files alone. */
 interface WithoutRuns {
   readonly told: NothingToTell;
   readonly syntax: readonly SyntaxCheck[];
 }
 
-/** Compares the files, and asks the products whether they are valid. */
+/** Compares the files and runs the products' own syntax checks. */
 async function prepareAndCheck(
   flags: CandidateFlags,
   sandbox: Sandbox,
@@ -196,7 +216,8 @@ async function prepareAndCheck(
     throw error;
   });
   if (prepared instanceof UsageError) {
-    // A value from which nothing can be predicted may be one that the product refuses. Wrong usage builds no image.
+    // The product may reject the value that made the prediction fail. No image is built for this
+    // check.
     const syntax = await checkSyntax(candidate, today, sandboxIfReady(process.env));
     const told = refusedSyntax(syntax, []);
     if (told === undefined) throw prepared;
@@ -240,13 +261,13 @@ async function prepare(
   });
 }
 
-/** JSON has no number for it. */
+/** JSON cannot represent infinity. */
 const neverInWords = (_: string, value: unknown): unknown =>
   value === Number.POSITIVE_INFINITY ? 'never' : value;
 
 /**
- * Ends as a gate that fails where the files alone tell that the candidate is worse: 0 says no more than that they do not.
- * Predictions read files as runs would have them: for those there is a folder for a moment.
+ * Exits like a failed gate if the files alone show a regression. Exit code 0 means only that they
+ * show none. Predictions read the files as a run would see them, which needs a temporary folder.
  */
 async function dryRun(flags: CandidateFlags): Promise<number> {
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-gate-'));
@@ -263,14 +284,14 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
     );
     const harm = knownHarm(outlook);
     if (harm.length > 0) {
-      console.error(`fail: the files alone tell that it is worse:\n  ${harm.join('\n  ')}`);
+      console.error(`fail: the files alone show a regression:\n  ${harm.join('\n  ')}`);
       return gateExitCodes.fail;
     }
     const strange = ofOtherVersions(outlook);
     const unknown =
       strange.length === 0
         ? notJudgedWords(outlook.differences)
-        : `of another version, or misspelt:\n  ${strange.join('\n  ')}`;
+        : `these settings belong to another version, or are misspelt:\n  ${strange.join('\n  ')}`;
     if (unknown === undefined) return gateExitCodes.pass;
     console.error(`unknown: ${unknown}`);
     return gateExitCodes.unknown;
@@ -303,7 +324,7 @@ async function gate(flags: CandidateFlags): Promise<number> {
 async function watched<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
   using interruption = onInterruption((words) => console.error(`\n${words}`));
   using activity = showActivity();
-  // Without `await`, what is `using` would end here.
+  // Without `await`, the `using` resources would be disposed of before the step ends.
   return await step({ ...activity, signal: interruption.signal });
 }
 

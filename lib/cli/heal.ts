@@ -6,12 +6,12 @@ import { nameOption, type OfCluster } from './of-cluster.ts';
 
 const UNKNOWN = 2;
 
-/** `blackstart heal`: ends what is in force. */
+/** `blackstart heal`: heals active faults. */
 export function healCommand(exit: (code: number) => void): Command {
   return new Command('heal')
-    .argument('[what]', 'its number, its kind, or a machine; everything, if nothing is said')
+    .argument('[fault]', 'a fault’s number, a fault kind or a machine (default: all active faults)')
     .addOption(nameOption())
-    .option('--json', 'print what was healed as JSON')
+    .option('--json', 'print the healed faults as JSON')
     .addHelpText('after', '\nExamples:\n  blackstart heal\n  blackstart heal 2')
     .action(async (what: string | undefined, { name, json }: OfCluster & { json?: true }) => {
       const cluster = livingCluster(name, process.env);

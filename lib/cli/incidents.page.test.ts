@@ -13,20 +13,20 @@ import { brokenPromise, type PageCommand, sectionsOf } from './executable-page.t
 import { leftBehind } from './left-behind.ts';
 import { spawnBlackstart } from './spawn-blackstart.ts';
 
-/** What the page leaves in a person's folder is kept beside it. */
+/** The expected copies of the files that the page's commands create. */
 const KEPT = join(packageFolder, 'docs', 'incidents');
 const page = readFileSync(`${KEPT}.md`, 'utf8');
 
-/** `down` of a cluster that does not come back takes longest. */
+/** The slowest command is `down` for a cluster that does not recover. */
 const COMMAND_WITHIN_MS = 240_000;
 const SECTION_WITHIN_MS = 900_000;
 
-/** As this process was given it: connecting to an engine sets DOCKER_HOST. */
+/** The original environment, saved because connecting to Docker sets DOCKER_HOST. */
 const given = { ...process.env };
 const scratch = mkdtempSync(join(tmpdir(), 'bs-'));
 const stateIn = (folder: string) => ({ XDG_STATE_HOME: join(folder, '.state') });
 
-/** A person's folder: nothing is there but what npm installs. */
+/** A user's folder that contains only what npm installs. */
 function emptyFolder(name: string): string {
   const folder = join(scratch, name);
   const programs = join(folder, 'node_modules', '.bin');
@@ -36,7 +36,7 @@ function emptyFolder(name: string): string {
 }
 
 afterAll(async () => {
-  // Whatever became of a test, nobody keeps anything after it.
+  // Leave no daemon running, even after a failed test.
   for (const name of readdirSync(scratch)) {
     const env = stateIn(join(scratch, name));
     for (const cluster of clusters(env)) {
@@ -47,11 +47,11 @@ afterAll(async () => {
   expect(await leftBehind(connectDocker(resolveEndpoint(given)))).toEqual([]);
 });
 
-/** A command as a shell carries it out; one that hangs is ended with all that it started. */
+/** Runs a command in a shell. If it hangs, its whole process group is killed. */
 async function carriedOut({ text }: PageCommand, folder: string) {
   const child = spawn('bash', ['-c', text], {
     cwd: folder,
-    // What is not here is not looked for elsewhere.
+    // npx must not download anything.
     env: { ...given, ...stateIn(folder), NO_COLOR: '1', npm_config_offline: 'true' },
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
@@ -64,7 +64,7 @@ async function carriedOut({ text }: PageCommand, folder: string) {
   return { code, output: said.join('') };
 }
 
-/** Its files but for reports and captures, which no two runs have in common. */
+/** The files in a folder, except reports and captures, which differ between runs. */
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => /^([^/]+\.yaml|(ours|cured)\/.+\/.+)$/.test(path))

@@ -9,7 +9,7 @@ const kept = join(packageFolder, 'docs', 'incidents');
 const page = readFileSync(`${kept}.md`, 'utf8');
 const scenarios = await namedScenarios([kept], undefined);
 
-test('one incident is carried out by the page, and all run as a folder', () => {
+test('the page runs one incident, and all of them run as a folder', () => {
   expect(sectionsOf(page)).toHaveLength(1);
   expect(scenarios.map(({ name }) => name)).toEqual([
     'frozen-controller',
@@ -18,6 +18,6 @@ test('one incident is carried out by the page, and all run as a folder', () => {
   ]);
 });
 
-test.each(scenarios.map(({ name }) => name))('the page leads to %s', (name) => {
+test.each(scenarios.map(({ name }) => name))('the page refers to %s', (name) => {
   expect(page).toContain(`(incidents/${name}.yaml)`);
 });

@@ -21,7 +21,7 @@ import type { Dials } from '../memory/toy-cluster.ts';
 import { jsonReport } from '../reporters/json.ts';
 import { userEnv, userManifest } from './user-project.ts';
 
-/** From a git URL npm installs twice, and builds between: some minutes on a slow machine. */
+/** From a git URL, npm installs twice and builds in between. That takes minutes on a slow host. */
 const INSTALLS_WITHIN_MS = 900_000;
 const ANSWERS_WITHIN_MS = 120_000;
 
@@ -31,7 +31,7 @@ const suite = `import { seconds } from 'blackstart';
 import { judgeFile } from 'blackstart/vitest';
 import { expect, test } from 'vitest';
 
-test.each(['sound', 'slow'])('the night was quiet: %s', async (name) => {
+test.each(['sound', 'slow'])('the nightly run passed: %s', async (name) => {
   const report = await judgeFile(\`\${name}.jsonl\`);
   expect(report).toLoseNothing();
   expect(report).toRecoverWithin(seconds(2), { clock: 'all' });
@@ -55,7 +55,7 @@ import { expect } from 'vitest';
 expect(undefined).toRecoverWithin(1, { clock: 'al' });
 `;
 
-/** A run that was made elsewhere, listed as one of this machine's would be. */
+/** A test that registers a stored run as if it had just run on this host. */
 const told = `import 'blackstart/vitest';
 import { appendFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -119,11 +119,11 @@ async function writeResults(folder: string): Promise<void> {
   write(join(folder, 'results.json'), JSON.stringify(results));
 }
 
-/** This checkout as it lies here, as a repository of one commit. */
+/** Copies the work tree into a repository with one commit. */
 function repository(): string {
   const folder = join(home, 'repository');
   const left = ['.git', 'coverage', 'dist', 'node_modules'];
-  // Of all reports, the repository has the samples.
+  // The repository contains only the sample reports.
   const isRun = (path: string) => /^reports\/(?!sample)/.test(path);
   const filter = (path: string) => {
     const own = relative(packageFolder, path);
@@ -137,7 +137,7 @@ function repository(): string {
   return folder;
 }
 
-/** A command in the project; what it said on both streams, and its exit code. */
+/** Runs a command in the project. Returns its output on both streams and its exit code. */
 function run(program: string, args: readonly string[]) {
   const { status, stdout, stderr, error } = spawnSync(program, args, {
     cwd: project,
@@ -157,7 +157,7 @@ function demand(program: string, args: readonly string[]): string {
 }
 
 test(
-  'from a git URL, it tells its commit and runs a scenario',
+  'installed from a git URL, it prints its commit and runs a scenario',
   () => {
     const commit = demand('git', ['-C', join(home, 'repository'), 'rev-parse', 'HEAD']);
     expect(demand('npx', ['blackstart', '--version'])).toContain(`(commit ${commit.slice(0, 12)})`);
@@ -167,15 +167,15 @@ test(
 );
 
 function runsLedgerKill(): void {
-  expect(demand('npx', ['blackstart', 'run', 'ledger-kill'])).toMatch(/pass: all \d+ expectations/);
+  expect(demand('npx', ['blackstart', 'run', 'ledger-kill'])).toMatch(/pass: all \d+ assertions/);
 }
 
 test(
-  'a ten-line suite in a project of its own judges stored histories',
+  'a ten-line suite in a user’s project evaluates stored histories',
   () => {
     const { status, output } = run('npx', ['vitest', 'run', 'night']);
     expect(output).toContain('1 failed | 1 passed');
-    expect(output).toContain('FAIL  night.test.ts > the night was quiet: slow');
+    expect(output).toContain('FAIL  night.test.ts > the nightly run passed: slow');
     expect(output).toContain('toy-kill: expected to recover within 2.00 s (rto.all)');
     expect(output).toContain('kill at toy-1');
     expect(status).toBe(1);
@@ -204,7 +204,7 @@ test(
 );
 
 test(
-  'a product of one’s own is known where it is defined',
+  'a custom product is found in the folder that defines it',
   () => {
     cpSync(join(packageFolder, 'examples', 'etcd'), join(project, 'etcd'), { recursive: true });
     const words = ['run', '--dry-run', '--suites', 'etcd', 'etcd-kill'];
@@ -214,7 +214,7 @@ test(
 );
 
 test(
-  'types hold what they promise, and refuse what is wrong',
+  'the types accept correct code and reject wrong code',
   () => {
     const tsc = [
       join(packageFolder, 'node_modules', 'typescript', 'bin', 'tsc'),
@@ -231,7 +231,7 @@ test(
 );
 
 test(
-  'a page is made from what the package holds',
+  'an HTML report is built from the packaged files',
   () => {
     const html = demand(process.execPath, ['page.mjs']);
     expect(html).toMatch(/^<!doctype html>/i);
@@ -245,7 +245,7 @@ test.each(['images', 'fixtures/galera'])('%s are those of the checkout, modes in
 });
 
 test(
-  'the tarball of `npm run package` holds the same, and runs as well',
+  'the tarball of `npm run package` has the same files and runs too',
   () => {
     const fromGit = filesOf(installed);
     demand(process.execPath, [join(packageFolder, 'bin', 'build.js'), join(home, 'package')]);

@@ -1,18 +1,18 @@
 import { HarnessError } from '../core/errors.ts';
 
-/** A signal of the abort kind for signals of the process kind. */
+/** An AbortSignal that process signals trigger. */
 export interface Interruption extends Disposable {
   readonly signal: AbortSignal;
 }
 
-/** Who signals a whole process group reaches this process twice: directly and by its parent. */
+/** A signal to the process group arrives twice: directly, and forwarded by the parent. */
 const SAME_SIGNAL_MS = 1_000;
 
 /**
  * Turns the first SIGINT, SIGTERM or SIGHUP into an abort, so that a run undoes what it did and
  * reports what it saw. The second one ends the process; the next command then cleans up.
  *
- * @param say tells a person at once
+ * @param say shows a message to the user immediately
  */
 export function onInterruption(say: (words: string) => void): Interruption {
   const controller = new AbortController();
@@ -23,7 +23,7 @@ export function onInterruption(say: (words: string) => void): Interruption {
       return;
     }
     firstAt = performance.now();
-    say(`${name}: undoing what was done; once more to stop at once`);
+    say(`${name}: undoing faults and cleaning up; repeat the signal to stop immediately`);
     controller.abort(
       new HarnessError('INTERRUPTED', `the run was interrupted by ${name}`, {
         hint: 'Start it again; nothing was left behind.',

@@ -13,7 +13,7 @@ import { trialsReport } from '../reporters/trials.ts';
 import { readHistoryFile } from '../run/history-file.ts';
 import { useColour } from './colour.ts';
 
-/** What `--format` can print: the file of a run's folder that has the same contents. */
+/** The formats of `--format`. Each prints the same content as the file in a run's folder. */
 const formats: Readonly<Record<string, (report: Report) => string>> = {
   json: (report) => JSON.stringify(jsonReport(report), null, 2),
   junit: junitReport,
@@ -21,14 +21,17 @@ const formats: Readonly<Record<string, (report: Report) => string>> = {
   openmetrics: (report) => openMetricsReport(report).trimEnd(),
 };
 
-/** `blackstart judge`: the verdict of stored histories, with today's measures. */
+/** `blackstart judge`: evaluates stored histories with the current measures. */
 export function judgeCommand(exit: (code: number) => void): Command {
   return new Command('judge')
-    .argument('<history...>', 'a history.jsonl, or several')
-    .option('--expect <file>', 'hold them against the expectations of this file (JSON or YAML)')
-    .option('--json', 'print the result as JSON; a list where there are several')
+    .argument(
+      '<history...>',
+      'one or more history.jsonl files; several count as trials of one scenario',
+    )
+    .option('--expect <file>', 'check them against the assertions in this JSON or YAML file')
+    .option('--json', 'print the result as JSON (a list for several histories)')
     .addOption(
-      new Option('--format <name>', 'print one history as the file of that format has it')
+      new Option('--format <name>', 'print the result of one history in this format')
         .choices(Object.keys(formats))
         .conflicts('json'),
     )
@@ -61,11 +64,11 @@ interface JudgeFlags {
   readonly format?: string;
 }
 
-/** The files of several runs, one after another, are none that a machine could read. */
+/** Rejects several histories with `--format`, because the concatenated output would be invalid. */
 function assertOne(paths: readonly string[], format: string | undefined): void {
   if (format === undefined || paths.length === 1) return;
   throw new UsageError(`expected one history for --format ${format}, found ${paths.length}`, {
-    hint: 'Judge them one by one, or take --json for a list.',
+    hint: 'Evaluate them one at a time, or use --json to get a list.',
   });
 }
 
@@ -74,4 +77,4 @@ Examples:
   blackstart judge reports/latest/history.jsonl
   blackstart judge reports/latest/history.jsonl --expect tonight.yaml
   blackstart judge reports/latest/history.jsonl --format markdown
-  blackstart judge reports/*galera-kill/history.jsonl     all trials of a scenario, together`;
+  blackstart judge reports/*galera-kill/history.jsonl     combine all trials of a scenario`;

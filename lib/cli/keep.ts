@@ -7,7 +7,7 @@ const unitsMs: Readonly<Record<string, number>> = {
   w: 7 * 24 * 3_600_000,
 };
 
-/** Reads which runs are to keep their folders: `500`, the newest so many, or an age such as `30d`. */
+/** Parses which run folders to keep: a count of the newest (`500`), or an age (`30d`). */
 export function parseKeep(text: string): Keep {
   const [, digits = '', unit = ''] = /^(\d+)([hdw]?)$/.exec(text) ?? [];
   const value = Number(digits);

@@ -3,7 +3,7 @@ import { keepCluster } from '../by-hand/keep-cluster.ts';
 import { plainLines } from './activity.ts';
 import { onInterruption } from './interruption.ts';
 
-/** `blackstart keeper`: what `up` starts, and no person. */
+/** `blackstart keeper`: the daemon of a cluster. Internal: `up` and `attach` start it. */
 export function keeperCommand(): Command {
   return new Command('keeper').argument('<place>').action(async (place: string) => {
     using interruption = onInterruption((words) => console.error(words));

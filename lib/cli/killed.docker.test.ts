@@ -13,9 +13,9 @@ import { newSeed } from '../harness/run-id.ts';
 import { leftBehind } from './left-behind.ts';
 import { type SpawnedBlackstart, spawnBlackstart } from './spawn-blackstart.ts';
 
-/** Two runs a round, each killed at a random moment: a night may try more of them. */
+/** Each round kills two runs at random times. The nightly run may use more rounds. */
 const ROUNDS = Number(process.env['BLACKSTART_TEST_KILL_ROUNDS'] ?? 8);
-/** From before the first container to after the last blow of fixtures/suites/havoc.ts. */
+/** Covers fixtures/suites/havoc.ts from before its first container to after its last fault. */
 const KILLED_WITHIN_MS = 14_000;
 
 const seed = newSeed();
@@ -38,7 +38,7 @@ function run(scenario: string): SpawnedBlackstart {
   return spawnBlackstart(words, state());
 }
 
-/** Nobody's any more, but still there: by what it is called. */
+/** The names of everything that still exists although its owner is dead. */
 const remains = async (): Promise<readonly string[]> => [
   ...(await leftBehind(docker)),
   ...deadJournals(),
@@ -66,7 +66,9 @@ async function clean(): Promise<void> {
   expect(code, output).toBe(0);
 }
 
-/** Two at once are killed one after another; after each, what it left is removed, and no more. */
+/**
+ * Starts two runs and kills them in turn. After each kill, only that run's leftovers are removed.
+ */
 async function round(random: Random, cleaner: 'clean' | 'run'): Promise<void> {
   const victims = [run('havoc'), run('havoc')] as const;
   const startedAt = monotonicClock.now();
@@ -89,7 +91,7 @@ async function round(random: Random, cleaner: 'clean' | 'run'): Promise<void> {
   await next.ended;
 }
 
-test('whatever moment a run is killed at, the next command leaves nothing of it', async () => {
+test('whenever a run is killed, the next command removes everything that it left', async () => {
   const random = seededRandom(seed, 'moments');
   for (let number = 0; number < ROUNDS; number += 1) {
     await round(random, number % 2 === 0 ? 'clean' : 'run').catch((error: unknown) => {
@@ -100,7 +102,7 @@ test('whatever moment a run is killed at, the next command leaves nothing of it'
   expect(await remains()).toEqual([]);
 });
 
-test('a run is not harmed by others that are killed and cleaned up beside it', async () => {
+test('a run is not affected when other runs are killed and cleaned up', async () => {
   const unharmed = run('calm');
   await unharmed.says('waiting for the cluster to be steady');
   const victim = run('havoc');

@@ -7,16 +7,17 @@ import { readIfThere } from '../engine/read-if-there.ts';
 
 interface Thing {
   readonly what: string;
-  /** As it is labelled; empty where that can't be told any more. */
+  /** The owner from its label. Empty if that can no longer be determined. */
   readonly owner: string;
 }
 
 /**
- * Everything of Blackstart on this host that no living process owns, for tests; looked for in other
- * ways than the sweep does, too: by name and image, in the mounts of every process, and among what runs.
+ * For tests: everything of Blackstart on this host that no living process owns. It deliberately
+ * searches in more ways than the clean-up does: by name and image, in the mounts of every process,
+ * and among the running programs.
  */
 export async function leftBehind(docker: Docker): Promise<readonly string[]> {
-  // Runs of others begin and end meanwhile: whose a thing is may be told before or after it is seen.
+  // Other runs start and end meanwhile, so read the owners both before and after the search.
   const before = await labelledThings(docker);
   const [loops, mounted, running] = [ownedLoops(), mounts(), programs()];
   const labelled = [...before, ...(await labelledThings(docker))];
@@ -72,7 +73,7 @@ async function labelledThings(docker: Docker): Promise<readonly Labelled[]> {
   ].filter(({ what, run }) => run !== '' || / (\/?blackstart-|blackstart\/)/.test(what));
 }
 
-/** In the mount namespace of any process, so also in that of an engine. */
+/** Mounts in the namespace of any process, including that of the Docker daemon. */
 const mounts = (): readonly { readonly line: string; readonly cgroup: string }[] =>
   processes().flatMap(({ cgroup, folder }) =>
     (readIfThere(`${folder}/mounts`) ?? '')
@@ -81,7 +82,7 @@ const mounts = (): readonly { readonly line: string; readonly cgroup: string }[]
       .map((line) => ({ line, cgroup })),
   );
 
-/** Programs of images/machine that nothing else is called. */
+/** Running programs of images/machine that have a unique name. */
 const programs = (): readonly { readonly name: string; readonly cgroup: string }[] =>
   processes()
     .map(({ folder, cgroup }) => ({
@@ -90,7 +91,7 @@ const programs = (): readonly { readonly name: string; readonly cgroup: string }
     }))
     .filter(({ name }) => name === 'dial-disk' || name === 'wire');
 
-/** Each with the control groups that it is in: those of a container hold its id. */
+/** All processes with their control groups. A container's control group contains its id. */
 const processes = (): readonly { readonly folder: string; readonly cgroup: string }[] =>
   readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))

@@ -7,12 +7,15 @@ interface ListFlags {
   readonly json?: true;
 }
 
-/** `blackstart list`: which scenarios there are. */
+/** `blackstart list`: lists the available scenarios. */
 export function listCommand(): Command {
   return new Command('list')
-    .argument('[scenario...]', 'names, files in YAML or JSON, or folders of them; all if none')
-    .option('--suites <folder>', 'take scenarios from this folder')
-    .option('--json', 'print them as JSON')
+    .argument(
+      '[scenario...]',
+      'scenario names, YAML or JSON files, or folders (default: all scenarios)',
+    )
+    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--json', 'print the scenarios as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (names: readonly string[], { suites, json }: ListFlags) => {
       const scenarios = await namedScenarios(names, suites);
@@ -39,5 +42,5 @@ export function listCommand(): Command {
 const EXAMPLES = `
 Examples:
   blackstart list
-  blackstart list incident.yaml     what a file holds
+  blackstart list incident.yaml     show the scenario in a file
   blackstart list --json`;

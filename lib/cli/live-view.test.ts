@@ -17,7 +17,7 @@ interface Shown {
   readonly clock: VirtualClock;
 }
 
-/** Shows a trial in virtual time, while something is done. */
+/** Shows a trial in virtual time while an action runs. */
 async function showing(act: (shown: Shown) => Promise<void>): Promise<void> {
   const clock = virtualClock();
   const screen = emulatedScreen(100, 30);
@@ -35,7 +35,7 @@ async function showing(act: (shown: Shown) => Promise<void>): Promise<void> {
   });
 }
 
-/** Records the history's events at their times, after a set-up of a second, until one of them. */
+/** After one second of set-up, replays the history's events at their times, up to a given one. */
 async function replay({ view, clock }: Shown, until: number): Promise<void> {
   await clock.sleep(seconds(1));
   const began = clock.now();
@@ -48,7 +48,7 @@ async function replay({ view, clock }: Shown, until: number): Promise<void> {
   await clock.sleep(began + Math.min(until, history.events.endMs + 1_000) - clock.now());
 }
 
-test('a trial is seen as it goes on: its set-up, its harm, its end', async () => {
+test('the view shows the set-up, the fault and the end of a trial', async () => {
   const injected = history.events.of('injected')[0]?.t ?? Number.NaN;
   await showing(async (shown) => {
     shown.view.progress('building image toy');
@@ -62,24 +62,24 @@ test('a trial is seen as it goes on: its set-up, its harm, its end', async () =>
     expect(text[1]).toContain(`seed ${history.header.seed}`);
     // A frame is up to 0.2 s old.
     const seen = text.join('\n');
-    expect(seen).toMatch(/▶ {2}1 {2}kill at toy-\d: in force for (2\.9|3\.[01]) s, heals in /);
+    expect(seen).toMatch(/▶ {2}1 {2}kill at toy-\d: active for (2\.9|3\.[01]) s, heals in /);
     expect(seen).toMatch(/✕ silent (2\.[89]|3\.[01]) s +kill \(1\)/);
   });
 });
 
-test('in the end nothing is left of it, and the cursor is back', async () => {
+test('at the end the view is cleared and the cursor is visible', async () => {
   let seen: EmulatedScreen | undefined;
   await showing(async (shown) => {
     seen = shown.screen;
     await replay(shown, Number.POSITIVE_INFINITY);
-    expect((await shown.screen.text())[1]).toContain('judging');
+    expect((await shown.screen.text())[1]).toContain('evaluating the history');
     expect(shown.screen.cursorIsVisible()).toBe(false);
   });
   expect(await seen?.text()).toEqual([]);
   expect(seen?.cursorIsVisible()).toBe(true);
 });
 
-test('it is drawn five times a second and no oftener, however much happens', async () => {
+test('the view is drawn five times a second, however many events arrive', async () => {
   await showing(async (shown) => {
     await replay(shown, seconds(9));
     expect(shown.clock.now()).toBe(seconds(10));
@@ -88,7 +88,7 @@ test('it is drawn five times a second and no oftener, however much happens', asy
   });
 });
 
-test('a terminal that takes nothing gets nothing more, and the run goes on', async () => {
+test('a blocked terminal gets no more frames, and the run continues', async () => {
   await showing(async (shown) => {
     shown.screen.stop();
     const before = shown.screen.written.length;
@@ -98,7 +98,7 @@ test('a terminal that takes nothing gets nothing more, and the run goes on', asy
   });
 });
 
-test('while somebody is asked the screen is free, and afterwards it goes on', async () => {
+test('the view is cleared during a prompt and resumes afterwards', async () => {
   await showing(async ({ view, screen, clock }) => {
     await clock.sleep(seconds(1));
     const answer = await view.aside(async () => {
@@ -115,7 +115,7 @@ test('while somebody is asked the screen is free, and afterwards it goes on', as
   });
 });
 
-test('an interruption is seen', async () => {
+test('an interruption is shown', async () => {
   await showing(async ({ view, screen, clock }) => {
     view.note('SIGINT: undoing what was done');
     await clock.sleep(200);

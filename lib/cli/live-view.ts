@@ -8,7 +8,7 @@ import type { LiveState, Place, RunState } from '../live/state.ts';
 import { painter } from './painter.ts';
 import type { Screen } from './screen.ts';
 
-/** Five times a second: more than a person can read, and little enough for a thread that measures. */
+/** Five frames a second: enough for a reader, and little work for the thread that measures. */
 const EVERY_MS = 200;
 
 export interface LiveViewOptions {
@@ -20,17 +20,17 @@ export interface LiveViewOptions {
   readonly place: Place;
 }
 
-/** A trial as it happens, on a screen, until it is disposed of. */
+/** A live display of a trial. It is shown until it is disposed of. */
 export interface LiveView extends AsyncDisposable {
   readonly progress: Progress;
-  /** What must not be missed. */
+  /** Shows an important notice. */
   readonly note: (words: string) => void;
   readonly watch: (header: Header) => Recorder;
-  /** Does something for which the screen must be free. */
+  /** Clears the display while `act` runs, for example for a prompt. */
   aside<T>(act: () => Promise<T>): Promise<T>;
 }
 
-/** Begins to show a trial: at first what its set-up does, and the run as soon as it is watched. */
+/** Starts the display. It shows the set-up first, and the run as soon as `watch` is called. */
 export function liveView(options: LiveViewOptions): LiveView {
   const { screen, clock, colour, scenario, title, place } = options;
   const startedAt = clock.now();
@@ -46,10 +46,10 @@ export function liveView(options: LiveViewOptions): LiveView {
     return { scenario, title, place, activity, notice, forMs: now - startedAt, run };
   };
   const draw = (): void => {
-    // A terminal that has not taken the last frame gets no other one.
+    // Skip this frame if the terminal has not accepted the previous one yet.
     if (screen.isIdle()) {
       const { columns, rows } = screen;
-      // A line as wide as the screen would leave the cursor beside it, one row too high.
+      // Stay one column short: a full-width line would leave the cursor one row too high.
       paper.paint(render(stateNow(), { columns: columns - 1, rows: rows - 1, colour }));
     }
     cancel = clock.alarm(EVERY_MS, draw);
@@ -76,10 +76,11 @@ export function liveView(options: LiveViewOptions): LiveView {
       runAt = (now) => run.at(Math.max(0, now - origin));
       return {
         record: (event) => {
-          // No event is recorded before it happens: the quickest one tells best when the run began.
+          // Events are never recorded early, so the least delayed one best estimates the run's
+          // start.
           origin = Math.min(origin, clock.now() - event.t);
           run.record(event);
-          if (event.type === 'end') activity = 'judging what was recorded, and writing the reports';
+          if (event.type === 'end') activity = 'evaluating the history and writing the reports';
         },
       };
     },

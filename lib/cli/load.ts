@@ -9,7 +9,7 @@ interface LoadFlags extends OfCluster {
   readonly json?: true;
 }
 
-/** `blackstart load`: what is asked of a cluster in the background. */
+/** `blackstart load`: starts and stops background load. */
 export function loadCommand(): Command {
   return new Command('load')
     .addHelpText('after', EXAMPLES)
@@ -19,11 +19,14 @@ export function loadCommand(): Command {
 
 function startCommand(): Command {
   return new Command('start')
-    .description('go on with what was stopped, or begin a workload')
-    .argument('[workload]', 'one of docs/scenario-settings.md')
-    .argument('[setting=value...]', 'its settings')
+    .description('start a workload, or resume the stopped ones')
+    .argument(
+      '[workload]',
+      'a workload from docs/scenario-settings.md (default: the stopped ones, or else the default load)',
+    )
+    .argument('[setting=value...]', 'settings of the workload')
     .addOption(nameOption())
-    .option('--json', 'print which are under way now as JSON')
+    .option('--json', 'print the started workloads as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (workload: string | undefined, words: readonly string[], flags: LoadFlags) => {
       const cluster = livingCluster(flags.name, process.env);
@@ -34,16 +37,16 @@ function startCommand(): Command {
         ...(named === undefined ? {} : { workload: named as Json }),
       });
       if (flags.json === true) console.log(JSON.stringify(begun));
-      else console.log(`under way: ${begun.join(', ')}; its rates: blackstart status --watch`);
+      else console.log(`running: ${begun.join(', ')}; to see the rates: blackstart status --watch`);
     });
 }
 
 function stopCommand(): Command {
   return new Command('stop')
-    .description('stop a workload, or all; what is recovered meanwhile, nobody sees')
-    .argument('[workload]', 'as `blackstart status` calls it')
+    .description('stop one workload, or all; recovery is not measured without load')
+    .argument('[workload]', 'its name in `blackstart status` (default: all workloads)')
     .addOption(nameOption())
-    .option('--json', 'print which were stopped as JSON')
+    .option('--json', 'print the stopped workloads as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (workload: string | undefined, flags: LoadFlags) => {
       const cluster = livingCluster(flags.name, process.env);
@@ -58,5 +61,5 @@ function stopCommand(): Command {
 const EXAMPLES = `
 Examples:
   blackstart load stop
-  blackstart load start                              goes on where it was stopped
-  blackstart load start bank ratePerSecond=50        one more beside it`;
+  blackstart load start                              resume the stopped workloads
+  blackstart load start bank ratePerSecond=50        add another workload`;

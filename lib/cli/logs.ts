@@ -10,11 +10,14 @@ import { nameOption, type OfCluster } from './of-cluster.ts';
 
 const EVERY_MS = 250;
 
-/** `blackstart logs`: what a service has written, with seconds since the run began. */
+/** `blackstart logs`: prints a service's log, with times in seconds since the run started. */
 export function logsCommand(): Command {
   return new Command('logs')
-    .argument('<service>', 'galera-1/galera, or its machine or its name where that is clear')
-    .option('--follow', 'go on, until Ctrl-C')
+    .argument(
+      '<service>',
+      'machine/service, such as galera-1/galera; either part alone if it is unique',
+    )
+    .option('--follow', 'keep printing new lines until Ctrl-C')
     .addOption(nameOption())
     .addHelpText('after', '\nExamples:\n  blackstart logs galera-1 --follow')
     .action(async (text: string, { name, follow }: OfCluster & { readonly follow?: true }) => {
@@ -22,8 +25,8 @@ export function logsCommand(): Command {
       const { machine, service } = serviceNamed(text, topologyOf(cluster.claim));
       const folder = cluster.keeper?.folder;
       if (folder === undefined) {
-        throw new UsageError(`${cluster.name} has not begun yet`, {
-          hint: 'blackstart status shows how far it is.',
+        throw new UsageError(`${cluster.name} has not started yet`, {
+          hint: 'blackstart status shows its progress.',
         });
       }
       const path = join(folder, `${machine}-${service}.log`);
@@ -39,7 +42,7 @@ export function logsCommand(): Command {
     });
 }
 
-/** What comes after a position; returns the next one. */
+/** Prints the file from a byte offset and returns the next offset. */
 async function print(path: string, from: number): Promise<number> {
   const size = existsSync(path) ? statSync(path).size : 0;
   if (size <= from) return from;

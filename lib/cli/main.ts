@@ -7,7 +7,7 @@ import { sayPrintable } from './printable.ts';
 outliveReaders();
 sayPrintable();
 
-// Whatever escapes must not look like a verdict: Node's own exit code for it is 1, a fail.
+// Node exits with 1 on an uncaught exception, which would be mistaken for the verdict `fail`.
 process.on('uncaughtException', (error) => endProcess(complain(error, false)));
 
 await endProcess(await commandLine(process.argv.slice(2)));

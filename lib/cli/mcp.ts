@@ -6,7 +6,7 @@ import { callCommand } from '../mcp/call-command.ts';
 import { mcpServer } from '../mcp/server.ts';
 import { versionOf } from './version.ts';
 
-/** `blackstart mcp`: the commands as tools, for as long as the client keeps the input open. */
+/** `blackstart mcp`: serves the commands as MCP tools until the client closes standard input. */
 export function mcpCommand(): Command {
   return new Command('mcp').addHelpText('after', EXAMPLES).action(async () => {
     const server = serveStdio(() => mcpServer(versionOf(packageFolder), callCommand));
@@ -17,4 +17,4 @@ export function mcpCommand(): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart mcp     a client starts this, and speaks the Model Context Protocol on its input and output`;
+  blackstart mcp     started by an MCP client; speaks the Model Context Protocol on stdin and stdout`;

@@ -17,7 +17,7 @@ test.each([
   ['explore', []],
   ['scenario', ['export']],
   ['gate', ['--candidate', fixtureFolder('galera'), '--scenario']],
-])('%s suggests the scenario that was meant', async (command, args) => {
+])('%s suggests the closest scenario name', async (command, args) => {
   const said = await refusal([command, ...args, 'galera-kil']);
   expect(said).toContain("found 'galera-kil'");
   expect(said).toContain("did you mean 'galera-kill'?");

@@ -1,15 +1,15 @@
 import { InvalidArgumentError } from 'commander';
 
-/** A count, as an option has it. */
+/** Parses an option that is a count. */
 export function atLeastOne(text: string): number {
   const value = Number(text);
   if (Number.isInteger(value) && value >= 1 && value < 2 ** 31) return value;
   throw new InvalidArgumentError(
-    value < 1 ? 'Expected at least 1.' : 'Expected a whole number from 1 on.',
+    value < 1 ? 'Expected at least 1.' : 'Expected a whole number of at least 1.',
   );
 }
 
-/** A seed, as an option has it. */
+/** Parses an option that is a seed. */
 export function wholeNumber(text: string): number {
   const value = Number(text);
   if (Number.isInteger(value) && value >= 0 && value < 2 ** 31) return value;

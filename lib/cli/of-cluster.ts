@@ -1,8 +1,8 @@
 import { Option } from 'commander';
 
-/** Which cluster a command means. */
+/** The `--name` option, which selects a cluster. */
 export const nameOption = (): Option =>
-  new Option('--name <name>', 'which cluster, where several are up');
+  new Option('--name <name>', 'the cluster to use; needed only if several are up');
 
 export interface OfCluster {
   readonly name?: string;

@@ -8,7 +8,7 @@ import { promiseFor, promiseNamed } from '../search/promises.ts';
 import { forgetOwnProducts } from '../systems/index.ts';
 import { runInProcess } from './run-in-process.ts';
 
-// Node reads a file once: what the first command that finds it defines is there for all tests after it.
+// Node imports a file only once, so products defined by one command stay defined for later tests.
 
 let above = '';
 beforeAll(() => {
@@ -43,14 +43,14 @@ afterAll(() => {
   rmSync(above, { recursive: true });
 });
 
-test('a command that starts above the project is told where its products are known', async () => {
+test('a command run above the project folder gets a hint about where its products are defined', async () => {
   const args = ['run', 'project/incidents/one.yaml', '--dry-run'];
   const { status, stderr } = await runInProcess(args, { cwd: above });
   expect(status).toBe(64);
-  expect(stderr).toContain(`start the command in ${join(above, 'project')}, or below it`);
+  expect(stderr).toContain(`run the command in ${join(above, 'project')}, or in a subfolder`);
 });
 
-test('one that starts below it knows them', async () => {
+test('a command run inside the project knows its products', async () => {
   const args = ['run', 'one.yaml', '--dry-run'];
   const { status, stdout } = await runInProcess(args, { cwd: join(above, 'project', 'incidents') });
   expect({ status, stdout }).toMatchObject({
@@ -59,13 +59,13 @@ test('one that starts below it knows them', async () => {
   });
 });
 
-test('a search may harm one of two, as its author says that they survive it', () => {
+test('a search may target one of two machines if the product declares that it survives this', () => {
   expect(promiseNamed('pair')).toMatchObject({ machines: ['pair-1', 'pair-2'], atOnce: 1 });
   const topology = topologyInWords({ pair: { nodes: 5 } });
   expect(promiseFor({ topology, workloads: [] }).atOnce).toBe(1);
 });
 
-test('the schema for editors has them', async () => {
+test('the schema for editors includes the custom products', async () => {
   const { status, stdout } = await runInProcess(['scenario', 'schema']);
   expect(status).toBe(0);
   expect(JSON.parse(stdout).properties.topology.anyOf).toMatchObject([

@@ -8,14 +8,14 @@ const ERASURE = new RegExp(`${ESC.replace('[', '\\[')}\\d*[JK]`, 'g');
 const lines = (count: number, word: string, width = 20): readonly string[] =>
   Array.from({ length: count }, (_, index) => `${word}-${index} `.padEnd(width, '.'));
 
-/** A screen on which somebody has written before. */
+/** A screen that already has some output. */
 function usedScreen(columns = 40, rows = 12) {
   const screen = emulatedScreen(columns, rows);
   screen.write('before\n');
   return { screen, paper: painter(screen) };
 }
 
-test('what is painted takes the place of what was, whether it has more lines or fewer', async () => {
+test('a frame replaces the previous one, whether it has more lines or fewer', async () => {
   const { screen, paper } = usedScreen();
   for (const count of [3, 8, 1, 5]) {
     const wanted = lines(count, `of ${count}`);
@@ -31,14 +31,14 @@ test('a shorter line leaves nothing of the longer one before it', async () => {
   expect(await screen.text()).toEqual(['before', 'short', '', 'the same']);
 });
 
-test('what did not change is not written again', () => {
+test('unchanged lines are not written again', () => {
   const { screen, paper } = usedScreen();
   paper.paint(['one', 'two', 'three']);
   paper.paint(['one', '2', 'three']);
   expect(screen.written.at(-1)).not.toMatch(/one|three/);
 });
 
-test('nothing is erased before what takes its place is there', () => {
+test('nothing is erased before its replacement is written', () => {
   const { screen, paper } = usedScreen();
   paper.paint(lines(4, 'a'));
   paper.paint(lines(4, 'b'));
@@ -51,7 +51,7 @@ test('nothing is erased before what takes its place is there', () => {
   expect(frame).not.toContain(`${ESC}2K`);
 });
 
-test('when it is cleared, the screen is as before, and what comes next stands there', async () => {
+test('clearing restores the screen, and later output starts where the frame was', async () => {
   const { screen, paper } = usedScreen();
   paper.paint(lines(6, 'view'));
   expect(screen.cursorIsVisible()).toBe(false);
@@ -61,7 +61,7 @@ test('when it is cleared, the screen is as before, and what comes next stands th
   expect(screen.cursorIsVisible()).toBe(true);
 });
 
-test('at the lower end of the screen it scrolls, and loses nothing of what was before', async () => {
+test('at the bottom of the screen it scrolls without losing earlier output', async () => {
   const { screen, paper } = usedScreen(40, 6);
   for (const line of ['b', 'c', 'd', 'e']) screen.write(`${line}\n`);
   paper.paint(lines(5, 'view'));
@@ -73,21 +73,18 @@ test.each([
   [40, 25],
   [40, 13],
   [60, 20],
-])(
-  'on a terminal of %i columns that becomes one of %i, no line is left behind',
-  async (from, to) => {
-    const { screen, paper } = usedScreen(from, 30);
-    paper.paint(lines(5, 'wide', from - 1));
-    await screen.resize(to, 30);
-    paper.paint(lines(5, 'less', to - 1));
-    expect(await screen.text()).toEqual(['before', ...lines(5, 'less', to - 1)]);
-    await screen.resize(from, 30);
-    paper.paint(lines(4, 'more', from - 1));
-    expect(await screen.text()).toEqual(['before', ...lines(4, 'more', from - 1)]);
-  },
-);
+])('no line is left behind when a terminal is resized from %i to %i columns', async (from, to) => {
+  const { screen, paper } = usedScreen(from, 30);
+  paper.paint(lines(5, 'wide', from - 1));
+  await screen.resize(to, 30);
+  paper.paint(lines(5, 'less', to - 1));
+  expect(await screen.text()).toEqual(['before', ...lines(5, 'less', to - 1)]);
+  await screen.resize(from, 30);
+  paper.paint(lines(4, 'more', from - 1));
+  expect(await screen.text()).toEqual(['before', ...lines(4, 'more', from - 1)]);
+});
 
-test('on a terminal that was too small for a while, all is there again', async () => {
+test('the frame is complete again after the terminal was too small for a while', async () => {
   const { screen, paper } = usedScreen(100, 40);
   const view = (width: number) => ['a title', ...lines(17, 'line', width)];
   paper.paint(view(99));

@@ -1,27 +1,26 @@
 import stringWidth from 'string-width';
 import type { Screen } from './screen.ts';
 
-/** Keeps some lines on a screen up to date, in place. */
+/** Redraws a block of lines in place. */
 export interface Painter {
-  /** None may be wider than the screen, nor may they be as many as it has rows. */
+  /** Lines must not be wider than the screen, and there must be fewer lines than rows. */
   paint(lines: readonly string[]): void;
-  /** Leaves the screen as if nothing had been painted. */
+  /** Erases everything that was painted. */
   clear(): void;
 }
 
 const ESC = '\u001B[';
 const HIDE_CURSOR = `${ESC}?25l`;
 const SHOW_CURSOR = `${ESC}?25h`;
-/** What comes between these two a terminal shows at once, if it knows them. */
+/** Synchronised output: terminals that support it show everything between these two at once. */
 const BEGIN_FRAME = `${ESC}?2026h`;
 const END_FRAME = `${ESC}?2026l`;
 const ERASE_REST_OF_LINE = `${ESC}K`;
 const ERASE_BELOW = `${ESC}J`;
 
 /**
- * Nothing is painted yet. The cursor stays below what is painted, so that what others write comes after
- * it. A line is written over the one before and nothing is erased that will be there again: so it does
- * not flicker on terminals that show what comes as it comes.
+ * Creates a painter. The cursor stays below the painted lines, so other output follows them. Lines
+ * are overwritten, not erased first, which avoids flicker on terminals without synchronised output.
  */
 export function painter(screen: Screen): Painter {
   let painted: readonly string[] = [];
@@ -29,7 +28,7 @@ export function painter(screen: Screen): Painter {
   let rows = screen.rows;
 
   const toTop = (): string => {
-    // Terminals break lines that have become too long; from below, one can't see that they did.
+    // A narrower terminal has rewrapped the long lines, so they now take more rows.
     const rowsOf = (line: string) => Math.max(1, Math.ceil(stringWidth(line) / screen.columns));
     const taken =
       screen.columns < columns
@@ -40,7 +39,7 @@ export function painter(screen: Screen): Painter {
   };
   return {
     paint: (lines) => {
-      // A screen of another size may have moved what is on it: nothing is where it was.
+      // A resize may have moved the content, so repaint everything.
       const hasMoved = screen.columns !== columns || screen.rows !== rows;
       const before = hasMoved ? [] : painted;
       const written = lines.map((line, place) =>

@@ -1,6 +1,6 @@
 import { estimateOf, type RunPlan } from '../harness/plan-run.ts';
 
-/** A plan for a machine; docs/scenarios.md has its fields. A time that nothing bounds is null. */
+/** A plan as JSON; docs/scenarios.md lists its fields. An unlimited time is null. */
 export function planJson(plan: RunPlan): object {
   const { header, blows, memoryMiB, host, spans, refused } = plan;
   const { scenario, title, seed, topology, workloads, expect, replay } = header;

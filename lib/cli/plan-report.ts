@@ -7,7 +7,7 @@ import type { Offer } from '../harness/offered.ts';
 import { type BlowPlan, estimateOf, type RunPlan } from '../harness/plan-run.ts';
 import { measures } from '../measures/index.ts';
 
-/** A plan for a person: phases in their order, each blow with whom, what is expected and predicted. */
+/** A plan as text: the phases in order, and each fault with its target, limits and prediction. */
 export function planReport(plan: RunPlan): string {
   const { header, blows, memoryMiB, spans } = plan;
   const { topology, workloads, expect } = header;
@@ -23,20 +23,20 @@ export function planReport(plan: RunPlan): string {
     `  form    ${topology.name}: ${topology.machines.join(', ')}; at most ${memoryMiB} MiB of memory`,
     ...factLines(topology.settings),
     ...asked.map((line, index) => `${index === 0 ? '  load    ' : '          '}${line}`),
-    `  steady  until all is well for ${formatMs(spans.steady.leastMs)}, within ${formatMs(spans.steady.mostMs)}`,
-    `  chaos   ${blows.length === 1 ? '1 blow' : `${blows.length} blows`}`,
+    `  steady  until the cluster is healthy for ${formatMs(spans.steady.leastMs)}, within ${formatMs(spans.steady.mostMs)}`,
+    `  chaos   ${blows.length === 1 ? '1 fault' : `${blows.length} faults`}`,
     ...blows.flatMap(blowLines),
     ...conditionLines(blows),
-    '  heal    what is still broken',
-    `  settle  until all is well again, within ${formatMs(spans.settle.mostMs)}`,
-    '  final   what is kept is read on every node, before and after a restart of all',
+    '  heal    all faults that are still active',
+    `  settle  until the cluster is healthy again, within ${formatMs(spans.settle.mostMs)}`,
+    '  final   read the data on every node, before and after restarting all nodes',
     '',
     `  expected: ${expect.map(bound).join(', ') || 'nothing: the verdict will be unknown'}`,
     ...hostLines(plan),
     `  takes ${formatMs(leastMs)} to ${formatMs(mostMs)}: ${because}`,
     plan.refused === undefined
       ? `  next: ${header.replay}`
-      : `  a run of it will be refused: ${plan.refused}`,
+      : `  the run will be refused: ${plan.refused}`,
   ].join('\n');
 }
 
@@ -74,16 +74,22 @@ function blowLines({
         `       predicted: ${minMs === maxMs ? '' : `${formatMs(minMs)} to `}${formatMs(maxMs)} (${system}: ${of})`,
     ),
     ...(predicted.length === 0
-      ? [`       predicted: nothing; ${unread ?? 'no configuration says what this costs'}`]
+      ? [
+          `       predicted: nothing; ${unread ?? 'no setting determines the downtime of this fault'}`,
+        ]
       : []),
   ];
 }
 
-/** A choice by the seed counts those before it, and a role that nobody has is chosen from by nobody. */
+/**
+ * Warns that a seeded choice depends on the earlier choices, and a vacant role skips its choice.
+ */
 function conditionLines(blows: readonly BlowPlan[]): readonly string[] {
   const role = blows.findIndex(({ whom }) => whom.by === 'role');
   const isFollowed = role >= 0 && blows.slice(role).some(({ whom }) => whom.by === 'seed');
-  return isFollowed ? ['       what the seed decides holds if every role is held by somebody'] : [];
+  return isFollowed
+    ? ['       the seed’s choices apply only if some machine has each targeted role']
+    : [];
 }
 
 const afterTick = ({ tick }: BlowPlan['blow']): string =>
@@ -92,7 +98,7 @@ const afterTick = ({ tick }: BlowPlan['blow']): string =>
 function time({ atMs, recoveredWithinMs = 0 }: BlowPlan['blow'], jitterMs: number): string {
   return atMs === undefined
     ? `${formatMs(jitterMs)} after recovery, if that comes within ${formatMs(recoveredWithinMs)}`
-    : `at ${formatMs(atMs + jitterMs)} (${formatMs(atMs)} and ${formatMs(jitterMs)} by the seed)`;
+    : `at ${formatMs(atMs + jitterMs)} (${formatMs(atMs)} + ${formatMs(jitterMs)} jitter)`;
 }
 
 function whomInWords(whom: BlowPlan['whom']): string {
@@ -100,11 +106,11 @@ function whomInWords(whom: BlowPlan['whom']): string {
     case 'name':
       return whom.machines.join(', ');
     case 'seed':
-      return `${whom.machines.join(', ')}, by the seed`;
+      return `${whom.machines.join(', ')}, chosen by the seed`;
     case 'role':
-      return `of ${whom.among.join(', ')} who says so when it falls`;
+      return `whichever of ${whom.among.join(', ')} has the role at that time`;
     case 'seed-and-order':
-      return `of ${whom.among.join(', ')}, by the seed and the order in which blows fall`;
+      return `chosen from ${whom.among.join(', ')} by the seed and the order of the faults`;
   }
 }
 
@@ -117,7 +123,7 @@ function bound({ measure, atMost, blow, workload, system }: Bound): string {
   const value = found === undefined ? String(atMost) : formatValue(found, atMost);
   const most = atMost === 0 ? 'none' : `at most ${value}`;
   const about = [
-    ...(blow === undefined ? [] : [`of blow ${blow + 1}`]),
+    ...(blow === undefined ? [] : [`of fault ${blow + 1}`]),
     ...(workload === undefined ? [] : [`of ${workload}`]),
     ...(system === undefined ? [] : [`of ${system}`]),
   ];
@@ -125,7 +131,7 @@ function bound({ measure, atMost, blow, workload, system }: Bound): string {
 }
 
 function hostLines({ host }: RunPlan): readonly string[] {
-  if (host.length === 0) return ['  this host: nothing special is needed of its kernel'];
+  if (host.length === 0) return ['  this host: no special kernel features are needed'];
   return host.map(offerInWords);
 }
 
@@ -135,8 +141,8 @@ function offerInWords({ capability, status, because, cure }: Offer): string {
     case 'there':
       return `  this host has ${capability}: ${needs}`;
     case 'lacking':
-      return `  this host lacks ${capability}: ${needs} (${because}); the run will be skipped; cure: ${cure}`;
+      return `  this host lacks ${capability}: ${needs} (${because}); the run will be skipped; fix: ${cure}`;
     case 'not-tried':
-      return `  this host must have ${capability}: ${needs}; not tried: ${because}`;
+      return `  this host must have ${capability}: ${needs}; not checked: ${because}`;
   }
 }

@@ -6,13 +6,13 @@ import { setUp } from '../engine/set-up.ts';
 import { showActivity } from './activity.ts';
 import { onInterruption } from './interruption.ts';
 
-/** `blackstart prepare`: does all the set-up now that a first run would do. */
+/** `blackstart prepare`: does the set-up in advance that the first runs would otherwise do. */
 export function prepareCommand(): Command {
   return new Command('prepare')
-    .option('--json', 'print what there is as JSON')
+    .option('--json', 'print the image tags as JSON')
     .addHelpText(
       'after',
-      '\nExamples:\n  blackstart prepare      before a night of runs, or for a laptop that goes offline',
+      '\nExamples:\n  blackstart prepare      for example before a nightly run, or before working offline',
     )
     .action(async ({ json }: { readonly json?: true }) => {
       using interruption = onInterruption((words) => console.error(`\n${words}`));
@@ -34,6 +34,6 @@ export function prepareCommand(): Command {
         console.log(JSON.stringify({ images: Object.fromEntries(images) }, null, 2));
       else for (const tag of images.values()) console.log(tag);
       if (json !== true)
-        console.log('\nEverything is there. Next: blackstart doctor, blackstart list');
+        console.log('\nEverything is ready. Next: blackstart doctor, blackstart list');
     });
 }

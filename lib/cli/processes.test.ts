@@ -7,8 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
 
-// What is seen of the command line from outside its process. What it says otherwise is tested without
-// starting one: run-in-process.ts.
+// Tests the command line as a separate process. Its output is otherwise tested in process, with
+// run-in-process.ts.
 
 let folder = '';
 beforeAll(async () => {
@@ -32,9 +32,9 @@ test.each([
   ['an error', ['clean'], { status: 3, stdout: '', stderr: 'no Docker Engine' }],
   ['wrong usage', ['explode'], { status: 64, stdout: '', stderr: "unknown command 'explode'" }],
   ['help', ['--help'], { status: 0, stdout: 'Examples:', stderr: '' }],
-  // Reads the files of all commands, as Node itself does.
+  // Loads the modules of all commands with Node's own loader.
   ['completion', ['completion', 'bash'], { status: 0, stdout: 'complete -o', stderr: '' }],
-])('%s has its exit code, and each stream what belongs there', (_, args, expected) => {
+])('%s has the right exit code and output on each stream', (_, args, expected) => {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [join(packageFolder, 'bin', 'blackstart.js'), ...args],
@@ -52,7 +52,7 @@ test.each([
   expect(words).toEqual(expected);
 });
 
-describe('what is longer than a pipe holds', () => {
+describe('output that is larger than the pipe buffer', () => {
   const args = [join(packageFolder, 'bin', 'blackstart.js'), 'list', 'long.yaml', '--json'];
   beforeAll(() => {
     const rest = 'topology: galera\nworkloads: [set]\nschedule: []\nexpect: []\n';
@@ -60,13 +60,13 @@ describe('what is longer than a pipe holds', () => {
     writeFileSync(join(folder, 'long.yaml'), text);
   });
 
-  test('is written to its end before the process ends', () => {
+  test('is written completely before the process exits', () => {
     const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject([{ title: expect.stringMatching(/^x+$/) }]);
   });
 
-  test('is no failure where its reader has had enough', async () => {
+  test('is not a failure if the reader exits early', async () => {
     const child = spawn(process.execPath, args, { cwd: folder });
     const said: string[] = [];
     child.stderr.on('data', (text) => said.push(String(text)));
@@ -76,7 +76,7 @@ describe('what is longer than a pipe holds', () => {
   });
 });
 
-test('a title can neither steer a terminal nor fill it', () => {
+test('a title can neither control the terminal nor flood it', () => {
   const rest = 'topology: galera\nworkloads: [set]\nschedule: []\nexpect: []\n';
   const title = `"\\0a\\e[2J${'x'.repeat(10_000)}"`;
   writeFileSync(join(folder, 'steers.yaml'), `name: steers\ntitle: ${title}\n${rest}`);
@@ -86,11 +86,14 @@ test('a title can neither steer a terminal nor fill it', () => {
   expect(stdout.length).toBeLessThan(500);
 });
 
-/** The words, if they were said; all that was said, if not, or if nothing should have been. */
+/**
+ * Returns the expected text if the output contains it. Otherwise, or if none is expected, the whole
+ * output.
+ */
 const part = (said: string, words: string): string =>
   words !== '' && said.includes(words) ? words : said;
 
-describe('a mistake in a file of one’s own is told with its place, as wrong usage', () => {
+describe('a mistake in a user’s file is reported as wrong usage, with its location', () => {
   const texts = {
     'comma.ts': 'export const a = {\n  one: 1\n  two: 2,\n};\n',
     'comma.mjs': 'export const a = {\n  one: 1\n  two: 2,\n};\n',
@@ -119,7 +122,7 @@ describe('a mistake in a file of one’s own is told with its place, as wrong us
       { encoding: 'utf8', cwd: own },
     );
     expect({ status, said: part(stderr, said) }).toEqual({ status: 64, said });
-    expect(stderr).not.toContain('defect of Blackstart');
+    expect(stderr).not.toContain('bug in Blackstart');
   });
 });
 
@@ -127,7 +130,7 @@ test.each([
   ['commonjs', 'own.ts', "import 'node:fs';", 'npm pkg set type=module'],
   ['commonjs', 'own.js', 'export const a = 1;', 'npm pkg set type=module'],
   ['module', 'own.js', '{ export const a = 1;', 'a bracket may be missing'],
-])('in a project of the type %s, %s with `%s` is given its cure', (type, name, text, cure) => {
+])('in a project of type %s, %s with `%s` gets a hint', (type, name, text, cure) => {
   const own = mkdtempSync(join(folder, 'own-'));
   writeFileSync(join(own, 'package.json'), JSON.stringify({ type }));
   writeFileSync(join(own, name), text);
@@ -140,7 +143,7 @@ test.each([
 test.each([
   ['22.22.0', 'expected Node 24 or later, found 22.22.0'],
   ['24.0.0', ''],
-])('who imports the library is told if Node %s is too old for it', (version, said) => {
+])('importing the library reports whether Node %s is too old', (version, said) => {
   const script = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
     import('${import.meta.resolve('../core/old-node.ts')}')`;
   const { stderr } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' });

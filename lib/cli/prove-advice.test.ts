@@ -17,7 +17,7 @@ test.each([
   ['unknown', compared(-1_200), false],
   ['fail', compared(-1_200), false],
 ] as const)(
-  'advice is kept where the gate passes it and an outage is shorter: %#',
+  'advice is kept if the gate passes it and an outage is shorter: %#',
   (kind, one, holds) => {
     expect(shownBy({ kind, because: '', comparisons: [one] }, []).holds).toBe(holds);
   },

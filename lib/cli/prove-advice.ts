@@ -18,11 +18,13 @@ import { fullScenario } from '../replay/todays-set-up.ts';
 
 export interface ProveOptions extends CompareOptions {
   readonly pairs: number;
-  /** Where the advice lies. */
+  /** The folder in which the advice is stored. */
   readonly below: string;
 }
 
-/** Holds one change against the files of its run, on the scenario of that run. */
+/**
+ * Runs the gate on one suggested change, with the run's files as baseline and the run's scenario.
+ */
 export async function proveAdvice(
   advice: WrittenAdvice,
   stored: StoredRun,
@@ -51,14 +53,14 @@ export async function proveAdvice(
           settings: { topology: advice.options },
           candidate: advice.folder,
         });
-  // A gate ends as soon as the change is no worse. Advice must be shown to be faster.
+  // The gate normally stops once a change is no worse, but advice must be shown to be faster.
   const goesOn = (judgement: GateJudgement): boolean => fasterIn(judgement).length === 0;
   const { report, files } = await compareConfigurations(prepared, { ...run, goesOn });
   const outcomes = report.trials.flatMap((trial) => [trial, ...trial.samples]);
   return { ...shownBy(report.judgement, outcomes), page: files.html };
 }
 
-/** A gate takes one folder for all systems, and a run one for each. */
+/** Builds the gate's baseline. The gate takes one folder for all systems; a run takes one each. */
 function baselineOf(stored: StoredRun, below: string): Baseline {
   const { config, profile } = stored.asked;
   if (Object.keys(config).length === 0) return readBaseline(profile);
@@ -67,13 +69,17 @@ function baselineOf(stored: StoredRun, below: string): Baseline {
   return readBaseline(folder);
 }
 
-/** A gate passes what is no worse: advice must be faster, and lose nothing even where the run's own files do. */
+/**
+ * Whether the gate's result confirms the advice. Passing is not enough: the change must be faster,
+ * and must lose no writes even if the baseline does.
+ */
 export function shownBy(
   { kind, because, comparisons }: Pick<GateJudgement, 'kind' | 'because' | 'comparisons'>,
   outcomes: readonly Pick<Outcome, 'arm' | 'findings'>[],
 ): Omit<Proven, 'page'> {
-  if (kind !== 'pass') return { holds: false, because: `the gate says ${kind}: ${because}` };
-  // A finding of no workload says that nobody writes.
+  if (kind !== 'pass')
+    return { holds: false, because: `the gate’s verdict is ${kind}: ${because}` };
+  // A finding without a workload only means that nothing writes.
   const loss = outcomes
     .flatMap(({ arm, findings }) => (arm === 'candidate' ? findings : []))
     .filter(({ measure, subject }) => measure.name === 'lost-writes' && subject.workload)
@@ -83,12 +89,12 @@ export function shownBy(
       loss.span === undefined ? `unknown: ${loss.caution}` : `at least ${loss.span.atLeast}`;
     return {
       holds: false,
-      because: `expected no lost write of ${loss.subject.workload} with it, found ${found}`,
+      because: `expected no lost write of ${loss.subject.workload} with this change, found ${found}`,
     };
   }
   const faster = fasterIn({ comparisons });
   return faster.length === 0
-    ? { holds: false, because: 'the gate passes it, and no outage is shown to be shorter' }
+    ? { holds: false, because: 'the gate passes it, but no outage is shown to be shorter' }
     : { holds: true, because: `${faster.join(', ')} (95 %); the gate passes it` };
 }
 

@@ -30,12 +30,12 @@ const runNone = () => spawnBlackstart(['run', 'galera-none', '--reports', report
 
 test('what a killed run left is removed by the next command, and nothing else is', async () => {
   await using foreign = new AsyncDisposableStack();
-  const container = await docker.createContainer({ Image: machineImage, name: 'somebody-elses' });
+  const container = await docker.createContainer({ Image: machineImage, name: 'not-ours' });
   foreign.defer(() => container.remove({ force: true }));
-  const network = await docker.createNetwork({ Name: 'somebody-elses' });
+  const network = await docker.createNetwork({ Name: 'not-ours' });
   foreign.defer(() => network.remove());
-  await docker.createVolume({ Name: 'somebody-elses' });
-  const volume = docker.getVolume('somebody-elses');
+  await docker.createVolume({ Name: 'not-ours' });
+  const volume = docker.getVolume('not-ours');
   foreign.defer(() => volume.remove());
   const { child, ended, says } = runNone();
   await says('waiting for 3 Galera nodes');
@@ -45,7 +45,7 @@ test('what a killed run left is removed by the next command, and nothing else is
   const { code, output } = await spawnBlackstart(['clean']).ended;
   expect(code, output).toBe(0);
   expect(output).toContain('removed run');
-  expect(await leftBehind(docker)).toEqual([expect.stringContaining('somebody-elses')]);
+  expect(await leftBehind(docker)).toEqual([expect.stringContaining('not-ours')]);
   for (const thing of [container, network, volume]) await thing.inspect();
 });
 
@@ -59,7 +59,7 @@ test('the history of a killed run can be judged, as unknown', async () => {
   expect(output).toContain('cut off');
 });
 
-test('a run that is interrupted undoes, reports an error, and leaves nothing', async () => {
+test('an interrupted run undoes its faults, reports an error and leaves nothing', async () => {
   const { child, ended, says } = runNone();
   await says('waiting for the cluster to be steady');
   child.kill('SIGINT');
@@ -84,7 +84,7 @@ test('a gate that is interrupted leaves nothing either', async () => {
   expect(await leftBehind(docker)).toEqual([]);
 });
 
-test('a run that is terminated amid its blows undoes them, last first, and reports', async () => {
+test('a run that is terminated during its faults undoes them in reverse order and writes a report', async () => {
   const words = ['run', 'havoc', '--suites', fixtureFolder('suites'), '--reports', reports];
   const { child, ended, says } = spawnBlackstart(words);
   await says('disk-full at');
@@ -121,10 +121,10 @@ test('a run that is killed while a service waits for a stalled disk leaves nothi
 });
 
 test('a subnet that is in use is refused by name, and nothing is left', async () => {
-  // One that no run beside this test takes.
+  // A subnet that no concurrent run uses.
   const subnet = '198.18.31.0/24';
   const network = await docker.createNetwork({
-    Name: 'somebody-elses',
+    Name: 'not-ours',
     IPAM: { Driver: 'default', Config: [{ Subnet: subnet }] },
   });
   try {

@@ -21,13 +21,16 @@ interface ReplayFlags {
   readonly json?: true;
 }
 
-/** `blackstart replay`: a run once more, and both side by side. */
+/** `blackstart replay`: repeats a stored run and compares the two. */
 export function replayCommand(exit: (code: number) => void): Command {
   return new Command('replay')
-    .argument('<run>', 'its folder, its name below reports, or its id')
-    .option('--dry-run', 'start nothing: say what differs today, and what no repeat repeats')
-    .option('--reports <folder>', 'write the reports below this folder', 'reports')
-    .option('--no-live', 'plain lines on a terminal, too, in place of the live view')
+    .argument('<run>', 'the run: its folder, its folder name in --reports, or its id')
+    .option(
+      '--dry-run',
+      'start nothing; show what has changed since and what cannot be repeated exactly',
+    )
+    .option('--reports <folder>', 'write the reports into this folder', 'reports')
+    .option('--no-live', 'print plain lines instead of the live view')
     .option('--json', 'print the comparison as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (wanted: string, flags: ReplayFlags) => {
@@ -43,17 +46,17 @@ export function replayCommand(exit: (code: number) => void): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart replay reports/latest              its schedule, seed and configuration
-  blackstart replay 20261122-085258-dibw        by its id
-  blackstart replay reports/latest --dry-run    only what is different today
+  blackstart replay reports/latest              same schedule, seed and configuration
+  blackstart replay 20261122-085258-dibw        select the run by its id
+  blackstart replay reports/latest --dry-run    only show what has changed since
 
-Exit codes: those of the new run: 0 pass, 1 fail, 2 unknown, 3 error; 64 wrong usage.`;
+Exit codes, for the new run: 0 pass, 1 fail, 2 unknown, 3 error; 64 wrong usage.`;
 
 function say(report: ReplayReport, { json }: ReplayFlags): void {
   console.log(json === true ? JSON.stringify(replayJson(report), null, 2) : replayReport(report));
 }
 
-/** What is known before anything is started. */
+/** The part of the report that is known before the run starts. */
 function outlookOf(stored: StoredRun): ReplayReport {
   const { report, folder, seed, from } = stored;
   const { header } = report.history;

@@ -3,11 +3,11 @@ import { exitCodes, type VerdictKind, worst } from '../core/verdict.ts';
 import { reportAgain } from '../harness/report-again.ts';
 import { jsonReport } from '../reporters/json.ts';
 
-/** `blackstart report`: the files of a run's folder anew, from its history. */
+/** `blackstart report`: rebuilds the report files in a run's folder from its history. */
 export function reportCommand(exit: (code: number) => void): Command {
   return new Command('report')
-    .argument('<folder...>', 'the folder of a run, or several')
-    .option('--json', 'print the results; a list where there are several')
+    .argument('<folder...>', 'one or more run folders')
+    .option('--json', 'print the result as JSON (a list for several runs)')
     .addHelpText('after', EXAMPLES)
     .action(async (folders: readonly string[], { json }: { readonly json?: true }) => {
       const kinds: VerdictKind[] = [];

@@ -7,16 +7,16 @@ interface Place {
 }
 
 interface Said {
-  /** What the process would have ended with. */
+  /** The exit code. */
   readonly status: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
 /**
- * A command line in the test's own process, without a terminal: a new one takes a second or more to start. Exit
- * codes, streams and signals as others see them are tested with true processes: processes.test.ts.
- * One at a time: what it prints is taken from this process's streams.
+ * Runs a command line in the test's own process, without a terminal, because a new process takes a
+ * second or more to start. processes.test.ts tests exit codes, streams and signals with real
+ * processes. Calls must not overlap, because the output is captured from this process's streams.
  */
 export async function runInProcess(
   args: readonly string[],
@@ -41,7 +41,7 @@ export async function runInProcess(
   }
 }
 
-/** Keeps what is written to a stream, in place of writing it. */
+/** Captures what is written to a stream instead of writing it. */
 function taken(stream: NodeJS.WriteStream): Disposable & { readonly text: () => string } {
   const { write } = stream;
   const chunks: string[] = [];

@@ -21,22 +21,35 @@ interface RunFlags extends DryRunFlags {
   readonly live: boolean;
 }
 
-/** `blackstart run`: scenarios on real containers, one after another, judged and reported. */
+/** `blackstart run`: runs scenarios on real containers one at a time, and writes their reports. */
 export function runCommand(exit: (code: number) => void): Command {
   return new Command('run')
     .argument(
       '[scenario...]',
-      'names as `blackstart list` shows them, files in YAML or JSON, or folders of them; all if none is given',
+      'names from `blackstart list`, YAML or JSON files, or folders (default: all scenarios)',
     )
-    .option('--seed <number>', 'decides every choice of the run', wholeNumber)
-    .option('--trials <number>', 'run each so often; a given seed counts up', atLeastOne, 1)
-    .option('--config <system=folder>', 'its files on top of that system’s own', parseConfig, {})
-    .option('--profile <name>', 'a folder of fixtures/profiles on top, a folder a system in it')
-    .option('--keep', 'leave the machines standing, until `blackstart clean`')
-    .option('--suites <folder>', 'take scenarios from this folder')
-    .option('--reports <folder>', 'write the reports below this folder', 'reports')
-    .option('--no-live', 'plain lines on a terminal, too, in place of the live view')
-    .option('--dry-run', 'start nothing: print what would be done to whom, and how long it takes')
+    .option('--seed <number>', 'seed for all random choices of the run', wholeNumber)
+    .option(
+      '--trials <number>',
+      'number of runs of each scenario; --seed increases by 1 for each',
+      atLeastOne,
+      1,
+    )
+    .option(
+      '--config <system=folder>',
+      'apply this folder’s files on top of the system’s configuration',
+      parseConfig,
+      {},
+    )
+    .option(
+      '--profile <name>',
+      'apply a configuration profile from fixtures/profiles, such as kolla',
+    )
+    .option('--keep', 'leave the containers running until `blackstart clean`')
+    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--reports <folder>', 'write the reports into this folder', 'reports')
+    .option('--no-live', 'print plain lines instead of the live view')
+    .option('--dry-run', 'start nothing; print the faults, their targets and the expected duration')
     .option('--json', 'print the results as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (names: readonly string[], flags: RunFlags) => {
@@ -97,19 +110,19 @@ export function runCommand(exit: (code: number) => void): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart run galera-kill               one scenario
-  blackstart run galera-kill --seed 7      the same choices as another run with seed 7
-  blackstart run galera-kill --trials 10   ten times, and what they show together
+  blackstart run galera-kill               run one scenario
+  blackstart run galera-kill --seed 7      the same seed gives the same random choices
+  blackstart run galera-kill --trials 10   run it ten times and summarise the results
   blackstart run galera-kill --config galera=my-change
-                                           with its files on top of our own
+                                           apply your files on top of the defaults
   blackstart run control-plane-power --profile kolla
-                                           as Kolla-Ansible deploys it
-  blackstart run galera-kill --keep        look around afterwards with docker exec
-  blackstart run incident.yaml             a scenario of your own, from a file
-  blackstart run incident.yaml --dry-run   what it would do, without doing it
-  blackstart run --json > results.json     all of them, for a machine`;
+                                           use Kolla-Ansible's configuration
+  blackstart run galera-kill --keep        inspect the containers afterwards with docker exec
+  blackstart run incident.yaml             run your own scenario file
+  blackstart run incident.yaml --dry-run   print the plan; start nothing
+  blackstart run --json > results.json     run all scenarios and save the results as JSON`;
 
-/** Each scenario so often, one after another. */
+/** All trials in order, grouped by scenario. */
 const trialsOf = (scenarios: readonly Scenario[], trials: number) =>
   scenarios.flatMap((scenario, index) =>
     Array.from({ length: trials }, (_, trial) => ({
@@ -129,5 +142,5 @@ function print({ report, folder, files }: RunResult, kept: boolean): void {
   console.log(`  report: ${here(files.html)}`);
   console.log(`  history and logs: ${here(folder)}`);
   if (kept)
-    console.log('  kept: the machines are still there; remove them with `blackstart clean`');
+    console.log('  kept: the containers are still there; remove them with `blackstart clean`');
 }

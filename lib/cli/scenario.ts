@@ -13,7 +13,7 @@ interface ExportFlags {
   readonly suites?: string;
 }
 
-/** `blackstart scenario`: scenarios as files. */
+/** `blackstart scenario`: exports and saves scenario files. */
 export function scenarioCommand(): Command {
   return new Command('scenario')
     .addHelpText('after', EXAMPLES)
@@ -24,7 +24,7 @@ export function scenarioCommand(): Command {
 
 function schemaCommand(): Command {
   return new Command('schema')
-    .description('print the JSON Schema of these files, with products of your own')
+    .description('print the JSON Schema of scenario files, including your custom products')
     .addHelpText('after', EXAMPLES)
     .action(() => console.log(JSON.stringify(publishedScenarioSchema(), null, 2)));
 }
@@ -37,11 +37,14 @@ interface SaveFlags {
 
 function saveCommand(): Command {
   return new Command('save')
-    .description('write what was done by hand as a scenario: <name>.yaml')
-    .argument('<name>', 'what it is to be called')
-    .option('--from <folder>', 'of a run; the cluster that is up, or reports/latest, if not given')
-    .option('--title <sentence>', 'what happens')
-    .option('--json', 'print what was written as JSON')
+    .description('save the faults that you injected by hand as the scenario <name>.yaml')
+    .argument('<name>', 'name of the new scenario')
+    .option(
+      '--from <folder>',
+      'the session’s run folder (default: the running cluster, or reports/latest)',
+    )
+    .option('--title <sentence>', 'title of the new scenario')
+    .option('--json', 'print the file name and a summary as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (name: string, { from, title, json }: SaveFlags) => {
       const saved = await saveScenario({ name, title, from, env: process.env });
@@ -50,9 +53,11 @@ function saveCommand(): Command {
         return;
       }
       const { file, blows, options } = saved;
-      console.log(`${file}: ${blows} ${blows === 1 ? 'blow' : 'blows'}`);
+      console.log(`${file}: ${blows} ${blows === 1 ? 'fault' : 'faults'}`);
       if (options.length > 0) {
-        console.log(`  it was brought up with ${options.join(' ')}, which is no part of it`);
+        console.log(
+          `  the cluster was started with ${options.join(' ')}, which the file does not store`,
+        );
       }
       console.log(`  next: blackstart run ${[file, ...options].join(' ')} --dry-run`);
     });
@@ -60,22 +65,25 @@ function saveCommand(): Command {
 
 function exportCommand(): Command {
   return new Command('export')
-    .description('print a scenario as a file: YAML, unless told otherwise')
-    .argument('<scenario>', 'a name as `blackstart list` shows it, or a file in YAML or JSON')
+    .description('print a scenario as a file (YAML by default)')
+    .argument('<scenario>', 'a name from `blackstart list`, or a YAML or JSON file')
     .addOption(
-      new Option('--typescript', 'as TypeScript, for a folder of suites').conflicts('json'),
+      new Option('--typescript', 'print TypeScript, for use with --suites').conflicts('json'),
     )
-    .option('--json', 'as JSON')
-    .option('--suites <folder>', 'take scenarios from this folder')
+    .option('--json', 'print JSON')
+    .option('--suites <folder>', 'load scenarios from this folder')
     .addHelpText('after', EXAMPLES)
     .action(async (name: string, { typescript, json, suites }: ExportFlags) => {
       const [scenario] = await namedScenarios([name], suites);
-      if (scenario === undefined) throw new RangeError(`${name} is no scenario`);
+      if (scenario === undefined) throw new RangeError(`${name} is not a scenario`);
       const document = documentOf(scenario);
       if ('because' in document) {
-        throw new UsageError(`${name}: no file can say it: ${document.because.join('; ')}`, {
-          hint: 'It stays a suite: blackstart run finds it with --suites.',
-        });
+        throw new UsageError(
+          `${name}: cannot be written as a scenario file: ${document.because.join('; ')}`,
+          {
+            hint: 'Keep it as TypeScript, and run it with blackstart run --suites.',
+          },
+        );
       }
       const file = written(document, process.cwd());
       if (typescript === true) process.stdout.write(suiteOf({ document, written: file }));
@@ -86,8 +94,8 @@ function exportCommand(): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart scenario export galera-kill > incident.yaml    one of ours, to begin with
-  blackstart run incident.yaml --dry-run                    what it would do
-  blackstart scenario export incident.yaml --typescript     as a suite has it
-  blackstart scenario save frozen-node                      what was done by hand: docs/by-hand.md
-  blackstart scenario schema > scenario.schema.json         for editors, with products of your own`;
+  blackstart scenario export galera-kill > incident.yaml    start from a built-in scenario
+  blackstart run incident.yaml --dry-run                    print its plan
+  blackstart scenario export incident.yaml --typescript     convert it to TypeScript
+  blackstart scenario save frozen-node                      save a manual session (docs/by-hand.md)
+  blackstart scenario schema > scenario.schema.json         get completion in your editor`;

@@ -1,25 +1,25 @@
 import { createWriteStream } from 'node:fs';
 import type { WriteStream } from 'node:tty';
 
-/** A terminal that is written to behind the writer's back. */
+/** A terminal with asynchronous writes. */
 export interface Screen {
   readonly columns: number;
   readonly rows: number;
-  /** Whether all that was written has been taken, so that more may come. */
+  /** Whether the terminal has accepted all output so far. */
   isIdle(): boolean;
   write(text: string): void;
-  /** When all that was written has been taken. */
+  /** Resolves when the terminal has accepted all output. */
   flushed(): Promise<void>;
 }
 
 /**
- * The screen of a terminal. Node writes to terminals synchronously: one that is stopped (Ctrl-S), or at
- * the end of a slow line, would hold this thread up, which measures. So another thread waits for it.
+ * Wraps a terminal so that writes happen on another thread. Node writes to terminals synchronously,
+ * so a stopped (Ctrl-S) or slow terminal would block the thread that measures.
  */
 export function screenOf(terminal: WriteStream & { readonly fd: number }): Screen {
   const paper = createWriteStream('', { fd: terminal.fd, autoClose: false });
   let isGone = false;
-  // Who has hung up sees nothing any more: no reason to lose the run.
+  // A closed terminal must not abort the run.
   paper.on('error', () => {
     isGone = true;
   });

@@ -12,11 +12,14 @@ import { nameOption, type OfCluster } from './of-cluster.ts';
 
 const SHELL = ['sh', '-c', 'command -v bash >/dev/null && exec bash || exec sh'];
 
-/** `blackstart shell`: inside, beside a service's processes. */
+/** `blackstart shell`: runs a shell or a command in a service's container. */
 export function shellCommand(exit: (code: number) => void): Command {
   return new Command('shell')
-    .argument('<service>', 'galera-1/galera, or its machine or its name where that is clear')
-    .argument('[command...]', 'what to run in place of a shell, after --')
+    .argument(
+      '<service>',
+      'machine/service, such as galera-1/galera; either part alone if it is unique',
+    )
+    .argument('[command...]', 'a command to run instead of a shell; put -- before it')
     .addOption(nameOption())
     .addHelpText('after', EXAMPLES)
     .action(async (text: string, command: readonly string[], { name }: OfCluster) => {
@@ -28,7 +31,7 @@ export function shellCommand(exit: (code: number) => void): Command {
     });
 }
 
-/** By the run that has made it, or as it was found. */
+/** The service's container, in an attached project or in the cluster's run. */
 function containerOf(
   { name, claim: { project }, keeper }: Cluster,
   placed: Placed,
@@ -42,14 +45,14 @@ function containerOf(
   if (found !== undefined) return docker.getContainer(found.service.container);
   if (keeper?.run !== undefined) return serviceContainer(docker, keeper.run, placed);
   throw new UsageError(`${name} has no machines yet`, {
-    hint: 'blackstart status shows how far it is.',
+    hint: 'blackstart status shows its progress.',
   });
 }
 
 const wanted = (command: readonly string[]): readonly string[] =>
   command.length === 0 ? SHELL : command;
 
-/** With this process's own streams: every key goes through where there is a terminal. */
+/** Runs `act` with this process's streams. A terminal is put in raw mode to forward every key. */
 async function joined(
   act: (streams: Parameters<typeof runShell>[2]) => Promise<number>,
 ): Promise<number> {

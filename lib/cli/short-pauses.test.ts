@@ -2,7 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import config from '../../vitest.config.ts';
 
-/** While the old heap is marked the young one overflows for a moment: its least size counts. */
+/**
+ * The young generation briefly overflows while the old one is marked, so its minimum size counts.
+ */
 const KEEPS_MUCH = `const kept = [];
 const sizes = Array.from({ length: 60 }, (_, round) => {
   kept[round % 20] = Array.from({ length: 5e4 }, (_, id) => ({ id }));
@@ -10,7 +12,7 @@ const sizes = Array.from({ length: 60 }, (_, round) => {
 });
 console.log(Math.min(...sizes.slice(25)))`;
 
-/** The pause of a young collection grows with it. */
+/** The size of the young generation. A collection's pause grows with it. */
 const youngMiB = (...flags: string[]) =>
   Number.parseInt(
     `${execFileSync(process.execPath, [...flags, '-e', KEEPS_MUCH], { env: {} })}`,
@@ -18,7 +20,7 @@ const youngMiB = (...flags: string[]) =>
   ) /
   2 ** 20;
 
-test('the young heap of a command and of a suite stays small, where by itself it grows', () => {
+test('the young generation stays small in a command and in a suite, although it grows by default', () => {
   const projects = config.test?.projects as { test: { name: string; execArgv: string[] } }[];
   const ofSuites = projects.find((one) => one.test.name === 'suites')?.test.execArgv ?? [];
   expect(youngMiB()).toBeGreaterThan(8);
@@ -39,7 +41,7 @@ const asCommand = await collects();
 goFirst();
 console.log(JSON.stringify({ asLibrary, asCommand, besideCluster: await collects() }));`;
 
-test('garbage is collected ahead by a command alone, and not while it measures', () => {
+test('only a command collects garbage in advance, and not while it measures', () => {
   const said = execFileSync(process.execPath, ['--input-type=module', '-e', COLLECTS_AHEAD]);
   expect(JSON.parse(`${said}`)).toEqual({
     asLibrary: false,

@@ -11,23 +11,23 @@ import { liveView } from './live-view.ts';
 import { screenOf } from './screen.ts';
 import { isAttended, mayRedraw } from './terminal.ts';
 
-/** Shows a trial on standard error while it goes on. */
+/** Shows a running trial on standard error. */
 export interface ShownTrial extends AsyncDisposable {
   readonly progress: Progress;
   readonly confirm: Confirm | undefined;
-  /** Says at once what must not be missed. */
+  /** Shows an important notice immediately. */
   readonly note: (words: string) => void;
-  /** Undefined where only activities are shown. */
+  /** Undefined if only activities are shown. */
   readonly watch: ((header: Header) => Recorder) | undefined;
 }
 
 export interface ShowTrialOptions {
   readonly place: Place;
-  /** `plain` also where a terminal could do more. */
+  /** `plain` forces plain lines even on a terminal. */
   readonly as: 'live' | 'plain';
 }
 
-/** Live where there is a terminal that can be drawn on, as plain lines elsewhere. */
+/** Shows the live view on a terminal that supports redrawing, and plain lines otherwise. */
 export function showTrial(scenario: Named, { place, as }: ShowTrialOptions): ShownTrial {
   const terminal = process.stderr;
   const isLive = as === 'live' && mayRedraw(terminal, process.env);
@@ -68,6 +68,6 @@ function live({ name, title }: Named, place: Place): ShownTrial {
   };
 }
 
-/** Somebody must see the question, and be able to answer. */
+/** A prompt needs a user who can see it and type an answer. */
 const canAsk = (): boolean =>
   process.stdin.isTTY === true && isAttended(process.stderr, process.env);

@@ -28,23 +28,34 @@ interface ShrinkFlags {
   readonly json?: true;
 }
 
-/** `blackstart shrink`: the least that still shows what a run showed. */
+/** `blackstart shrink`: reduces a failing scenario to the smallest one that still fails. */
 export function shrinkCommand(exit: (code: number) => void): Command {
   return new Command('shrink')
     .argument(
       '<run|file>',
-      'a run that failed (its folder, or name below reports), or a scenario file',
+      'a failed run (its folder, or its folder name in --reports), or a scenario file',
     )
     .addOption(
-      new Option('--repeat <k/n>', 'counts what fails in k of n runs; k alone is k of k')
+      new Option(
+        '--repeat <k/n>',
+        'a scenario counts as failing if k of n runs fail; k alone means k/k',
+      )
         .argParser(parseRepeats)
         .default(once, '1/1'),
     )
-    .option('--seed <number>', 'of a file; a run has its own', wholeNumber)
-    .option('--config <system=folder>', 'its files on top of that system’s own', parseConfig, {})
-    .option('--profile <name>', 'a folder of fixtures/profiles on top')
-    .option('--output <file>', 'write the smallest scenario there')
-    .option('--reports <folder>', 'write files and reports below this folder', 'reports')
+    .option('--seed <number>', 'seed for a scenario file; a run uses its own seed', wholeNumber)
+    .option(
+      '--config <system=folder>',
+      'apply this folder’s files on top of the system’s configuration',
+      parseConfig,
+      {},
+    )
+    .option(
+      '--profile <name>',
+      'apply a configuration profile from fixtures/profiles, such as kolla',
+    )
+    .option('--output <file>', 'write the smallest scenario to this file')
+    .option('--reports <folder>', 'write scenario files and reports into this folder', 'reports')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (wanted: string, flags: ShrinkFlags) => {
@@ -61,13 +72,13 @@ export function shrinkCommand(exit: (code: number) => void): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart shrink reports/latest                    with its seed, profile and configuration
-  blackstart shrink reports/latest --repeat 1/3       what fails seldom: once in up to three runs
+  blackstart shrink reports/latest                    use the run's seed, profile and configuration
+  blackstart shrink reports/latest --repeat 1/3       for a rare failure: try up to three times
   blackstart shrink incident.yaml --seed 7 --output smallest.yaml
 
 Exit codes: 0 shrunk, 2 it did not fail again, 3 error, 64 wrong usage.`;
 
-/** What is to be shrunk, and how it is run. */
+/** The scenario to shrink, and the options to run it with. */
 interface Subject extends Pick<ShrinkOptions, 'scenario' | 'seed' | 'violation'> {
   readonly config: Configs;
   readonly profile?: string | undefined;
@@ -85,8 +96,8 @@ async function subjectOf(wanted: string, flags: ShrinkFlags): Promise<Subject> {
   const violation = violationIn(report);
   if (violation === undefined) {
     throw new UsageError(
-      `${wanted}: expected a run that failed, found one that is ${report.verdict.kind}: ${report.verdict.because}`,
-      { hint: 'What did not fail can not be made smaller; blackstart replay runs it again.' },
+      `${wanted}: expected a run that failed, found one with the verdict ${report.verdict.kind}: ${report.verdict.because}`,
+      { hint: 'Only a failed run can be shrunk; blackstart replay repeats this one.' },
     );
   }
   const config = { ...asked.config, ...flags.config };
@@ -96,7 +107,7 @@ async function subjectOf(wanted: string, flags: ShrinkFlags): Promise<Subject> {
 async function shrunk(subject: Subject, flags: ShrinkFlags): Promise<ShrinkReport> {
   const { scenario, seed, violation, config, profile } = subject;
   if (scenario.schedule.length === 0) {
-    throw new UsageError(`${scenario.name}: expected a blow at least, found none`, {
+    throw new UsageError(`${scenario.name}: expected at least one fault, found none`, {
       hint: 'There is nothing to drop or to shorten.',
     });
   }
@@ -115,9 +126,9 @@ async function shrunk(subject: Subject, flags: ShrinkFlags): Promise<ShrinkRepor
       return run(candidate, own);
     },
     onStep: (step) => progress(stepLine(step)),
-    // Whatever ends this early, the smallest so far is there.
+    // Save each step, so that the smallest scenario so far survives an interruption.
     onSmaller: (smaller) => {
-      isKept = keepScenario(path, smaller, [`What is left of ${scenario.name}, seed ${seed}.`]);
+      isKept = keepScenario(path, smaller, [`Shrunk from ${scenario.name}, seed ${seed}.`]);
     },
   });
   const file = isKept ? relative(process.cwd(), path) : undefined;

@@ -6,16 +6,18 @@ import { HarnessError } from '../core/errors.ts';
 import { eventually, type Look } from '../core/eventually.ts';
 import { packageFolder } from '../core/package-folder.ts';
 
-/** The command line as a process of its own, for tests that end it as a user or a crash would. */
+/** The command line as a child process, for tests that interrupt or kill it. */
 export interface SpawnedBlackstart {
   readonly child: ChildProcess;
-  /** Its exit code, null if a signal ended it; and all that it said on either stream. */
+  /** Its exit code (null if a signal ended it) and its output on both streams. */
   readonly ended: Promise<{ readonly code: number | null; readonly output: string }>;
-  /** Waits until it has said these words; rejects when it ended without them. */
+  /** Waits until the output contains this text. Rejects if the process exits first. */
   says(words: string): Promise<void>;
 }
 
-/** As this process was given it: connecting to an engine sets DOCKER_HOST for testcontainers. */
+/**
+ * The original environment, saved because connecting to Docker sets DOCKER_HOST for testcontainers.
+ */
 const environment = { ...process.env };
 
 const SAYS_WITHIN_MS = 120_000;
@@ -43,7 +45,7 @@ export function spawnBlackstart(
     throw new HarnessError('ENDED', `blackstart ended without '${words}': ${output}`, { hint: '' });
   };
   const says = async (words: string) => {
-    await eventually(`blackstart says '${words}'`, () => look(words), {
+    await eventually(`blackstart prints '${words}'`, () => look(words), {
       clock: monotonicClock,
       withinMs: SAYS_WITHIN_MS,
     });

@@ -9,10 +9,10 @@ import { showActivity } from './activity.ts';
 import { onInterruption } from './interruption.ts';
 
 /**
- * Gives a cluster its keeper, a process of its own, and waits until it stands. All that needs a person, or
- * may take minutes, is done before there is that process.
+ * Starts a cluster's daemon and waits until the cluster is ready. The set-up, which may prompt the
+ * user or take minutes, is done before the daemon starts.
  *
- * @param images folders of images/ that it needs
+ * @param images the folders of images/ that the cluster needs
  */
 export async function standUp(
   asked: Parameters<typeof claimName>[0],
@@ -35,7 +35,7 @@ export async function standUp(
     throw error;
   }
   const cluster = { place, name: asked.name };
-  const callOff = () => void tell(cluster, { order: 'down' }).catch(() => 'it is over');
+  const callOff = () => void tell(cluster, { order: 'down' }).catch(() => 'it has already ended');
   signal.addEventListener('abort', callOff, { once: true });
   return await tell(cluster, { order: 'stand' }, progress);
 }

@@ -15,17 +15,17 @@ interface StatusFlags extends OfCluster {
   readonly json?: true;
 }
 
-/** How often a person gets another picture. */
+/** The refresh interval of `--watch`. */
 const EVERY_MS = 500;
 
 const WIDTH = 100;
 
-/** `blackstart status`: who is what, what is in force, how the load does. */
+/** `blackstart status`: shows roles, active faults and the load. */
 export function statusCommand(): Command {
   return new Command('status')
     .addOption(nameOption())
-    .option('--watch', 'go on showing it, until Ctrl-C')
-    .option('--json', 'print it as JSON; with --watch a line each time')
+    .option('--watch', 'keep refreshing until Ctrl-C')
+    .option('--json', 'print the status as JSON (with --watch, one line for each refresh)')
     .addHelpText('after', '\nExamples:\n  blackstart status\n  blackstart status --watch')
     .action(async ({ name, watch, json }: StatusFlags) => {
       const all = clusters(process.env);
@@ -43,7 +43,7 @@ interface Shown {
   readonly live: LiveState;
 }
 
-/** What a keeper of this very release says. */
+/** The daemon's status. The cast is safe because the daemon is of the same release. */
 const stateOf = async (cluster: Cluster): Promise<Shown> =>
   (await tell(cluster, { order: 'status' })) as unknown as Shown;
 
@@ -54,7 +54,7 @@ function lines({ folder, live }: Shown): readonly string[] {
   return [...text, ...(folder === '' ? [] : ['', `recorded in ${folder}`])];
 }
 
-/** Several: one after another, those that nobody keeps with what became of them. */
+/** Shows all clusters. For one without a daemon, it shows what happened to it. */
 async function showAll(all: readonly Cluster[], json: boolean): Promise<void> {
   const shown = await Promise.all(
     all.map(async (cluster) => ({
@@ -79,7 +79,7 @@ async function showAll(all: readonly Cluster[], json: boolean): Promise<void> {
   console.log(texts.join('\n\n'));
 }
 
-/** In place on a terminal; elsewhere each picture after the last one. */
+/** Refreshes the status: in place on a terminal, otherwise by printing it again. */
 async function goOn(cluster: Cluster, json: boolean): Promise<void> {
   const isDrawn = !json && mayRedraw(process.stdout, process.env);
   const screen = screenOf(process.stdout);
@@ -97,11 +97,11 @@ async function goOn(cluster: Cluster, json: boolean): Promise<void> {
         const sheet = { columns: columns - 1, rows: rows - 1, colour: useColour(process.stdout) };
         paper.paint(render(state.live, sheet));
       }
-      await monotonicClock.sleep(EVERY_MS, stopping.signal).catch(() => 'it is enough');
+      await monotonicClock.sleep(EVERY_MS, stopping.signal).catch(() => 'stopped by Ctrl-C');
     }
   } finally {
     process.off('SIGINT', stop);
-    // What was last seen stays on the screen.
+    // The last frame stays on the screen.
     if (isDrawn) await screen.flushed();
   }
 }

@@ -44,19 +44,19 @@ const folder = runOf(header);
 const blackstart = (...args: readonly string[]) =>
   runInProcess(args, { cwd: reports, env: { DOCKER_HOST: 'unix:///nonexistent/docker.sock' } });
 
-test('replay --dry-run says what is different today, and starts nothing', async () => {
+test('replay --dry-run shows what has changed since, and starts nothing', async () => {
   const { status, stdout } = await blackstart('replay', folder, '--dry-run', '--json');
   expect(status).toBe(0);
   const replay = JSON.parse(stdout);
   expect(replay).toMatchObject({ format: 'blackstart-replay', seed: 7, from: 'kept', is: null });
   expect(replay.differences.map(({ what }: { what: string }) => what)).toEqual(['blackstart']);
-  expect(replay.inexact[0]).toBe('blow 1 did not fall then');
+  expect(replay.inexact[0]).toBe('fault 1 was not injected in the original run');
   expect((await blackstart('replay', folder, '--dry-run')).stdout).toContain(
     'blackstart: 0.0.1 earlier then,',
   );
 });
 
-test('bundle writes one archive, and says what it masked', async () => {
+test('bundle writes one archive and lists what it masked', async () => {
   const path = join(reports, 'given-away.tar.gz');
   const args = ['bundle', '20270101-000000-abcd', '--reports', reports, '--output', path];
   const { status, stdout } = await blackstart(...args);
@@ -66,13 +66,13 @@ test('bundle writes one archive, and says what it masked', async () => {
   expect(existsSync(path)).toBe(true);
 });
 
-test('shrink refuses a run that did not fail, and says what it was', async () => {
+test('shrink refuses a run that did not fail, and names its verdict', async () => {
   const { status, stderr } = await blackstart('shrink', folder);
   expect(status).toBe(64);
-  expect(stderr).toContain('expected a run that failed, found one that is unknown');
+  expect(stderr).toContain('expected a run that failed, found one with the verdict unknown');
 });
 
-test('explore says that there is no engine, and leaves no run', async () => {
+test('explore reports that Docker is missing, and leaves no run', async () => {
   const own = join(reports, 'own');
   const { status, stderr } = await blackstart('explore', 'ledger', '--for', '1m', '--reports', own);
   expect(status).toBe(3);

@@ -27,25 +27,49 @@ interface SweepFlags extends Omit<SweepOptions, 'seed'>, Omit<Asked, 'scenario'>
   readonly json?: true;
 }
 
-/** `blackstart sweep`: one blow at moments spread over the period of a timer. */
+/** `blackstart sweep`: injects one fault at times spread over the period of a timer. */
 export function sweepCommand(exit: (code: number) => void): Command {
   return new Command('sweep')
-    .argument('<scenario>', 'a name as `blackstart list` shows it, or a file')
-    .option('--moments <number>', 'how many, spread evenly over the period', atLeastOne, 6)
-    .option('--trials <number>', 'runs at each moment', atLeastOne, 2)
-    .option('--blow <number>', 'which one, of a scenario with several; it falls alone', atLeastOne)
-    .option('--timer <name>', 'whose period; by default one that the blow meets')
+    .argument('<scenario>', 'a name from `blackstart list`, or a scenario file')
+    .option(
+      '--moments <number>',
+      'number of injection times, spread evenly over the period',
+      atLeastOne,
+      6,
+    )
+    .option('--trials <number>', 'number of runs for each injection time', atLeastOne, 2)
+    .option(
+      '--blow <number>',
+      'which fault of the scenario to inject; the others are left out',
+      atLeastOne,
+    )
+    .option(
+      '--timer <name>',
+      'the timer whose period is swept (default: one that affects the fault)',
+    )
     .addOption(
-      new Option('--period <time>', 'a time to spread it over, in place of a timer')
+      new Option('--period <time>', 'sweep this period instead of a timer’s')
         .argParser(timeSpan)
         .conflicts('timer'),
     )
-    .option('--seed <number>', 'of the first run, and of the order of moments', wholeNumber)
-    .option('--config <system=folder>', 'its files on top of that system’s own', parseConfig, {})
-    .option('--profile <name>', 'a folder of fixtures/profiles on top, a folder a system in it')
-    .option('--suites <folder>', 'take scenarios from this folder')
-    .option('--reports <folder>', 'write the reports below this folder', 'reports')
-    .option('--dry-run', 'start nothing: print the timer, its period and the number of runs')
+    .option(
+      '--seed <number>',
+      'seed of the first run, and for the order of the injection times',
+      wholeNumber,
+    )
+    .option(
+      '--config <system=folder>',
+      'apply this folder’s files on top of the system’s configuration',
+      parseConfig,
+      {},
+    )
+    .option(
+      '--profile <name>',
+      'apply a configuration profile from fixtures/profiles, such as kolla',
+    )
+    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--reports <folder>', 'write the reports into this folder', 'reports')
+    .option('--dry-run', 'start nothing; print the timer, its period and the number of runs')
     .option('--json', 'print the results as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (name: string, flags: SweepFlags) => {
@@ -67,8 +91,8 @@ export function sweepCommand(exit: (code: number) => void): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart sweep edge-haproxy-killed            what the moment costs, between two checks
-  blackstart sweep redis-black-start              when data goes, between two flushes
+  blackstart sweep edge-haproxy-killed            downtime by time between two health checks
+  blackstart sweep redis-black-start              data loss by time between two flushes
   blackstart sweep incident.yaml --blow 2 --period 5s --dry-run`;
 
 async function planned(name: string, flags: SweepFlags): Promise<SweepPlan> {

@@ -6,7 +6,7 @@ import { mayRedraw } from './terminal.ts';
 
 const terminal = { isTTY: true, columns: 80, rows: 24 };
 
-test('drawn anew is what a person sees on a terminal that can', () => {
+test('output is redrawn only on a capable terminal that a user is watching', () => {
   expect(mayRedraw(terminal, { TERM: 'xterm' })).toBe(true);
   expect(mayRedraw(terminal, { TERM: 'xterm', CI: '', NO_COLOR: '1' })).toBe(true);
 });
@@ -20,7 +20,7 @@ test.each([
   expect(mayRedraw(output, env)).toBe(false);
 });
 
-describe('a run that can not begin, on a pseudo-terminal', () => {
+describe('a run that cannot start, on a pseudo-terminal', () => {
   const ESC = '\u001B[';
   const HIDE = `${ESC}?25l`;
   const SHOW = `${ESC}?25h`;
@@ -33,7 +33,7 @@ describe('a run that can not begin, on a pseudo-terminal', () => {
         .map((rest) => rest.replace(/^[?\d;]*/, '').charAt(0)),
     );
 
-  /** Runs Node on a terminal of 80 columns, with what an environment adds to a person's. */
+  /** Runs Node on a terminal of 80 columns, with additional environment variables. */
   function onTerminal(words: readonly string[], env: Readonly<Record<string, string>> = {}) {
     const quoted = [process.execPath, ...words].map((word) => `'${word}'`).join(' ');
     const { CI: _, NO_COLOR: __, ...here } = process.env;
@@ -45,14 +45,14 @@ describe('a run that can not begin, on a pseudo-terminal', () => {
     return { stdout, status };
   }
 
-  /** Without an engine: it ends within a second, with an error. */
+  /** Without Docker, the run ends with an error within a second. */
   const runOn = (env: Readonly<Record<string, string>>, flags: readonly string[] = []) =>
     onTerminal([join(packageFolder, 'bin', 'blackstart.js'), 'run', 'ledger-kill', ...flags], {
       DOCKER_HOST: 'unix:///nonexistent/docker.sock',
       ...env,
     });
 
-  test('is live until then, leaves the cursor visible, and says why', () => {
+  test('shows the live view, then restores the cursor and prints the reason', () => {
     const { stdout, status } = runOn({});
     expect(status).toBe(3);
     expect(stdout).toContain('ledger-kill');
@@ -62,7 +62,7 @@ describe('a run that can not begin, on a pseudo-terminal', () => {
     expect(stdout).toContain('unix:///nonexistent/docker.sock (DOCKER_HOST)');
   });
 
-  test('has no colours where NO_COLOR says so', () => {
+  test('has no colours with NO_COLOR', () => {
     const { stdout } = runOn({ NO_COLOR: '1' });
     expect(stdout).toContain(HIDE);
     expect(sequencesIn(stdout)).not.toContain('m');
@@ -72,7 +72,7 @@ describe('a run that can not begin, on a pseudo-terminal', () => {
     ['on a build server', { CI: 'true' }, []],
     ['on a dumb terminal', { TERM: 'dumb' }, []],
     ['with --no-live', {}, ['--no-live']],
-  ])('is told in plain lines %s', (_, env, flags) => {
+  ])('prints plain lines %s', (_, env, flags) => {
     const { stdout, status } = runOn(env, flags);
     expect(status).toBe(3);
     expect(stdout).toMatch(/ 0\.0 s {2}ledger-kill: /);
@@ -80,7 +80,7 @@ describe('a run that can not begin, on a pseudo-terminal', () => {
     expect(sequencesIn(stdout)).not.toContain('A');
   });
 
-  test('brings the cursor back, too, where it is cut short', () => {
+  test('also restores the cursor if it is cut short', () => {
     const { stdout, status } = onTerminal([
       '--input-type=module',
       '--eval',

@@ -1,15 +1,15 @@
-/** What of an output stream decides what may be done with it. */
+/** The properties of an output stream that decide how it can be used. */
 interface Output {
   readonly isTTY?: boolean;
   readonly columns?: number;
   readonly rows?: number;
 }
 
-/** Whether a person reads along: a terminal, and not one that a build server feigns. */
+/** Whether a user is watching: the output is a terminal, and not a CI server's pseudo-terminal. */
 export const isAttended = ({ isTTY }: Output, { CI: ci = '' }: NodeJS.ProcessEnv): boolean =>
   isTTY === true && ['', '0', 'false'].includes(ci);
 
-/** Whether what is drawn can be drawn anew in its place: where a person reads along, on a terminal that can. */
+/** Whether output can be redrawn in place: a user is watching, and the terminal supports it. */
 export function mayRedraw(output: Output, env: NodeJS.ProcessEnv): boolean {
   const { columns = 0, rows = 0 } = output;
   return isAttended(output, env) && env['TERM'] !== 'dumb' && columns > 0 && rows > 0;

@@ -23,7 +23,7 @@ afterEach(() => rmSync(home, { recursive: true }));
 /** Runs the command in a folder with these runs. */
 const trend = (...args: readonly string[]) => runInProcess(['trend', ...args], { cwd: home });
 
-/** As a run leaves it; the folder's name. */
+/** Writes a run's folder and returns its name. */
 function leave(run: LiteralRun): string {
   const { folder, results } = literalRun(run);
   mkdirSync(join(home, 'reports', folder), { recursive: true });
@@ -32,7 +32,7 @@ function leave(run: LiteralRun): string {
   return folder;
 }
 
-describe('wrong usage ends with 64 and one message that names the value and the next step', () => {
+describe('wrong usage exits with 64 and one message that names the value and the next step', () => {
   test.each<[string, string[], string[]]>([
     ['a folder that is not there', ['--reports', 'nowhere'], ['nowhere', 'next:', 'run galera']],
     ['a folder without runs', ['--reports', '.'], ['found none in .', 'next:']],
@@ -46,14 +46,14 @@ describe('wrong usage ends with 64 and one message that names the value and the 
   });
 });
 
-test('writes the page and the store, and says what the night was', async () => {
+test('writes the page and the store, and summarises the nightly run', async () => {
   const folders = [
     leave({ atHours: 0 }),
     leave({ atHours: 48, verdict: 'fail', because: 'it broke' }),
   ];
   const { status, stdout } = await trend();
   expect(status).toBe(0);
-  expect(stdout).toContain('1 scenario in the night to 2026-01-03 00:00 UTC: ✕ 1 fail');
+  expect(stdout).toContain('1 scenario in the nightly run up to 2026-01-03 00:00 UTC: ✕ 1 fail');
   expect(stdout).toContain('✕ toy-kill: fail, was pass: it broke');
   expect(stdout).toContain('⇄ toy-kill: flaky: with one set-up it failed in 1 of 2 trials');
   expect(stdout).toContain('page: reports/index.html');
@@ -62,7 +62,7 @@ test('writes the page and the store, and says what the night was', async () => {
   expect(readFileSync(join(home, 'reports', 'runs.jsonl'), 'utf8').split('\n')).toHaveLength(3);
 });
 
-test('a machine gets the night, every cell and every series', async () => {
+test('the JSON has the nightly run, every cell and every series', async () => {
   leave({ atHours: 0 });
   leave({ atHours: 1, rtoMs: 'never', verdict: 'fail' });
   const { status, stdout } = await trend('--json');
@@ -87,19 +87,19 @@ test('a machine gets the night, every cell and every series', async () => {
   });
 });
 
-test('a store that a crash cut off is told, and made whole by --rebuild', async () => {
+test('a store truncated by a crash is reported, and repaired by --rebuild', async () => {
   leave({});
   await trend();
   appendFileSync(join(home, 'reports', 'runs.jsonl'), '{"folder":"20');
   const damaged = await trend();
   expect(damaged.status).toBe(0);
-  expect(damaged.stdout).toContain('not read: line 2 is not whole');
+  expect(damaged.stdout).toContain('not read: line 2 is incomplete');
   expect(damaged.stdout).toContain('next: blackstart trend --rebuild');
   expect((await trend('--rebuild')).stdout).not.toContain('not read');
   expect((await trend()).stdout).not.toContain('not read');
 });
 
-test('old run folders go where that is asked for, and their numbers stay', async () => {
+test('--keep removes old run folders and keeps their results', async () => {
   const [old, recent] = [leave({ atHours: 0 }), leave({ atHours: 1 })];
   const found = await trend('--keep', '1', '--dry-run');
   expect(found.stdout).toMatch(new RegExp(`would remove ${old} .*\n.*would remove 1 run folders`));

@@ -17,18 +17,18 @@ interface TrendFlags {
   readonly json?: true;
 }
 
-/** `blackstart trend`: what all runs show together, as a page and in a few lines. */
+/** `blackstart trend`: summarises all stored runs, as a page and on the console. */
 export function trendCommand(): Command {
   return new Command('trend')
-    .option('--reports <folder>', 'the folder that the runs lie in', 'reports')
-    .option('--rebuild', 'write the store (runs.jsonl) anew from the run folders')
+    .option('--reports <folder>', 'the folder that contains the runs', 'reports')
+    .option('--rebuild', 'rebuild the result store (runs.jsonl) from the run folders')
     .option(
       '--keep <number or age>',
-      'remove the folders of older runs: 500, 12h, 30d, 8w',
+      'keep only this many run folders (500) or those up to this age (12h, 30d, 8w)',
       parseKeep,
     )
-    .option('--dry-run', 'with --keep: only say what would be removed')
-    .option('--json', 'print all of it as JSON')
+    .option('--dry-run', 'with --keep: only list what would be removed')
+    .option('--json', 'print the summary as JSON')
     .addHelpText('after', EXAMPLES)
     .action((flags: TrendFlags) => {
       const { reports, keep, json } = flags;
@@ -54,25 +54,25 @@ export function trendCommand(): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart trend                          write reports/index.html, and say what it shows
-  blackstart trend --json                   the same for a machine
-  blackstart trend --keep 30d --dry-run     which run folders are older than 30 days
+  blackstart trend                          write reports/index.html and print a summary
+  blackstart trend --json                   print the summary as JSON
+  blackstart trend --keep 30d --dry-run     list the run folders that are older than 30 days
   blackstart trend --keep 500               remove all run folders but the newest 500
-  blackstart trend --rebuild                write reports/runs.jsonl anew from the run folders
+  blackstart trend --rebuild                rebuild reports/runs.jsonl from the run folders
 
-Numbers of runs whose folders were removed stay in runs.jsonl, and on the page.`;
+The results of removed runs stay in runs.jsonl and on the page.`;
 
 function assertSound({ reports, keep, dryRun }: TrendFlags): void {
   if (dryRun === true && keep === undefined) {
-    throw new UsageError('--dry-run: expected --keep beside it, found none', {
+    throw new UsageError('--dry-run: expected --keep as well, found none', {
       hint: 'For example blackstart trend --keep 30d --dry-run.',
     });
   }
   if (existsSync(reports) && statSync(reports).isDirectory()) return;
   throw new UsageError(
-    `--reports: expected a folder that runs were made in, found none at ${reports}`,
+    `--reports: expected a folder that contains runs, found none at ${reports}`,
     {
-      hint: 'Make a run first (blackstart run galera-kill), or name another folder.',
+      hint: 'Run a scenario first (blackstart run galera-kill), or name another folder.',
     },
   );
 }
@@ -84,17 +84,17 @@ function storeOf({ reports, rebuild }: TrendFlags): Store {
   if (store.runs.length > 0) return store;
   const why = store.damage.length > 0 ? `: ${store.damage.join('; ')}` : '';
   throw new UsageError(`--reports: expected a folder with runs, found none in ${reports}${why}`, {
-    hint: 'Make a run first (blackstart run galera-kill), or name another folder.',
+    hint: 'Run a scenario first (blackstart run galera-kill), or name another folder.',
   });
 }
 
-/** Store and page lie in the folder of the reports. */
+/** Runs a write to the reports folder, and turns its failure into a usage error. */
 function writing<T>(reports: string, write: () => T): T {
   try {
     return write();
   } catch (cause) {
     throw new UsageError(`--reports: expected a folder that can be written, ${messageOf(cause)}`, {
-      hint: `See who may write to ${reports}, and how much room there is.`,
+      hint: `Check the permissions and the free space of ${reports}.`,
       cause,
     });
   }
@@ -103,7 +103,7 @@ function writing<T>(reports: string, write: () => T): T {
 function printPruning({ removed, left }: Pruning, mode: 'remove' | 'find'): void {
   const verb = mode === 'remove' ? 'removed' : 'would remove';
   for (const { folder, bytes } of removed) console.log(`${verb} ${folder} (${megabytes(bytes)})`);
-  for (const { folder, why } of left) console.log(`left ${folder}: ${why}`);
+  for (const { folder, why } of left) console.log(`kept ${folder}: ${why}`);
   const all = removed.reduce((sum, { bytes }) => sum + bytes, 0);
   console.log(`${verb} ${removed.length} run folders, ${megabytes(all)}`);
 }

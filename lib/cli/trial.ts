@@ -6,15 +6,15 @@ import { obeyOrder } from '../gate/run/obey-order.ts';
 import type { TrialNext, TrialStart, TrialWord } from '../gate/run/trial-order.ts';
 import { onInterruption } from './interruption.ts';
 
-/** `blackstart trial`: what `gate` starts for each of its runs, and no person. */
+/** `blackstart trial`: one run of a gate. Internal: `gate` starts it as a child process. */
 export function trialCommand(): Command {
   return new Command('trial').action(async () => {
     if (process.send === undefined) {
       throw new UsageError('trial: expected to be started by `blackstart gate`', {
-        hint: 'One run by itself: blackstart run <scenario>.',
+        hint: 'To run one scenario, use blackstart run <scenario>.',
       });
     }
-    // A gate that was killed needs its runs no more: they undo what they did.
+    // If the gate is killed, stop this run and undo its faults.
     const desert = () => process.kill(process.pid, 'SIGTERM');
     process.once('disconnect', desert);
     using interruption = onInterruption(() => {});
@@ -47,7 +47,7 @@ const parentAsGuide = ({ repeats }: TrialStart, signal: AbortSignal): Guide => (
   onActivity: (activity) => void say({ says: 'progress', activity }),
 });
 
-/** Resolves when it is on its way, or nobody hears it any more. */
+/** Sends a message to the parent. Resolves when it is sent or the parent is gone. */
 const say = (word: TrialWord): Promise<void> =>
   new Promise((resolve) => {
     process.send?.(word, undefined, undefined, () => resolve());
@@ -57,5 +57,5 @@ const failed = (error: unknown): TrialWord => ({
   ...{ says: 'failed', message: messageOf(error) },
   ...(error instanceof HarnessError
     ? { code: error.code, hint: error.hint }
-    : { code: 'UNEXPECTED', hint: 'This is a defect of Blackstart; please report it.' }),
+    : { code: 'UNEXPECTED', hint: 'This is a bug in Blackstart; please report it.' }),
 });

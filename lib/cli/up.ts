@@ -16,19 +16,30 @@ interface UpFlags {
   readonly json?: true;
 }
 
-/** `blackstart up`: a cluster that stands until it is taken down. */
+/** `blackstart up`: starts a cluster that runs until `blackstart down`. */
 export function upCommand(): Command {
   return new Command('up')
-    .argument('<topology>', 'one of docs/scenario-settings.md, or a file of a scenario')
+    .argument(
+      '<topology>',
+      'a topology from docs/scenario-settings.md, such as galera, or a scenario file',
+    )
     .argument('[setting=value...]', 'settings of the topology')
-    .option('--name <name>', 'what other commands call it; the topology, unless told otherwise')
-    .option('--config <system=folder>', 'its files on top of that system’s own', parseConfig, {})
-    .option('--profile <name>', 'a folder of fixtures/profiles on top, a folder a system in it')
-    .option('--no-load', 'ask nothing of it until `blackstart load start`')
-    .option('--skewable-clock', 'prepare services for clock-skew; not all of them start so')
-    .option('--seed <number>', 'decides whom `one` and `minority` mean', wholeNumber)
-    .option('--reports <folder>', 'write the report below this folder', 'reports')
-    .option('--json', 'print what there is as JSON')
+    .option('--name <name>', 'cluster name for other commands (default: the topology’s name)')
+    .option(
+      '--config <system=folder>',
+      'apply this folder’s files on top of the system’s configuration',
+      parseConfig,
+      {},
+    )
+    .option(
+      '--profile <name>',
+      'apply a configuration profile from fixtures/profiles, such as kolla',
+    )
+    .option('--no-load', 'run no load until `blackstart load start`')
+    .option('--skewable-clock', 'allow the clock-skew fault; some products do not start with this')
+    .option('--seed <number>', 'seed for random targets such as `one` and `minority`', wholeNumber)
+    .option('--reports <folder>', 'write the report into this folder', 'reports')
+    .option('--json', 'print the cluster’s name, machines and health as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (what: string, words: readonly string[], flags: UpFlags) => {
       const { name, config, profile, seed, reports, json } = flags;
@@ -47,17 +58,17 @@ export function upCommand(): Command {
         return;
       }
       console.log(`${asked.name} is up: ${machines.join(', ')}`);
-      if (!steady) console.log(`  it was not steady, though: ${detail}`);
+      if (!steady) console.log(`  warning: it is not steady: ${detail}`);
       console.log(
         `  next: blackstart status --watch, blackstart fault kill ${machines[0]} --for 10s`,
       );
-      console.log('  in the end: blackstart down');
+      console.log('  when you are done: blackstart down');
     });
 }
 
 const EXAMPLES = `
 Examples:
-  blackstart up galera                          three nodes, under load
-  blackstart up galera nodes=5 --name five      a second cluster beside it
+  blackstart up galera                          start three nodes under load
+  blackstart up galera nodes=5 --name five      start a second cluster with five nodes
   blackstart up galera --config galera=my-change
-  blackstart up incident.yaml                   what a scenario begins with`;
+  blackstart up incident.yaml                   start a scenario's cluster, without its faults`;

@@ -1,7 +1,10 @@
 import { delimiter } from 'node:path';
 import { packageFolder } from '../core/package-folder.ts';
 
-/** For tests of the installed package: a user's shell has nothing of this checkout, or of the npm that runs the test. */
+/**
+ * A user's environment for tests of the installed package, without this checkout or npm's
+ * variables.
+ */
 export const userEnv: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(npm_|VITE|GIT_|GITHUB_)/i.test(name)),

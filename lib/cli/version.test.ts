@@ -14,7 +14,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const writeManifest = (manifest: object) =>
   writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest));
 
-/** What git prints, as somebody whom git need not know. */
+/** Runs git with a dummy identity and returns its output. */
 function git(...args: readonly string[]): string {
   const author = ['-c', 'user.name=a', '-c', 'user.email=a@example.org'];
   const { status, stdout, stderr } = spawnSync('git', [...author, ...args], {
@@ -25,12 +25,12 @@ function git(...args: readonly string[]): string {
   return stdout.trim();
 }
 
-test('a package tells its version, and the commit that it was built from', () => {
+test('a package prints its version and the commit that it was built from', () => {
   writeManifest({ version: '1.2.3', commit: 'fe39ce934a63' });
   expect(versionOf(folder)).toBe('1.2.3 (commit fe39ce934a63)');
 });
 
-test('a package of unknown origin tells its version alone, whatever lies around it', () => {
+test('a package without a commit prints only its version, even inside a git repository', () => {
   writeManifest({ version: '1.2.3' });
   expect(versionOf(folder)).toBe('1.2.3');
   git('init', '--quiet');
@@ -41,7 +41,7 @@ test('a package of unknown origin tells its version alone, whatever lies around 
   expect(versionOf(inside)).toBe('1.2.3');
 });
 
-test('a checkout tells its commit, and whether files differ from it', () => {
+test('a checkout prints its commit and whether files differ from it', () => {
   writeManifest({ version: '1.2.3' });
   git('init', '--quiet');
   git('add', '.');

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { type Command, CommanderError } from 'commander';
 import { packageFolder } from '../core/package-folder.ts';
 
-/** Adds `--version`; what it prints is looked up only when somebody asks. */
+/** Adds `--version`. The version is looked up only if the option is used. */
 export function withVersion(program: Command): Command {
   return program
-    .option('-V, --version', 'print the version, and the commit where it is known')
+    .option('-V, --version', 'print the version and, if known, the commit')
     .on('option:version', () => {
       const version = versionOf(packageFolder);
       console.log(version);
@@ -15,14 +15,16 @@ export function withVersion(program: Command): Command {
     });
 }
 
-/** Of a checkout, git tells the commit; into a package it was written when that was built. */
+/**
+ * The version and commit. A checkout gets the commit from git; a package stores it at build time.
+ */
 export function versionOf(folder: string): string {
   const { version, commit: built } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const commit = existsSync(join(folder, '.git')) ? checkedOut(folder) : built;
   return commit ? `${version} (commit ${commit})` : version;
 }
 
-/** Ends in `-dirty` where files differ from the commit. Undefined without git. */
+/** The checked-out commit, with `-dirty` if files differ from it. Undefined without git. */
 function checkedOut(folder: string): string | undefined {
   const args = ['describe', '--always', '--dirty', '--abbrev=12', '--exclude=*'];
   const { status, stdout } = spawnSync('git', args, { cwd: folder, encoding: 'utf8' });

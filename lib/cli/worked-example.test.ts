@@ -11,7 +11,7 @@ import { planReport } from './plan-report.ts';
 
 const page = readFileSync(join(packageFolder, 'docs', 'scenarios.md'), 'utf8');
 
-/** The first block of a language. */
+/** The page's first code block in a language. */
 const block = (language: string): string =>
   page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
 
@@ -26,13 +26,13 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-test('the dry run of docs/scenarios.md is that of its file', async () => {
+test('the dry run shown in docs/scenarios.md matches its scenario file', async () => {
   writeFileSync('frozen-node.yaml', block('yaml'));
   const plan = await planRun(readScenario('frozen-node.yaml'), { seed: 7, reports: 'none' });
   expect(block('text')).toBe(`${planReport(plan)}\n`);
 });
 
-test('its file is as one is written', () => {
+test('its scenario file is formatted as an export would be', () => {
   writeFileSync('frozen-node.yaml', block('yaml'));
   const document = documentOf(readScenario('frozen-node.yaml'));
   if ('because' in document) throw new Error(document.because.join());

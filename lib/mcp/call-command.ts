@@ -6,16 +6,16 @@ import { text } from 'node:stream/consumers';
 import { packageFolder } from '../core/package-folder.ts';
 
 export interface CallOptions {
-  /** Ends the command as Ctrl-C does: it heals, and removes what it started. */
+  /** Stops the command like Ctrl-C: it heals its faults and removes what it started. */
   readonly signal: AbortSignal;
-  /** Each line of its standard error, as it comes. */
+  /** Called with each line of standard error. */
   readonly onProgress: (line: string) => void;
 }
 
 export interface Called {
   readonly exitCode: number;
   readonly output: string;
-  /** The end of its standard error. */
+  /** The last lines of standard error. */
   readonly lastWords: string;
 }
 
@@ -24,12 +24,14 @@ export type CallCommand = (words: readonly string[], options: CallOptions) => Pr
 const LAST_LINES = 12;
 const ERROR = 3;
 
-/** The command line in a process of its own, without a shell: it does what it would do for a person, and no more. */
+/**
+ * Runs the command line as a child process, without a shell. It can do only what a user could do.
+ */
 export const callCommand: CallCommand = async (words, { signal, onProgress }) => {
   signal.throwIfAborted();
   const child = spawn(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...words], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    // Nobody could be asked before packages are installed.
+    // Do not install Docker by default: there is no terminal to ask for permission on.
     env: { BLACKSTART_INSTALL_ENGINE: '0', ...process.env, NO_COLOR: '1' },
   });
   const interrupt = () => child.kill('SIGINT');

@@ -7,7 +7,7 @@ import { mcpServer } from './server.ts';
 
 const me = { name: 'test', version: '1' };
 
-/** A client of a server whose commands are only noted. With an answer, it can ask its user. */
+/** A client of a server that only records its commands. With an answer, it supports elicitation. */
 async function connected(answer?: { action: 'accept' | 'decline'; content?: { attach: boolean } }) {
   const called: (readonly string[])[] = [];
   const asked: string[] = [];
@@ -28,7 +28,7 @@ async function connected(answer?: { action: 'accept' | 'decline'; content?: { at
   return { client, called, asked };
 }
 
-test('what a client gives stays a value, whatever it begins with', async () => {
+test('a value from a client never becomes an option, even if it starts with a dash', async () => {
   const { client, called } = await connected();
   const given = { scenario: '--suites=x', config: ['a=b', '--keep'], seed: 0, json: true };
   await client.callTool({ name: 'run', arguments: given });
@@ -46,7 +46,7 @@ test('an option that no tool offers is refused', async () => {
 const LOOK = ['attach', '--project=shop', '--dry-run'];
 const attach = { name: 'attach', arguments: { project: 'shop' } };
 
-test('a project is attached after its user has seen what may be touched, and agreed', async () => {
+test('a project is attached after the user has seen its containers and agreed', async () => {
   const { client, called, asked } = await connected({
     action: 'accept',
     content: { attach: true },
@@ -65,7 +65,7 @@ test.each([
   expect([(await client.callTool(attach)).isError, called]).toEqual([true, [LOOK]]);
 });
 
-test('the command serves on its input and output, and tells wrong usage as an error', async () => {
+test('the command serves on stdin and stdout, and reports wrong usage as an error', async () => {
   const client = new Client(me);
   const args = [join(packageFolder, 'bin', 'blackstart.js'), 'mcp'];
   await client.connect(

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 
-/** A command as a tool. Each field of its input is the option of that name, but for those that are its arguments. */
+/** A command as an MCP tool. Input fields become options of the same name, except `arguments`. */
 export interface Tool {
   readonly command: readonly string[];
   readonly description: string;
   readonly input: z.ZodRawShape;
-  /** Fields of the input, in the order in which the command takes them. */
+  /** The input fields that are positional arguments, in order. */
   readonly arguments: readonly string[];
   readonly effect: 'reads' | 'acts' | 'harms';
 }
@@ -13,44 +13,52 @@ export interface Tool {
 const text = (meaning: string) => z.string().min(1).describe(meaning);
 const texts = (meaning: string) => z.array(z.string().min(1)).describe(meaning);
 const flag = (meaning: string) => z.boolean().optional().describe(meaning);
-const trials = z.int().positive().optional().describe('How many runs, or pairs of runs at most.');
-const name = text('The cluster, where several are up.').optional();
+const trials = z
+  .int()
+  .positive()
+  .optional()
+  .describe('The number of runs, or the maximum number of run pairs.');
+const name = text('The cluster to use. Needed only if several are up.').optional();
 
 const ofScenario = {
-  scenario: text('A name that `list` shows, or a file in YAML or JSON.'),
-  seed: z.int().nonnegative().optional().describe('Decides every choice of the run.'),
-  config: texts('Folders of configuration on top, each as system=folder.').optional(),
-  profile: text('A profile on top: kolla, hardened.').optional(),
+  scenario: text('A name that `list` shows, or a YAML or JSON file.'),
+  seed: z.int().nonnegative().optional().describe('The seed for all random choices of the run.'),
+  config: texts(
+    'Configuration folders to apply on top of the defaults, each as system=folder.',
+  ).optional(),
+  profile: text('A configuration profile to apply, such as kolla or hardened.').optional(),
 };
 
 export const tools: Readonly<Record<string, Tool>> = {
   list: {
     command: ['list'],
-    description: 'The scenarios that can be run.',
+    description: 'Lists the scenarios that can be run.',
     input: {},
     arguments: [],
     effect: 'reads',
   },
   plan: {
     command: ['run', '--dry-run'],
-    description: 'What a scenario would do to whom, and what its files foretell. Starts nothing.',
+    description:
+      'Shows the faults and targets of a scenario, and the downtime that its configuration predicts. Starts nothing.',
     input: ofScenario,
     arguments: ['scenario'],
     effect: 'reads',
   },
   run: {
     command: ['run'],
-    description: 'Runs a scenario on containers of its own, and judges it. Takes minutes.',
+    description: 'Runs a scenario in new containers and checks its assertions. Takes minutes.',
     input: { ...ofScenario, trials },
     arguments: ['scenario'],
     effect: 'acts',
   },
   judge: {
     command: ['judge'],
-    description: 'Measures and judges stored histories again; several are trials of one scenario.',
+    description:
+      'Evaluates stored histories again. Several histories count as trials of one scenario.',
     input: {
       histories: texts('Paths such as reports/latest/history.jsonl.').min(1),
-      expect: text('A file of other expectations.').optional(),
+      expect: text('A file with other assertions to check.').optional(),
     },
     arguments: ['histories'],
     effect: 'reads',
@@ -58,24 +66,26 @@ export const tools: Readonly<Record<string, Tool>> = {
   gate: {
     command: ['gate'],
     description:
-      'Whether a change of configuration is no worse. Takes many minutes, but for a dry run.',
+      'Checks that a configuration change is no worse than the baseline. Takes many minutes, except as a dry run.',
     input: {
-      candidate: text('The folder of the files that change.'),
-      baseline: text('The folder of today’s files, or a profile.').optional(),
-      scenario: texts('Compare on these scenarios alone.').optional(),
-      budget: text('Begin no pair of runs that would end later: 30m.').optional(),
+      candidate: text('The folder with the changed files.'),
+      baseline: text('The folder with the current files, or a profile.').optional(),
+      scenario: texts('Run only these scenarios.').optional(),
+      budget: text(
+        'A time budget, such as 30m. No run pair is started that would exceed it.',
+      ).optional(),
       trials,
-      'dry-run': flag('Start nothing: what differs, and what the files alone tell.'),
+      'dry-run': flag('Start no cluster; show the differences and what the files alone show.'),
     },
     arguments: [],
     effect: 'acts',
   },
   advise: {
     command: ['advise'],
-    description: 'At most three changes that would shorten the outages of a run.',
+    description: 'Suggests up to three changes that would shorten the outages of a run.',
     input: {
-      run: text('Its folder, such as reports/latest.'),
-      prove: flag('Hold each against the gate. Takes many minutes.'),
+      run: text('The run’s folder, such as reports/latest.'),
+      prove: flag('Test each change with the gate. Takes many minutes.'),
       trials,
     },
     arguments: ['run'],
@@ -84,9 +94,9 @@ export const tools: Readonly<Record<string, Tool>> = {
   up: {
     command: ['up'],
     description:
-      'Brings a cluster up under load. It stands until `down`, also after this server has ended.',
+      'Starts a cluster under load. It runs until `down`, even after this server has exited.',
     input: {
-      topology: text('Such as galera, or a file of a scenario.'),
+      topology: text('A topology such as galera, or a scenario file.'),
       settings: texts('Settings of the topology, each as name=value.').optional(),
       config: ofScenario.config,
       name,
@@ -96,7 +106,7 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
   status: {
     command: ['status'],
-    description: 'Roles, redundancy, load and faults in force of a cluster that is up.',
+    description: 'Shows the roles, redundancy, load and active faults of a running cluster.',
     input: { name },
     arguments: [],
     effect: 'reads',
@@ -104,12 +114,12 @@ export const tools: Readonly<Record<string, Tool>> = {
   fault: {
     command: ['fault'],
     description:
-      'Harms a cluster that is up, or a project that is attached. Returns when that is proven.',
+      'Injects a fault into a running cluster or an attached project. Returns when the fault is verified.',
     input: {
       kind: text('Such as kill, pause, partition, power-cycle, disk-stall.'),
       target: texts('Machines, machine/service or a role, and then settings as name=value.').min(1),
-      for: text('How long, as 40s; until `heal` if it is not given.').optional(),
-      of: text('The system whose role is meant.').optional(),
+      for: text('How long the fault lasts, such as 40s. The default is until `heal`.').optional(),
+      of: text('The system from which machines and roles are chosen.').optional(),
       name,
     },
     arguments: ['kind', 'target'],
@@ -117,9 +127,11 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
   heal: {
     command: ['heal'],
-    description: 'Ends faults that are in force.',
+    description: 'Heals active faults.',
     input: {
-      what: text('A number, a kind or a machine; all if it is not given.').optional(),
+      what: text(
+        'A fault’s number, a fault kind or a machine. The default is all faults.',
+      ).optional(),
       name,
     },
     arguments: ['what'],
@@ -128,7 +140,7 @@ export const tools: Readonly<Record<string, Tool>> = {
   down: {
     command: ['down'],
     description:
-      'Heals everything, takes the cluster down or lets go of the project, and writes the report.',
+      'Heals all faults, takes the cluster down or detaches from the project, and writes the report.',
     input: { name },
     arguments: [],
     effect: 'acts',
@@ -137,7 +149,9 @@ export const tools: Readonly<Record<string, Tool>> = {
 
 export type Value = string | number | boolean | readonly string[] | undefined;
 
-/** The words of a command line. No value becomes an option, whatever it begins with. */
+/**
+ * Builds the command's arguments. A value never becomes an option, even if it starts with a dash.
+ */
 export function wordsOf(tool: Tool, input: Readonly<Record<string, Value>>): readonly string[] {
   const options = Object.entries(input)
     .filter(([field]) => !tool.arguments.includes(field))

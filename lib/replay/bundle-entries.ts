@@ -18,13 +18,13 @@ export interface MaskedFile {
 export interface BundleEntries {
   readonly entries: readonly TarEntry[];
   readonly masked: readonly MaskedFile[];
-  /** Packets as they were: what is in them can't be masked. */
+  /** Packet captures. They are included raw, because their content cannot be masked. */
   readonly captures: readonly string[];
-  /** Files that are not of a run, and stay where they are. */
+  /** Files in the folder that a run does not produce. They are not included. */
   readonly leftOut: readonly string[];
 }
 
-/** Text without secrets, by the kind of file. */
+/** The function that masks secrets, for each file extension. */
 const texts: Readonly<Record<string, (text: string, known: readonly string[]) => Masked>> = {
   '.jsonl': linesOfJson,
   '.json': jsonText,
@@ -42,8 +42,9 @@ const CAPTURES: readonly string[] = ['.pcap', '.pcapng'];
 const HISTORY = 'history.jsonl';
 
 /**
- * Everything of a run's folder that may travel, without the secrets. Its reports are made anew, of the masked
- * history: a page has JSON within escaped HTML, in which nothing can be masked line by line.
+ * The files of a run's folder that can be shared, with secrets masked. Other reports are rebuilt
+ * from the masked history, because a page embeds JSON in escaped HTML, which cannot be masked line
+ * by line.
  */
 export function bundleEntries(folder: string, known: readonly string[]): BundleEntries {
   const names = readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -61,7 +62,7 @@ export function bundleEntries(folder: string, known: readonly string[]): BundleE
   const history = historyIn(maskedTexts);
   const made = reportTexts(reportOf(history, measures));
   const entries = [
-    // What was found then is left as it was: today's measures may find something else.
+    // Keep the stored results, because the current measures may give different ones.
     ...maskedTexts,
     ...Object.entries(made).flatMap(([name, text]) =>
       maskedTexts.some((one) => one.name === name) ? [] : [{ name, contents: Buffer.from(text) }],
@@ -86,7 +87,7 @@ function historyIn(entries: readonly TarEntry[]): History {
   return parser.finish();
 }
 
-/** Versions, and the configuration by system, as files of their own. */
+/** The versions and each system's configuration, as separate files. */
 const aboutTheRun = ({ versions, configuration = {} }: Header): readonly TarEntry[] => [
   { name: 'versions.json', contents: Buffer.from(`${JSON.stringify(versions, null, 2)}\n`) },
   ...Object.entries(configuration).map(([system, lines]) => ({
@@ -95,7 +96,7 @@ const aboutTheRun = ({ versions, configuration = {} }: Header): readonly TarEntr
   })),
 ];
 
-/** Line by line; one that a crash cut off is text. */
+/** Masks JSON Lines. A line that a crash truncated is masked as plain text. */
 function linesOfJson(text: string, known: readonly string[]): Masked {
   const found: string[] = [];
   const lines = text.split('\n').map((line) => {
@@ -106,7 +107,7 @@ function linesOfJson(text: string, known: readonly string[]): Masked {
   return { text: lines.join('\n'), found };
 }
 
-/** As it was to the byte where nothing is masked. */
+/** Masks JSON. If there is nothing to mask, the text is returned byte for byte. */
 function jsonText(text: string, known: readonly string[]): Masked {
   const parsed = parse(text);
   if (parsed === undefined) return withoutSecrets(text, known);

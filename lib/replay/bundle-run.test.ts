@@ -36,7 +36,7 @@ async function contentsOf(path: string): Promise<ReadonlyMap<string, string>> {
   return files;
 }
 
-test('a run without secrets is in the archive as it was, to the byte', async () => {
+test('a run without secrets is archived byte for byte', async () => {
   const folder = folderOf('plain', history);
   const path = join(reports, 'plain.tar.gz');
   const { masked, files } = await bundleRun(folder, path);
@@ -57,7 +57,7 @@ test('the same run gives the same archive', async () => {
   expect(readFileSync(one).equals(readFileSync(other))).toBe(true);
 });
 
-test('no secret of configuration, logs or environment is anywhere in it, and what was masked is said', async () => {
+test('the archive has no secret from configuration, logs or environment, and lists what was masked', async () => {
   const secret = 'Tr0ub4dor-and-3';
   const { header } = history;
   const told: History = {

@@ -16,15 +16,15 @@ export interface Bundle {
   readonly files: readonly string[];
   readonly masked: readonly MaskedFile[];
   readonly captures: readonly string[];
-  /** What is not in it, and why. */
+  /** What was left out, and why. */
   readonly without: readonly string[];
 }
 
 /**
- * Puts a run into one archive that may be given away: history, logs, configuration, versions, captures and
- * reports, without the secrets that a name or a form gives away.
+ * Packs a run into one archive for sharing: history, logs, configuration, versions, captures and
+ * reports. Secrets that are recognised by name or format are masked.
  *
- * @throws UsageError where the history can't be read, or the archive can't be written
+ * @throws UsageError if the history can't be read, or the archive can't be written
  */
 export async function bundleRun(folder: string, path: string): Promise<Bundle> {
   const { header } = await readHistoryFile(join(folder, 'history.jsonl'));
@@ -32,7 +32,7 @@ export async function bundleRun(folder: string, path: string): Promise<Bundle> {
   const { entries, masked, captures, leftOut } = bundleEntries(folder, services.secrets);
   const without = [
     ...services.without,
-    ...leftOut.map((name) => `${name}: not a file that a run leaves`),
+    ...leftOut.map((name) => `${name}: not a file that a run produces`),
   ];
   const all = [...entries, ...services.entries];
   const maskedToo = [...masked, ...services.masked];
@@ -51,7 +51,7 @@ export async function bundleRun(folder: string, path: string): Promise<Bundle> {
     );
   } catch (cause) {
     throw new UsageError(`${path}: expected a file that can be written, ${messageOf(cause)}`, {
-      hint: 'Name another one with --output.',
+      hint: 'Choose another path with --output.',
       cause,
     });
   }
@@ -70,11 +70,13 @@ interface Services {
 
 const FILE = 'services.json';
 
-/** What services were told, if that can still be known: a history holds its digest only. */
+/**
+ * The services' environment and arguments, if they can be rebuilt. A history stores only a digest.
+ */
 async function servicesOf(folder: string): Promise<Services> {
   const none = (why: string): Services => ({
     ...{ entries: [], secrets: [], masked: [] },
-    without: [`${FILE}, what services were told when they were started: ${why}`],
+    without: [`${FILE}, the environment and arguments of the services: ${why}`],
   });
   try {
     const stored = await readStoredRun(folder);
@@ -86,7 +88,7 @@ async function servicesOf(folder: string): Promise<Services> {
     );
     const secrets = secretsIn([...told, ...configurationTexts(scenario)].join('\n'));
     if (versions['configuration'] !== todaysSetUp(stored).versions['configuration']) {
-      return { ...none('scenario or configuration have changed since'), secrets };
+      return { ...none('the scenario or its configuration has changed since the run'), secrets };
     }
     const { value, found } = valueWithoutSecrets(planned);
     return {
@@ -103,14 +105,14 @@ async function servicesOf(folder: string): Promise<Services> {
 
 const README = `A run of Blackstart, as it was recorded.
 
-report.html       what happened; opens without a network
-history.jsonl     all that was recorded; \`npx blackstart judge history.jsonl\` measures it again
-results.json      what was found then, for machines
-*.log             what services wrote
-scenario.yaml     what was asked for; \`npx blackstart run scenario.yaml\` does it again
+report.html       the report; works offline
+history.jsonl     all recorded events; \`npx blackstart judge history.jsonl\` evaluates them again
+results.json      the original results, as JSON
+*.log             the logs of the services
+scenario.yaml     the scenario; \`npx blackstart run scenario.yaml\` runs it again
 configuration/    the lines of each system's files, without comments
-services.json     what services were told when they were started
-versions.json     what it ran on
-*.pcap            captures, where any were made
-bundle.json       what was masked (***), what could not be, and what is not here
+services.json     the environment and arguments that the services were started with
+versions.json     the software versions of the run
+*.pcap            packet captures, if any were made
+bundle.json       what was masked (***), what could not be masked, and what was left out
 `;

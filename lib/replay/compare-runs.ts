@@ -4,10 +4,10 @@ import type { Finding, Measure, Subject } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict.ts';
 
-/** What one run shows of something. */
+/** One run's result for a measure and subject. */
 export interface Side {
   readonly finding: Finding;
-  /** Undefined where nothing is expected. */
+  /** Undefined if there is no assertion. */
   readonly verdict: Judgement['verdict'] | undefined;
 }
 
@@ -15,15 +15,15 @@ export interface Side {
 export interface ComparedFinding {
   readonly measure: Pick<Measure, 'name' | 'unit'>;
   readonly subject: Subject;
-  /** The bound, where something is expected. */
+  /** The limit, if there is an assertion. */
   readonly atMost: number | undefined;
   readonly was: Side | undefined;
   readonly is: Side | undefined;
 }
 
-/** When and whom a blow met; undefined where it did not fall. */
+/** When a fault was injected, and into which machines. */
 export interface Fell {
-  /** After the begin of the chaos phase, ms. */
+  /** Milliseconds after the start of the chaos phase. */
   readonly atMs: number;
   readonly machines: readonly string[];
 }
@@ -43,7 +43,7 @@ export interface Comparison {
   readonly findings: readonly ComparedFinding[];
 }
 
-/** Two runs side by side, measured alike. */
+/** Compares two runs that were evaluated with the same measures. */
 export function compareRuns(was: Report, is: Report): Comparison {
   return {
     verdict: { was: was.verdict.kind, is: is.verdict.kind },
@@ -71,7 +71,7 @@ interface Row extends Pick<ComparedFinding, 'subject' | 'atMost'> {
 const isOf = ({ subject, atMost }: Row, key: Pick<Row, 'subject' | 'atMost'>): boolean =>
   isDeepStrictEqual({ subject, atMost }, key);
 
-/** As judged where something is expected, and as measured elsewhere. */
+/** A run's findings for a measure, with their verdicts if there is an assertion. */
 function sidesOf({ name }: Measure, { verdict, measurements }: Report): readonly Row[] {
   const judged = verdict.judgements
     .filter(({ measure }) => measure.name === name)

@@ -1,14 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Header } from '../core/history.ts';
 
-/** What was not the same in two runs; a side that lacks it is undefined. */
+/** A difference between two runs. A side is undefined if that run lacks the item. */
 export interface Difference {
   readonly what: string;
   readonly was: string | undefined;
   readonly is: string | undefined;
 }
 
-/** As much of a header as is known before a run begins. */
+/** The parts of a header that are known before a run starts. */
 export type SetUp = Pick<
   Header,
   | 'seed'
@@ -21,10 +21,12 @@ export type SetUp = Pick<
   | 'configuration'
 >;
 
-/** `known`: a side may lack versions that only show once it runs, and that is no difference. */
+/**
+ * With `known`, versions that can be determined only at run time may be missing without counting.
+ */
 export type Versions = 'all' | 'known';
 
-/** Every difference between what two runs were made of, each by its name. */
+/** Every difference between the set-ups of two runs. */
 export const differencesOf = (
   was: SetUp,
   is: SetUp,
@@ -37,7 +39,7 @@ export const differencesOf = (
   ...differing('stability window', was.stabilityMs, is.stabilityMs),
   ...listDiffering('expectation', was.expect, is.expect),
   ...versionsDiffering(was.versions, is.versions, versions),
-  // Runs of earlier releases have no lines.
+  // Runs of earlier releases did not store their configuration lines.
   ...(was.configuration === undefined
     ? []
     : linesDiffering(was.configuration, is.configuration ?? {})),
@@ -69,7 +71,7 @@ function versionsDiffering(
 
 type Lines = NonNullable<Header['configuration']>;
 
-/** Line by line, as digests only say that there is a difference. */
+/** Compares the configuration line by line, because digests show only that something differs. */
 function linesDiffering(was: Lines, is: Lines): readonly Difference[] {
   const systems = [...new Set([...Object.keys(was), ...Object.keys(is)])];
   return systems.flatMap((system) => {

@@ -2,14 +2,14 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../core/errors.ts';
 
-/** More would not be read. */
+/** How many run names the hint lists. */
 const SHOWN = 5;
 
 const isRun = (folder: string): boolean =>
   existsSync(join(folder, 'history.jsonl')) && statSync(folder).isDirectory();
 
 /**
- * The folder of a run, by its path, by its name below the folder of reports, or by its id.
+ * The folder of a run, by its path, by its name in the reports folder, or by its id.
  *
  * @throws UsageError that lists the newest runs
  */
@@ -23,11 +23,11 @@ export function findRun(wanted: string, reports: string): string {
   if (found !== undefined) return found;
   const newest = below.toSorted().reverse().slice(0, SHOWN);
   throw new UsageError(
-    `expected a run: a folder with a history.jsonl, or its name below ${reports}, found '${wanted}'`,
+    `expected a run: a folder with a history.jsonl, or its name in ${reports}, found '${wanted}'`,
     {
       hint:
         newest.length === 0
-          ? `There is none below ${reports} yet: blackstart run leaves one.`
+          ? `There is no run in ${reports} yet; blackstart run creates one.`
           : `The newest are: ${newest.join(', ')}.`,
     },
   );

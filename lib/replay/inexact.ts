@@ -4,15 +4,15 @@ import type { Scenario } from '../core/scenario.ts';
 import { type Foreseen, planBlows } from '../run/plan-blows.ts';
 
 /**
- * Where a history can't be repeated exactly, in sentences: what was decided by the system or by time, and
- * not by scenario and seed.
+ * Lists what a replay cannot repeat exactly: everything that depended on the system or on timing,
+ * not on the scenario and the seed.
  */
 export function inexactIn(history: History, scenario: Scenario): readonly string[] {
   const { events, header } = history;
   const planned = planBlows(scenario, header.seed);
   const ofBlows = planned.flatMap(({ blow, whom }, index) => {
     const fell = events.of('blow').filter((one) => one.index === index);
-    if (fell.length === 0) return [`blow ${index + 1} did not fall then`];
+    if (fell.length === 0) return [`fault ${index + 1} was not injected in the original run`];
     return [
       ...('recoveredWithinMs' in blow.when ? [byRecovery(index, fell, history)] : []),
       ...byWhoever(index, whom, fell),
@@ -22,8 +22,8 @@ export function inexactIn(history: History, scenario: Scenario): readonly string
   const clients = header.workloads.reduce((sum, { lanes }) => sum + lanes, 0);
   return [
     ...ofBlows,
-    ...(end?.outcome === 'complete' ? [] : [`it did not end then: ${endWords(end)}`]),
-    `in which order the operations of ${clients} clients met each other and the blows, to the millisecond`,
+    ...(end?.outcome === 'complete' ? [] : [`the original run did not complete: ${endWords(end)}`]),
+    `the exact order and timing of the operations of ${clients} clients, relative to each other and to the faults`,
   ];
 }
 
@@ -32,19 +32,21 @@ type Fallen = readonly EventOf<'blow'>[];
 function byRecovery(index: number, [first]: Fallen, { events }: History): string {
   const chaos = events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? 0;
   const time = first === undefined ? '' : `, at ${formatMs(first.t - chaos)}`;
-  return `blow ${index + 1} fell when all was well again${time}: how long that takes is the system's`;
+  return `fault ${index + 1} was injected after recovery${time}: the recovery time depends on the system`;
 }
 
 function byWhoever(index: number, whom: Foreseen, fell: Fallen): readonly string[] {
-  const met = [...new Set(fell.flatMap(({ machines }) => machines))].join(', ') || 'nobody';
+  const met = [...new Set(fell.flatMap(({ machines }) => machines))].join(', ') || 'no machine';
   switch (whom.by) {
     case 'name':
     case 'seed':
       return [];
     case 'role':
-      return [`blow ${index + 1} met ${met}, by the role it had: who has that is the system's`];
+      return [
+        `fault ${index + 1} hit ${met} because of its role: the system decides which machine has that role`,
+      ];
     case 'seed-and-order':
-      return [`blow ${index + 1} met ${met}, by the seed and the order in which blows fell`];
+      return [`fault ${index + 1} hit ${met}, chosen by the seed and the order of the faults`];
   }
 }
 

@@ -10,12 +10,12 @@ const topology = toyTopology(new ToyCluster(['toy-1'], virtualClock(), soundDial
 const scenario = { name: 'toy', title: '', topology, workloads: [], schedule: [], expect: [] };
 const run = { run: 'r', seed: 7, startedAt: 0, versions: {} };
 
-/** Folders may be called anything but begin like an option. */
+/** Any folder name that does not start like an option. */
 const folder = fc
   .string({ minLength: 1, maxLength: 12 })
   .filter((name) => !name.startsWith('-') && !/[\n\r\0]/.test(name));
 
-test('the line that does a run again says all that it was asked for', () => {
+test('the command that repeats a run contains all of its arguments', () => {
   fc.assert(
     fc.property(
       fc.record(
@@ -34,7 +34,7 @@ test('the line that does a run again says all that it was asked for', () => {
   );
 });
 
-test('a scenario of a file goes by the file', () => {
+test('a scenario from a file is identified by the file', () => {
   const { replay } = headerOf({ ...scenario, file: "it's mine/a b.yaml" }, run);
   expect(parseReplay(replay)).toEqual({ scenario: "it's mine/a b.yaml", config: {} });
 });

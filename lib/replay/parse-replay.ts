@@ -1,6 +1,6 @@
 import type { Configs } from '../core/with-config.ts';
 
-/** What a run was asked for, as the line that does it again has it. */
+/** The arguments of a run, as given in the command that repeats it. */
 export interface Asked {
   /** A name, or a file. */
   readonly scenario: string;
@@ -25,7 +25,7 @@ export function parseReplay(line: string): Asked {
   };
 }
 
-/** As a shell takes a line apart that has no quotes but single ones. */
+/** Splits a line into words like a shell. Supports only single quotes. */
 const wordsOf = (line: string): readonly string[] =>
   (line.match(/(?:'[^']*'|\\'|[^\s'])+/g) ?? []).map((word) =>
     word.replaceAll(/'([^']*)'|\\'/g, (_, quoted: string | undefined) => quoted ?? "'"),

@@ -30,8 +30,8 @@ const scenarioOf = (blows: readonly Blow[]): Scenario => ({
   expect: [],
 });
 
-describe('two runs side by side', () => {
-  test('of the same seed on the same clock show the same in every row', async () => {
+describe('a comparison of two runs', () => {
+  test('has equal rows if the seed and the clock are the same', async () => {
     const { verdict, blows, findings } = compareRuns(await run(), await run());
     expect(verdict).toEqual({ was: 'pass', is: 'pass' });
     expect(blows.map(({ was }) => was?.machines)).toEqual([['toy-1'], ['toy-2']]);
@@ -40,7 +40,7 @@ describe('two runs side by side', () => {
     expect(findings.map(({ is }) => is)).toEqual(findings.map(({ was }) => was));
   });
 
-  test('show what one of them lost, with the expectation and both verdicts', async () => {
+  test('shows what one run lost, with the assertion and both verdicts', async () => {
     const { verdict, because, findings } = compareRuns(
       await run(),
       await run({ replication: 'late' }),
@@ -55,16 +55,16 @@ describe('two runs side by side', () => {
     });
   });
 
-  test('keep a row for a blow that fell in one of them alone', async () => {
+  test('has a row for a fault that was injected in only one run', async () => {
     const [first] = schedule;
-    if (first === undefined) throw new Error('no blow');
+    if (first === undefined) throw new Error('no fault');
     const { blows, findings } = compareRuns(await run(), await run({}, [first]));
     expect(blows[1]).toMatchObject({ blow: 1, was: { machines: ['toy-2'] }, is: undefined });
     expect(findings.filter(({ is }) => is === undefined)).not.toEqual([]);
   });
 });
 
-describe('what two runs were made of', () => {
+describe('the set-up difference of two runs', () => {
   const header: Header = {
     ...{ type: 'header', format: 'blackstart-history', version: 1, run: 'r', scenario: 's' },
     ...{ title: '', seed: 7, startedAt: '', stabilityMs: 3_000, observeEveryMs: 100, replay: '' },
@@ -78,7 +78,7 @@ describe('what two runs were made of', () => {
     configuration: { galera: ['my.cnf: evs = 1', 'my.cnf: flush = 1'] },
   };
 
-  test('is the same where nothing is different but which run it was', () => {
+  test('is empty if only the run id differs', () => {
     const other: Header = { ...header, run: 'other', startedAt: 'later' };
     expect(differencesOf(header, other)).toEqual([]);
   });
@@ -105,25 +105,27 @@ describe('what two runs were made of', () => {
       { what: 'configuration of galera', was: undefined, is: 'my.cnf: flush = 0' },
     ]));
 
-  test('before a run says nothing of versions that only a run shows', () =>
+  test('ignores, before a run, the versions that are known only at run time', () =>
     expect(differencesOf(header, { ...header, versions: { kernel: '6.1' } }, 'known')).toEqual([]));
 });
 
-describe('no repeat repeats exactly', () => {
-  test('who had a role, and when all was well again; what the seed decides is not among it', async () => {
+describe('what a replay cannot repeat exactly', () => {
+  test('includes roles and recovery times, but not the choices of the seed', async () => {
     const { history } = await run();
     const said = inexactIn(history, scenarioOf(schedule));
     expect(said).toHaveLength(3);
-    expect(said[0]).toMatch(/^blow 1 met toy-1, by the role/);
-    expect(said[1]).toMatch(/^blow 2 fell when all was well again, at \d/);
+    expect(said[0]).toMatch(/^fault 1 hit toy-1 because of its role/);
+    expect(said[1]).toMatch(/^fault 2 was injected after recovery, at \d/);
 
     const bySeed = [at(seconds(1), killed, one())];
     const { history: certain } = await run({}, bySeed);
     expect(inexactIn(certain, scenarioOf(bySeed))).toHaveLength(1);
   });
 
-  test('a blow that did not fall', async () => {
+  test('includes a fault that was not injected', async () => {
     const { history } = await run({ recovery: 'never' });
-    expect(inexactIn(history, scenarioOf(schedule))).toContain('blow 2 did not fall then');
+    expect(inexactIn(history, scenarioOf(schedule))).toContain(
+      'fault 2 was not injected in the original run',
+    );
   });
 });

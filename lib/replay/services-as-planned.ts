@@ -4,7 +4,7 @@ import { imageName } from '../core/image-name.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { plannedServices } from '../harness/planned-services.ts';
 
-/** A service as it is started, but for the addresses of a run. */
+/** How a service is started, without the addresses of a particular run. */
 export interface PlannedService {
   readonly machine: string;
   readonly service: string;
@@ -13,7 +13,7 @@ export interface PlannedService {
   readonly arguments: readonly string[];
 }
 
-/** What the services of a scenario are told when they are started. */
+/** The environment and arguments of each service of a scenario. */
 export const servicesAsPlanned = ({ topology }: Scenario): readonly PlannedService[] =>
   plannedServices(topology).map(({ service, self, hosts }) => ({
     ...{ machine: self.name, service: service.name, image: imageName(service.image) },
@@ -21,7 +21,7 @@ export const servicesAsPlanned = ({ topology }: Scenario): readonly PlannedServi
     arguments: service.arguments(self, hosts),
   }));
 
-/** The texts of every configuration file that they read. */
+/** The content of every configuration file that the services read. */
 export const configurationTexts = ({ topology: { machines } }: Scenario): readonly string[] => [
   ...new Set(
     machines

@@ -18,7 +18,7 @@ afterAll(() => rmSync(reports, { recursive: true }));
 
 const scenarios = await loadScenarios();
 
-/** What a run leaves that begins and is cut off at once. */
+/** The files of a run that was cut off right after its start. */
 function begun(scenario: Scenario, name: string): string {
   const folder = join(reports, name);
   mkdirSync(folder);
@@ -38,7 +38,7 @@ const named = (name: string): Scenario => {
 };
 
 test.each(scenarios.map((scenario) => [scenario.name, scenario] as const))(
-  '%s is kept with its run, and is nothing else when it is run again',
+  '%s is stored with its run and reads back unchanged',
   async (name, scenario) => {
     const folder = begun(scenario, `kept-${name}`);
     expect(keepScenario(keptScenario(folder), scenario, ['a remark'])).toBe(true);
@@ -48,29 +48,29 @@ test.each(scenarios.map((scenario) => [scenario.name, scenario] as const))(
   },
 );
 
-test('of an earlier release, which kept none, the scenario is that of the suites', async () => {
+test('a run of an earlier release, which stored no scenario, uses the one in the suites', async () => {
   const stored = await readStoredRun(begun(named('ledger-kill'), 'not-kept'));
   expect(stored).toMatchObject({ from: 'suites', seed: 7, scenario: { name: 'ledger-kill' } });
 });
 
-test('a run whose scenario nobody knows any more is refused', async () => {
+test('a run whose scenario can no longer be found is refused', async () => {
   const folder = begun({ ...named('ledger-kill'), name: 'gone' }, 'gone');
   await expect(readStoredRun(folder)).rejects.toThrow('expected its scenario in scenario.yaml');
 });
 
-test('a run by hand is refused, and says how it becomes a scenario', async () => {
+test('a manual session is refused, with a hint to save it as a scenario', async () => {
   const folder = begun(named('ledger-kill'), 'by-hand');
   const path = join(folder, 'history.jsonl');
   const header = JSON.parse(readFileSync(path, 'utf8'));
   const replay = 'npx blackstart scenario save <name> --from by-hand';
   writeFileSync(path, `${JSON.stringify({ ...header, replay })}\n`);
   await expect(readStoredRun(folder)).rejects.toMatchObject({
-    message: expect.stringContaining('found one by hand'),
+    message: expect.stringContaining('found a manual session'),
     hint: expect.stringContaining(replay),
   });
 });
 
-test('a run is found by folder, name and id; what is not there is told with what is', () => {
+test('a run is found by folder, name or id, and an unknown one gets a list of runs', () => {
   begun(named('ledger-kill'), '20261122-085258-dibw-ledger-kill');
   const folder = join(reports, '20261122-085258-dibw-ledger-kill');
   for (const wanted of [folder, '20261122-085258-dibw-ledger-kill', '20261122-085258-dibw']) {

@@ -11,35 +11,35 @@ import { readHistoryFile } from '../run/history-file.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
 import { type Asked, parseReplay } from './parse-replay.ts';
 
-/** A run that is over, and what it takes to do it again. */
+/** A finished run, with everything that is needed to repeat it. */
 export interface StoredRun {
   readonly folder: string;
-  /** Judged with today's measures. */
+  /** Evaluated with the current measures. */
   readonly report: Report;
-  /** Before profile and configuration are put on top. */
+  /** The scenario before the profile and the configuration are applied. */
   readonly scenario: Scenario;
-  /** Where the scenario is from: the run's own folder, a file, or the suites as they are today. */
+  /** The scenario's source: the run's own folder, a file, or the current suites. */
   readonly from: 'kept' | 'file' | 'suites';
   readonly seed: number;
   readonly asked: Asked;
 }
 
-/** How the line that does a run again begins, but for one by hand. */
+/** The start of the command that repeats a run. A manual session has a different one. */
 const AGAIN = 'npx blackstart run ';
 
 /**
  * Reads a run's folder.
  *
- * @throws UsageError where its history can't be read, or nobody knows its scenario any more
+ * @throws UsageError if its history can't be read, or its scenario can no longer be found
  */
 export async function readStoredRun(folder: string): Promise<StoredRun> {
   const history = await readHistoryFile(join(folder, 'history.jsonl'));
   const { replay } = history.header;
   if (!replay.startsWith(AGAIN)) {
     throw new UsageError(
-      `${basename(resolve(folder))}: expected a run of a scenario, found one by hand`,
+      `${basename(resolve(folder))}: expected a run of a scenario, found a manual session`,
       {
-        hint: `Make it a scenario first: ${replay}`,
+        hint: `Save it as a scenario first: ${replay}`,
       },
     );
   }
@@ -71,7 +71,7 @@ const gone = (folder: string, name: string, cause?: unknown): UsageError =>
   new UsageError(
     `${basename(resolve(folder))}: expected its scenario in scenario.yaml or as ${name}, found neither`,
     {
-      hint: 'Runs of this release keep their scenario. Of an earlier one it must still be in the suites, or in its file.',
+      hint: 'Runs of this release store their scenario. For an older run, the scenario must still be in the suites or in its file.',
       cause,
     },
   );

@@ -8,7 +8,10 @@ export interface TarEntry {
   readonly contents: Buffer;
 }
 
-/** Writes a .tar.gz, from memory: on a disk is only what was masked. The same entries and time give the same bytes. */
+/**
+ * Writes a .tar.gz from memory, so that only masked content reaches the disk. The same entries and
+ * time give the same bytes.
+ */
 export async function writeTarFile(
   path: string,
   entries: readonly TarEntry[],

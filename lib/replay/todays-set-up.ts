@@ -7,7 +7,7 @@ import { headerOf } from '../run/header.ts';
 import type { SetUp } from './differences.ts';
 import type { StoredRun } from './stored-run.ts';
 
-/** The scenario of a stored run as it is carried out: with its profile and configuration on top. */
+/** The scenario of a stored run, with its profile and configuration applied. */
 export function fullScenario({ scenario, asked }: Pick<StoredRun, 'scenario' | 'asked'>): Scenario {
   const { profile, config } = asked;
   return withOperatorsFiles(
@@ -16,7 +16,7 @@ export function fullScenario({ scenario, asked }: Pick<StoredRun, 'scenario' | '
   );
 }
 
-/** What a run of it would be made of today, as far as that is known before: all but engine and images. */
+/** The set-up that a repeat would have now, except for the versions of Docker and the images. */
 export function todaysSetUp(stored: Pick<StoredRun, 'scenario' | 'asked' | 'seed'>): SetUp {
   const scenario = fullScenario(stored);
   const { configuration, versions } = configurationOf(scenario.topology);

@@ -21,7 +21,7 @@ const duration = fc.oneof(
 const part = fc.integer({ min: 1, max: 100 }).map((percent) => percent / 100);
 const machine = fc.constantFrom('galera-1', 'galera-2', 'galera-3');
 
-/** Settings of each fault, as a file may have them. */
+/** The settings that a file may have for each fault. */
 const settings: Readonly<Record<string, fc.Arbitrary<object>>> = {
   restart: fc.constant({}),
   kill: fc.record({ downFor: duration }),
@@ -164,15 +164,15 @@ const comparable = (scenario: Scenario) => {
   };
 };
 
-/** What a suite's code makes, without an import of its own. */
+/** Evaluates a suite's code, with its imports supplied. */
 function evaluated(code: string): Scenario {
   const [imports = '', rest = ''] = code.split(/ from 'blackstart';\n/, 2);
   const words = imports.replace('import', 'const');
   const make = rest.replace(/export const \w+ = /, 'return ');
-  return new Function('door', `${words} = door;\n${make}`)(door);
+  return new Function('api', `${words} = api;\n${make}`)(door);
 }
 
-test('whatever a file says, a suite can be written that says it', () => {
+test('every scenario file can be converted to an equivalent suite', () => {
   fc.assert(
     fc.property(document, (file) => {
       const made = documentOf(scenarioIn(file));
@@ -190,13 +190,13 @@ function writtenAgain(file: unknown): WrittenDocument {
   return written(made, '/');
 }
 
-test('whatever a file says is written so that it says the same again', () => {
+test('every scenario file can be written back with the same meaning', () => {
   fc.assert(
     fc.property(document, (file) => {
       const again = writtenAgain(file);
       expect(data(again)).toEqual(data(file));
       expect(parse(yamlOf(again))).toEqual(JSON.parse(JSON.stringify(again)));
-      // Written once, it has found its form.
+      // Writing it a second time changes nothing.
       expect(writtenAgain(again)).toEqual(again);
     }),
     { numRuns: 300 },

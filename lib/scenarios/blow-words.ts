@@ -5,7 +5,7 @@ import { AFTER_RECOVERY, type BlowWords } from './document.ts';
 import type { Named } from './named.ts';
 import { wordsOfTarget } from './target-words.ts';
 
-/** The blow that is meant, with its fault and its target. */
+/** Builds a scheduled fault from its entry in a scenario file. */
 export function blowOf(words: BlowWords, fault: FaultSpec, target: Target): Blow {
   const { at: when, withinMs, jitterMs, tick } = words;
   const moment = { tick, ...(jitterMs === undefined ? {} : { jitterMs }) };
@@ -14,13 +14,13 @@ export function blowOf(words: BlowWords, fault: FaultSpec, target: Target): Blow
     : at(when, fault, target, moment);
 }
 
-/** What a blow is where nothing is said of it. */
+/** The same scheduled fault with default options. */
 const usual = (blow: Blow): Blow =>
   'atMs' in blow.when
     ? at(blow.when.atMs, blow.fault, blow.target)
     : afterRecovery(blow.fault, blow.target);
 
-/** How a file has a blow, without what goes without saying. */
+/** Converts a scheduled fault to its entry in a scenario file, omitting defaults. */
 export function wordsOfBlow(blow: Blow, fault: Named): BlowWords {
   const { when, jitterMs, tick, target } = blow;
   const expected = usual(blow);

@@ -9,19 +9,19 @@ import { written, yamlOf } from './write-scenario.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 
-/** Options of a topology, and of workloads by their names, as a file has them. */
+/** Options of a topology, and of workloads by name, in scenario file syntax. */
 export interface OptionChanges {
   readonly topology?: Options | undefined;
   readonly workloads?: Readonly<Record<string, Options>> | undefined;
 }
 
-/** A scenario as a file in this folder has it, before and after some of its options change. */
+/** A scenario as YAML, before and after some of its options are changed. */
 export interface ChangedScenario {
   readonly before: string;
   readonly after: string;
 }
 
-/** Changes options of a scenario's topology and workloads, as a person would in its file. */
+/** Changes options of a scenario's topology and workloads, as a user would in its file. */
 export function changedScenario(
   scenario: Scenario,
   { topology = {}, workloads = {} }: OptionChanges,
@@ -32,9 +32,9 @@ export function changedScenario(
   const strange = Object.keys(workloads).find((name) => !names.includes(name));
   if (strange !== undefined) {
     throw new UsageError(
-      `${scenario.name}: expected a workload of ${names.join(', ')}, found '${strange}'`,
+      `${scenario.name}: expected one of the workloads ${names.join(', ')}, found '${strange}'`,
       {
-        hint: 'Settings of workloads go by what a file of the scenario calls them.',
+        hint: 'Use the workload names that the scenario file uses.',
       },
     );
   }
@@ -46,13 +46,16 @@ export function changedScenario(
   return { before: yamlOf(before), after: yamlOf(after) };
 }
 
-/** The scenario with other options of its topology, as a suite gives them; UsageError where they do not fit. */
+/**
+ * The scenario with changed topology options, in suite syntax. Throws UsageError if they are
+ * invalid.
+ */
 export function withTopologyOptions(scenario: Scenario, options: Options): Scenario {
   const document = inFile(scenario);
   const changed = scenarioOf({ ...document, topology: withOptions(document.topology, options) });
   if ('name' in changed) return changed;
   throw new UsageError(`${scenario.name}: ${changed.map(({ message }) => message).join('; ')}`, {
-    hint: 'docs/scenario-settings.md has the options of each topology.',
+    hint: 'docs/scenario-settings.md lists the options of each topology.',
   });
 }
 
@@ -60,6 +63,6 @@ function inFile(scenario: Scenario): ScenarioDocument {
   const document = documentOf(scenario);
   if (!('because' in document)) return document;
   throw new UsageError(`${scenario.name}: ${document.because.join('; ')}`, {
-    hint: 'Options can be changed in scenarios that a file can hold: `blackstart scenario export`.',
+    hint: 'Options can be changed only in scenarios that `blackstart scenario export` can write as a file.',
   });
 }

@@ -9,12 +9,12 @@ import type { ScenarioDocument } from './document.ts';
 import { wordsOfExpectation } from './expectation-words.ts';
 import { type Named, nameOf } from './named.ts';
 
-/** What a scenario has that no file can say. */
+/** The reasons why a scenario cannot be written as a file. */
 export interface Inexpressible {
   readonly because: readonly string[];
 }
 
-/** A scenario as a file would have it: its document, or why there is none. */
+/** Converts a scenario to a document, or returns why it cannot be converted. */
 export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible {
   const because: string[] = [];
   const named = (what: string, made: object): Named => {
@@ -24,7 +24,7 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
     return '';
   };
   const { name, title, topology, workloads, schedule, expect, timing } = scenario;
-  if (workloads.length === 0) because.push('workloads: a file asks for one at least');
+  if (workloads.length === 0) because.push('workloads: a scenario file needs at least one');
   const document: ScenarioDocument = {
     name,
     title,
@@ -32,7 +32,8 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
     workloads: workloads.map((workload) => named(`workload ${workload.name}`, workload)),
     schedule: schedule.map((blow, index) => {
       const fault = faultWords(blow.fault);
-      if (fault === undefined) because.push(`blow ${index + 1}: no fault makes these settings`);
+      if (fault === undefined)
+        because.push(`fault ${index + 1}: no fault kind produces these settings`);
       return wordsOfBlow(blow, fault ?? '');
     }),
     expect: expect.map(wordsOfExpectation),
@@ -41,14 +42,14 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
   return because.length === 0 ? document : { because };
 }
 
-/** Settings that say how long a harm lasts, by the fault's own word; or it does not last. */
+/** The keys that faults use for their duration. `undefined` is for a fault without one. */
 const LASTS = ['lasts', 'downFor', 'offFor', undefined];
 
 type Told = Readonly<Record<string, unknown>>;
 
 /**
- * How a file asks for a fault of these settings: from the settings alone, which a history has as well.
- * What is the default goes without saying.
+ * Converts a fault to scenario file syntax, omitting defaults. It uses only the fault's settings,
+ * which a history also stores.
  */
 function faultWords(spec: FaultSpec): Named | undefined {
   const fault = faults.find(({ kind }) => kind === spec.kind);
@@ -62,7 +63,7 @@ function faultWords(spec: FaultSpec): Named | undefined {
   return told === undefined ? undefined : nameOf(fault.kind, shortest(fault, told, spec));
 }
 
-/** Settings are single values: a list of names is its names with blanks between them. */
+/** Settings are scalars, so a list of names is stored as one string with spaces. */
 const asList = (value: unknown): unknown =>
   typeof value === 'string' ? value.split(' ').filter((name) => name !== '') : value;
 
@@ -70,7 +71,7 @@ function makes({ recipe }: AnyFault, told: Told, spec: FaultSpec): boolean {
   return z.safeEncode(recipe.options, told).success && isDeepStrictEqual(recipe.make(told), spec);
 }
 
-/** Without what is so anyway. */
+/** Removes the settings that equal their defaults. */
 const shortest = (fault: AnyFault, told: Told, spec: FaultSpec): Told =>
   Object.keys(told).reduce<Told>((kept, name) => {
     const { [name]: _, ...less } = kept;

@@ -18,30 +18,34 @@ export const blowSchema = z
         error: `expected a duration such as '10s', or '${AFTER_RECOVERY}'`,
       })
       .describe(
-        "When it falls: after the begin of the chaos phase; or 'after recovery', when every blow before it is healed and all is well.",
+        "When the fault is injected: a time after the start of the chaos phase, or 'after recovery', which waits until all earlier faults are healed and the cluster is healthy.",
       ),
     withinMs: positive
       .optional()
-      .describe("Of 'after recovery': not at all where that takes longer; 60s if not given."),
+      .describe(
+        "With 'after recovery': the fault is skipped if recovery takes longer than this. Default: 60s.",
+      ),
     jitterMs: duration
       .optional()
-      .describe('Up to this much is added, by the seed; 500ms if not given.'),
+      .describe('A random delay of up to this much is added, chosen by the seed. Default: 500ms.'),
     tick: z
       .strictObject({
-        of: z.string().describe('A timer whose ticks can be seen: docs/sweep.md.'),
-        afterMs: duration.describe('The blow is ordered so long after a tick.'),
+        of: z.string().describe('A timer whose ticks can be observed; see docs/sweep.md.'),
+        afterMs: duration.describe('The fault is injected this long after a tick.'),
       })
       .optional()
-      .describe('Once it is due, it waits for this moment of a timer’s period.'),
+      .describe('Once the fault is due, it waits for this point in a timer’s period.'),
     fault: namedSchema(
       'fault',
       faults.map(({ recipe }) => recipe),
-    ).describe('What is done.'),
-    target: targetSchema.describe('At whom; decided when the blow falls.'),
+    ).describe('The fault to inject.'),
+    target: targetSchema.describe(
+      'The machines to target. They are chosen when the fault is injected.',
+    ),
   })
   .refine(({ at, withinMs }) => withinMs === undefined || at === AFTER_RECOVERY, {
     path: ['withinMs'],
-    error: `expected it beside 'at: ${AFTER_RECOVERY}' alone`,
+    error: `expected it only with 'at: ${AFTER_RECOVERY}'`,
   });
 
 const schemaWith = (known: typeof topologies) =>
@@ -50,35 +54,41 @@ const schemaWith = (known: typeof topologies) =>
       $schema: z.string().optional().describe('Where editors find the schema of this file.'),
       name: z
         .string()
-        .regex(/^[a-z][a-z0-9-]*$/, "expected small letters, digits and '-'")
-        .describe('What reports call it.'),
-      title: z.string().min(1).describe('One sentence: what happens.'),
-      topology: namedSchema('topology', known).describe('What is started.'),
+        .regex(/^[a-z][a-z0-9-]*$/, "expected lower-case letters, digits and '-'")
+        .describe('The name of the scenario in reports.'),
+      title: z.string().min(1).describe('One sentence that describes what happens.'),
+      topology: namedSchema('topology', known).describe('The cluster to start.'),
       workloads: z
         .array(namedSchema('workload', workloads))
         .min(1)
-        .describe('What is asked of it all the while.'),
-      schedule: z.array(blowSchema).describe('The blows.'),
-      expect: z.array(expectationSchema).describe('What must hold.'),
+        .describe('The load that runs during the whole scenario.'),
+      schedule: z.array(blowSchema).describe('The faults to inject.'),
+      expect: z.array(expectationSchema).describe('The assertions that must hold.'),
       timing: z
         .strictObject({
           steadyMs: positive
             .optional()
-            .describe('Good answers wanted in a row before the first blow; 3s if not given.'),
+            .describe(
+              'How long requests must succeed without interruption before the first fault. Default: 3s.',
+            ),
           steadyWithinMs: positive
             .optional()
-            .describe('Steady within this, or the verdict is unknown; 30s if not given.'),
+            .describe(
+              'The cluster must be steady within this time, or the verdict is unknown. Default: 30s.',
+            ),
           stabilityMs: positive
             .optional()
-            .describe('Recovered is what stays good for this long; 3s if not given.'),
+            .describe(
+              'A service counts as recovered once it stays healthy for this long. Default: 3s.',
+            ),
           recoverWithinMs: positive
             .optional()
             .describe(
-              'How long to wait for recovery after the last fault is healed. If not given: 60s, or past the longest limit on a recovery time.',
+              'How long to wait for recovery after the last fault is healed. Default: 60s, or past the longest limit on a recovery time.',
             ),
           observeEveryMs: positive
             .optional()
-            .describe('From one look at a machine to the next; 100ms if not given.'),
+            .describe('The interval at which each machine’s status is polled. Default: 100ms.'),
         })
         .optional()
         .describe('How long the phases take.'),
@@ -90,8 +100,8 @@ type DocumentSchema = ReturnType<typeof schemaWith>;
 const made = new WeakMap<typeof topologies, DocumentSchema>();
 
 /**
- * A file of one scenario, in YAML or JSON, on a topology that is known now: docs/scenario.schema.json is made
- * from this.
+ * The schema of a scenario file in YAML or JSON, for the currently known topologies.
+ * docs/scenario.schema.json is generated from it.
  */
 export function documentSchema(): DocumentSchema {
   const schema = made.get(topologies) ?? schemaWith(topologies);
@@ -99,21 +109,21 @@ export function documentSchema(): DocumentSchema {
   return schema;
 }
 
-/** As a file has it. */
+/** A scenario as written in a file. */
 export type WrittenDocument = z.input<DocumentSchema>;
 
-/** As it is read: durations in ms, folders as absolute paths. */
+/** A scenario as parsed: durations in ms, folders as absolute paths. */
 export type ScenarioDocument = z.output<DocumentSchema>;
 
 export type BlowWords = ScenarioDocument['schedule'][number];
 
-/** The JSON Schema that editors are given. */
+/** The JSON Schema for editors. */
 export const publishedScenarioSchema = (): object =>
   z.toJSONSchema(documentSchema(), {
     io: 'input',
     reused: 'inline',
     override: ({ jsonSchema }) => {
-      // Of a type in TypeScript; to an editor it would mean that nobody may write it.
+      // `readOnly` comes from the TypeScript type. An editor would treat the value as not editable.
       delete jsonSchema.readOnly;
     },
   });

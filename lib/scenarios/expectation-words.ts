@@ -9,24 +9,24 @@ import { inFiles } from './case.ts';
 import { foundOneOf } from './problem.ts';
 
 interface SuiteWord {
-  /** As a suite has it: `twoPrimaries.never`, `rto.all.atMost`. */
+  /** The name in suites, such as `twoPrimaries.never` or `rto.all.atMost`. */
   readonly word: string;
   readonly value: unknown;
 }
 
-/** Every word that suites have for expectations, and for making some. */
+/** Every assertion and assertion factory that suites can use. */
 const suiteVocabulary: readonly SuiteWord[] = Object.entries(suiteWords).flatMap(([word, value]) =>
   wordsIn(word, value),
 );
 
 function wordsIn(word: string, value: unknown): readonly SuiteWord[] {
-  // A rate is written around its bound.
+  // Skip the rate helper: a rate is written as a wrapper around its limit.
   if (value === suiteWords.lostWrites) return [];
   if (typeof value !== 'object' || value === null || 'measure' in value) return [{ word, value }];
   return Object.entries(value).flatMap(([part, inner]) => wordsIn(`${word}.${part}`, inner));
 }
 
-/** Expectations that suites have a word for, by what files call it: `nothing-lost`. */
+/** The predefined assertions, by their name in scenario files, such as `nothing-lost`. */
 export const wordedExpectations: ReadonlyMap<string, Expectation> = new Map(
   suiteVocabulary.flatMap(({ word, value }) => {
     const { success, data } = expectationDataSchema.safeParse(value);
@@ -34,7 +34,7 @@ export const wordedExpectations: ReadonlyMap<string, Expectation> = new Map(
   }),
 );
 
-/** The word of suites for a bound, and what it is told; undefined where they have none. */
+/** The suite name and argument that express a limit, or undefined if there is none. */
 export function suiteWordFor(
   measure: string,
   atMost: number,
@@ -44,7 +44,7 @@ export function suiteWordFor(
   for (const { word, value } of suiteVocabulary) {
     if (isDeepStrictEqual(value, { measure, atMost })) return { word };
   }
-  // A share that must be answered is the complement of one that may be missing.
+  // A minimum availability is the complement of a maximum share of failures.
   for (const told of [atMost, 100 - atMost]) {
     const maker = suiteVocabulary.find(({ value }) => makes(value, told));
     if (maker !== undefined) return { word: maker.word, told };
@@ -52,48 +52,57 @@ export function suiteWordFor(
   return undefined;
 }
 
-/** What is expected, as files have it. */
+/** An assertion in scenario file syntax. */
 export const expectationSchema = z.union(
   [
     z.enum([...wordedExpectations.keys()]),
     z.strictObject({
-      measure: z.enum(measures.map(({ name }) => name)).describe('docs/measures.md defines each.'),
+      measure: z
+        .enum(measures.map(({ name }) => name))
+        .describe('The measure to check; docs/measures.md defines each.'),
       atMost: z
         .union([z.number(), z.string()], { error: 'expected a number or a duration' })
-        .describe('Its greatest allowed value; a duration, a count or percent.'),
-      ofBlow: z.int().min(1).optional().describe('What this blow alone does; they count from 1.'),
-      ofWorkload: z.string().optional().describe('What this workload alone meets.'),
-      ofSystem: z.string().optional().describe('Of this system alone.'),
+        .describe('The largest allowed value: a duration, a count or a percentage.'),
+      ofBlow: z
+        .int()
+        .min(1)
+        .optional()
+        .describe('Applies only to this fault of the schedule, counted from 1.'),
+      ofWorkload: z.string().optional().describe('Applies only to this workload.'),
+      ofSystem: z.string().optional().describe('Applies only to this system.'),
       violatedInAtMost: z
-        .string({ error: "expected a share with its sign, such as '1 %'" })
+        .string({ error: "expected a percentage such as '1 %'" })
         .optional()
         .describe(
-          "In which share of all trials, as '1 %', it may be violated: run --trials decides it.",
+          "The share of trials that may violate the limit, such as '1 %'. It is evaluated by run --trials.",
         ),
       confidence: z
         .number()
         .optional()
-        .describe('With which trials must show that share; 0.95 if not given.'),
+        .describe('The confidence with which the trials must show that share. Default: 0.95.'),
     }),
   ],
   {
     error: ({ input }) =>
-      `expected { measure, atMost } or a word for it, ${foundOneOf([...wordedExpectations.keys()], input)}`,
+      `expected { measure, atMost } or the name of an assertion, ${foundOneOf([...wordedExpectations.keys()], input)}`,
   },
 );
 
 export type ExpectationWords = z.output<typeof expectationSchema>;
 
-/** The expectation that is meant; a bound that its measure has no unit for is told in words. */
+/**
+ * Parses an assertion. Returns an error message if it is invalid, such as a limit in the wrong
+ * unit.
+ */
 export function expectationOf(words: ExpectationWords): Expectation | string {
   if (typeof words === 'string') {
-    return wordedExpectations.get(words) ?? `nothing is called '${words}'`;
+    return wordedExpectations.get(words) ?? `there is no assertion named '${words}'`;
   }
   const { measure, ofBlow, ofWorkload, ofSystem, violatedInAtMost, confidence } = words;
   const atMost = boundOf(words);
   if (typeof atMost === 'string') return atMost;
   if (violatedInAtMost === undefined && confidence !== undefined)
-    return 'expected violatedInAtMost beside a confidence';
+    return 'expected violatedInAtMost together with confidence';
   const rate =
     violatedInAtMost === undefined ? undefined : rateOf(violatedInAtMost, { confidence });
   if (typeof rate === 'string') return rate;
@@ -107,7 +116,7 @@ export function expectationOf(words: ExpectationWords): Expectation | string {
   };
 }
 
-/** Whether a measure's bounds are times. */
+/** Whether a measure's limits are durations. */
 export const isDuration = (measure: string): boolean =>
   measures.find(({ name }) => name === measure)?.unit === 'ms';
 
@@ -121,7 +130,7 @@ function boundOf({ measure, atMost }: Exclude<ExpectationWords, string>): number
     : `expected a duration such as '10s' or a number of ms, found '${atMost}'`;
 }
 
-/** How a file has an expectation. */
+/** Converts an assertion to scenario file syntax. */
 export function wordsOfExpectation(expectation: Expectation): ExpectationWords {
   const { measure, atMost, blow, workload, system, rate } = expectation;
   const isPlain = (blow ?? workload ?? system ?? rate) === undefined;

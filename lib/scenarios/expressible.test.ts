@@ -12,15 +12,17 @@ import { inFiles, inSuites } from './case.ts';
 import { expectationSchema, wordedExpectations } from './expectation-words.ts';
 import { targetOf, targetSchema } from './target-words.ts';
 
-/** What suites have and files have not, and why. */
+/** What suites can use and files cannot, with the reason. */
 const suitesAlone: Readonly<Record<string, string>> = {
-  defineProduct: 'takes code: files name what comes of it',
+  defineProduct: 'takes code: files name the resulting product',
   cephNodes: 'a target: files name the machines',
   hashClient: 'the default: files give what differs from it',
   memcachePool: 'a client’s settings: files give what differs from the default',
 };
 
-/** What the public door takes from these folders, types aside; a prediction is asked, and part of no scenario. */
+/**
+ * The values that lib/index.ts exports from these folders. Predictions are not part of a scenario.
+ */
 const doorway = [
   ...readFileSync(join(packageFolder, 'lib', 'index.ts'), 'utf8').matchAll(
     /^export \{([^}]*)\} from '\.\/(faults|workloads|systems)\/(?!.*\bprediction)/gm,
@@ -39,10 +41,10 @@ const recipes: Readonly<Record<string, readonly Recipe<object>[]>> = {
   systems: topologies,
 };
 
-test('the public door has what can be told in files', () =>
+test('the public API exports everything that files can express', () =>
   expect(doorway.length).toBeGreaterThan(40));
 
-test.each(doorway)('files can say %s (%s), or there is a reason why not', (name, folder) => {
+test.each(doorway)('files can express %s (%s), or there is a reason why not', (name, folder) => {
   const value: unknown = Object.entries(door).find(([exported]) => exported === name)?.[1];
   const known = recipes[folder]?.find(({ word }) => word === inFiles(name));
   if (suitesAlone[name] !== undefined) return expect(known).toBeUndefined();
@@ -50,12 +52,12 @@ test.each(doorway)('files can say %s (%s), or there is a reason why not', (name,
   expect(value).toHaveProperty('recipe', known);
 });
 
-test('reasons are for what there is', () => {
+test('every reason refers to something that exists', () => {
   const names = doorway.map(([name]) => name);
   expect(Object.keys(suitesAlone).filter((name) => !names.includes(name))).toEqual([]);
 });
 
-test.each(Object.values(recipes).flat())('suites can say $word by the same name', ({ word }) => {
+test.each(Object.values(recipes).flat())('suites have $word under the same name', ({ word }) => {
   expect(Object.keys(door)).toContain(inSuites(word));
 });
 
@@ -63,7 +65,7 @@ test('a fault has one name in files, histories and the list of faults', () => {
   for (const { kind, recipe } of faults) expect(recipe.word).toBe(kind);
 });
 
-test('every measure can be bounded', () => {
+test('every measure can have a limit', () => {
   for (const { name } of measures) {
     expect(expectationSchema.safeParse({ measure: name, atMost: 1 })).toMatchObject({
       success: true,
@@ -71,14 +73,14 @@ test('every measure can be bounded', () => {
   }
 });
 
-/** Of suites: what makes bounds that files give as `atMost`. */
+/** The suite functions that create the limits which files write as `atMost`. */
 const expectationsOfSuites = readFileSync(
   join(packageFolder, 'lib', 'measures', 'expectations.ts'),
   'utf8',
 ).matchAll(/^export const (\w+): Expectation/gm);
 
 test.each([...expectationsOfSuites].map(([, name = '']) => name))(
-  'files have a word for %s',
+  'files have a name for %s',
   (name) => {
     expect([...wordedExpectations.keys()]).toContain(inFiles(name));
   },
@@ -98,6 +100,6 @@ test.each([
   [{ machines: 'all', service: 'osd' }, door.service('osd', door.all())],
   [{ machines: 'all', order: 'rolling' }, door.rolling(door.all())],
   [{ machines: 'all', order: { everyMs: '2s' } }, door.staggered(door.all(), 2_000)],
-])('files say %j for what suites aim at', (words, target) => {
+])('the target %j in a file equals its counterpart in a suite', (words, target) => {
   expect(targetOf(targetSchema.parse(words))).toEqual(target);
 });

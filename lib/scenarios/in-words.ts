@@ -14,10 +14,11 @@ import { formatPath, type Path, type Problem } from './problem.ts';
 import { blowAt, make, scenarioOf } from './scenario-of.ts';
 import { schemaProblems } from './schema-problems.ts';
 
-/** What is said a piece at a time, in the words of files of scenarios, and where those are written down. */
-const hint = 'docs/scenario-settings.md has every topology, workload and fault with its settings.';
+/** The hint for errors in a part of a scenario that is given in scenario file syntax. */
+const hint =
+  'docs/scenario-settings.md lists every topology, workload and fault with its settings.';
 
-/** A whole scenario, as a file would say it. */
+/** Parses a whole scenario from scenario file syntax. */
 export function scenarioInWords(said: unknown): {
   readonly document: ScenarioDocument;
   readonly scenario: Scenario;
@@ -30,7 +31,7 @@ export function scenarioInWords(said: unknown): {
 
 const topologySchema = () => z.strictObject({ topology: namedSchema('topology', topologies) });
 
-/** A topology with its settings. */
+/** Parses a topology with its settings. */
 export function topologyInWords(said: unknown): Topology {
   const { topology: named } = checked(topologySchema(), { topology: said });
   const problems: Problem[] = [];
@@ -39,7 +40,7 @@ export function topologyInWords(said: unknown): Topology {
   return topology;
 }
 
-/** Fault and target of a blow at a topology. */
+/** Parses a fault and its target, and checks them against a topology. */
 export function blowInWords(
   said: Readonly<Record<'fault' | 'target', unknown>>,
   topology: Topology,
@@ -53,7 +54,7 @@ export function blowInWords(
 
 const loadSchema = z.strictObject({ load: namedSchema('workload', workloads) });
 
-/** A workload that a topology serves. */
+/** Parses a workload, and checks that the topology supports it. */
 export function workloadInWords(said: unknown, topology: Topology): Workload {
   const { load } = checked(loadSchema, { load: said });
   const problems: Problem[] = [];
@@ -75,7 +76,7 @@ const refusal = (problems: readonly Problem[]): UsageError =>
     { hint: `${hint}${ownProductsHint(problems, process.cwd())}` },
   );
 
-/** Without what only a file has: positions in a schedule. */
+/** Formats a path without the schedule position, which only a file has. */
 function placeOf(path: Path): string {
   const place = formatPath(path[0] === 'schedule' ? path.slice(2) : path);
   return place === '' ? '' : `${place}: `;

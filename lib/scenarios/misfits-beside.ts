@@ -5,8 +5,8 @@ import { type Path, type Problem, valueAt } from './problem.ts';
 import { fitted } from './scenario-of.ts';
 
 /**
- * What does not fit together in a document that its schema refuses, as far as the parts tell that it has nothing
- * against: whoever mends a file wants to know all at once.
+ * Cross-checks the valid parts of a document that failed its schema, so that the user sees all
+ * problems at once.
  */
 export function misfitsBeside(known: readonly Problem[], document: unknown): readonly Problem[] {
   const { topology, workloads, schedule, expect } = documentSchema().shape;
@@ -29,7 +29,7 @@ export function misfitsBeside(known: readonly Problem[], document: unknown): rea
   return found;
 }
 
-/** The topology that is meant, whatever is wrong with its settings. */
+/** The named topology, even if its settings are invalid. */
 function namedIn(document: unknown): Named | undefined {
   const named = z.union([z.string(), z.record(z.string(), z.unknown())]);
   return named.safeParse(valueAt(document, ['topology'])).data;

@@ -9,7 +9,7 @@ import { faults } from '../faults/index.ts';
 import { checkTarget } from '../run/check-target.ts';
 import { type Path, type Problem, show, valueAt } from './problem.ts';
 
-/** A workload that no system of the topology understands, or that the one it means can't carry out. */
+/** Reports a workload that no system supports, or whose settings its system refuses. */
 export function unserved(
   { system, vocabulary, settings = {} }: Workload,
   { systems }: Topology,
@@ -31,7 +31,7 @@ export function unserved(
   return unanswered({ system, vocabulary }, { systems }, path);
 }
 
-/** A workload that no system of the topology understands, whatever its settings. */
+/** Reports a workload that its system does not support, regardless of its settings. */
 export function unanswered(
   { system, vocabulary }: Pick<Workload, 'system' | 'vocabulary'>,
   { systems }: Pick<Topology, 'systems'>,
@@ -42,20 +42,20 @@ export function unanswered(
   const known = systems.flatMap(({ name, vocabularies }) =>
     Object.keys(vocabularies).map((one) => `${one} on ${name}`),
   );
-  const message = `expected what the topology serves (${known.join(', ')}), found ${vocabulary} on ${system}; say whom it asks with on`;
+  const message = `expected a workload that the topology supports (${known.join(', ')}), found ${vocabulary} on ${system}; choose the system with the setting 'on'`;
   return [{ path, message }];
 }
 
-/** Workloads of one name: nobody could tell them apart. */
+/** Reports workloads with the same name, whose results could not be distinguished. */
 export const sameNames = (load: readonly (Workload | undefined)[]): readonly Problem[] =>
   load.flatMap((workload, index) => {
     const isFirst = load.findIndex((other) => other?.name === workload?.name) === index;
     if (workload === undefined || isFirst) return [];
-    const message = `expected a name of its own, found a second '${workload.name}'; give one with name`;
+    const message = `expected a unique name, found a second '${workload.name}'; rename it with the setting 'name'`;
     return [{ path: ['workloads', index], message }];
   });
 
-/** A target that is nobody's. */
+/** Reports a target that matches nothing in the topology. */
 export function astray(
   target: Target,
   topology: Topology,
@@ -66,11 +66,11 @@ export function astray(
     return [];
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return [{ path, message: error.message.replace(/^blow \d+: /, '') }];
+    return [{ path, message: error.message.replace(/^fault \d+: /, '') }];
   }
 }
 
-/** Settings that the fault's own schema refuses: it holds what they must be together. */
+/** Reports settings that the fault's own schema refuses. That schema checks their combination. */
 export function refusedSettings({ kind, settings }: FaultSpec, path: Path): readonly Problem[] {
   try {
     faults.find((one) => one.kind === kind)?.bind(settings);
@@ -84,15 +84,15 @@ export function refusedSettings({ kind, settings }: FaultSpec, path: Path): read
   }
 }
 
-/** What expectations may be about. */
+/** The faults, workloads and systems that assertions can refer to. */
 export interface Known {
   readonly blows: number;
-  /** Undefined where not all are known. */
+  /** Undefined if some workloads are invalid. */
   readonly workloads: readonly string[] | undefined;
   readonly systems: readonly string[] | undefined;
 }
 
-/** An expectation of something that there is not. */
+/** Reports an assertion that refers to a fault, workload or system that does not exist. */
 export function pointless(
   { blow, workload, system }: Expectation,
   { blows, workloads, systems }: Known,
@@ -112,7 +112,7 @@ export function pointless(
             message: `expected ${what} (${names.join(', ')}), found '${name}'`,
           },
         ];
-  const message = `expected a blow of the schedule (1 to ${blows}), found ${(blow ?? 0) + 1}`;
+  const message = `expected a fault of the schedule (1 to ${blows}), found ${(blow ?? 0) + 1}`;
   return [
     ...(blow === undefined || blow < blows ? [] : [{ path: [...path, 'ofBlow'], message }]),
     ...unknown('ofWorkload', 'a workload', workload, workloads),

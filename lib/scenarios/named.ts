@@ -2,10 +2,10 @@ import { z } from 'zod';
 import type { Recipe } from '../core/recipe.ts';
 import { foundOneOf } from './problem.ts';
 
-/** One of several recipes with its options: `{ kill: { downFor: 10s } }`, or its name where it needs none. */
+/** A recipe with its options, such as `{ kill: { downFor: 10s } }`, or only its name. */
 export type Named = string | Readonly<Record<string, unknown>>;
 
-/** What names one of these recipes in a file. */
+/** The schema that selects one of these recipes in a file. */
 export function namedSchema(
   what: string,
   recipes: readonly Recipe<object>[],
@@ -23,12 +23,12 @@ export function namedSchema(
   return z.union([z.enum(alone.map(({ word }) => word)), withOptions], {
     error: ({ input }) =>
       typeof input === 'string' && words.includes(input)
-        ? `expected the settings of ${input} as well: { ${input}: { ... } }, found its name alone`
+        ? `expected the settings of ${input} as well: { ${input}: { ... } }, found only its name`
         : `expected a ${what}, ${foundOneOf(words, input)}`,
   });
 }
 
-/** The recipe that was named, and what it is told. */
+/** The selected recipe and its options. */
 export function chosen<Made extends object>(
   named: Named,
   recipes: readonly Recipe<Made>[],
@@ -36,10 +36,10 @@ export function chosen<Made extends object>(
   const [[word, told] = ['', {}]] =
     typeof named === 'string' ? [[named, {}]] : Object.entries(named);
   const recipe = recipes.find((one) => one.word === word);
-  if (recipe === undefined) throw new RangeError(`nothing is called '${word}'`);
+  if (recipe === undefined) throw new RangeError(`there is no recipe named '${word}'`);
   return { recipe, told: typeof told === 'object' && told !== null ? told : {} };
 }
 
-/** As short as a file has it. */
+/** The shortest form for a file: only the name if there are no options. */
 export const nameOf = (word: string, told: object): Named =>
   Object.keys(told).length === 0 ? word : { [word]: told };

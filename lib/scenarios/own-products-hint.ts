@@ -2,9 +2,9 @@ import { dirname } from 'node:path';
 import { ownConfigOf } from '../core/own-config.ts';
 import type { Problem } from './problem.ts';
 
-/** What else to do where a topology is not known: it may be a product of one's own, defined near this folder. */
+/** An extra hint for an unknown topology: it may be a custom product that is defined nearby. */
 export function ownProductsHint(problems: readonly Problem[], folder: string): string {
-  // Of one that is spelt almost right, it is said what was probably meant.
+  // A near miss already gets a spelling suggestion, so it needs no hint.
   const isUnknown = problems.some(
     ({ path, message }) =>
       path.length === 1 && path[0] === 'topology' && message.includes('there are: '),
@@ -13,5 +13,5 @@ export function ownProductsHint(problems: readonly Problem[], folder: string): s
   const defined = ownConfigOf(folder);
   const isRead = defined === ownConfigOf(process.cwd());
   const where = isRead || defined === undefined ? 'the folder of that file' : dirname(defined);
-  return ` Products of your own are those that blackstart.config.ts defines: start the command in ${where}, or below it.`;
+  return ` Custom products are defined in blackstart.config.ts: run the command in ${where}, or in a subfolder.`;
 }

@@ -1,19 +1,19 @@
 import { nearest } from '../core/nearest.ts';
 import { withStrangeSigns } from './strange-signs.ts';
 
-/** Where in a document: keys and positions, from the outside in. */
+/** A location in a document: keys and list indexes, outermost first. */
 export type Path = readonly (string | number)[];
 
-/** What is wrong at one place of a document. */
+/** A problem at one location in a document. */
 export interface Problem {
   readonly path: Path;
-  /** The place is the key, and not its value. */
+  /** Set if the problem is this key, not its value. */
   readonly key?: string;
   /** What was expected, and what was found. */
   readonly message: string;
 }
 
-/** A place as a person names it: `schedule[2].fault.kill`. */
+/** Formats a path for the user: `schedule[2].fault.kill`. */
 export const formatPath = (path: Path): string =>
   path
     .map((part, index) =>
@@ -21,7 +21,7 @@ export const formatPath = (path: Path): string =>
     )
     .join('');
 
-/** What is in a document at a place; undefined where nothing is. */
+/** The value at a path in a document, or undefined if there is none. */
 export const valueAt = (document: unknown, path: Path): unknown =>
   path.reduce<unknown>(
     (value, part) =>
@@ -33,7 +33,7 @@ export const valueAt = (document: unknown, path: Path): unknown =>
 
 const LONGEST = 60;
 
-/** What was found in place of one of these, and which was probably meant. */
+/** Describes an unexpected value, with the closest known one or a list of all. */
 export function foundOneOf(known: readonly string[], value: unknown): string {
   const near = typeof value === 'string' ? nearest(value, known) : undefined;
   return near === undefined
@@ -41,7 +41,7 @@ export function foundOneOf(known: readonly string[], value: unknown): string {
     : `found ${show(value)}; did you mean '${near}'?`;
 }
 
-/** What was found, as short as it can be. */
+/** Formats a value for a message, truncated if it is long. */
 export function show(value: unknown): string {
   if (value === undefined || value === null) return 'nothing';
   const text = withStrangeSigns(typeof value === 'string' ? `'${value}'` : JSON.stringify(value));

@@ -22,7 +22,7 @@ function fileOf(text: string, name = 'incident.yaml'): string {
   return path;
 }
 
-/** Without the folder, as a person in it would see it. */
+/** The message without the folder, as a user in that folder would see it. */
 function problemsOf(text: string): readonly string[] {
   try {
     readScenario(fileOf(text));
@@ -33,11 +33,11 @@ function problemsOf(text: string): readonly string[] {
   return [];
 }
 
-/** A blow at the first line of the schedule, which is the seventh. */
+/** A file with one fault at the start of the schedule, in line 7. */
 const blow = (fault: string, target: string, more = '') =>
   `${galera}schedule:\n  - at: 1s\n    fault: ${fault}\n    target: ${target}\n${more}expect: []\n`;
 
-test('a file in YAML is what a suite would say', () => {
+test('a YAML file gives the same scenario as a suite', () => {
   const text = `${galera}schedule:
   - { at: 1m30s, fault: { pause: { lasts: 250ms } }, target: { role: primary, service: mariadb } }
   - { at: after recovery, withinMs: 2m, jitterMs: 0, fault: restart, target: all }
@@ -87,7 +87,7 @@ workloads: [set]\n${body}`;
   ]);
 });
 
-test('a value that occurs twice may be named once (YAML aliases), and is complained about where it is', () => {
+test('YAML aliases work, and a problem in one is reported where the value is defined', () => {
   const text = (lasts: string) =>
     `${galera}schedule:
   - { at: 1s, fault: { pause: &how { lasts: ${lasts} } }, target: one }
@@ -105,19 +105,19 @@ test.each<[string, string, string]>([
   ['nothing', '', '1:1: expected a map of settings, found nothing'],
   ['a list', '- a', '1:1: expected a map of settings, found ["a"]'],
   [
-    'what is left out',
+    'a missing key',
     `${head}topology: galera\n${body}`,
     "1:1: workloads: expected 'workloads', found nothing",
   ],
   [
-    'a name that no command line can take',
+    'an invalid name',
     `${galera}${body}`.replace('incident', 'My incident'),
-    "1:7: name: expected small letters, digits and '-', found 'My incident'",
+    "1:7: name: expected lower-case letters, digits and '-', found 'My incident'",
   ],
   [
     'an unknown part',
     `${galera}${body}timings: 3s\n`,
-    "7:1: expected what it knows, found 'timings'; did you mean 'timing'?",
+    "7:1: expected a known key, found 'timings'; did you mean 'timing'?",
   ],
   [
     'an unknown topology',
@@ -127,7 +127,7 @@ test.each<[string, string, string]>([
   [
     'an unknown setting',
     `${head}topology: { galera: { node: 3 } }\nworkloads: [set]\n${body}`,
-    "3:23: topology.galera: expected what it knows, found 'node'; did you mean 'nodes'?",
+    "3:23: topology.galera: expected a known key, found 'node'; did you mean 'nodes'?",
   ],
   [
     'a value that the topology refuses',
@@ -140,7 +140,7 @@ test.each<[string, string, string]>([
     "3:29: topology.ceph.config: expected a folder of files, found 'mine': ",
   ],
   [
-    'one of ours that is not there',
+    'a built-in folder that does not exist',
     `${head}topology: { galera: { overlays: ['blackstart:fixtures/none'] } }\nworkloads: [set]\n${body}`,
     "3:34: topology.galera.overlays[0]: expected a folder of files, found 'blackstart:fixtures/none': ",
   ],
@@ -155,37 +155,37 @@ test.each<[string, string, string]>([
     "3:34: topology.rabbitmq.version: expected '4' or '3.10', found 3.1; put it in quotes",
   ],
   [
-    'a number that is none',
+    'an invalid number',
     `${head}topology: galera\nworkloads: [{ set: { ratePerSecond: fast } }]\n${body}`,
     "4:37: workloads[0].set.ratePerSecond: expected a number, found 'fast'",
   ],
   [
     'a workload that the topology does not serve',
     `${head}topology: galera\nworkloads: [queue]\n${body}`,
-    '4:13: workloads[0]: expected what the topology serves (set on galera, bank on galera, list-append on galera), found queue on rabbitmq',
+    '4:13: workloads[0]: expected a workload that the topology supports (set on galera, bank on galera, list-append on galera), found queue on rabbitmq',
   ],
   [
-    'a URL, which is for what was attached',
+    'a URL outside an attached project',
     `${head}topology: edge\nworkloads: [{ requests: { url: 'http://web:80/' } }]\n${body}`,
     '4:13: workloads[0]: requests on edge: expected a path, found a url: that is for attached projects',
   ],
   [
-    'a URL that no client here can ask',
+    'an https URL',
     `${head}topology: edge\nworkloads: [{ requests: { url: 'https://web/' } }]\n${body}`,
-    '4:32: workloads[0].requests.url: expected a URL as http://web:80/, without https',
+    '4:32: workloads[0].requests.url: expected a URL such as http://web:80/ (https is not supported)',
   ],
   [
     'two workloads of one name',
     `${head}topology: galera\nworkloads: [set, set]\n${body}`,
-    "4:18: workloads[1]: expected a name of its own, found a second 'set'",
+    "4:18: workloads[1]: expected a unique name, found a second 'set'",
   ],
   [
     'an unknown fault',
     blow('{ killl: { downFor: 1s } }', 'one'),
-    "7:14: schedule[0].fault: expected what it knows, found 'killl'; did you mean 'kill'?",
+    "7:14: schedule[0].fault: expected a known key, found 'killl'; did you mean 'kill'?",
   ],
   [
-    'a fault without what it must be told',
+    'a fault without its required settings',
     blow('kill', 'one'),
     '7:12: schedule[0].fault: expected the settings of kill as well',
   ],
@@ -195,12 +195,12 @@ test.each<[string, string, string]>([
     '7:12: schedule[0].fault: expected one fault with its options, found kill, restart',
   ],
   [
-    'a duration that is none',
+    'an invalid duration',
     blow('{ kill: { downFor: ten } }', 'one'),
     "7:31: schedule[0].fault.kill.downFor: expected a duration such as '10s', '250ms' or '1m30s', or a number of ms, found 'ten'",
   ],
   [
-    'a duration backwards',
+    'a negative duration',
     blow('{ kill: { downFor: -1s } }', 'one'),
     '7:31: schedule[0].fault.kill.downFor: expected a duration',
   ],
@@ -216,8 +216,8 @@ test.each<[string, string, string]>([
   ],
   [
     'an unknown target',
-    blow('restart', 'everybody'),
-    "8:13: schedule[0].target: expected a target such as { role: primary } or a word for it, found 'everybody'",
+    blow('restart', 'everything'),
+    "8:13: schedule[0].target: expected a target such as { role: primary } or the name of one, found 'everything'",
   ],
   [
     'two targets',
@@ -240,14 +240,14 @@ test.each<[string, string, string]>([
     "8:13: schedule[0].target: expected a service of the topology (mariadb), found 'nginx'",
   ],
   [
-    'a wait of a blow that waits for nothing',
+    'withinMs without after recovery',
     blow('restart', 'one', '    withinMs: 3s\n'),
-    "9:15: schedule[0].withinMs: expected it beside 'at: after recovery' alone, found '3s'",
+    "9:15: schedule[0].withinMs: expected it only with 'at: after recovery', found '3s'",
   ],
   [
-    'an unknown word for an expectation',
+    'an unknown assertion',
     `${galera}schedule: []\nexpect: [nothing-losst]\n`,
-    "6:10: expect[0]: expected { measure, atMost } or a word for it, found 'nothing-losst'; did you mean 'nothing-lost'?",
+    "6:10: expect[0]: expected { measure, atMost } or the name of an assertion, found 'nothing-losst'; did you mean 'nothing-lost'?",
   ],
   [
     'an unknown measure',
@@ -255,22 +255,22 @@ test.each<[string, string, string]>([
     "6:21: expect[0].measure: expected another value, found 'rto.al'; did you mean 'rto.all'?",
   ],
   [
-    'a time for what is counted',
+    'a duration as the limit of a count',
     `${galera}schedule: []\nexpect: [{ measure: lost-writes, atMost: 1s }]\n`,
     "6:42: expect[0].atMost: expected a number (lost-writes is a count), found '1s'",
   ],
   [
-    'a bound on a blow that there is not',
+    'a limit on a fault that does not exist',
     `${galera}schedule: []\nexpect: [{ measure: rpo, atMost: 1s, ofBlow: 1 }]\n`,
-    '6:46: expect[0].ofBlow: expected a blow of the schedule (1 to 0), found 1',
+    '6:46: expect[0].ofBlow: expected a fault of the schedule (1 to 0), found 1',
   ],
   [
-    'a bound on a workload that there is not',
+    'a limit on a workload that does not exist',
     `${galera}schedule: []\nexpect: [{ measure: rpo, atMost: 1s, ofWorkload: bank }]\n`,
     "6:50: expect[0].ofWorkload: expected a workload (set), found 'bank'",
   ],
   [
-    'no time at all',
+    'a duration of zero',
     `${galera}${body}timing: { steadyMs: 0 }\n`,
     '7:21: timing.steadyMs: expected more than 0, found 0',
   ],
@@ -279,12 +279,12 @@ test.each<[string, string, string]>([
     `${galera}name: other\n${body}`,
     '5:1: expected YAML or JSON: Map keys must be unique',
   ],
-  ['what is no YAML', 'name: [', '1:8: expected YAML or JSON: '],
+  ['invalid YAML', 'name: [', '1:8: expected YAML or JSON: '],
 ])('%s is refused at its line, with what was expected and found', (_, text, problem) => {
   expect(problemsOf(text).join('\n')).toContain(`incident.yaml:${problem}`);
 });
 
-test('every problem is told at once, in the order of lines', () => {
+test('all problems are reported at once, in line order', () => {
   const text = `name: X\ntitle: y\ntopology: none\nworkloads: []\nschedule: []\nexpect: [a, b]\n`;
   expect(problemsOf(text).map((line) => line.split(':').slice(1, 4).join(':'))).toEqual([
     '1:7: name',
@@ -295,7 +295,7 @@ test('every problem is told at once, in the order of lines', () => {
   ]);
 });
 
-test('what does not fit together is told beside settings that nobody knows', () => {
+test('inconsistencies are reported together with unknown settings', () => {
   const text = `${head}topology: { galera: { node: 2 } }
 workloads: [set: { on: galerra }, queue: { on: galera }]
 schedule: [{ at: 1s, fault: { kill: { downFor: 1s } }, target: { role: leader } }]
@@ -307,13 +307,13 @@ expect: [{ measure: rto.all, atMost: 1s, ofBlow: 2 }, { measure: rto.some, atMos
     expect.stringMatching(/^incident.yaml:4:.* found queue on galera/),
     expect.stringMatching(/^incident.yaml:5:.* found 'leader'/),
     expect.stringMatching(
-      /^incident.yaml:6:.* expected a blow of the schedule \(1 to 1\), found 2/,
+      /^incident.yaml:6:.* expected a fault of the schedule \(1 to 1\), found 2/,
     ),
     expect.stringMatching(/^incident.yaml:6:.* found 'rto.some'/),
   ]);
 });
 
-test('what a setting decides that is wrong itself is not told as another problem', () => {
+test('an invalid setting causes no follow-up problems', () => {
   const text = `${head}topology: { galera: { nodes: '5' } }
 workloads: [set]
 schedule: [{ at: 1s, fault: { kill: { downFor: 1s } }, target: { machine: 5 } }]
@@ -322,44 +322,44 @@ expect: []
   expect(problemsOf(text)).toEqual([expect.stringContaining('topology.galera.nodes: ')]);
 });
 
-test('in JSON as well', () => {
+test('problems are also located in JSON', () => {
   const path = fileOf('{\n  "name": "a",\n  "title": 7\n}', 'a.json');
   expect(() => readScenario(path)).toThrow(
     `${path}:3:12: title: expected text, found 7; put it in quotes`,
   );
 });
 
-test('a file that is not there is wrong usage', () => {
+test('a missing file is wrong usage', () => {
   expect(() => readScenario(join(folder, 'none.yaml'))).toThrow(
-    /none\.yaml: expected a file with a scenario/,
+    /none\.yaml: expected a scenario file/,
   );
 });
 
-test('what is said a million times over is refused', () => {
+test('aliases that expand a million times are refused', () => {
   const level = (name: string, of: string) =>
     `${name}: &${name} [${Array(9).fill(`*${of}`).join(', ')}]\n`;
   const text = `a: &a [x, x]\n${level('b', 'a')}${level('c', 'b')}${level('d', 'c')}${level('e', 'd')}`;
   expect(problemsOf(text).join()).toContain('expected YAML or JSON: Excessive alias count');
 });
 
-test('lines may end as on any system', () => {
+test('all line endings are accepted', () => {
   const text = `${galera}${body}`;
   expect(readScenario(fileOf(text.replaceAll('\n', '\r'))).title).toBe('Something happens');
 });
 
-test('a sign that nobody sees is named, with its place', () => {
+test('an invisible character is named, with its position', () => {
   const text = blow('kill', 'one').replace('1s', '1\u00a0s').replace('one', 'one\u200b');
   const problems = problemsOf(text);
   expect(problems[0]).toContain("found '1<U+00A0>s'");
   expect(problems).toContain(
-    'incident.yaml:6:10: expected a blank or nothing, found a no-break space (U+00A0)',
+    'incident.yaml:6:10: expected a plain space or nothing, found a no-break space (U+00A0)',
   );
   expect(problems).toContain(
-    'incident.yaml:8:16: expected a blank or nothing, found a zero-width space (U+200B)',
+    'incident.yaml:8:16: expected a plain space or nothing, found a zero-width space (U+200B)',
   );
 });
 
-test('a NUL is refused wherever it is, and a no-break space in a title is meant', () => {
+test('a NUL is refused anywhere, and a no-break space in a title is accepted', () => {
   expect(problemsOf(`${galera}${body}`.replace('Something', 'Some\0thing'))).toEqual([
     expect.stringMatching(/line 2: .*found a NUL/),
   ]);

@@ -14,17 +14,17 @@ import { strangeSigns } from './strange-signs.ts';
 import { type ParsedYaml, parseYaml } from './yaml-positions.ts';
 
 const hint =
-  'docs/scenarios.md shows a whole file; docs/scenario.schema.json lets editors complete it.';
+  'docs/scenarios.md shows a complete file; docs/scenario.schema.json enables completion in editors.';
 
 /**
- * The scenario of a file, in YAML or JSON. Folders in it are relative to the file.
+ * Reads a scenario file in YAML or JSON. Folders in it are relative to the file.
  *
- * @throws UsageError that says of each problem file, line, value and what was expected
+ * @throws UsageError with the file, line, value and expected value of each problem
  */
 export function readScenario(path: string): Scenario {
   const text = read(path);
   const parsed = parseYaml(text);
-  // YAML has no NUL at all, and its reader would take one for a letter.
+  // YAML forbids NUL, but the parser would accept it as an ordinary character.
   if (parsed.errors.length > 0 || text.includes('\0')) {
     throw refusal(path, [...parsed.errors, ...causesOf(text, parsed.errors)]);
   }
@@ -42,17 +42,19 @@ export function readScenario(path: string): Scenario {
 
 function read(path: string): string {
   try {
-    // Some editors end lines with CR alone, which YAML allows and its reader does not.
+    // Some editors end lines with CR alone. YAML allows that, but the parser does not.
     return readText(path).replaceAll('\r', '\n');
   } catch (cause) {
-    throw new UsageError(`${path}: expected a file with a scenario: ${messageOf(cause)}`, {
+    throw new UsageError(`${path}: expected a scenario file: ${messageOf(cause)}`, {
       hint,
       cause,
     });
   }
 }
 
-/** Signs that nobody sees, where lines begin with them or something is wrong: elsewhere they may be meant. */
+/**
+ * Reports invisible characters in indentation or on lines with a problem. Others may be intended.
+ */
 function causesOf(text: string, problems: readonly string[]): readonly string[] {
   const lines = new Set([
     ...strangeBlanks(text),
@@ -61,11 +63,14 @@ function causesOf(text: string, problems: readonly string[]): readonly string[] 
   return strangeSigns(text)
     .filter(({ line, what }) => lines.has(line) || what.startsWith('a NUL'))
     .map(
-      ({ line, column, what }) => `${line}:${column}: expected a blank or nothing, found ${what}`,
+      ({ line, column, what }) =>
+        `${line}:${column}: expected a plain space or nothing, found ${what}`,
     );
 }
 
-/** Each at its line, in their order, and then what may be the cause of them. */
+/**
+ * Builds the error: all problems in line order, then the invisible characters that may cause them.
+ */
 function refused(
   path: string,
   problems: readonly Problem[],

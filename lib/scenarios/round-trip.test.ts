@@ -26,7 +26,7 @@ function formsOf(scenario: Scenario) {
   return { document, written: written(document, folder) };
 }
 
-/** All that can be compared of what a scenario does. */
+/** The parts of a scenario that can be compared. */
 function inPlainWords(scenario: Scenario) {
   const { file: _, ...own } = scenario;
   const { topology, workloads, timing, schedule } = own;
@@ -43,9 +43,9 @@ function inPlainWords(scenario: Scenario) {
   };
 }
 
-test('there are scenarios to be told', () => expect(builtIn.length).toBeGreaterThan(40));
+test('there are built-in scenarios to test', () => expect(builtIn.length).toBeGreaterThan(40));
 
-test.each(builtIn)('%s is the same from a file in YAML', (name, scenario) => {
+test.each(builtIn)('%s survives a round trip through YAML', (name, scenario) => {
   const path = join(folder, `${name}.yaml`);
   writeFileSync(path, yamlOf(formsOf(scenario).written));
   const read = readScenario(path);
@@ -54,13 +54,13 @@ test.each(builtIn)('%s is the same from a file in YAML', (name, scenario) => {
   expect(yamlOf(formsOf(read).written)).toBe(yamlOf(formsOf(scenario).written));
 });
 
-test.each(builtIn)('%s is the same from a file in JSON', (name, scenario) => {
+test.each(builtIn)('%s survives a round trip through JSON', (name, scenario) => {
   const path = join(folder, `${name}.json`);
   writeFileSync(path, JSON.stringify(formsOf(scenario).written, null, 2));
   expect(inPlainWords(readScenario(path))).toEqual(inPlainWords(scenario));
 });
 
-test('each is the same from a suite that is written from its file', async () => {
+test('each scenario survives a round trip through a file and a generated suite', async () => {
   const door = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
   const suites = join(folder, 'suites');
   mkdirSync(suites);

@@ -26,7 +26,7 @@ import { targetOf } from './target-words.ts';
 
 export type Report = (...problems: readonly Problem[]) => void;
 
-/** The parts of a document that must fit together; undefined is one that its schema refuses. */
+/** The parts of a document that must be consistent. A part that failed its schema is undefined. */
 export interface Parts {
   readonly topology: Named | undefined;
   readonly workloads: readonly (Named | undefined)[];
@@ -35,8 +35,8 @@ export interface Parts {
 }
 
 /**
- * The scenario that a document means, as a suite would make it; or what is wrong with it. A document
- * fits its schema already: what is left is what does not fit together.
+ * Builds the scenario of a document, or returns its problems. The document has already passed its
+ * schema, so only inconsistencies between its parts remain.
  */
 export function scenarioOf(document: ScenarioDocument): Scenario | readonly Problem[] {
   const problems: Problem[] = [];
@@ -55,7 +55,10 @@ export function scenarioOf(document: ScenarioDocument): Scenario | readonly Prob
   });
 }
 
-/** What parts mean; what does not fit together is reported. `meant` is the topology, also where its settings are wrong. */
+/**
+ * Builds the parts and reports inconsistencies. `meant` is the topology, even if its settings are
+ * invalid.
+ */
 export function fitted(parts: Parts, meant: Named | undefined, report: Report) {
   const topology =
     parts.topology === undefined
@@ -83,7 +86,7 @@ export function fitted(parts: Parts, meant: Named | undefined, report: Report) {
   return { topology, load, schedule, expect };
 }
 
-/** Its systems are the same whatever it is told. */
+/** The topology with default settings. Its systems do not depend on its settings. */
 function usual(named: Named | undefined): Topology | undefined {
   const [word, ...others] = typeof named === 'object' ? Object.keys(named) : [named];
   if (others.length > 0) return undefined;
@@ -93,7 +96,7 @@ function usual(named: Named | undefined): Topology | undefined {
 
 interface Served {
   readonly topology: Topology | undefined;
-  /** Also where the topology could not be made. */
+  /** Known even if the topology could not be built. */
   readonly systems: Topology['systems'] | undefined;
 }
 
@@ -114,7 +117,7 @@ function loadOf(
   return load;
 }
 
-/** The blow that words mean; what is wrong with them is reported. */
+/** Builds one scheduled fault and reports its problems. */
 export function blowAt(
   words: BlowWords,
   index: number,
@@ -142,7 +145,9 @@ const withoutUndefined = <T extends object>(
     [K in keyof T]: Exclude<T[K], undefined>;
   };
 
-/** What a recipe refuses is a problem of the document, at the setting that it speaks of. */
+/**
+ * Runs a recipe. If it refuses its input, the problem is reported at the setting that it mentions.
+ */
 export function make<Made extends object>(
   named: Named,
   recipes: readonly Recipe<Made>[],
@@ -165,7 +170,7 @@ export function make<Made extends object>(
   }
 }
 
-/** Wrong usage, or a file or folder that is not there. */
+/** Whether an error is wrong usage, or a missing file or folder. */
 const isAboutInput = (error: unknown): boolean =>
   error instanceof UsageError ||
   error instanceof RangeError ||

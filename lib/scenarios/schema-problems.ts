@@ -5,7 +5,9 @@ import { foundOneOf, show, valueAt } from './problem.ts';
 
 type Issue = z.core.$ZodIssue;
 
-/** What a schema has against a document, each at its place, in the words of this project. */
+/**
+ * Converts zod's issues to problems, each with its location and a message in this project's style.
+ */
 export const schemaProblems = (
   schema: z.ZodType,
   document: unknown,
@@ -13,7 +15,9 @@ export const schemaProblems = (
 ): readonly Problem[] =>
   telling(issues).flatMap((issue) => problemsOf(issue, issue.path as Path, { schema, document }));
 
-/** Which keys there must be says nothing where there is one that nobody knows. */
+/**
+ * Drops the refinement errors of an object that has an unknown key, which is their likely cause.
+ */
 function telling(issues: readonly Issue[]): readonly Issue[] {
   const strangeAt = new Set(
     issues.filter(({ code }) => code === 'unrecognized_keys').map(({ path }) => path.join('.')),
@@ -89,11 +93,13 @@ function strange(key: string, path: Path, { schema }: Context): Problem {
   const expected =
     known.length === 0
       ? `expected no settings, found '${key}'`
-      : `expected what it knows, ${foundOneOf(known, key)}`;
+      : `expected a known key, ${foundOneOf(known, key)}`;
   return { path, key, message: expected };
 }
 
-/** Of the branches of a union that which was meant: the one that got furthest. */
+/**
+ * Reports the issues of the union branch that matched furthest, which is probably the intended one.
+ */
 function ofUnion(
   issue: z.core.$ZodIssueInvalidUnion,
   path: Path,

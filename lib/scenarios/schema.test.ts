@@ -8,23 +8,23 @@ import { documentOf } from './document-of.ts';
 import { settingsPage } from './settings-page.ts';
 import { written } from './write-scenario.ts';
 
-test('docs/scenario.schema.json is the schema that files of scenarios are read with', async () => {
+test('docs/scenario.schema.json is the schema that scenario files are read with', async () => {
   const schema = `${JSON.stringify(publishedScenarioSchema(), null, 2)}\n`;
   await expect(schema).toMatchFileSnapshot(join(packageFolder, 'docs', 'scenario.schema.json'));
 });
 
-test('it forbids no editor to write anything', () => {
+test('it marks nothing as read-only', () => {
   expect(JSON.stringify(publishedScenarioSchema())).not.toContain('readOnly');
 });
 
-test('docs/scenario-settings.md says every setting of that schema', async () => {
+test('docs/scenario-settings.md lists every setting of that schema', async () => {
   const path = join(packageFolder, 'docs', 'scenario-settings.md');
   await expect(settingsPage()).toMatchFileSnapshot(path);
 });
 
 const editors = z.fromJSONSchema(JSON.parse(JSON.stringify(publishedScenarioSchema())));
 
-test('editors accept every scenario that there is', async () => {
+test('editors accept every built-in scenario', async () => {
   for (const scenario of await loadScenarios()) {
     const document = documentOf(scenario);
     if ('because' in document) throw new Error(document.because.join());
@@ -44,13 +44,13 @@ const file = {
 
 test.each([
   ['another topology', { topology: 'galeria' }],
-  ['a topology without what it must be told', { topology: 'ledger' }],
+  ['a topology without its required settings', { topology: 'ledger' }],
   ['two topologies', { topology: { galera: {}, edge: {} } }],
   ['an unknown setting', { topology: { galera: { node: 3 } } }],
   ['no workload', { workloads: undefined }],
-  ['what is no duration', { timing: { steadyMs: 'long' } }],
+  ['an invalid duration', { timing: { steadyMs: 'long' } }],
   ['an unknown fault', { schedule: [{ ...file.schedule[0], fault: 'explode' }] }],
-  ['an unknown expectation', { expect: ['nothing-losst'] }],
+  ['an unknown assertion', { expect: ['nothing-losst'] }],
 ])('editors mark %s', (_, change) => {
   expect(editors.safeParse(file).success).toBe(true);
   const changed: unknown = JSON.parse(JSON.stringify({ ...file, ...change }));

@@ -5,17 +5,22 @@ import { topologies } from '../systems/index.ts';
 import { workloads } from '../workloads/index.ts';
 import { loadOptions } from '../workloads/load.ts';
 
-const HEAD = `# What scenario files can be told
+const HEAD = `# Scenario settings
 
-Generated from the schemas that files are read with; a test holds it equal. How a file is put together is in
-[scenarios.md](scenarios.md). A setting that is not given has the default of the suites; **bold** ones must be given.
+This page is generated from the schemas of scenario files, and a test keeps it up to date. The structure of a file is in
+[scenarios.md](scenarios.md). An omitted setting has the same default as in suites. Settings in **bold** are required.
 `;
 
-/** Every topology, workload and fault with its settings, as a page of documentation. */
+/** Generates the documentation page of every topology, workload and fault with its settings. */
 export function settingsPage(): string {
   const parts = [
     section('Topologies', topologies),
-    section('Workloads', workloads, `All of them:\n\n${table(loadOptions)}`, loadOptions),
+    section(
+      'Workloads',
+      workloads,
+      `Settings of every workload:\n\n${table(loadOptions)}`,
+      loadOptions,
+    ),
     section(
       'Faults',
       faults.map(({ recipe }) => recipe),
@@ -36,17 +41,18 @@ function section(
 
 const settingsOf = (options: z.ZodType) => z.toJSONSchema(options, { io: 'input' });
 
-/** A line a setting, without those that are told of elsewhere. */
+/** A table with one row for each setting, except the common ones. */
 function table(options: z.ZodType, common?: z.ZodType): string {
   const { properties = {}, required = [] } = settingsOf(options);
   const known = common === undefined ? {} : settingsOf(common).properties;
   const own = Object.entries(properties).filter(([name]) => !(name in (known ?? {})));
-  if (own.length === 0) return common === undefined ? 'It takes no settings.' : 'No others.';
+  if (own.length === 0)
+    return common === undefined ? 'It takes no settings.' : 'It has no further settings.';
   const rows = own.map(([name, property]) => {
     const key = required.includes(name) ? `**\`${name}\`**` : `\`${name}\``;
     return `| ${key} | ${typeOf(property)} | ${describe(property)} |`;
   });
-  return ['| setting | is | means |', '| --- | --- | --- |', ...rows].join('\n');
+  return ['| setting | type | description |', '| --- | --- | --- |', ...rows].join('\n');
 }
 
 type Property = z.core.JSONSchema._JSONSchema;

@@ -1,4 +1,4 @@
-/** What looks like a blank, or like nothing, and is a letter to whoever reads the file. */
+/** Characters that appear as a space or as nothing, but that a parser treats as ordinary text. */
 const STRANGE = /[\0\p{Zl}\p{Zp}\u{ad}\u{200b}-\u{200f}\u{2060}\u{feff}]|(?! )\p{Zs}/gu;
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -11,7 +11,7 @@ const NAMES: Readonly<Record<string, string>> = {
   FEFF: 'a byte-order mark',
 };
 
-/** A sign that a person can't see, or can't tell from a blank; both places from 1. */
+/** A character that is invisible or resembles a space. Line and column count from 1. */
 export interface StrangeSign {
   readonly line: number;
   readonly column: number;
@@ -19,17 +19,17 @@ export interface StrangeSign {
   readonly what: string;
 }
 
-/** All of them, in their order. */
+/** Finds all such characters, in order. */
 export const strangeSigns = (text: string): readonly StrangeSign[] =>
   text.split('\n').flatMap((content, index) =>
     [...content.matchAll(STRANGE)].map(({ 0: sign, index: at }) => ({
       line: index + 1,
       column: at + 1,
-      what: `${NAMES[codeOf(sign)] ?? 'a sign that nobody sees'} (U+${codeOf(sign)})`,
+      what: `${NAMES[codeOf(sign)] ?? 'an invisible character'} (U+${codeOf(sign)})`,
     })),
   );
 
-/** A text in which they are seen: `1<U+00A0>s`. */
+/** Makes such characters visible: `1<U+00A0>s`. */
 export const withStrangeSigns = (text: string): string =>
   text.replaceAll(STRANGE, (sign) => `<U+${codeOf(sign)}>`);
 

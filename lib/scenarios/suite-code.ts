@@ -2,20 +2,20 @@ import { relative, sep } from 'node:path';
 import { inSuites } from './case.ts';
 import type { Named } from './named.ts';
 
-/** Notes that a word must be imported. */
+/** Records that a name must be imported, and returns it. */
 export type Say = (word: string) => string;
 
-/** What fits on a line with its name is on one. */
+/** A list up to this length is written on one line. */
 const FITS = 80;
 
-/** On one line, or a line each. */
+/** An array literal on one line, or with one item on each line. */
 export function list(items: readonly string[]): string {
   const line = `[${items.join(', ')}]`;
   if (line.length <= FITS) return line;
   return `[\n${items.map((item) => `    ${item},\n`).join('')}  ]`;
 }
 
-/** A recipe, asked with its options; beside it, as the file has it. */
+/** The code that calls a recipe with its options. `written` is the same in file syntax. */
 export function call(named: Named, written: unknown, say: Say): string {
   if (typeof named === 'string') return `${say(inSuites(named))}()`;
   const [[word, told] = ['', {}]] = Object.entries(named);
@@ -23,7 +23,7 @@ export function call(named: Named, written: unknown, say: Say): string {
   return `${say(inSuites(word))}(${literal(told, inFile, say)})`;
 }
 
-/** A value as code; beside it, as the file has it. */
+/** A value as code. `written` is the same value in file syntax. */
 export function literal(value: unknown, written: unknown, say: Say): string {
   if (typeof value === 'number') {
     return typeof written === 'string' ? durationCode(value, say) : count(value);
@@ -39,13 +39,13 @@ export function literal(value: unknown, written: unknown, say: Say): string {
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 
-/** With its unit. */
+/** A duration as code, with its unit. */
 export const durationCode = (ms: number, say: Say): string =>
   ms % 1_000 === 0 || (ms > 1_000 && ms % 100 === 0)
     ? `${say('seconds')}(${count(ms / 1_000)})`
     : `${say('milliseconds')}(${count(ms)})`;
 
-/** With a mark between thousands. */
+/** A number as code, with thousands separators. */
 export const count = (value: number): string =>
   Number.isSafeInteger(value) ? String(value).replaceAll(/\B(?=(\d{3})+$)/g, '_') : String(value);
 

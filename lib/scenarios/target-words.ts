@@ -10,7 +10,7 @@ const word = z.enum(['one', ...groups]);
 
 const SELECTORS = ['role', 'machine', 'named', 'some', 'machines'] as const;
 
-/** At whom a blow is aimed, as files have it. */
+/** A fault's target in scenario file syntax. */
 export const targetSchema = z.union(
   [
     word,
@@ -19,15 +19,12 @@ export const targetSchema = z.union(
         role: z
           .enum(['primary', 'replica', 'any'])
           .optional()
-          .describe('One machine that claims this role when the blow falls.'),
+          .describe('One machine that reports this role when the fault is injected.'),
         machine: z.int().min(1).optional().describe('The machine with this number, from 1.'),
         named: z.array(z.string()).min(1).optional().describe('The machines with these names.'),
-        some: z.int().min(1).optional().describe('This many machines; the seed decides which.'),
-        machines: z.enum(groups).optional().describe('Several machines.'),
-        of: z
-          .string()
-          .optional()
-          .describe('The system whose machines are meant, and whose word on roles counts.'),
+        some: z.int().min(1).optional().describe('This many machines, chosen by the seed.'),
+        machines: z.enum(groups).optional().describe('A group of machines.'),
+        of: z.string().optional().describe('The system from which machines and roles are chosen.'),
         service: z
           .string()
           .optional()
@@ -38,7 +35,7 @@ export const targetSchema = z.union(
           .union([z.enum(['together', 'rolling']), z.strictObject({ everyMs: duration })])
           .optional()
           .describe(
-            'rolling: one after another, each when the one before has been healed; everyMs: with this pause between their beginnings.',
+            'rolling: one machine at a time, each after the previous one is healed. everyMs: one after another, starting at this interval.',
           ),
       })
       .refine((found) => selectorsIn(found).length === 1, {
@@ -48,7 +45,7 @@ export const targetSchema = z.union(
   ],
   {
     error: ({ input }) =>
-      `expected a target such as { role: primary } or a word for it, ${foundOneOf(word.options, input)}`,
+      `expected a target such as { role: primary } or the name of one, ${foundOneOf(word.options, input)}`,
   },
 );
 
@@ -58,7 +55,7 @@ type TargetMap = Exclude<TargetWords, string>;
 const selectorsIn = (found: object): readonly string[] =>
   SELECTORS.filter((name) => name in found && found[name as keyof typeof found] !== undefined);
 
-/** The target that is meant. */
+/** Parses a target. */
 export function targetOf(words: TargetWords): Target {
   if (typeof words === 'string') return { selection: groupNamed(words), order: together };
   const { of, service, order } = words;
@@ -91,7 +88,7 @@ function orderOf(order: TargetMap['order']): Order {
     : { order: 'staggered', everyMs: order.everyMs };
 }
 
-/** How a file has a target. */
+/** Converts a target to scenario file syntax. */
 export function wordsOfTarget({ selection, order, service, system }: Target): TargetWords {
   const further = {
     ...(system === undefined ? {} : { of: system }),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withOptions } from './with-options.ts';
 
-test('an option is changed, the others stay, and what is named alone gets its first', () => {
+test('one option changes, the others stay, and a bare name gets its first option', () => {
   const named = {
     rabbitmq: { queue: 'mirrored', policy: { haMode: 'all', haSyncMode: 'automatic' } },
   };

@@ -2,7 +2,7 @@ import type { Named } from './named.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 
-/** What is named, with some of its options changed; what those hold inside is merged, too. */
+/** Changes some options of a named recipe. Nested options are merged. */
 export function withOptions(named: Named, changes: Options): Named {
   if (Object.keys(changes).length === 0) return named;
   const name = chosenName(named);
@@ -10,7 +10,7 @@ export function withOptions(named: Named, changes: Options): Named {
   return { [name]: merged(isOptions(told) ? told : {}, changes) };
 }
 
-/** By which word it is named. */
+/** The recipe's name. */
 export const chosenName = (named: Named): string =>
   typeof named === 'string' ? named : (Object.keys(named)[0] ?? '');
 

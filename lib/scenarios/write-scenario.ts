@@ -4,11 +4,13 @@ import { relativeTo } from '../core/folder-schema.ts';
 import { documentSchema, type ScenarioDocument, type WrittenDocument } from './document.ts';
 import type { Named } from './named.ts';
 
-/** A document as a file in this folder has it: durations in words, folders relative to it. */
+/**
+ * Encodes a document for a file in a folder: durations with units, paths relative to the folder.
+ */
 export const written = (document: ScenarioDocument, folder: string): WrittenDocument =>
   relativeTo(folder, () => z.encode(documentSchema(), document));
 
-/** The same as YAML, as a person would lay it out. */
+/** Formats an encoded document as YAML, laid out as a person would write it. */
 export function yamlOf(document: WrittenDocument): string {
   const yaml = new Document(document);
   const flow = (path: Iterable<unknown>) => {

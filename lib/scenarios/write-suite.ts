@@ -16,13 +16,13 @@ import {
 import { call, count, durationCode, list, literal, type Say, text } from './suite-code.ts';
 import { targetOf } from './target-words.ts';
 
-/** A document in both forms: how it is read tells durations and folders from numbers and texts. */
+/** A document as parsed and as written. Comparing the two identifies durations and folders. */
 export interface BothForms {
   readonly document: ScenarioDocument;
   readonly written: WrittenDocument;
 }
 
-/** A scenario as a file of a suite: what `--suites` takes. */
+/** Generates the TypeScript source of a scenario, for use with `--suites`. */
 export function suiteOf({ document, written }: BothForms): string {
   const words = new Set(['chaos']);
   const say: Say = (word) => {
@@ -50,7 +50,7 @@ export function suiteOf({ document, written }: BothForms): string {
   ].join('\n');
 }
 
-/** The scenario's name in suites; neither a word of the language, nor what is imported. */
+/** The variable name for a scenario. It avoids reserved words and imported names. */
 function variableFor(name: string, words: ReadonlySet<string>): string {
   const parts = name.split('-').filter((part) => part !== '');
   const variable = inSuites(parts.join('-'));

@@ -11,22 +11,22 @@ import {
 } from 'yaml';
 import type { Path } from './problem.ts';
 
-/** Where something is in a text, both from 1. */
+/** A position in a text. Line and column count from 1. */
 export interface Place {
   readonly line: number;
   readonly column: number;
 }
 
-/** A text as data, and where each part of it was. */
+/** Parsed YAML with the position of each part. */
 export interface ParsedYaml {
   readonly value: unknown;
-  /** What is no YAML, as `line:column: message`. */
+  /** Syntax errors, as `line:column: message`. */
   readonly errors: readonly string[];
-  /** Where a value is, or one of its keys; what is not there is where it should be. */
+  /** The position of a value or key. For a missing one, the position of its parent. */
   placeOf(where: { readonly path: Path; readonly key?: string }): Place;
 }
 
-/** Reads YAML, which JSON is as well, and remembers its lines. */
+/** Parses YAML, and therefore also JSON, keeping the positions. */
 export function parseYaml(text: string): ParsedYaml {
   const counter = new LineCounter();
   const document = parseDocument(text, { lineCounter: counter, prettyErrors: false });
@@ -48,7 +48,7 @@ export function parseYaml(text: string): ParsedYaml {
   };
 }
 
-/** Refuses aliases that would make a small text large. */
+/** Converts to plain data. Returns an error for aliases that expand excessively. */
 function contentsOf(document: Document): unknown {
   try {
     return document.toJS();
@@ -57,7 +57,7 @@ function contentsOf(document: Document): unknown {
   }
 }
 
-/** Of a value, or of the nearest thing around it; of a key where one is meant. */
+/** The offset of a value, or of its nearest existing parent, or of `key` if it is given. */
 function offsetOf(document: Document, path: Path, key: string | undefined): number {
   let node = document.contents as Node | null;
   let offset = node?.range?.[0] ?? 0;

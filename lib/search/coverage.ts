@@ -3,21 +3,23 @@ import type { Move, SurvivalPromise } from '../core/promise.ts';
 import { describeMove } from './describe-move.ts';
 import { mayOverlap } from './may-overlap.ts';
 
-/** What a blow fell into. */
+/** The state of the cluster when a fault was injected. */
 export const states = ['all well', 'another harm', 'not yet back'] as const;
 
 export type State = (typeof states)[number];
 
-/** A harm that was done and proven, and how things were when it was. */
+/** A fault that was injected and verified, with the cluster's state at that time. */
 export interface Tried {
-  /** As `describeMove` has it. */
+  /** As formatted by `describeMove`. */
   readonly move: string;
   readonly state: State;
-  /** The role that the one machine had which it met; undefined where that were several, or is not clear. */
+  /**
+   * The role of the targeted machine. Undefined if there were several, or the role is ambiguous.
+   */
   readonly role: string | undefined;
 }
 
-/** What a run really tried: blows that fell, and were proven. In the order of its schedule's moves. */
+/** The faults of a run that were injected and verified, in the order of its schedule. */
 export function triedIn({ events }: History, moves: readonly Move[]): readonly Tried[] {
   return events.recorded('blow').flatMap(({ event: blow, position }): Tried[] => {
     const move = moves[blow.index];
@@ -34,7 +36,7 @@ type Place = Pick<EventOf<'blow'>, 'index' | 'step'>;
 const isSame = (one: Place, other: Place): boolean =>
   one.index === other.index && one.step === other.step;
 
-/** What was recorded before a position: of one instant, what came first was first. */
+/** The events recorded before a position. Recording order breaks ties between equal times. */
 interface Before {
   readonly events: Events;
   readonly position: number;
@@ -47,7 +49,7 @@ const until = <Type extends OtherType>(
   events.recorded(type).flatMap((one) => (one.position < position ? [one.event] : []));
 
 function stateAt(blow: EventOf<'blow'>, before: Before): State {
-  // Written down once it is proven, and so after others that came later.
+  // A heal is recorded only after it is verified, so compare by time, not by position.
   const healed = before.events.of('healed').filter(({ t }) => t <= blow.t);
   const inForce = until('blow', before).some(
     (harm) => !isSame(harm, blow) && !healed.some((one) => isSame(one, harm)),
@@ -57,7 +59,7 @@ function stateAt(blow: EventOf<'blow'>, before: Before): State {
   return [...last.values()].every(Boolean) ? 'all well' : 'not yet back';
 }
 
-/** By the one system that says something of the machine. */
+/** The targeted machine's role, if exactly one system reports one. */
 function roleOf({ machines }: EventOf<'blow'>, before: Before): string | undefined {
   const [machine, ...others] = machines;
   if (machine === undefined || others.length > 0) return undefined;
@@ -70,20 +72,20 @@ function roleOf({ machines }: EventOf<'blow'>, before: Before): string | undefin
 export interface CoverageRow {
   readonly kind: string;
   readonly move: string;
-  /** How often; undefined where a search never does it. */
+  /** The count for each state. Undefined if a search never produces that combination. */
   readonly tried: Readonly<Record<State, number | undefined>>;
-  /** How often it met a machine of which role. */
+  /** How often it hit a machine of each role. */
   readonly roles: Readonly<Record<string, number>>;
 }
 
 export interface Coverage {
   readonly rows: readonly CoverageRow[];
-  /** Cells of moves and states that were tried, and that there are. */
+  /** How many combinations of move and state were tried, and how many are possible. */
   readonly triedCells: number;
   readonly cells: number;
 }
 
-/** Fault kinds x targets x states: what was tried, beside what could have been. */
+/** What was tried and what was possible, by fault kind, target and state. */
 export function coverageOf(
   { moves, atOnce }: Pick<SurvivalPromise, 'moves' | 'atOnce'>,
   tried: readonly Tried[],
@@ -114,7 +116,7 @@ export function coverageOf(
   };
 }
 
-/** Only machines that are named are met while others are still away: what else is chosen might be too many. */
+/** Only named machines are targeted while others are down. Other selections might hit too many. */
 function isPossible(
   move: Move,
   state: State,

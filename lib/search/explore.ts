@@ -9,13 +9,13 @@ import { type Limit, type MadeSchedule, schedulesFrom } from './generate.ts';
 import { scenarioOfSchedule } from './scenario-of-schedule.ts';
 import { type Violation, violationIn } from './violation.ts';
 
-/** A schedule that is to be run: kept somewhere, if anywhere, before it is. */
+/** A generated schedule that is about to be run, with its scenario. */
 export interface Attempt {
   readonly made: MadeSchedule;
   readonly scenario: Scenario;
 }
 
-/** What came of a run, and where it lies. */
+/** The result of a run, and where its files are stored. */
 export interface AttemptRun {
   readonly report: Report;
   /** The scenario file. */
@@ -23,7 +23,7 @@ export interface AttemptRun {
   readonly folder?: string | undefined;
 }
 
-/** What a search keeps of a run. */
+/** The summary of one run of a search. */
 export interface Explored extends Pick<AttemptRun, 'file' | 'folder'> {
   readonly index: number;
   readonly seed: number;
@@ -38,21 +38,21 @@ export interface ExploreOptions {
   readonly promise: SurvivalPromise;
   readonly seed: number;
   readonly limit?: Limit;
-  /** No run is begun that would probably end later than this after the begin, ms. */
+  /** The time budget in ms. No run is started that would probably exceed it. */
   readonly forMs: number;
   readonly clock: Clock;
   readonly run: (attempt: Attempt) => Promise<AttemptRun>;
   readonly onRun?: (explored: Explored) => void;
-  /** Ends the search after the run that is under way. */
+  /** Ends the search after the current run. */
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface Exploration {
   readonly runs: readonly Explored[];
   readonly coverage: Coverage;
-  /** `errors`: so many runs in a row could not be carried out that more would not help. */
+  /** `errors`: too many consecutive runs could not be carried out. */
   readonly endedBy: 'violation' | 'time' | 'errors' | 'interrupted';
-  /** Of the last run. */
+  /** The violation that the last run found, if any. */
   readonly violation: Violation | undefined;
   readonly violating: Attempt | undefined;
   readonly tookMs: number;
@@ -60,7 +60,7 @@ export interface Exploration {
 
 const ERRORS_IN_A_ROW = 3;
 
-/** Tries schedule after schedule until one shows what must not be, or the time is over. */
+/** Runs one schedule after another until one violates a guarantee or the time is over. */
 export async function explore(options: ExploreOptions): Promise<Exploration> {
   const { promise, seed, limit, forMs, clock, run, signal, onRun = () => {} } = options;
   const beganAt = clock.now();
@@ -96,12 +96,12 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
     if (errors >= ERRORS_IN_A_ROW) return end('errors');
     longestMs = Math.max(longestMs, clock.now() - runBeganAt);
   }
-  throw new RangeError('schedules have no end');
+  throw new RangeError('the schedule generator ended unexpectedly');
 }
 
 interface Ran {
   readonly explored: Explored;
-  /** Undefined for a run that could not begin. */
+  /** Undefined for a run that could not start. */
   readonly report: Report | undefined;
 }
 

@@ -1,7 +1,7 @@
 /**
- * The smallest part of a list that still shows something, as delta debugging finds it: without any one
- * item of it, it does not. The parts are tried as Zeller and Hildebrandt's ddmin does ("Simplifying and
- * Isolating Failure-Inducing Input", 2002); the whole list is known to show it.
+ * Delta debugging: finds a part of a list that still fails, and no longer fails if any one item is
+ * removed. The whole list must be known to fail. It follows Zeller and Hildebrandt's ddmin
+ * ("Simplifying and Isolating Failure-Inducing Input", 2002).
  */
 export async function fewest<T>(
   all: readonly T[],
@@ -17,7 +17,7 @@ export async function fewest<T>(
       pieces = Math.min(2, left.length);
       continue;
     }
-    // Of two parts, the rest of one is the other.
+    // With two parts, each complement is the other part, which was already tried.
     const rests =
       pieces === 2 ? [] : parts.map((part) => left.filter((item) => !part.includes(item)));
     const rest = await first(rests, shows);

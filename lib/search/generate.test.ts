@@ -29,7 +29,7 @@ const first = (
   limit?: Limit,
 ): readonly MadeSchedule[] => schedulesFrom(promise, seed, limit).take(count).toArray();
 
-/** A blow after recovery begins a new group: everything before is healed and well by then. */
+/** A fault after recovery starts a new group, because all earlier faults are healed by then. */
 function groupsOf(schedule: readonly Blow[]): readonly (readonly Blow[])[] {
   const groups: Blow[][] = [];
   for (const blow of schedule) {
@@ -42,7 +42,7 @@ function groupsOf(schedule: readonly Blow[]): readonly (readonly Blow[])[] {
 const namesIn = ({ target: { selection } }: Blow): readonly string[] =>
   selection.select === 'named' ? selection.names : [];
 
-test('the same seed gives the same schedules, and another one others', () => {
+test('the same seed gives the same schedules, and another seed gives others', () => {
   fc.assert(
     fc.property(seeds, (seed) => {
       const promise = toys(3);
@@ -54,7 +54,7 @@ test('the same seed gives the same schedules, and another one others', () => {
   );
 });
 
-test('no more machines are harmed before all is well again than the topology promises to survive', () => {
+test('no more machines are targeted between recoveries than the topology guarantees to survive', () => {
   fc.assert(
     fc.property(seeds, fc.constantFrom(3, 5, 7), (seed, machines) => {
       const promise = toys(machines);
@@ -62,7 +62,7 @@ test('no more machines are harmed before all is well again than the topology pro
         for (const group of groupsOf(blows.map(({ blow }) => blow))) {
           const harmed = new Set(group.flatMap(namesIn));
           expect(harmed.size).toBeLessThanOrEqual(promise.atOnce);
-          // Who is chosen when the blow falls is alone in its group.
+          // A fault whose target is chosen at injection time is alone in its group.
           if (harmed.size === 0) expect(group).toHaveLength(1);
         }
       }
@@ -71,7 +71,7 @@ test('no more machines are harmed before all is well again than the topology pro
   );
 });
 
-test('more are harmed where that is told', () => {
+test('more machines are targeted with the limit beyond', () => {
   const promise = withUnpromisedMoves(toys(3));
   const most = first(60, promise, 1, 'beyond').map(({ blows }) =>
     Math.max(
@@ -83,7 +83,7 @@ test('more are harmed where that is told', () => {
   expect(Math.max(...most)).toBeGreaterThan(1);
 });
 
-test('every move opens a schedule before one does so again', () => {
+test('every move starts a schedule before any move is reused', () => {
   fc.assert(
     fc.property(seeds, (seed) => {
       const promise = toys(3);
@@ -96,10 +96,10 @@ test('every move opens a schedule before one does so again', () => {
   );
 });
 
-describe.each(searchable())('of %s', (name) => {
+describe.each(searchable())('%s', (name) => {
   const promise = promiseNamed(name);
 
-  test('every schedule can be carried out, and kept in a file', () => {
+  test('every schedule is valid and can be saved as a file', () => {
     for (const seed of [1, 2, 3]) {
       for (const made of first(promise.moves.length, promise, seed)) {
         const scenario = scenarioOfSchedule(promise, made);
@@ -110,7 +110,7 @@ describe.each(searchable())('of %s', (name) => {
     }
   });
 
-  test('at least one machine may be harmed, and never all, unless it is the only one', () => {
+  test('at least one machine may be targeted, and never all unless there is only one', () => {
     expect(promise.atOnce).toBeGreaterThan(0);
     if (promise.machines.length > 1) {
       expect(promise.atOnce).toBeLessThan(promise.machines.length);
@@ -118,7 +118,7 @@ describe.each(searchable())('of %s', (name) => {
   });
 });
 
-test('a pair, which survives no loss, is refused', () =>
+test('a two-node cluster, which cannot survive a loss, is refused', () =>
   expect(() =>
     promiseFor({ topology: galera({ nodes: 2, arbitrators: 0 }), workloads: [] }),
-  ).toThrow('found galera on 2'));
+  ).toThrow('found galera with 2 machines'));

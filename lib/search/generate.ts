@@ -5,7 +5,7 @@ import { afterRecovery, at, type Blow } from '../core/schedule.ts';
 import { named, service, type Target } from '../core/target.ts';
 import { mayOverlap } from './may-overlap.ts';
 
-/** A blow, and the move that it carries out. */
+/** A scheduled fault and the move that it was generated from. */
 export interface MadeBlow {
   readonly blow: Blow;
   readonly move: Move;
@@ -13,21 +13,24 @@ export interface MadeBlow {
 
 /** One schedule of a search. */
 export interface MadeSchedule {
-  /** From 0, in the order in which they are tried. */
+  /** The position in the search, from 0. */
   readonly index: number;
-  /** Decides this schedule and the choices of its run. */
+  /** The seed of this schedule and of its run's random choices. */
   readonly seed: number;
   readonly blows: readonly MadeBlow[];
 }
 
-/** `promised` harms no more machines at once than the topology promises to survive. */
+/**
+ * With `promised`, no more machines are targeted at once than the topology guarantees to survive.
+ */
 export type Limit = 'promised' | 'beyond';
 
 const SEEDS = 2 ** 31 - 1;
 
 /**
- * Schedules without end: the same promise and seed give the same ones. Every move opens a schedule before
- * one does so again, so that a short search has tried each; what else is in them is chance.
+ * An endless sequence of schedules, determined by the guarantee and the seed. Every move starts one
+ * schedule before any move is reused, so that a short search tries each. The remaining faults are
+ * random.
  */
 export function* schedulesFrom(
   promise: SurvivalPromise,
@@ -40,7 +43,7 @@ export function* schedulesFrom(
     if (deck.length === 0) deck = shuffled(promise.moves, seeds);
     const [opening, ...left] = deck;
     deck = left;
-    if (opening === undefined) throw new RangeError('a promise without moves');
+    if (opening === undefined) throw new RangeError('the guarantee has no moves');
     const own = 1 + Math.floor(seeds.next() * (SEEDS - 1));
     const random = seededRandom(own, 'blows');
     yield { index, seed: own, blows: blowsFrom(opening, promise, { random, limit }) };
@@ -52,11 +55,14 @@ interface Chance {
   readonly limit: Limit;
 }
 
-/** Further blows after recovery, each at whoever it meets. */
+/** How many more faults follow, each after recovery. One entry is picked at random. */
 const FURTHER = [0, 1, 1, 2] as const;
 const QUIET_MS = [500, 500, 2_000, 6_000] as const;
 
-/** An opening, perhaps with a second blow at the same machines before they are back; then one after recovery a time. */
+/**
+ * Builds a schedule: an opening fault, possibly a second one before the cluster has recovered, then
+ * further faults one at a time, each after recovery.
+ */
 function blowsFrom(opening: Move, promise: SurvivalPromise, chance: Chance): readonly MadeBlow[] {
   const { random } = chance;
   const further = Array.from({ length: random.pick(FURTHER) }, (): MadeBlow => {
@@ -71,10 +77,12 @@ function blowsFrom(opening: Move, promise: SurvivalPromise, chance: Chance): rea
   return seenToTheEnd([...openingGroup(opening, promise, chance), ...further], promise);
 }
 
-/** Probes are some milliseconds apart, and a harm falls some milliseconds after its time. */
+/** A margin, because probes are some milliseconds apart and a fault is injected slightly late. */
 const BESIDE_MS = 500;
 
-/** The last blow stays for the stability window: of a harm that is over sooner, and cost nothing, nothing is known. */
+/**
+ * Extends the last fault to the stability window. A shorter one without downtime proves nothing.
+ */
 function seenToTheEnd(
   blows: readonly MadeBlow[],
   { timing }: SurvivalPromise,
@@ -87,7 +95,9 @@ function seenToTheEnd(
   });
 }
 
-/** Proofs and restarts take time: a blow at what is not back yet would harm nothing. */
+/**
+ * Time for verification and restart. A fault on a machine that is still down would have no effect.
+ */
 const BACK_MS = 2_500;
 
 function openingGroup(
@@ -132,7 +142,7 @@ function targetOf(aim: Aim, machine: string): Target {
 
 const lasting = ({ lastsMs }: Move, random: Random): number => between(lastsMs, random);
 
-/** Short and long ones alike, as 1 s and 2 s differ more than 11 s and 12 s; to a tenth of a second. */
+/** A log-uniform random time, rounded to 0.1 s: 1 s and 2 s differ more than 11 s and 12 s do. */
 function between([least, most]: readonly [number, number], random: Random): number {
   if (most === 0) return 0;
   const from = Math.max(least, 100);

@@ -1,14 +1,15 @@
 import type { Move } from '../core/promise.ts';
 
-/** They end or stop processes, and the machine goes on. */
+/** Faults that end or freeze processes while the machine keeps running. */
 const OF_PROCESSES: readonly string[] = ['kill', 'stop', 'pause'];
 
-/** Processes go on, and clients reach them. */
+/** Faults that leave the processes running and reachable for clients. */
 const OF_LINKS: readonly string[] = ['partition', 'degrade'];
 
 /**
- * Whether a second harm can still be told from its absence while the first one is in force. What has
- * ended can't be ended again, and what clients don't hear anyway can't be seen to refuse.
+ * Whether a second fault can be verified while the first is active. A process that has ended cannot
+ * be killed again, and a refused connection cannot be observed on a machine that is already
+ * unreachable.
  */
 export function mayOverlap(
   first: Pick<Move, 'kind' | 'aim'>,
@@ -21,7 +22,7 @@ export function mayOverlap(
   return isApart(first, second) && OF_PROCESSES.includes(first.kind);
 }
 
-/** Different services of one machine. */
+/** Whether two moves target different services of one machine. */
 function isApart({ aim: one }: Pick<Move, 'aim'>, { aim: other }: Pick<Move, 'aim'>): boolean {
   if (one.at !== 'machine' || other.at !== 'machine') return false;
   const [first, second] = [one.service, other.service];

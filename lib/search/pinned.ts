@@ -3,15 +3,15 @@ import { named } from '../core/target.ts';
 import { planBlows } from '../run/plan-blows.ts';
 
 /**
- * The scenario with what its seed decides written down: times, and machines where no role does. Without it, a
- * blow that is dropped would change what is chosen for those that stay.
+ * The scenario with its seed's choices made explicit: the times, and the machines that are not
+ * selected by role. Otherwise, dropping one fault would change the choices for the others.
  */
 export function pinned(scenario: Scenario, seed: number): Scenario {
   const schedule = planBlows(scenario, seed).map(({ blow, jitterMs, whom }) => {
     const { when, target } = blow;
     const names = whom.by === 'seed' ? whom.machines : undefined;
     const selection = names === undefined ? target.selection : named(...names).selection;
-    // A quiet after recovery stays one by chance: no file can say how long it was.
+    // The jitter after recovery stays random, because a file cannot express a fixed delay there.
     const time =
       'atMs' in when
         ? { when: { atMs: Math.round(when.atMs + jitterMs) }, jitterMs: 0 }

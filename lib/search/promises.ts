@@ -11,24 +11,24 @@ const promised = (): readonly (readonly [word: string, Promised])[] =>
     promise === undefined ? [] : [[topology.recipe.word, promise] as const],
   );
 
-/** Whether a product is called so, with a promise or without one. */
+/** Whether a product has this name, with or without a guarantee. */
 export const isProduct = (name: string): boolean =>
   products.some(({ topology }) => topology.recipe.word === name);
 
-/** Topologies that a search knows the promise of. */
+/** The topologies that have a guarantee and can therefore be explored. */
 export const searchable = (): readonly string[] => promised().map(([word]) => word);
 
 /**
- * What a topology promises by its name, with the workloads that show whether it is kept.
+ * The guarantee of a named topology, with the workloads that test it.
  *
- * @throws UsageError that lists the topologies with a promise
+ * @throws UsageError that lists the topologies with a guarantee
  */
 export const promiseNamed = (name: string): SurvivalPromise => promiseFor(wordsOf(name).usual());
 
 /**
- * The promise of this very topology, under these workloads: those of a scenario.
+ * The guarantee for the topology and workloads of a scenario.
  *
- * @throws UsageError where it promises nothing
+ * @throws UsageError if the topology guarantees nothing
  */
 export function promiseFor({
   topology,
@@ -39,8 +39,8 @@ export function promiseFor({
   const most = atOnce(machines.length);
   if (most > 0) return { ...words, topology, workloads, machines, atOnce: most };
   throw new UsageError(
-    `explore: expected a topology that survives the loss of a machine, found ${topology.name} on ${machines.length}`,
-    { hint: 'Two have no majority without each other: give it three, or an arbitrator.' },
+    `explore: expected a topology that survives the loss of a machine, found ${topology.name} with ${machines.length} machines`,
+    { hint: 'One of two machines is not a majority: use three, or add an arbitrator.' },
   );
 }
 
@@ -53,12 +53,12 @@ function wordsOf(name: string): Promised {
   const lacks = products.find(({ topology }) => topology.recipe.word === name)?.promiseLacks;
   if (lacks !== undefined) {
     throw new UsageError(`explore: ${lacks}`, {
-      hint: `${join(packageFolder, 'examples', 'etcd', 'etcd.ts')} has one.`,
+      hint: `${join(packageFolder, 'examples', 'etcd', 'etcd.ts')} shows an example.`,
     });
   }
   throw new UsageError(
     `explore: expected a topology (${searchable().join(', ')}), or a scenario on one, found '${name}'`,
-    { hint: 'What each promises to survive is in docs/explore.md.' },
+    { hint: 'docs/explore.md lists the faults that each topology guarantees to survive.' },
   );
 }
 

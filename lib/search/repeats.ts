@@ -1,6 +1,6 @@
 import { UsageError } from '../core/errors.ts';
 
-/** A schedule shows something if it does in `needed` of at most `runs` runs. */
+/** A schedule counts as failing if it fails in `needed` of at most `runs` runs. */
 export interface Repeats {
   readonly needed: number;
   readonly runs: number;
@@ -8,24 +8,24 @@ export interface Repeats {
 
 export const once: Repeats = { needed: 1, runs: 1 };
 
-/** Reads `2/3` (in two of three runs), or `2` (in two of two). */
+/** Parses `2/3` (in two of three runs), or `2` (in two of two). */
 export function parseRepeats(text: string): Repeats {
   const [, needed = '', runs = needed] = /^(\d+)(?:\/(\d+))?$/.exec(text.trim()) ?? [];
   const repeats = { needed: Number(needed), runs: Number(runs) };
   if (repeats.needed >= 1 && repeats.runs >= repeats.needed) return repeats;
   throw new UsageError(`--repeat: expected k or k/n, with 1 <= k <= n, found '${text}'`, {
-    hint: '1/3 keeps what shows the violation once in up to three runs, 2/3 what does twice, 2 what does twice in a row.',
+    hint: '1/3 requires one failure in up to three runs, 2/3 requires two, and 2 requires two in a row.',
   });
 }
 
-/** How often it showed, of how many runs: as many as it took to know. */
+/** How many runs showed the violation, out of how many were needed to decide. */
 export interface Shown {
   readonly shown: number;
   readonly runs: number;
   readonly enough: 'yes' | 'no';
 }
 
-/** Runs until enough have shown it, or the rest can't be enough any more. */
+/** Repeats a run until enough runs have failed, or the remaining ones could not be enough. */
 export async function repeated(
   { needed, runs: most }: Repeats,
   run: (repeat: number) => Promise<boolean>,

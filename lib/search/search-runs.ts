@@ -12,14 +12,14 @@ export type SearchRunOptions = Pick<
   'config' | 'profile' | 'progress' | 'confirm' | 'signal'
 >;
 
-/** The folder of a search: its scenario files, and the folders of its runs below `runs`. */
+/** Creates a search's folder, which holds its scenario files and, in `runs`, its runs. */
 export function searchFolder(kind: 'explore' | 'shrink', reports: string): string {
   const folder = resolve(reports, `${kind}-${newRunId(new Date())}`);
   mkdirSync(folder, { recursive: true });
   return folder;
 }
 
-/** Runs schedules of a search on real containers; each is kept as a file first. */
+/** Runs the schedules of a search on real containers. Each is saved as a file first. */
 export function exploreOn(
   folder: string,
   options: SearchRunOptions,
@@ -54,7 +54,7 @@ const runOf = (
     reports: join(folder, 'runs'),
   });
 
-/** Its own summary is the search's, not one a run. */
+/** The environment without the CI step summary, so that single runs do not write to it. */
 function withoutSummary(): NodeJS.ProcessEnv {
   const env = { ...process.env };
   delete env[STEP_SUMMARY];

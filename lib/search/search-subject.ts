@@ -6,9 +6,9 @@ import { loadScenarios } from '../harness/scenarios.ts';
 import { isProduct, promiseFor, promiseNamed, searchable } from './promises.ts';
 
 /**
- * What a search is about: a topology by its name, or the topology and workloads of a scenario.
+ * The guarantee to explore: that of a named topology, or of a scenario's topology and workloads.
  *
- * @throws UsageError that lists what there is
+ * @throws UsageError that lists the valid names
  */
 export async function searchSubject(
   name: string,
@@ -23,7 +23,7 @@ export async function searchSubject(
   throw new UsageError(
     `explore: expected a topology (${searchable().join(', ')}), a scenario or its file, found '${name}'; ${suggestion(name, [...searchable(), ...names])}`,
     {
-      hint: 'A scenario lends its topology and workloads: blackstart list shows them. docs/explore.md says what each topology promises.',
+      hint: 'With a scenario from blackstart list, its topology and workloads are used. docs/explore.md lists the guarantees of each topology.',
     },
   );
 }

@@ -58,7 +58,7 @@ const searchIn = (dials: Partial<Dials>, seed: number, minutes: number) => {
   });
 };
 
-test('a sound cluster keeps what it promises, whatever is tried, and the search says what was', async () => {
+test('a correct cluster keeps its guarantees under every schedule, and the coverage is reported', async () => {
   const { runs, endedBy, violation, coverage } = await searchIn({}, 7, 24);
   expect({ endedBy, violation }).toEqual({ endedBy: 'time', violation: undefined });
   expect(runs).toHaveLength(24);
@@ -74,7 +74,7 @@ test.each<[string, Partial<Dials>, string]>([
   ['two that lead', { primaries: 'two' }, 'two-primaries'],
   ['an election that never comes', { recovery: 'never' }, 'rto.all'],
   ['writes that failed and are there', { failedWrites: 'applies' }, 'phantoms'],
-])('%s is found within 30 minutes, and shrunk to one or two blows', async (_, dials, measure) => {
+])('%s is found within 30 minutes and shrunk to one or two faults', async (_, dials, measure) => {
   for (const seed of [1, 2, 3]) {
     const { violation, violating } = await searchIn(dials, seed, 30);
     expect(violation?.measures).toContain(measure);
@@ -95,7 +95,7 @@ test.each<[string, Partial<Dials>, string]>([
   }
 });
 
-test('runs that can not be carried out end a search, and are no violation', async () => {
+test('runs that cannot be carried out end a search without a violation', async () => {
   const time = aMinuteARun();
   const search = (run: ExploreOptions['run']) =>
     explore({
@@ -111,12 +111,12 @@ test('runs that can not be carried out end a search, and are no violation', asyn
   let begun = 0;
   const later = await search(async () => {
     begun += 1;
-    if (begun > 1) throw new HarnessError('ENGINE', 'the engine is gone', { hint: '' });
+    if (begun > 1) throw new HarnessError('ENGINE', 'Docker is gone', { hint: '' });
     return { report: interrupted };
   });
   expect(later).toMatchObject({ endedBy: 'errors', violation: undefined });
   expect(later.runs.map(({ verdict }) => verdict)).toEqual(['pass', 'error']);
-  expect(later.runs.at(-1)?.because).toBe('the engine is gone');
+  expect(later.runs.at(-1)?.because).toBe('Docker is gone');
 });
 
 function scenarioOfFirst(): Scenario {
@@ -126,7 +126,7 @@ function scenarioOfFirst(): Scenario {
   return scenarioOfSchedule(promise, made);
 }
 
-test('what does not fail again is not made smaller', async () => {
+test('a scenario that does not fail again is not shrunk', async () => {
   const scenario = scenarioOfFirst();
   const shrunk = await shrink({
     ...{ scenario, seed: 1, repeats: parseRepeats('2/3') },
@@ -136,7 +136,7 @@ test('what does not fail again is not made smaller', async () => {
   expect(shrunk).toMatchObject({ outcome: 'not-shown', runs: 2, scenario });
 });
 
-test('a failure of another kind is not what is looked for', async () => {
+test('a failure of another measure does not count as the same violation', async () => {
   const { violating } = await searchIn({ replication: 'late' }, 1, 30);
   if (violating === undefined) throw new Error('nothing was found');
   const shrunk = await shrink({
@@ -147,14 +147,14 @@ test('a failure of another kind is not what is looked for', async () => {
   expect(shrunk.outcome).toBe('not-shown');
 });
 
-test('what was not proven was not tried, and nothing is known of it', async () => {
+test('a fault that was not verified does not count as tried', async () => {
   const { runs, coverage, violation } = await searchIn({ harms: 'ignored' }, 3, 8);
   expect(violation).toBeUndefined();
   expect(runs.map(({ verdict }) => verdict)).toEqual(runs.map(() => 'unknown'));
   expect(coverage.triedCells).toBe(0);
 });
 
-test('what the seed decides stays as it was when another blow is dropped', () => {
+test('the choices of the seed stay the same when another fault is dropped', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), (seed) => {
       const harm = kill({ downFor: 1_000 });
@@ -162,11 +162,11 @@ test('what the seed decides stays as it was when another blow is dropped', () =>
       const scenario = { ...scenarioOfFirst(), schedule, expect: [ofBlow(3, rto.all.atMost(1))] };
       const whole = pinned(scenario, seed);
       const [first, , last] = blowsOf(whole);
-      if (first === undefined || last === undefined) throw new Error('no blows');
+      if (first === undefined || last === undefined) throw new Error('no faults');
       const less = withSchedule(whole, [first, last]);
       expect(pinned(less, seed + 1).schedule).toEqual([first.blow, last.blow]);
       expect(last.blow).toMatchObject({ jitterMs: 0, target: { selection: { select: 'named' } } });
-      // What is expected of a blow goes with it.
+      // The assertions on a fault are dropped with it.
       expect(less.expect).toEqual([ofBlow(2, rto.all.atMost(1))]);
       expect(withSchedule(whole, [first]).expect).toEqual([]);
     }),

@@ -1,12 +1,13 @@
-/** Shorter than this no harm is tried: proofs take as long. */
+/** The shortest fault that is tried. Verifying a fault takes about this long. */
 const LEAST_MS = 500;
 
-/** What is this close to what did not show it is short enough. */
+/** The search stops when the failing time is within this factor of a time that did not fail. */
 const CLOSE = 1.25;
 
 /**
- * The shortest time that still shows something, to a quarter: the least first, which is often enough, and
- * then halves. `lastsMs` is known to show it. To a tenth of a second, as a person writes times.
+ * Finds the shortest duration that still fails, to within 25 %. It tries the minimum first, which
+ * is often enough, and then bisects. `lastsMs` must be known to fail. Durations are rounded to 0.1
+ * s.
  */
 export async function shortest(
   lastsMs: number,

@@ -9,8 +9,8 @@ const items = fc
   .integer({ min: 1, max: 9 })
   .map((count) => Array.from({ length: count }).keys().toArray());
 
-describe('of what shows something, what is left', () => {
-  test('shows it, and without any one item it does not', async () => {
+describe('the reduced list', () => {
+  test('still fails, and does not fail without any one item', async () => {
     await fc.assert(
       fc.asyncProperty(items, fc.array(fc.nat(8), { maxLength: 4 }), async (all, picked) => {
         const needed = new Set(picked.filter((item) => item < all.length));
@@ -22,7 +22,7 @@ describe('of what shows something, what is left', () => {
     );
   });
 
-  test('is one-minimal and in order, also where any of several parts shows it', async () => {
+  test('is one-minimal and in order, even if several different parts fail', async () => {
     await fc.assert(
       fc.asyncProperty(
         items,
@@ -44,7 +44,7 @@ describe('of what shows something, what is left', () => {
   });
 });
 
-test('the shortest time shows it, and is at most a quarter longer than needed', async () => {
+test('the shortest duration still fails, and is at most 25 % longer than needed', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 600, max: 60_000 }),
@@ -65,7 +65,7 @@ test('the shortest time shows it, and is at most a quarter longer than needed', 
 });
 
 describe('k of n', () => {
-  test('runs no more than it takes to know', async () => {
+  test('stops as soon as the result is decided', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.boolean(), { minLength: 1, maxLength: 6 }),

@@ -7,29 +7,29 @@ import { type Repeats, repeated, type Shown } from './repeats.ts';
 import { shortest } from './shortest.ts';
 import { showsAgain, type Violation, violationIn } from './violation.ts';
 
-/** A candidate, tried as often as it took. */
+/** One candidate and the result of its runs. */
 export interface Step extends Shown {
-  /** What was changed, in words. */
+  /** A description of the change. */
   readonly what: string;
 }
 
 export interface ShrinkOptions {
   readonly scenario: Scenario;
   readonly seed: number;
-  /** What must show; whatever the first run that fails shows, where it is not known. */
+  /** The violation to reproduce. Defaults to that of the first run that fails. */
   readonly violation?: Violation | undefined;
   readonly repeats: Repeats;
-  /** Runs a scenario; repeats of one count the seed up. */
+  /** Runs a scenario. Each repeat gets the next seed. */
   readonly run: (scenario: Scenario, seed: number) => Promise<Pick<Report, 'verdict'>>;
   readonly onStep?: (step: Step) => void;
-  /** Told of every scenario that is smaller than those before, and shows it. */
+  /** Called with each smaller scenario that still shows the violation. */
   readonly onSmaller?: (scenario: Scenario) => void;
 }
 
 export interface Shrunk {
-  /** The smallest that shows it; the scenario as it was where that did not. */
+  /** The smallest scenario that shows the violation, or the original if it was not reproduced. */
   readonly scenario: Scenario;
-  /** `not-shown`: it did not happen again, so that there is nothing to hold on to. */
+  /** `not-shown`: the violation was not reproduced, so nothing could be shrunk. */
   readonly outcome: 'shrunk' | 'not-shown';
   readonly violation: Violation | undefined;
   readonly steps: readonly Step[];
@@ -38,8 +38,8 @@ export interface Shrunk {
 }
 
 /**
- * Drops blows and shortens them for as long as the same expectation fails. What counts is k of n runs;
- * the same schedule is never asked twice.
+ * Drops and shortens faults as long as the same assertion fails in k of n runs. The result for each
+ * schedule is cached.
  */
 export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   const { seed, repeats, run, onStep = () => {}, onSmaller = () => {} } = options;
@@ -71,15 +71,15 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     runs: steps.reduce((sum, { runs }) => sum + runs, 0),
   });
 
-  if (!(await shows(whole, 'as it was'))) return end('not-shown', options.scenario);
+  if (!(await shows(whole, 'with all faults'))) return end('not-shown', options.scenario);
   const fewer = await fewest(blowsOf(whole), (part) =>
-    shows(withSchedule(whole, part), `with ${blowsInWords(part)} alone`),
+    shows(withSchedule(whole, part), `with only ${blowsInWords(part)}`),
   );
   const shorter = await shortened(fewer, (blows, what) => shows(withSchedule(whole, blows), what));
   return end('shrunk', withSchedule(whole, shorter));
 }
 
-/** Each blow as short as it may be, one after another. */
+/** Shortens each fault in turn as far as possible. */
 async function shortened(
   blows: readonly KeptBlow[],
   shows: (blows: readonly KeptBlow[], what: string) => Promise<boolean>,
@@ -91,7 +91,7 @@ async function shortened(
     const { was, blow } = all[position] ?? {};
     if (blow === undefined || was === undefined) continue;
     const lastsMs = await shortest(blow.fault.lastsMs, (tried) =>
-      shows(lasting(tried), `blow ${was + 1} for ${tried / 1_000} s`),
+      shows(lasting(tried), `with fault ${was + 1} lasting ${tried / 1_000} s`),
     );
     all = lasting(lastsMs);
   }
@@ -104,4 +104,4 @@ const lastingFor = ({ was, blow }: KeptBlow, lastsMs: number): KeptBlow => ({
 });
 
 const blowsInWords = (blows: readonly KeptBlow[]): string =>
-  `${blows.length === 1 ? 'blow' : 'blows'} ${blows.map(({ was }) => was + 1).join(', ')}`;
+  `${blows.length === 1 ? 'fault' : 'faults'} ${blows.map(({ was }) => was + 1).join(', ')}`;

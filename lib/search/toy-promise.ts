@@ -22,7 +22,7 @@ import {
 } from '../measures/expectations.ts';
 import { set } from '../workloads/set.ts';
 
-/** For tests: what a cluster of three promises, on machines of any platform. */
+/** For tests: the guarantee of a three-node cluster, on any platform. */
 export const toyPromise = (topology: Topology): SurvivalPromise => ({
   topology,
   workloads: [set({ on: 'toy', readEvery: 99 })],

@@ -20,7 +20,10 @@ const unpromisedMoves = [
   cuttingPower(group(all()), between(1, 8)),
 ];
 
-/** The same topology with all machines at risk at once, and harms that it promises nothing for. */
+/**
+ * Extends a guarantee with faults that it does not cover, and allows targeting all machines at
+ * once.
+ */
 export const withUnpromisedMoves = (promise: SurvivalPromise): SurvivalPromise => ({
   ...promise,
   atOnce: promise.machines.length,

@@ -1,14 +1,14 @@
 import type { Report } from '../core/report.ts';
 
-/** What a run showed that must not be. */
+/** The failed assertions of a run. */
 export interface Violation {
-  /** Measures that failed, in the order of the expectations. */
+  /** The measures that failed, in the order of the assertions. */
   readonly measures: readonly string[];
-  /** Why, in a sentence. */
+  /** The verdict's reason. */
   readonly because: string;
 }
 
-/** What failed in a run; undefined where nothing did, or nothing is known. */
+/** The violation in a run. Undefined unless the verdict is `fail`. */
 export function violationIn({ verdict }: Pick<Report, 'verdict'>): Violation | undefined {
   if (verdict.kind !== 'fail') return undefined;
   const failed = verdict.judgements.filter((judgement) => judgement.verdict === 'fail');
@@ -18,7 +18,7 @@ export function violationIn({ verdict }: Pick<Report, 'verdict'>): Violation | u
   };
 }
 
-/** Whether a run shows one of the same kind: by one of the same measures. */
+/** Whether a run fails in at least one of the same measures. */
 export const showsAgain = (
   report: Pick<Report, 'verdict'>,
   { measures }: Pick<Violation, 'measures'>,

@@ -6,7 +6,7 @@ import { formatFinding, formatSubject, symbols } from '../../reporters/format.ts
 import type { ComparedBlow, ComparedFinding, Comparison, Fell, Side } from '../compare-runs.ts';
 import type { Difference } from '../differences.ts';
 
-/** What is known of a replay before, and after; `comparison` is undefined where nothing was run. */
+/** The report of a replay. `comparison` is undefined until the new run has finished. */
 export interface ReplayReport {
   readonly scenario: string;
   readonly seed: number;
@@ -18,7 +18,7 @@ export interface ReplayReport {
   readonly comparison: Comparison | undefined;
 }
 
-/** What is the same and what is not, before anything is started. */
+/** What has changed since the original run, shown before anything is started. */
 export const replayOutlook = ({
   scenario,
   seed,
@@ -28,28 +28,32 @@ export const replayOutlook = ({
   inexact,
 }: ReplayReport): string =>
   [
-    `${scenario}, seed ${seed}: again as run ${was.run} of ${was.startedAt}; ${origins[from]}`,
+    `${scenario}, seed ${seed}: replay of run ${was.run} from ${was.startedAt}; ${origins[from]}`,
     ...differencesIn(differences),
-    'what no repeat repeats exactly:',
+    'what cannot be repeated exactly:',
     ...inexact.map((sentence) => `  - ${sentence}`),
   ].join('\n');
 
 const origins: Readonly<Record<ReplayReport['from'], string>> = {
-  kept: 'its scenario was kept with it',
-  file: 'its scenario is the file as it is today',
-  suites: 'its scenario is that of the suites as they are today',
+  kept: 'using the scenario stored with the run',
+  file: 'using the current scenario file',
+  suites: 'using the current scenario from the suites',
 };
 
 function differencesIn(differences: readonly Difference[]): readonly string[] {
-  if (differences.length === 0) return ['the same versions, images and configuration as then'];
+  if (differences.length === 0) return ['versions, images and configuration are unchanged'];
   return [
-    'not as it was then:',
+    'changed since the original run:',
     ...differences.map(
       ({ what, was, is }) =>
-        `  - ${what}: ${was ?? 'nothing recorded'} then, ${is ?? 'nothing'} now`,
+        `  - ${labelOf(what)}: ${was ?? 'nothing recorded'} then, ${is ?? 'nothing'} now`,
     ),
   ];
 }
+
+/** A difference's name as shown to users. The JSON keeps the stored name. */
+const labelOf = (what: string): string =>
+  what.replace(/^blow /, 'fault ').replace(/^expectation /, 'assertion ');
 
 /** Both runs side by side. */
 export function replayReport(report: ReplayReport): string {
@@ -58,7 +62,7 @@ export function replayReport(report: ReplayReport): string {
   const { verdict, because } = comparison;
   const mark = (kind: keyof typeof symbols) => `${symbols[kind]} ${kind}`;
   const table = new Table({
-    head: ['measure', 'of', 'then', 'now', 'expected'],
+    head: ['measure', 'subject', 'then', 'now', 'expected'],
     style: { head: [], border: [], compact: true },
     wordWrap: true,
     colWidths: [17, 16, 31, 31, 18],
@@ -69,18 +73,18 @@ export function replayReport(report: ReplayReport): string {
     ...differencesIn(differences),
     `then: ${mark(verdict.was)}: ${because.was}`,
     `now:  ${mark(verdict.is)}: ${because.is}`,
-    verdict.was === verdict.is ? 'the verdict is the same' : 'the verdict is another one',
+    verdict.was === verdict.is ? 'the verdict is the same' : 'the verdict is different',
     `  report: ${is?.folder}/report.html`,
   ].join('\n');
 }
 
 function blowRow({ blow, step, fault, was, is }: ComparedBlow): string[] {
-  const number = step === undefined ? `blow ${blow + 1}` : `blow ${blow + 1}.${step + 1}`;
+  const number = step === undefined ? `fault ${blow + 1}` : `fault ${blow + 1}.${step + 1}`;
   return [fault, number, fellWords(was), fellWords(is), ''];
 }
 
 const fellWords = (fell: Fell | undefined): string =>
-  fell === undefined ? 'did not fall' : `at ${formatMs(fell.atMs)}: ${fell.machines.join(', ')}`;
+  fell === undefined ? 'not injected' : `at ${formatMs(fell.atMs)}: ${fell.machines.join(', ')}`;
 
 function findingRow({ measure, subject, atMost, was, is }: ComparedFinding): string[] {
   return [

@@ -1,6 +1,6 @@
 import type { ReplayReport } from './console.ts';
 
-/** A replay for a machine; docs/explore.md has its fields. */
+/** A replay as JSON; docs/explore.md lists its fields. */
 export const replayJson = (report: ReplayReport): object => {
   const { differences, comparison, is, ...rest } = report;
   return {

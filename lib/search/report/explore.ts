@@ -5,7 +5,7 @@ import { symbols } from '../../reporters/format.ts';
 import { type Coverage, type CoverageRow, type State, states } from '../coverage.ts';
 import type { Exploration, Explored } from '../explore.ts';
 
-/** What a search was about, beside what it found. */
+/** A search's parameters and results. */
 export interface ExplorationReport extends Exploration {
   readonly topology: string;
   readonly seed: number;
@@ -13,13 +13,13 @@ export interface ExplorationReport extends Exploration {
   readonly atOnce: number;
   readonly limit: 'promised' | 'beyond';
   readonly without: readonly string[];
-  /** The command that does it again. */
+  /** The command that repeats the search. */
   readonly again: string;
-  /** Where its files and runs lie. */
+  /** The folder with its files and runs. */
   readonly folder: string;
 }
 
-/** A search as a person reads it: what was tried, what was found, and what to do next. */
+/** A search as text: what was tried, what was found, and what to do next. */
 export function exploreReport(report: ExplorationReport): string {
   const { runs, topology, seed, coverage, tookMs, again, folder } = report;
   const inDoubt = runs.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'fail');
@@ -27,7 +27,7 @@ export function exploreReport(report: ExplorationReport): string {
     `${topology}: ${count(runs.length, 'schedule')} from seed ${seed} in ${formatMs(tookMs)}: ${verdictsOf(runs)}`,
     limits(report),
     coverageTable(coverage),
-    `tried: ${coverage.triedCells} of ${coverage.cells} pairs of a harm and a state`,
+    `tried: ${coverage.triedCells} of ${coverage.cells} combinations of a fault and a cluster state`,
     ...inDoubt.map(
       ({ verdict, scenario, because }) => `${symbols[verdict]} ${scenario}: ${because}`,
     ),
@@ -37,7 +37,7 @@ export function exploreReport(report: ExplorationReport): string {
   ].join('\n');
 }
 
-/** One line a run, as it ends. */
+/** The line that is printed when a run ends. */
 export const exploredLine = ({ index, verdict, title, because }: Explored): string =>
   `schedule ${index + 1}: ${symbols[verdict]} ${verdict}: ${title}${verdict === 'pass' ? '' : `: ${because}`}`;
 
@@ -48,32 +48,40 @@ function outcome({ endedBy, violation, runs, coverage }: ExplorationReport): rea
       return [
         `${symbols.fail} violation: ${violation?.because}`,
         `  by:     ${last?.title}`,
-        ...(last?.file === undefined ? [] : [`  kept:   ${last.file}`]),
+        ...(last?.file === undefined ? [] : [`  saved:  ${last.file}`]),
         `  run:    ${last?.replay}`,
         ...(last?.folder === undefined ? [] : [`  next:   npx blackstart shrink ${last.folder}`]),
       ];
     case 'time':
       return [
         coverage.triedCells === 0
-          ? `${symbols.unknown} unknown: nothing was tried that could be proven`
-          : `${symbols.pass} no violation in the time that there was; what was not tried, nobody knows`,
+          ? `${symbols.unknown} unknown: no injected fault could be verified`
+          : `${symbols.pass} no violation within the time budget; untried combinations may still fail`,
       ];
     case 'errors':
       return [`${symbols.error} stopped: the last runs could not be carried out: ${last?.because}`];
     case 'interrupted':
-      return [`${symbols.error} interrupted; what was seen until then found no violation`];
+      return [`${symbols.error} interrupted; no violation was found until then`];
   }
 }
 
 function limits({ limit, atOnce, machines, without }: ExplorationReport): string {
-  if (limit === 'beyond') return 'also what it does not promise to survive (--beyond)';
-  const most = `no more than ${atOnce} of ${count(machines.length, 'machine')} away at a time`;
+  if (limit === 'beyond')
+    return 'including faults that the topology does not guarantee to survive (--beyond)';
+  const most = `no more than ${atOnce} of ${count(machines.length, 'machine')} down at a time`;
   return [most, ...without.map((one) => `left out: ${one}`)].join('\n');
 }
 
+/** The states as shown to users. The JSON keeps the stored names. */
+const stateLabels: Readonly<Record<State, string>> = {
+  'all well': 'while healthy',
+  'another harm': 'during another fault',
+  'not yet back': 'while recovering',
+};
+
 function coverageTable({ rows }: Coverage): string {
   const table = new Table({
-    head: ['harm', ...states.map((state) => `into: ${state}`), 'met'],
+    head: ['fault', ...states.map((state) => stateLabels[state]), 'roles hit'],
     style: { head: [], border: [], compact: true },
   });
   table.push(...rows.map(rowOf));
@@ -86,7 +94,7 @@ function rowOf({ move, tried, roles }: CoverageRow): string[] {
   return [move, ...states.map(times), met.join(', ')];
 }
 
-const roleWords = (role: string): string => (role === 'none' ? 'away' : role);
+const roleWords = (role: string): string => (role === 'none' ? 'down' : role);
 
 const count = (number: number, what: string): string =>
   `${number} ${what}${number === 1 ? '' : 's'}`;
@@ -96,14 +104,14 @@ function verdictsOf(runs: readonly Explored[]): string {
   return [...kinds].map(([kind, all]) => `${symbols[kind]} ${all.length} ${kind}`).join(', ');
 }
 
-/** Exit codes as those of a run: 1 a violation, 0 none, 2 nothing known, 3 could not be carried out. */
+/** The exit code, as for a run: 0 no violation, 1 a violation, 2 unknown, 3 error. */
 export function exploreExitCode({ endedBy, runs }: Exploration): number {
   if (endedBy === 'violation') return 1;
   if (endedBy !== 'time') return 3;
   return runs.some(({ verdict }) => verdict === 'pass') ? 0 : 2;
 }
 
-/** A search for a machine; docs/explore.md has its fields. */
+/** A search as JSON; docs/explore.md lists its fields. */
 export function exploreJson({ violating: _, ...report }: ExplorationReport): object {
   const { violation } = report;
   return {

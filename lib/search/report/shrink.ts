@@ -5,45 +5,48 @@ import { symbols } from '../../reporters/format.ts';
 import type { Repeats } from '../repeats.ts';
 import type { Shrunk, Step } from '../shrink.ts';
 
-/** What a shrink was about, beside what is left. */
+/** A shrink's parameters and results. */
 export interface ShrinkReport extends Shrunk {
   readonly repeats: Repeats;
   readonly seed: number;
-  /** The blows that there were. */
+  /** The original schedule. */
   readonly before: readonly Blow[];
-  /** The smallest scenario; undefined where there is none, or no file can say it. */
+  /**
+   * The file of the smallest scenario. Undefined if there is none, or it cannot be written as a
+   * file.
+   */
   readonly file: string | undefined;
   /** The command that runs it. */
   readonly replay: string;
   readonly folder: string;
 }
 
-/** What is left of a schedule, as a person reads it. */
+/** A shrink as text. */
 export function shrinkReport(report: ShrinkReport): string {
   const { outcome, scenario, before, repeats, runs, file, replay, folder, violation } = report;
-  const judged = `counts: what shows it in ${repeats.needed} of ${repeats.runs} runs`;
+  const judged = `a scenario counts as failing if it fails in ${repeats.needed} of ${repeats.runs} runs`;
   if (outcome === 'not-shown') {
     return [
-      `${symbols.unknown} unknown: ${scenario.name} did not show it again in ${count(runs, 'run')}`,
+      `${symbols.unknown} unknown: ${scenario.name} did not fail again in ${count(runs, 'run')}`,
       `  ${judged}`,
-      '  next:   give it more chances with --repeat 1/5; blackstart replay says what no repeat can repeat',
+      '  next:   allow more runs with --repeat 1/5; blackstart replay lists what cannot be repeated exactly',
     ].join('\n');
   }
   const { schedule } = scenario;
   return [
     `${symbols.fail} ${violation?.measures.join(', ')}: ${violation?.because}`,
-    `${count(before.length, 'blow')}, ${formatMs(lasting(before))} of harm -> ${count(schedule.length, 'blow')}, ${formatMs(lasting(schedule))}, in ${count(runs, 'run')}`,
+    `${count(before.length, 'fault')} lasting ${formatMs(lasting(before))} -> ${count(schedule.length, 'fault')} lasting ${formatMs(lasting(schedule))}, in ${count(runs, 'run')}`,
     ...schedule.map((blow, index) => `  ${index + 1}  ${describeBlow(blow)}`),
     `  ${judged}`,
-    ...(file === undefined ? [] : [`  kept:   ${file}`]),
+    ...(file === undefined ? [] : [`  saved:  ${file}`]),
     `  again:  ${replay}`,
     `  files:  ${folder}`,
   ].join('\n');
 }
 
-/** One line a candidate. */
+/** The line that is printed for each candidate. */
 export const stepLine = ({ what, shown, runs, enough }: Step): string =>
-  `${enough === 'yes' ? 'still shows it' : 'does not show it'} ${what} (${shown} of ${count(runs, 'run')})`;
+  `${enough === 'yes' ? 'still fails' : 'does not fail'} ${what} (${shown} of ${count(runs, 'run')})`;
 
 export function describeBlow({ when, fault, target }: Blow): string {
   const time = 'atMs' in when ? `at ${formatMs(when.atMs)}` : 'after recovery';
@@ -57,7 +60,7 @@ const lasting = (schedule: readonly Blow[]): number =>
 const count = (number: number, what: string): string =>
   `${number} ${what}${number === 1 ? '' : 's'}`;
 
-/** A shrink for a machine; docs/explore.md has its fields. */
+/** A shrink as JSON; docs/explore.md lists its fields. */
 export const shrinkJson = (report: ShrinkReport): object => {
   const { outcome, violation, repeats, seed, runs, steps, before, file, replay, folder } = report;
   return {
