@@ -19,17 +19,17 @@ const bank = (reads: readonly BankRead[], more: Partial<BankHistory> = {}): Bank
 });
 
 describe('jepsen.tests.bank', () => {
-  test('reads that show all the money are valid', () => {
+  test('reads that show the correct total are valid', () => {
     expect(checkBank(bank([read(1, 10, 10, 10), read(2, 30, 0, 0)]))).toEqual({
       verdict: 'valid',
       findings: [],
       finalTotals: [{ id: 90, machine: 'galera-0', total: 30 }],
       answered: 3,
-      explanation: '3 reads show nothing wrong.',
+      explanation: 'No errors in 3 reads.',
     });
   });
 
-  test('wrong-total: by how much, how often, first and last', () => {
+  test('wrong-total reports the difference, the count, and the first and last read', () => {
     const reads = [
       read(1, 10, 10, 10),
       read(2, 10, 10, 15),
@@ -47,15 +47,15 @@ describe('jepsen.tests.bank', () => {
           firstAt: 500,
           lastAt: 2_000,
           explanation:
-            'A total that is not 30, from 25 to 35, in 2 of 4 reads: ' +
-            'first at 500 ms (read 5 of galera-2: 25, 5 too low), ' +
-            'last at 2.00 s (read 2 of galera-2: 35, 5 too high).',
+            'The total was not 30 (from 25 to 35) in 2 of 4 reads: ' +
+            'first at 500 ms (read 5 on galera-2: 25, 5 too low), ' +
+            'last at 2.00 s (read 2 on galera-2: 35, 5 too high).',
         },
       ],
     });
   });
 
-  test('negative-value: which account, and how far', () => {
+  test('negative-value reports the account and its balance', () => {
     expect(checkBank(bank([read(1, 35, -5, 0)])).findings).toEqual([
       {
         kind: 'negative-balance',
@@ -70,12 +70,12 @@ describe('jepsen.tests.bank', () => {
         firstAt: 1_000,
         lastAt: 1_000,
         explanation:
-          'Accounts below 0 in 1 of 2 reads: at 1.00 s (read 1 of galera-1: account 1 at -5).',
+          'A balance was negative in 1 of 2 reads: at 1.00 s (read 1 on galera-1: account 1 at -5).',
       },
     ]);
   });
 
-  test('negative balances that are allowed are fine', () => {
+  test('negative balances are valid if they are allowed', () => {
     expect(checkBank(bank([read(1, 35, -5, 0)], { negativeAllowed: true })).verdict).toBe('valid');
   });
 
@@ -83,12 +83,15 @@ describe('jepsen.tests.bank', () => {
     ['too short', [10, 20], [2]],
     ['nil-balance', [10, Number.NaN, 10], [1]],
     ['empty', [], [0, 1, 2]],
-  ])('missing account: a read that is %s, and no total of it', (_, balances, accounts) => {
-    const { findings } = checkBank(bank([read(1, ...balances)]));
-    expect(findings).toMatchObject([{ kind: 'missing-account', reads: [{ id: 1, accounts }] }]);
-  });
+  ])(
+    'missing account: a read that is %s is reported, and its total is not checked',
+    (_, balances, accounts) => {
+      const { findings } = checkBank(bank([read(1, ...balances)]));
+      expect(findings).toMatchObject([{ kind: 'missing-account', reads: [{ id: 1, accounts }] }]);
+    },
+  );
 
-  test('unexpected-key: an account that nobody opened, and no total with it', () => {
+  test('unexpected-key: an unknown account is reported, and the total is not checked', () => {
     const { findings } = checkBank(bank([read(1, 10, 10, 10, 7)]));
     expect(findings).toMatchObject([{ kind: 'unknown-account', reads: [{ accounts: [3] }] }]);
   });
@@ -98,7 +101,7 @@ describe('jepsen.tests.bank', () => {
     expect(findings.map(({ kind }) => kind)).toEqual(['wrong-total', 'negative-balance']);
   });
 
-  test('a read without an answer says nothing', () => {
+  test('a read without a response is ignored', () => {
     const unanswered: BankRead = {
       id: 1,
       settledAt: Number.POSITIVE_INFINITY,
@@ -111,7 +114,7 @@ describe('jepsen.tests.bank', () => {
 describe('final reads', () => {
   const silent: BankRead = { id: 91, settledAt: 91_000, machine: 'galera-1', balances: undefined };
 
-  test('each node has its total', () => {
+  test('the total of each node is reported', () => {
     const finalReads = [read(91, 9, 10, 10), read(90, 10, 10, 10)];
     const { verdict, finalTotals } = checkBank(bank([], { finalReads }));
     expect(verdict).toBe('invalid');
@@ -121,28 +124,31 @@ describe('final reads', () => {
     ]);
   });
 
-  test('a node without one is unknown, and named', () => {
+  test('a node without a final read is named, and the verdict is unknown', () => {
     const result = checkBank(bank([], { finalReads: [read(90, 10, 10, 10), silent] }));
     expect(result.verdict).toBe('unknown');
     expect(result.finalTotals[1]).toEqual({ id: 91, machine: 'galera-1' });
-    expect(result.explanation).toBe('1 reads show nothing wrong. No final read of galera-1.');
+    expect(result.explanation).toBe('No errors in 1 reads. No final read of galera-1.');
   });
 
-  test('none at all is unknown', () => {
+  test('the verdict is unknown without any final read', () => {
     expect(checkBank(bank([read(1, 10, 10, 10)], { finalReads: [] }))).toMatchObject({
       verdict: 'unknown',
-      explanation: '1 reads show nothing wrong. There is no final read.',
+      explanation: 'No errors in 1 reads. There is no final read.',
     });
   });
 
-  test('what is wrong stays wrong without them', () => {
+  test('an error is invalid even without final reads', () => {
     expect(checkBank(bank([read(1, 9, 10, 10)], { finalReads: [silent] })).verdict).toBe('invalid');
   });
 });
 
 const transfer = fc.record({ from: fc.nat(4), to: fc.nat(4), amount: fc.nat(9) });
 
-/** A correct bank: after each transfer that its balance allows, a read, answered or not. */
+/**
+ * A correct bank. Each transfer that the balance allows is followed by a read, which may get no
+ * response.
+ */
 const correct = fc
   .array(fc.record({ transfer, isAnswered: fc.boolean() }), { minLength: 1, size: '+1' })
   .map((moves): BankHistory => {
@@ -158,7 +164,7 @@ const correct = fc
     return { accounts: 5, total: 100, reads, finalReads, negativeAllowed: false };
   });
 
-/** One wrong thing in the last read. */
+/** Each function puts one error into the last read. */
 const harms: Readonly<Record<string, (balances: readonly number[]) => readonly number[]>> = {
   'wrong-total': ([first = 0, ...others]) => [first + 1, ...others],
   'negative-balance': ([first = 0, second = 0, ...others]) => [-1, second + first + 1, ...others],
@@ -171,7 +177,7 @@ describe('any bank', () => {
     fc.assert(fc.property(correct, (history) => checkBank(history).verdict === 'valid'));
   });
 
-  test.each(Object.entries(harms))('with one %s is found out, at that read', (kind, harm) => {
+  test.each(Object.entries(harms))('with one %s is invalid at that read', (kind, harm) => {
     fc.assert(
       fc.property(correct, (history) => {
         const [last] = history.finalReads;
@@ -183,7 +189,7 @@ describe('any bank', () => {
     );
   });
 
-  test('is judged the same in any order and again', () => {
+  test('gets the same result in any input order and on a second run', () => {
     fc.assert(
       fc.property(correct, fc.nat(200), (history, total) => {
         const claimed = { ...history, total };

@@ -1,35 +1,35 @@
 import { formatMs } from '../core/duration.ts';
 
-/** One look at every account, in one transaction. */
+/** A read of all accounts in one transaction. */
 export interface BankRead {
-  /** Unique over reads and final reads; what evidence names. */
+  /** Unique across reads and final reads. Evidence refers to a read by this id. */
   readonly id: number;
   /** ms on one monotonic clock. */
   readonly settledAt: number;
   readonly machine?: string;
-  /** By account, from 0; undefined if there was no answer, which says nothing. */
+  /** Indexed by account, from 0. Undefined if the read got no response; such a read is ignored. */
   readonly balances: readonly number[] | undefined;
 }
 
 export interface BankHistory {
-  /** How many there are; they are numbered from 0. */
+  /** The number of accounts. They are numbered from 0. */
   readonly accounts: number;
-  /** What all accounts hold together, whatever is transferred. */
+  /** The sum of all balances. Transfers must not change it. */
   readonly total: number;
   readonly reads: readonly BankRead[];
-  /** One of each node, when all transfers were over. */
+  /** One read from each node, after all transfers have ended. */
   readonly finalReads: readonly BankRead[];
   readonly negativeAllowed: boolean;
 }
 
-/** A read with what is wrong about it. */
+/** A read, with the details of its error. */
 type Wrong<Detail> = Pick<BankRead, 'id' | 'settledAt' | 'machine'> & Detail;
 
 interface Finding<Kind extends string, Detail> {
   readonly kind: Kind;
-  /** Every read that shows it, by time. Their ids are the evidence. */
+  /** Every read that shows this error, in time order. Their ids are the evidence. */
   readonly reads: readonly Wrong<Detail>[];
-  /** ms: the first and the last read that shows it. */
+  /** The times of the first and the last read that show this error, in ms. */
   readonly firstAt: number;
   readonly lastAt: number;
   readonly explanation: string;
@@ -46,7 +46,10 @@ export type WrongAccounts = Finding<
 >;
 export type BankFinding = WrongTotal | NegativeBalance | WrongAccounts;
 
-/** What a node held in the end; without a total if it gave no answer, or not of each account. */
+/**
+ * A node's final total. `total` is absent if the node did not respond or returned the wrong
+ * accounts.
+ */
 export interface FinalTotal {
   readonly id: number;
   readonly machine?: string;
@@ -54,13 +57,13 @@ export interface FinalTotal {
 }
 
 export interface BankResult {
-  /** Unknown: nothing is wrong with what was read, but not every node was read in the end. */
+  /** `unknown`: no read shows an error, but a node's final read is missing. */
   readonly verdict: 'valid' | 'invalid' | 'unknown';
-  /** One of a kind. */
+  /** At most one finding of each kind. */
   readonly findings: readonly BankFinding[];
-  /** By time. */
+  /** In time order. */
   readonly finalTotals: readonly FinalTotal[];
-  /** Reads with an answer, final ones among them. */
+  /** The number of reads that got a response, including final reads. */
   readonly answered: number;
   readonly explanation: string;
 }
@@ -68,9 +71,11 @@ export interface BankResult {
 type Answer = BankRead & { readonly balances: readonly number[] };
 
 /**
- * Whether every read shows all the money: under snapshot isolation and above, transfers never
- * change the total. Kinds of error as in `jepsen.tests.bank` (check-op), but every kind that a
- * read shows is reported. A total is counted only where exactly the known accounts were read.
+ * Checks that every read shows the correct total. Under snapshot isolation and stronger levels,
+ * transfers never change the total.
+ *
+ * The kinds of error are those of `jepsen.tests.bank` (check-op), but every kind that a read shows
+ * is reported. The total is checked only if the read returned exactly the known accounts.
  */
 export function checkBank(history: BankHistory): BankResult {
   const answers = [...history.reads, ...history.finalReads].filter(isAnswer).sort(byTime);
@@ -90,7 +95,7 @@ export function checkBank(history: BankHistory): BankResult {
     answered: answers.length,
     explanation: [
       ...findings.map(({ explanation }) => explanation),
-      ...(findings.length === 0 ? [`${answers.length} reads show nothing wrong.`] : []),
+      ...(findings.length === 0 ? [`No errors in ${answers.length} reads.`] : []),
       ...(isSettled ? [] : [unsettled(unread)]),
     ].join(' '),
   };
@@ -111,7 +116,7 @@ function wrongTotals(history: BankHistory, answers: readonly Answer[]): WrongTot
   const [low, high] = [least(totals), -least(totals.map((total) => -total))];
   const range = low === high ? `always ${low}` : `from ${low} to ${high}`;
   return finding('wrong-total', reads, answers, {
-    shown: `A total that is not ${history.total}, ${range},`,
+    shown: `The total was not ${history.total} (${range})`,
     detail: ({ total, offBy }) => `${total}, ${Math.abs(offBy)} too ${offBy < 0 ? 'low' : 'high'}`,
   });
 }
@@ -125,7 +130,7 @@ function negativeBalances(
     .map((answer) => ({ ...placeOf(answer), overdrawn: overdrawnIn(answer) }))
     .filter(({ overdrawn }) => overdrawn.length > 0);
   return finding('negative-balance', reads, answers, {
-    shown: 'Accounts below 0',
+    shown: 'A balance was negative',
     detail: ({ overdrawn }) =>
       overdrawn.map(({ account, balance }) => `account ${account} at ${balance}`).join(', '),
   });
@@ -154,7 +159,7 @@ function wrongAccounts(
     .map((answer) => ({ ...placeOf(answer), accounts: wrong(answer) }))
     .filter(({ accounts }) => accounts.length > 0);
   return finding(kind, reads, answers, {
-    shown: kind === 'missing-account' ? 'Accounts missing' : 'Accounts that nobody opened',
+    shown: kind === 'missing-account' ? 'Accounts were missing' : 'Unknown accounts appeared',
     detail: ({ accounts }) => `account ${accounts.join(', ')}`,
   });
 }
@@ -164,7 +169,7 @@ interface Words<Detail> {
   readonly detail: (read: Wrong<Detail>) => string;
 }
 
-/** A finding, if a read shows it; `reads` are by time. */
+/** Builds a finding, or returns undefined if `reads` is empty. `reads` must be in time order. */
 function finding<Kind extends string, Detail>(
   kind: Kind,
   reads: readonly Wrong<Detail>[],
@@ -174,7 +179,7 @@ function finding<Kind extends string, Detail>(
   const [first, last] = [reads[0], reads.at(-1)];
   if (first === undefined || last === undefined) return undefined;
   const name = ({ id, machine }: Wrong<Detail>) =>
-    machine === undefined ? `read ${id}` : `read ${id} of ${machine}`;
+    machine === undefined ? `read ${id}` : `read ${id} on ${machine}`;
   const place = (read: Wrong<Detail>) =>
     `at ${formatMs(read.settledAt)} (${name(read)}: ${detail(read)})`;
   const times = first === last ? place(first) : `first ${place(first)}, last ${place(last)}`;
@@ -190,7 +195,7 @@ function finding<Kind extends string, Detail>(
 const placeOf = ({ id, settledAt, machine }: BankRead) =>
   machine === undefined ? { id, settledAt } : { id, settledAt, machine };
 
-/** Of exactly the known accounts; undefined if one is missing or too many. */
+/** The sum of all balances. Undefined if an account is missing or an unknown account appears. */
 function totalOf({ accounts }: BankHistory, { balances }: BankRead): number | undefined {
   if (balances?.length !== accounts) return undefined;
   const known = balances.filter((balance) => Number.isFinite(balance));
@@ -211,6 +216,6 @@ function unsettled(unread: readonly BankRead[]): string {
 
 const numbered = (count: number): readonly number[] => [...Array(count).keys()];
 
-/** Not by spreading: a history may hold more than an engine takes as arguments. */
+/** Avoids `Math.min(...values)`: a history can exceed V8's limit on the number of arguments. */
 const least = (values: readonly number[]): number =>
   values.reduce((low, value) => Math.min(low, value), Number.POSITIVE_INFINITY);

@@ -1,18 +1,18 @@
-/** How many examples a finding carries as evidence; its count is exact whatever this is. */
+/** The maximum number of examples that a finding keeps as evidence. Its count is always exact. */
 export const EXAMPLES = 10;
 
-/** A number of findings, and the first or the worst of them, at most `EXAMPLES`. */
+/** A count of anomalies, with the first or the worst of them as examples (at most `EXAMPLES`). */
 export interface Counted<T> {
   readonly count: number;
   readonly examples: readonly T[];
 }
 
-/** All of a list, counted; its first as examples. */
+/** Counts a list and keeps its first items as examples. */
 export function counted<T>(all: readonly T[]): Counted<T> {
   return { count: all.length, examples: all.slice(0, EXAMPLES) };
 }
 
-/** Counts what it is offered and keeps the worst: those that `compare` puts first. */
+/** Counts the offered items and keeps the worst ones, which `compare` sorts first. */
 export class Worst<T> {
   #count = 0;
   readonly #kept: T[] = [];

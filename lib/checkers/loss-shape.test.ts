@@ -11,7 +11,7 @@ test.each([
   [[0, 2], 'scattered'],
   [[0, 4], 'scattered'],
   [[0, 1, 2, 3, 4], 'all'],
-])('of five acknowledged, losing %j is: %s', (lost, shape) => {
+])('losing %j of five acknowledged writes has the shape %s', (lost, shape) => {
   const [first, last] = [lost[0] ?? -1, lost.at(-1) ?? -1];
   expect(lossShape({ count: lost.length, first, last }, 5)).toBe(shape);
 });

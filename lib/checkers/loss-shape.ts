@@ -1,16 +1,16 @@
 /**
- * Where in the order of acknowledgement the losses lie. A lost suffix is a tail that was never made
- * durable or never replicated; holes (`scattered`) are something else. The terms are those of the
- * measure `lost-writes`.
+ * The position of the lost writes in acknowledgement order, as the measure `lost-writes` reports
+ * it. A lost `suffix` means that the newest writes were never made durable or never replicated.
+ * Gaps (`scattered`) point to a different cause.
  */
 export type LossShape = 'none' | 'prefix' | 'middle' | 'suffix' | 'scattered' | 'all';
 
-/** What is lost, as positions in the order of acknowledgement, from 0. */
+/** The lost writes, as positions in acknowledgement order, from 0. */
 export interface LostPositions {
   readonly count: number;
-  /** Position of the oldest; anything where `count` is 0. */
+  /** Position of the oldest lost write. Meaningless if `count` is 0. */
   readonly first: number;
-  /** Position of the newest; anything where `count` is 0. */
+  /** Position of the newest lost write. Meaningless if `count` is 0. */
   readonly last: number;
 }
 

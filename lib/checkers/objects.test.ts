@@ -9,7 +9,7 @@ import type {
 } from './objects/types.ts';
 import { checkObjects } from './objects.ts';
 
-/** Version n of object o: invoked at 100 n, answered 50 ms later; its checksum is `vn`. */
+/** Version n of object o: invoked at 100 n ms and completed 50 ms later. Its checksum is `vn`. */
 const write = (version: number, changes: Partial<ObjectWrite> = {}): ObjectWrite => ({
   id: version,
   name: 'o',
@@ -24,7 +24,7 @@ const write = (version: number, changes: Partial<ObjectWrite> = {}): ObjectWrite
 const deletion = (version: number, changes: Partial<ObjectWrite> = {}) =>
   write(version, { checksum: undefined, ...changes });
 
-/** A read that takes 10 ms; its id is the time it began. */
+/** A read that takes 10 ms. Its id is its start time. */
 const read = (at: number, checksum: string | undefined): ObjectRead => ({
   id: at,
   name: 'o',
@@ -67,7 +67,7 @@ test('reads of the newest version have no findings', () => {
   });
 });
 
-describe('in the end', () => {
+describe('final reads', () => {
   test('lost: acknowledged, absent from one machine', () => {
     const found = check({ finalReads: [finalRead('a', 'v2'), finalRead('b', undefined)] });
     expect(anomalies(found)).toEqual(['lost']);
@@ -94,12 +94,12 @@ describe('in the end', () => {
     ['may have been deleted', [write(1), deletion(2, { outcome: 'info' })]],
     ['may have been deleted late', [deletion(1, { outcome: 'open' }), write(2)]],
     ['was never acknowledged', [write(1, { outcome: 'info' })]],
-  ])('not lost: what %s', (_, writes) => {
+  ])('not lost: an object that %s', (_, writes) => {
     expect(anomalies(check({ writes, finalReads: [finalRead('a', undefined)] }))).toEqual([]);
   });
 
   test.each<[string, Partial<ObjectWrite>]>([
-    ['of unknown fate, which may come late', { outcome: 'info' }],
+    ['with an unknown outcome, which may take effect late', { outcome: 'info' }],
     ['concurrent', { settledAt: 220 }],
   ])('not reverted: to a write %s', (_, changes) => {
     const writes = [write(1, changes), write(2)];
@@ -107,8 +107,8 @@ describe('in the end', () => {
   });
 });
 
-describe('during the run', () => {
-  test('corrupt: a checksum that no write of that name had', () => {
+describe('reads during the run', () => {
+  test('corrupt: a checksum that was never written to that object', () => {
     const writes = [write(1), write(2, { name: 'p' })];
     const { corrupt } = check({ writes, reads: [read(300, 'v2')] });
     expect(corrupt).toEqual({
@@ -127,7 +127,7 @@ describe('during the run', () => {
     expect(found.phantoms.examples).toMatchObject([{ kind, write: v2 }]);
   });
 
-  test('stale: an older version than was acknowledged before the read (regular register)', () => {
+  test('stale: a version older than one acknowledged before the read (regular register)', () => {
     const found = check({ reads: [read(300, 'v1')] });
     expect(anomalies(found)).toEqual(['stale']);
     expect(found.stale.examples).toEqual([
@@ -135,7 +135,7 @@ describe('during the run', () => {
     ]);
   });
 
-  test('stale: absent, though acknowledged', () => {
+  test('stale: an acknowledged object is absent', () => {
     expect(anomalies(check({ reads: [read(300, undefined)] }))).toEqual(['stale']);
   });
 
@@ -148,36 +148,38 @@ describe('during the run', () => {
     expect(anomalies(check({ writes, reads: [read(400, 'v1')] }))).toEqual([]);
   });
 
-  test('resurrected: deleted, and back', () => {
+  test('resurrected: a deleted object reappears', () => {
     const found = check({ writes: [write(1), deletion(2)], reads: [read(300, 'v1')] });
     expect(anomalies(found)).toEqual(['resurrected']);
     expect(found.resurrected.examples).toMatchObject([{ kind: 'deleted', held: v1, newest: v2 }]);
   });
 
-  test('resurrected: new-old inversion (atomic register), the newer of unknown fate', () => {
+  test('resurrected: new-old inversion (atomic register), although the newer write has an unknown outcome', () => {
     const writes = [write(1), write(2, { outcome: 'info' })];
     const found = check({ writes, reads: [read(300, 'v2'), read(400, 'v1')] });
     expect(anomalies(found)).toEqual(['resurrected']);
     expect(found.resurrected.examples).toMatchObject([{ kind: 'inverted', seen: { read: 400 } }]);
   });
 
-  test('no inversion: what was seen may be an older write of the same content', () => {
+  test('no inversion: the earlier read may have seen an older write with the same content', () => {
     const writes = [write(1), write(2), write(3, { checksum: 'v1', outcome: 'info' })];
     expect(anomalies(check({ writes, reads: [read(310, 'v1'), read(400, 'v2')] }))).toEqual([]);
   });
 
-  test('vanished: never acknowledged, seen, absent', () => {
+  test('vanished: an unacknowledged object is read, then absent', () => {
     const writes = [write(1, { outcome: 'open' })];
     const found = check({ writes, reads: [read(300, 'v1'), read(400, undefined)] });
     expect(anomalies(found)).toEqual(['vanished']);
   });
 
-  test('nothing: concurrent reads of old and new', () => {
+  test('no anomaly: concurrent reads of the old and the new version', () => {
     expect(anomalies(check({ reads: [read(240, 'v2'), read(245, 'v1')] }))).toEqual([]);
   });
 });
 
-/** Objects that work: each operation takes effect at one instant of its span. */
+/**
+ * A correct object store: each operation takes effect at one instant between its start and its end.
+ */
 const correctHistory = fc
   .array(
     fc.record({
@@ -212,7 +214,7 @@ const correctHistory = fc
     return { writes, reads, finalReads };
   });
 
-describe('objects that work', () => {
+describe('histories of a correct object store', () => {
   test('have no anomaly', () => {
     fc.assert(
       fc.property(correctHistory, (history) => {
@@ -222,7 +224,7 @@ describe('objects that work', () => {
     );
   });
 
-  test('give the same result in any order, and twice', () => {
+  test('give the same result in any input order and on a second run', () => {
     const shuffled = <T>(items: readonly T[]) =>
       fc.shuffledSubarray([...items], { minLength: items.length });
     const pair = correctHistory
@@ -265,11 +267,13 @@ describe('objects that work', () => {
     reads: [...history.reads, read(20_000, checksum)],
   });
 
-  test('but one read of what is replaced: stale', () => injected(reading('v100'), ['stale']));
-  test('but one read of what nobody wrote: corrupt', () => injected(reading('x'), ['corrupt']));
-  test('but a final read of what is replaced: reverted', () =>
+  test('with one read of an overwritten version: stale', () =>
+    injected(reading('v100'), ['stale']));
+  test('with one read of content that was never written: corrupt', () =>
+    injected(reading('x'), ['corrupt']));
+  test('with a final read of an overwritten version: reverted', () =>
     injected(() => ({ finalReads: [finalRead('a', 'v100')] }), ['reverted']));
-  test('but a deletion undone: resurrected', () =>
+  test('with an undone deletion: resurrected', () =>
     injected(
       ({ writes, reads }) => ({
         writes: [...writes, deletion(102, { id: 902 })],

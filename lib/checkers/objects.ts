@@ -12,12 +12,13 @@ import type {
   WriteReference,
 } from './objects/types.ts';
 
-/** A read of a named object, and what is wrong with it. */
+/** A read of a named object, with its anomalies. */
 export type Judged = Judgement & { readonly name: string };
 
 /**
- * Checks named objects by the checksums of their contents, each object as one register. Writes of
- * unknown fate may take effect at any time, or never; what is concurrent may go either way.
+ * Checks named objects by their checksums, treating each object as one register. A write with an
+ * unknown outcome may take effect at any time, or never. Concurrent operations may take effect in
+ * any order.
  */
 export function checkObjects(history: ObjectsHistory): ObjectsResult {
   const written = Map.groupBy(history.writes, ({ name }) => name);
@@ -38,7 +39,10 @@ export function checkObjects(history: ObjectsHistory): ObjectsResult {
   };
 }
 
-/** Every read, judged: by name, then those during the run before final ones. */
+/**
+ * Checks every read. Results are sorted by object name, with reads during the run before final
+ * reads.
+ */
 export function judgeObjects({ writes, reads, finalReads }: ObjectsHistory): readonly Judged[] {
   const written = Map.groupBy(writes, ({ name }) => name);
   const read = Map.groupBy(
@@ -83,7 +87,7 @@ function isAbsent({ checksum }: AnyRead): boolean {
   return checksum === undefined;
 }
 
-/** One finding an object: its first final read that lacks it. */
+/** Reports each lost object once, at the first final read that lacks it. */
 function lostIn(final: readonly Judged[]): ObjectsResult['lost'] {
   const perObject = [...Map.groupBy(final, ({ name }) => name).values()];
   const lacking = perObject

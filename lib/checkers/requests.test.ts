@@ -11,7 +11,7 @@ const request = (id: number, changes: Partial<Request> = {}): Request => ({
   ...changes,
 });
 
-test('every request is counted by what the data says of it', () => {
+test('every request is counted by its recorded outcome, backend and status', () => {
   const requests = [
     request(3, { outcome: 'open', settledAt: Number.POSITIVE_INFINITY }),
     request(0, { backend: 'web-1', status: 200, expectedBackends: ['web-1', 'web-2'] }),
@@ -50,20 +50,20 @@ test('every request is counted by what the data says of it', () => {
 });
 
 test.each<[string, Partial<Request>, number]>([
-  ['an answer where nobody may answer', { backend: 'a', expectedBackends: [] }, 1],
+  ['a response when no backend is allowed to respond', { backend: 'a', expectedBackends: [] }, 1],
   [
-    'a refusal by who must not answer',
+    'an error response from a backend that is not allowed to respond',
     { backend: 'a', expectedBackends: ['b'], outcome: 'fail' },
     1,
   ],
-  ['no word on who may answer', { backend: 'a' }, 0],
-  ['no word on who answered', { expectedBackends: ['b'] }, 0],
-  ['unknown fate', { backend: 'a', expectedBackends: ['b'], outcome: 'info' }, 0],
+  ['the allowed backends are not recorded', { backend: 'a' }, 0],
+  ['the responding backend is not recorded', { expectedBackends: ['b'] }, 0],
+  ['an unknown outcome', { backend: 'a', expectedBackends: ['b'], outcome: 'info' }, 0],
 ])('misrouted: %s', (_, changes, count) => {
   expect(checkRequests({ requests: [request(1, changes)] }).misrouted.count).toBe(count);
 });
 
-test('every request has one outcome, in any order of them', () => {
+test('every request has exactly one outcome, in any input order', () => {
   const any = fc.record({
     outcome: fc.constantFrom('ok', 'fail', 'info', 'open'),
     backend: fc.constantFrom('a', 'b'),

@@ -1,20 +1,20 @@
 import type { Completion } from '../core/history.ts';
 import { type Counted, counted } from './examples.ts';
 
-/** One request through a proxy or to a virtual address. Times are ms on one monotonic axis. */
+/** One request through a proxy or to a virtual IP. Times are ms on one monotonic clock. */
 export interface Request {
   readonly id: number;
   readonly lane: number;
   readonly due: number;
   /** Infinity while open. */
   readonly settledAt: number;
-  /** `open` is `info`: nobody knows whether it was served. */
+  /** `open` is treated as `info`: the request may or may not have been served. */
   readonly outcome: Completion['type'] | 'open';
-  /** Who answered, in the answer's own words. */
+  /** The backend that responded, as named in the response. */
   readonly backend?: string;
-  /** Who may answer; absent where anybody may, empty where nobody may. */
+  /** The backends that are allowed to respond. Absent: any backend. Empty: none. */
   readonly expectedBackends?: readonly string[];
-  /** Of the answer, for example 503. */
+  /** The status of the response, for example 503. */
   readonly status?: number;
 }
 
@@ -27,23 +27,25 @@ export interface MisroutedRequest extends FailedRequest {
 
 export interface RequestsResult {
   readonly attempted: number;
-  /** Outcome ok, whatever the status. */
+  /** Requests with the outcome `ok`, whatever their status. */
   readonly succeeded: number;
-  /** Certainly not served, the first due first. */
+  /** Requests that definitely failed, in order of due time. */
   readonly failed: Counted<FailedRequest>;
-  /** Of unknown fate: neither served nor failed. */
+  /** Requests with an unknown outcome. They count neither as served nor as failed. */
   readonly indeterminate: Counted<FailedRequest>;
-  /** Answered, ok or not, by a backend that must not answer. */
+  /**
+   * Requests (successful or not) that got a response from a backend that is not allowed to respond.
+   */
   readonly misrouted: Counted<MisroutedRequest>;
-  /** Requests by the backend that answered, by name; those that name none are in no count. */
+  /** Request counts per backend, sorted by name. Responses that name no backend are not counted. */
   readonly byBackend: readonly { readonly backend: string; readonly count: number }[];
-  /** Requests by status, ascending; those without one are in no count. */
+  /** Request counts per status, ascending. Requests without a status are not counted. */
   readonly byStatus: readonly { readonly status: number; readonly count: number }[];
 }
 
 /**
- * Counts requests by what became of them. It takes the data at its word: an outcome is never
- * derived from a status, nor a backend from a lane; a request of unknown fate is never misrouted.
+ * Counts requests by outcome. It uses only recorded facts: it never derives an outcome from a
+ * status, or a backend from a client. A request with an unknown outcome never counts as misrouted.
  */
 export function checkRequests({
   requests,

@@ -5,13 +5,15 @@ import type { Measure } from '../core/measure.ts';
 import { finalReads, isNumber } from './final-reads.ts';
 import { ofVocabulary } from './vocabulary.ts';
 
-/** Null is an account that was not there. */
+/** Null marks a missing account. */
 const balances = z.array(z.number().nullable());
 
 const isBalance = (element: Json): element is number | null =>
   element === null || isNumber(element);
 
-/** The vocabulary `bank`: transfer [from, to, amount]; read, answered with every balance. */
+/**
+ * The data model `bank`: `transfer` [from, to, amount], and `read`, which returns every balance.
+ */
 export const bankSchema = z.discriminatedUnion('f', [
   z.object({ f: z.literal('transfer'), value: z.tuple([z.int(), z.int(), z.number()]) }),
   z.object({ f: z.literal('read'), value: z.null(), answer: balances.optional() }),
@@ -23,17 +25,20 @@ const settingsSchema = z.object({
   negativeAllowed: z.boolean().default(false),
 });
 
-/** Reads of all accounts, those of every node in the end among them, that can't be right. */
+/**
+ * Counts the reads of all accounts that return an impossible result, including each node's final
+ * reads.
+ */
 export const bankErrors: Measure = {
   name: 'bank-errors',
   unit: 'count',
   kind: 'safety',
-  meaning: 'reads that show a wrong total, a negative balance, or other accounts than there are',
+  meaning: 'reads that return a wrong total, a negative balance, or missing or unknown accounts',
   of: (history) =>
     ofVocabulary(history, 'bank', bankSchema, (spoken, workload) => {
       const settings = settingsSchema.safeParse(workload.settings).data;
       if (settings === undefined) {
-        return { status: 'unknown', reason: 'its workload does not say which accounts there are' };
+        return { status: 'unknown', reason: 'the workload does not record its accounts and total' };
       }
       const { reads, missing } = finalReads(history, workload, isBalance);
       const { findings, explanation } = checkBank({
@@ -43,7 +48,7 @@ export const bankErrors: Measure = {
             ? [{ id, settledAt, balances: operation.answer?.map((held) => held ?? Number.NaN) }]
             : [],
         ),
-        // Numbers that no operation has.
+        // Negative ids cannot collide with the ids of operations.
         finalReads: reads.map(({ machine, elements, at: readAt }, index) => ({
           id: -1 - index,
           settledAt: readAt,

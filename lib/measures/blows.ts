@@ -1,23 +1,28 @@
 import type { EventOf, History } from '../core/history.ts';
 
-/** A blow that fell: `at` is f of the definitions. */
+/** An injected fault. `at` is the fault time, f in the definitions of the measures. */
 export interface FallenBlow {
   readonly index: number;
-  /** Of a blow that meets machines one after another. */
+  /** The step, for a fault that affects machines one after another. */
   readonly step: number | undefined;
   readonly at: number;
   readonly uncertaintyMs: number;
-  /** When it may have fallen at the earliest: what failed from here on may be its doing. */
+  /**
+   * The earliest time at which the fault may have taken effect. It may have caused any failure from
+   * then on.
+   */
   readonly from: number;
-  /** When the blow before it fell; -Infinity for the first. */
+  /** When the previous fault was injected; -Infinity for the first fault. */
   readonly previousAt: number;
-  /** When the next blow may have fallen at the earliest; Infinity for the last. */
+  /**
+   * The earliest time at which the next fault may have taken effect; Infinity for the last fault.
+   */
   readonly nextFrom: number;
   /** Position of its `injected` event. */
   readonly evidence: number;
 }
 
-/** The blows that fell, in their order. A blow that was only planned is not among them. */
+/** The injected faults, in time order. Faults that were only planned are not included. */
 export function fallenBlows({ events }: History): readonly FallenBlow[] {
   const injected = events
     .recorded('injected')
@@ -40,6 +45,6 @@ function earliest(injected: EventOf<'injected'> | undefined): number {
   return Math.min(t - uncertaintyMs, orderedAt);
 }
 
-/** What a finding of a blow is about. */
+/** The subject of a finding about a fault. */
 export const subjectOf = ({ index, step }: FallenBlow): { blow: number; step?: number } =>
   step === undefined ? { blow: index } : { blow: index, step };

@@ -1,8 +1,8 @@
 import { counting } from './counting.ts';
 
-/** Objects whose contents no write had, damaged ones among them. */
+/** Counts the objects with contents that were never written to them, including damaged objects. */
 export const corruptObjects = counting('corrupt', {
   name: 'corrupt-objects',
   kind: 'safety',
-  meaning: 'objects that a read found with contents which no write of them had',
+  meaning: 'objects that were read with contents that were never written to them',
 });

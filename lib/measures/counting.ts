@@ -2,7 +2,10 @@ import type { Finding, Measure } from '../core/measure.ts';
 import type { Count, Question } from './accounts/account.ts';
 import { answersOf } from './accounts/index.ts';
 
-/** A measure that asks one question of every workload: a finding for each that can answer. */
+/**
+ * Builds a measure that runs one check on every workload. It has a finding for each workload whose
+ * data model supports the check.
+ */
 export function counting(
   question: Question,
   about: Pick<Measure, 'name' | 'kind' | 'meaning'>,
@@ -21,12 +24,12 @@ export function counting(
   };
 }
 
-/** Where something is missing, what was found is a lower bound, and nothing found is unknown. */
+/** If evidence is missing, a count above 0 is a lower bound, and a count of 0 is unknown. */
 function settled(count: Count, subject: Finding['subject']): Finding {
   const { value, evidence, note, missing, notApplicable } = count;
   const base = { subject, evidence, note };
   if (missing === undefined) {
-    // What was found all the same is never hidden.
+    // A count above 0 is always reported, even if the measure was declared not applicable.
     const why = value === 0 && notApplicable !== undefined ? { notApplicable } : {};
     return { ...base, status: 'known', value, resolution: 0, ...why };
   }

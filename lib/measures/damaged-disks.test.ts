@@ -3,7 +3,7 @@ import type { HistoryEvent } from '../core/history.ts';
 import { damagedDisks, SHARED_DISK } from './damaged-disks.ts';
 import { literalHistory } from './literal-history.ts';
 
-const look = (holds: string[], state = {}): HistoryEvent => ({
+const poll = (holds: string[], state = {}): HistoryEvent => ({
   ...{ t: 1, type: 'observation', system: 'toy', machine: 'a', reachable: true },
   ...{ role: 'none', members: [], holds, state },
 });
@@ -17,14 +17,14 @@ const read: HistoryEvent = {
 };
 const measure = (...events: HistoryEvent[]) => damagedDisks.of(literalHistory(events));
 
-test('damage counts in the words of who found it, also where nothing can be read', () => {
-  expect(measure(look([SHARED_DISK]), look([], { damage: 'torn' }))).toMatchObject([
+test("damage is counted with the machine's own message, even if no data can be read", () => {
+  expect(measure(poll([SHARED_DISK]), poll([], { damage: 'torn' }))).toMatchObject([
     { value: 1, note: 'a: torn', evidence: [1] },
   ]);
 });
 
-test('a disk is sound only if it was read after the final restart', () => {
-  expect(measure(look([SHARED_DISK]), read)).toMatchObject([{ status: 'known', value: 0 }]);
-  expect(measure(look([SHARED_DISK]))).toMatchObject([{ status: 'unknown' }]);
-  expect(measure(look([]), read)).toEqual([]);
+test('a disk counts as undamaged only if it was read after the final restart', () => {
+  expect(measure(poll([SHARED_DISK]), read)).toMatchObject([{ status: 'known', value: 0 }]);
+  expect(measure(poll([SHARED_DISK]))).toMatchObject([{ status: 'unknown' }]);
+  expect(measure(poll([]), read)).toEqual([]);
 });

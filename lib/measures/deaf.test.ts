@@ -3,14 +3,14 @@ import type { HistoryEvent } from '../core/history.ts';
 import { deaf } from './deaf.ts';
 import { literalHistory } from './literal-history.ts';
 
-type Said = boolean | null | 'gone';
+type PingResponse = boolean | null | 'gone';
 
-/** What one server is seen to be, a look a second. */
-const looks = (all: readonly Said[], machine = 'rpc-1'): readonly HistoryEvent[] =>
-  all.map((said, second) => ({
+/** The observed states of one server, with one poll per second. */
+const polls = (all: readonly PingResponse[], machine = 'rpc-1'): readonly HistoryEvent[] =>
+  all.map((response, second) => ({
     ...{ t: second * 1_000, type: 'observation', system: 'messaging', machine },
-    ...{ reachable: said !== 'gone', role: 'none', members: [], state: {} },
-    ...(said === 'gone' ? {} : { answers: said }),
+    ...{ reachable: response !== 'gone', role: 'none', members: [], state: {} },
+    ...(response === 'gone' ? {} : { answers: response }),
   }));
 
 const broker = (second: number, full: boolean): HistoryEvent => ({
@@ -19,12 +19,12 @@ const broker = (second: number, full: boolean): HistoryEvent => ({
 
 const measure = (...events: readonly HistoryEvent[]) => deaf.of(literalHistory(events));
 
-test('a server that lives and answers nobody, while its broker is whole, is deaf', () => {
+test('a running server that does not respond while its broker is healthy is deaf', () => {
   expect(
     measure(
       broker(0, true),
-      ...looks([true, false, false, false, true]),
-      ...looks([true], 'rpc-2'),
+      ...polls([true, false, false, false, true]),
+      ...polls([true], 'rpc-2'),
     ),
   ).toEqual([
     {
@@ -33,7 +33,7 @@ test('a server that lives and answers nobody, while its broker is whole, is deaf
       value: 2_000,
       resolution: 100,
       evidence: [3, 5],
-      note: '1.0 s to 3.0 s; it ended by itself',
+      note: '1.0 s to 3.0 s; the server recovered by itself',
     },
     {
       status: 'known',
@@ -46,46 +46,49 @@ test('a server that lives and answers nobody, while its broker is whole, is deaf
   ]);
 });
 
-test('a broker that is not whole makes nobody deaf', () => {
-  expect(measure(broker(0, false), ...looks([true, false, false, true]))).toMatchObject([
+test('a server is not deaf while its broker is degraded', () => {
+  expect(measure(broker(0, false), ...polls([true, false, false, true]))).toMatchObject([
     { status: 'known', value: 0 },
   ]);
 });
 
-test('where nobody watched a broker, nothing is known', () => {
-  expect(measure(...looks([true, false, false, true]))).toMatchObject([
-    { status: 'unknown', reason: 'nobody watched what it is asked through' },
+test('the result is unknown if no broker was monitored', () => {
+  expect(measure(...polls([true, false, false, true]))).toMatchObject([
+    { status: 'unknown', reason: 'the broker of this server was not monitored' },
   ]);
 });
 
-test('a process that is gone is not deaf, and its restart is told as the cure', () => {
-  const seen = looks([true, false, false, 'gone', true]);
+test('a stopped process is not deaf, and the note names the restart that ended the silence', () => {
+  const seen = polls([true, false, false, 'gone', true]);
   expect(measure(broker(0, true), ...seen)).toMatchObject([
-    { value: 1_000, note: '1.0 s to 2.0 s; its restart ended that' },
+    { value: 1_000, note: '1.0 s to 2.0 s; the server recovered when it was restarted' },
   ]);
 });
 
-test('where nobody could tell for long, it is not known', () => {
-  const nobody = Array.from({ length: 8 }, () => null);
-  expect(measure(broker(0, true), ...looks([true, ...nobody, true]))).toMatchObject([
-    { status: 'unknown', reason: 'for 7.0 s nobody could tell whether it answers' },
+test('the result is unknown if the polls were inconclusive for too long', () => {
+  const undetermined = Array.from({ length: 8 }, () => null);
+  expect(measure(broker(0, true), ...polls([true, ...undetermined, true]))).toMatchObject([
+    {
+      status: 'unknown',
+      reason: 'for 7.0 s it could not be determined whether the server was responding',
+    },
   ]);
-  expect(measure(broker(0, true), ...looks([false, false, ...nobody, true]))).toMatchObject([
+  expect(measure(broker(0, true), ...polls([false, false, ...undetermined, true]))).toMatchObject([
     { status: 'censored', atLeast: 1_000 },
   ]);
 });
 
-test('the harness’s own restart of everything counts for nothing', () => {
+test('the final restart by the harness is ignored', () => {
   const final: HistoryEvent = { t: 500, type: 'phase', phase: 'final' };
-  expect(measure(broker(0, true), final, ...looks([true, false, false]))).toMatchObject([
+  expect(measure(broker(0, true), final, ...polls([true, false, false]))).toMatchObject([
     { value: 0 },
   ]);
 });
 
-test('each service of a machine is told apart, beside what its own list said, whatever else is not whole', () => {
+test('each service of a machine has its own finding with its listed state, even if another system is degraded', () => {
   const state = { through: 'rabbitmq', listed: 'up', pingedEveryMs: 4_000 };
-  const of = (system: string, said: readonly Said[]) =>
-    looks(said).map((look) => ({ ...look, system, state }));
+  const of = (system: string, response: readonly PingResponse[]) =>
+    polls(response).map((poll) => ({ ...poll, system, state }));
   const database: HistoryEvent = {
     t: 0,
     type: 'redundancy',
@@ -103,7 +106,7 @@ test('each service of a machine is told apart, beside what its own list said, wh
   ).toMatchObject([
     {
       ...{ subject: { system: 'conductor' }, value: 1_000, resolution: 4_000 },
-      note: '1.0 s to 2.0 s; it did not answer again; the list of services said "up" in 2 of 2 looks',
+      note: '1.0 s to 2.0 s; the server never responded again; the service list reported "up" in 2 of 2 polls',
     },
     { subject: { system: 'scheduler' }, value: 0 },
   ]);
@@ -112,16 +115,19 @@ test('each service of a machine is told apart, beside what its own list said, wh
 test.each([
   [4, { status: 'known', value: 0, resolution: 4_000 }],
   [8, { status: 'unknown' }],
-])('where pings are seldom, %i looks without a word are held to the same 5 s', (length, found) => {
-  const seen = looks([true, ...Array.from({ length }, () => null), true]);
-  const state = { pingedEveryMs: 4_000 };
-  expect(measure(broker(0, true), ...seen.map((look) => ({ ...look, state })))).toMatchObject([
-    found,
-  ]);
-});
+])(
+  'with infrequent pings, %i inconclusive polls are checked against the same 5 s limit',
+  (length, found) => {
+    const seen = polls([true, ...Array.from({ length }, () => null), true]);
+    const state = { pingedEveryMs: 4_000 };
+    expect(measure(broker(0, true), ...seen.map((poll) => ({ ...poll, state })))).toMatchObject([
+      found,
+    ]);
+  },
+);
 
-test('a broker that is never whole again clears nobody who is still silent', () => {
-  expect(measure(broker(0, false), ...looks([true, false, false]))).toMatchObject([
+test('a silent server does not pass if its broker never becomes healthy again', () => {
+  expect(measure(broker(0, false), ...polls([true, false, false]))).toMatchObject([
     { status: 'unknown' },
   ]);
 });

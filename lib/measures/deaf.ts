@@ -2,16 +2,20 @@ import type { EventOf, Fact, History } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import { probesOf } from './probes.ts';
 
-/** For so long nobody may be able to tell whether a server answers: a caller that reconnects hears nobody. */
-const UNTOLD_AT_MOST_MS = 5_000;
+/**
+ * The longest tolerated time without knowing whether a server responds. A pinging client gets no
+ * replies while it reconnects.
+ */
+const MAX_UNDETERMINED_MS = 5_000;
 
-/** Of an answer to a call: for so long it speaks against deafness. */
+/** A response to a call proves for this long that the server is not deaf. */
 const ANSWER_COUNTS_MS = 1_000;
 
 /**
- * The longest time for which a server was deaf: its process lived, the systems through which it is asked
- * were whole, somebody else was answered through them, and it was not. A dead server or broker makes
- * nobody deaf. It is a lower bound: the silence begins some seconds before it is told.
+ * The longest time for which a server was deaf: it did not respond, although its process was
+ * running, its broker had full redundancy, and other servers responded through that broker. A
+ * server does not count as deaf while it or its broker is down. The value is a lower bound, because
+ * the silence is detected some seconds after it begins.
  */
 export const deaf: Measure = {
   name: 'deaf',
@@ -19,14 +23,14 @@ export const deaf: Measure = {
   kind: 'safety',
   stalls: 'pause',
   meaning:
-    'longest time for which a server answered nobody, though it lived and its broker was whole',
+    'longest time for which a running server did not respond although its broker was healthy',
   of: (history) => {
     const final = history.events.of('phase').find(({ phase }) => phase === 'final');
-    const looks = history.events
+    const polls = history.events
       .recorded('observation')
       .map(({ event, position }) => ({ ...event, position }))
       .filter(({ t }) => t < (final?.t ?? Number.POSITIVE_INFINITY));
-    const servers = Map.groupBy(looks, ({ machine, system }) => `${system} ${machine}`);
+    const servers = Map.groupBy(polls, ({ machine, system }) => `${system} ${machine}`);
     return [...servers]
       .toSorted(([one], [other]) => one.localeCompare(other))
       .flatMap(([, own]) => {
@@ -36,12 +40,12 @@ export const deaf: Measure = {
   },
 };
 
-type Look = EventOf<'observation'> & { readonly position: number };
+type Poll = EventOf<'observation'> & { readonly position: number };
 
-/** Looks one after another with the same to say. */
+/** Consecutive polls with the same result. */
 interface Stretch {
-  readonly from: Look;
-  readonly until: Look;
+  readonly from: Poll;
+  readonly until: Poll;
 }
 
 interface Server {
@@ -50,41 +54,44 @@ interface Server {
   readonly history: History;
 }
 
-function deafnessOf(looks: readonly Look[], { machine, system, history }: Server): Finding {
+function deafnessOf(polls: readonly Poll[], { machine, system, history }: Server): Finding {
   const subject = { system, machine };
-  const isWhole = wholeness(history, system, saidIn(looks, 'through'));
-  if (isWhole === undefined) {
-    const reason = 'nobody watched what it is asked through';
+  const isHealthy = brokerHealth(history, system, settingIn(polls, 'through'));
+  if (isHealthy === undefined) {
+    const reason = 'the broker of this server was not monitored';
     return { status: 'unknown', subject, evidence: [], note: '', reason };
   }
-  const pingedEveryMs = Number(saidIn(looks, 'pingedEveryMs') ?? 0);
+  const pingedEveryMs = Number(settingIn(polls, 'pingedEveryMs') ?? 0);
   const hasAnswered = callsAnsweredBy(machine, system, history);
-  const lives = (look: Look): boolean =>
-    look.reachable && isWhole(look.t) && !hasAnswered(look.t - ANSWER_COUNTS_MS, look.t);
-  const silent = longest(looks, (look) => lives(look) && look.answers === false);
-  const untoldMs = lengthOf(longest(looks, (look) => lives(look) && look.answers === null));
-  const last = looks.at(-1);
-  const isOpen = last?.reachable === true && last.answers !== true && !isWhole(last.t);
+  const lives = (poll: Poll): boolean =>
+    poll.reachable && isHealthy(poll.t) && !hasAnswered(poll.t - ANSWER_COUNTS_MS, poll.t);
+  const silent = longest(polls, (poll) => lives(poll) && poll.answers === false);
+  const undeterminedMs = lengthOf(longest(polls, (poll) => lives(poll) && poll.answers === null));
+  const last = polls.at(-1);
+  const isOpen = last?.reachable === true && last.answers !== true && !isHealthy(last.t);
   const reason = isOpen
-    ? 'it did not answer in the end, and its broker was not whole again'
-    : `for ${seconds(untoldMs)} nobody could tell whether it answers`;
-  const isTold = !isOpen && untoldMs <= UNTOLD_AT_MOST_MS;
+    ? 'the server was not responding at the end, but its broker had not regained full redundancy'
+    : `for ${seconds(undeterminedMs)} it could not be determined whether the server was responding`;
+  const isConclusive = !isOpen && undeterminedMs <= MAX_UNDETERMINED_MS;
   const resolution = Math.max(history.header.observeEveryMs, pingedEveryMs);
   if (silent === undefined) {
     const base = { subject, evidence: [], note: '' };
-    return isTold
+    return isConclusive
       ? { ...base, status: 'known', value: 0, resolution }
       : { ...base, status: 'unknown', reason };
   }
   const { from, until } = silent;
   const base = { subject, evidence: [from.position, until.position], resolution };
-  const note = `${at(from)} to ${at(until)}; ${endOf(silent, looks, history)}${listedAs(silent, looks)}`;
-  return isTold
+  const note = `${at(from)} to ${at(until)}; ${endOf(silent, polls, history)}${listedAs(silent, polls)}`;
+  return isConclusive
     ? { ...base, status: 'known', value: lengthOf(silent), note }
     : { ...base, status: 'censored', atLeast: lengthOf(silent), note: `${note}; ${reason}` };
 }
 
-/** Whether it answered a call in a time: who is heard by some callers, and not by who pings, is not deaf. */
+/**
+ * Whether the server responded to a call in a period. If it did, it is not deaf, even if the
+ * pinging client got no reply.
+ */
 function callsAnsweredBy(
   machine: string,
   system: string,
@@ -98,11 +105,11 @@ function callsAnsweredBy(
   return (from, until) => times.some((t) => t > from && t <= until);
 }
 
-function longest(looks: readonly Look[], holds: (look: Look) => boolean): Stretch | undefined {
+function longest(polls: readonly Poll[], holds: (poll: Poll) => boolean): Stretch | undefined {
   let current: Stretch | undefined;
   let found: Stretch | undefined;
-  for (const look of looks) {
-    current = holds(look) ? { from: current?.from ?? look, until: look } : undefined;
+  for (const poll of polls) {
+    current = holds(poll) ? { from: current?.from ?? poll, until: poll } : undefined;
     if (current !== undefined && lengthOf(current) >= lengthOf(found)) found = current;
   }
   return found;
@@ -111,15 +118,18 @@ function longest(looks: readonly Look[], holds: (look: Look) => boolean): Stretc
 const lengthOf = (stretch: Stretch | undefined): number =>
   stretch === undefined ? 0 : Math.round(stretch.until.t - stretch.from.t);
 
-/** What its watch says of itself: `through` which system it is asked, and how often. */
-const saidIn = (looks: readonly Look[], word: 'through' | 'pingedEveryMs'): Fact | undefined =>
-  looks.find(({ state }) => word in state)?.state[word];
+/**
+ * A setting that the monitor records in its polls: the broker that it pings `through`, or the ping
+ * interval.
+ */
+const settingIn = (polls: readonly Poll[], word: 'through' | 'pingedEveryMs'): Fact | undefined =>
+  polls.find(({ state }) => word in state)?.state[word];
 
 /**
- * Whether its broker, or else every other system, had its full redundancy at a time, by what was last said of it;
- * undefined without any.
+ * Returns a function: whether the broker last reported full redundancy at a given time. If no
+ * broker is named, all other systems must have reported it. Undefined if there are no such reports.
  */
-function wholeness(
+function brokerHealth(
   { events }: History,
   system: string,
   broker: Fact | undefined,
@@ -134,32 +144,39 @@ function wholeness(
   );
   if (others.size === 0) return undefined;
   return (t) =>
-    [...others.values()].every((said) => said.findLast((event) => event.t <= t)?.full ?? false);
+    [...others.values()].every(
+      (reports) => reports.findLast((event) => event.t <= t)?.full ?? false,
+    );
 }
 
-/** What made it hear again: a process that began anew, the end of a harm, or neither. */
-function endOf({ until }: Stretch, looks: readonly Look[], { events }: History): string {
-  const back = looks.find(({ t, answers }) => t > until.t && answers === true);
-  if (back === undefined) return 'it did not answer again';
+/** Describes what made the server respond again: a restart, the healing of a fault, or neither. */
+function endOf({ until }: Stretch, polls: readonly Poll[], { events }: History): string {
+  const back = polls.find(({ t, answers }) => t > until.t && answers === true);
+  if (back === undefined) return 'the server never responded again';
   const after = (t: number): boolean => t <= back.t && t > until.t - HEALED_BEFORE_MS;
   const healed = events.of('healed').filter(({ t }) => after(t));
-  const restarted = looks.some(({ t, reachable }) => t > until.t && t < back.t && !reachable);
-  if (restarted) return 'its restart ended that';
-  return healed.length > 0 ? 'the end of the harm ended that' : 'it ended by itself';
+  const restarted = polls.some(({ t, reachable }) => t > until.t && t < back.t && !reachable);
+  if (restarted) return 'the server recovered when it was restarted';
+  return healed.length > 0
+    ? 'the server recovered when the fault was healed'
+    : 'the server recovered by itself';
 }
 
-/** What the product's own list of services said of it meanwhile, where its watch has read one. */
-function listedAs({ from, until }: Stretch, looks: readonly Look[]): string {
-  const said = looks
+/**
+ * Describes the server's state in the product's own service list during that time, if the monitor
+ * reads such a list.
+ */
+function listedAs({ from, until }: Stretch, polls: readonly Poll[]): string {
+  const reports = polls
     .filter(({ t }) => t >= from.t && t <= until.t)
     .flatMap(({ state: { listed } }) => listed ?? []);
-  if (said.length === 0) return '';
-  const up = said.filter((state) => state === 'up').length;
-  return `; the list of services said "up" in ${up} of ${said.length} looks`;
+  if (reports.length === 0) return '';
+  const up = reports.filter((state) => state === 'up').length;
+  return `; the service list reported "up" in ${up} of ${reports.length} polls`;
 }
 
-/** A server may need a moment after a harm is over. */
+/** A server may need this long to recover after a fault is healed. */
 const HEALED_BEFORE_MS = 10_000;
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
-const at = ({ t }: Look): string => seconds(t);
+const at = ({ t }: Poll): string => seconds(t);

@@ -1,8 +1,8 @@
 import { counting } from './counting.ts';
 
-/** What some nodes hold and others lack, in one and the same pass of final reads. */
+/** Counts the items that are on some nodes but not on others, within one pass of final reads. */
 export const divergence = counting('divergence', {
   name: 'divergence',
   kind: 'safety',
-  meaning: 'what some nodes hold in the end and others lack',
+  meaning: 'items that are on some nodes but not on others at the end of the run',
 });

@@ -4,7 +4,10 @@ import { askedSpans, within } from './asked.ts';
 import { type FallenBlow, fallenBlows, subjectOf } from './blows.ts';
 import { neverAsked, type Probe, probesOf } from './probes.ts';
 
-/** What a measure finds of each workload after each blow; it may find several things. */
+/**
+ * Runs a measure for each combination of workload and fault. The measure may return several
+ * findings.
+ */
 export function eachBlow(
   history: History,
   measure: (
@@ -23,7 +26,8 @@ export function eachBlow(
       if (probes.length === 0) return neverAsked(subject);
       const asked = spans.find(({ from, until }) => from <= blow.from && blow.at < until);
       if (asked === undefined) return notAskedThen(subject, blow);
-      // Where its load ended first, nobody asked until the next blow: that it follows proves nothing.
+      // If the load stopped before the next fault, there are no probes up to it, so that fault
+      // proves no recovery.
       const nextFrom = asked.until < blow.nextFrom ? Number.POSITIVE_INFINITY : blow.nextFrom;
       return measure({ ...blow, nextFrom }, workload, within(probes, asked));
     });
@@ -35,5 +39,5 @@ const notAskedThen = (subject: Subject, { evidence }: FallenBlow): Finding => ({
   subject,
   evidence: [evidence],
   note: '',
-  reason: 'its load was stopped, or not begun, when the blow fell',
+  reason: 'the workload was not running when the fault was injected',
 });

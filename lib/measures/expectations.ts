@@ -1,106 +1,120 @@
 import type { Expectation } from '../core/history.ts';
 import { type RateOptions, violatedInAtMost } from '../core/rate.ts';
 
-const bounds = (measure: string) => ({
-  /** The measure's greatest allowed value, in its unit. */
+const limitOn = (measure: string) => ({
+  /** Asserts an upper limit, in the measure's unit. */
   atMost: (value: number): Expectation => ({ measure, atMost: value }),
 });
 
-/** Recovery time objectives: bounds in ms, each from a blow until what docs/measures.md says. */
+/**
+ * Recovery time objectives (RTO): limits in ms on the time from a fault to recovery. See
+ * docs/measures.md.
+ */
 export const rto = {
-  any: bounds('rto.any'),
-  all: bounds('rto.all'),
-  performance: bounds('rto.performance'),
-  redundancy: bounds('rto.redundancy'),
-  servers: bounds('rto.servers'),
+  any: limitOn('rto.any'),
+  all: limitOn('rto.all'),
+  performance: limitOn('rto.performance'),
+  redundancy: limitOn('rto.redundancy'),
+  servers: limitOn('rto.servers'),
 };
 
-/** A bound in ms on every single outage after a blow: on what it costs to go, and to come back. */
-export const longestOutage = bounds('longest-outage');
+/**
+ * A limit in ms on each single outage after a fault, whether a node's failure or its return caused
+ * it.
+ */
+export const longestOutage = limitOn('longest-outage');
 
-/** Recovery point objective: a bound in ms on how far back acknowledged data may be gone. */
-export const rpo = bounds('rpo');
+/**
+ * Recovery point objective (RPO): a limit in ms on how far back acknowledged writes may be lost.
+ */
+export const rpo = limitOn('rpo');
 
-/** Every acknowledged write is there in the end, on every node; messages unless they were consumed. */
+/**
+ * Every acknowledged write is on every node at the end. Every confirmed message is consumed or
+ * still queued.
+ */
 export const nothingLost: Expectation = { measure: 'lost-writes', atMost: 0 };
 
-/** In how many trials, as `'1 %'`, any acknowledged write may be lost. */
+/** Limits the share of trials that may lose any acknowledged write, for example `'1 %'`. */
 export const lostWrites = {
   inAtMost: (share: string, options?: RateOptions): Expectation =>
     violatedInAtMost(share, nothingLost, options),
 };
 
-/** Nothing is there that failed or was never sent. */
+/** No data appears whose write definitely failed or was never sent. */
 export const noPhantoms: Expectation = { measure: 'phantoms', atMost: 0 };
 
-/** All nodes hold the same in the end. */
+/** All nodes have the same data at the end. */
 export const nothingDiverged: Expectation = { measure: 'divergence', atMost: 0 };
 
-/** Nothing is there, or was consumed, more often than it was sent. */
+/** Nothing is stored or consumed more often than it was sent. */
 export const noDuplicates: Expectation = { measure: 'duplicates', atMost: 0 };
 
-/** What a read held is in every read after it. */
+/** Once a read has returned an element, every later read returns it too. */
 export const noFlicker: Expectation = { measure: 'flicker', atMost: 0 };
 
-/** Every read holds all that had been acknowledged before it began. */
+/** Every read includes all writes that were acknowledged before it began. */
 export const noStaleReads: Expectation = { measure: 'stale-reads', atMost: 0 };
 
-/** No message comes to a consumer after a later one of its producer. */
+/** Each consumer receives the messages of a producer in the order in which they were sent. */
 export const inOrder: Expectation = { measure: 'out-of-order', atMost: 0 };
 
-/** No object is found with contents that no write of it had. */
+/** No object is read with contents that were never written to it. */
 export const nothingCorrupt: Expectation = { measure: 'corrupt-objects', atMost: 0 };
 
-/** No request is answered by a backend that must not answer. */
+/** No request is served by a backend that is not allowed to serve it. */
 export const noMisrouted: Expectation = { measure: 'misrouted', atMost: 0 };
 
-/** How many requests may certainly not be served, over the whole run. */
-export const failedRequests = bounds('failed-requests');
+/** A limit on the number of requests that definitely fail during the whole run. */
+export const failedRequests = limitOn('failed-requests');
 
-/** How many fetches may not find what had been stored, over the whole run. */
-export const cacheMisses = bounds('cache-misses');
+/** A limit on the number of fetches that miss a previously stored entry during the whole run. */
+export const cacheMisses = limitOn('cache-misses');
 
 /** Every register behaves as if each operation took effect at one instant. */
 export const linearizable: Expectation = { measure: 'linearizability', atMost: 0 };
 
-/** No transaction shows what its isolation level forbids. */
+/** No transaction shows an anomaly that its isolation level forbids. */
 export const noAnomalies: Expectation = { measure: 'transaction-anomalies', atMost: 0 };
 
 /** No read of all accounts shows a wrong total or a negative balance. */
 export const noBankErrors: Expectation = { measure: 'bank-errors', atMost: 0 };
 
-/** At no time do two machines act as primary. */
+/** No split brain: two machines never act as primary at the same time. */
 export const twoPrimaries = {
   never: { measure: 'two-primaries', atMost: 0 } satisfies Expectation,
 };
 
-/** Nobody who mounts a shared disk finds it damaged. */
+/** No machine that mounts a shared disk finds it damaged. */
 export const noDamagedDisks: Expectation = { measure: 'damaged-disks', atMost: 0 };
 
-/** How often the cluster may have the power of a machine cut, over the whole run. */
-export const fenced = bounds('fenced');
+/** A limit on how often the cluster fences (powers off) a machine during the whole run. */
+export const fenced = limitOn('fenced');
 
-/** How long a server may answer nobody, though it lives and its broker is whole, in ms. */
-export const deaf = bounds('deaf');
+/** A limit in ms on how long a running server may not respond although its broker is healthy. */
+export const deaf = limitOn('deaf');
 
-/** At no time does a server run on two hosts. */
+/** A virtual machine never runs on two hosts at the same time. */
 export const twoCopies = {
   never: { measure: 'two-copies', atMost: 0 } satisfies Expectation,
 };
 
-/** Every server runs from the disk that it began with, wherever it runs. */
+/** Every virtual machine keeps its original disk, on whichever host it runs. */
 export const noLostDisks: Expectation = { measure: 'lost-disks', atMost: 0 };
 
-/** No token is refused before it expires. */
+/** No token is rejected before it expires. */
 export const noRefusedTokens: Expectation = { measure: 'refused-tokens', atMost: 0 };
 
-/** Every cast and fanout that the broker took was carried out by whom it was for. */
+/** Every cast and fanout that the broker accepted was executed by its recipients. */
 export const nothingVanished: Expectation = { measure: 'vanished-messages', atMost: 0 };
 
-/** How many calls may have been carried out although their callers got no answer. */
-export const unheardAnswers = bounds('unheard-answers');
+/** A limit on the number of calls that were executed although the caller got no response. */
+export const unheardAnswers = limitOn('unheard-answers');
 
-/** The share of operations that must be answered in time, in percent, since blows began. */
+/**
+ * The percentage of operations that must succeed within their deadline, from the start of the fault
+ * phase.
+ */
 export const availability = {
   atLeast: (percent: number): Expectation => ({
     measure: 'unavailability',
@@ -108,9 +122,9 @@ export const availability = {
   }),
 };
 
-/** Bounds in ms on the 99th percentile of latency, from the due time. */
+/** Limits in ms on the 99th percentile of latency, measured from each operation's due time. */
 export const latency = {
-  before: bounds('latency.before'),
-  during: bounds('latency.during'),
-  after: bounds('latency.after'),
+  before: limitOn('latency.before'),
+  during: limitOn('latency.during'),
+  after: limitOn('latency.after'),
 };

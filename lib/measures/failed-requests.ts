@@ -1,8 +1,11 @@
 import { counting } from './counting.ts';
 
-/** Requests that were certainly not served: refused, never sent, or answered with an error. */
+/**
+ * Counts the requests that definitely failed: they were refused, never sent, or got an error
+ * response.
+ */
 export const failedRequests = counting('failed', {
   name: 'failed-requests',
   kind: 'timing',
-  meaning: 'requests that were certainly not served',
+  meaning: 'requests that definitely failed',
 });

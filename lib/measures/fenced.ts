@@ -1,15 +1,21 @@
 import type { Measure } from '../core/measure.ts';
 
-/** The system that takes orders to cut the power of machines. Where none was watched, nobody could have been fenced. */
+/**
+ * The system that powers machines off on request. If the run did not monitor one, fencing was not
+ * possible.
+ */
 export const POWER_SWITCH = 'power-switch';
 
-/** How often the cluster had the power of one of its machines cut, the same machine again included. */
+/**
+ * Counts how often the cluster fenced (powered off) a machine. The same machine can count more than
+ * once.
+ */
 export const fenced: Measure = {
   name: 'fenced',
   unit: 'count',
   kind: 'safety',
   stalls: 'none',
-  meaning: 'times that one machine had the power of another one cut',
+  meaning: 'number of times that one machine fenced (powered off) another',
   of: ({ events }) => {
     const cuts = events.recorded('fence').filter(({ event }) => event.power === 'off');
     if (

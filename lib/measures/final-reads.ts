@@ -1,11 +1,11 @@
 import type { EventOf, History, Json, WorkloadFacts } from '../core/history.ts';
 
-/** What one machine held in the end. */
+/** The data on one machine at the end of the run. */
 export interface FinalRead<Element = Json> {
   readonly machine: string;
   readonly pass: EventOf<'final-read'>['pass'];
   readonly elements: readonly Element[];
-  /** Clock time of the history. */
+  /** The time of the read, on the history's clock. */
   readonly at: number;
   /** Position of the event. */
   readonly evidence: number;
@@ -15,15 +15,15 @@ export interface FinalReads<Element = Json> {
   readonly reads: readonly FinalRead<Element>[];
   /** The passes in which every node was read. */
   readonly whole: readonly FinalRead['pass'][];
-  /** Why the account can't be settled; undefined where every node was read in both passes. */
+  /** Why the final reads are incomplete. Undefined if every node was read in both passes. */
   readonly missing: string | undefined;
 }
 
 const passes = ['live', 'restarted'] as const;
 
 /**
- * The final reads of a workload, and whether they are all there: every node, in both passes. A
- * read that holds what is no element of the vocabulary is as good as none.
+ * The final reads of a workload, and whether they are complete: every node, in both passes. A read
+ * with an element that does not fit the data model counts as missing.
  */
 export function finalReads<Element extends Json>(
   { header, events }: History,
@@ -59,13 +59,13 @@ export function finalReads<Element extends Json>(
       absent.length === 0
         ? undefined
         : neverSteady && recorded.length === 0
-          ? 'nothing was read in the end, as the cluster was never steady and nothing was harmed'
+          ? 'no final reads were made, because the cluster never became steady and no fault was injected'
           : `no final read of ${absent.map(({ place }) => place).join(', ')}`,
   };
 }
 
 export const isNumber = (element: Json): element is number => typeof element === 'number';
 
-/** Where something was read in the end, as notes name it. */
+/** Names a final read in notes, for example `galera-1 (live)`. */
 export const placeOf = ({ machine, pass }: Pick<FinalRead, 'machine' | 'pass'>): string =>
   `${machine} (${pass})`;

@@ -1,8 +1,8 @@
 import { counting } from './counting.ts';
 
-/** Elements that were seen, then not, and are there in the end. */
+/** Counts the elements that temporarily disappeared from reads. */
 export const flicker = counting('flicker', {
   name: 'flicker',
   kind: 'safety',
-  meaning: 'elements that a read held, a later one lacked, and that are there in the end',
+  meaning: 'elements that were read, were missing from a later read, and are present at the end',
 });

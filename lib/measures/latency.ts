@@ -4,22 +4,25 @@ import type { Finding, Measure } from '../core/measure.ts';
 import { summarizeLatency } from '../statistics/latency-histogram.ts';
 import { firstDueFrom, neverAsked, probesOf } from './probes.ts';
 
-/** The histogram keeps three significant digits; a client's own clock is no better than this. */
+/**
+ * The finest resolution, set by the accuracy of a client's clock. The histogram keeps three
+ * significant digits.
+ */
 const LEAST_MS = 0.1;
 
-/** From and until when a probe must have been due. */
+/** The period in which a probe must have been due. */
 type Span = readonly [from: number, until: number];
 
 /**
- * The 99th percentile of the time from the moment at which an operation was due until it was
- * answered. Answers that came are counted, late ones too; those that failed or never came are not:
- * an error in 1 ms would look quick in the midst of an outage.
+ * The 99th percentile of the time from an operation's due time to its response. All successful
+ * operations count, including late ones. Errors and missing responses do not: an error after 1 ms
+ * would make latency seem low during an outage.
  */
 const latency = (when: string, meaning: string, spanOf: (history: History) => Span): Measure => ({
   name: `latency.${when}`,
   unit: 'ms',
   kind: 'timing',
-  meaning: `99 of 100 answers came within this of their due time, ${meaning}`,
+  meaning: `p99 latency of successful operations, from their due time, ${meaning}`,
   of: (history) => {
     const [from, until] = spanOf(history);
     return history.header.workloads.flatMap((workload) => {
@@ -41,10 +44,15 @@ function finding(workload: string, latenciesMs: readonly number[]): Finding {
   const base = { subject: { workload }, evidence: [] };
   const { latencies, count } = summarizeLatency(latenciesMs);
   if (latencies === undefined) {
-    return { ...base, status: 'unknown', reason: 'nothing was answered', note: '' };
+    return {
+      ...base,
+      status: 'unknown',
+      reason: 'no operation succeeded in this period',
+      note: '',
+    };
   }
   const { p50Ms, p95Ms, p99Ms, maxMs } = latencies;
-  const note = `p50 ${formatMs(p50Ms)}, p95 ${formatMs(p95Ms)}, max ${formatMs(maxMs)}, of ${count}`;
+  const note = `p50 ${formatMs(p50Ms)}, p95 ${formatMs(p95Ms)}, max ${formatMs(maxMs)} over ${count} operations`;
   const resolution = Math.max(LEAST_MS, p99Ms / 1_000);
   return { ...base, status: 'known', value: p99Ms, resolution, note };
 }
@@ -52,7 +60,7 @@ function finding(workload: string, latenciesMs: readonly number[]): Finding {
 const injectedAt = ({ events }: History): readonly number[] =>
   events.of('injected').map(({ t }) => t);
 
-/** Infinity where nothing was healed: nothing is due after that. */
+/** Infinity if no fault was healed, so that no probe counts as due afterwards. */
 function lastHealedAt({ events }: History): number {
   const healed = events.of('healed').map(({ t }) => t);
   return healed.length === 0 ? Number.POSITIVE_INFINITY : Math.max(...healed);
@@ -62,20 +70,20 @@ const firstBlowAt = (history: History): number =>
   injectedAt(history).reduce((first, t) => Math.min(first, t), Number.POSITIVE_INFINITY);
 
 /** Latency of the steady phase. */
-export const latencyBefore = latency('before', 'before the first blow', (history) => [
+export const latencyBefore = latency('before', 'before the first fault', (history) => [
   Number.NEGATIVE_INFINITY,
   firstBlowAt(history),
 ]);
 
-/** Latency while something is broken. */
+/** Latency while faults are active. */
 export const latencyDuring = latency(
   'during',
-  'from the first blow until the last was healed',
+  'from the first fault until the last fault was healed',
   (history) => [firstBlowAt(history), lastHealedAt(history)],
 );
 
-/** Latency when all is healed. */
-export const latencyAfter = latency('after', 'after the last blow was healed', (history) => [
+/** Latency after all faults are healed. */
+export const latencyAfter = latency('after', 'after the last fault was healed', (history) => [
   lastHealedAt(history),
   Number.POSITIVE_INFINITY,
 ]);

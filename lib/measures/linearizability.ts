@@ -4,13 +4,16 @@ import { monotonicClock } from '../core/clock.ts';
 import type { Measure } from '../core/measure.ts';
 import { ofVocabulary, outcomeOf, type Spoken } from './vocabulary.ts';
 
-/** Far beyond what our histories take; a search may take exponential time and memory. */
+/**
+ * Far more than normal histories need. The limits exist because a search can take exponential time
+ * and memory.
+ */
 const CAPS = { timeMs: 60_000, memoryMiB: 1_024 };
 
 const key = z.int();
 const held = z.number().nullable();
 
-/** The vocabulary `register`: read [key], write [key, value], cas [key, expected, next]. */
+/** The data model `register`: read [key], write [key, value], cas [key, expected, next]. */
 export const registerSchema = z.discriminatedUnion('f', [
   z.object({ f: z.literal('read'), value: z.tuple([key]), answer: held.optional() }),
   z.object({ f: z.literal('write'), value: z.tuple([key, z.number()]) }),
@@ -22,14 +25,14 @@ export const registerSchema = z.discriminatedUnion('f', [
 ]);
 
 /**
- * Whether all answers can be explained by operations that each took effect at one instant between
- * its invocation and its answer (Herlihy & Wing 1990), key by key.
+ * Counts the keys that are not linearizable. A key is linearizable if each operation appears to
+ * take effect at one instant between its invocation and its response (Herlihy & Wing 1990).
  */
 export const linearizability: Measure = {
   name: 'linearizability',
   unit: 'count',
   kind: 'safety',
-  meaning: 'registers whose answers no order of single instants explains',
+  meaning: 'registers (keys) whose history is not linearizable',
   of: (history) =>
     ofVocabulary(history, 'register', registerSchema, (spoken) => {
       const operations = spoken.map(operationOf);

@@ -1,7 +1,10 @@
 import { historyOf } from '../core/event-log.ts';
 import type { EventOf, Header, History, HistoryEvent, Json } from '../core/history.ts';
 
-/** A probe as a test writes it: due, and answered after so many ms; no answer at all if undefined. */
+/**
+ * A probe for a test: due at `due`, with a response `after` ms later. Without `after` it gets no
+ * response.
+ */
 export interface LiteralProbe {
   readonly due: number;
   readonly lane?: number;
@@ -32,7 +35,7 @@ const header: Header = {
   versions: {},
 };
 
-/** A history of literal events around a blow, in order of time, for the tests of measures. */
+/** Builds a history from literal events, sorted by time. For the tests of measures. */
 export function literalHistory(
   events: readonly HistoryEvent[],
   changes: Partial<Header> = {},
@@ -41,7 +44,7 @@ export function literalHistory(
   return historyOf({ ...header, ...changes }, ordered);
 }
 
-/** The events of literal probes; each adds its own position in the list to the set. */
+/** The events of literal probes. Each probe adds its own position in the list to the set. */
 export function probeEvents(probes: readonly LiteralProbe[]): readonly HistoryEvent[] {
   return probes.flatMap(({ due, lane = 0, after, type = 'ok' }, id): HistoryEvent[] => {
     const workload = 'set';
@@ -59,7 +62,7 @@ export function probeEvents(probes: readonly LiteralProbe[]): readonly HistoryEv
   });
 }
 
-/** Good probes every `everyMs` in [from, to), answered after 5 ms. */
+/** Good probes every `everyMs` in [from, to), each with a response after 5 ms. */
 export function goodProbes(from: number, to: number, everyMs = 100): readonly LiteralProbe[] {
   const count = Math.ceil((to - from) / everyMs);
   return Array.from({ length: count }, (_, index) => ({
@@ -69,7 +72,7 @@ export function goodProbes(from: number, to: number, everyMs = 100): readonly Li
   }));
 }
 
-/** A proven blow that fell at t, or within that much of it. */
+/** A verified fault, injected at `t` ± `uncertaintyMs`. */
 export const blowAt = (t: number, index = 0, uncertaintyMs = 1): HistoryEvent => ({
   t,
   type: 'injected',
@@ -83,7 +86,7 @@ export interface LiteralFinalReads {
   readonly passes?: readonly EventOf<'final-read'>['pass'][];
 }
 
-/** The same elements, as read from every machine in both passes. */
+/** Final reads of the given elements per machine, by default in both passes. */
 export function finalReadEvents(
   elements: Readonly<Record<string, readonly Json[]>>,
   { workload = 'set', passes = ['live', 'restarted'] }: LiteralFinalReads = {},
@@ -102,7 +105,10 @@ export function finalReadEvents(
   );
 }
 
-/** An operation as a test writes it; by default the next in line 100 ms later, ok after 10 ms. */
+/**
+ * An operation for a test. By default it starts 100 ms after the previous one and succeeds after 10
+ * ms.
+ */
 export interface LiteralOperation {
   readonly f: string;
   readonly value: Json;
@@ -125,7 +131,7 @@ export function operationEvents(all: readonly LiteralOperation[]): readonly Hist
   });
 }
 
-/** A history of the workload `load` alone. */
+/** A history with the single workload `load`. */
 export function historyOfLoad(
   vocabulary: string,
   events: readonly HistoryEvent[],

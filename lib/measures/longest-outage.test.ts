@@ -16,7 +16,7 @@ const measure = (probes: readonly LiteralProbe[], blows = [blowAt(F)]) =>
 const failing = (from: number, to: number) =>
   goodProbes(from, to).map((probe) => ({ ...probe, type: 'fail' as const }));
 
-test('the return costs more than the loss: the longer of the two counts, by its own length', () => {
+test("if a node's return causes more downtime than its failure, the length of that outage counts", () => {
   const [found] = measure([
     ...goodProbes(0, 1_100),
     ...failing(1_100, 1_300),
@@ -28,11 +28,11 @@ test('the return costs more than the loss: the longer of the two counts, by its 
     status: 'known',
     value: 605,
     resolution: 101,
-    note: 'from 3.00 s after the blow, the longest of 2',
+    note: 'began 3.00 s after the fault, the longest of 2 outages',
   });
 });
 
-test('what begins after the next blow is that one’s', () => {
+test('an outage that begins after the next fault belongs to that fault', () => {
   const blows = [blowAt(F), { ...blowAt(4_000), index: 1 }];
   const probes = [
     ...goodProbes(0, 1_100),
@@ -44,17 +44,17 @@ test('what begins after the next blow is that one’s', () => {
   expect(measure(probes, blows)).toMatchObject([{ value: 205 }, { value: 605 }]);
 });
 
-test('a probe in flight counts from the blow on: what came before was not its doing', () => {
+test('a probe in flight counts only from the time of the fault', () => {
   const [found] = measure([...goodProbes(0, 900), { due: 950 }, ...goodProbes(1_500, 4_000)]);
   expect(found).toMatchObject({ status: 'known', value: 505 });
 });
 
-test('where no probe fails it is 0, and where nobody asked any more it is unknown', () => {
+test('the value is 0 if no probe fails, and unknown if the probes stop too early', () => {
   expect(measure(goodProbes(0, 4_000))).toMatchObject([{ status: 'known', value: 0 }]);
   expect(measure(goodProbes(0, 1_500))).toMatchObject([{ status: 'unknown' }]);
 });
 
-test('one that was not over may yet be the longest: at least what was seen', () => {
+test('an outage that has not ended makes the value a lower bound', () => {
   const [found] = measure([
     ...goodProbes(0, 1_100),
     ...failing(1_100, 1_900),

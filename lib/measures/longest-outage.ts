@@ -7,16 +7,16 @@ import { type OutageSpan, outageSpans } from './outages.ts';
 import { concernedBy, type Probe } from './probes.ts';
 
 /**
- * The longest of the outages that begin between a blow and the next one: what it costs when machines
- * go away, or what it costs when they return, whichever is longer. RTO runs on from the one to the
- * other only where clients noticed both.
+ * The longest outage that begins between a fault and the next fault. This is the downtime when
+ * machines fail or the downtime when they return, whichever is longer. RTO spans both outages only
+ * if clients noticed both.
  */
 export const longestOutage: Measure = {
   name: 'longest-outage',
   unit: 'ms',
   kind: 'timing',
   stalls: 'blur',
-  meaning: 'the longest stretch without service that began after a blow and before the next',
+  meaning: 'longest single period of downtime that began between a fault and the next fault',
   of: (history) =>
     eachBlow(history, (blow, workload, probes) => {
       const { stabilityMs } = history.header;
@@ -50,7 +50,7 @@ function finding(
       status: 'known',
       value: 0,
       evidence: [blow.evidence],
-      note: 'no probe failed',
+      note: 'no downtime observed',
     };
   }
   const { from, until } = longest;
@@ -61,7 +61,7 @@ function finding(
     evidence: [blow.evidence, ...evidenceOf(from), ...evidenceOf(until)],
     note: noteOf(blow, longest, spans.length),
   };
-  // One that is not over may yet be the longest, however short it is.
+  // An outage that has not ended may still become the longest, however short it is so far.
   const lasting = spans.some((span) => span.until === undefined);
   return lasting
     ? { ...found, status: 'censored', atLeast: round(lengthOf(longest)) }
@@ -72,9 +72,11 @@ const evidenceOf = (probe: Probe | undefined): readonly number[] =>
   probe === undefined ? [] : [probe.settled];
 
 function noteOf(blow: FallenBlow, { from, until }: OutageSpan, spans: number): string {
-  const start = `from ${(Math.max(0, from.due - blow.at) / 1_000).toFixed(2)} s after the blow`;
-  const which = spans === 1 ? 'the only one' : `the longest of ${spans}`;
-  return until === undefined ? `${start}, not over when the recording ended` : `${start}, ${which}`;
+  const start = `began ${(Math.max(0, from.due - blow.at) / 1_000).toFixed(2)} s after the fault`;
+  const which = spans === 1 ? 'the only outage' : `the longest of ${spans} outages`;
+  return until === undefined
+    ? `${start}, still down when the recording ended`
+    : `${start}, ${which}`;
 }
 
 const unseen = (blow: FallenBlow, { name }: WorkloadFacts, stabilityMs: number): Finding => ({
@@ -82,7 +84,7 @@ const unseen = (blow: FallenBlow, { name }: WorkloadFacts, stabilityMs: number):
   subject: { ...subjectOf(blow), workload: name },
   evidence: [blow.evidence],
   note: '',
-  reason: `the recording ends within ${stabilityMs} ms of the blow`,
+  reason: `the recording ended less than ${stabilityMs} ms after the fault`,
 });
 
 const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;

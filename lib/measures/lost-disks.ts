@@ -2,12 +2,15 @@ import type { Measure } from '../core/measure.ts';
 import { ofVisits, type Visit } from './visits.ts';
 import type { Checked } from './vocabulary.ts';
 
-/** Servers that ran from another disk than they began with: the same identity, without what they had written. */
+/**
+ * Counts the virtual machines that ran from a different disk than at the start. They keep their
+ * identity but lose their data.
+ */
 export const lostDisks: Measure = {
   name: 'lost-disks',
   unit: 'count',
   kind: 'safety',
-  meaning: 'servers that came back with a new disk',
+  meaning: 'virtual machines that came back with a new disk',
   of: (history) => ofVisits(history, check),
 };
 
@@ -22,12 +25,12 @@ function check(visits: readonly Visit[]): Checked {
   });
   const grounds = {
     ids: lost.map(({ id }) => id),
-    note: [`of ${servers.size} servers`, ...lost.map(({ words }) => words)].join('; '),
+    note: [`of ${servers.size} virtual machines`, ...lost.map(({ words }) => words)].join('; '),
   };
-  const away = [...servers.keys()].filter(
+  const notRunning = [...servers.keys()].filter(
     (name) => !visits.at(-1)?.running.some((guest) => guest.name === name),
   );
-  if (away.length === 0) return { ...grounds, status: 'known', value: lost.length };
+  if (notRunning.length === 0) return { ...grounds, status: 'known', value: lost.length };
   if (lost.length > 0) return { ...grounds, status: 'censored', atLeast: lost.length };
-  return { status: 'unknown', reason: `${away.join(', ')} ran nowhere in the end` };
+  return { status: 'unknown', reason: `no host was running ${notRunning.join(', ')} at the end` };
 }

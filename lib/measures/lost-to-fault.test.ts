@@ -18,7 +18,10 @@ const recovered: HistoryEvent = {
   detail: '',
 };
 
-/** One write every 100 ms, and faults at 2 s and 10 s. The writes that were due in these stretches are lost. */
+/**
+ * One write every 100 ms, and faults at 2 s and 10 s. The writes that were due in these periods are
+ * lost.
+ */
 function losing(stretches: readonly (readonly [number, number])[], between = [recovered]) {
   const probes = goodProbes(0, 14_000);
   const a = probes.flatMap(({ due }, id) =>
@@ -48,7 +51,7 @@ test('a recovery between two faults separates their losses', () => {
 test.each([
   ['that reaches back across the recovery', losing([[1_000, 10_000]])],
   ['between two faults without a recovery', losing([[9_700, 10_000]], [])],
-])('a loss %s belongs to neither fault alone', (_, history) => {
+])('a loss %s is not attributed to a single fault', (_, history) => {
   expect(lossesByFault(history, 'set')).toBeUndefined();
   expect(rpoOf(history).every((ms) => ms)).toBe(true);
 });

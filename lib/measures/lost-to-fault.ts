@@ -7,10 +7,10 @@ import type { Probe } from './probes.ts';
 const QUIET_MS = 1_000;
 
 /**
- * The lost writes that a fault may have destroyed, by the time at which they were acknowledged.
+ * The lost writes that a fault may have destroyed, judged by the time of their acknowledgement.
  *
- * If the cluster recovered between two faults, and nothing is lost of the first second after that, this second separates
- * their losses. Otherwise a write between two faults counts for both.
+ * If the cluster recovered between two faults, and no write from the first second after that is
+ * lost, that second separates their losses. Otherwise a write between two faults counts for both.
  */
 export function lostTo(
   fault: FallenBlow,
@@ -33,8 +33,9 @@ export function lostTo(
 }
 
 /**
- * How many writes of a workload each fault lost, by its position in the schedule. Undefined if a final read is missing,
- * or if a lost write can't be attributed to one fault.
+ * How many writes of a workload each fault lost, keyed by the fault's position in the schedule.
+ * Undefined if a final read is missing, or if a lost write cannot be attributed to exactly one
+ * fault.
  */
 export function lossesByFault(
   history: History,

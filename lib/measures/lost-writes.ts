@@ -1,8 +1,11 @@
 import { counting } from './counting.ts';
 
-/** Acknowledged writes absent from the final read of at least one node, or of the queue. */
+/**
+ * Counts the acknowledged writes that are missing from the final read of at least one node, or of
+ * the queue.
+ */
 export const lostWrites = counting('lost', {
   name: 'lost-writes',
   kind: 'safety',
-  meaning: 'acknowledged writes that the final read of at least one node lacks',
+  meaning: 'acknowledged writes that are missing from at least one node at the end of the run',
 });

@@ -1,8 +1,8 @@
 import { counting } from './counting.ts';
 
-/** Requests that were answered by who must not answer them. */
+/** Counts the requests that reached the wrong backend. */
 export const misrouted = counting('misrouted', {
   name: 'misrouted',
   kind: 'safety',
-  meaning: 'requests that were answered by a backend which must not answer',
+  meaning: 'requests served by a backend that was not allowed to serve them',
 });

@@ -16,9 +16,12 @@ interface Run {
   readonly waitedMs: number;
   readonly notRestarted?: DownService[];
   readonly cpuPressurePercent?: number;
-  /** When the node has its role again, counted from the end of the wait. It is read 500 ms after that end. */
+  /**
+   * When the node regains its role, counted from the end of the wait. It is read 500 ms after the
+   * wait ends.
+   */
   readonly backAfterMs?: number;
-  /** What the node took of one CPU; not known if absent. */
+  /** The node's usage of one CPU. Unknown if absent. */
   readonly usedPercent?: number | undefined;
 }
 
@@ -87,14 +90,14 @@ test.each<[string, Run, number]>([
   expect(nodesDown.of(historyOf(run))).toMatchObject([{ status: 'known', value }]);
 });
 
-test('a history that never checked the nodes gives no number', () => {
+test('a history without a check of the nodes has no finding', () => {
   expect(nodesDown.of(literalHistory([{ t: 0, type: 'phase', phase: 'final' }]))).toEqual([]);
 });
 
 test.each([
   ['hangs on a quiet host', silent, 10, 30, 'fail'],
-  ['computes on a slow host', silent, 97, 30, 'unknown'],
-  ['may be computing on a slow host', silent, 97, undefined, 'unknown'],
+  ['is busy on a slow host', silent, 97, 30, 'unknown'],
+  ['may be busy on a slow host', silent, 97, undefined, 'unknown'],
   ['is idle on a slow host', silent, 97, 0.1, 'fail'],
   ['has exited on a slow host', exited, 97, undefined, 'fail'],
 ])('the verdict on a node that %s', (_, down, cpuPressurePercent, usedPercent, kind) => {

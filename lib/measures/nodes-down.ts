@@ -3,12 +3,16 @@ import { type DownNode, downNodesIn, dueFrom, summarizeDown, wasIdle } from '../
 import type { History } from '../core/history.ts';
 import type { Measure } from '../core/measure.ts';
 
-/** A scenario may wait for recovery only briefly. A process that runs is not called hung after less than this. */
+/**
+ * A running process counts as hung only after this long, because a scenario may wait only briefly
+ * for recovery.
+ */
 const HUNG_AFTER_MS = 30_000;
 
 /**
- * Services that did not come back. Every scenario fails by it: the other nodes may serve all clients in time, and data
- * that can't be read is only unknown.
+ * Counts the services that did not come back. Every scenario asserts this implicitly. Otherwise a
+ * dead node would not fail the run: the other nodes may serve all clients in time, and unreadable
+ * data is only unknown.
  */
 export const nodesDown: Measure = {
   name: 'nodes-down',
@@ -41,7 +45,7 @@ export const nodesDown: Measure = {
   },
 };
 
-/** The final restart has a time limit of its own, which is the product's. */
+/** The final restart has its own time limit, which the product sets. */
 const stayingDown = (history: History): readonly DownNode[] =>
   downNodesIn(
     history,

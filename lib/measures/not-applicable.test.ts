@@ -26,7 +26,7 @@ import { measures } from './index.ts';
 
 const { history: sound } = await runInMemory();
 
-/** The sound run with other events in the place of some, and another header. */
+/** The healthy run, with some events replaced and a different header. */
 const changed = (
   change: (event: HistoryEvent) => HistoryEvent | readonly HistoryEvent[],
   header: Partial<History['header']> = {},
@@ -82,13 +82,17 @@ test.each<[string, Expectation, History]>([
   ['the workload writes nothing', nothingLost, readsOnly],
   ['the workload writes nothing', rpo.atMost(0), readsOnly],
   [
-    'the primary key refuses a second copy of an element',
+    'the primary key rejects a duplicate element',
     noDuplicates,
     changed((event) => event, { notApplicable: ofGalera }),
   ],
-  ['every backend may answer every request', noMisrouted, requestsFor(['toy-1', 'toy-2', 'toy-3'])],
+  [
+    'every backend is allowed to serve every request',
+    noMisrouted,
+    requestsFor(['toy-1', 'toy-2', 'toy-3']),
+  ],
   ['no share is above 100 %', availability.atLeast(0), sound],
-])('an assertion alone is no pass if %s (%#)', (because, expectation, history) => {
+])('a single assertion does not pass if %s (%#)', (because, expectation, history) => {
   expect(reportOf(history, measures, [expectation]).verdict).toMatchObject({
     kind: 'unknown',
     because: `no assertion can fail: ${expectation.measure} is not applicable (${because})`,
@@ -105,10 +109,10 @@ test.each<[Expectation, History]>([
   [availability.atLeast(1), sound],
 ])('an assertion that could have failed is counted (%#)', (expectation, history) => {
   const { verdict } = reportOf(history, measures, [expectation]);
-  expect(verdict).toMatchObject({ kind: 'pass', because: 'all 1 expectations hold' });
+  expect(verdict).toMatchObject({ kind: 'pass', because: 'all 1 assertions hold' });
 });
 
-test('a duplicate fails also if the system was said to have none', () => {
+test('a duplicate fails even if the system declares that duplicates are impossible', () => {
   const history = changed(
     (event) =>
       event.type === 'final-read' ? { ...event, elements: [...(event.elements ?? []), 1] } : event,
@@ -117,7 +121,7 @@ test('a duplicate fails also if the system was said to have none', () => {
   expect(reportOf(history, measures, [noDuplicates]).verdict.kind).toBe('fail');
 });
 
-test('a cluster that was never steady is not taken for one without a primary', () => {
+test('a cluster that never became steady is not mistaken for a system without a primary role', () => {
   const history = changed((event) =>
     event.type === 'steadiness' ? { ...event, steady: false } : withRole('none')(event),
   );
@@ -128,23 +132,23 @@ test('a cluster that was never steady is not taken for one without a primary', (
 
 const mixed: Report = reportOf(noPrimary, measures, [nothingLost, twoPrimaries.never]);
 
-test('an assertion that is not applicable is not counted among those that hold', () => {
+test('an assertion that is not applicable is not counted as passed', () => {
   expect(mixed.verdict).toMatchObject({
     kind: 'pass',
-    because: 'all 1 expectations hold; 1 not applicable',
+    because: 'all 1 assertions hold; 1 not applicable',
   });
 });
 
 test.each([
-  ['console', consoleReport(mixed, { colour: 'no' })],
+  ['console', consoleReport(mixed, { colour: 'no', verbose: true })],
   ['page', htmlReport(mixed)],
   ['Markdown', markdownReport(mixed)],
-])('the %s report says why an assertion is not applicable', (_, text) => {
+])('the %s report explains why an assertion is not applicable', (_, text) => {
   expect(text).toMatch(/not applicable.{0,60}two-primaries of toy: toy has no primary/is);
   expect(text).not.toContain('<b>never</b>');
 });
 
-test('results.json lists it apart from the expectations', () => {
+test('results.json lists it separately from the other assertions', () => {
   const results = resultsSchema.parse(jsonReport(mixed));
   expect(results.expectations.map(({ measure }) => measure)).toEqual(['lost-writes']);
   expect(results.notApplicable).toMatchObject([
@@ -158,7 +162,7 @@ test('metrics neither count it nor give it a value', () => {
   expect(text).not.toMatch(/^blackstart_two_primaries/m);
 });
 
-test('JUnit skips it, and is not green if nothing else was asserted', () => {
+test('JUnit skips it, and does not report success if nothing else was asserted', () => {
   expect(junitReport(mixed)).toContain('tests="3" failures="0" errors="0" skipped="1"');
   const alone = reportOf(noPrimary, measures, [twoPrimaries.never]);
   expect(junitReport(alone)).toContain('tests="2" failures="0" errors="1" skipped="1"');

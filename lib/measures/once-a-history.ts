@@ -1,6 +1,8 @@
 import type { History, WorkloadFacts } from '../core/history.ts';
 
-/** Remembers what is made of a workload's history: most measures ask for the same. */
+/**
+ * Memoizes a function per history and workload, because most measures need the same derived data.
+ */
 export function onceAHistory<Made>(
   make: (history: History, workload: WorkloadFacts) => Made,
 ): (history: History, workload: WorkloadFacts) => Made {

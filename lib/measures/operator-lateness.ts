@@ -3,12 +3,15 @@ import type { History } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import { latencyHistogram } from '../statistics/latency-histogram.ts';
 
-/** How late the harness itself was: no outage and no latency can be told finer than this. */
+/**
+ * The harness's own scheduling delay. Downtime and latency cannot be measured more precisely than
+ * this.
+ */
 export const operatorLateness: Measure = {
   name: 'operator-lateness',
   unit: 'ms',
   kind: 'timing',
-  meaning: 'the latest start of an operation after it was due: the harness’s own delay',
+  meaning: 'longest delay of the harness itself in starting an operation that was due',
   of: (history): readonly Finding[] => {
     const [first, ...others] = history.events.recorded('harness');
     if (first === undefined) return [];
@@ -29,7 +32,7 @@ export const operatorLateness: Measure = {
   },
 };
 
-/** How late operations started as a rule, of all workloads together. */
+/** Describes the typical start delay, over all workloads. */
 function usually({ header, events }: History): string {
   const histogram = latencyHistogram();
   for (const { name } of header.workloads) {
@@ -37,5 +40,5 @@ function usually({ header, events }: History): string {
   }
   const { latencies, count } = histogram.summary();
   if (latencies === undefined) return '';
-  return `p50 ${formatMs(latencies.p50Ms)}, p99 ${formatMs(latencies.p99Ms)}, of ${count} starts`;
+  return `p50 ${formatMs(latencies.p50Ms)}, p99 ${formatMs(latencies.p99Ms)} over ${count} operations`;
 }

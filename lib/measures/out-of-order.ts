@@ -1,8 +1,8 @@
 import { counting } from './counting.ts';
 
-/** Messages overtaken, on their first delivery, by a later one of the same producer. */
+/** Counts the messages whose first delivery came after a later message from the same producer. */
 export const outOfOrder = counting('outOfOrder', {
   name: 'out-of-order',
   kind: 'safety',
-  meaning: 'messages that came to a consumer after one which their producer had sent later',
+  meaning: 'messages that reached a consumer after a later message from the same producer',
 });

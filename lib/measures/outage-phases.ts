@@ -6,28 +6,30 @@ import { type FallenBlow, fallenBlows } from './blows.ts';
 import { concernedBy, probesOf } from './probes.ts';
 import { rtoAll } from './rto.ts';
 
-/** One outage, in parts whose sum is its rto.all. */
+/** One outage, split into phases that add up to its `rto.all`. */
 export interface SplitOutage {
   readonly subject: Subject;
   readonly outageMs: number;
-  /** The recovery that ended last of those which its clients wait for; undefined where none was seen. */
+  /**
+   * The last to finish of the recoveries that the clients wait for. Undefined if none was observed.
+   */
   readonly way: string | undefined;
-  /** All five, in their order. */
+  /** All five phases, in order. */
   readonly phases: readonly SplitPhase[];
   readonly foretold: Foretold | undefined;
 }
 
-/** The time of one that was not seen is part of the next one that was. */
+/** The time of a phase that was not observed counts towards the next observed phase. */
 export type SplitPhase = { readonly phase: OutagePhase; readonly status: 'not seen' } | SeenPhase;
 
 export interface SeenPhase {
   readonly phase: OutagePhase;
   readonly status: 'seen';
   readonly ms: number;
-  /** Since the blow. */
+  /** The time since the fault. */
   readonly endsAtMs: number;
   readonly resolutionMs: number;
-  /** Position in the history of what proves its end. */
+  /** The position in the history of the event that marks the end of the phase. */
   readonly evidence: number;
 }
 
@@ -37,10 +39,13 @@ interface End {
   readonly evidence: number;
 }
 
-/** A log line counts from when it reached the harness, through the engine. */
+/**
+ * A log line is timestamped when it reaches the harness. This is its delay on the way through
+ * Docker.
+ */
 const LOG_TRAVELS_MS = 20;
 
-/** Every outage that has ended, split by the log lines and answers within it. */
+/** Splits every outage that has ended into phases, using the log lines and responses within it. */
 export function outagePhases({ history, measurements }: Report): readonly SplitOutage[] {
   const findings = measurements.find(({ measure }) => measure.name === rtoAll.name)?.findings ?? [];
   const blows = fallenBlows(history);
@@ -70,7 +75,8 @@ function split(
     const index = seen.findIndex((end) => end.phase === phase);
     const end = seen[index];
     if (end === undefined) return { phase, status: 'not seen' };
-    // Each phase before `clients back` begins or ends with a log line, if there is any.
+    // If there are log lines, each phase before full recovery (`clients back`) begins or ends with
+    // one.
     const blurMs = ends.length > 0 && end !== back ? LOG_TRAVELS_MS + stallNear(history, end.t) : 0;
     return {
       ...{ phase, status: 'seen', evidence: end.evidence },
@@ -92,13 +98,14 @@ interface Span {
   readonly end: number;
 }
 
-/** Several recoveries go on side by side: clients have waited for the one that ended last. */
+/** Several recoveries can run in parallel. Clients waited for the one that finished last. */
 function lastWay(
   history: History,
   { blow, system, begin, end }: Span,
 ): { readonly way: string | undefined; readonly ends: readonly End[] } {
   const struck = struckBy(history, blow);
-  // What is logged after the next blow may be about that one. An answer may overtake the line that led to it.
+  // A line logged after the next fault may be about that fault. A response may arrive before the
+  // line that announces it.
   const until = Math.min(end + LOG_TRAVELS_MS, blow.nextFrom);
   const signs = history.events
     .recorded('log')
@@ -115,7 +122,10 @@ function lastWay(
   );
 }
 
-/** What a machine says that is cut off or frozen is no step of those that go on. */
+/**
+ * The machines that the fault hit. The log of an isolated or frozen machine does not show the
+ * recovery of the others.
+ */
 function struckBy({ events, header }: History, { index, step }: FallenBlow): readonly string[] {
   const { machines = [], services } =
     events.of('blow').find((one) => one.index === index && one.step === step) ?? {};
@@ -124,7 +134,7 @@ function struckBy({ events, header }: History, { index, step }: FallenBlow): rea
     : [];
 }
 
-/** Of each phase the first line that does not lie before the end of the phase before. */
+/** For each phase, the first log line that does not come before the end of the previous phase. */
 function inOrder(
   signs: readonly { readonly ends: OutagePhase; readonly line: Recorded<EventOf<'log'>> }[],
 ): readonly End[] {
@@ -137,7 +147,7 @@ function inOrder(
   return ends;
 }
 
-/** The first operation that succeeded after that, however late, and after the first one that did not. */
+/** The first successful operation, however late, after both `after` and the first bad probe. */
 function firstAnswer(
   history: History,
   workload: WorkloadFacts,
@@ -152,8 +162,8 @@ function firstAnswer(
   return { phase: 'served', t, evidence };
 }
 
-/** For how long the harness itself stood still at most, in the second in which that came. */
+/** The longest stall of the harness itself in the second that contains `t`. */
 const stallNear = ({ events }: History, t: number): number =>
-  events.of('harness').find((look) => look.t >= t)?.loopDelayMaxMs ?? 0;
+  events.of('harness').find((sample) => sample.t >= t)?.loopDelayMaxMs ?? 0;
 
 const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;

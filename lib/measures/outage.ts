@@ -1,16 +1,19 @@
 import type { FallenBlow } from './blows.ts';
 import { concernedBy, type Probe } from './probes.ts';
 
-/** What a blow did to a sequence of probes. Times on the history's clock, durations in ms. */
+/**
+ * The effect of a fault on a sequence of probes. Times are on the history's clock, and durations
+ * are in ms.
+ */
 export type Outage =
   | { readonly kind: 'none' }
   | {
       readonly kind: 'recovered';
       /** The first probe that was not good. */
       readonly from: Probe;
-      /** The last one that was not good before the service was. */
+      /** The last bad probe before the service recovered. */
       readonly last: Probe;
-      /** The first probe of the stretch that stayed good. */
+      /** The first probe of the period in which all probes stayed good. */
       readonly until: Probe;
       readonly rtoMs: number;
     }
@@ -18,14 +21,16 @@ export type Outage =
   | { readonly kind: 'unseen'; readonly reason: string };
 
 /**
- * The outage that a blow caused.
+ * Finds the outage that a fault caused.
  *
- * It begins with the first not-good probe in flight at the blow or due after it, and ends with
- * the first stretch in which every probe is good for `stabilityMs`; RTO runs from the blow to the
- * completion of that stretch's first probe. A good answer before the first not-good one is no
- * recovery, and what fails after the stretch is not this blow's doing. Neither is a probe that was
- * still in time when the next blow met it. What failed since the blow may have fallen is this blow's,
- * and not the one's before; where that was before `at`, RTO runs from there.
+ * The outage begins with the first bad probe that was in flight at the fault or due after it. It
+ * ends with the first period in which every probe is good for `stabilityMs`. RTO is the time from
+ * the fault to the completion of the first probe of that period.
+ *
+ * A good response before the first bad probe is not a recovery. Failures after the stable period
+ * are not attributed to this fault, nor is a probe that was still within its deadline at the next
+ * fault. Failures since the earliest possible injection time belong to this fault, not to the
+ * previous one. If such a failure came before `at`, RTO is measured from that failure.
  *
  * @param probes in order of due time
  */
@@ -41,7 +46,10 @@ export function outageAfter(
   if (from === undefined || isInTime(from, nextFrom, deadlineMs)) {
     return lastDue >= at + stabilityMs || nextFrom < Number.POSITIVE_INFINITY
       ? { kind: 'none' }
-      : { kind: 'unseen', reason: `the recording ends within ${stabilityMs} ms of the blow` };
+      : {
+          kind: 'unseen',
+          reason: `the recording ended less than ${stabilityMs} ms after the fault`,
+        };
   }
   const stretch = stableStretch(concerned.slice(first), stabilityMs);
   if (stretch === undefined) {
@@ -52,14 +60,20 @@ export function outageAfter(
   return { kind: 'recovered', from, last, until, rtoMs };
 }
 
-/** When a blow was in effect at the latest: at its instant, unless it had broken a probe before that. */
+/**
+ * The latest time at which a fault took effect: its injection time, or an earlier failure of the
+ * probe.
+ */
 export const feltAt = (at: number, { settledAt }: Probe): number => Math.min(at, settledAt);
 
 /** Whether a probe could still have been good at `t`: due later, or in flight and not overdue. */
 export const isInTime = ({ due, settledAt }: Probe, t: number, deadlineMs: number): boolean =>
   due >= t || (settledAt > t && due + deadlineMs > t);
 
-/** The first good probe from which on every probe is good for the whole window, and the last bad one before. */
+/**
+ * The first probe that starts a full stability window of good probes, and the last bad probe before
+ * it.
+ */
 function stableStretch(
   probes: readonly Probe[],
   stabilityMs: number,

@@ -3,20 +3,23 @@ import type { Finding, Measure } from '../core/measure.ts';
 import { askedSpans, within } from './asked.ts';
 import { neverAsked, type Probe, probesOf } from './probes.ts';
 
-/** A stretch in which a workload was not served. */
+/** A period in which a workload was not served. */
 export interface OutageSpan {
   /** The first probe that was not good. */
   readonly from: Probe;
-  /** The first of the stretch that stayed good; undefined where the recording ends before one. */
+  /**
+   * The first probe of the period that stayed good. Undefined if the recording ended before such a
+   * period.
+   */
   readonly until: Probe | undefined;
 }
 
-/** Every outage of a workload, whatever caused it: as long and as many as there were. */
+/** Counts all outages of a workload, whatever caused them. The note gives their lengths. */
 export const outages: Measure = {
   name: 'outages',
   unit: 'count',
   kind: 'timing',
-  meaning: 'stretches in which a workload was not served, each until it stayed good',
+  meaning: 'number of periods of downtime, each lasting until the service was stable again',
   of: (history) =>
     history.header.workloads.flatMap((workload): readonly Finding[] => {
       const probes = probesOf(history, workload);
@@ -42,7 +45,7 @@ export const outages: Measure = {
 function describe({ from, until }: OutageSpan): string {
   const start = `at ${(from.due / 1_000).toFixed(2)} s`;
   return until === undefined
-    ? `${start}, not over when the recording ended`
+    ? `${start}, still down when the recording ended`
     : `${start} for ${formatMs(until.settledAt - from.due)}`;
 }
 

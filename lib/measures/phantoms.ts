@@ -1,11 +1,13 @@
 import { counting } from './counting.ts';
 
 /**
- * What is there though its write definitely failed or was never sent. Where one is found, look first whether the error is
- * rightly on its system's list of definite ones (`errors.ts`).
+ * Counts the data that is present although its write definitely failed or was never sent. If a
+ * phantom is found, first check whether the write's error really belongs on the system's list of
+ * definite failures (`errors.ts`).
  */
 export const phantoms = counting('phantoms', {
   name: 'phantoms',
   kind: 'safety',
-  meaning: 'what is there, or came out, though its write definitely failed or was never sent',
+  meaning:
+    'data that is stored or delivered although its write definitely failed or was never sent',
 });

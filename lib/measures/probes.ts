@@ -4,11 +4,11 @@ import { onceAHistory } from './once-a-history.ts';
 
 /** One operation from its due time to its completion. */
 export interface Probe extends OperationRecord {
-  /** `ok` within the deadline of its due time. */
+  /** Whether it succeeded within the deadline, counted from its due time. */
   readonly good: boolean;
 }
 
-/** The probes of one workload in order of their due times, and of their ids where those are one. */
+/** The probes of one workload, sorted by due time and then by id. */
 export const probesOf = onceAHistory(({ events }, { name, deadlineMs }): readonly Probe[] => {
   const probes: Probe[] = [];
   for (const operation of events.operations(name)) {
@@ -18,24 +18,30 @@ export const probesOf = onceAHistory(({ events }, { name, deadlineMs }): readonl
   return probes.sort((one, other) => one.due - other.due || one.id - other.id);
 });
 
-/** What can be said of a workload none of whose operations was ever due: nothing. */
+/** The finding for a workload that had no operation due: unknown. */
 export const neverAsked = (subject: Subject): Finding => ({
   status: 'unknown',
   subject,
   evidence: [],
   note: '',
-  reason: 'no operation of it was ever due',
+  reason: 'the workload ran no operations',
 });
 
-/** Position of the first probe that is due at `at` or later; their number where none is. */
+/**
+ * The position of the first probe that is due at `at` or later, or `probes.length` if there is
+ * none.
+ */
 export const firstDueFrom = (probes: readonly Probe[], at: number): number =>
   firstFrom(probes, at, ({ due }) => due);
 
-/** Position of the first probe that is sent at `at` or later; their number where none is. */
+/**
+ * The position of the first probe that is sent at `at` or later, or `probes.length` if there is
+ * none.
+ */
 export const firstSentFrom = (probes: readonly Probe[], at: number): number =>
   firstFrom(probes, at, ({ invokedAt }) => invokedAt);
 
-/** @param probes in order of the time that is asked for */
+/** @param probes sorted by `timeOf` */
 function firstFrom(probes: readonly Probe[], at: number, timeOf: (probe: Probe) => number): number {
   let low = 0;
   let high = probes.length;
@@ -49,7 +55,7 @@ function firstFrom(probes: readonly Probe[], at: number, timeOf: (probe: Probe) 
 }
 
 /**
- * The probes that a blow at `at` concerns: in flight then, or due later; in order of due time.
+ * The probes that a fault at `at` can affect: those in flight or due later, by due time.
  *
  * @param probes in order of due time
  */

@@ -33,7 +33,10 @@ const anyProbes = fc
     ),
   );
 
-/** What a correct store may hold in the end: all that was acknowledged, and of the rest what it likes. */
+/**
+ * The final data of a correct store: all acknowledged writes, and any subset of those with an
+ * unknown outcome.
+ */
 const anySoundRun = anyProbes.chain((probes) =>
   fc.record({
     probes: fc.constant(probes),
@@ -64,7 +67,7 @@ const amount = (events: readonly HistoryEvent[], measure = lostWrites) => {
   return finding?.status === 'known' ? finding.value : finding;
 };
 
-test('a history of a correct store loses nothing, makes nothing up and does not diverge', () => {
+test('a correct store has no lost writes, no phantoms and no divergence', () => {
   fc.assert(
     fc.property(anySoundRun, ({ probes, kept }) => {
       const events = eventsOf(probes, everywhere(elementsOf(probes, kept)));
@@ -75,7 +78,7 @@ test('a history of a correct store loses nothing, makes nothing up and does not 
   );
 });
 
-test('any acknowledged element that any one node lacks is found', () => {
+test('any acknowledged element that is missing from any node is found', () => {
   fc.assert(
     fc.property(anySoundRun, fc.nat(), fc.constantFrom(...MACHINES), (run, pick, machine) => {
       const elements = elementsOf(run.probes, run.kept);
@@ -118,7 +121,7 @@ test('no measure depends on the order in which independent events were recorded'
   );
 });
 
-test('a history that is judged again gives the identical report', () => {
+test('judging a history again gives an identical report', () => {
   fc.assert(
     fc.property(anySoundRun, ({ probes, kept }) => {
       const events = eventsOf(probes, everywhere(elementsOf(probes, kept)));

@@ -51,7 +51,7 @@ function verdictOf(finds: Finds): 'pass' | 'fail' | 'unknown' {
   return all.every(({ status }) => status === 'known') ? 'pass' : 'unknown';
 }
 
-/** What the safety measures find on the operations, as far as it is expected or not nothing. */
+/** The findings of the safety measures that are either expected or above 0. */
 function findsOf({ measurements }: Report, expected: Finds): Finds {
   const all = measurements
     .filter(({ measure }) => measure.kind === 'safety')
@@ -79,13 +79,13 @@ test.each(histories)('$file is judged as published', ({ file, finds }) => {
   expect(report.verdict).toMatchObject({ kind: verdictOf(finds), doubts: [] });
 });
 
-test('every history is listed once, and every listed one is there', () => {
+test('every history file is listed once, and every listed file exists', () => {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
   const there = files.filter((file) => file.endsWith('.jsonl')).toSorted();
   expect(histories.map(({ file }) => file).toSorted()).toEqual(there);
 });
 
-test('every source is known, and used; only a twin may be our own', () => {
+test('every source is listed and used, and only a correct twin may have no source', () => {
   const used = histories.flatMap(({ from }) => from.map(({ source }) => source));
   expect([...new Set(used)].toSorted()).toEqual(Object.keys(sources).toSorted());
   const files = new Set(histories.map(({ file }) => file));
@@ -94,7 +94,7 @@ test('every source is known, and used; only a twin may be our own', () => {
   expect(alone).toEqual([]);
 });
 
-test('a sound history finds nothing, and each of the others has a sound twin', () => {
+test('a correct history has no findings, and every other history has a correct twin', () => {
   const zero = { status: 'known', value: 0 };
   const sound = histories.filter(({ file }) => isTwin(file));
   for (const { file, finds } of sound) {
@@ -108,7 +108,7 @@ test('a sound history finds nothing, and each of the others has a sound twin', (
   }
 });
 
-test('every anomaly of transactions that needs no order of time is among them', () => {
+test('every transaction anomaly that needs no process or real-time order is covered', () => {
   const named = histories.flatMap(({ finds }) => finds['transaction-anomalies']?.anomalies ?? []);
   const timeless = anomalyTypes.filter((type) => !/-(process|realtime)$/.test(type));
   expect(timeless.filter((type) => !named.includes(type))).toEqual([]);
@@ -117,12 +117,12 @@ test('every anomaly of transactions that needs no order of time is among them', 
 const folders = Map.groupBy(histories, ({ file }) => file.split('/')[0] ?? '');
 
 // After a change: vitest run lib/measures/published.test.ts -u
-test.each([...folders])('%s/README.md tells the same', async (name, own) => {
+test.each([...folders])('%s/README.md is up to date', async (name, own) => {
   const head = `# Published histories: ${name}\n\nHow to read this, and the sources: [all histories](../README.md).`;
   await expect(`${head}\n\n${table(own)}\n`).toMatchFileSnapshot(join(folder, name, 'README.md'));
 });
 
-test('README.md names every vocabulary and every source', async () => {
+test('README.md names every data model and every source', async () => {
   const [preface] = text('README.md').split('\n## ');
   const pages = [...folders].map(([name, own]) => `- [${name}](${name}/README.md): ${own.length}`);
   const all = [

@@ -4,10 +4,13 @@ import type { Header, HistoryEvent } from '../core/history.ts';
 import { reportOf } from '../core/report.ts';
 import { measures } from './index.ts';
 
-/** Which of the independent events comes next, again and again; for the tests of measures. */
+/** Random choices of which independent event comes next. For the tests of measures. */
 export const anyOrder = fc.array(fc.nat({ max: 1_000 }), { minLength: 1, maxLength: 40 });
 
-/** The same events in another order in which they could have been recorded at the same times. */
+/**
+ * The same events with the same timestamps, in another order in which they could have been
+ * recorded.
+ */
 export function interleaved(
   events: readonly HistoryEvent[],
   keys: readonly number[],
@@ -26,7 +29,10 @@ export function interleaved(
   return mixed;
 }
 
-/** What every measure finds in events as they were recorded; positions are only counted. */
+/**
+ * The findings of every measure for events in their recorded order. Evidence is reduced to a count,
+ * because positions differ.
+ */
 export function findingsOf(header: Header, events: readonly HistoryEvent[]) {
   const { measurements } = reportOf(historyOf(header, events), measures);
   return measurements.map(({ measure, findings }) => ({

@@ -7,12 +7,18 @@ const shown = (refused: boolean, ageMs: number) => ({ ...show, answer: { refused
 const measure = (...all: LiteralOperation[]) =>
   refusedTokens.of(historyOfLoad('held-tokens', operationEvents(all)));
 
-test('refusals count, and errors do not', () => {
+test('rejected tokens count, and errors do not', () => {
   expect(
     measure(shown(false, 5_000), shown(true, 7_000), shown(true, 6_000), { ...show, type: 'fail' }),
-  ).toMatchObject([{ status: 'known', value: 2, note: 'of 3 shown; the youngest was 6.00 s old' }]);
+  ).toMatchObject([
+    {
+      status: 'known',
+      value: 2,
+      note: 'of 3 token validations; the newest rejected token was 6.00 s old',
+    },
+  ]);
 });
 
-test('a run that is over before a token is old enough shows nothing', () => {
+test('the result is unknown if the run ends before a token is old enough', () => {
   expect(measure(show, show)).toMatchObject([{ status: 'unknown' }]);
 });

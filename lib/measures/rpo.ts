@@ -4,17 +4,19 @@ import { fallenBlows, subjectOf } from './blows.ts';
 import { lostTo } from './lost-to-fault.ts';
 
 /**
- * How far back acknowledged data is gone: blow - acknowledgement of the oldest lost write.
+ * The recovery point (RPO): the time from the acknowledgement of the oldest lost write to the
+ * fault.
  *
- * A write can also be acknowledged after the blow and lost (by the wrong side of a split brain):
- * then the value is its distance from the blow, so that it never is 0 or negative where something
- * was lost. `lostTo` says which fault lost a write.
+ * A write can also be acknowledged after the fault and then lost, by the losing side of a split
+ * brain. Its distance from the fault counts too, so the value is never 0 or negative if a write was
+ * lost. `lostTo` determines which fault lost a write.
  */
 export const rpo: Measure = {
   name: 'rpo',
   unit: 'ms',
   kind: 'safety',
-  meaning: 'distance from the blow to the farthest acknowledgement that was lost',
+  meaning:
+    'data loss window (RPO): longest time between the fault and the acknowledgement of a lost write',
   of: (history) =>
     answersOf('lost', history).flatMap(
       ({ workload, count: { gone = [], missing, notApplicable } }) =>

@@ -4,24 +4,25 @@ import { eachBlow } from './each-blow.ts';
 import { isInTime } from './outage.ts';
 import { concernedBy, firstDueFrom, type Probe, probesOf } from './probes.ts';
 
-/** As good as before: its 95th percentile within this times that of the steady phase. */
+/** Latency has recovered if its 95th percentile is within this factor of the steady phase's. */
 const TOLERATED = 1.5;
 const QUANTILE = 0.95;
-/** Fewer steady probes have no 95th percentile worth the name. */
+/** The minimum number of probes in the steady phase for a meaningful 95th percentile. */
 const STEADY_PROBES = 20;
 
 /**
- * Recovery time until latency is what it was: the first probe from which on the 95th percentile
- * over the stability window is within 1.5 times that of the steady phase.
+ * The recovery time until latency is back to normal. It ends at the first probe that starts a
+ * stability window whose 95th percentile is within 1.5 times that of the steady phase.
  *
- * Latency counts from the due time; a probe that is not good counts as slower than any bound.
+ * Latency is measured from the due time. A bad probe counts as slower than any limit.
  */
 export const rtoPerformance: Measure = {
   name: 'rto.performance',
   unit: 'ms',
   kind: 'timing',
   against: 'before',
-  meaning: 'from the blow until 95 of 100 answers are as quick as before, for good',
+  meaning:
+    'from the fault until p95 latency stays within 1.5 times its value before the first fault',
   of: (history) => {
     const { workloads, stabilityMs } = history.header;
     const [first] = fallenBlows(history);
@@ -34,12 +35,12 @@ export const rtoPerformance: Measure = {
     );
     return eachBlow(history, (blow, workload, probes): Finding => {
       const subject = { ...subjectOf(blow), workload: workload.name };
-      const steadyMs = steady.get(workload.name) ?? 'never asked';
+      const steadyMs = steady.get(workload.name) ?? 'the workload ran no operations';
       const base = { subject, evidence: [blow.evidence], note: '' };
       if (typeof steadyMs === 'string') return { ...base, status: 'unknown', reason: steadyMs };
       const resolution = workload.intervalMs + blow.uncertaintyMs;
       const allowedMs = TOLERATED * steadyMs;
-      const note = `p95 ${steadyMs.toFixed(1)} ms before, ${allowedMs.toFixed(1)} ms allowed`;
+      const note = `p95 was ${steadyMs.toFixed(1)} ms before the first fault, limit ${allowedMs.toFixed(1)} ms`;
       return after(blow, probes, { stabilityMs, allowedMs, base: { ...base, note, resolution } });
     });
   },
@@ -48,17 +49,20 @@ export const rtoPerformance: Measure = {
 const latencyOf = ({ good, due, settledAt }: Probe): number =>
   good ? settledAt - due : Number.POSITIVE_INFINITY;
 
-/** Nearest rank, of the probes that were due before `until`, in ms; or why there is none. */
+/**
+ * The nearest-rank 95th percentile, in ms, of the probes due before `until`, or the reason why
+ * there is none.
+ */
 function steadyPercentile(probes: readonly Probe[], until: number): number | string {
   const latencies = probes.slice(0, firstDueFrom(probes, until)).map(latencyOf);
   const ordered = latencies.sort((one, other) => one - other);
   const found = ordered[Math.ceil(QUANTILE * ordered.length) - 1];
   if (found === undefined || ordered.length < STEADY_PROBES) {
-    return `fewer than ${STEADY_PROBES} operations were due before the first blow`;
+    return `no latency baseline: fewer than ${STEADY_PROBES} operations were due before the first fault`;
   }
   return Number.isFinite(found)
     ? found
-    : 'more than 5 of 100 were not served before the first blow';
+    : 'no latency baseline: more than 5 % of operations failed or were late before the first fault';
 }
 
 interface Terms {
@@ -78,7 +82,7 @@ function after(
   const lastDue = concerned.at(-1)?.due ?? Number.NEGATIVE_INFINITY;
   const start = quickStretch(concerned, isSlow, stabilityMs);
   if (start === 'none' && lastDue < at + stabilityMs) {
-    const reason = `the recording ends within ${stabilityMs} ms of the blow`;
+    const reason = `the recording ended less than ${stabilityMs} ms after the fault`;
     return { ...base, status: 'unknown', reason };
   }
   if (start === 0 || firstSlow === undefined || isInTime(firstSlow, nextFrom, allowedMs)) {
@@ -92,9 +96,9 @@ function after(
 }
 
 /**
- * Position of the first quick probe from which on, over the window, at most 5 of 100 are slow: that
- * is what a nearest-rank 95th percentile within the bound means. The very first may be slow itself:
- * nothing was degraded then.
+ * The position of the first fast probe that starts a window in which at most 5 % of probes are
+ * slow. This is the same as a nearest-rank 95th percentile within the limit. The very first probe
+ * may be slow itself: if its window qualifies, latency was never degraded.
  */
 function quickStretch(
   probes: readonly Probe[],

@@ -16,15 +16,15 @@ const full = (from: number, to: number) =>
     report(from + index * 500, true),
   );
 
-test('redundancy is back with the first report that stays full for the window', () => {
+test('redundancy is restored at the first report that stays full for the stability window', () => {
   const events = [blowAt(1_000), report(500, true), report(1_100, false), ...full(4_000, 6_000)];
   expect(rtoRedundancy.of(literalHistory(events))).toMatchObject([
     { status: 'known', value: 3_000, subject: { blow: 0, system: 'toy' } },
   ]);
 });
 
-test('its resolution is the time since the look before, however long that took', () => {
-  const looks = [3_000, 3_150, 3_900, 4_000].map(
+test('the resolution is the time since the previous poll, however long that is', () => {
+  const polls = [3_000, 3_150, 3_900, 4_000].map(
     (t, index): HistoryEvent => ({
       t,
       type: 'observation',
@@ -36,35 +36,35 @@ test('its resolution is the time since the look before, however long that took',
       state: {},
     }),
   );
-  const events = [blowAt(1_000), report(1_100, false), ...looks, ...full(4_000, 6_000)];
+  const events = [blowAt(1_000), report(1_100, false), ...polls, ...full(4_000, 6_000)];
   expect(rtoRedundancy.of(literalHistory(events))).toMatchObject([{ resolution: 900 + 1 }]);
 });
 
-test('full for less than the window is not back', () => {
+test('full redundancy for less than the stability window is not a recovery', () => {
   const events = [blowAt(1_000), report(1_100, false), report(2_000, true), report(2_500, false)];
   expect(rtoRedundancy.of(literalHistory(events))).toMatchObject([
     { status: 'censored', atLeast: 1_500 },
   ]);
 });
 
-test('where it was never reduced, recovery time is 0', () => {
+test('the recovery time is 0 if redundancy was never reduced', () => {
   expect(rtoRedundancy.of(literalHistory([blowAt(1_000), ...full(0, 5_000)]))).toMatchObject([
     { status: 'known', value: 0 },
   ]);
 });
 
-test('one full report right after the blow, and then none, is no evidence', () => {
+test('a single report of full redundancy right after the fault is not enough evidence', () => {
   const events = [blowAt(1_000), report(500, true), report(1_050, true)];
   expect(rtoRedundancy.of(literalHistory(events))).toMatchObject([{ status: 'unknown' }]);
 });
 
-test('the restart at the end, the harness’s own doing, is not held against the blow', () => {
+test('the final restart by the harness is not attributed to the fault', () => {
   const final: HistoryEvent = { t: 5_000, type: 'phase', phase: 'final' };
   const events = [blowAt(1_000), ...full(0, 5_000), final, report(5_500, false)];
   expect(rtoRedundancy.of(literalHistory(events))).toMatchObject([{ status: 'known', value: 0 }]);
 });
 
-test('where nothing was reported after the blow, nothing is known', () => {
+test('the result is unknown without a report after the fault', () => {
   expect(rtoRedundancy.of(literalHistory([report(500, true), blowAt(1_000)]))).toMatchObject([
     { status: 'unknown' },
   ]);

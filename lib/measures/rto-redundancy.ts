@@ -2,13 +2,13 @@ import type { EventOf, History } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import { type FallenBlow, fallenBlows, subjectOf } from './blows.ts';
 
-/** Recovery time until the system could stand the same blow again. */
+/** The recovery time until the system could survive the same fault again. */
 export const rtoRedundancy: Measure = {
   name: 'rto.redundancy',
   unit: 'ms',
   kind: 'timing',
   stalls: 'blur-until-recovered',
-  meaning: 'from the blow until the system reports full redundancy again, for good',
+  meaning: 'from the fault until the system reports full redundancy again and keeps it',
   of: (history) => {
     const blows = fallenBlows(history);
     const systems = Map.groupBy(reports(history), ({ system }) => system);
@@ -20,7 +20,9 @@ export const rtoRedundancy: Measure = {
 
 type Report = EventOf<'redundancy'> & { readonly position: number };
 
-/** Up to the final phase: in that the harness itself restarts everything. */
+/**
+ * The redundancy reports before the final phase, in which the harness itself restarts everything.
+ */
 function reports({ events }: History): readonly Report[] {
   const final = events.of('phase').find(({ phase }) => phase === 'final');
   const until = final?.t ?? Number.POSITIVE_INFINITY;
@@ -38,27 +40,39 @@ function redundancyAfter(
 ): Finding {
   const { stabilityMs } = history.header;
   const base = { subject: { ...subjectOf(blow), system }, note: '' };
-  const resolutionAt = (t: number) => round(lookBefore(t, system, history) + blow.uncertaintyMs);
+  const resolutionAt = (t: number) => round(pollGapBefore(t, system, history) + blow.uncertaintyMs);
   const evidence = [blow.evidence];
   const after = all.filter(({ t }) => t >= blow.from);
   const last = after.at(-1);
   if (last === undefined) {
-    return { ...base, status: 'unknown', evidence, reason: 'nothing reported after the blow' };
+    return {
+      ...base,
+      status: 'unknown',
+      evidence,
+      reason: 'the system did not report its redundancy after the fault',
+    };
   }
   const first = after.findIndex(({ full }) => !full);
   const lost = after[first];
   const isOpen = blow.nextFrom === Number.POSITIVE_INFINITY && last.t < blow.at + stabilityMs;
   if (lost === undefined && isOpen) {
-    const reason = `the recording ends within ${stabilityMs} ms of the blow`;
+    const reason = `the recording ended less than ${stabilityMs} ms after the fault`;
     return { ...base, status: 'unknown', evidence, reason };
   }
   if (lost === undefined || lost.t >= blow.nextFrom) {
     const resolution = resolutionAt(last.t);
-    return { ...base, status: 'known', value: 0, resolution, evidence, note: 'never seen reduced' };
+    return {
+      ...base,
+      status: 'known',
+      value: 0,
+      resolution,
+      evidence,
+      note: 'no loss of redundancy was observed',
+    };
   }
   const back = stretchStart(after.slice(first), stabilityMs);
   if (back === undefined) {
-    const note = `last seen: ${last.detail}`;
+    const note = `last report: ${last.detail}`;
     const atLeast = last.t - blow.at;
     return {
       ...base,
@@ -75,18 +89,18 @@ function redundancyAfter(
     value: round(Math.max(0, back.t - blow.at)),
     resolution: resolutionAt(back.t),
     evidence: [...evidence, lost.position, back.position],
-    note: `reduced to: ${lost.detail}`,
+    note: `while degraded: ${lost.detail}`,
   };
 }
 
 /**
- * How long before `t` a machine may already have been as it was seen to be then: the longest
- * pause between the two last looks at any of them, a look that nobody answered included.
+ * How long before `t` a machine may already have been in the observed state. This is the longest
+ * interval between the last two polls of any machine, including polls without a response.
  */
-function lookBefore(t: number, system: string, { header, events }: History): number {
+function pollGapBefore(t: number, system: string, { header, events }: History): number {
   const seen = events.of('observation').filter((event) => event.system === system && event.t <= t);
-  const pauses = [...Map.groupBy(seen, ({ machine }) => machine).values()].map((looks) => {
-    const [previous, latest] = looks.slice(-2);
+  const pauses = [...Map.groupBy(seen, ({ machine }) => machine).values()].map((polls) => {
+    const [previous, latest] = polls.slice(-2);
     return previous === undefined || latest === undefined ? 0 : latest.t - previous.t;
   });
   return Math.max(header.observeEveryMs, ...pauses);
@@ -94,7 +108,10 @@ function lookBefore(t: number, system: string, { header, events }: History): num
 
 const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;
 
-/** The first report of full redundancy from which on every report is full for the whole window. */
+/**
+ * The first report of full redundancy after which every report stays full for the whole stability
+ * window.
+ */
 function stretchStart(all: readonly Report[], stabilityMs: number): Report | undefined {
   let start: Report | undefined;
   for (const report of all) {

@@ -11,24 +11,24 @@ import { rtoAll, rtoAny } from './rto.ts';
 
 const F = 1_000;
 
-/** The finding of a run whose blow fell at 1 s. */
+/** The finding of a run with a fault at 1 s. */
 function measure(probes: readonly LiteralProbe[], clock = rtoAll) {
   const history = literalHistory([blowAt(F), ...probeEvents(probes)]);
   const [finding] = clock.of(history);
   return finding;
 }
 
-test('where no probe fails, recovery time is 0', () => {
+test('RTO is 0 if no probe fails', () => {
   expect(measure(goodProbes(0, 4_000))).toMatchObject({ status: 'known', value: 0 });
 });
 
-test('recovery is the completion of the first probe of the stretch that stays good', () => {
+test('RTO ends with the completion of the first probe of the stable period', () => {
   const outage = [1_100, 1_200, 1_300].map((due) => ({ due, after: 20, type: 'fail' as const }));
   const found = measure([...goodProbes(0, 1_100), ...outage, ...goodProbes(1_400, 4_000)]);
   expect(found).toMatchObject({ status: 'known', value: 405, resolution: 101 });
 });
 
-test('what failed within the uncertainty of the next blow is its doing, not that of the one before', () => {
+test('a failure within the timing uncertainty of the next fault belongs to that fault', () => {
   const next = 5_000;
   const met = { due: next - 50, after: 40, type: 'info' as const };
   const probes = [...goodProbes(0, 4_950), met, ...goodProbes(5_200, 9_000)];
@@ -52,7 +52,7 @@ test('what failed within the uncertainty of the next blow is its doing, not that
   ]);
 });
 
-test('what failed since the next blow was ordered is its doing, and begins its recovery time', () => {
+test('a failure after the next fault was ordered belongs to that fault and starts its RTO', () => {
   const next = 5_000;
   const met = { due: next - 50, after: 30, type: 'fail' as const };
   const probes = [...goodProbes(0, 4_950), met, ...goodProbes(5_200, 9_000)];
@@ -65,7 +65,7 @@ test('what failed since the next blow was ordered is its doing, and begins its r
   expect(second).toEqual([0, 225]);
 });
 
-test('a load that was stopped soon after a blow says nothing of it, though another blow follows', () => {
+test('a load that stops soon after a fault is no evidence of recovery, even if another fault follows', () => {
   const loads = [
     { t: 1_200, type: 'load', workload: 'set', stage: 'ends' },
     { t: 8_000, type: 'load', workload: 'set', stage: 'begins' },
@@ -83,19 +83,19 @@ test('a load that was stopped soon after a blow says nothing of it, though anoth
   ]);
 });
 
-test('an acknowledgement in flight at the blow is no recovery', () => {
+test('an acknowledgement in flight at the fault is not a recovery', () => {
   const inFlight = { due: 950, after: 100 };
   const failing = { due: 1_100, after: 20, type: 'info' as const };
   const found = measure([...goodProbes(0, 900), inFlight, failing, ...goodProbes(2_000, 4_000)]);
   expect(found).toMatchObject({ status: 'known', value: 1_005 });
 });
 
-test('a probe in flight at the blow that is never answered begins the outage', () => {
+test('a probe in flight at the fault that never gets a response begins the outage', () => {
   const found = measure([...goodProbes(0, 900), { due: 950 }, ...goodProbes(1_500, 4_000)]);
   expect(found).toMatchObject({ status: 'known', value: 505 });
 });
 
-test('a single good answer in the midst of an outage is no recovery', () => {
+test('a single good response during an outage is not a recovery', () => {
   const fails = (due: number) => ({ due, after: 20, type: 'fail' as const });
   const found = measure([
     ...goodProbes(0, 1_100),
@@ -107,20 +107,20 @@ test('a single good answer in the midst of an outage is no recovery', () => {
   expect(found).toMatchObject({ status: 'known', value: 1_005 });
 });
 
-test('an answer after its deadline is not good, though it is ok', () => {
+test('a successful response after its deadline is not good', () => {
   const late = { due: 1_100, after: 501 };
   const found = measure([...goodProbes(0, 1_100), late, ...goodProbes(1_200, 4_000)]);
   expect(found).toMatchObject({ status: 'known', value: 205 });
 });
 
-test('what fails after the stretch is not this blow’s doing', () => {
+test('a failure after the stable period is not attributed to this fault', () => {
   const noise = { due: 3_950, after: 20, type: 'fail' as const };
   const outage = { due: 1_100, after: 20, type: 'fail' as const };
   const found = measure([...goodProbes(0, 1_100), outage, ...goodProbes(1_200, 3_900), noise]);
   expect(found).toMatchObject({ status: 'known', value: 205 });
 });
 
-test('a probe that the next blow met in time is that one’s, one that was overdue is not', () => {
+test('a probe belongs to the next fault if it was still within its deadline then, but not if it was overdue', () => {
   const lost = (due: number) =>
     rtoAll.of(
       literalHistory([
@@ -133,14 +133,14 @@ test('a probe that the next blow met in time is that one’s, one that was overd
   expect(lost(8_450)).toMatchObject([{ value: 8_505 }, { value: 505 }]);
 });
 
-test('what fails after the next blow is not the first one’s doing', () => {
+test('a failure after the next fault is not attributed to the first fault', () => {
   const failing = { due: 3_100, after: 20, type: 'fail' as const };
   const probes = [...goodProbes(0, 3_100), failing, ...goodProbes(3_200, 6_000)];
   const history = literalHistory([blowAt(F), blowAt(3_000, 1), ...probeEvents(probes)]);
   expect(rtoAll.of(history)).toMatchObject([{ value: 0 }, { value: 205 }]);
 });
 
-test('a cluster that never returns has no recovery time of 0 but a censored one', () => {
+test('a cluster that never recovers has a censored RTO, not 0', () => {
   const dead = [1_100, 2_000, 3_000].map((due) => ({ due, after: 20, type: 'fail' as const }));
   const found = measure([...goodProbes(0, 1_100), ...dead]);
   expect(found).toMatchObject({ status: 'censored', atLeast: 2_000 });
@@ -152,11 +152,11 @@ test('a recording that ends within the stability window proves no recovery', () 
   expect(found).toMatchObject({ status: 'censored', atLeast: 900 });
 });
 
-test('a recording that ends right after the blow knows nothing', () => {
+test('RTO is unknown if the recording ends right after the fault', () => {
   expect(measure(goodProbes(0, 1_500))).toMatchObject({ status: 'unknown' });
 });
 
-test('any is the first lane that is served again, all is every lane', () => {
+test('rto.any waits for the first client, and rto.all for every client', () => {
   const lane = (number: number, dues: readonly number[], type: 'ok' | 'fail') =>
     dues.map((due) => ({ due, lane: number, after: 5, type }));
   const probes = [
@@ -169,6 +169,6 @@ test('any is the first lane that is served again, all is every lane', () => {
   expect(measure(probes, rtoAll)).toMatchObject({ status: 'known', value: 905, resolution: 101 });
 });
 
-test('a history without a blow has nothing to measure', () => {
+test('a history without a fault has no findings', () => {
   expect(rtoAll.of(literalHistory(probeEvents(goodProbes(0, 1_000))))).toEqual([]);
 });

@@ -5,13 +5,13 @@ import { eachBlow } from './each-blow.ts';
 import { type Outage, outageAfter } from './outage.ts';
 import type { Probe } from './probes.ts';
 
-/** Recovery time until every lane is served again. */
+/** The recovery time (RTO) until every client is served again. */
 export const rtoAll: Measure = {
   name: 'rto.all',
   unit: 'ms',
   kind: 'timing',
   stalls: 'blur-until-recovered',
-  meaning: 'from the blow until every client is served again, for good',
+  meaning: 'downtime (RTO): from the fault until every client is served reliably again',
   of: (history) =>
     eachBlow(history, (blow, workload, probes) => {
       const outage = outageAfter(blow, probes, termsOf(history, workload));
@@ -19,13 +19,13 @@ export const rtoAll: Measure = {
     }),
 };
 
-/** Recovery time until the first lane is served again. */
+/** The recovery time (RTO) until the first client is served again. */
 export const rtoAny: Measure = {
   name: 'rto.any',
   unit: 'ms',
   kind: 'timing',
   stalls: 'blur-until-recovered',
-  meaning: 'from the blow until the first client is served again, for good',
+  meaning: 'downtime (RTO): from the fault until the first client is served reliably again',
   of: (history) =>
     eachBlow(history, (blow, workload, probes) => {
       const lanes = Map.groupBy(probes, ({ lane }) => lane);
@@ -41,13 +41,13 @@ export const rtoAny: Measure = {
     }),
 };
 
-/** Recovery time until calls to a server are answered again, for each server alone. */
+/** The recovery time (RTO) of each RPC server, until it responds to calls again. */
 export const rtoServers: Measure = {
   name: 'rto.servers',
   unit: 'ms',
   kind: 'timing',
   stalls: 'blur-until-recovered',
-  meaning: 'from the blow until calls to that server are answered again, for good',
+  meaning: 'downtime (RTO) per server: from the fault until it responds to calls reliably again',
   of: (history) =>
     eachBlow(
       history,
@@ -68,7 +68,7 @@ export const rtoServers: Measure = {
     ),
 };
 
-/** Callers are shared out evenly: each has one server that it calls. */
+/** Clients are distributed evenly over the servers. Each client calls one server. */
 function serverOf({ machines = [] }: WorkloadFacts, lane: number): string {
   return machines[lane % machines.length] ?? `server ${lane}`;
 }
@@ -90,7 +90,7 @@ function finding(
   const base = { subject, evidence: [blow.evidence], note: '' };
   switch (outage.kind) {
     case 'none':
-      return { ...base, status: 'known', value: 0, resolution, note: 'no probe failed' };
+      return { ...base, status: 'known', value: 0, resolution, note: 'no downtime observed' };
     case 'unseen':
       return { ...base, status: 'unknown', reason: outage.reason };
     case 'lasting':
@@ -100,7 +100,7 @@ function finding(
         atLeast: round(outage.recordedMs),
         resolution,
         evidence: [blow.evidence, outage.from.settled],
-        note: 'not recovered when the recording ended',
+        note: 'still down when the recording ended',
       };
     case 'recovered':
       return {
@@ -109,7 +109,7 @@ function finding(
         value: round(outage.rtoMs),
         resolution,
         evidence: [blow.evidence, ...settledOnce(outage)],
-        note: `away from ${seconds(Math.max(0, outage.from.due - blow.at))} to ${seconds(outage.rtoMs)} after the blow`,
+        note: `down from ${seconds(Math.max(0, outage.from.due - blow.at))} to ${seconds(outage.rtoMs)} after the fault`,
       };
   }
 }
@@ -118,10 +118,10 @@ const settledOnce = ({ from, last, until }: Extract<Outage, { kind: 'recovered' 
   ...new Set([from.settled, last.settled, until.settled]),
 ];
 
-/** By as much the harness itself made a recovery look late. */
+/** The harness's own delay in starting the probe. It makes the recovery seem later by that much. */
 const startedLateMs = ({ invokedAt, due }: Probe): number => Math.max(0, invokedAt - due);
 
-/** Which of two lanes' findings is the earlier recovery; what is unknown decides nothing. */
+/** Picks the earlier recovery of two clients. An unknown finding ranks last. */
 function sooner(one: Finding, other: Finding): Finding {
   return rank(other) < rank(one) ? other : one;
 }

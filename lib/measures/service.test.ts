@@ -31,18 +31,18 @@ const every100 = (from: number, to: number, after: number, type: LiteralProbe['t
 describe('rto.performance', () => {
   const before = every100(0, F, 10);
 
-  test('is 0 where latency stays within 1.5 times the p95 before', () => {
+  test('is 0 if latency stays within 1.5 times the earlier p95', () => {
     const found = measure(rtoPerformance, [...before, ...every100(F, 6_000, 15)]);
     expect(found).toMatchObject({ status: 'known', value: 0 });
   });
 
-  test('lasts as long as answers are good, but slower than that', () => {
+  test('continues while responses are good but slower than that', () => {
     const slow = every100(F, 5_000, 16);
     const found = measure(rtoPerformance, [...before, ...slow, ...every100(5_000, 8_000, 10)]);
     expect(found).toMatchObject({ status: 'known', value: 2_010, resolution: 101 });
   });
 
-  test('is not over with a quick answer in the midst of slow ones', () => {
+  test('does not end at one fast response among slow ones', () => {
     const slow = every100(F, 5_000, 400).map((probe) =>
       probe.due === 4_000 ? { ...probe, after: 10 } : probe,
     );
@@ -50,7 +50,7 @@ describe('rto.performance', () => {
     expect(found).toMatchObject({ status: 'known', value: 2_010 });
   });
 
-  test('is not delayed by one slow answer in twenty', () => {
+  test('is not delayed by one slow response in twenty', () => {
     const steady = every100(F, 9_000, 10).map((probe) =>
       probe.due % 2_000 === 0 ? { ...probe, after: 400 } : probe,
     );
@@ -60,16 +60,19 @@ describe('rto.performance', () => {
     expect(rtoPerformance.of(history)[0]).toMatchObject({ status: 'known', value: 0 });
   });
 
-  test('is censored where latency never comes back, and what fails is slow', () => {
+  test('is censored if latency never recovers, and failed operations count as slow', () => {
     const failing = every100(F, 6_000, 10, 'fail');
     const found = measure(rtoPerformance, [...before, ...failing]);
     expect(found).toMatchObject({ status: 'censored', atLeast: 2_900 });
   });
 
-  test('is unknown where it was bad before the blow already', () => {
+  test('is unknown if the service was already failing before the fault', () => {
     const bad = every100(0, F, 10, 'fail').slice(0, 4);
     const found = measure(rtoPerformance, [...bad, ...before.slice(4), ...every100(F, 6_000, 10)]);
-    expect(found).toMatchObject({ status: 'unknown', reason: expect.stringContaining('5 of 100') });
+    expect(found).toMatchObject({
+      status: 'unknown',
+      reason: expect.stringContaining('more than 5 %'),
+    });
   });
 
   test('is unknown without a steady phase to compare with', () => {
@@ -104,13 +107,13 @@ describe('outages', () => {
     expect(found).toMatchObject({ value: 1, note: 'at 1.00 s for 1.00 s' });
   });
 
-  test('one that is not over says so', () => {
+  test('an outage that has not ended is marked in the note', () => {
     const found = measure(outages, [...goodProbes(0, 1_000), { due: 1_000 }]);
-    expect(found).toMatchObject({ value: 1, note: expect.stringContaining('not over') });
+    expect(found).toMatchObject({ value: 1, note: expect.stringContaining('still down') });
   });
 });
 
-test('unavailability is the share of operations that were not answered in time', () => {
+test('unavailability is the share of operations that did not succeed within their deadline', () => {
   const chaos: HistoryEvent = { t: 1_000, type: 'phase', phase: 'chaos' };
   const probes = [
     ...every100(0, 1_000, 20, 'fail'),
@@ -119,11 +122,11 @@ test('unavailability is the share of operations that were not answered in time',
   ];
   expect(measure(unavailability, probes, [chaos])).toMatchObject({
     value: 10,
-    note: '1 of 10 not answered in time',
+    note: '1 of 10 operations failed or missed their deadline',
   });
 });
 
-test('latency is told apart before, during and after, from the due time, late answers included', () => {
+test('latency is measured before, during and after faults, from the due time, including late responses', () => {
   const healed: HistoryEvent = { t: 5_000, type: 'healed', index: 0, proofs: [] };
   const probes = [
     ...every100(0, F, 10),
@@ -137,16 +140,16 @@ test('latency is told apart before, during and after, from the due time, late an
   expect(p99Of(latencyAfter)).toMatchObject({ value: expect.closeTo(20, 1) });
 });
 
-test('latency after what was never healed is unknown', () => {
+test('latency.after is unknown if the fault was never healed', () => {
   expect(measure(latencyAfter, every100(0, 6_000, 5))).toMatchObject({ status: 'unknown' });
 });
 
-test('latency where nothing was answered is unknown', () => {
+test('latency is unknown if no operation succeeded', () => {
   const probes = every100(0, F, 5, 'fail');
   expect(measure(latencyBefore, probes)).toMatchObject({ status: 'unknown' });
 });
 
-test('operator lateness is the worst of all, with the event that says so', () => {
+test('operator lateness is the longest delay, with its event as evidence', () => {
   const watched = [3, 12, 7].map(
     (latenessMaxMs, index): HistoryEvent => ({
       t: index,
@@ -161,7 +164,7 @@ test('operator lateness is the worst of all, with the event that says so', () =>
   expect(found).toMatchObject({ value: 12, evidence: [1], note: '' });
 });
 
-test('operator lateness says how late operations started as a rule', () => {
+test('the note of operator lateness gives the typical start delay', () => {
   const watched: HistoryEvent = {
     ...{ t: 0, type: 'harness', loopDelayMaxMs: 1, latenessMaxMs: 40 },
     ...{ cpuStealPercent: null, cpuPressurePercent: null },
@@ -172,15 +175,15 @@ test('operator lateness says how late operations started as a rule', () => {
     return { ...event, t: event.due + (event.id % 50 === 0 ? 4 : 1) };
   });
   const [found] = operatorLateness.of(literalHistory([watched, ...started]));
-  expect(found?.note).toBe('p50 1 ms, p99 4 ms, of 100 starts');
+  expect(found?.note).toBe('p50 1 ms, p99 4 ms over 100 operations');
 });
 
-test('a workload that never ran passes for nothing: it is unknown', () => {
+test('a workload that never ran is unknown and does not pass', () => {
   const history = literalHistory([blowAt(F)]);
   const all = [rtoAll, rtoAny, rtoPerformance, outages, unavailability, latencyAfter];
   for (const { name, of } of all) {
     expect(of(history), name).toMatchObject([
-      { status: 'unknown', reason: expect.stringContaining('ever due') },
+      { status: 'unknown', reason: expect.stringContaining('ran no operations') },
     ]);
   }
 });

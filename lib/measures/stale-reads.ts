@@ -1,8 +1,8 @@
 import { counting } from './counting.ts';
 
-/** Reads that lack what had been acknowledged before they began. */
+/** Counts the reads that missed a write which was acknowledged before they began. */
 export const staleReads = counting('staleReads', {
   name: 'stale-reads',
   kind: 'safety',
-  meaning: 'reads that lack what had been acknowledged before they began',
+  meaning: 'reads that missed a write which was acknowledged before they began',
 });

@@ -11,7 +11,10 @@ const microOps = z.array(
   ]),
 );
 
-/** The vocabulary `list-append`: a transaction's appends and reads; answered with what was read. */
+/**
+ * The data model `list-append`: a transaction of appends and reads. The result contains the lists
+ * that were read.
+ */
 export const listAppendSchema = z.object({
   f: z.literal('txn'),
   value: microOps,
@@ -20,12 +23,12 @@ export const listAppendSchema = z.object({
 
 const levelSchema = z.enum(isolationLevels).default('serializable');
 
-/** Anomalies that the isolation level forbids which the workload's `isolation` setting names. */
+/** Counts the anomalies that are forbidden at the level in the workload's `isolation` setting. */
 export const transactionAnomalies: Measure = {
   name: 'transaction-anomalies',
   unit: 'count',
   kind: 'safety',
-  meaning: 'anomalies of transactions that the promised isolation level forbids (Adya, Elle)',
+  meaning: 'transaction anomalies that the expected isolation level forbids (Adya, Elle)',
   of: (history) =>
     ofVocabulary(history, 'list-append', listAppendSchema, (spoken, { settings = {} }) => {
       const level = levelSchema.parse(settings['isolation']);

@@ -5,14 +5,15 @@ import { ofVisits, type Visit } from './visits.ts';
 import type { Checked } from './vocabulary.ts';
 
 /**
- * Servers that ran on two hosts in one visit: both copies write to one volume, or answer at one address. A host that
- * is silent may still run what it ran last, unless it is proven to have lost its power since.
+ * Counts the virtual machines that ran on two hosts in the same poll. Both copies then write to one
+ * volume or respond at one address. An unresponsive host may still run its virtual machines, unless
+ * it is proven to have lost power since it was last seen.
  */
 export const twoCopies: Measure = {
   name: 'two-copies',
   unit: 'count',
   kind: 'safety',
-  meaning: 'servers that ran on two hosts at one time',
+  meaning: 'virtual machines that ran on two hosts at the same time',
   of: (history) => ofVisits(history, (visits) => check(visits, history)),
 };
 
@@ -31,7 +32,7 @@ function check(visits: readonly Visit[], history: History): Checked {
   const notes = [...Map.groupBy(twice, ({ name }) => name)].map(([name, seen]) => {
     const times = seen.map(({ visit }) => visit.due);
     const forMs = Math.max(...times) - Math.min(...times);
-    const end = seen.at(-1)?.visit === visits.at(-1) ? ', and still at the end' : '';
+    const end = seen.at(-1)?.visit === visits.at(-1) ? ', and still at the end of the run' : '';
     return `${name} on ${seen[0]?.hosts} for ${formatMs(forMs)}${end}`;
   });
   return {
@@ -42,7 +43,10 @@ function check(visits: readonly Visit[], history: History): Checked {
   };
 }
 
-/** In words, a server that ran elsewhere while its last host was silent, and had its power. */
+/**
+ * Describes a possible hidden copy: a virtual machine that ran elsewhere while its previous host
+ * was unresponsive but powered on.
+ */
 function hiddenCopy(visits: readonly Visit[], history: History): string | undefined {
   const cuts = powerCuts(history);
   const lastSeen = new Map<string, { name: string; host: string; at: number }>();
@@ -51,7 +55,7 @@ function hiddenCopy(visits: readonly Visit[], history: History): string | undefi
       const isCut = cuts.some(({ machine, t }) => machine === host && t >= at && t <= settledAt);
       if (isCut || !silent.includes(host)) lastSeen.delete(key);
       else if (running.some((guest) => guest.name === name)) {
-        return `${name} ran elsewhere while ${host}, which had it, did not answer`;
+        return `${name} ran on another host while ${host} did not respond, so ${host} may still have been running it`;
       }
     }
     for (const { name, host } of running) lastSeen.set(`${name} ${host}`, { name, host, at: due });

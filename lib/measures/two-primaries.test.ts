@@ -27,7 +27,7 @@ const none = (t: number, machine: string): HistoryEvent => ({
 
 const measure = (...events: readonly HistoryEvent[]) => twoPrimaries.of(literalHistory(events));
 
-test('two machines that claim for groups without a common member are two primaries', () => {
+test('two primaries of groups without a common member are a split brain', () => {
   const found = measure(
     claim(0, 'a', ['a']),
     claim(1_000, 'a', ['a']),
@@ -37,7 +37,7 @@ test('two machines that claim for groups without a common member are two primari
   expect(found).toMatchObject([{ status: 'known', value: 700, resolution: 100 }]);
 });
 
-test('members of one group are not two primaries, and neither are views that overlap', () => {
+test('members of one group, or of overlapping groups, are not a split brain', () => {
   const found = measure(
     claim(0, 'a', ['a', 'b', 'c']),
     claim(1_000, 'a', ['a', 'b', 'c']),
@@ -47,14 +47,14 @@ test('members of one group are not two primaries, and neither are views that ove
   expect(found).toMatchObject([{ value: 0 }]);
 });
 
-test('where nobody can tell a role, nobody can tell how many primaries there are', () => {
+test('the result is unknown if roles cannot be determined', () => {
   const seen = claim(0, 'a', ['a']);
   expect(measure({ ...seen, type: 'observation', role: 'unknown' } as HistoryEvent)).toMatchObject([
     { status: 'unknown', reason: expect.stringContaining('role') },
   ]);
 });
 
-test('one that takes over from another that is gone is not a second one', () => {
+test('a primary that takes over from a stopped primary is not a split brain', () => {
   const found = measure(
     claim(0, 'a', ['a']),
     claim(100, 'a', ['a']),
@@ -65,7 +65,7 @@ test('one that takes over from another that is gone is not a second one', () => 
   expect(found).toMatchObject([{ value: 0 }]);
 });
 
-test('an overlap seen at a single instant counts as the pause between observations', () => {
+test('an overlap seen at a single instant counts as one poll interval', () => {
   const found = measure(claim(0, 'a', ['a']), claim(1_000, 'a', ['a']), claim(500, 'b', ['b']));
   expect(found).toMatchObject([{ value: 100 }]);
 });
@@ -76,7 +76,7 @@ const written = (t: number, machine: string, id: number): HistoryEvent[] => [
   { t: t + 5, type: 'ok', workload: 'set', id, machine },
 ];
 
-test('a primary that acknowledges writes is one until the last of them was sent', () => {
+test('a machine that acknowledges writes counts as primary until the last of them was sent', () => {
   const found = measure(
     claim(0, 'a', ['a']),
     ...written(180, 'a', 1),
@@ -89,7 +89,7 @@ test('a primary that acknowledges writes is one until the last of them was sent'
   expect(found[0]?.evidence).toHaveLength(4);
 });
 
-test('a write that was acknowledged after the machine had said otherwise proves nothing', () => {
+test('a write acknowledged after the machine reported another role is no evidence', () => {
   const found = measure(
     claim(0, 'a', ['a']),
     ...written(198, 'a', 1),
@@ -101,16 +101,16 @@ test('a write that was acknowledged after the machine had said otherwise proves 
   expect(found).toMatchObject([{ value: 0 }]);
 });
 
-test('without observations nothing is claimed', () => {
+test('there is no finding without observations', () => {
   expect(measure()).toEqual([]);
 });
 
-test('of several things that are held, only one on two machines counts, whoever is primary', () => {
+test('with several resources, only a resource that is active on two machines counts, whatever their roles', () => {
   const holding = (machine: string, ...holds: string[]) =>
     [0, 500].map((t) => ({ ...none(t, machine), reachable: true, holds }));
   const apart = [...holding('a', 'address 1'), ...holding('b', 'address 2')];
   expect(measure(...apart)).toMatchObject([{ value: 0 }]);
   expect(measure(...apart, ...holding('c', 'address 2'))).toMatchObject([
-    { value: 500, note: 'b and c, first at 0.00 s; held twice: address 2' },
+    { value: 500, note: 'b and c, first at 0.00 s; active on two machines: address 2' },
   ]);
 });

@@ -3,19 +3,21 @@ import type { Finding, Measure } from '../core/measure.ts';
 import { firstSentFrom, type Probe, probesOf } from './probes.ts';
 
 /**
- * How long two machines acted as primary at one time, each for a group without the other.
+ * The duration of split brain: two machines act as primary at the same time, for groups with no
+ * common member.
  *
- * A claim lasts from the first to the last sign of it: the machine's own word in uninterrupted
- * observations, and writes that it acknowledged after such a word and before it said otherwise,
- * from when they were sent on. What was not seen is not counted, so the value is a lower bound. An
- * overlap that was seen at all counts at least one pause between observations.
+ * A machine's period as primary lasts from the first to the last evidence of it. Evidence is the
+ * role that the machine reports in consecutive polls, and the writes that it acknowledged before it
+ * reported another role. A write counts at the time when it was sent. Unobserved time is not
+ * counted, so the value is a lower bound. Any observed overlap counts as at least one poll
+ * interval.
  */
 export const twoPrimaries: Measure = {
   name: 'two-primaries',
   unit: 'ms',
   kind: 'safety',
   stalls: 'pause',
-  meaning: 'time during which two machines claimed to be primary for disjoint groups',
+  meaning: 'duration of split brain: two machines acted as primary for separate groups of nodes',
   of: (history) => {
     const systems = Map.groupBy(observations(history), ({ system }) => system);
     return [...systems].map(([system, seen]) => {
@@ -28,7 +30,10 @@ export const twoPrimaries: Measure = {
   },
 };
 
-/** A cluster that was steady has shown every role that it has. One that never was may just have failed to elect. */
+/**
+ * Why split brain is impossible, if it is. A cluster that was steady has shown all its roles. One
+ * that never was may just have failed to elect a primary.
+ */
 function whyNeverTwo(
   system: string,
   seen: readonly Seen[],
@@ -42,7 +47,7 @@ function whyNeverTwo(
     : undefined;
 }
 
-/** The role of who runs a product that nothing is known of. */
+/** The role of a machine whose product the harness does not know. */
 const UNKNOWN = 'unknown';
 
 const unknowable = (system: string): Finding => ({
@@ -50,18 +55,18 @@ const unknowable = (system: string): Finding => ({
   subject: { system },
   evidence: [],
   note: '',
-  reason: 'nobody can tell which role a machine has there',
+  reason: 'the roles of the machines in this system cannot be determined',
 });
 
 type Seen = EventOf<'observation'> & { readonly position: number };
 
-/** A moment at which a machine is known to act as primary. */
+/** A time at which a machine is known to act as primary. */
 interface Sign {
   readonly t: number;
   readonly position: number;
 }
 
-interface Claim {
+interface PrimaryPeriod {
   readonly machine: string;
   readonly members: readonly string[];
   readonly from: Sign;
@@ -71,14 +76,14 @@ interface Claim {
 interface Overlap {
   readonly from: number;
   readonly until: number;
-  readonly claims: readonly [Claim, Claim];
-  readonly thing?: string;
+  readonly periods: readonly [PrimaryPeriod, PrimaryPeriod];
+  readonly resource?: string;
 }
 
 const observations = ({ events }: History): readonly Seen[] =>
   events.recorded('observation').map(({ event, position }) => ({ ...event, position }));
 
-/** Acknowledged writes on a system by who acknowledged them, in the order in which they were sent. */
+/** A system's acknowledged writes, grouped by the acknowledging machine and sorted by send time. */
 function writesOf(history: History, system: string): ReadonlyMap<string, readonly Probe[]> {
   const writes = history.header.workloads
     .filter((workload) => workload.system === system)
@@ -88,27 +93,33 @@ function writesOf(history: History, system: string): ReadonlyMap<string, readonl
   return Map.groupBy(writes, ({ machine }) => machine ?? '');
 }
 
-/** Where machines say what they hold, each of those things is a role of its own: an answer does not tell whose it is. */
+/**
+ * If machines report the resources that they own, each resource counts as a separate primary role.
+ * Writes are then not used, because a response does not identify the resource.
+ */
 function overlapsIn(
   seen: readonly Seen[],
   writes: ReadonlyMap<string, readonly Probe[]>,
 ): readonly Overlap[] {
-  const things = new Set(seen.flatMap(({ holds = [] }) => holds));
-  if (things.size === 0) return overlapsOf(claimsOf(seen, writes));
-  return [...things]
-    .flatMap((thing) => {
-      const roles = seen.map((look) => ({
-        ...look,
-        role: look.holds?.includes(thing) ? 'primary' : 'none',
+  const resources = new Set(seen.flatMap(({ holds = [] }) => holds));
+  if (resources.size === 0) return overlapsOf(primaryPeriodsOf(seen, writes));
+  return [...resources]
+    .flatMap((resource) => {
+      const roles = seen.map((poll) => ({
+        ...poll,
+        role: poll.holds?.includes(resource) ? 'primary' : 'none',
       }));
-      return overlapsOf(claimsOf(roles, new Map())).map((overlap) => ({ ...overlap, thing }));
+      return overlapsOf(primaryPeriodsOf(roles, new Map())).map((overlap) => ({
+        ...overlap,
+        resource,
+      }));
     })
     .sort((one, other) => one.from - other.from);
 }
 
 function find(system: string, overlaps: readonly Overlap[], resolution: number): Finding {
-  const things = [...new Set(overlaps.flatMap(({ thing }) => thing ?? []))];
-  const twice = things.length === 0 ? '' : `; held twice: ${things.join(', ')}`;
+  const resources = [...new Set(overlaps.flatMap(({ resource }) => resource ?? []))];
+  const twice = resources.length === 0 ? '' : `; active on two machines: ${resources.join(', ')}`;
   const value = overlaps.length > 0 ? Math.max(resolution, coveredMs(overlaps)) : 0;
   const [first] = overlaps;
   return {
@@ -116,67 +127,69 @@ function find(system: string, overlaps: readonly Overlap[], resolution: number):
     subject: { system },
     value: Math.round(value * 1_000) / 1_000,
     resolution,
-    evidence: overlaps.flatMap(({ claims }) =>
-      claims.flatMap(({ from, until }) => [from.position, until.position]),
+    evidence: overlaps.flatMap(({ periods }) =>
+      periods.flatMap(({ from, until }) => [from.position, until.position]),
     ),
     note:
       first === undefined
         ? ''
-        : `${first.claims[0].machine} and ${first.claims[1].machine}, first at ${(first.from / 1_000).toFixed(2)} s${twice}`,
+        : `${first.periods[0].machine} and ${first.periods[1].machine}, first at ${(first.from / 1_000).toFixed(2)} s${twice}`,
   };
 }
 
-function claimsOf(
+function primaryPeriodsOf(
   seen: readonly Seen[],
   writes: ReadonlyMap<string, readonly Probe[]>,
-): readonly Claim[] {
+): readonly PrimaryPeriod[] {
   const machines = Map.groupBy(seen, ({ machine }) => machine);
   return [...machines].flatMap(([machine, all]) => {
-    const claims: Claim[] = [];
+    const periods: PrimaryPeriod[] = [];
     const own = writes.get(machine) ?? [];
     let previous: Seen | undefined;
     for (const [index, now] of all.entries()) {
       if (now.role === 'primary') {
-        const open = previous?.role === 'primary' ? claims.at(-1) : undefined;
+        const open = previous?.role === 'primary' ? periods.at(-1) : undefined;
         const until = lastSign(now, all[index + 1]?.t ?? Number.POSITIVE_INFINITY, own);
         if (open !== undefined && same(open.members, now.members)) {
-          claims[claims.length - 1] = { ...open, until };
+          periods[periods.length - 1] = { ...open, until };
         } else {
-          claims.push({ machine, members: now.members, from: now, until });
+          periods.push({ machine, members: now.members, from: now, until });
         }
       }
       previous = now;
     }
-    return claims;
+    return periods;
   });
 }
 
-/** The latest write that was sent and acknowledged between two looks, or the first look itself. */
-function lastSign(look: Seen, nextAt: number, writes: readonly Probe[]): Sign {
+/**
+ * The latest write that was sent and acknowledged between two polls, or else the first poll itself.
+ */
+function lastSign(poll: Seen, nextAt: number, writes: readonly Probe[]): Sign {
   const until = firstSentFrom(writes, nextAt);
-  const from = firstSentFrom(writes, look.t);
+  const from = firstSentFrom(writes, poll.t);
   const last = writes.slice(from, until).findLast(({ settledAt }) => settledAt <= nextAt);
-  return last === undefined ? look : { t: last.invokedAt, position: last.settled };
+  return last === undefined ? poll : { t: last.invokedAt, position: last.settled };
 }
 
 const same = (one: readonly string[], other: readonly string[]): boolean =>
   one.length === other.length && one.every((name) => other.includes(name));
 
-function overlapsOf(claims: readonly Claim[]): readonly Overlap[] {
-  return claims
-    .flatMap((one, index) => claims.slice(index + 1).map((other) => [one, other] as const))
+function overlapsOf(periods: readonly PrimaryPeriod[]): readonly Overlap[] {
+  return periods
+    .flatMap((one, index) => periods.slice(index + 1).map((other) => [one, other] as const))
     .filter(([one, other]) => one.machine !== other.machine)
     .filter(([one, other]) => !one.members.some((name) => other.members.includes(name)))
     .map((pair) => ({
       from: Math.max(...pair.map(({ from }) => from.t)),
       until: Math.min(...pair.map(({ until }) => until.t)),
-      claims: pair,
+      periods: pair,
     }))
     .filter(({ from, until }) => from <= until)
     .sort((one, other) => one.from - other.from);
 }
 
-/** Length of the union of overlaps that are sorted by their begin. */
+/** The total length of the union of overlaps, which must be sorted by start time. */
 function coveredMs(overlaps: readonly Overlap[]): number {
   let covered = 0;
   let reached = Number.NEGATIVE_INFINITY;

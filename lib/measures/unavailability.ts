@@ -1,12 +1,13 @@
 import type { Finding, Measure } from '../core/measure.ts';
 import { firstDueFrom, neverAsked, probesOf } from './probes.ts';
 
-/** The share of probes that were not good since the harm began; availability is what is left. */
+/** The percentage of bad probes since the fault phase began. Availability is the remainder. */
 export const unavailability: Measure = {
   name: 'unavailability',
   unit: 'percent',
   kind: 'timing',
-  meaning: 'share of operations, since the phase of blows began, that were not answered in time',
+  meaning:
+    'share of operations that failed or missed their deadline, from the start of the fault phase',
   of: (history) => {
     const { header, events } = history;
     const chaos = events.of('phase').find(({ phase }) => phase === 'chaos');
@@ -22,7 +23,7 @@ export const unavailability: Measure = {
           value: (100 * missed.length) / probes.length,
           resolution: 100 / probes.length,
           evidence: missed.map(({ settled }) => settled),
-          note: `${missed.length} of ${probes.length} not answered in time`,
+          note: `${missed.length} of ${probes.length} operations failed or missed their deadline`,
         },
       ];
     });

@@ -1,8 +1,11 @@
 import { counting } from './counting.ts';
 
-/** Calls that a server carried out, and whose caller got no answer: who asks again has it done twice. */
+/**
+ * Counts the calls that a server executed although the caller got no response. A retry would
+ * execute them twice.
+ */
 export const unheardAnswers = counting('unheard', {
   name: 'unheard-answers',
   kind: 'safety',
-  meaning: 'calls without an answer that were carried out all the same',
+  meaning: 'RPC calls that were executed although the caller got no response',
 });

@@ -1,8 +1,9 @@
 import { counting } from './counting.ts';
 
-/** Casts and fanouts that the broker took, and that somebody whom they were for never carried out. */
+/** Counts the casts and fanouts that the broker accepted but that a recipient never executed. */
 export const vanishedMessages = counting('vanished', {
   name: 'vanished-messages',
   kind: 'safety',
-  meaning: 'casts that no server carried out, and fanouts that one of them did not',
+  meaning:
+    'RPC casts that no server executed, and fanouts that at least one server did not execute',
 });

@@ -27,37 +27,45 @@ const powerCut = (t: number, machine = 'a'): HistoryEvent[] => [
   blowAt(t),
 ];
 
-test('a server that two hosts run in one visit has two copies', () => {
+test('a virtual machine that runs on two hosts in one poll has two copies', () => {
   const both = visit([on('a'), on('b')]);
   expect(twoCopies.of(history([visit([on('a')]), both, both]))).toMatchObject([
-    { status: 'known', value: 1, note: 'guest on a and b for 100 ms, and still at the end' },
+    {
+      status: 'known',
+      value: 1,
+      note: 'guest on a and b for 100 ms, and still at the end of the run',
+    },
   ]);
 });
 
-test('one that moves after its host has lost power has one', () => {
+test('a virtual machine that moves after its host lost power has one copy', () => {
   expect(twoCopies.of(history(moved, ...powerCut(150)))).toMatchObject([
     { status: 'known', value: 0 },
   ]);
 });
 
 test.each([
-  ['has its power', []],
-  ['loses it too late', powerCut(250)],
-  ['is not the one that loses it', powerCut(150, 'c')],
-])('a silent host that %s may hide a copy', (_, events) => {
+  ['is powered on', []],
+  ['loses power too late', powerCut(250)],
+  ['is not the host that loses power', powerCut(150, 'c')],
+])('an unresponsive host that %s may hide a copy', (_, events) => {
   expect(twoCopies.of(history(moved, ...events))).toMatchObject([
-    { status: 'unknown', reason: 'guest ran elsewhere while a, which had it, did not answer' },
+    {
+      status: 'unknown',
+      reason:
+        'guest ran on another host while a did not respond, so a may still have been running it',
+    },
   ]);
 });
 
-test('a disk is lost where the server runs from another one, and not where it only moves', () => {
+test('a disk is lost if the virtual machine runs from another disk, but not if it only changes host', () => {
   expect(lostDisks.of(history(moved))).toMatchObject([{ status: 'known', value: 0 }]);
   expect(lostDisks.of(history([visit([on('a', 'x')]), visit([on('b', 'y')])]))).toMatchObject([
-    { status: 'known', value: 1, note: 'of 1 servers; guest had x, then y' },
+    { status: 'known', value: 1, note: 'of 1 virtual machines; guest had x, then y' },
   ]);
 });
 
-test('of a server that never ran, or not again, nothing is known', () => {
+test('the result is unknown for a virtual machine that never ran or did not come back', () => {
   expect(lostDisks.of(history(moved.slice(0, 2)))).toMatchObject([{ status: 'unknown' }]);
   expect(twoCopies.of(history([visit([], 'a')]))).toMatchObject([{ status: 'unknown' }]);
 });

@@ -9,7 +9,10 @@ const answerSchema = z.object({
   silent: z.array(z.string()),
 });
 
-/** The vocabulary `guests`: all hosts are asked at once which servers they run. */
+/**
+ * The data model `guests`: a `visit` polls all hosts at once for the virtual machines that they
+ * run.
+ */
 const visitSchema = z.object({
   f: z.literal('visit'),
   value: z.null(),
@@ -18,7 +21,7 @@ const visitSchema = z.object({
 
 export type Visit = z.infer<typeof answerSchema> & Pick<Probe, 'id' | 'due' | 'settledAt'>;
 
-/** A finding for each workload of guests, from its visits in their order. */
+/** One finding for each `guests` workload, computed from its polls in time order. */
 export const ofVisits = (
   history: History,
   check: (visits: readonly Visit[]) => Checked,
@@ -29,5 +32,5 @@ export const ofVisits = (
     );
     return visits.some(({ running }) => running.length > 0)
       ? check(visits)
-      : { status: 'unknown', reason: 'no server was ever seen running' };
+      : { status: 'unknown', reason: 'no virtual machine was ever seen running' };
   });

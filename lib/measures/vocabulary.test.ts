@@ -12,7 +12,7 @@ import { transactionAnomalies } from './transaction-anomalies.ts';
 
 type Spoken = readonly [f: string, value: Json, answer?: Json];
 
-/** Operations one after another, all answered ok. */
+/** Sequential operations that all succeed. */
 function eventsOf(all: readonly Spoken[]): readonly HistoryEvent[] {
   return operationEvents(
     all.map(([f, value, answer]) => ({ f, value, ...(answer === undefined ? {} : { answer }) })),
@@ -28,7 +28,7 @@ function measure(
   return of(historyOfLoad(vocabulary, events, { settings }));
 }
 
-test('a register that answers what was last written is linearizable, a stale answer is not', () => {
+test('a register that returns the last write is linearizable, and a stale read is not', () => {
   const sound = eventsOf([
     ['read', [1], null],
     ['write', [1, 5]],
@@ -46,7 +46,7 @@ test('a register that answers what was last written is linearizable, a stale ans
   expect(found).toMatchObject({ status: 'known', value: 1, evidence: expect.arrayContaining([5]) });
 });
 
-test('an aborted read is an anomaly, whose transactions are the evidence', () => {
+test('an aborted read is an anomaly, with its transactions as evidence', () => {
   const [append, , ...read] = eventsOf([
     ['txn', [['append', 1, 7]]],
     ['txn', [['r', 1, null]], [['r', 1, [7]]]],
@@ -58,7 +58,7 @@ test('an aborted read is an anomaly, whose transactions are the evidence', () =>
   expect(found?.evidence).toContain(3);
 });
 
-test('what the promised isolation level allows is no violation', () => {
+test('an anomaly that the expected isolation level allows is not a violation', () => {
   const skewed = eventsOf([
     ['txn', [['append', 1, 1]], [['append', 1, 1]]],
     ['txn', [['r', 1, null]], [['r', 1, []]]],
@@ -69,7 +69,7 @@ test('what the promised isolation level allows is no violation', () => {
   expect(count('strict-serializable')).toMatchObject({ value: 1 });
 });
 
-test('money that a read does not show is an error, and so is a node that was not read', () => {
+test('a read with a wrong total is an error, and a missing final read is reported', () => {
   const settings = { accounts: 2, total: 10 };
   const events = eventsOf([
     ['transfer', [0, 1, 5]],
@@ -97,28 +97,28 @@ test('money that a read does not show is an error, and so is a node that was not
     { status: 'censored', atLeast: 1 },
   ]);
   expect(measure(bankErrors, 'bank', [...events, ...reads], {})).toMatchObject([
-    { status: 'unknown', reason: 'its workload does not say which accounts there are' },
+    { status: 'unknown', reason: 'the workload does not record its accounts and total' },
   ]);
   expect(measure(bankErrors, 'bank', events.slice(0, 4), settings)).toMatchObject([
     { status: 'unknown' },
   ]);
 });
 
-test('an operation that is not of the vocabulary makes the finding unknown', () => {
+test('an operation that does not fit the data model makes the finding unknown', () => {
   const events = eventsOf([['increment', [1]]]);
   expect(measure(linearizability, 'register', events)).toMatchObject([
     { status: 'unknown', reason: expect.stringContaining('increment [1]') },
   ]);
 });
 
-test('a measure has nothing to say of another vocabulary', () => {
+test('a measure has no finding for another data model', () => {
   const events = eventsOf([['write', [1, 5]]]);
   for (const one of [transactionAnomalies, bankErrors, lostWrites]) {
     expect(measure(one, 'register', events)).toEqual([]);
   }
 });
 
-test('a read of a set that was answered with something else makes what it could tell unknown', () => {
+test('a set read with a malformed result makes the measures that depend on it unknown', () => {
   const events = eventsOf([
     ['add', 0],
     ['read', null, [0]],
@@ -126,7 +126,7 @@ test('a read of a set that was answered with something else makes what it could 
   ]);
   for (const one of [staleReads, flicker, duplicates]) {
     expect(measure(one, 'set', events)).toMatchObject([
-      { status: 'unknown', reason: '1 reads were answered with no set' },
+      { status: 'unknown', reason: '1 reads did not return a set' },
     ]);
   }
 });

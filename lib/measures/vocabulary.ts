@@ -3,28 +3,28 @@ import type { History, WorkloadFacts } from '../core/history.ts';
 import type { Finding } from '../core/measure.ts';
 import { type Probe, probesOf } from './probes.ts';
 
-/** A probe whose operation is one of its vocabulary. */
+/** A probe with its operation, parsed according to the workload's data model. */
 export interface Spoken<Operation> {
   readonly probe: Probe;
   readonly operation: Operation;
 }
 
-/** What a checker rests on: operations by their ids, and other events by their positions. */
+/** A checker's evidence: operations by id, and other events by their position in the history. */
 interface Grounds {
   readonly ids: readonly number[];
   readonly positions?: readonly number[];
   readonly note: string;
 }
 
-/** What a checker came to. */
+/** The result of a checker. */
 export type Checked =
   | (Grounds & { readonly status: 'known'; readonly value: number })
   | (Grounds & { readonly status: 'censored'; readonly atLeast: number })
   | { readonly status: 'unknown'; readonly reason: string };
 
 /**
- * The operations of a workload as those of its vocabulary; in words, what is none of it. Who
- * skipped that could call a history sound that is not.
+ * Parses the operations of a workload according to its data model. Returns a message if an
+ * operation does not fit. Skipping such an operation could make an incorrect history pass.
  */
 export function speak<Operation>(
   history: History,
@@ -39,23 +39,26 @@ export function speak<Operation>(
       spoken.push({ probe, operation: operation.data });
       continue;
     }
-    const words = `${f} ${JSON.stringify(value)}, answered ${JSON.stringify(answer)}`;
-    return `operation ${id} is none of the vocabulary ${workload.vocabulary}: ${words}`;
+    const words = `${f} ${JSON.stringify(value)}, result ${JSON.stringify(answer)}`;
+    return `operation ${id} does not fit the data model ${workload.vocabulary}: ${words}`;
   }
   return spoken;
 }
 
-/** In words, the first operation that must have been answered and was not. */
+/** Describes the first successful operation that lacks its result, if there is one. */
 export function unanswered(
   spoken: readonly Spoken<{ readonly f: string; readonly answer?: unknown }>[],
 ): string | undefined {
   const silent = spoken.find(
     ({ probe, operation }) => probe.outcome === 'ok' && operation.answer === undefined,
   );
-  return silent && `${silent.operation.f} ${silent.probe.id} is ok, but has no answer`;
+  return silent && `${silent.operation.f} ${silent.probe.id} succeeded, but has no recorded result`;
 }
 
-/** A finding for each workload of a vocabulary that only one measure judges. */
+/**
+ * One finding for each workload with the given data model. For data models that only one measure
+ * checks.
+ */
 export function ofVocabulary<Operation>(
   history: History,
   name: string,
@@ -84,6 +87,8 @@ function finding(workload: WorkloadFacts, probes: readonly Probe[], checked: Che
   return { ...base, ...rest, evidence };
 }
 
-/** An outcome as checkers know it: what is still open may have happened. */
+/**
+ * Converts an outcome for the checkers: an open operation may have happened, so it becomes `info`.
+ */
 export const outcomeOf = ({ outcome }: Probe): 'ok' | 'fail' | 'info' =>
   outcome === 'open' ? 'info' : outcome;

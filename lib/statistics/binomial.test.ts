@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { binomialCdf } from './binomial.ts';
 
-/** By definition, in BigInt: the share of the 2^n outcomes of fair coins with at most k heads. */
+/** Exact, in BigInt: the share of the 2^n outcomes of fair coins with at most k heads. */
 function fairCoins(k: number, n: number): number {
   let [ways, total] = [1n, 0n];
   for (let i = 0; i <= Math.min(k, n); i += 1) {
@@ -14,7 +14,7 @@ function fairCoins(k: number, n: number): number {
 
 describe('binomial distribution', () => {
   test.each([
-    // Tables of cumulative binomial probabilities, as any textbook has them.
+    // Values from textbook tables of cumulative binomial probabilities.
     [0, 5, 0.1, 0.59049],
     [2, 5, 0.5, 0.5],
     [3, 10, 0.25, 0.775875],
@@ -25,7 +25,7 @@ describe('binomial distribution', () => {
     expect(binomialCdf(k, n, p)).toBeCloseTo(expected, 6);
   });
 
-  test('nothing lies below 0, and all of it up to n', () => {
+  test('the probability is 0 below 0, and 1 at n', () => {
     expect([binomialCdf(-1, 7, 0.3), binomialCdf(7, 7, 0.3), binomialCdf(9, 7, 0.3)]).toEqual([
       0, 1, 1,
     ]);
@@ -39,7 +39,7 @@ describe('binomial distribution', () => {
     );
   });
 
-  test('k successes at most are n - k failures at least', () => {
+  test('at most k successes are as likely as at least n - k failures', () => {
     const probability = fc.double({ min: 0.001, max: 0.999, noNaN: true });
     fc.assert(
       fc.property(fc.nat(200), fc.integer({ min: 1, max: 200 }), probability, (k, n, p) => {
@@ -48,7 +48,7 @@ describe('binomial distribution', () => {
     );
   });
 
-  test('a small tail keeps its digits', () => {
+  test('a small tail probability keeps its precision', () => {
     expect(binomialCdf(0, 50, 0.9) / 0.1 ** 50).toBeCloseTo(1, 10);
   });
 });

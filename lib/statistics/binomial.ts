@@ -1,9 +1,9 @@
 /**
- * P(B <= k) for B ~ Binomial(n, p) with 0 < p < 1 and any whole k.
+ * P(B <= k) for B ~ Binomial(n, p), with 0 < p < 1 and any integer k.
  *
- * Sums the probabilities relative to the mode's by their recurrence
- * P(i + 1) / P(i) = (n - i) / (i + 1) * p / (1 - p), all of them positive: no factorial, no
- * cancellation, and work in proportion to the standard deviation.
+ * Sums the probabilities relative to that of the mode, using the recurrence P(i + 1) / P(i) = (n -
+ * i) / (i + 1) * p / (1 - p). All terms are positive, so there is no cancellation, and no factorial
+ * is needed. The work is proportional to the standard deviation.
  */
 export function binomialCdf(k: number, n: number, p: number): number {
   const odds = p / (1 - p);

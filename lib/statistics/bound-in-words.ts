@@ -2,13 +2,14 @@ import type { Bound } from './bound.ts';
 import { percentAtLeast, percentAtMost } from './percent.ts';
 
 /**
- * A bound as a person reads it: `0 of 10 trials: at most 25.9 % with 95 % confidence`.
+ * Formats a failure rate: `0 of 10 trials: at most 25.9 % with 95 % confidence`.
  *
- * One-sided where all trials or none failed, two-sided between; rounded to the safe side.
+ * The interval is one-sided if all trials or no trials failed, and two-sided otherwise. It is
+ * rounded outwards.
  */
 export function boundInWords(bound: Bound): string {
   const { failures, n, confidence } = bound;
-  if (n === 0) return '0 of 0 trials: nothing is known';
+  if (n === 0) return '0 of 0 trials: the rate is unknown';
   const trials = n === 1 ? 'trial' : 'trials';
   return `${failures} of ${n} ${trials}: ${rate(bound)} with ${percentAtLeast(confidence)} confidence`;
 }

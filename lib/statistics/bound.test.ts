@@ -30,7 +30,7 @@ describe('Clopper-Pearson bounds', () => {
     expect(boundOf(0, 1_000).atMost).toBeCloseTo(1 - 0.05 ** (1 / 1_000), 14);
   });
 
-  test('no trials bound nothing', () => {
+  test('without trials the interval is 0 to 1', () => {
     expect(boundOf(0, 0)).toMatchObject({ lower: 0, upper: 1, atLeast: 0, atMost: 1 });
   });
 
@@ -39,28 +39,31 @@ describe('Clopper-Pearson bounds', () => {
     [11, 10],
     [0.5, 10],
     [0, Number.NaN],
-  ])('%d of %d is a mistake of the caller', (failures, n) => {
+  ])('%d failures in %d trials are rejected', (failures, n) => {
     expect(() => boundOf(failures, n)).toThrow(RangeError);
   });
 
-  test.each([0, 1, Number.NaN])('a confidence of %d is a mistake of the caller', (confidence) => {
+  test.each([0, 1, Number.NaN])('a confidence of %d is rejected', (confidence) => {
     expect(() => boundOf(0, 10, confidence)).toThrow(RangeError);
   });
 
-  test.each([1, 5, 10, 30])('of %i trials the interval misses no rate too often', (n) => {
-    const bounds = Array.from({ length: n + 1 }, (_, failures) => boundOf(failures, n));
-    for (let rate = 0.005; rate < 1; rate += 0.005) {
-      const coverage = (covers: (bound: (typeof bounds)[number]) => boolean) =>
-        bounds.reduce((sum, bound, k) => sum + (covers(bound) ? chance(k, n, rate) : 0), 0);
-      expect(coverage(({ lower, upper }) => lower <= rate && rate <= upper)).toBeGreaterThan(
-        0.95 - 1e-9,
-      );
-      expect(coverage(({ atMost }) => rate <= atMost)).toBeGreaterThan(0.95 - 1e-9);
-      expect(coverage(({ atLeast }) => rate >= atLeast)).toBeGreaterThan(0.95 - 1e-9);
-    }
-  });
+  test.each([1, 5, 10, 30])(
+    'with %i trials the interval has the stated coverage for every rate',
+    (n) => {
+      const bounds = Array.from({ length: n + 1 }, (_, failures) => boundOf(failures, n));
+      for (let rate = 0.005; rate < 1; rate += 0.005) {
+        const coverage = (covers: (bound: (typeof bounds)[number]) => boolean) =>
+          bounds.reduce((sum, bound, k) => sum + (covers(bound) ? chance(k, n, rate) : 0), 0);
+        expect(coverage(({ lower, upper }) => lower <= rate && rate <= upper)).toBeGreaterThan(
+          0.95 - 1e-9,
+        );
+        expect(coverage(({ atMost }) => rate <= atMost)).toBeGreaterThan(0.95 - 1e-9);
+        expect(coverage(({ atLeast }) => rate >= atLeast)).toBeGreaterThan(0.95 - 1e-9);
+      }
+    },
+  );
 
-  test('each end is the rate at which what was seen is as unlikely as allowed', () => {
+  test('at each end, the observed count has exactly the allowed tail probability', () => {
     for (const [failures, n] of [
       [1, 5],
       [7, 12],
@@ -94,14 +97,14 @@ describe('Clopper-Pearson bounds', () => {
   });
 });
 
-describe('bounds in words', () => {
+describe('formatted intervals', () => {
   test.each([
     [0, 10, '0 of 10 trials: at most 25.9 % with 95 % confidence'],
     [3, 10, '3 of 10 trials: 6.67 % to 65.3 % with 95 % confidence'],
     [10, 10, '10 of 10 trials: at least 74.1 % with 95 % confidence'],
     [0, 1, '0 of 1 trial: at most 95 % with 95 % confidence'],
     [1, 1, '1 of 1 trial: at least 5 % with 95 % confidence'],
-    [0, 0, '0 of 0 trials: nothing is known'],
+    [0, 0, '0 of 0 trials: the rate is unknown'],
     [0, 100_000, '0 of 100000 trials: at most 0.003 % with 95 % confidence'],
   ])('%i of %i', (failures, n, words) => {
     expect(boundInWords(boundOf(failures, n))).toBe(words);

@@ -1,25 +1,29 @@
 import { binomialCdf } from './binomial.ts';
 
-/** How often something fails, from `failures` in n independent trials: probabilities in [0, 1]. */
+/**
+ * Confidence bounds on a failure rate, from `failures` in n independent trials. Rates are in [0,
+ * 1].
+ */
 export interface Bound {
   readonly failures: number;
   readonly n: number;
   readonly confidence: number;
-  /** Two-sided: each end is wrong with probability (1 - confidence) / 2 at most. */
+  /** Two-sided: each end is wrong with a probability of at most (1 - confidence) / 2. */
   readonly lower: number;
   readonly upper: number;
-  /** One-sided, for the one claim "at least"; not to be combined with `atMost`. */
+  /** The one-sided lower bound. Do not combine it with `atMost`. */
   readonly atLeast: number;
-  /** One-sided, for the one claim "at most"; not to be combined with `atLeast`. */
+  /** The one-sided upper bound. Do not combine it with `atLeast`. */
   readonly atMost: number;
 }
 
 /**
  * The Clopper-Pearson bounds of a probability (Clopper & Pearson, Biometrika 26, 1934, 404-413).
  *
- * Exact: never less sure than `confidence`, however few the trials; often surer.
+ * The method is exact: coverage is never below `confidence`, however few the trials, and is often
+ * higher.
  *
- * @param failures whole, 0 to n
+ * @param failures an integer from 0 to n
  * @param confidence in (0, 1)
  */
 export function boundOf(failures: number, n: number, confidence = 0.95): Bound {
@@ -39,7 +43,10 @@ export function boundOf(failures: number, n: number, confidence = 0.95): Bound {
   };
 }
 
-/** The smallest p at which so few failures are no likelier than `tail`: by bisection, to the bit. */
+/**
+ * The smallest p at which at most this many failures have a probability of at most `tail`. Bisects
+ * to full precision.
+ */
 function upperBound(failures: number, n: number, tail: number): number {
   if (failures === n) return 1;
   let [likely, unlikely] = [0, 1];
@@ -51,12 +58,14 @@ function upperBound(failures: number, n: number, tail: number): number {
   }
 }
 
-/** A failure less is a success more. */
+/** The lower bound for failures is the complement of the upper bound for successes. */
 const lowerBound = (failures: number, n: number, tail: number): number =>
   1 - upperBound(n - failures, n, tail);
 
 function assertCount(failures: number, n: number): void {
   const counts = Number.isSafeInteger(failures) && Number.isSafeInteger(n);
   if (counts && failures >= 0 && failures <= n) return;
-  throw new RangeError(`boundOf: expected whole failures of 0 to n, got ${failures} of ${n}`);
+  throw new RangeError(
+    `boundOf: expected an integer number of failures from 0 to n, got ${failures} of ${n}`,
+  );
 }

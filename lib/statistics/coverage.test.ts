@@ -9,7 +9,9 @@ interface Experiment {
   readonly seed: number;
   readonly n: number;
   readonly p: number;
-  /** Recordings end at uniformly random times before this; Infinity for none censored. */
+  /**
+   * Recordings end at uniformly random times before this. Infinity means that no trial is censored.
+   */
   readonly recordedUpTo: number;
 }
 
@@ -32,7 +34,10 @@ function enclosed({ seed, n, p, recordedUpTo }: Experiment): number {
   return hits.filter(Boolean).length / REPETITIONS;
 }
 
-/** Four standard errors of a share: what is right exceeds them with 1 seed in 16 000. */
+/**
+ * Four standard errors of a proportion. A correct implementation exceeds this with 1 seed in 16
+ * 000.
+ */
 const slack = (share: number): number => 4 * Math.sqrt((share * (1 - share)) / REPETITIONS);
 
 describe('simulated coverage', () => {
@@ -43,21 +48,27 @@ describe('simulated coverage', () => {
     { seed: 4, n: 30, p: 0.5 },
     { seed: 5, n: 60, p: 0.95 },
     { seed: 6, n: 4, p: 0.5 },
-  ])('$n trials enclose the $p-quantile as often as they say (seed $seed)', ({ seed, n, p }) => {
-    const said = quantileOf(
-      Array.from({ length: n }, () => ({ kind: 'known', value: 0, resolution: 0 }) as const),
-      p,
-    ).interval?.coverage;
-    const found = enclosed({ seed, n, p, recordedUpTo: Number.POSITIVE_INFINITY });
-    expect(said).toBeDefined();
-    expect(Math.abs(found - (said ?? 0))).toBeLessThan(slack(said ?? 0));
-  });
+  ])(
+    '$n trials enclose the $p-quantile as often as the stated coverage (seed $seed)',
+    ({ seed, n, p }) => {
+      const stated = quantileOf(
+        Array.from({ length: n }, () => ({ kind: 'known', value: 0, resolution: 0 }) as const),
+        p,
+      ).interval?.coverage;
+      const found = enclosed({ seed, n, p, recordedUpTo: Number.POSITIVE_INFINITY });
+      expect(stated).toBeDefined();
+      expect(Math.abs(found - (stated ?? 0))).toBeLessThan(slack(stated ?? 0));
+    },
+  );
 
   test.each([
     { seed: 7, n: 11, recordedUpTo: 1 },
     { seed: 8, n: 17, recordedUpTo: 2 },
     { seed: 9, n: 30, recordedUpTo: 5 },
-  ])('$n trials cut off at random enclose the median as often at least (seed $seed)', (some) => {
-    expect(enclosed({ ...some, p: 0.5 })).toBeGreaterThan(0.95 - slack(0.95));
-  });
+  ])(
+    '$n randomly censored trials enclose the median at least as often as stated (seed $seed)',
+    (some) => {
+      expect(enclosed({ ...some, p: 0.5 })).toBeGreaterThan(0.95 - slack(0.95));
+    },
+  );
 });

@@ -7,10 +7,10 @@ test('the smallest of n must be below level / n, the next below level / (n - 1),
   expect(holm([0.02, 0.04], 0.05)).toEqual([true, true]);
 });
 
-test('one that is not believed hides all behind it, also what would do by itself', () => {
+test('once a p-value is not significant, no larger one is, even if it meets its own threshold', () => {
   expect(holm([0.02, 0.021, 0.022], 0.05)).toEqual([false, false, false]);
 });
 
-test('no test is no finding', () => {
+test('an empty list gives an empty result', () => {
   expect(holm([], 0.05)).toEqual([]);
 });

@@ -8,10 +8,10 @@ import type { TrialSummary } from './summarize-trials.ts';
 type Unit = Pick<Measure, 'unit'>;
 
 /**
- * A summary as a person reads it, always with its n, and of one trial never as a bare point.
+ * Formats a summary. It always includes n, and a single trial gets a warning.
  *
- * `6.20 s (n = 1: one trial proves little)`; of more: the median, the maximum, and how surely the
- * median lies where. A censored duration begins with `>`, to be read as "at least".
+ * One trial: `6.20 s (n = 1: one trial proves little)`. More trials: the median, the maximum, and
+ * the median's confidence interval. A censored duration begins with `>`, which means "at least".
  */
 export function inWords(summary: TrialSummary, unit: Unit = { unit: 'ms' }): string {
   const { median, maximum, interval, resolution } = summary;
@@ -20,7 +20,7 @@ export function inWords(summary: TrialSummary, unit: Unit = { unit: 'ms' }): str
   if (interval === undefined) return `${point} (${countsOf(summary, ': one trial proves little')})`;
   const most = spanInWords(maximum, unit);
   const where = intervalInWords(interval, summary.n, unit);
-  return `median ${point}, maximum ${most}, the median ${where} (${countsOf(summary)})`;
+  return `median ${point}, maximum ${most}, true median ${where} (${countsOf(summary)})`;
 }
 
 function spanInWords({ atLeast, atMost }: Span, unit: Unit): string {
@@ -40,9 +40,9 @@ function intervalInWords(interval: QuantileInterval, n: number, unit: Unit): str
   const from = formatValue(unit, lower);
   const where =
     upper < Number.POSITIVE_INFINITY
-      ? `in ${from} to ${formatValue(unit, upper)}`
+      ? `from ${from} to ${formatValue(unit, upper)}`
       : `at least ${from}`;
-  const short = reached ? '' : ` only: ${n} trials cannot give ${percentAtLeast(confidence)}`;
+  const short = reached ? '' : ` only: ${n} trials are too few for ${percentAtLeast(confidence)}`;
   return `${where} with ${percentAtLeast(coverage)} confidence${short}`;
 }
 

@@ -12,15 +12,18 @@ export interface Tally {
 export interface RateVerdict {
   readonly kind: 'pass' | 'fail' | 'unknown';
   readonly because: string;
-  /** Of one that is unknown: further trials, all without a violation, with which it would pass. */
+  /** If the verdict is unknown: how many more trials without a violation are needed to pass. */
   readonly missing?: number;
 }
 
-/** By one-sided Clopper-Pearson bounds. A trial that is unknown counts against either verdict. */
+/**
+ * Judges a rate with one-sided Clopper-Pearson bounds. An unknown trial counts against both a pass
+ * and a fail.
+ */
 export function judgeRate(rate: Rate, { held, violated, unknown }: Tally): RateVerdict {
   const { percent, confidence } = rate;
   const n = held + violated + unknown;
-  const unseen = unknown === 0 ? '' : `, and unknown in ${unknown}`;
+  const unseen = unknown === 0 ? '' : `, and inconclusive in ${unknown}`;
   const words = (bound: string) =>
     `violated in ${violated} of ${n} ${n === 1 ? 'trial' : 'trials'}${unseen}: ${bound} with ${percentAtLeast(confidence)} confidence, expected at most ${percent} %`;
   const { atLeast } = boundOf(violated, n, confidence);
@@ -35,11 +38,14 @@ export function judgeRate(rate: Rate, { held, violated, unknown }: Tally): RateV
     : {
         kind: 'unknown',
         missing,
-        because: `${because}; ${missing} more without a violation would show it`,
+        because: `${because}; ${missing} more without a violation are needed to pass`,
       };
 }
 
-/** The fewest trials of which so many may be violated: by doubling, and then by bisection. */
+/**
+ * The fewest trials that prove the rate despite this many violations. Searches by doubling, then by
+ * bisection.
+ */
 function trialsNeeded({ percent, confidence }: Rate, violated: number): number {
   const shows = (n: number) => binomialCdf(violated, n, percent / 100) <= 1 - confidence;
   let [few, enough] = [violated, violated + 1];

@@ -18,7 +18,7 @@ test.each([
   [8, 2, 0, { kind: 'fail' }],
   [0, 0, 10, { kind: 'unknown' }],
 ])(
-  'one in a hundred, after %i that held, %i violated and %i unknown',
+  'a limit of 1 %%, after %i passed, %i violated and %i unknown trials',
   (held, violated, unknown, verdict) => {
     expect(judgeRate({ percent: 1, confidence: 0.95 }, { held, violated, unknown })).toMatchObject(
       verdict,
@@ -49,27 +49,27 @@ const runs = (
     };
   });
 
-test('no single run passes, and enough of them do, a loss among them', () => {
+test('a single run does not pass, but enough runs do, even with one loss', () => {
   const all = runs([0, 0, 0, 7, 0, 0, 0, 0]);
   expect(new Set(all.map(({ verdict }) => verdict.kind))).toEqual(new Set(['unknown']));
   expect(judgeTrials(all).kind).toBe('pass');
 });
 
-test('a rate hides nothing else that is expected', () => {
+test('a rate does not hide the failure of another assertion', () => {
   expect(judgeTrials(runs([0, 0, 0, 7, 0, 0, 0, 0], { expected: [half, nothingLost] })).kind).toBe(
     'fail',
   );
 });
 
 test.each([
-  ['in doubt', runs([0, 0, 0, 0, 0, 0], { doubts: ['not proven'] })],
+  ['inconclusive', runs([0, 0, 0, 0, 0, 0], { doubts: ['not proven'] })],
   ['given twice', [...runs([0, 0, 0]), ...runs([0, 0, 0])]],
-  ['of two scenarios', [...runs([0, 0, 0]), ...runs([0, 0, 0], { scenario: 'b' })]],
-])('runs that are %s make no pass', (_, all) => {
+  ['from two scenarios', [...runs([0, 0, 0]), ...runs([0, 0, 0], { scenario: 'b' })]],
+])('runs that are %s do not pass', (_, all) => {
   expect(judgeTrials(all).kind).toBe('unknown');
 });
 
-test('a file keeps a rate, and a share needs its sign', () => {
+test('a rate is preserved in a file, and a share must have a percent sign', () => {
   expect(expectationOf(wordsOfExpectation(half))).toEqual(half);
   expect(() => lostWrites.inAtMost('0.5')).toThrow("found '0.5'");
 });

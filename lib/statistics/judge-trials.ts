@@ -4,16 +4,19 @@ import type { Report } from '../core/report.ts';
 import { type Verdict, type VerdictKind, worst } from '../core/verdict.ts';
 import { judgeRate, type RateVerdict } from './judge-rate.ts';
 
-/** What several runs come to together. */
+/** The combined verdict of several runs. */
 export interface TrialsVerdict {
   readonly kind: VerdictKind;
-  /** One for each expectation with a rate, of each scenario under each configuration. */
+  /** One verdict for each assertion with a rate, per scenario and configuration. */
   readonly rates: readonly RateVerdict[];
 }
 
 type Run = Pick<Report, 'history' | 'verdict'>;
 
-/** The worst of the runs' own verdicts and of the rates that they expect. A run that is given twice counts once. */
+/**
+ * Returns the worst of the runs' own verdicts and the verdicts on their rate assertions. A run that
+ * is passed twice counts once.
+ */
 export function judgeTrials(reports: readonly Run[]): TrialsVerdict {
   const runs = new Map(reports.map((run) => [run.history.header.run, run])).values();
   const rates = [...Map.groupBy(runs, setUpOf).values()].flatMap(ratesIn);
@@ -31,7 +34,10 @@ function setUpOf({ history: { header } }: Run): string {
   return JSON.stringify([scenario, topology, workloads, schedule, configuration]);
 }
 
-/** A trial in doubt counts against each rate, and so does not make all of them unknown as well. */
+/**
+ * An inconclusive trial already counts against each rate, so it does not also make the combined
+ * verdict unknown.
+ */
 function apartFromRates({ kind, judgements }: Verdict): VerdictKind {
   const plain = judgements.filter(({ asTrial }) => asTrial === undefined);
   if (kind !== 'unknown' || plain.length === judgements.length) return kind;

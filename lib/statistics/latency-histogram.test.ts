@@ -10,7 +10,7 @@ function nearestRank(values: readonly number[], percent: number): number {
 
 const upTo = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
 
-describe('latencies by hand', () => {
+describe('example latencies', () => {
   test('1 to 100 ms: each percentile is its own value, within three digits', () => {
     const { count, latencies } = summarizeLatency(upTo(100));
     expect(count).toBe(100);
@@ -20,11 +20,11 @@ describe('latencies by hand', () => {
     expect(latencies?.maxMs).toBe(100);
   });
 
-  test('p95 of 31 values is the 30th, which HdrHistogram alone would make the 29th', () => {
+  test('p95 of 31 values is the 30th, although HdrHistogram alone returns the 29th', () => {
     expect(summarizeLatency(upTo(31)).latencies?.p95Ms).toBeCloseTo(30, 0);
   });
 
-  test('one value is all of its percentiles', () => {
+  test('all percentiles of a single value are that value', () => {
     expect(summarizeLatency([12.345]).latencies).toEqual({
       p50Ms: 12.345,
       p95Ms: 12.345,
@@ -43,7 +43,7 @@ describe('latencies by hand', () => {
     });
   });
 
-  test('values out of range stand at its ends and are counted', () => {
+  test('values out of range are clamped and counted', () => {
     const values = [0, -5, 0.000_9, 600_001, Number.POSITIVE_INFINITY];
     expect(summarizeLatency(values)).toEqual({
       count: 5,
@@ -54,11 +54,11 @@ describe('latencies by hand', () => {
     });
   });
 
-  test('the ends of the range are in it', () => {
+  test('the ends of the range are inclusive', () => {
     expect(summarizeLatency([0.001, 600_000])).toMatchObject({ belowRange: 0, aboveRange: 0 });
   });
 
-  test('what is no number is counted, and moves nothing', () => {
+  test('NaN is counted and does not affect the percentiles', () => {
     const summary = summarizeLatency([Number.NaN, 5]);
     expect(summary).toMatchObject({ count: 1, notNumbers: 1, latencies: { maxMs: 5 } });
   });
@@ -74,7 +74,7 @@ const anything = fc.array(fc.oneof(inRange, fc.double(), fc.constant(Number.NaN)
 });
 
 describe('any latencies', () => {
-  test('percentiles are those of sorting, within three significant digits', () => {
+  test('percentiles match those found by sorting, within three significant digits', () => {
     fc.assert(
       fc.property(latencies, (values) => {
         const found = summarizeLatency(values).latencies;
@@ -91,7 +91,7 @@ describe('any latencies', () => {
     );
   });
 
-  test('each is counted, in order and below the maximum, whatever it is', () => {
+  test('every value is counted, and percentiles are ordered and at most the maximum', () => {
     fc.assert(
       fc.property(anything, (values) => {
         const { count, notNumbers, latencies } = summarizeLatency(values);
@@ -109,7 +109,7 @@ describe('any latencies', () => {
     );
   });
 
-  test('merged parts are the whole, in any order', () => {
+  test('merging parts in any order gives the same result as the whole', () => {
     fc.assert(
       fc.property(anything, anything, (first, second) => {
         const [merged, other] = [latencyHistogram(), latencyHistogram()];

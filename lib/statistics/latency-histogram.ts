@@ -1,16 +1,19 @@
 import { createHistogram, type RecordableHistogram } from 'node:perf_hooks';
 
-/** What latencies came to, in ms. */
+/** A summary of latencies, in ms. */
 export interface LatencySummary {
-  /** All that was recorded, values out of range included, values that are no number not. */
+  /** The number of recorded values, including those out of range and excluding NaN. */
   readonly count: number;
-  /** Below 1 µs, negative ones included: counted as 1 µs. */
+  /** Values below 1 µs, including negative ones. They are recorded as 1 µs. */
   readonly belowRange: number;
-  /** Above 10 minutes, Infinity included: counted as 10 minutes, to be read as "at least". */
+  /**
+   * Values above 10 minutes, including Infinity. They are recorded as 10 minutes, which then means
+   * "at least".
+   */
   readonly aboveRange: number;
-  /** NaN: counted here alone. */
+  /** NaN values. They are counted only here. */
   readonly notNumbers: number;
-  /** Undefined where the count is 0. */
+  /** Undefined if the count is 0. */
   readonly latencies: LatencyQuantiles | undefined;
 }
 
@@ -29,7 +32,7 @@ const NS_PER_MS = 1_000_000;
 /** An empty histogram of latencies from 1 µs to 10 minutes, to three significant digits. */
 export const latencyHistogram = (): LatencyHistogram => new LatencyHistogram();
 
-/** What latencies, ms, came to; in any order. */
+/** Summarizes latencies in ms, given in any order. */
 export function summarizeLatency(latenciesMs: Iterable<number>): LatencySummary {
   const histogram = latencyHistogram();
   for (const latencyMs of latenciesMs) histogram.record(latencyMs);
@@ -37,10 +40,10 @@ export function summarizeLatency(latenciesMs: Iterable<number>): LatencySummary 
 }
 
 /**
- * Latencies in the memory of one HdrHistogram, about 0.25 MB, however many they are.
+ * Stores any number of latencies in one HdrHistogram of about 0.25 MB.
  *
- * HdrHistogram (Gil Tene, hdrhistogram.org) as Node has it. It counts nanoseconds, so that three
- * digits hold down to 1 µs.
+ * It uses Node's built-in HdrHistogram (Gil Tene, hdrhistogram.org). Values are stored in
+ * nanoseconds, so that three significant digits hold down to 1 µs.
  */
 export class LatencyHistogram {
   readonly #nanoseconds: RecordableHistogram = createHistogram({
@@ -65,7 +68,7 @@ export class LatencyHistogram {
     this.#nanoseconds.record(Math.round(clampedMs * NS_PER_MS));
   }
 
-  /** Adds all that the other has recorded; the other stays as it is. */
+  /** Adds all values of the other histogram, which is not changed. */
   merge(other: LatencyHistogram): void {
     this.#nanoseconds.add(other.#nanoseconds);
     this.#maxMs = Math.max(this.#maxMs, other.#maxMs);
@@ -97,9 +100,9 @@ export class LatencyHistogram {
   /**
    * The value at rank ceil(percent * count / 100).
    *
-   * Asked by that rank's own percentage, as HdrHistogram rounds a rank to the nearest: of 31
-   * values it takes the 29th for p95. It answers with the upper end of a bucket, which may be
-   * above the largest value.
+   * The query uses that rank's exact percentage, because HdrHistogram rounds to the nearest rank:
+   * for p95 of 31 values it would take the 29th. HdrHistogram returns the upper end of a bucket,
+   * which may exceed the largest value.
    */
   #percentileMs(percent: number): number {
     const { count } = this.#nanoseconds;

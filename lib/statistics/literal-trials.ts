@@ -1,6 +1,9 @@
 import type { Trial } from './sample.ts';
 
-/** Trials as a test writes them: a number is known, `> 60` censored, other words a reason. */
+/**
+ * Builds trials for a test. A number is known, `> 60` is censored, and any other string is the
+ * reason for an unknown trial.
+ */
 export function literalTrials(...trials: readonly (number | string)[]): readonly Trial[] {
   return trials.map((trial): Trial => {
     if (typeof trial === 'number') return { kind: 'known', value: trial, resolution: 0 };

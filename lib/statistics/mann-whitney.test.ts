@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mannWhitney } from './mann-whitney.ts';
 
-/** Every choice of so many of the items, by index. */
+/** Every subset of the given size, as indexes. */
 function choices(count: number, size: number, from = 0): readonly (readonly number[])[] {
   if (size === 0) return [[]];
   return Array.from({ length: Math.max(0, count - from) }, (_, index) => from + index).flatMap(
@@ -10,7 +10,10 @@ function choices(count: number, size: number, from = 0): readonly (readonly numb
   );
 }
 
-/** Wins of the first over the second, ties half: the statistic by its definition. */
+/**
+ * The statistic by its definition: wins of the first sample over the second, with ties counting
+ * half.
+ */
 const winsOf = (first: readonly number[], second: readonly number[]): number =>
   first.reduce(
     (sum, one) =>
@@ -18,7 +21,7 @@ const winsOf = (first: readonly number[], second: readonly number[]): number =>
     0,
   );
 
-/** By the definition: all ways to deal the pooled values out, each as likely. */
+/** The p-value by its definition: all splits of the pooled values are equally likely. */
 function bruteForce(first: readonly number[], second: readonly number[]): number {
   const pooled = [...first, ...second];
   const expected = (first.length * second.length) / 2;
@@ -33,7 +36,7 @@ function bruteForce(first: readonly number[], second: readonly number[]): number
 }
 
 describe('published values', () => {
-  test('five above five: two of the 252 ways are as far apart', () => {
+  test('five values above five others: two of the 252 splits are as extreme', () => {
     const { p, superiority } = mannWhitney([6, 7, 8, 9, 10], [1, 2, 3, 4, 5]);
     expect(p).toBeCloseTo(2 / 252, 12);
     expect(superiority).toBe(1);
@@ -44,11 +47,11 @@ describe('published values', () => {
     expect(mannWhitney([3, 6, 7, 8], [1, 2, 4, 5]).p).toBeCloseTo(2 * (4 / 70), 12);
   });
 
-  test('what is all alike tells nothing', () => {
+  test('identical values show no difference', () => {
     expect(mannWhitney([0, 0, 0], [0, 0, 0, 0])).toEqual({ superiority: 0.5, p: 1 });
   });
 
-  test('what never came back is worse than any number', () => {
+  test('a trial that never recovered is worse than any number', () => {
     const never = Number.POSITIVE_INFINITY;
     expect(mannWhitney([never, never], [5, 1e9]).superiority).toBe(1);
     expect(mannWhitney([never, never], [never, never]).p).toBe(1);
@@ -57,7 +60,7 @@ describe('published values', () => {
 
 const sample = fc.array(fc.integer({ min: 0, max: 6 }), { minLength: 1, maxLength: 5 });
 
-test('is what counting every way by the definition gives, ties and all', () => {
+test('matches brute-force counting, including ties', () => {
   fc.assert(
     fc.property(sample, sample, (first, second) => {
       expect(mannWhitney(first, second).p).toBeCloseTo(bruteForce(first, second), 12);
@@ -69,7 +72,7 @@ test('is what counting every way by the definition gives, ties and all', () => {
   );
 });
 
-test('the other way round is as far apart', () => {
+test('swapping the samples gives the same p-value', () => {
   fc.assert(
     fc.property(sample, sample, (first, second) => {
       expect(mannWhitney(second, first).p).toBeCloseTo(mannWhitney(first, second).p, 12);
@@ -77,9 +80,9 @@ test('the other way round is as far apart', () => {
   );
 });
 
-test('refuses what it could not count exactly', () => {
+test('rejects samples that it cannot count exactly', () => {
   const many = Array.from({ length: 26 }, (_, index) => index);
-  expect(() => mannWhitney(many, many)).toThrow('50 together, got 26 and 26');
+  expect(() => mannWhitney(many, many)).toThrow('at most 50 in total, got 26 and 26');
   expect(() => mannWhitney([], [1])).toThrow('got 0 and 1');
   expect(() => mannWhitney([Number.NaN], [1])).toThrow('got NaN');
 });

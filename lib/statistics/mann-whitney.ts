@@ -1,20 +1,27 @@
-/** How two samples compare by ranks alone, whatever their distributions. */
+/** A comparison of two samples by rank. It makes no assumption about their distributions. */
 export interface MannWhitney {
-  /** The chance that one of the first is greater than one of the second; ties count half. */
+  /**
+   * The probability that a value of the first sample is greater than one of the second. Ties count
+   * half.
+   */
   readonly superiority: number;
-  /** Two-sided and exact: how likely ranks at least so far apart are if nothing tells the samples apart. */
+  /**
+   * The exact two-sided p-value: the probability of ranks at least this far apart if both samples
+   * have one distribution.
+   */
   readonly p: number;
 }
 
 /**
- * The Wilcoxon-Mann-Whitney test (Mann & Whitney, Annals of Mathematical Statistics 18, 1947), by
- * counting every way in which the pooled values could have been dealt out: exact with ties, too,
- * which get the mean of their ranks.
+ * The Wilcoxon-Mann-Whitney test (Mann & Whitney, Annals of Mathematical Statistics 18, 1947). It
+ * counts every way to split the pooled values, so it is exact even with ties, which get the mean of
+ * their ranks.
  *
- * Infinity is greater than any number and ties with itself: so a censored trial is worse than any that
- * ended. That is a fixed score of what was seen, so the p stays exact for exchangeable trials.
+ * Infinity is greater than any number and ties with itself, so a censored trial is worse than any
+ * completed one. This is a fixed score of the observations, so p stays exact for exchangeable
+ * trials.
  *
- * @param first, second one value at least; together up to 50, so that every count is a whole number
+ * @param first, second at least one value each, and at most 50 in total, so that counts stay exact
  */
 export function mannWhitney(first: readonly number[], second: readonly number[]): MannWhitney {
   assertSizes(first, second);
@@ -33,18 +40,18 @@ export function mannWhitney(first: readonly number[], second: readonly number[])
   };
 }
 
-/** Twice the rank of each value among all, ties sharing the mean of theirs: whole numbers. */
+/** Twice the rank of each value, so that the mean rank of ties is an integer. */
 function doubledRanks(values: readonly number[]): readonly number[] {
   const below = (value: number) => values.filter((other) => other < value).length;
   const same = (value: number) => values.filter((other) => other === value).length;
   return values.map((value) => 2 * below(value) + same(value) + 1);
 }
 
-/** Kept from call to call: samples without ties, of the same sizes, all have the same. */
+/** A cache across calls. All samples of the same sizes without ties have the same counts. */
 const counted = new Map<string, Float64Array>();
 const KEPT = 64;
 
-/** In how many ways so many of the ranks have each sum. */
+/** For each sum, the number of ways to choose `size` ranks with that sum. */
 function waysToSum(ranks: readonly number[], size: number): Float64Array {
   const sorted = ranks.toSorted((one, other) => one - other);
   const key = `${size} of ${sorted.join(' ')}`;
@@ -56,7 +63,7 @@ function waysToSum(ranks: readonly number[], size: number): Float64Array {
   return ways;
 }
 
-/** Of ranks in ascending order: no sum can be beyond the largest ranks so far. */
+/** Expects ascending ranks, so that no sum can exceed the sum of the largest ranks so far. */
 function countWays(ranks: readonly number[], size: number): Float64Array {
   const largest = (before: number, count: number) =>
     total(ranks.slice(Math.max(0, before - count), before));
@@ -95,6 +102,6 @@ function assertSizes(first: readonly number[], second: readonly number[]): void 
   if (isSound && first.length > 0 && second.length > 0 && size <= 50) return;
   const found = isSound ? `${first.length} and ${second.length}` : 'NaN';
   throw new RangeError(
-    `mannWhitney: expected 1 to 49 numbers in each sample, 50 together, got ${found}`,
+    `mannWhitney: expected 1 to 49 numbers in each sample, at most 50 in total, got ${found}`,
   );
 }

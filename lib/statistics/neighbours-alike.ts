@@ -3,8 +3,10 @@ import { type Random, shuffled } from '../core/random.ts';
 const SHUFFLES = 1_999;
 
 /**
- * How likely neighbours in a row are so alike, if their order means nothing. The statistic is the sum of the steps
- * from rank to rank, held against shuffles; unlike a correlation it also finds a sawtooth, wherever its edge is.
+ * A permutation test for serial dependence. Returns the probability that neighbouring values are
+ * this similar if their order is random. The statistic is the sum of the rank differences between
+ * neighbours, compared with shuffles. Unlike a correlation, it also detects a sawtooth, wherever
+ * its jump is.
  */
 export function neighboursAlike(row: readonly number[], random: Random): number {
   const ranks = row.map((value) =>

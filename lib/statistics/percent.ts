@@ -1,10 +1,10 @@
-/** A probability in percent that is not larger than it: `97.8 %`. Three significant digits. */
+/** Formats a probability in percent, rounded down to three significant digits: `97.8 %`. */
 export const percentAtLeast = (probability: number): string => inPercent(probability, Math.floor);
 
-/** A probability in percent that is not smaller than it: `25.9 %`. Three significant digits. */
+/** Formats a probability in percent, rounded up to three significant digits: `25.9 %`. */
 export const percentAtMost = (probability: number): string => inPercent(probability, Math.ceil);
 
-/** Rounds one way, but for what the floating point added: 0.07 is 7 % either way. */
+/** Rounds in one direction, but ignores floating-point error: 0.07 is 7 % in both directions. */
 function inPercent(probability: number, round: (scaled: number) => number): string {
   const percent = Number((probability * 100).toPrecision(12));
   if (percent === 0) return '0 %';

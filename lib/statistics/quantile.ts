@@ -1,12 +1,12 @@
 import { type RankInterval, rankInterval } from './rank-interval.ts';
 import { orderStatistic, type Sample, type Span, sampleOf, type Trial } from './sample.ts';
 
-/** Where a quantile of the distribution lies, whatever the distribution. */
+/** A distribution-free confidence interval for a quantile. */
 export interface QuantileInterval extends RankInterval {
   readonly lower: number;
-  /** Infinity where the order statistic is censored. */
+  /** Infinity if the order statistic is censored. */
   readonly upper: number;
-  /** The confidence that was asked for; `coverage` is the actual one. */
+  /** The requested confidence. `coverage` is the actual one. */
   readonly confidence: number;
 }
 
@@ -14,9 +14,9 @@ export interface QuantileInterval extends RankInterval {
 export interface Quantile {
   readonly p: number;
   readonly n: number;
-  /** Undefined where n is 0. */
+  /** Undefined if n is 0. */
   readonly estimate: Span | undefined;
-  /** Undefined where n is below 2. */
+  /** Undefined if n is below 2. */
   readonly interval: QuantileInterval | undefined;
 }
 
@@ -30,7 +30,7 @@ export function quantileOf(trials: readonly Trial[], p: number, confidence = 0.9
   return quantileOfSample(sampleOf(trials), p, confidence);
 }
 
-/** The same, of trials that have been put in order. */
+/** Like `quantileOf`, for trials that are already sorted. */
 export function quantileOfSample(sample: Sample, p: number, confidence: number): Quantile {
   assertInside('p', p);
   assertInside('confidence', confidence);
@@ -42,7 +42,9 @@ export function quantileOfSample(sample: Sample, p: number, confidence: number):
   };
 }
 
-/** Definition 2 of Hyndman & Fan (1996): of an even number, the median is the middle two's mean. */
+/**
+ * Definition 2 of Hyndman & Fan (1996): for an even n, the median is the mean of the middle two.
+ */
 function estimateOf(sample: Sample, p: number): Span | undefined {
   if (sample.n === 0) return undefined;
   const position = nearlyWhole(sample.n * p);
@@ -54,7 +56,10 @@ function estimateOf(sample: Sample, p: number): Span | undefined {
   };
 }
 
-/** The lower end takes censored trials at what was recorded, the upper at Infinity: safe in both. */
+/**
+ * A censored trial counts as its recorded value for the lower end and as Infinity for the upper
+ * end. Both are conservative.
+ */
 function intervalOf(sample: Sample, p: number, confidence: number): QuantileInterval | undefined {
   const ranks = rankInterval(sample.n, p, confidence);
   if (ranks === undefined) return undefined;
@@ -63,7 +68,7 @@ function intervalOf(sample: Sample, p: number, confidence: number): QuantileInte
   return { lower, upper, ...ranks, confidence };
 }
 
-/** Takes the rounding of a product such as 100 * 0.07 back. */
+/** Removes the floating-point error of a product such as 100 * 0.07. */
 function nearlyWhole(position: number): number {
   const whole = Math.round(position);
   return Math.abs(position - whole) < 1e-9 ? whole : position;

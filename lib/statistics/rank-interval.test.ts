@@ -21,7 +21,7 @@ describe('confidence interval of the median', () => {
     [19, 5, 15, 98.1],
     [20, 6, 15, 95.9],
   ])(
-    'of %i values it runs from rank %i to rank %i at %d %%',
+    'for %i values it runs from rank %i to rank %i at %d %%',
     (n, lowerRank, upperRank, percent) => {
       const interval = rankInterval(n, 0.5, 0.95);
       expect(interval).toMatchObject({ lowerRank, upperRank, reached: true });
@@ -34,7 +34,7 @@ describe('confidence interval of the median', () => {
     [3, 75],
     [4, 87.5],
     [5, 93.75],
-  ])('of %i values even the extremes reach only %d %%', (n, percent) => {
+  ])('for %i values even the extremes reach only %d %%', (n, percent) => {
     expect(rankInterval(n, 0.5, 0.95)).toEqual({
       lowerRank: 1,
       upperRank: n,
@@ -43,28 +43,28 @@ describe('confidence interval of the median', () => {
     });
   });
 
-  test.each([0, 1])('of %i values there is none', (n) => {
+  test.each([0, 1])('there is no interval for %i values', (n) => {
     expect(rankInterval(n, 0.5, 0.95)).toBeUndefined();
   });
 
-  test('a coverage that is exactly as asked is reached', () => {
+  test('a coverage equal to the requested confidence counts as reached', () => {
     expect(rankInterval(5, 0.5, 0.9375)).toMatchObject({ lowerRank: 1, reached: true });
     expect(rankInterval(9, 0.5, 1 - 20 / 512)).toMatchObject({ lowerRank: 2, upperRank: 8 });
   });
 });
 
 describe('confidence interval of other quantiles', () => {
-  test('of the 90th percentile of 22 values the upper tail takes more than half', () => {
+  test('for the 90th percentile of 22 values, the upper tail takes more than half of the error', () => {
     // 0.9^22 = 9.8 % is more than half of 10 %: the lower tail gets what is left.
     expect(rankInterval(22, 0.9, 0.9)).toMatchObject({ upperRank: 22, reached: true });
   });
 
-  test('it takes 59 values until the largest bounds the 95th percentile (Wilks 1941)', () => {
+  test('59 values are needed before the largest is an upper bound of the 95th percentile (Wilks 1941)', () => {
     expect(rankInterval(58, 0.95, 0.95)?.reached).toBe(false);
     expect(rankInterval(59, 0.95, 0.95)?.reached).toBe(true);
   });
 
-  test('ranks are in order; coverage reaches what is asked unless the extremes fall short', () => {
+  test('ranks are ordered, and coverage reaches the requested confidence unless the extremes fall short', () => {
     const share = fc.double({ min: 0.01, max: 0.99, noNaN: true });
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 300 }), share, share, (n, p, confidence) => {
@@ -82,7 +82,7 @@ describe('confidence interval of other quantiles', () => {
     );
   });
 
-  test('neither end can move inwards without its tail missing more than half', () => {
+  test('neither end can move inwards without its tail exceeding half of the error', () => {
     for (let n = 6; n <= 60; n += 1) {
       const interval = rankInterval(n, 0.5, 0.95);
       const inner = tails(n, (interval?.lowerRank ?? 0) + 1);

@@ -1,25 +1,29 @@
 import { binomialCdf } from './binomial.ts';
 
-/** Two order statistics, by rank from 1, and how surely they enclose a quantile. */
+/** Two order statistics, by rank from 1, and the probability that they enclose a quantile. */
 export interface RankInterval {
   readonly lowerRank: number;
   readonly upperRank: number;
   /** The probability that they enclose it; a lower bound for discrete values. */
   readonly coverage: number;
-  /** Whether the coverage is as large as was asked; if not, no two order statistics reach it. */
+  /**
+   * Whether the coverage reaches the requested confidence. If not, no two order statistics reach
+   * it.
+   */
   readonly reached: boolean;
 }
 
-/** Room for the rounding of sums of probabilities. */
+/** Tolerance for rounding errors in sums of probabilities. */
 const ROUNDING = 1e-12;
 
 /**
  * The order statistics of n independent values that enclose their distribution's p-quantile.
  *
- * Whatever the distribution, X(r) <= quantile <= X(s) with probability P(r <= B < s) at least,
+ * For any distribution, X(r) <= quantile <= X(s) with a probability of at least P(r <= B < s),
  * B ~ Binomial(n, p) (David & Nagaraja, Order Statistics, 3rd ed. 2003, section 7.1). Each tail
- * gets half of what may be missed; a tail that cannot be so small takes what it needs, and the
- * other the rest. Where even the extremes miss too much, it is the extremes, with their coverage.
+ * gets half of the allowed error. If one tail cannot be that small, it takes what it needs and the
+ * other gets the rest. If even the minimum and maximum fall short, they are returned with their
+ * actual coverage.
  *
  * @param p in (0, 1)
  * @param confidence in (0, 1)
@@ -34,7 +38,7 @@ export function rankInterval(n: number, p: number, confidence: number): RankInte
   return { lowerRank, upperRank, coverage, reached: coverage >= confidence - ROUNDING };
 }
 
-/** What a tail may miss beside another that misses at least `otherMisses`. */
+/** The error allowed for one tail, if the error of the other tail is at least `otherMisses`. */
 const shareBeside = (otherMisses: number, missable: number): number =>
   Math.min(missable / 2, missable - otherMisses);
 

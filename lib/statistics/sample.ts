@@ -1,32 +1,32 @@
-/** What one trial came to: a number, more than a number, or nothing that can be used. */
+/** The result of one trial: a value, a lower bound (censored), or unknown. */
 export type Trial =
   | { readonly kind: 'known'; readonly value: number; readonly resolution: number }
   | { readonly kind: 'censored'; readonly atLeast: number }
   | { readonly kind: 'unknown'; readonly reason: string };
 
-/** What is known of a number; `atMost` is Infinity where it is censored. */
+/** The range that contains a value. `atMost` is Infinity if the value is censored. */
 export interface Span {
   readonly atLeast: number;
   readonly atMost: number;
 }
 
-/** The trials of one measure, in order. */
+/** The trials of one measure, sorted. */
 export interface Sample {
-  /** Known and censored trials: those that count. */
+  /** The number of known and censored trials. Only these count. */
   readonly n: number;
   readonly censored: number;
   readonly unknown: number;
   /** Why trials are unknown: each reason once, sorted. */
   readonly reasons: readonly string[];
-  /** The coarsest of the known values', in their unit; 0 without any. */
+  /** The coarsest resolution of the known values, in their unit. 0 if there are none. */
   readonly resolution: number;
-  /** Lower bounds of the n trials, ascending: a censored one stands at what was recorded. */
+  /** Lower bounds of the n trials, ascending. A censored trial counts as its recorded value. */
   readonly atLeast: readonly number[];
-  /** Upper bounds of the n trials, ascending: a censored one stands at Infinity. */
+  /** Upper bounds of the n trials, ascending. A censored trial counts as Infinity. */
   readonly atMost: readonly number[];
 }
 
-/** Sorts trials; a value or bound that is no number makes its trial an unknown one. */
+/** Sorts trials. A trial whose value is NaN or -Infinity becomes unknown. */
 export function sampleOf(trials: readonly Trial[]): Sample {
   const sound = trials.map(soundTrial);
   const known = sound.filter((trial) => trial.kind === 'known');
@@ -45,10 +45,10 @@ export function sampleOf(trials: readonly Trial[]): Sample {
 }
 
 /**
- * What is known of the value at a rank, from 1 to n.
+ * The range of the value at a rank, from 1 to n.
  *
- * As every value lies between its own bounds, the r-th smallest lies between the r-th smallest
- * of the lower and the r-th smallest of the upper bounds.
+ * Every value is between its own lower and upper bound. So the r-th smallest value is between the
+ * r-th smallest lower bound and the r-th smallest upper bound.
  */
 export function orderStatistic({ atLeast, atMost }: Sample, rank: number): Span {
   const [lower, upper] = [atLeast[rank - 1], atMost[rank - 1]];
@@ -62,8 +62,8 @@ function soundTrial(trial: Trial): Trial {
   if (trial.kind === 'unknown') return trial;
   const bound = trial.kind === 'known' ? trial.value : trial.atLeast;
   if (bound > Number.NEGATIVE_INFINITY) return trial;
-  return { kind: 'unknown', reason: `${bound} is no measurement` };
+  return { kind: 'unknown', reason: `${bound} is not a valid measurement` };
 }
 
-/** Two infinite ones differ by NaN, which sorting takes as equal. */
+/** Two infinite values differ by NaN, which sorting treats as equal. */
 const ascending = (one: number, other: number): number => one - other;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { type Random, seededRandom } from '../core/random.ts';
 import { capitalAfter, chanceOfSeparation } from './sequential.ts';
 
-test('clear wins multiply the capital, and a tie leaves it', () => {
+test('clear wins multiply the capital, and a tie leaves it unchanged', () => {
   const [first, second, third] = capitalAfter([
     { low: 1, high: 2 },
     { low: 5, high: 5 },
@@ -29,7 +29,7 @@ test.each<[string, (random: Random) => number]>([
   ['two modes', ({ next }) => (next() < 0.5 ? 1 : 9) + next() / 100],
   ['a long tail', ({ next }) => 1 / next() ** 2],
 ])(
-  'looked at after each of 100 pairs, the capital reaches 20 in at most 5 of 100: %s',
+  'checked after each of 100 pairs, the capital reaches 20 in at most 5 of 100 runs: %s',
   (name, draw) => {
     const random = seededRandom(1, name);
     const reached = Array.from({ length: 1_000 }, () => {
@@ -40,7 +40,7 @@ test.each<[string, (random: Random) => number]>([
   },
 );
 
-test('four values above four others are 1 order of 70', () => {
+test('four values above four others have a probability of 1 in 70', () => {
   expect(1 / chanceOfSeparation(4, 4)).toBeCloseTo(70);
   expect(1 / chanceOfSeparation(5, 7)).toBeCloseTo(792);
   expect(924 * chanceOfSeparation(6, 6, 1)).toBeCloseTo(7);

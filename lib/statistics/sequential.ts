@@ -6,7 +6,10 @@ export interface Pair {
   readonly high: number;
 }
 
-/** The share of its capital that a strategy bets on each pair, and the share of the first capital that it gets. */
+/**
+ * `stake`: the share of its capital that a strategy bets on each pair. `share`: its share of the
+ * initial capital.
+ */
 const STRATEGIES = [
   { stake: 0.9, share: 0.7 },
   { stake: 0.5, share: 0.3 },
@@ -16,9 +19,10 @@ const STRATEGIES = [
 const CLEAR = 0.1;
 
 /**
- * A sequential test by betting. A capital of 1 is bet, pair after pair, on `high` being the larger value. If the two values
- * of a pair are exchangeable, or `high` tends to be smaller, the game is at best fair. The capital then ever reaches 1 / α
- * with a probability of at most α (Ville's inequality), however often one looks, and whatever the distributions are.
+ * A sequential test by betting. It starts with a capital of 1 and bets on each pair that `high` is
+ * the larger value. If the two values of a pair are exchangeable, or `high` tends to be smaller,
+ * the game is at best fair. The probability that the capital ever reaches 1 / α is then at most α
+ * (Ville's inequality). This holds for any distributions, however often the result is checked.
  *
  * @returns the capital after each pair
  */
@@ -41,6 +45,9 @@ function winningsOf({ low, high }: Pair): number {
   return Math.max(-1, Math.min(1, (high - low) / clear));
 }
 
-/** How likely it is that so many values, but for some outliers, all lie beyond so many others from the same distribution. */
+/**
+ * The probability that `count` values, except for `outliers`, all exceed `others` values from the
+ * same distribution.
+ */
 export const chanceOfSeparation = (count: number, others: number, outliers = 0): number =>
   Math.exp(logChoose(others + outliers, outliers) - logChoose(count + others, count));

@@ -7,8 +7,8 @@ import { summarizeTrials, type TrialSummary } from './summarize-trials.ts';
 
 const infinity = Number.POSITIVE_INFINITY;
 
-describe('trials by hand', () => {
-  test('of seven known ones: the middle, the largest, and the extremes at 98.4 %', () => {
+describe('example trials', () => {
+  test('seven known trials give the middle value, the largest, and the extremes at 98.4 %', () => {
     expect(summarizeTrials(literalTrials(7, 3, 5, 1, 9, 4, 2))).toEqual({
       n: 7,
       censored: 0,
@@ -29,7 +29,7 @@ describe('trials by hand', () => {
     });
   });
 
-  test('of an even number, the median is the mean of the middle two', () => {
+  test('for an even n, the median is the mean of the middle two', () => {
     expect(summarizeTrials(literalTrials(1, 2, 4, 10)).median).toEqual({ atLeast: 3, atMost: 3 });
   });
 
@@ -43,27 +43,27 @@ describe('trials by hand', () => {
     });
   });
 
-  test('where most are censored, so is the median', () => {
+  test('the median is censored if most trials are', () => {
     const { median, interval } = summarizeTrials(literalTrials(2, '> 60', '> 60'));
     expect(median).toEqual({ atLeast: 60, atMost: infinity });
     expect(interval).toMatchObject({ lower: 2, upper: infinity });
   });
 
-  test('of an even number with one of the middle two censored, the median is, too', () => {
+  test('for an even n, the median is censored if one of the middle two is', () => {
     expect(summarizeTrials(literalTrials(2, '> 60')).median).toEqual({
       atLeast: 31,
       atMost: infinity,
     });
   });
 
-  test('a trial censored early says little: the median may be it or the next', () => {
+  test('a trial that is censored early makes the median a range', () => {
     expect(summarizeTrials(literalTrials(3, 100, '> 60'))).toMatchObject({
       median: { atLeast: 60, atMost: 100 },
       maximum: { atLeast: 100, atMost: infinity },
     });
   });
 
-  test('unknown trials are counted apart, with their reasons', () => {
+  test('unknown trials are counted separately, with their reasons', () => {
     const trials = literalTrials('no final read', 5, 'not steady', 'no final read');
     expect(summarizeTrials(trials)).toMatchObject({
       n: 1,
@@ -74,7 +74,7 @@ describe('trials by hand', () => {
     });
   });
 
-  test('no trial that counts: no number', () => {
+  test('there is no value without a known or censored trial', () => {
     expect(summarizeTrials(literalTrials('no final read'))).toMatchObject({
       n: 0,
       unknown: 1,
@@ -84,12 +84,12 @@ describe('trials by hand', () => {
     });
   });
 
-  test('NaN is an unknown, and Infinity the largest', () => {
+  test('NaN is unknown, and Infinity is the largest value', () => {
     const trials = literalTrials(Number.NaN, 1, '> NaN', infinity, -infinity);
     expect(summarizeTrials(trials)).toMatchObject({
       n: 2,
       unknown: 3,
-      reasons: ['-Infinity is no measurement', 'NaN is no measurement'],
+      reasons: ['-Infinity is not a valid measurement', 'NaN is not a valid measurement'],
       maximum: { atLeast: infinity, atMost: infinity },
     });
   });
@@ -104,7 +104,7 @@ describe('trials by hand', () => {
     expect(interval).toMatchObject({ confidence: 0.9, coverage: 0.9375, reached: true });
   });
 
-  test('five trials cannot give 95 %: the extremes, with their 93.75 %', () => {
+  test('five trials cannot give 95 %: the interval is the extremes, at 93.75 %', () => {
     expect(summarizeTrials(literalTrials(1, 2, 3, 4, 5)).interval).toMatchObject({
       lower: 1,
       upper: 5,
@@ -131,16 +131,17 @@ describe('other quantiles', () => {
   });
 
   test('the interval of the 95th percentile is not symmetric', () => {
-    // P(B >= 99) = 3.7 % is too much for the upper tail, P(B < 90) = 1.1 % is not for the lower.
+    // P(B >= 99) = 3.7 % is too much for the upper tail. P(B < 90) = 1.1 % is allowed for the lower
+    // tail.
     expect(quantileOf(hundred, 0.95).interval).toMatchObject({ lower: 90, upper: 100 });
   });
 
-  test.each([0, 1, 95, Number.NaN])('a p of %d is a mistake of the caller', (p) => {
+  test.each([0, 1, 95, Number.NaN])('a p of %d is rejected', (p) => {
     expect(() => quantileOf(hundred, p)).toThrow(RangeError);
     expect(() => quantileOf(hundred, 0.5, p)).toThrow(RangeError);
   });
 
-  test.each([0, 3])('there is no rank %i of two', (rank) => {
+  test.each([0, 3])('rank %i of two trials is rejected', (rank) => {
     expect(() => orderStatistic(sampleOf(literalTrials(1, 2)), rank)).toThrow(RangeError);
   });
 });
@@ -154,7 +155,7 @@ const trial: fc.Arbitrary<Trial> = fc.oneof(
 const trials = fc.array(trial, { maxLength: 40 });
 const p = fc.double({ min: 0.01, max: 0.99, noNaN: true });
 
-/** Every bound of a summary, to be compared one by one. */
+/** All lower and upper bounds of a summary, for comparing them one by one. */
 const boundsOf = ({ median, maximum, interval }: TrialSummary): readonly number[] => [
   median?.atLeast ?? 0,
   median?.atMost ?? 0,
@@ -172,7 +173,7 @@ function expectNoneLower(before: readonly Trial[], after: readonly Trial[]): voi
 }
 
 describe('any trials', () => {
-  test('in any order, and again, they come to the same', () => {
+  test('give the same summary in any order and on a second run', () => {
     const shuffled = trials.chain((all) =>
       fc.tuple(
         fc.constant(all),
@@ -196,7 +197,7 @@ describe('any trials', () => {
     );
   });
 
-  test('a larger value lowers no bound', () => {
+  test('a larger value lowers no lower or upper bound', () => {
     fc.assert(
       fc.property(trials, fc.nat(), value, (all, index, more) => {
         const chosen = index % Math.max(1, all.length);
@@ -210,7 +211,7 @@ describe('any trials', () => {
     );
   });
 
-  test('to censor a value lowers no bound', () => {
+  test('censoring a value lowers no lower or upper bound', () => {
     fc.assert(
       fc.property(trials, fc.nat(), (all, index) => {
         const chosen = index % Math.max(1, all.length);
@@ -225,7 +226,7 @@ describe('any trials', () => {
     );
   });
 
-  test('what is said with some censored holds for what they really were', () => {
+  test('the summary with some trials censored also holds for their true values', () => {
     const recorded = fc.array(fc.tuple(value, value), { minLength: 1, maxLength: 40 });
     fc.assert(
       fc.property(recorded, p, (pairs, p) => {

@@ -1,25 +1,26 @@
 import { type QuantileInterval, quantileOfSample } from './quantile.ts';
 import { orderStatistic, type Sample, type Span, sampleOf, type Trial } from './sample.ts';
 
-/** What a measure came to across independent trials, in the measure's unit. */
+/** The summary of a measure across independent trials, in the measure's unit. */
 export interface TrialSummary extends Pick<Sample, 'censored' | 'reasons' | 'resolution'> {
   /** Known and censored trials. */
   readonly n: number;
-  /** Trials that say nothing, beside the n. */
+  /** The number of unknown trials. They are not included in n. */
   readonly unknown: number;
-  /** Undefined where n is 0. */
+  /** Undefined if n is 0. */
   readonly median: Span | undefined;
-  /** The largest seen, which is no bound on the next; undefined where n is 0. */
+  /** The largest observed value. A later trial may exceed it. Undefined if n is 0. */
   readonly maximum: Span | undefined;
-  /** Of the median; undefined where n is below 2. */
+  /** The confidence interval of the median. Undefined if n is below 2. */
   readonly interval: QuantileInterval | undefined;
 }
 
 /**
  * Median, maximum and the median's distribution-free confidence interval.
  *
- * A censored trial counts as +Infinity above and as what was recorded below: it is never dropped,
- * and neither end of the interval claims more than was seen. Unknown trials are counted apart.
+ * A censored trial is never dropped. It counts as Infinity for the upper end and as its recorded
+ * value for the lower end, so neither end goes beyond the evidence. Unknown trials are counted
+ * separately.
  *
  * @param confidence in (0, 1)
  */

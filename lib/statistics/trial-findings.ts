@@ -4,14 +4,14 @@ import type { Report } from '../core/report.ts';
 import { judge } from '../core/verdict.ts';
 import type { Span } from './sample.ts';
 
-/** What a measure found in one run, and between which bounds the truth lies. */
+/** A measure's finding in one run, with the range that contains the true value. */
 export interface TrialFinding {
   readonly measure: Pick<Measure, 'name' | 'unit' | 'kind'>;
   readonly subject: Subject;
   readonly finding: Finding;
-  /** Undefined where nothing can be concluded from it. */
+  /** Undefined if the finding is inconclusive. */
   readonly span: Span | undefined;
-  /** Why the span is wider than the finding, or why there is none. */
+  /** Why the range is wider than the finding's resolution, or why there is no range. */
   readonly caution: string;
 }
 
@@ -21,7 +21,10 @@ export const brief = ({ name, unit, kind }: Measure): TrialFinding['measure'] =>
   kind,
 });
 
-/** As judged: with the resolution that they have under a slow harness, and with every doubt. */
+/**
+ * The findings as the verdict sees them: with their resolution widened if the harness was slow, and
+ * without a range if the run is inconclusive.
+ */
 export function trialFindings(
   measure: Measure,
   { history, verdict }: Report,
@@ -30,28 +33,28 @@ export function trialFindings(
   const { doubts } = verdict;
   const { judgements } = judge({ history, measures: [measure], doubts, expect: anything });
   return judgements.map(({ finding }) => {
-    const doubt = doubtOf(measure, finding, { history, verdict });
+    const inconclusive = whyInconclusive(measure, finding, { history, verdict });
     const excuse = excuseOf(measure, finding, history);
     return {
       measure: brief(measure),
       subject: finding.subject,
       finding,
-      span: doubt === undefined ? spanOf(finding, excuse?.upToMs ?? 0) : undefined,
-      caution: doubt ?? excuse?.because ?? '',
+      span: inconclusive === undefined ? spanOf(finding, excuse?.upToMs ?? 0) : undefined,
+      caution: inconclusive ?? excuse?.because ?? '',
     };
   });
 }
 
-function doubtOf(
+function whyInconclusive(
   measure: Measure,
   finding: Finding,
   { history, verdict }: Pick<Report, 'history' | 'verdict'>,
 ): string | undefined {
   if (finding.status === 'unknown') return finding.reason;
-  // A loss is evidence in itself, whatever else went wrong.
+  // An observed safety violation counts even if the run is otherwise inconclusive.
   if (measure.kind === 'safety' && isSeen(finding)) return undefined;
-  const [doubt] = verdict.doubts;
-  if (doubt !== undefined) return doubt;
+  const [reason] = verdict.doubts;
+  if (reason !== undefined) return reason;
   const caution = cautionOf(measure, finding, history);
   return caution.kind === 'doubtful' ? caution.because : undefined;
 }
@@ -59,7 +62,7 @@ function doubtOf(
 const isSeen = (finding: Finding): boolean =>
   finding.status === 'censored' || (finding.status === 'known' && finding.value > 0);
 
-/** A machine that was slow can make a time longer and not shorter: it lowers the lower end alone. */
+/** A slow host can only lengthen a duration, so it lowers only the lower end of the range. */
 function spanOf(finding: Finding, excusedMs: number): Span | undefined {
   switch (finding.status) {
     case 'unknown':

@@ -4,7 +4,7 @@ import { fisher } from './two-rates.ts';
 const of = (events: number, n: number) => ({ events, n });
 
 test.each([
-  // Fisher's tea: 4 cups of 4 found, and 3 of 4.
+  // Fisher's tea-tasting experiment: 4 of 4 cups identified, and 3 of 4.
   [of(0, 4), of(4, 4), 1 / 70],
   [of(1, 4), of(3, 4), 17 / 70],
   // By hand: C(5,4) / C(10,4).
@@ -13,7 +13,7 @@ test.each([
   expect(fisher(before, after)).toBeCloseTo(expected, 12);
 });
 
-test('what happens equally often, or never, shows nothing', () => {
+test('equal rates, or no events, show no difference', () => {
   expect(fisher(of(3, 3), of(3, 3))).toBeCloseTo(1);
   expect(fisher(of(0, 5), of(0, 5))).toBe(1);
   expect(fisher(of(0, 0), of(5, 5))).toBe(1);

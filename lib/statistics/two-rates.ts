@@ -1,10 +1,13 @@
-/** In how many of how many independent trials something happened. */
+/** The number of trials in which an event occurred, out of n independent trials. */
 export interface Counted {
   readonly events: number;
   readonly n: number;
 }
 
-/** Fisher's exact test, one-sided: of all ways to spread the events seen, those with as many after. */
+/**
+ * Fisher's exact test, one-sided: the probability that at least this many of the events fall into
+ * `after` if both rates are equal.
+ */
 export function fisher(before: Counted, after: Counted): number {
   const events = before.events + after.events;
   const most = Math.min(events, after.n);

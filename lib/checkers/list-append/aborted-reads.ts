@@ -2,7 +2,10 @@ import type { Report } from './anomaly.ts';
 import { idOf, microOpAt, nameOf, type Operations } from './operations.ts';
 import type { Versions } from './versions.ts';
 
-/** G1a: a committed transaction read an element of one that failed. One sighting an element. */
+/**
+ * G1a: a committed transaction read an element that a failed one appended. Reported once per
+ * element.
+ */
 export function findAbortedReads(operations: Operations, versions: Versions, report: Report) {
   const { writers, reads, readUntil, strays, appends } = versions;
   writers.forEach((writer, place) => {
@@ -24,7 +27,7 @@ function see(operations: Operations, append: number, read: number, report: Repor
     const { key, value } = microOpAt(operations, append);
     return {
       transactions: [idOf(operations, writer), idOf(operations, reader)],
-      explanation: `${nameOf(operations, writer)} failed, and yet ${nameOf(operations, reader)} read its append of ${value} to key ${key}.`,
+      explanation: `${nameOf(operations, writer)} failed, but ${nameOf(operations, reader)} read its append of ${value} to key ${key}.`,
     };
   });
 }

@@ -1,7 +1,10 @@
 import type { Operations } from './operations.ts';
 import { NOWHERE, type Versions } from './versions.ts';
 
-/** Of each element of the order: the node that appended it, unless that failed or is unknown. */
+/**
+ * For each element of the version order, the node that appended it. NOWHERE if that transaction
+ * failed or cannot be identified.
+ */
 export function authorsOf({ nodeOf, transactions }: Operations, { writers, appends }: Versions) {
   return writers.map((writer) => {
     const append = appends[writer];
@@ -11,7 +14,7 @@ export function authorsOf({ nodeOf, transactions }: Operations, { writers, appen
   });
 }
 
-/** The ops whose appends no read shows and that did not fail. */
+/** The append ops that did not fail and that appear in no read. */
 export function unseenAppends(operations: Operations, versions: Versions): readonly number[] {
   const { transactions, nodeOf } = operations;
   const { appends, appendedAt } = versions;

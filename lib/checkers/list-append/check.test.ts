@@ -42,7 +42,7 @@ test('G1a, aborted read: an element of a failed transaction is seen', () => {
         type: 'G1a',
         violation: true,
         transactions: [1, 2],
-        explanation: 'T1 failed, and yet T2 read its append of 1 to key 1.',
+        explanation: 'T1 failed, but T2 read its append of 1 to key 1.',
       },
     ],
     counts: { G1a: 1 },
@@ -51,7 +51,7 @@ test('G1a, aborted read: an element of a failed transaction is seen', () => {
   expect(checkListAppend(history, { level: 'read-uncommitted' }).valid).toBe(true);
 });
 
-test('G1b, intermediate read: a state that its writer had not left behind', () => {
+test('G1b, intermediate read: a state that was not the final state of its writer', () => {
   const history = [transaction(1, [append(x, 1), append(x, 2)]), transaction(2, [read(x, 1)])];
   expect(found(history)).toEqual({ G1b: 1, 'G-single': 1 });
 });
@@ -111,7 +111,7 @@ test('G2-item, write skew (Berenson et al. 1995, A5B): allowed by snapshot isola
   expect(checkListAppend(history, { level: 'repeatable-read' }).valid).toBe(false);
 });
 
-test('G-nonadjacent, long fork (Sovran et al. 2011): two readers disagree who wrote first', () => {
+test('G-nonadjacent, long fork (Sovran et al. 2011): two readers disagree on the order of writes', () => {
   const history = [
     transaction(1, [append(x, 1)]),
     transaction(2, [append(y, 1)]),
@@ -122,7 +122,7 @@ test('G-nonadjacent, long fork (Sovran et al. 2011): two readers disagree who wr
   expect(checkListAppend(history, { level: 'snapshot-isolation' }).valid).toBe(false);
 });
 
-test('each type of a component is told: a read skew does not hide a write skew', () => {
+test('each anomaly type in a component is reported: a read skew does not hide a write skew', () => {
   const z = 3;
   const history = [
     transaction(1, [read(x), append(y, 1), append(z, 1)]),
@@ -132,7 +132,7 @@ test('each type of a component is told: a read skew does not hide a write skew',
   expect(found(history)).toEqual({ 'G-single': 1, 'G2-item': 1 });
 });
 
-test('a dependency outlives a failed append between the two', () => {
+test('a failed append between two appends does not break their dependency', () => {
   const history = [
     transaction(1, [append(x, 1), read(y, 1)]),
     transaction(2, [append(x, 2)], { outcome: 'fail' }),
@@ -152,7 +152,7 @@ test('lost update (Adya 1999, H_lu): both read the same version and appended', (
   expect(unread, 'the order of the appends is not needed').toMatchObject({ 'lost-update': 1 });
 });
 
-test('a read of the list that it then extends, never read again, is no anomaly', () => {
+test('reading a list and then appending to it is no anomaly, even if it is never read again', () => {
   expect(found([transaction(1, [read(x), append(x, 1)])])).toEqual({});
 });
 
@@ -177,11 +177,11 @@ test('incompatible order (Elle): two reads that are not prefixes of one list', (
   expect(anomalies[0]).toMatchObject({
     transactions: [3, 4],
     explanation:
-      'T3 read [1] in key 1 where T4 read [2]: the two states belong to no common order of appends.',
+      'T3 read [1] in key 1, but T4 read [2]: no single order of appends produces both lists.',
   });
 });
 
-test('duplicate elements (Elle): one append seen twice, and that alone', () => {
+test('duplicate elements (Elle): one append seen twice is reported as nothing else', () => {
   const history = [
     transaction(1, [append(x, 1)]),
     transaction(2, [append(x, 2)]),
@@ -191,7 +191,7 @@ test('duplicate elements (Elle): one append seen twice, and that alone', () => {
   expect(found(history, { level: 'read-uncommitted' })).toEqual({ 'duplicate-elements': 1 });
 });
 
-test('garbage read (Elle): an element that nobody appended', () => {
+test('garbage read (Elle): an element that was never appended', () => {
   const history = [transaction(1, [append(x, 1)]), transaction(2, [read(x, 1, 9)])];
   expect(found(history, { level: 'read-uncommitted' })).toEqual({ 'garbage-read': 1 });
 });
@@ -205,7 +205,7 @@ test.each([
   expect(found(history)).toMatchObject({ internal: 1 });
 });
 
-test('future read (Elle): it saw what it appended only later', () => {
+test('future read (Elle): a transaction reads an element that it appends later', () => {
   expect(found([transaction(1, [read(x, 1), append(x, 1)])])).toEqual({ 'future-read': 1 });
 });
 
@@ -232,7 +232,7 @@ test('stale read: G-single-realtime breaks strict serializability, not serializa
   expect(asked).toMatchObject({ valid: true, anomalies: [{ violation: false }] });
 });
 
-test('a lane that does not see its own append: G-single-process', () => {
+test('G-single-process: a client does not see its own append', () => {
   const history = [
     transaction(1, [append(x, 1)], { lane: 7, settledAt: 10 }),
     transaction(2, [read(x)], { lane: 7, invokedAt: 10 }),
@@ -241,7 +241,7 @@ test('a lane that does not see its own append: G-single-process', () => {
   expect(counts).toEqual({ 'G-single-process': 1 });
 });
 
-test('what nobody knows to have happened precedes nothing and is missed by nobody', () => {
+test('an unobserved transaction with an unknown outcome has no dependencies', () => {
   const history = [
     transaction(1, [append(x, 1)], { ...info, lane: 7, settledAt: 10 }),
     transaction(2, [read(x)], { lane: 7, invokedAt: 20, settledAt: 30 }),
@@ -252,7 +252,7 @@ test('what nobody knows to have happened precedes nothing and is missed by nobod
   expect(found(history, { level: 'strict-serializable' })).toEqual({});
 });
 
-test('what nobody was told of but somebody saw did happen', () => {
+test('a transaction with an unknown outcome counts as committed once its append is read', () => {
   const history = [
     transaction(1, [append(x, 1), append(y, 1)], info),
     transaction(2, [read(x, 1), read(y)]),
@@ -260,7 +260,7 @@ test('what nobody was told of but somebody saw did happen', () => {
   expect(found(history)).toEqual({ 'G-single': 1 });
 });
 
-test('instants that are equal are no order in real time', () => {
+test('equal timestamps give no real-time order', () => {
   const history = [
     transaction(1, [append(x, 1)], { settledAt: 10 }),
     transaction(2, [read(x)], { invokedAt: 10 }),
@@ -283,14 +283,14 @@ test.each<[string, readonly Transaction[]]>([
     ],
   ],
   [
-    'times that are none',
+    'an invalid timestamp',
     [transaction(1, [append(x, 1)], { invokedAt: Number.NaN, settledAt: Number.NaN })],
   ],
 ])('%s is no anomaly', (_, history) => {
   expect(found(history, { level: 'strict-serializable' })).toEqual({});
 });
 
-test('many unseen appends to one list and many readers of it stay linear and sound', () => {
+test('many unread appends to one list with many readers are checked correctly in linear time', () => {
   const updaters = Array.from({ length: 3_000 }, (_, id) => transaction(id, [append(x, id)]));
   const readers = Array.from({ length: 3_000 }, (_, id) => transaction(10_000 + id, [read(x)]));
   const cycle = [
@@ -303,7 +303,7 @@ test('many unseen appends to one list and many readers of it stay linear and sou
   expect(found(both)).toEqual({ 'lost-update': 1, 'G2-item': 1 });
 });
 
-test('all anomalies are counted, the first of each type told', () => {
+test('all anomalies are counted, and the first of each type are explained', () => {
   const history = Array.from({ length: 50 }, (_, id) => transaction(id, [read(id, 1)]));
   const { anomalies, counts } = checkListAppend(history, { level: 'serializable', perType: 3 });
   expect(counts).toEqual({ 'garbage-read': 50 });

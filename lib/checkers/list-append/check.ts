@@ -27,15 +27,20 @@ import { inferVersions } from './versions.ts';
 import type { Budget } from './walks.ts';
 
 export interface ListAppendOptions {
-  /** The isolation level that was promised: it tells which anomalies are violations. */
+  /** The expected isolation level. It determines which anomalies are violations. */
   readonly level: IsolationLevel;
-  /** Orders that close cycles, too; by default those the level needs (strict-serializable: both). */
+  /**
+   * Extra orders that can close a cycle. Default: those the level needs (both for
+   * strict-serializable).
+   */
   readonly orders?: readonly Order[];
-  /** How many anomalies of each type are told in full; 20 by default. All are counted. */
+  /**
+   * How many anomalies of each type are explained in full. Default: 20. All anomalies are counted.
+   */
   readonly perType?: number;
   /**
-   * How many edges the searches for shortest cycles may look at; 200 million by default, a few
-   * seconds. It bounds how short the cycles are that are told, never what is valid.
+   * How many edges the searches for shortest cycles may visit. Default: 200 million, which takes a
+   * few seconds. The limit affects only how short the reported cycles are, never `valid`.
    */
   readonly searchEdges?: number;
 }
@@ -43,13 +48,13 @@ export interface ListAppendOptions {
 export interface ListAppendResult {
   /** No violation of the level was found. */
   readonly valid: boolean;
-  /** Violations first, then by type; of each type the first few. */
+  /** The first few anomalies of each type: violations first, then sorted by type. */
   readonly anomalies: readonly Anomaly[];
-  /** How many of each type there are; of cycles: in how many strongly connected components. */
+  /** The count per type. A cycle type counts once per strongly connected component that has it. */
   readonly counts: Readonly<Partial<Record<AnomalyType, number>>>;
   /**
-   * False when some component was too large to try every cycle: there may be shorter ones, and
-   * further types of the same component. It says nothing against `valid`, which stays exact.
+   * False if a component was too large to try every cycle. That component may have shorter cycles
+   * and further anomaly types. `valid` is exact either way.
    */
   readonly exhaustive: boolean;
 }
@@ -70,8 +75,8 @@ const detectors = [
 /**
  * Checks a history of list-append transactions as Elle does (Kingsbury & Alvaro, "Elle: Inferring
  * Isolation Anomalies from Experimental Observations", VLDB 2020), with the anomalies of Adya's
- * thesis (1999). Linear in the operations and the elements read, but for the search within
- * strongly connected components, which is bounded.
+ * thesis (1999). Time is linear in the operations and the elements read, except for the search
+ * within strongly connected components, which `searchEdges` limits.
  */
 export function checkListAppend(
   transactions: readonly Transaction[],
@@ -95,7 +100,7 @@ export function checkListAppend(
   };
 }
 
-/** The dependencies of all keys and the orders; what a key tells by itself is reported. */
+/** Builds the edges for all keys and orders, and reports the anomalies that a single key shows. */
 function inferEdges(operations: Operations, orders: readonly Order[], report: Report): Edges {
   const { transactions, keys } = operations;
   const happened = Uint8Array.from(transactions, ({ outcome }) => Number(outcome === 'ok'));
@@ -113,7 +118,7 @@ function inferEdges(operations: Operations, orders: readonly Order[], report: Re
   return edges;
 }
 
-/** Shortest first, in nodes, each from its first node on. */
+/** Finds cycles, shortest first. Vertices are nodes, and each cycle starts at its lowest node. */
 function cyclesOf(edges: Edges, orders: readonly Order[], budget: Budget): readonly FoundCycle[] {
   const graph = graphOf(edges);
   const components = componentsOf(graph, ~0);

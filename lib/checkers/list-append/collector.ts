@@ -2,7 +2,7 @@ import type { IsolationLevel } from '../../core/isolation-level.ts';
 import type { Anomaly, AnomalyType, Report } from './anomaly.ts';
 import { violates } from './isolation.ts';
 
-/** Counts every sighting and keeps the first few of each type. */
+/** Counts every anomaly and keeps the first few of each type. */
 export function anomalyCollector(level: IsolationLevel, perType: number) {
   const counts = new Map<AnomalyType, number>();
   const kept: Anomaly[] = [];

@@ -1,21 +1,21 @@
 import type { Graph } from './graph.ts';
 import { scratch } from './scratch.ts';
 
-/** A vertex on no cycle. */
+/** Marks a vertex that is on no cycle. */
 export const ALONE = -1;
 
-/** Strongly connected components of two and more vertices. */
+/** Strongly connected components with at least two vertices. */
 export interface Components {
-  /** Of each vertex, from 0; or ALONE. */
+  /** The component of each vertex, numbered from 0, or ALONE. */
   readonly of: Int32Array;
   readonly count: number;
 }
 
 /**
- * Strongly connected components over the edges whose kind is in the mask.
+ * Finds the strongly connected components, using only edges whose kind is in the mask.
  *
- * Tarjan, "Depth-first search and linear graph algorithms" (1972), with its stack in arrays, so
- * that a long chain of transactions can not overflow the call stack.
+ * Tarjan, "Depth-first search and linear graph algorithms" (1972). The stack is kept in arrays, so
+ * that a long chain of transactions cannot overflow the call stack.
  */
 export function componentsOf({ vertices, start, to, kind }: Graph, mask: number): Components {
   const of = scratch(Int32Array, vertices).fill(ALONE);
@@ -49,7 +49,7 @@ export function componentsOf({ vertices, start, to, kind }: Graph, mask: number)
     isOpen[vertex] = 1;
   }
 
-  /** Goes on to the next vertex that is new; false when none is left. */
+  /** Enters the next unvisited neighbour. Returns false if there is none. */
   function descend(vertex: number): boolean {
     const end = start[vertex + 1] as number;
     let edge = cursor[vertex] as number;

@@ -2,7 +2,7 @@ import type { CycleName, CycleType } from './anomaly.ts';
 import { PROCESS, REALTIME, RELAY, RW, WR } from './edges.ts';
 import type { Graph } from './graph.ts';
 
-/** A step between two transactions, relays left out. */
+/** A step between two transactions, with relays removed. */
 export interface Hop {
   readonly from: number;
   readonly to: number;
@@ -10,7 +10,7 @@ export interface Hop {
   readonly key: number;
 }
 
-/** Takes a closed walk, as its edges, apart into cycles that meet no transaction twice. */
+/** Splits a closed walk, given as edges, into cycles that visit no transaction twice. */
 export function simpleCycles(graph: Graph, walk: readonly number[]): readonly (readonly Hop[])[] {
   const cycles: Hop[][] = [];
   const open: Hop[] = [];
@@ -27,7 +27,7 @@ export function simpleCycles(graph: Graph, walk: readonly number[]): readonly (r
   return cycles;
 }
 
-/** What Adya and Elle call a cycle of these kinds of edges. */
+/** The name that Adya and Elle give to a cycle with these kinds of edges. */
 export function nameOfCycle(cycle: readonly Hop[]): CycleName {
   const has = (kind: number) => cycle.some((hop) => hop.kind === kind);
   const type = typeOfCycle(cycle);

@@ -7,7 +7,7 @@ import type { MicroOp, Transaction } from './transaction.ts';
 
 type Kind = 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
 
-/** Transactions 0 .. n - 1 in a cycle of these kinds, each data step over a key of its own. */
+/** Transactions 0 .. n - 1 in a cycle with these edge kinds. Each data edge uses its own key. */
 function cycleOf(kinds: readonly Kind[]): readonly Transaction[] {
   const ops: MicroOp[][] = kinds.map(() => []);
   const changes: Partial<Transaction>[] = kinds.map(() => ({}));
@@ -33,7 +33,7 @@ function cycleOf(kinds: readonly Kind[]): readonly Transaction[] {
   return [...kinds.map((_, id) => transaction(id, ops[id] ?? [], changes[id])), ...witnesses];
 }
 
-/** The definitions once more, by the number and neighbourhood of rw steps. */
+/** An independent version of the definitions, based on the number and adjacency of rw edges. */
 function nameOf(kinds: readonly Kind[]): CycleName {
   const rw = kinds.filter((kind) => kind === 'rw').length;
   const inARow = kinds.some((kind, place) => kind === 'rw' && kinds.at(place - 1) === 'rw');
@@ -45,7 +45,7 @@ function nameOf(kinds: readonly Kind[]): CycleName {
 
 const dataKinds = fc.array(fc.constantFrom<Kind>('ww', 'wr', 'rw'), { minLength: 2, maxLength: 7 });
 
-test('a cycle of any kinds is found whole, by its name and as the only one', () => {
+test('a cycle of any edge kinds is found in full, named correctly, and reported alone', () => {
   const kinds = fc
     .tuple(fc.constantFrom<Kind | undefined>(undefined, 'process', 'realtime'), dataKinds)
     .map(([order, data]) => (order === undefined ? data : [order, ...data]));
@@ -63,7 +63,7 @@ test('a cycle of any kinds is found whole, by its name and as the only one', () 
   );
 });
 
-test('a cycle that lacks one step is none', () => {
+test('a cycle with one step removed is not reported', () => {
   fc.assert(
     fc.property(dataKinds, fc.nat(6), (cycle, missing) => {
       const whole = cycleOf(cycle);
@@ -77,7 +77,7 @@ test('a cycle that lacks one step is none', () => {
   );
 });
 
-test('the shortest of the cycles of one component is told', () => {
+test('the shortest cycle of a component is reported', () => {
   const long = cycleOf(['wr', 'wr', 'wr', 'wr', 'wr']);
   const chord = transaction(0, [...(long[0]?.ops ?? []), read(7, 1)]);
   const writer = transaction(2, [...(long[2]?.ops ?? []), append(7, 1)]);

@@ -4,8 +4,9 @@ import type { Operations } from './operations.ts';
 import { NOWHERE, type Versions } from './versions.ts';
 
 /**
- * Appends that no read shows come after all that some read shows (Elle, section 4): who appended
- * the last known element, and who read up to there, precede them.
+ * The appends to a key that appear in no read. They come after all appends that were read (Elle,
+ * section 4). So the writer of the last known element, and the transactions that read up to that
+ * element, precede them.
  */
 export interface Tail {
   readonly keyIndex: number;
@@ -15,7 +16,10 @@ export interface Tail {
   readonly unseen: readonly number[];
 }
 
-/** Marks the transactions that happened, though nobody was told: the order shows an append of them. */
+/**
+ * Marks transactions with an unknown outcome as committed if the version order contains one of
+ * their appends.
+ */
 export function markSeen(operations: Operations, versions: Versions, happened: Uint8Array) {
   const { transactions, nodeOf } = operations;
   const { appends, writers } = versions;
@@ -26,8 +30,8 @@ export function markSeen(operations: Operations, versions: Versions, happened: U
 }
 
 /**
- * Adds the ww, wr and rw edges that the version order of one key gives (Elle, section 4; Adya
- * 1999, section 3.1). Elements whose transaction failed or is unknown are stepped over.
+ * Adds the ww, wr and rw edges that follow from the version order of one key (Elle, section 4; Adya
+ * 1999, section 3.1). Skips elements whose transaction failed or cannot be identified.
  */
 export function addDependencies(
   operations: Operations,
@@ -57,7 +61,7 @@ export function addDependencies(
   return unseen.length === 0 ? undefined : { keyIndex, last, readers, unseen };
 }
 
-/** Adds the edges to those unseen appends whose transactions are known to have happened. */
+/** Adds the edges to unread appends whose transactions are known to have committed. */
 export function addTail(tail: Tail, happened: Uint8Array, edges: Edges) {
   const { keyIndex, last, readers } = tail;
   const unseen = tail.unseen.filter((node) => happened[node] === 1);
@@ -80,7 +84,7 @@ function addWriteOrder(authors: readonly number[], keyIndex: number, edges: Edge
   }
 }
 
-/** At each place the author there, or the last one before. */
+/** For each position, its author or else the nearest earlier author. */
 function carried(authors: readonly number[]): readonly number[] {
   const last = authors.slice();
   for (let place = 1; place < last.length; place++) {
@@ -89,7 +93,7 @@ function carried(authors: readonly number[]): readonly number[] {
   return last;
 }
 
-/** At each place the author there, or the next one after. */
+/** For each position, its author or else the nearest later author. */
 function carriedBack(authors: readonly number[]): readonly number[] {
   const next = authors.slice();
   for (let place = next.length - 2; place >= 0; place--) {
@@ -103,9 +107,9 @@ function unseenAuthors({ nodeOf }: Operations, appends: readonly number[]): read
 }
 
 /**
- * Every reader to every writer but itself, with linear edges: one chain of relays reaches the
- * writers down from a place, another those up from it, so that a reader that is the writer at
- * some place enters below and above it.
+ * Connects every reader to every writer except itself, with a linear number of edges. One chain of
+ * relays reaches the writers below a position, and another reaches those above it. A reader that is
+ * also a writer enters both chains next to its own position.
  */
 function addThroughRelays(
   readers: readonly number[],
@@ -124,7 +128,7 @@ function addThroughRelays(
   }
 }
 
-/** A relay for each writer that leads to it and to the relay before. */
+/** Adds one relay per writer, with an edge to that writer and an edge to the previous relay. */
 function chain(writers: readonly number[], keyIndex: number, edges: Edges): number[] {
   const relays: number[] = [];
   for (const writer of writers) {

@@ -9,7 +9,7 @@ const history = [
 ];
 const [readSkew] = checkListAppend(history, { level: 'serializable' }).anomalies;
 
-test('a cycle is drawn with its transactions, its steps and the colour of the text around', () => {
+test('a cycle is drawn with its transactions and steps, in the colour of the surrounding text', () => {
   const svg = readSkew === undefined ? '' : drawCycle(readSkew);
   expect(svg).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg" viewBox="0 0 \d+ \d+"/);
   expect(svg).toContain('<title>G-single: T1, T2</title>');
@@ -21,7 +21,7 @@ test('a cycle is drawn with its transactions, its steps and the colour of the te
   expect(svg).not.toMatch(/NaN|undefined|#[0-9a-f]{3}/i);
 });
 
-test('what comes from outside is escaped', () => {
+test('text from the history is escaped', () => {
   const hostile = '<script>"&' as unknown as number;
   const cycle = [
     { from: 1, to: 2, kind: 'rw', key: hostile, values: [hostile], explanation: '' },
@@ -39,7 +39,7 @@ test('what comes from outside is escaped', () => {
   expect(svg, 'orders are dashed').toContain('stroke-dasharray');
 });
 
-test('what is no cycle has no drawing', () => {
+test('an anomaly without a cycle has no drawing', () => {
   const [garbage] = checkListAppend([transaction(1, [read(1, 1)])], {
     level: 'serializable',
   }).anomalies;

@@ -10,9 +10,9 @@ const MARGIN = { x: 180, y: 60 };
 const LINE = 16;
 
 /**
- * An anomaly's cycle as a self-contained SVG: a box for each transaction, an arrow for each step
- * with its kind, key and elements. It takes the colour of the text around it (currentColor).
- * Empty for an anomaly that is no cycle.
+ * Draws an anomaly's cycle as a self-contained SVG: a box for each transaction, and an arrow for
+ * each step, labelled with its kind, key and elements. It uses the colour of the surrounding text
+ * (currentColor). Returns an empty string if the anomaly is not a cycle.
  */
 export function drawCycle({ type, cycle }: Anomaly): string {
   if (cycle === undefined || cycle.length === 0) return '';
@@ -34,7 +34,7 @@ export function drawCycle({ type, cycle }: Anomaly): string {
   ].join('\n');
 }
 
-/** From the left, clockwise, by the share of a whole turn. */
+/** A point on the ellipse. `turn` is the fraction of a full turn, clockwise from the left. */
 function onEllipse(centre: Point, radius: Point, turn: number): Point {
   const angle = Math.PI * (1 + 2 * turn);
   return {
@@ -48,7 +48,9 @@ function box(name: string, { x, y }: Point): string {
   return `<rect x="${round(left)}" y="${round(top)}" width="${BOX.width}" height="${BOX.height}" rx="6" fill="none" stroke="currentColor" stroke-width="1.5"/><text x="${round(x)}" y="${round(y + 5)}" text-anchor="middle" font-weight="bold">${escapeText(name)}</text>`;
 }
 
-/** Bends to the left of its direction, which is outwards, so that both ways of a pair are apart. */
+/**
+ * The arrow bends to its left (outwards), so that opposite arrows between two boxes do not overlap.
+ */
 function arrow(step: Step, from: Point, to: Point, centre: Point): string {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy);
@@ -65,7 +67,9 @@ function arrow(step: Step, from: Point, to: Point, centre: Point): string {
   return `<path d="M${at(start)} Q${at(bend)} ${at(end)}" fill="none" stroke="currentColor" stroke-width="1.5"${dashes(step)}/>${head(bend, end)}${label(step, middle, centre)}`;
 }
 
-/** Where the line from a box's middle to a point leaves the box, and a little air. */
+/**
+ * The point at which the line from a box's centre to `towards` leaves the box, plus a small gap.
+ */
 function atBorder(middle: Point, towards: Point): Point {
   const [dx, dy] = [towards.x - middle.x, towards.y - middle.y];
   const share = Math.min(
@@ -85,7 +89,7 @@ function head(from: Point, tip: Point): string {
   return `<polygon points="${at(tip)} ${at(wing(0.4))} ${at(wing(-0.4))}"/>`;
 }
 
-/** Beside the arrow, away from the middle of the drawing. */
+/** Places the label beside the arrow, on the outer side of the drawing. */
 function label(step: Step, { x, y }: Point, centre: Point): string {
   const distance = Math.max(Math.hypot(x - centre.x, y - centre.y), 1);
   const outward = { x: (x - centre.x) / distance, y: (y - centre.y) / distance };
@@ -112,13 +116,13 @@ function labelLines({ kind, key, values }: Step): readonly string[] {
     case 'rw':
       return [`rw key ${key}`, `did not see ${values[0]}`];
     case 'process':
-      return ['same lane', 'ended before'];
+      return ['same client', 'ended before'];
     case 'realtime':
       return ['real time', 'ended before'];
   }
 }
 
-/** Orders of lanes and time are dashed: they are not in the data. */
+/** Process and real-time edges are dashed, because they do not come from the data. */
 function dashes({ kind }: Step): string {
   return kind === 'process' || kind === 'realtime' ? ' stroke-dasharray="6 4"' : '';
 }

@@ -1,12 +1,15 @@
 import { scratch } from './scratch.ts';
 
-/** Kinds of edges, as bits, so that a set of them is a mask. */
+/** Edge kinds. Each is one bit, so that a set of kinds is a mask. */
 export const WW = 1;
 export const WR = 2;
 export const RW = 4;
 export const PROCESS = 8;
 export const REALTIME = 16;
-/** Goes on from a relay, a vertex that stands for no transaction: no step of its own. */
+/**
+ * An edge that leaves a relay, which is a vertex without a transaction. It does not count as a
+ * step.
+ */
 export const RELAY = 32;
 
 export const DATA = WW | WR | RW;
@@ -14,8 +17,8 @@ export const DATA = WW | WR | RW;
 const NO_KEY = -1;
 
 /**
- * A growing list of edges between vertices. Vertices are nodes (transactions) first; relays after
- * them let many transactions precede many others without an edge for every pair.
+ * A growing list of edges. The first vertices are nodes (transactions), and the rest are relays.
+ * Relays let many transactions precede many others without an edge for every pair.
  */
 export interface Edges {
   readonly nodes: number;
@@ -25,13 +28,13 @@ export interface Edges {
   readonly blocks: Block[];
 }
 
-/** Some edges next to each other in the list, in columns. */
+/** Consecutive edges of the list, stored in columns. */
 export interface Block {
   length: number;
   readonly from: Int32Array;
   readonly to: Int32Array;
   readonly kind: Uint8Array;
-  /** Key index of the edges that come from data. */
+  /** The key index, for edges that come from data. */
   readonly key: Int32Array;
 }
 
@@ -46,7 +49,7 @@ export function addRelay(edges: Edges): number {
   return edges.vertices++;
 }
 
-/** Adds an edge; none from a vertex to itself. */
+/** Adds an edge, unless it leads from a vertex to itself. */
 export function addEdge(edges: Edges, from: number, to: number, kind: number, key = NO_KEY) {
   if (from === to) return;
   const block = roomyBlock(edges);
@@ -58,7 +61,10 @@ export function addEdge(edges: Edges, from: number, to: number, kind: number, ke
   block.key[place] = key;
 }
 
-/** The last block, or if that is full one as large as all before: nothing has to move. */
+/**
+ * Returns the last block. If it is full, adds a block as large as all earlier ones (up to a
+ * maximum), so nothing is copied.
+ */
 function roomyBlock({ blocks, length }: Edges): Block {
   const last = blocks.at(-1) as Block;
   if (last.length < last.from.length) return last;

@@ -8,14 +8,14 @@ import { type Budget, type Rule, walkFinder } from './walks.ts';
 
 export interface FoundCycle {
   readonly name: CycleName;
-  /** In vertices of the graph that was searched. */
+  /** Vertices are numbered as in the graph that was searched. */
   readonly hops: readonly Hop[];
 }
 
-/** How to look for one type of cycle: from each seed edge, a shortest way back. */
+/** How to search for one type of cycle: from each seed edge, find a shortest path back. */
 interface Plan {
   readonly types: readonly CycleType[];
-  /** Data edges of the graph whose components are searched, and that a walk may take. */
+  /** The data edge kinds that define the components to search and that a walk may use. */
   readonly within: number;
   readonly seeds: number;
   readonly rule: Rule;
@@ -29,18 +29,21 @@ const plans: readonly Plan[] = [
   { types: ['G2-item'], within: DATA, seeds: RW, rule: 'together' },
 ];
 
-/** Where all the searches for shortest cycles gave out, the first that comes. */
+/**
+ * The fallback if the searches for shortest cycles run out of budget: accepts a cycle of any type.
+ */
 const anyCycle: Plan = { types: cycleTypes, within: DATA, seeds: RW, rule: 'free' };
 
-/** Edges that the search of one type in one component may look at, for each of its edges. */
+/** The search for one type in one component may visit this many edges per edge of the component. */
 const SEARCH_FACTOR = 4;
 const SEARCH_AT_LEAST = 1_000_000;
 
 /**
- * A shortest cycle of each type in each component, of data alone and with each of the orders.
+ * Finds a shortest cycle of each type in each component: first with data edges alone, then with
+ * each order added.
  *
- * That a component holds an anomaly is decided exactly, by its strong connection. The budget
- * bounds only how many seeds are tried for a shorter cycle; each search tries one at least.
+ * Strong connectivity decides exactly whether a component contains an anomaly. The budget limits
+ * only how many seeds are tried for a shorter cycle. Each search tries at least one seed.
  */
 export function findCycles(
   graph: Graph,
@@ -92,7 +95,7 @@ export function findCycles(
     return best;
   }
 
-  /** The regions in which a cycle of the plan's types is known already. */
+  /** The regions in which a cycle of the plan's types has already been found. */
   function knownRegions({ types }: Plan, regions: Int32Array) {
     const half = regions.length > graph.vertices ? graph.vertices : 0;
     const known = found.filter(({ name }) => types.includes(typeOf(name)));
@@ -104,7 +107,10 @@ export function findCycles(
   }
 }
 
-/** Data alone, then with the order of lanes, then with that of real time, which holds the former. */
+/**
+ * Data edges alone, then with process order, then with real-time order, which includes process
+ * order.
+ */
 function variantsOf(orders: readonly Order[]) {
   const process = orders.includes('process') ? PROCESS : 0;
   const variants = [{ mask: 0, need: 0 }];

@@ -22,7 +22,7 @@ function row({ start, from, to, kind, key }: Graph, of: number): readonly Edge[]
   return Array.from(columns[0] ?? [], (_, at) => columns.map((column) => column[at]) as never);
 }
 
-test('each vertex has the edges that leave it, in their order, and none to itself', () => {
+test('each vertex has its outgoing edges in order, and no edge to itself', () => {
   fc.assert(
     fc.property(fc.array(edge, { maxLength: 200, size: 'max' }), (list) => {
       const graph = graphWith(list);
@@ -34,7 +34,7 @@ test('each vertex has the edges that leave it, in their order, and none to itsel
   );
 });
 
-test('three million edges are all there, whatever blocks they came in', () => {
+test('none of three million edges is lost between blocks', () => {
   const count = 3_000_000;
   const edges = noEdges(2);
   for (let key = 0; key < count; key++) addEdge(edges, key % 2, 1 - (key % 2), 1, key);

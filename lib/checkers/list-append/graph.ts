@@ -6,7 +6,7 @@ import { scratch } from './scratch.ts';
  * `start[v] .. start[v + 1]`, in the order in which they were added.
  */
 export interface Graph {
-  /** Vertices below this are transactions, the others relays. */
+  /** Vertices below this number are transactions. The others are relays. */
   readonly nodes: number;
   readonly vertices: number;
   readonly start: Int32Array;
@@ -16,7 +16,9 @@ export interface Graph {
   readonly key: Int32Array;
 }
 
-/** Counting sort by the vertex that is left, from the last edge on, so that rows keep its order. */
+/**
+ * Counting sort by source vertex. It runs backwards, so that each row keeps the order of its edges.
+ */
 export function graphOf({ nodes, vertices, length, blocks }: Edges): Graph {
   const start = rowEnds(vertices, blocks);
   const graph = {
@@ -42,7 +44,7 @@ export function graphOf({ nodes, vertices, length, blocks }: Edges): Graph {
   return graph;
 }
 
-/** How many edges leave each vertex and all before it. */
+/** The cumulative number of outgoing edges, up to and including each vertex. */
 function rowEnds(vertices: number, blocks: readonly Block[]): Int32Array {
   const ends = scratch(Int32Array, vertices + 1);
   for (const { length, from } of blocks) {

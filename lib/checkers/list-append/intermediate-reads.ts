@@ -4,9 +4,10 @@ import { listAt, type Versions } from './versions.ts';
 import { listWords } from './words.ts';
 
 /**
- * G1b: a transaction read a state that another made on its way, not the last one it made.
+ * G1b: a transaction read an intermediate state of another transaction, not its final state.
  *
- * Of a writer that failed it is G1a; of one that nobody knows about it is one of the two.
+ * If the writer failed, the anomaly is G1a instead. If the writer's outcome is unknown, it is one
+ * of the two.
  */
 export function findIntermediateReads(operations: Operations, versions: Versions, report: Report) {
   const { transactions, nodeOf } = operations;
@@ -21,7 +22,7 @@ export function findIntermediateReads(operations: Operations, versions: Versions
     if (nodeOf[later] !== node || reader === node || transactions[node]?.outcome === 'fail') return;
     report('G1b', () => ({
       transactions: [idOf(operations, node), idOf(operations, reader)],
-      explanation: `${nameOf(operations, reader)} read ${listWords(listAt(operations, read))} of key ${key}, which ends with ${microOpAt(operations, append).value} of ${nameOf(operations, node)}; but ${nameOf(operations, node)} appended ${microOpAt(operations, later).value} after it, so that no other transaction should have seen that state.`,
+      explanation: `${nameOf(operations, reader)} read ${listWords(listAt(operations, read))} of key ${key}, which ends with ${microOpAt(operations, append).value} from ${nameOf(operations, node)}. But ${nameOf(operations, node)} appended ${microOpAt(operations, later).value} after it, so no other transaction should have seen that intermediate state.`,
     }));
   });
 }

@@ -4,11 +4,12 @@ import type { MicroOp, Transaction } from './transaction.ts';
 import { listWords } from './words.ts';
 
 /**
- * What one committed transaction tells against itself; one sighting of a kind a transaction.
+ * Finds committed transactions that contradict themselves. Each kind is reported once per
+ * transaction.
  *
- * Internal: a read that contradicts the transaction's own earlier read or appends of that key
- * (axiom INT of Cerone, Bernardi & Gotsman 2015). Future read: it shows an element that the
- * transaction appends only later (Elle's list-append analysis).
+ * Internal: a read contradicts the transaction's own earlier read or appends of that key (axiom INT
+ * of Cerone, Bernardi & Gotsman 2015). Future read: a read contains an element that the transaction
+ * appends only later (Elle's list-append analysis).
  */
 export function findContradictions(operations: Operations, report: Report) {
   operations.transactions.forEach((transaction, node) => {
@@ -26,7 +27,7 @@ export function findContradictions(operations: Operations, report: Report) {
   });
 }
 
-/** Whether a transaction has a key twice. Most have not, and need not be looked at in full. */
+/** Whether a transaction uses a key twice. Most do not, and so need no full check. */
 function comesBack({ keyOf, firstOp }: Operations, node: number): boolean {
   const first = firstOp[node] as number;
   const end = firstOp[node + 1] as number;
@@ -50,7 +51,7 @@ function internalCase({ ops }: Transaction): string | undefined {
       );
     if (!holds) {
       const after = before === undefined ? `a list that ends with` : 'exactly';
-      return `read ${listWords(op.value)} of key ${op.key} where its own earlier operations leave ${after} ${listWords(expected)}.`;
+      return `read ${listWords(op.value)} of key ${op.key}, but its own earlier operations imply ${after} ${listWords(expected)}.`;
     }
   }
   return undefined;
@@ -58,7 +59,10 @@ function internalCase({ ops }: Transaction): string | undefined {
 
 const nothing: readonly number[] = [];
 
-/** The last answered read of the key before `at`, and the transaction's own appends since it. */
+/**
+ * The last read of the key before `at` that has a result, and the transaction's own appends since
+ * then.
+ */
 function earlier(ops: readonly MicroOp[], at: number) {
   const { key } = ops[at] as MicroOp;
   let own = nothing;

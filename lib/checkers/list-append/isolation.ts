@@ -1,7 +1,7 @@
 import type { IsolationLevel } from '../../core/isolation-level.ts';
 import { type AnomalyType, cycleTypes, type Order } from './anomaly.ts';
 
-/** PL-1. Versions that nobody wrote or that come twice are in no history of Adya's at all. */
+/** PL-1. Adya's model does not allow versions that were never written or that appear twice. */
 const readUncommitted: readonly AnomalyType[] = ['G0', 'garbage-read', 'duplicate-elements'];
 
 /** PL-2: G1. Elle counts dirty updates and incompatible orders as G1a, future reads as G1c. */
@@ -24,7 +24,7 @@ const snapshotIsolation: readonly AnomalyType[] = [
   'G-nonadjacent',
 ];
 
-/** PL-2.99: G1 and G2-item, of which G-single and G-nonadjacent are cases where all is items. */
+/** PL-2.99: G1 and G2-item. Without predicates, G-single and G-nonadjacent are cases of G2-item. */
 const repeatableRead: readonly AnomalyType[] = [...snapshotIsolation, 'G2-item'];
 
 const ordered = cycleTypes.flatMap((type): AnomalyType[] => [
@@ -49,7 +49,7 @@ export function violates(type: AnomalyType, level: IsolationLevel): boolean {
   return forbidden[level].has(type);
 }
 
-/** The orders without which the level's anomalies can not be found. */
+/** The orders that are needed to find the anomalies which the level forbids. */
 export function ordersOf(level: IsolationLevel): readonly Order[] {
   return level === 'strict-serializable' ? ['process', 'realtime'] : [];
 }

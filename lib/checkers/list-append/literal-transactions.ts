@@ -4,7 +4,7 @@ export const append = (key: number, value: number): Append => ({ f: 'append', ke
 
 export const read = (key: number, ...value: readonly number[]): Read => ({ f: 'r', key, value });
 
-/** A transaction as a test writes it: committed, and at the same time as all others. */
+/** Builds a transaction for a test. By default it is committed and concurrent with all others. */
 export function transaction(
   id: number,
   ops: readonly MicroOp[],

@@ -1,6 +1,6 @@
 import type { MicroOp, Transaction } from './transaction.ts';
 
-/** What a transaction of the model does, and what its client learns of it. */
+/** The operations of a model transaction, and the outcome that its client sees. */
 export interface Program {
   readonly ops: readonly { readonly f: 'append' | 'r'; readonly key: number }[];
   readonly fate: 'ok' | 'fail' | 'info, committed' | 'info, aborted';
@@ -18,11 +18,13 @@ interface Running {
 }
 
 /**
- * Runs programs on a store that keeps its isolation level by construction, for tests: the lanes
- * share the programs out, and the schedule says which lane moves next by one operation.
+ * Runs programs on a model store that provides its isolation level by construction. For tests. The
+ * programs are distributed among the clients, and `schedule` picks the client that runs the next
+ * operation.
  *
- * Serializable is strict two-phase locking; snapshot isolation reads as of the begin, and the
- * first updater wins; read committed locks appends alone. Whoever would wait aborts.
+ * Serializable uses strict two-phase locking. Snapshot isolation reads from a snapshot taken at the
+ * start, and the first updater wins. Read committed locks only appends. A transaction aborts
+ * instead of waiting for a lock.
  */
 export function runModel(
   programs: readonly Program[],
@@ -85,11 +87,11 @@ export function runModel(
     for (const { f, key, value } of isCommitted ? ops : []) {
       if (f === 'append') committed.set(key, [...(committed.get(key) ?? []), value as number]);
     }
-    const told = ops.map((op) =>
+    const reported = ops.map((op) =>
       op.f === 'r' && outcome !== 'ok' ? { ...op, value: undefined } : op,
     );
     const settledAt = outcome === 'info' ? Number.POSITIVE_INFINITY : now;
-    history.push({ id, lane, invokedAt, settledAt, outcome, ops: told });
+    history.push({ id, lane, invokedAt, settledAt, outcome, ops: reported });
   }
 }
 

@@ -40,23 +40,26 @@ test('two-phase locking has no anomaly of any kind', () => {
 test.each<[Isolation, IsolationLevel]>([
   ['snapshot-isolation', 'snapshot-isolation'],
   ['read-committed', 'read-committed'],
-])('a store with %s violates %s never, and serializability at times', (isolation, level) => {
-  let anomalies = 0;
-  fc.assert(
-    fc.property(historyOf(isolation), (history) => {
-      const { valid, counts } = checkListAppend(history, {
-        level,
-        orders: ['process', 'realtime'],
-      });
-      expect(valid, JSON.stringify(counts)).toBe(true);
-      if (!checkListAppend(history, { level: 'serializable' }).valid) anomalies++;
-    }),
-    { numRuns: 400 },
-  );
-  expect(anomalies).toBeGreaterThan(0);
-});
+])(
+  'a store with %s never violates %s, but sometimes violates serializability',
+  (isolation, level) => {
+    let anomalies = 0;
+    fc.assert(
+      fc.property(historyOf(isolation), (history) => {
+        const { valid, counts } = checkListAppend(history, {
+          level,
+          orders: ['process', 'realtime'],
+        });
+        expect(valid, JSON.stringify(counts)).toBe(true);
+        if (!checkListAppend(history, { level: 'serializable' }).valid) anomalies++;
+      }),
+      { numRuns: 400 },
+    );
+    expect(anomalies).toBeGreaterThan(0);
+  },
+);
 
-test('the order of the input and a second run change nothing', () => {
+test('the result is the same in any input order and on a second run', () => {
   const shuffled = historyOf('read-committed').chain((history) =>
     fc.tuple(
       fc.constant(history),
@@ -73,9 +76,11 @@ test('the order of the input and a second run change nothing', () => {
   );
 });
 
-describe('one anomaly put into a serializable history is found', () => {
+describe('one anomaly added to a serializable history is found', () => {
   const KEY = 50;
-  /** Two lists under a key of their own, and a transaction long before and one long after all. */
+  /**
+   * Two lists with their own keys, plus one transaction long before and one long after all others.
+   */
   const first = late(9_001, 10_000, [append(KEY, 1), append(KEY, 2)]);
   const second = late(9_002, 11_000, [append(KEY, 3)]);
   const all = late(9_003, 12_000, [read(KEY, 1, 2, 3)]);
@@ -118,23 +123,23 @@ describe('one anomaly put into a serializable history is found', () => {
     );
   });
 
-  test('G1a, when the client of a commit that was seen is told that it failed', () => {
+  test('G1a, if a commit was read but its client got a failure', () => {
     fc.assert(
       fc.property(historyOf('serializable'), fc.nat(), (history, choice) => {
         const seen = history.filter((one) => one.outcome === 'ok' && isSeen(one, history));
         const victim = seen[choice % Math.max(1, seen.length)];
         fc.pre(victim !== undefined);
-        const told = history.map((one) =>
+        const reported = history.map((one) =>
           one === victim ? { ...one, outcome: 'fail' as const } : one,
         );
-        expect(checkListAppend(told, strict).counts).toHaveProperty('G1a');
+        expect(checkListAppend(reported, strict).counts).toHaveProperty('G1a');
       }),
       { numRuns: 200 },
     );
   });
 });
 
-/** Begins at the time and takes 500 ms, in a lane of its own. */
+/** Starts at the given time and takes 500 ms, on its own client. */
 function late(id: number, invokedAt: number, ops: readonly MicroOp[]): Transaction {
   return { id, lane: id, invokedAt, settledAt: invokedAt + 500, outcome: 'ok', ops };
 }

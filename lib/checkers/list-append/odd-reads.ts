@@ -3,7 +3,10 @@ import { idOf, nameOf, type Operations } from './operations.ts';
 import { distinct, listAt, NOWHERE, UNPLACED, type Versions } from './versions.ts';
 import { listWords } from './words.ts';
 
-/** Garbage read: an element that no transaction appended (Elle, section 6). One an element. */
+/**
+ * Garbage read: an element that no transaction appended (Elle, section 6). Reported once per
+ * element.
+ */
 export function findGarbageReads(operations: Operations, versions: Versions, report: Report) {
   const { order, writers, reads, readUntil, strays } = versions;
   writers.forEach((writer, place) => {
@@ -22,7 +25,10 @@ export function findGarbageReads(operations: Operations, versions: Versions, rep
   }
 }
 
-/** Duplicate elements: an element that was appended once came twice in a read. One a read. */
+/**
+ * Duplicate elements: a read contains an element twice that was appended once. Reported once per
+ * read.
+ */
 export function findDuplicateElements(operations: Operations, versions: Versions, report: Report) {
   const { order, reads, readUntil, key } = versions;
   reads.forEach((read, index) => {
@@ -32,12 +38,12 @@ export function findDuplicateElements(operations: Operations, versions: Versions
     const reader = operations.nodeOf[read] as number;
     report('duplicate-elements', () => ({
       transactions: [idOf(operations, reader)],
-      explanation: `${nameOf(operations, reader)} read ${twice} more than once in key ${key}: ${listWords(list)}, where the order without repetitions is ${listWords(order)}.`,
+      explanation: `${nameOf(operations, reader)} read ${twice} more than once in key ${key}: ${listWords(list)}. Without duplicates, the order is ${listWords(order)}.`,
     }));
   });
 }
 
-/** Incompatible order: a read that is no prefix of the longest one (Elle, section 4). */
+/** Incompatible order: a read that is not a prefix of the longest read (Elle, section 4). */
 export function findIncompatibleOrders(operations: Operations, versions: Versions, report: Report) {
   const { order, reads, readUntil, key } = versions;
   reads.forEach((read, index) => {
@@ -51,7 +57,7 @@ export function findIncompatibleOrders(operations: Operations, versions: Version
     ];
     report('incompatible-order', () => ({
       transactions: [...new Set([idOf(operations, other), idOf(operations, reader)])],
-      explanation: `${nameOf(operations, other)} read ${listWords(order.slice(0, place + 1))} in key ${key} where ${nameOf(operations, reader)} read ${listWords(list.slice(0, place + 1))}: the two states belong to no common order of appends.`,
+      explanation: `${nameOf(operations, other)} read ${listWords(order.slice(0, place + 1))} in key ${key}, but ${nameOf(operations, reader)} read ${listWords(list.slice(0, place + 1))}: no single order of appends produces both lists.`,
     }));
   });
 }

@@ -2,10 +2,11 @@ import { scratch } from './scratch.ts';
 import type { MicroOp, Transaction } from './transaction.ts';
 
 /**
- * All micro-operations of a history, numbered through and grouped by key.
+ * All micro-operations of a history, numbered and grouped by key.
  *
- * Numbers: a *node* is a transaction's position by id; an *op* a micro-operation's position when
- * all are laid end to end in that order; a *key index* a key's place in order of appearance.
+ * There are three kinds of index. A *node* is a transaction's position when sorted by id. An *op*
+ * is a micro-operation's position when the transactions are concatenated in that order. A *key
+ * index* is a key's position in order of first appearance.
  */
 export interface Operations {
   readonly transactions: readonly Transaction[];
@@ -31,7 +32,7 @@ export function microOpAt({ transactions, nodeOf, firstOp }: Operations, op: num
   return transactions[node]?.ops[op - (firstOp[node] as number)] as MicroOp;
 }
 
-/** A transaction's name in sentences. */
+/** A transaction's name in explanations, for example T7. */
 export function nameOf({ transactions }: Operations, node: number): string {
   return `T${transactions[node]?.id}`;
 }
@@ -40,7 +41,10 @@ export function idOf({ transactions }: Operations, node: number): number {
   return transactions[node]?.id as number;
 }
 
-/** Whether the transactions come by id, and how many ops they have: in one go, they may be far apart. */
+/**
+ * Checks whether the transactions are sorted by id, and counts their ops. Uses one pass, because
+ * they may be far apart in memory.
+ */
 function survey(transactions: readonly Transaction[]) {
   let isSorted = true;
   let total = 0;
@@ -75,7 +79,7 @@ function internKeys(transactions: readonly Transaction[], total: number) {
   return { keys, keyOf, nodeOf, firstOp };
 }
 
-/** Counting sort, from the last on, so that the ops of a key stay in ascending order. */
+/** Counting sort. It runs backwards, so that the ops of a key stay in ascending order. */
 function groupByKey(keyOf: Int32Array, keys: number) {
   const opsStart = scratch(Int32Array, keys + 1);
   for (const key of keyOf) opsStart[key] = (opsStart[key] as number) + 1;

@@ -7,8 +7,9 @@ import { append, read, transaction } from './literal-transactions.ts';
 import type { MicroOp, Transaction } from './transaction.ts';
 
 /**
- * Small histories whose reads are prefixes of one order per key, and otherwise wild; checked
- * against the definitions taken word by word: every edge, every simple cycle.
+ * Small random histories whose only constraint is that reads are prefixes of one order per key.
+ * They are checked against a literal implementation of the definitions, which lists every edge and
+ * every simple cycle.
  */
 const KEYS = 3;
 const wild: fc.Arbitrary<readonly Transaction[]> = fc
@@ -38,12 +39,12 @@ const wild: fc.Arbitrary<readonly Transaction[]> = fc
         .sort((one, other) => (ranks[one % 30] ?? 0) - (ranks[other % 30] ?? 0) || one - other),
     );
     return drafts.map(({ ops, lane, invokedAt, lasts, outcome }, id) => {
-      const told = ops.map(([isAppend, key, length], place): MicroOp => {
+      const reported = ops.map(([isAppend, key, length], place): MicroOp => {
         if (isAppend) return append(key, id * 10 + place);
         if (outcome !== 'ok') return { f: 'r', key, value: undefined };
         return read(key, ...(total[key] ?? []).slice(0, length % ((total[key]?.length ?? 0) + 1)));
       });
-      return transaction(id, told, { lane, invokedAt, settledAt: invokedAt + lasts, outcome });
+      return transaction(id, reported, { lane, invokedAt, settledAt: invokedAt + lasts, outcome });
     });
   });
 
@@ -106,7 +107,10 @@ function edgesOf(history: readonly Transaction[], withOrders: boolean): readonly
   );
 }
 
-/** Whether of two dependencies between the same two the first makes the graver anomaly. */
+/**
+ * Whether the first of two dependencies between the same transactions gives the more severe
+ * anomaly.
+ */
 function isGraver(one: Edge, other: Edge): boolean {
   const data = ['ww', 'wr', 'rw'];
   return (
@@ -117,7 +121,7 @@ function isGraver(one: Edge, other: Edge): boolean {
   );
 }
 
-/** Shortest length of each name, over all simple cycles. */
+/** The shortest length for each cycle name, over all simple cycles. */
 function shortestByName(edges: readonly Edge[]): ReadonlyMap<CycleName, number> {
   const lengths = new Map<CycleName, number>();
   const extend = (path: readonly Edge[]) => {
@@ -146,7 +150,10 @@ function nameOf(cycle: readonly Edge[]): CycleName {
   return kinds.includes('process') ? `${type}-process` : type;
 }
 
-/** Without its order: in a component where that type is known, its variants are not looked for. */
+/**
+ * The type without its order suffix. Once a type is found in a component, its variants are not
+ * searched for.
+ */
 const baseOf = (type: string): string => type.replace(/-(process|realtime)$/, '');
 
 const levels = [
@@ -158,7 +165,7 @@ const levels = [
   'strict-serializable',
 ] as const;
 
-test('what is found is there, none is shorter, and each level is judged by all that is there', () => {
+test('every reported cycle exists and is a shortest one, and each level is judged by all existing cycles', () => {
   const seen = new Set<string>();
   fc.assert(
     fc.property(wild, fc.boolean(), (history, withOrders) => {
@@ -190,7 +197,7 @@ test('what is found is there, none is shorter, and each level is judged by all t
   expect([...seen]).toEqual(expect.arrayContaining(['G0', 'G1c', 'G-single', 'G2-item']));
 });
 
-test('a search that is cut short still finds the anomaly behind one that the level allows', () => {
+test('a search that runs out of budget still finds a violation behind an allowed anomaly', () => {
   const history = [
     transaction(0, [append(2, 0), read(1, 10)]),
     transaction(1, [append(1, 10)]),

@@ -4,13 +4,13 @@ import { scratch } from './scratch.ts';
 import type { Transaction } from './transaction.ts';
 
 /**
- * Adds the order of real time (Herlihy & Wing 1990: one ended before the other began) or that of
- * each lane (one client's transactions, one after the other).
+ * Adds real-time order (Herlihy & Wing 1990: one transaction ended before the other began) or
+ * process order (the sequence of one client's transactions).
  *
- * Instead of an edge for each pair, or Elle's transitive reduction, that still has as many edges
- * for a transaction as there are lanes, a chain of relays stands for the axis of time: at most
- * three edges a transaction. Only `ok` transactions precede others: one that nobody knows about
- * may have happened long after its client gave up.
+ * A chain of relays represents the time axis, which needs at most three edges per transaction.
+ * Elle's transitive reduction would need one edge per client for each transaction. Only `ok`
+ * transactions precede others: one with an unknown outcome may have committed long after its client
+ * gave up.
  */
 export function addOrder(
   transactions: readonly Transaction[],
@@ -31,7 +31,7 @@ export function addOrder(
   for (const lane of lanes.values()) addAxis(times, lane, PROCESS, edges);
 }
 
-/** Times by node; `endedAt` is NaN for all but what was acknowledged. */
+/** Times per node. `endedAt` is NaN unless the transaction was acknowledged. */
 interface Times {
   readonly invokedAt: Float64Array;
   readonly endedAt: Float64Array;
@@ -67,13 +67,19 @@ function addAxis(
     if (relay !== undefined) addEdge(edges, relay, node, RELAY);
   }
 
-  /** Whether one has ended when another begins. A lane may go on at that very instant. */
+  /**
+   * Whether `one` had ended when `other` began. A client may start its next transaction at the same
+   * instant.
+   */
   function precedes(one: number, other: number): boolean {
     const gap = (invokedAt[other] as number) - (endedAt[one] as number);
     return gap > 0 || (gap === 0 && kind === PROCESS && !isInstant(one));
   }
 
-  /** By end; what took no time at all comes last, since it precedes nothing at its own instant. */
+  /**
+   * Sorts by end time. A transaction of zero duration comes last, because it precedes nothing at
+   * its own instant.
+   */
   function compareEnds(one: number, other: number): number {
     const gap = (endedAt[one] as number) - (endedAt[other] as number);
     return gap !== 0 ? gap : Number(isInstant(one)) - Number(isInstant(other));

@@ -1,14 +1,17 @@
-/** Shared memory takes longer to get: with a small component after another, three times as long. */
+/**
+ * Shared memory is slower to allocate: a history with many small components would take three times
+ * as long.
+ */
 const SHARED_FROM_BYTES = 65_536;
 
 /**
- * A typed array of zeroes that one check works in: where it is large, in shared memory, though
- * nothing is ever shared.
+ * Allocates a zeroed typed array as working memory for one check. Large arrays use shared memory,
+ * although they are never shared.
  *
- * V8 answers every 64 MiB of ordinary array buffers with a mark of the whole heap, and there lies
- * the history of the caller: the longer it is, the more marks, and the more each of them costs.
- * Shared memory is not counted towards that; it is let go of with the next mark, which the next
- * history brings about. Should V8 count it one day, checks are slower, and as right as now.
+ * V8 marks the whole heap after every 64 MiB of ordinary array buffers. The caller's history is on
+ * that heap, so a longer history causes both more marks and slower marks. Shared memory does not
+ * count towards the 64 MiB. It is freed by the next mark, which the next history triggers. If V8
+ * starts to count it, checks become slower but stay correct.
  */
 export function scratch<T>(type: ArrayType<T>, length: number): T {
   const bytes = type.BYTES_PER_ELEMENT * length;

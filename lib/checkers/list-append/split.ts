@@ -2,11 +2,11 @@ import { addEdge, noEdges, RELAY, RW } from './edges.ts';
 import { type Graph, graphOf } from './graph.ts';
 
 /**
- * The graph with each vertex v twice, so that its walks are those without two rw edges in a row:
- * v, reached otherwise, and v + vertices, reached by an rw edge and left by none.
+ * Duplicates each vertex v, so that no walk has two rw edges in a row. The copy v + vertices is
+ * entered by an rw edge and has no outgoing rw edge. The original v is entered by all other edges.
  *
- * A component of it with an rw edge is proof of G-single or G-nonadjacent (or less), without the
- * search for a path for every rw edge.
+ * A component of this graph with an rw edge proves G-single or G-nonadjacent (or a cycle with fewer
+ * rw edges), without a path search for every rw edge.
  */
 export function splitAtRw({ vertices, from, to, kind }: Graph, mask: number): Graph {
   const edges = noEdges(0);

@@ -7,7 +7,9 @@ import type { Transaction } from './transaction.ts';
 import { inferVersions, listAt, type Versions } from './versions.ts';
 import { listWords } from './words.ts';
 
-/** Says why one transaction of a cycle comes before the next; vertices are nodes. */
+/**
+ * Explains why one transaction of a cycle comes before the next. The hop's vertices must be nodes.
+ */
 export function explainHop(operations: Operations, hop: Hop): Step {
   const ends = { from: idOf(operations, hop.from), to: idOf(operations, hop.to) };
   if (hop.kind === PROCESS || hop.kind === REALTIME) {
@@ -34,7 +36,7 @@ function orderWords(operations: Operations, { from, to, kind }: Hop): string {
     Transaction,
   ];
   const [first, second] = [nameOf(operations, from), nameOf(operations, to)];
-  const where = kind === PROCESS ? `in lane ${one.lane} ` : '';
+  const where = kind === PROCESS ? `on client ${one.lane} ` : '';
   return `${where}${first} ended at ${one.settledAt} ms, before ${second} began at ${other.invokedAt} ms`;
 }
 
@@ -121,7 +123,10 @@ function placesOf(operations: Operations, versions: Versions): readonly Place[] 
     .filter(({ author }) => author >= 0);
 }
 
-/** What the node appended at a place, or after the end of the order; undefined if it did not. */
+/**
+ * The element that the node appended at `next`, or after the end of the order. Undefined if it
+ * appended none there.
+ */
 function nextElement(
   next: Place | undefined,
   order: readonly number[],
@@ -132,7 +137,7 @@ function nextElement(
   return next.author === node ? order[next.place] : undefined;
 }
 
-/** An element of the node that no read shows. */
+/** An element that the node appended and that appears in no read. */
 function unseenOf(operations: Operations, versions: Versions, node: number): number | undefined {
   const append = unseenAppends(operations, versions).find((op) => operations.nodeOf[op] === node);
   return append === undefined ? undefined : (microOpAt(operations, append).value as number);

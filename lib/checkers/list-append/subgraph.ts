@@ -2,18 +2,19 @@ import { addEdge, DATA, type Edges, noEdges } from './edges.ts';
 import { type Graph, graphOf } from './graph.ts';
 import { scratch } from './scratch.ts';
 
-/** One component cut out of a graph. */
+/** One component, extracted from a graph. */
 export interface Subgraph {
   readonly graph: Graph;
-  /** What each vertex was called in the whole graph. */
+  /** The number of each vertex in the whole graph. */
   readonly members: readonly number[];
 }
 
 /**
- * Cuts out components; `of` tells the component of each vertex, `members` ascend.
+ * Returns a function that extracts a component. `of` gives the component of each vertex. `members`
+ * must be ascending.
  *
- * Of the dependencies between the same two only the strongest stays, ww before wr before rw: with
- * it, a cycle that reduces to a graver anomaly is that anomaly alone.
+ * Only the strongest dependency between two transactions is kept (ww, then wr, then rw). So a cycle
+ * that reduces to a more severe anomaly is reported only as that anomaly.
  */
 export function subgraphCutter(whole: Graph, of: Int32Array) {
   const localOf = scratch(Int32Array, whole.vertices);

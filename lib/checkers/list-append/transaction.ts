@@ -5,7 +5,7 @@ export interface Append {
   readonly value: number;
 }
 
-/** Reads the whole list under a key; undefined where nobody was told what was read. */
+/** Reads the whole list under a key. `value` is undefined if the client got no result. */
 export interface Read {
   readonly f: 'r';
   readonly key: number;
@@ -17,8 +17,9 @@ export type MicroOp = Append | Read;
 /**
  * One transaction as its client saw it.
  *
- * Times are ms on one monotonic clock, `settledAt` Infinity while it is open. `ok`: committed;
- * `fail`: certainly aborted; `info`: nobody knows, so its appends may be visible or not.
+ * Times are ms on one monotonic clock. `settledAt` is Infinity while the transaction is open. `ok`:
+ * committed. `fail`: definitely aborted. `info`: the outcome is unknown, so its appends may or may
+ * not be visible.
  */
 export interface Transaction {
   readonly id: number;

@@ -6,7 +6,7 @@ import { listWords } from './words.ts';
 /**
  * Dirty update: a committed append builds on a failed one (Elle's list-append analysis).
  *
- * One sighting for each stretch of failed appends in the version order.
+ * Reported once for each sequence of failed appends in the version order.
  */
 export function findDirtyUpdates(operations: Operations, versions: Versions, report: Report) {
   const { writers, appends, key } = versions;
@@ -28,14 +28,14 @@ export function findDirtyUpdates(operations: Operations, versions: Versions, rep
     ];
     report('dirty-update', () => ({
       transactions: [idOf(operations, aborted), idOf(operations, builder)],
-      explanation: `${nameOf(operations, aborted)} failed, and yet ${nameOf(operations, builder)} appended ${microOpAt(operations, committed).value} to key ${key} on top of its append of ${microOpAt(operations, failed).value}.`,
+      explanation: `${nameOf(operations, aborted)} failed, but ${nameOf(operations, builder)} appended ${microOpAt(operations, committed).value} to key ${key} on top of its append of ${microOpAt(operations, failed).value}.`,
     }));
   }
 }
 
 /**
- * Lost update: two committed transactions read the same version and both appended to it
- * (Adya 1999, H_lu in section 4.3; found as Elle does, without need of the order of the appends).
+ * Lost update: two committed transactions read the same version and both appended to it (Adya 1999,
+ * H_lu in section 4.3). As in Elle, the order of the appends is not needed to find it.
  */
 export function findLostUpdates(operations: Operations, versions: Versions, report: Report) {
   const { order, key } = versions;
@@ -48,7 +48,10 @@ export function findLostUpdates(operations: Operations, versions: Versions, repo
   }
 }
 
-/** Nodes that read a version from outside before their first append to the key, by its length. */
+/**
+ * The nodes that read the key before their first append to it, grouped by the length of the list
+ * that they read.
+ */
 function updatersByVersion({ nodeOf, transactions }: Operations, versions: Versions) {
   const { reads, readUntil, appends } = versions;
   const updaters = new Map<number, number[]>();

@@ -1,11 +1,14 @@
 import { microOpAt, type Operations } from './operations.ts';
 
-/** An append that no read shows, or an element that nobody appended. */
+/** Marks an append that appears in no read, or an element that was never appended. */
 export const NOWHERE = -1;
-/** What contradicts itself: an element appended twice, a read beside the order. It tells nothing. */
+/**
+ * Marks a contradiction: an element appended twice, or a read that does not fit the order. No edges
+ * are inferred from it.
+ */
 export const UNPLACED = -2;
 
-/** What a read shows that the version order does not hold. */
+/** An element that appears in a read but not in the version order. */
 export interface Stray {
   readonly read: number;
   readonly element: number;
@@ -14,19 +17,22 @@ export interface Stray {
 }
 
 /**
- * The version order of one key: the longest list that was read (Elle, section 4: a list is its
- * own history, so every version must be a prefix of it), its repetitions left out.
+ * The version order of one key: the longest list that was read, without duplicates. A list records
+ * its own history, so every version must be a prefix of the longest one (Elle, section 4).
  */
 export interface Versions {
   readonly key: number;
   readonly order: readonly number[];
-  /** Of each element of the order: index in `appends`, NOWHERE or UNPLACED. */
+  /** For each element of the order: its index in `appends`, NOWHERE or UNPLACED. */
   readonly writers: readonly number[];
-  /** The ops that append to the key, ascending, of every outcome. */
+  /** The ops that append to the key, ascending, whatever their outcome. */
   readonly appends: readonly number[];
-  /** Place of each append in the order; NOWHERE if no read shows it; UNPLACED if beside the order. */
+  /**
+   * Each append's position in the order. NOWHERE if it appears in no read, UNPLACED if it does not
+   * fit the order.
+   */
   readonly appendedAt: readonly number[];
-  /** The ops whose reads were answered, ascending. */
+  /** The read ops that returned a result, ascending. */
   readonly reads: readonly number[];
   /** How many elements of the order each read shows, or UNPLACED. */
   readonly readUntil: readonly number[];
@@ -49,7 +55,7 @@ export function inferVersions(operations: Operations, keyIndex: number): Version
   return { key, order, writers, appends, appendedAt, reads, readUntil, strays };
 }
 
-/** The elements of an answered read. */
+/** The elements that a read returned. */
 export function listAt(operations: Operations, op: number): readonly number[] {
   return microOpAt(operations, op).value as readonly number[];
 }
@@ -68,7 +74,7 @@ function partition(operations: Operations, keyIndex: number) {
   return { appends, reads };
 }
 
-/** The first of the reads with the most distinct elements; and whether the longest repeats any. */
+/** The first read with the most distinct elements, and whether the longest read has duplicates. */
 function longestOf(lists: readonly (readonly number[])[]) {
   const longest = firstLongest(lists);
   const once = distinct(longest);
@@ -87,7 +93,10 @@ export function distinct(list: readonly number[]): readonly number[] {
   return set.size === list.length ? list : [...set];
 }
 
-/** As prefixLength, and without the cost of looking for repetitions in a list that has none. */
+/**
+ * Like `prefixLength`, but ignores duplicates. It searches for them only if the list does not
+ * match.
+ */
 function placeOf(list: readonly number[], order: readonly number[]): number {
   const place = prefixLength(list, order);
   return place === UNPLACED ? prefixLength(distinct(list), order) : place;
@@ -124,7 +133,7 @@ interface Placed extends Pick<Versions, 'appends' | 'reads' | 'order' | 'readUnt
   readonly lists: readonly (readonly number[])[];
 }
 
-/** Each element beside the order with the first read that shows it. */
+/** Each element that is not in the order, with the first read that contains it. */
 function strayElements({ operations, appends, reads, lists, order, readUntil }: Placed): Stray[] {
   if (!readUntil.includes(UNPLACED)) return [];
   const known = new Set(order);

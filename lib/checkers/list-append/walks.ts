@@ -2,7 +2,10 @@ import { RELAY, RW } from './edges.ts';
 import type { Graph } from './graph.ts';
 import { scratch } from './scratch.ts';
 
-/** What a closed walk may do after its first edge, which for all but `free` is an rw edge. */
+/**
+ * Which edges a closed walk may take after its first edge. The first edge is rw for every rule
+ * except `free`.
+ */
 export type Rule =
   /** Take any edge. */
   | 'free'
@@ -10,46 +13,51 @@ export type Rule =
   | 'single'
   /** Take no rw edge after another. */
   | 'apart'
-  /** Take an rw edge next, then any, and don't come back to what is between the two. */
+  /**
+   * Take an rw edge next, then any edge, but never return to the vertex between the two rw edges.
+   */
   | 'together';
 
 export interface WalkRequest {
   /** The first edge. */
   readonly seed: number;
-  /** Kinds that may follow. */
+  /** The edge kinds that may follow. */
   readonly mask: number;
   readonly rule: Rule;
-  /** A kind of which one edge at least must be in it; 0 for none. */
+  /** The walk must contain at least one edge of this kind. 0: no such requirement. */
   readonly need: number;
-  /** The most steps between transactions. */
+  /** The maximum number of steps between transactions. */
   readonly atMost: number;
-  /** Stays where the region of a vertex is this. */
+  /** The walk visits only vertices in this region. */
   readonly region: number;
-  /** Region of each vertex; of a split graph, for both its halves. */
+  /** The region of each vertex. For a split graph, it covers both halves. */
   readonly regions: Int32Array;
 }
 
-/** How many more edges may be looked at, and whether a search was cut short for it. */
+/** How many more edges may be visited, and whether a search was stopped by that limit. */
 export interface Budget {
   left: number;
   isCut: boolean;
 }
 
-/** States that are as many steps away; relays are left first, since that costs none. */
+/**
+ * The states at the same distance. Relays are expanded first, because leaving a relay costs no
+ * step.
+ */
 interface Level {
   readonly relays: number[];
   readonly nodes: number[];
 }
 
 const STATES = 4;
-const BOUND = 1;
+const RESTRICTED = 1;
 const NEEDED = 2;
 const BLOCKED = -1;
 
 /**
- * Finds shortest closed walks by breadth-first search over vertices and two bits: whether the
- * rule holds something back (the last edge was rw, or an rw edge must follow), and whether the
- * needed kind has been met. Edges that leave a relay cost nothing.
+ * Finds shortest closed walks by breadth-first search. A state is a vertex plus two bits: whether
+ * the rule restricts the next edge (the last edge was rw, or an rw edge must follow), and whether
+ * the walk has an edge of the needed kind. Edges that leave a relay cost nothing.
  */
 export function walkFinder(graph: Graph) {
   const { nodes, vertices, start, from, to, kind } = graph;
@@ -68,7 +76,8 @@ export function walkFinder(graph: Graph) {
       const next = emptyLevel();
       for (const state of level.nodes) {
         if (vertexOf(state) === goal && accepts(request, state)) return trace(state, request.seed);
-        // Also from the goal on: the only way round may pass it first where the rule does not let it end.
+        // Expand the goal too: the only valid walk may first pass it in a state in which the rule
+        // forbids ending.
         expand(state, next, request, budget);
       }
       if (next.relays.length + next.nodes.length === 0) return undefined;
@@ -82,9 +91,9 @@ export function walkFinder(graph: Graph) {
   }
 
   function firstState({ seed, rule, need }: WalkRequest): number {
-    const bound = rule === 'free' ? 0 : BOUND;
+    const restricted = rule === 'free' ? 0 : RESTRICTED;
     const needed = ((kind[seed] as number) & need) === 0 ? 0 : NEEDED;
-    const state = (to[seed] as number) * STATES + bound + needed;
+    const state = (to[seed] as number) * STATES + restricted + needed;
     met[state] = search;
     cameBy[state] = seed;
     cameFrom[state] = BLOCKED;
@@ -98,11 +107,11 @@ export function walkFinder(graph: Graph) {
     for (let edge = start[vertex] as number; edge < end; edge++) {
       const step = kind[edge] as number;
       if ((step & request.mask) === 0) continue;
-      const bound = boundAfter(request.rule, state & BOUND, step);
-      if (bound === BLOCKED || !isInside(request, to[edge] as number, bound)) continue;
+      const restricted = restrictedAfter(request.rule, state & RESTRICTED, step);
+      if (restricted === BLOCKED || !isInside(request, to[edge] as number, restricted)) continue;
       if (request.rule === 'together' && to[edge] === to[request.seed]) continue;
       const needed = (step & request.need) === 0 ? state & NEEDED : NEEDED;
-      const reached = (to[edge] as number) * STATES + bound + needed;
+      const reached = (to[edge] as number) * STATES + restricted + needed;
       if (met[reached] === search) continue;
       met[reached] = search;
       cameBy[reached] = edge;
@@ -111,8 +120,8 @@ export function walkFinder(graph: Graph) {
     }
   }
 
-  function isInside({ regions, region }: WalkRequest, vertex: number, bound: number): boolean {
-    const half = regions.length > vertices ? bound * vertices : 0;
+  function isInside({ regions, region }: WalkRequest, vertex: number, restricted: number): boolean {
+    const half = regions.length > vertices ? restricted * vertices : 0;
     return regions[vertex + half] === region;
   }
 
@@ -130,11 +139,11 @@ const emptyLevel = (): Level => ({ relays: [], nodes: [] });
 const vertexOf = (state: number): number => Math.floor(state / STATES);
 
 function accepts({ need }: WalkRequest, state: number): boolean {
-  return (state & BOUND) === 0 && (need === 0 || (state & NEEDED) !== 0);
+  return (state & RESTRICTED) === 0 && (need === 0 || (state & NEEDED) !== 0);
 }
 
-function boundAfter(rule: Rule, bound: number, step: number): number {
-  if (step === RELAY) return bound;
+function restrictedAfter(rule: Rule, restricted: number, step: number): number {
+  if (step === RELAY) return restricted;
   switch (rule) {
     case 'free':
       return 0;
@@ -142,8 +151,8 @@ function boundAfter(rule: Rule, bound: number, step: number): number {
       return step === RW ? BLOCKED : 0;
     case 'apart':
       if (step !== RW) return 0;
-      return bound === 0 ? BOUND : BLOCKED;
+      return restricted === 0 ? RESTRICTED : BLOCKED;
     case 'together':
-      return bound === 0 || step === RW ? 0 : BLOCKED;
+      return restricted === 0 || step === RW ? 0 : BLOCKED;
   }
 }

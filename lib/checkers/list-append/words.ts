@@ -1,6 +1,6 @@
 const SHOWN = 3;
 
-/** A list as sentences show it: its last elements. */
+/** Formats a list for explanations. Only its last elements are shown. */
 export function listWords(list: readonly number[]): string {
   const last = list.slice(-SHOWN).join(', ');
   return list.length > SHOWN ? `[.. ${last}]` : `[${last}]`;

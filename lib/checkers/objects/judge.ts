@@ -1,13 +1,13 @@
 import { latestEffect, type Newest, newestOf, nothingYet, type Origin } from './timeline.ts';
 import type { ObjectRead, ObjectReadReference, ObjectWrite } from './types.ts';
 
-/** A read, final ones included: those begin and end at infinity. */
+/** A read during the run, or a final read. A final read begins and ends at Infinity. */
 export interface AnyRead extends Pick<ObjectRead, 'checksum' | 'invokedAt' | 'settledAt'> {
   readonly seen: ObjectReadReference;
   readonly isFinal: boolean;
 }
 
-/** What is wrong with a read of one object; several of the last three may hold at once. */
+/** The anomalies of one read of one object. Several of the last three can apply at once. */
 export interface Judgement {
   readonly read: AnyRead;
   readonly corrupt: boolean;
@@ -16,11 +16,17 @@ export interface Judgement {
     | undefined;
   /** The newest write that the read can have seen. */
   readonly held: Origin | undefined;
-  /** A write of content, acknowledged before the read began, that replaced what was held. */
+  /**
+   * A write, acknowledged before the read began, that overwrote the version which the read
+   * returned.
+   */
   readonly staleFor: Origin | undefined;
-  /** Likewise a deletion, where content was held. */
+  /** A deletion, acknowledged before the read began, of the content which the read returned. */
   readonly deletedBy: Origin | undefined;
-  /** A write that a completed read had seen and that had replaced what was held. */
+  /**
+   * A write that an earlier, completed read had seen and that overwrote the version which this read
+   * returned.
+   */
   readonly invertedBy: Origin | undefined;
 }
 
@@ -34,9 +40,9 @@ const sound = {
 } as const;
 
 /**
- * Judges the reads of one object as those of a regular register (Lamport, "On interprocess
- * communication", 1986, part II: a read gets the value of the last write before it or of one that
- * overlaps it), and for new-old inversion, which an atomic register rules out as well.
+ * Checks the reads of one object against a regular register: a read returns the value of the last
+ * write before it, or of a concurrent write (Lamport, "On interprocess communication", 1986, part
+ * II). Also checks for new-old inversion, which an atomic register forbids.
  */
 export function judge(
   writes: readonly ObjectWrite[],

@@ -5,13 +5,13 @@ export type Origin = Pick<ObjectWrite, 'checksum' | 'invokedAt' | 'settledAt' | 
   readonly write: ObjectWrite | undefined;
 };
 
-/** Something completed at a time that shows that a write had begun by then. */
+/** Evidence, from an operation that completed at `at`, that a write had begun by then. */
 export interface Witness {
   readonly at: number;
   readonly origin: Origin;
 }
 
-/** Absent, before anything was written. */
+/** The initial state: the object is absent. */
 export const nothingYet: Origin = {
   checksum: undefined,
   invokedAt: Number.NEGATIVE_INFINITY,
@@ -20,15 +20,15 @@ export const nothingYet: Origin = {
   write: undefined,
 };
 
-/** Until when the effect of a write may have come: for ever, where nobody knows its fate. */
+/** The latest time at which a write may have taken effect. Infinity if its outcome is unknown. */
 export function latestEffect({ outcome, settledAt }: Origin): number {
   return outcome === 'ok' ? settledAt : Number.POSITIVE_INFINITY;
 }
 
-/** Of what was witnessed before a time, strictly: the write invoked last. */
+/** Returns the last-invoked write among those witnessed strictly before a time. */
 export type Newest = (time: number) => Origin | undefined;
 
-/** Prepares to answer, for any time, which was the newest write witnessed by then. */
+/** Builds a lookup for the newest write that was witnessed before any given time. */
 export function newestOf(witnesses: readonly Witness[]): Newest {
   const sorted = witnesses.toSorted((one, other) => one.at - other.at);
   const newest: Origin[] = [];

@@ -1,33 +1,33 @@
 import type { Completion } from '../../core/history.ts';
 import type { Counted } from '../examples.ts';
 
-/** One attempt to write a whole object, or to delete it. Times are ms on one monotonic axis. */
+/** One attempt to write a whole object, or to delete it. Times are ms on one monotonic clock. */
 export interface ObjectWrite {
   readonly id: number;
   readonly name: string;
-  /** What a finding calls it; the order of writes comes from their times. */
+  /** A label for findings. The order of writes comes from their times, not from this number. */
   readonly version: number;
-  /** Of the content; undefined for a deletion. */
+  /** The checksum of the content. Undefined for a deletion. */
   readonly checksum: string | undefined;
   readonly invokedAt: number;
   /** Infinity while open. */
   readonly settledAt: number;
-  /** `open` is `info`: nobody knows whether, or when, it happened. */
+  /** `open` is treated as `info`: it is unknown whether and when the write took effect. */
   readonly outcome: Completion['type'] | 'open';
 }
 
-/** A read of one object that was answered. */
+/** A read of one object that got a response. */
 export interface ObjectRead {
   readonly id: number;
   readonly name: string;
-  /** Undefined: the object is not there. */
+  /** Undefined if the object does not exist. */
   readonly checksum: string | undefined;
   readonly invokedAt: number;
   readonly settledAt: number;
   readonly machine?: string;
 }
 
-/** What one machine held of one object in the end: after every write and every `ObjectRead`. */
+/** The final state of one object on one machine, read after every write and every `ObjectRead`. */
 export interface FinalObjectRead {
   readonly machine: string;
   readonly pass: 'live' | 'restarted';
@@ -43,12 +43,12 @@ export interface ObjectsHistory {
   readonly finalReads: readonly FinalObjectRead[];
 }
 
-/** Points to a read: by the id of one during the run, or as a final one. */
+/** Identifies a read: a read during the run by its id, a final read by its machine and pass. */
 export type ObjectReadReference =
   | { readonly read: number }
   | Pick<FinalObjectRead, 'machine' | 'pass' | 'evidence'>;
 
-/** A write, as a finding shows it. */
+/** Identifies a write in a finding. */
 export type WriteReference = Pick<ObjectWrite, 'id' | 'version'>;
 
 export interface CorruptObject {
@@ -62,11 +62,13 @@ export interface PhantomObject extends CorruptObject {
   readonly write: WriteReference;
 }
 
-/** A read of what later writes had replaced. */
+/** A read that returned a version which later writes had replaced. */
 export interface OutdatedObject {
   readonly name: string;
   readonly seen: ObjectReadReference;
-  /** The newest write that the read can have seen; undefined: from before the first write. */
+  /**
+   * The newest write that the read can have seen. Undefined for the state before the first write.
+   */
   readonly held: WriteReference | undefined;
   /** The newest write that replaced it. */
   readonly newest: WriteReference;
@@ -81,25 +83,27 @@ export interface ResurrectedObject extends OutdatedObject {
 }
 
 export interface ObjectsResult {
-  /** Distinct names. */
+  /** The number of distinct object names. */
   readonly attempted: number;
-  /** Distinct names with an acknowledged write of content. */
+  /** The number of distinct objects with an acknowledged write of content. */
   readonly acknowledged: number;
   /** Objects absent from a final read, though a write was acknowledged and no deletion explains it. */
   readonly lost: Counted<OutdatedObject> & {
-    /** Of these, absent from every final read of them. */
+    /** How many of these are absent from every final read. */
     readonly everywhere: number;
   };
-  /** Final reads that hold an older version than the newest acknowledged. */
+  /** Final reads that returned a version older than the newest acknowledged one. */
   readonly reverted: Counted<OutdatedObject>;
-  /** Reads of a checksum that no write of that name had. */
+  /** Reads that returned a checksum which was never written to that object. */
   readonly corrupt: Counted<CorruptObject>;
-  /** Reads of a checksum of writes that failed, or that had not begun. */
+  /** Reads that returned the checksum of a write that failed or had not begun. */
   readonly phantoms: Counted<PhantomObject>;
-  /** Reads during the run of less than what was acknowledged before they began. */
+  /** Reads during the run that missed a write which was acknowledged before they began. */
   readonly stale: Counted<OutdatedObject & { readonly stalenessMs: number }>;
-  /** Reads of what had been deleted, or had been seen to be replaced. */
+  /**
+   * Reads that returned a deleted version, or a version older than an earlier read had returned.
+   */
   readonly resurrected: Counted<ResurrectedObject>;
-  /** Reads that lack an object never acknowledged, though a completed read had seen it. */
+  /** Reads that lack an unacknowledged object which an earlier, completed read had seen. */
   readonly vanished: Counted<OutdatedObject>;
 }

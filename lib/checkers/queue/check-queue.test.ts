@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkQueue } from './check-queue.ts';
 import type { Delivery, QueueHistory, QueueResult, Send } from './types.ts';
 
-/** Message n of producer 0: sent at 100 n, confirmed 150 ms later, so that sends overlap. */
+/** Message n of producer 0: sent at 100 n ms and confirmed 150 ms later, so that sends overlap. */
 const send = (value: number, outcome: Send['outcome'] = 'ok', producer = 0): Send => ({
   id: 1_000 + value,
   producer,
@@ -33,7 +33,7 @@ function anomalies({ lost, duplicated, unexpected, orderViolations }: QueueResul
   return Object.entries(found).flatMap(([name, { count }]) => (count > 0 ? [name] : []));
 }
 
-test('what is delivered in order or drained has no findings', () => {
+test('messages that are delivered in order or drained have no findings', () => {
   expect(check({ deliveries: inOrder.slice(0, 2), drained: [2] })).toEqual({
     attempted: 3,
     acknowledged: 3,
@@ -73,14 +73,14 @@ describe('jepsen.checker/total-queue', () => {
     expect(anomalies(check({ deliveries: inOrder, drained: [1] }))).toEqual(['duplicated']);
   });
 
-  test('duplicated: more often than it was sent', () => {
+  test('duplicated: consumed more often than it was sent', () => {
     const sends = [send(0), { ...send(0), id: 7 }];
     const twice = [delivery(0, 500), delivery(0, 510)];
     expect(anomalies(check({ sends, deliveries: twice }))).toEqual([]);
     expect(anomalies(check({ sends, deliveries: twice, drained: [0] }))).toEqual(['duplicated']);
   });
 
-  test('recovered: of unknown fate, and delivered', () => {
+  test('recovered: delivered after a send with an unknown outcome', () => {
     const found = check({ sends: [send(0, 'info')], deliveries: [delivery(0, 500)] });
     expect(found.recovered).toEqual({ count: 1, examples: [{ value: 0, id: 1_000 }] });
     expect(anomalies(found)).toEqual([]);
@@ -99,7 +99,7 @@ describe('jepsen.checker/total-queue', () => {
 describe('redelivery (AMQP 0-9-1)', () => {
   const unacknowledged = delivery(1, 505, { outcome: 'fail', consumer: 1 });
 
-  test('of an unacknowledged message is apart from duplicates', () => {
+  test('of an unacknowledged message is not a duplicate', () => {
     const found = check({ deliveries: [unacknowledged, ...inOrder] });
     expect(anomalies(found)).toEqual([]);
     expect(found.redelivered).toEqual({
@@ -108,19 +108,19 @@ describe('redelivery (AMQP 0-9-1)', () => {
     });
   });
 
-  test('that never came is a loss: nobody had acknowledged the message', () => {
+  test('that never happens is a loss if no consumer acknowledged the message', () => {
     const found = check({ sends: [send(1)], deliveries: [unacknowledged] });
     expect(anomalies(found)).toEqual(['lost']);
   });
 
-  test('that never came, after an acknowledgement that may have arrived: unsettled', () => {
+  test('that never happens is unsettled if an acknowledgement may have reached the broker', () => {
     const found = check({ sends: [send(1)], deliveries: [delivery(1, 505, { outcome: 'info' })] });
     expect(anomalies(found)).toEqual([]);
     expect(found.unsettled).toMatchObject({ count: 1, examples: [{ value: 1 }] });
   });
 });
 
-describe('order (RabbitMQ: of one producer, through one queue, to one consumer)', () => {
+describe('order (RabbitMQ: from one producer, through one queue, to one consumer)', () => {
   test('a message overtaken by a later one', () => {
     const deliveries = [delivery(0, 500), delivery(2, 510), delivery(1, 520)];
     expect(check({ deliveries }).orderViolations).toEqual({
@@ -141,29 +141,29 @@ describe('order (RabbitMQ: of one producer, through one queue, to one consumer)'
     ['another consumer', { consumer: 1 }, {}],
     ['the same instant', { at: 510 }, {}],
     ['another producer', {}, { producer: 1 }],
-    ['a send of unknown fate', {}, { outcome: 'info' as const }],
-    ['sends of one instant', {}, { invokedAt: 200 }],
-  ])('not: %s', (_, changes, sendChanges) => {
+    ['a send with an unknown outcome', {}, { outcome: 'info' as const }],
+    ['sends at the same instant', {}, { invokedAt: 200 }],
+  ])('no violation: %s', (_, changes, sendChanges) => {
     const sends = [send(0), { ...send(1), ...sendChanges }, send(2)];
     const deliveries = [delivery(0, 500), delivery(2, 510), delivery(1, 520, changes)];
     expect(anomalies(check({ sends, deliveries }))).toEqual([]);
   });
 
-  test('of one answer, by their places in it', () => {
+  test('messages in one response are ordered by their position in it', () => {
     const together = [delivery(2, 510, { place: 0 }), delivery(1, 510, { place: 1 })];
     expect(
       check({ deliveries: [inOrder[0] ?? [], together].flat() }).orderViolations,
     ).toMatchObject({ count: 1, examples: [{ earlier: { value: 1 }, later: { value: 2 } }] });
   });
 
-  test('not: an unflagged second delivery', () => {
+  test('no violation: a second delivery without the redelivered flag', () => {
     const first = delivery(1, 505, { outcome: 'fail', consumer: 1 });
     const deliveries = [first, delivery(0, 500), delivery(2, 510), delivery(1, 520)];
     expect(anomalies(check({ deliveries }))).toEqual([]);
   });
 });
 
-/** A queue that works: in order of sending, to consumers that sometimes give a message back. */
+/** A correct queue. It delivers in send order, and its consumers sometimes requeue a message. */
 const correctHistory = fc
   .array(
     fc.record({
@@ -192,7 +192,7 @@ const correctHistory = fc
     };
   });
 
-describe('a queue that works', () => {
+describe('a correct queue', () => {
   const holds = (property: (history: QueueHistory, value: number) => void) =>
     fc.assert(
       fc.property(correctHistory, fc.nat(), (history, nth) => {
@@ -208,7 +208,7 @@ describe('a queue that works', () => {
     holds((history) => expect(anomalies(checkQueue(history))).toEqual([]));
   });
 
-  test('that loses one message: lost alone', () => {
+  test('with one message dropped reports only a loss', () => {
     holds((history, lost) => {
       const deliveries = history.deliveries.filter(({ value }) => value !== lost);
       const drained = history.drained.filter((value) => value !== lost);
@@ -218,21 +218,21 @@ describe('a queue that works', () => {
     });
   });
 
-  test('that hands out one message again: duplicated alone', () => {
+  test('with one message delivered again reports only a duplicate', () => {
     holds((history, value) => {
       const drained = [...history.drained, value];
       expect(anomalies(checkQueue({ ...history, drained }))).toEqual(['duplicated']);
     });
   });
 
-  test('that makes one message up: unexpected alone', () => {
+  test('with one invented message reports only an unexpected message', () => {
     holds((history) => {
       const deliveries = [...history.deliveries, delivery(-1, 30_000)];
       expect(anomalies(checkQueue({ ...history, deliveries }))).toEqual(['unexpected']);
     });
   });
 
-  test('that delivers one message late: order alone', () => {
+  test('with one message delivered late reports only an order violation', () => {
     holds((history, value) => {
       const later = send(9_000);
       const sent = history.sends.find((one) => one.value === value);
@@ -249,7 +249,7 @@ describe('a queue that works', () => {
     });
   });
 
-  test('gives the same result in any order, and twice', () => {
+  test('gives the same result in any input order and on a second run', () => {
     const shuffled = <T>(items: readonly T[]) =>
       fc.shuffledSubarray([...items], { minLength: items.length });
     const pair = correctHistory.chain((history) =>

@@ -13,11 +13,13 @@ import { orderViolations } from './order.ts';
 import type { LostMessage, QueueHistory, QueueResult, UnexpectedMessage } from './types.ts';
 
 /**
- * Checks a queue that was drained in the end: what went in comes out. After
- * jepsen.checker/total-queue, as used on RabbitMQ (jepsen.rabbitmq; aphyr, "Call me maybe:
- * RabbitMQ", 2014): lost, duplicated, recovered, unexpected. That one takes every dequeue for
- * consumption; here a delivery that was not acknowledged may come again, and must stay until it is.
- * A send of unknown fate may come out or not.
+ * Checks that every message sent to a queue was delivered, or drained at the end. Based on
+ * jepsen.checker/total-queue as used on RabbitMQ (jepsen.rabbitmq; aphyr, "Call me maybe:
+ * RabbitMQ", 2014): lost, duplicated, recovered, unexpected.
+ *
+ * Jepsen counts every dequeue as consumption. Here an unacknowledged delivery may be redelivered,
+ * and the message must stay in the queue until it is acknowledged. A send with an unknown outcome
+ * may or may not be delivered.
  */
 export function checkQueue(history: QueueHistory): QueueResult {
   const messages = messagesOf(history);
@@ -45,7 +47,10 @@ export function checkQueue(history: QueueHistory): QueueResult {
   };
 }
 
-/** Holds the confirmed messages, in the order of confirmation, against what came out. */
+/**
+ * Finds the confirmed messages that cannot have been consumed and were not drained. Expects
+ * confirmation order.
+ */
 function lossIn(acknowledged: readonly Message[]): QueueResult['lost'] {
   const isLost = (message: Message) => !mayBeConsumed(message);
   const lost = acknowledged.filter(isLost);

@@ -1,19 +1,22 @@
 import type { Appearances, Delivery, MessageReference, QueueHistory, Send } from './types.ts';
 
-/** A distinct value: who sent it and where it came out. */
+/** A distinct value, with its send and its deliveries. */
 export interface Message extends Appearances {
   readonly value: number;
-  /** The send that did best, the first of equals; undefined if nobody sent it. */
+  /** The earliest send with the best outcome. Undefined if the value was never sent. */
   readonly send: Send | undefined;
   /** How many sends may have happened. */
   readonly attempts: number;
-  /** The first invocation that may have led to it, ms. */
+  /** The time of the first send that did not definitely fail, in ms. */
   readonly sentAt: number;
 }
 
 const ranks = { ok: 0, info: 1, open: 1, fail: 2 } as const;
 
-/** Everything that was sent or came out: first what was sent, in the order of settlement. */
+/**
+ * All messages that were sent, delivered or drained. Sent messages come first, by outcome and then
+ * completion time.
+ */
 export function messagesOf({ sends, deliveries, drained }: QueueHistory): readonly Message[] {
   const sent = Map.groupBy(sends.toSorted(bestFirst), ({ value }) => value);
   const delivered = Map.groupBy(deliveries.toSorted(byTime), ({ value }) => value);
@@ -34,22 +37,22 @@ export function cameOut({ deliveries, drained }: Appearances): boolean {
   return deliveries.length + drained > 0;
 }
 
-/** How often a message was consumed for good. */
+/** How often a message was definitely consumed: acknowledged or drained. */
 export function timesConsumed({ deliveries, drained }: Appearances): number {
   return deliveries.filter(({ outcome }) => outcome === 'ok').length + drained;
 }
 
-/** Whether a message can have been consumed for good: a delivery of unknown fate may have been. */
+/** Whether a message may have been consumed. A delivery with an unknown outcome counts. */
 export function mayBeConsumed({ deliveries, drained }: Appearances): boolean {
   return drained > 0 || deliveries.some(({ outcome }) => outcome !== 'fail');
 }
 
-/** What a finding shows of a message. */
+/** The fields of a message that a finding shows. */
 export function appearances({ value, deliveries, drained }: Message) {
   return { value, deliveries, drained };
 }
 
-/** What a finding shows of a message that was sent. */
+/** Identifies a sent message in a finding. */
 export function reference({ value, id }: Send): MessageReference {
   return { value, id };
 }
@@ -69,7 +72,10 @@ function bestFirst(one: Send, other: Send): number {
   return one.id - other.id;
 }
 
-/** The order in which deliveries came; those of one instant by consumer, which says nothing. */
+/**
+ * Sorts deliveries by arrival time. Ties are broken by consumer only to make the order
+ * deterministic.
+ */
 export function byTime(one: Delivery, other: Delivery): number {
   return (
     one.at - other.at ||

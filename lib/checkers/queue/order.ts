@@ -8,13 +8,14 @@ interface Arrival {
 }
 
 /**
- * Messages that came to a consumer after one that the same producer had sent later: what RabbitMQ
- * promises not to happen to the messages of one channel, through one queue, to one consumer
+ * Finds messages that reached a consumer after a message that the same producer sent later.
+ * RabbitMQ guarantees this order for messages from one channel, through one queue, to one consumer
  * (AMQP 0-9-1, section 4.7; RabbitMQ, "Broker semantics": message ordering guarantees).
  *
- * Only the first delivery of a message counts, and only unflagged: redelivery puts a message back
- * where it can. Sends that were not confirmed don't count, since nobody knows when they happened;
- * nor do sends of one instant, or deliveries of one instant and place.
+ * Only the first delivery of a message counts, and only without the redelivered flag, because
+ * requeueing may change a message's position. Unconfirmed sends are ignored, because it is unknown
+ * when they took effect. Sends at the same instant, and deliveries at the same instant and
+ * position, have no order.
  */
 export function orderViolations(messages: readonly Message[]): readonly OrderViolation[] {
   const streams = Map.groupBy(
@@ -35,7 +36,7 @@ function arrivalOf({ send, deliveries }: Message): readonly Arrival[] {
   return [{ send, delivery }];
 }
 
-/** Of the messages from one producer to one consumer, those overtaken. */
+/** Finds the overtaken messages among those from one producer to one consumer. */
 function overtakenIn(arrivals: readonly Arrival[]): readonly OrderViolation[] {
   const instants = Map.groupBy(
     arrivals.toSorted((one, other) => byTime(one.delivery, other.delivery)),

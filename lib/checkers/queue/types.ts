@@ -2,7 +2,7 @@ import type { Completion } from '../../core/history.ts';
 import type { Counted } from '../examples.ts';
 import type { LossShape } from '../loss-shape.ts';
 
-/** One attempt to publish a message. Times are ms on one monotonic axis. */
+/** One attempt to publish a message. Times are ms on one monotonic clock. */
 export interface Send {
   readonly id: number;
   /** A producer has one connection at a time and publishes in the order of its invocations. */
@@ -12,34 +12,37 @@ export interface Send {
   readonly invokedAt: number;
   /** Infinity while open. */
   readonly settledAt: number;
-  /** `ok`: the broker confirmed it. `open` is `info`: nobody knows whether it happened. */
+  /** `ok`: the broker confirmed it. `open` is treated as `info`: the outcome is unknown. */
   readonly outcome: Completion['type'] | 'open';
 }
 
-/** A message that a consumer got. */
+/** A message that a consumer received. */
 export interface Delivery {
   readonly value: number;
   readonly consumer: number;
-  /** When it came, ms. */
+  /** The arrival time, in ms. */
   readonly at: number;
-  /** Its place among those that came to this consumer at one instant; equal where nobody knows. */
+  /**
+   * Its position among this consumer's deliveries at the same instant. Equal if their order is
+   * unknown.
+   */
   readonly place: number;
   /** The broker's flag: it may have been delivered before. */
   readonly redelivered: boolean;
-  /** `ok`: acknowledged, so that it is consumed; `fail`: certainly not; `info`: nobody knows. */
+  /** `ok`: acknowledged, and so consumed. `fail`: definitely not acknowledged. `info`: unknown. */
   readonly outcome: Completion['type'];
 }
 
 export interface QueueHistory {
   readonly sends: readonly Send[];
   readonly deliveries: readonly Delivery[];
-  /** What was still in the queue in the end, and so consumed. */
+  /** The messages that were drained from the queue at the end. They count as consumed. */
   readonly drained: readonly number[];
 }
 
 export interface MessageReference {
   readonly value: number;
-  /** Of its send. */
+  /** The id of its send. */
   readonly id: number;
 }
 
@@ -47,7 +50,7 @@ export interface LostMessage extends MessageReference {
   readonly acknowledgedAt: number;
 }
 
-/** Where a message came out. */
+/** The deliveries of a message, and how often it was drained. */
 export interface Appearances {
   readonly deliveries: readonly Delivery[];
   readonly drained: number;
@@ -66,12 +69,12 @@ export interface UnexpectedMessage extends Appearances {
   readonly id?: number;
 }
 
-/** A message that came to a consumer after one that its producer had sent later. */
+/** A message that reached a consumer after a message that its producer sent later. */
 export interface OrderViolation {
   readonly producer: number;
   readonly consumer: number;
   readonly earlier: MessageReference & { readonly deliveredAt: number };
-  /** Of those that came first, the one sent last. */
+  /** The last-sent message among those that overtook it. */
   readonly later: MessageReference & { readonly deliveredAt: number };
 }
 
@@ -80,17 +83,23 @@ export interface QueueResult {
   readonly attempted: number;
   /** Distinct values that the broker confirmed. */
   readonly acknowledged: number;
-  /** Distinct values of unknown fate. */
+  /** Distinct values with an unknown outcome. */
   readonly indeterminate: number;
-  /** Confirmed, neither drained nor perhaps consumed by anybody; the oldest are the examples. */
+  /**
+   * Confirmed messages that were not drained and cannot have been consumed. The examples are the
+   * oldest.
+   */
   readonly lost: Counted<LostMessage> & { readonly shape: LossShape };
   /** Consumed more often than sent. */
   readonly duplicated: Counted<DuplicatedMessage>;
-  /** Delivered more than once, but not consumed more often than sent: fine. */
+  /** Delivered more than once, but not consumed more often than sent. This is not an anomaly. */
   readonly redelivered: Counted<Appearances & { readonly value: number }>;
-  /** Sent, delivered, and perhaps consumed: neither acknowledged for certain nor drained. */
+  /**
+   * Sent and delivered, but neither definitely acknowledged nor drained. They may have been
+   * consumed.
+   */
   readonly unsettled: Counted<Appearances & { readonly value: number }>;
-  /** Of unknown fate, and delivered or drained: fine. */
+  /** Sent with an unknown outcome, then delivered or drained. This is not an anomaly. */
   readonly recovered: Counted<MessageReference>;
   readonly unexpected: Counted<UnexpectedMessage>;
   /** Messages that were overtaken, in the order of delivery. */

@@ -4,7 +4,7 @@ import type { RegisterOperation, RegisterValue } from './operation.ts';
 const small = fc.integer({ min: 0, max: 2 });
 const outcome = fc.constantFrom('ok', 'ok', 'ok', 'ok', 'info', 'info', 'fail' as const);
 
-const claim = fc.oneof(
+const action = fc.oneof(
   fc.record({
     f: fc.constant('read' as const),
     output: fc.option(small),
@@ -18,11 +18,14 @@ const claim = fc.oneof(
   }),
 );
 
-/** Operations of one key that claim anything at all, at few instants, so that many touch. */
+/**
+ * Random operations on one key, with arbitrary results. They use few distinct times, so that many
+ * start or end together.
+ */
 export const anything: fc.Arbitrary<readonly RegisterOperation[]> = fc
   .array(
     fc.record({
-      claim,
+      action,
       outcome,
       invokedAt: fc.integer({ min: 0, max: 6 }),
       lasts: fc.constantFrom(0, 1, 2, 5, Number.POSITIVE_INFINITY),
@@ -30,8 +33,8 @@ export const anything: fc.Arbitrary<readonly RegisterOperation[]> = fc
     { maxLength: 7, size: 'max' },
   )
   .map((all) =>
-    all.map(({ claim: said, outcome: end, invokedAt, lasts }, id) => ({
-      ...said,
+    all.map(({ action, outcome: end, invokedAt, lasts }, id) => ({
+      ...action,
       id,
       lane: id,
       key: 0,
@@ -53,7 +56,7 @@ const intent = fc.record({
 
 type Values = 'unique' | 'few';
 
-/** What clients see of registers that are correct: each operation has its effect in one instant. */
+/** Histories of correct registers: each operation takes effect at one instant. */
 export const correct = (values: Values): fc.Arbitrary<readonly RegisterOperation[]> =>
   fc.array(intent, { maxLength: 60, size: 'max' }).map((intents) => {
     const held = new Map<number, RegisterValue>();

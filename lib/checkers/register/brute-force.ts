@@ -1,9 +1,10 @@
 import type { RegisterOperation, RegisterValue } from './operation.ts';
 
 /**
- * What a register can hold after all that happened, over every legal order of every choice of
- * what may have happened: the definition itself (Herlihy & Wing 1990), to hold the
- * search against. Empty if there is no order. For a dozen operations of one key at most.
+ * The possible final values of a register, over every legal order of every subset of operations
+ * that may have happened. Empty if there is no legal order. This implements the definition directly
+ * (Herlihy & Wing 1990), as a reference for the search. Use it for at most a dozen operations on
+ * one key.
  */
 export function finalValues(operations: readonly RegisterOperation[]): ReadonlySet<RegisterValue> {
   const found = new Set<RegisterValue>();
@@ -31,12 +32,12 @@ const precedes = (one: RegisterOperation, other: RegisterOperation): boolean =>
 function apply(operation: RegisterOperation, held: RegisterValue): RegisterValue | 'illegal' {
   if (operation.f === 'write') return operation.value;
   if (operation.f === 'read') {
-    const tells = happened(operation) && operation.output !== undefined;
-    return tells && operation.output !== held ? 'illegal' : held;
+    const hasResult = happened(operation) && operation.output !== undefined;
+    return hasResult && operation.output !== held ? 'illegal' : held;
   }
   const [expected, next] = operation.value;
   const matches = held === expected;
-  const saidSo = operation.output !== 'mismatch';
-  if (happened(operation) && matches !== saidSo) return 'illegal';
+  const reportedMatch = operation.output !== 'mismatch';
+  if (happened(operation) && matches !== reportedMatch) return 'illegal';
   return matches ? next : held;
 }

@@ -2,14 +2,14 @@ import type { Configuration } from './configuration.ts';
 import { compare, NONE } from './key-history.ts';
 
 /**
- * The steps that a search has to try next, those whose effect is needed for the shortest time first.
+ * The steps that the search must try next, sorted by `neededUntil`, earliest first.
  *
- * Three rules leave steps out, and none of them changes whether an order exists:
- * - Of steps that do the same, the one that returns first stands for all: two of them can change
- *   places in any order.
- * - An open step is worth its effect only if a step that may be next now needs that effect,
- *   directly or through further open ones: otherwise it may as well not have happened.
- * - Steps that change nothing were taken before (`takeObservers`).
+ * Three rules prune steps. None of them changes whether an order exists:
+ * - Among steps with the same effect, only the one that returns first is tried. Two such steps can
+ *   be swapped in any order.
+ * - An open step is tried only if a step that may be next needs its effect, directly or through
+ *   other open steps. Otherwise it can be treated as not having happened.
+ * - Steps that change nothing have already been taken (`takeObservers`).
  */
 export function candidates(configuration: Configuration): readonly number[] {
   const byEffect = new Map<number, number>();

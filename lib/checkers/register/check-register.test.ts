@@ -22,12 +22,12 @@ const mismatch = (expected: number, next: number): Claim => ({
   output: 'mismatch',
 });
 
-/** Ids are positions: from, to, what, and how it ended. */
+/** Each entry is: start, end, operation, outcome. Ids are positions in the list. */
 const history = (
   ...rows: readonly (readonly [number, number, Claim, Outcome?])[]
 ): readonly RegisterOperation[] =>
-  rows.map(([invokedAt, settledAt, claim, outcome = 'ok'], id) => ({
-    ...claim,
+  rows.map(([invokedAt, settledAt, action, outcome = 'ok'], id) => ({
+    ...action,
     id,
     lane: id,
     key: 7,
@@ -43,23 +43,29 @@ const check = (operations: readonly RegisterOperation[]) =>
 
 describe('a history is linearizable', () => {
   test.each([
-    ['nothing at all', history()],
+    ['an empty history', history()],
     ['a read before the first write sees nothing', history([0, 1, read(null)], [2, 3, write(1)])],
     ['a read sees the write before it', history([0, 1, write(1)], [2, 3, read(1)])],
-    ['a read in flight with a write sees it', history([0, 9, write(1)], [1, 2, read(1)])],
-    ['or does not yet', history([0, 9, write(1)], [1, 2, read(null)])],
+    ['a read concurrent with a write sees it', history([0, 9, write(1)], [1, 2, read(1)])],
     [
-      'a write in flight with others takes effect after them',
+      'a read concurrent with a write does not see it yet',
+      history([0, 9, write(1)], [1, 2, read(null)]),
+    ],
+    [
+      'a write concurrent with others takes effect after them',
       history([0, 9, write(1)], [1, 2, write(2)], [3, 4, read(2)], [5, 6, read(1)]),
     ],
-    ['instants that touch are concurrent', history([0, 1, write(1)], [1, 2, read(null)])],
     [
-      'cas takes the value it expects',
+      'operations that share one instant are concurrent',
+      history([0, 1, write(1)], [1, 2, read(null)]),
+    ],
+    [
+      'cas replaces the value that it expects',
       history([0, 1, write(1)], [2, 3, cas(1, 2)], [4, 5, read(2)]),
     ],
-    ['cas of what was never written', history([0, 1, cas(null, 2)], [2, 3, read(2)])],
+    ['cas on an empty register', history([0, 1, cas(null, 2)], [2, 3, read(2)])],
     [
-      'a mismatch leaves all as it is',
+      'a mismatch changes nothing',
       history([0, 1, write(1)], [2, 3, mismatch(5, 6)], [4, 5, read(1)]),
     ],
     [
@@ -67,9 +73,9 @@ describe('a history is linearizable', () => {
       history([0, 1, write(1)], [2, 3, cas(1, 2), 'fail'], [4, 5, read(1)]),
     ],
     ['an open write took effect', history([0, never, write(1), 'info'], [2, 3, read(1)])],
-    ['an open write never did', history([0, never, write(1), 'info'], [2, 3, read(null)])],
+    ['an open write never took effect', history([0, never, write(1), 'info'], [2, 3, read(null)])],
     [
-      'an info write takes effect after its answer',
+      'an info write takes effect after its response',
       history([0, 1, write(1), 'info'], [2, 3, read(null)], [4, 5, read(1)]),
     ],
     [
@@ -82,11 +88,11 @@ describe('a history is linearizable', () => {
       ),
     ],
     [
-      'an open write makes room for a mismatch',
+      'an open write explains a mismatch',
       history([0, 1, write(1)], [0, 1, write(3), 'info'], [2, 3, mismatch(1, 2)]),
     ],
     [
-      'an open write is kept for the one that needs it, though others could use it',
+      'an open write is saved for the operation that needs it, although others could use it',
       history(
         [0, 5, cas(2, 1)],
         [1, 1, cas(0, 0)],
@@ -96,10 +102,10 @@ describe('a history is linearizable', () => {
         [0, 0, cas(2, 0), 'info'],
       ),
     ],
-    ['a read of unknown fate says nothing', history([0, 1, read(9), 'info'])],
-    ['a read without an answer says nothing', history([0, 1, { f: 'read' }])],
+    ['a read with an unknown outcome is ignored', history([0, 1, read(9), 'info'])],
+    ['a read without a result is ignored', history([0, 1, { f: 'read' }])],
     [
-      'times that are none accuse nobody',
+      'invalid timestamps cause no violation',
       history([Number.NaN, Number.NaN, read(1)], [5, 6, write(1)]),
     ],
   ])('%s', (_, operations) => {
@@ -116,7 +122,7 @@ describe('a history is not linearizable', () => {
   test.each([
     ['stale read', history([0, 1, write(1)], [2, 3, write(2)], [4, 5, read(1)]), 2, [2]],
     ['lost write', history([0, 1, write(1)], [2, 3, read(null)]), 1, [1]],
-    ['read of what nobody wrote', history([0, 1, write(1)], [2, 3, read(9)]), 1, [1]],
+    ['read of a value that was never written', history([0, 1, write(1)], [2, 3, read(9)]), 1, [1]],
     ['read of a failed write', history([0, 1, write(1), 'fail'], [2, 3, read(1)]), 1, [null]],
     ['read from the future', history([0, 1, read(1)], [2, 3, write(1)]), 0, [null]],
     [
@@ -143,8 +149,18 @@ describe('a history is not linearizable', () => {
       1,
       [3],
     ],
-    ['cas from what it does not hold', history([0, 1, write(1)], [2, 3, cas(2, 3)]), 1, [1]],
-    ['mismatch of what it holds', history([0, 1, write(1)], [2, 3, mismatch(1, 2)]), 1, [1]],
+    [
+      'cas succeeds on a value that the register does not hold',
+      history([0, 1, write(1)], [2, 3, cas(2, 3)]),
+      1,
+      [1],
+    ],
+    [
+      'cas reports a mismatch on the value that the register holds',
+      history([0, 1, write(1)], [2, 3, mismatch(1, 2)]),
+      1,
+      [1],
+    ],
   ])('%s', (_, operations, stuck, values) => {
     expect(check(operations)).toMatchObject({
       verdict: 'not-linearizable',
@@ -153,7 +169,7 @@ describe('a history is not linearizable', () => {
     });
   });
 
-  test('the evidence is whole, and says it in words', () => {
+  test('the evidence is complete and has an explanation', () => {
     const operations = history(
       [0, 10, write(1)],
       [20, 30, write(2)],
@@ -171,29 +187,29 @@ describe('a history is not linearizable', () => {
         writers: [0],
         prefix: 3,
         explanation:
-          'Key 7: operation 3 (lane 3, read 1, 40 ms to 50 ms) has no place among the 2 that returned before it. ' +
+          'Key 7: operation 3 (client 3, read 1, 40 ms to 50 ms) cannot be linearized with the 2 that returned before it. ' +
           'When it returned, the register could hold 2, 3 or 4. ' +
-          '1 comes from operation 0 (lane 0, write 1, 0 ms to 10 ms). ' +
-          'In flight with it: 2 and 4.',
+          '1 was written by operation 0 (client 0, write 1, 0 ms to 10 ms). ' +
+          'Concurrent operations: 2 and 4.',
       },
     ]);
   });
 
-  test('where only a failed write wrote it, the words say so', () => {
+  test('the explanation notes if only a failed write wrote the value', () => {
     const [found] = check(history([0, 1, write(1), 'fail'], [2, 3, read(1)])).keys;
     expect(found?.writers).toEqual([0]);
     expect(found?.explanation).toContain(
-      '1 comes only from what failed: operation 0 (lane 0, write 1, from 0 ms, fail).',
+      '1 was written only by failed operations: operation 0 (client 0, write 1, from 0 ms, fail).',
     );
   });
 
   test('a cas that did not match wrote nothing', () => {
     const [found] = check(history([0, 1, write(1)], [2, 3, mismatch(5, 6)], [4, 5, read(6)])).keys;
     expect(found?.writers).toEqual([]);
-    expect(found?.explanation).toContain('Nothing ever wrote 6.');
+    expect(found?.explanation).toContain('No operation wrote 6.');
   });
 
-  test('each key is judged alone', () => {
+  test('each key is checked separately', () => {
     const good = history([0, 1, write(1)], [2, 3, read(1)]).map((one) => ({ ...one, key: 1 }));
     const bad = history([0, 1, read(1)]).map((one) => ({ ...one, id: 9, key: 2 }));
     const { verdict, keys } = check([...bad, ...good]);
@@ -202,7 +218,10 @@ describe('a history is not linearizable', () => {
 });
 
 describe('caps', () => {
-  /** Twenty writes in flight, then a value that nobody wrote: every order has to be tried. */
+  /**
+   * Twenty concurrent writes, then a read of a value that was never written. Every order must be
+   * tried.
+   */
   const hard: readonly RegisterOperation[] = [
     ...Array.from({ length: 20 }, (_, id): RegisterOperation => {
       return {
@@ -223,7 +242,7 @@ describe('caps', () => {
     return { now: () => time++ };
   };
 
-  test('time that runs out ends in unknown and names the cap', () => {
+  test('reaching the time limit gives unknown and names the limit', () => {
     const caps = { timeMs: 50, memoryMiB: 1_024 };
     expect(checkRegister(hard, { caps, clock: ticking() })).toEqual({
       verdict: 'unknown',
@@ -233,14 +252,14 @@ describe('caps', () => {
           key: 1,
           cap: 'timeMs',
           reason:
-            'Key 1: 21 operations have too many orders to be searched within 50 ms for all keys (timeMs).',
+            'Key 1 is inconclusive: the search through the orders of its 21 operations reached the limit of 50 ms for all keys (timeMs).',
         },
       ],
       checked: { keys: 1, operations: 21 },
     });
   });
 
-  test('memory that runs out ends in unknown and names the cap', () => {
+  test('reaching the memory limit gives unknown and names the limit', () => {
     const caps = { timeMs: 10_000, memoryMiB: 1 };
     expect(checkRegister(hard, { caps, clock: still })).toMatchObject({
       verdict: 'unknown',
@@ -248,13 +267,13 @@ describe('caps', () => {
     });
   });
 
-  test('no time at all is unknown, never linearizable', () => {
+  test('a time limit of 0 gives unknown, never linearizable', () => {
     const caps = { timeMs: 0, memoryMiB: 1 };
     const { verdict } = checkRegister(history([0, 1, write(1)]), { caps, clock: still });
     expect(verdict).toBe('unknown');
   });
 
-  test('a key that can not be decided hides no failure of another', () => {
+  test('an undecided key does not hide a violation on another key', () => {
     const caps = { timeMs: 50, memoryMiB: 1_024 };
     const bad = history([0, 1, read(1)]);
     expect(checkRegister([...hard, ...bad], { caps, clock: ticking() })).toMatchObject({

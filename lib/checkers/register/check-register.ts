@@ -5,10 +5,10 @@ import type { RegisterOperation } from './operation.ts';
 import { type Limits, search } from './search.ts';
 import { type StuckKey, stuckKey } from './stuck.ts';
 
-/** What the whole check may use; where that is not enough, its answer is unknown. */
+/** Resource limits for the whole check. If a limit is reached, the verdict is unknown. */
 export interface RegisterCaps {
   readonly timeMs: number;
-  /** Of the visited configurations, by estimate; keys are searched one after another. */
+  /** The estimated memory of the visited configurations. Keys are searched one at a time. */
   readonly memoryMiB: number;
 }
 
@@ -17,7 +17,7 @@ export interface RegisterOptions {
   readonly clock: Pick<Clock, 'now'>;
 }
 
-/** A key for which neither an order nor its absence was found. */
+/** A key whose search reached a limit before it had a result. */
 export interface UndecidedKey {
   readonly key: number;
   readonly cap: keyof RegisterCaps;
@@ -25,7 +25,9 @@ export interface UndecidedKey {
 }
 
 export interface RegisterResult {
-  /** Not linearizable as soon as one key is not; unknown only if none is and one is undecided. */
+  /**
+   * `not-linearizable` if any key is not linearizable. Otherwise `unknown` if any key is undecided.
+   */
   readonly verdict: 'linearizable' | 'not-linearizable' | 'unknown';
   /** Every key that is not linearizable, ascending. */
   readonly keys: readonly StuckKey[];
@@ -45,12 +47,12 @@ type Answer =
   | { readonly is: 'undecided'; readonly cap: keyof RegisterCaps; readonly subject: Subject };
 
 /**
- * Whether registers that are read, written, and compared and set are linearizable, each key alone:
- * a history is linearizable if it is for each of its objects (Herlihy & Wing, "Linearizability: a
- * correctness condition for concurrent objects", 1990, theorem 1).
+ * Checks whether registers with read, write and compare-and-set are linearizable. Each key is
+ * checked separately: a history is linearizable if it is linearizable for each object (Herlihy &
+ * Wing, "Linearizability: a correctness condition for concurrent objects", 1990, theorem 1).
  *
- * Registers hold nothing before their first write. Operations that touch in one instant count as
- * concurrent. The caps are the only thing beside the operations that the answer depends on.
+ * A register is empty before its first write. If one operation ends at the instant at which another
+ * begins, they count as concurrent. The result depends only on the operations and on `caps`.
  */
 export function checkRegister(
   operations: readonly RegisterOperation[],
@@ -84,8 +86,8 @@ function verdictOf(
 }
 
 /**
- * Each key first within its share of the time, then the undecided ones with all that is left: a
- * key that can't be decided never hides the failure of another.
+ * Searches each key within its share of the time, then retries the undecided keys in the remaining
+ * time. So a key that cannot be decided never hides a violation on another key.
  */
 function searchAll(
   subjects: readonly Subject[],
@@ -126,6 +128,6 @@ function undecidedKey(
   { timeMs, memoryMiB }: RegisterCaps,
 ): UndecidedKey {
   const used = cap === 'timeMs' ? `${formatMs(timeMs)} for all keys` : `${memoryMiB} MiB`;
-  const reason = `Key ${key}: ${operations.length} operations have too many orders to be searched within ${used} (${cap}).`;
+  const reason = `Key ${key} is inconclusive: the search through the orders of its ${operations.length} operations reached the limit of ${used} (${cap}).`;
   return { key, cap, reason };
 }

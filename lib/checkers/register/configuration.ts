@@ -1,6 +1,6 @@
 import { byInvocation, type KeyHistory, NONE, type Step, UNWRITTEN } from './key-history.ts';
 
-/** Where a configuration was, to return to. */
+/** A saved position of a configuration, for backtracking. */
 export interface Mark {
   readonly state: number;
   readonly front: number;
@@ -8,18 +8,19 @@ export interface Mark {
 }
 
 /**
- * A partial linearization: what has been put in order, and what the register holds after it.
+ * A partial linearization: the steps that have been linearized, and the register's value after
+ * them.
  *
- * It changes in place and goes back in the opposite order: "lift" and "unlift" on a doubly linked
- * list, as Lowe (2017) and Porcupine put the search of Wing & Gong (1993).
+ * It is changed in place and undone in reverse order, with "lift" and "unlift" on a doubly linked
+ * list. This is the search of Wing & Gong (1993), as implemented by Lowe (2017) and Porcupine.
  */
 export class Configuration {
-  /** What the register holds: a position in the history's `values`. */
+  /** The register's value, as a position in the history's `values`. */
   state = UNWRITTEN;
-  /** The first definite step, by return, that is not yet in order. */
+  /** The first definite step, by return time, that is not yet linearized. */
   front = 0;
   readonly history: KeyHistory;
-  /** One bit an open step: 1 if it took effect. Sixteen a unit, as in a string. */
+  /** One bit per open step: 1 if it took effect. Each unit has sixteen bits, as in a string. */
   readonly openTaken: Uint16Array;
   readonly #taken: Uint8Array;
   readonly #next: Int32Array;
@@ -36,17 +37,19 @@ export class Configuration {
     this.#link();
   }
 
-  /** All that happened is in order. */
+  /** Whether all definite steps are linearized. */
   get complete(): boolean {
     return this.front === this.history.definite;
   }
 
-  /** The end of the list of definite steps, before its first and after its last. */
+  /**
+   * The sentinel of the list of definite steps. It comes before the first step and after the last.
+   */
   get end(): number {
     return this.history.definite;
   }
 
-  /** The definite step after this one, by invocation, that is not yet in order. */
+  /** The next definite step, by invocation time, that is not yet linearized. */
   after(index: number): number {
     return this.#next[index] ?? this.end;
   }
@@ -59,17 +62,17 @@ export class Configuration {
     return this.history.steps[index] as Step;
   }
 
-  /** Nothing that is not yet in order returned before this step was invoked: it may be next. */
+  /** Whether this step may be next: no remaining step returned before it was invoked. */
   isMinimal({ invokedAt }: Step): boolean {
     return !this.complete && invokedAt <= this.step(this.front).returnedAt;
   }
 
-  /** The register, as it is, allows this step. */
+  /** Whether the register's current value allows this step. */
   allows({ requires, refuses }: Step): boolean {
     return (requires === NONE || requires === this.state) && refuses !== this.state;
   }
 
-  /** Puts a step next in order. */
+  /** Linearizes a step next. */
   take(index: number): void {
     const { writes } = this.step(index);
     if (writes !== NONE) this.state = writes;
@@ -81,9 +84,9 @@ export class Configuration {
   }
 
   /**
-   * Puts in order what changes nothing and may be next.
+   * Linearizes all steps that change nothing and may be next.
    *
-   * It costs no alternative: an order that has such a step later is as good with it here.
+   * This loses no solution: an order that has such a step later is also valid with the step here.
    */
   takeObservers(): void {
     for (let index = this.after(this.end); index !== this.end; index = this.after(index)) {
@@ -97,7 +100,7 @@ export class Configuration {
     return { state: this.state, front: this.front, depth: this.#trail.length };
   }
 
-  /** Takes back what was put in order since. */
+  /** Undoes all steps that were linearized after the mark. */
   backTo({ state, front, depth }: Mark): void {
     while (this.#trail.length > depth) {
       const index = this.#trail.pop() as number;

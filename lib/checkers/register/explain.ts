@@ -8,36 +8,42 @@ interface Facts {
   readonly prefix: number;
 }
 
-/** Names in one sentence; the rest is counted. */
+/** The maximum number of items that one sentence lists. The rest are only counted. */
 const SHOWN = 5;
 
-/** Why an operation has no place, for people. `writers`: what writes the value that it saw. */
+/**
+ * Explains why an operation cannot be linearized. `writers` are the operations that write the value
+ * it saw.
+ */
 export function explain(
   stuck: RegisterOperation,
   { key, concurrent, values, prefix }: Facts,
   writers: readonly RegisterOperation[],
 ): string {
-  const others = prefix === 1 ? '' : ` among the ${prefix - 1} that returned before it`;
+  const others = prefix === 1 ? '' : ` with the ${prefix - 1} that returned before it`;
   return [
-    `Key ${key}: ${described(stuck)} has no place${others}.`,
+    `Key ${key}: ${described(stuck)} cannot be linearized${others}.`,
     `When it returned, the register could hold ${list(values.map(named), 'or')}.`,
     origin(stuck, writers),
     concurrent.length === 0
-      ? 'Nothing was in flight with it.'
-      : `In flight with it: ${list(concurrent.map(String), 'and')}.`,
+      ? 'No other operation was concurrent with it.'
+      : `Concurrent operations: ${list(concurrent.map(String), 'and')}.`,
   ]
     .filter((sentence) => sentence !== '')
     .join(' ');
 }
 
-/** Where the value that it saw comes from: stale, failed, or out of nowhere. */
+/**
+ * Explains the source of the value that the operation saw: another write, a failed write, or no
+ * write.
+ */
 function origin(stuck: RegisterOperation, writers: readonly RegisterOperation[]): string {
   const seen = seenBy(stuck);
   if (seen === undefined || seen === null) return '';
   const happened = writers.filter(({ outcome }) => outcome !== 'fail');
-  if (happened.length > 0) return `${seen} comes from ${list(happened.map(described), 'or')}.`;
-  if (writers.length === 0) return `Nothing ever wrote ${seen}.`;
-  return `${seen} comes only from what failed: ${list(writers.map(described), 'or')}.`;
+  if (happened.length > 0) return `${seen} was written by ${list(happened.map(described), 'or')}.`;
+  if (writers.length === 0) return `No operation wrote ${seen}.`;
+  return `${seen} was written only by failed operations: ${list(writers.map(described), 'or')}.`;
 }
 
 function seenBy({ f, value, output }: RegisterOperation): RegisterValue | undefined {
@@ -49,7 +55,7 @@ function described(operation: RegisterOperation): string {
   const { id, lane, invokedAt, settledAt, outcome } = operation;
   const from = formatMs(invokedAt);
   const when = outcome === 'ok' ? `${from} to ${formatMs(settledAt)}` : `from ${from}, ${outcome}`;
-  return `operation ${id} (lane ${lane}, ${action(operation)}, ${when})`;
+  return `operation ${id} (client ${lane}, ${action(operation)}, ${when})`;
 }
 
 function action({ f, value, output }: RegisterOperation): string {

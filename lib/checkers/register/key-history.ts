@@ -1,9 +1,9 @@
 import type { RegisterOperation, RegisterValue } from './operation.ts';
 
-/** No condition, or no change: stands in the place of a position in `values`. */
+/** Used instead of a position in `values`, to mean no condition or no change. */
 export const NONE = -1;
 
-/** The position of null in `values`: what a register holds before its first write. */
+/** The position of null in `values`. A register holds null before its first write. */
 export const UNWRITTEN = 0;
 
 /** An operation as a transition of the register; values are positions in `KeyHistory.values`. */
@@ -12,31 +12,36 @@ export interface Step {
   readonly invokedAt: number;
   /** ms; Infinity for an open operation, which may take effect at any time or never. */
   readonly returnedAt: number;
-  /** What the register must hold. */
+  /** The value that the register must hold. */
   readonly requires: number;
-  /** What the register must not hold. */
+  /** The value that the register must not hold. */
   readonly refuses: number;
   readonly writes: number;
-  /** Equal for steps that do the same. */
+  /** Equal for steps with the same condition and the same write. */
   readonly effect: number;
 }
 
-/** The operations of one register that may have happened, and that tell something. */
+/** The operations on one register that may have happened and that constrain the order. */
 export interface KeyHistory {
   readonly key: number;
   readonly values: readonly RegisterValue[];
-  /** The first `definite` of them happened, by their return; the others are open, by invocation. */
+  /**
+   * The first `definite` steps happened and are sorted by return. The rest are open and sorted by
+   * invocation.
+   */
   readonly steps: readonly Step[];
   readonly definite: number;
-  /** By step: until when its effect is needed, ms. The least is best tried first. */
+  /**
+   * For each step, the time until which its effect is needed, in ms. The earliest is tried first.
+   */
   readonly neededUntil: readonly number[];
-  /** Open steps by what they write. */
+  /** Open steps, grouped by the value that they write. */
   readonly openByValue: ReadonlyMap<number, readonly number[]>;
 }
 
 type Transition = Pick<Step, 'requires' | 'refuses' | 'writes'>;
 
-/** Sorts out what must have happened, what may have, and what says nothing. */
+/** Divides operations into definite and open steps, and drops those that constrain nothing. */
 export function keyHistory(key: number, operations: readonly RegisterOperation[]): KeyHistory {
   const value = interner<RegisterValue>();
   value.of(null);
@@ -70,7 +75,7 @@ export function keyHistory(key: number, operations: readonly RegisterOperation[]
   };
 }
 
-/** What the operation asks of the register and does to it; undefined if it tells nothing. */
+/** The operation's condition on the register and its effect. Undefined if it constrains nothing. */
 function transitionOf(
   { f, value, output, outcome }: RegisterOperation,
   positionOf: (value: RegisterValue) => number,
@@ -89,7 +94,10 @@ function transitionOf(
   return outcome === 'info' ? undefined : { requires: expected, refuses: NONE, writes: NONE };
 }
 
-/** Times that can't be are read as wide as possible, which accuses nobody. */
+/**
+ * Invalid timestamps become the widest possible interval, so that they never cause a false
+ * violation.
+ */
 function lifetime({ invokedAt, settledAt, outcome }: RegisterOperation) {
   const from = Number.isNaN(invokedAt) ? Number.NEGATIVE_INFINITY : invokedAt;
   const answered = outcome === 'ok' && settledAt >= from;
@@ -97,8 +105,8 @@ function lifetime({ invokedAt, settledAt, outcome }: RegisterOperation) {
 }
 
 /**
- * What a step alone writes has to stay until the last that saw it is invoked (the zones of Gibbons
- * & Korach, "Testing shared memories", 1997); of what several write, nothing is known.
+ * A value with a single writer is needed until its last reader is invoked (the zones of Gibbons &
+ * Korach, "Testing shared memories", 1997). For a value with several writers, this is unknown.
  */
 function neededUntil(steps: readonly Step[]): readonly number[] {
   const writers = new Map<number, number>();
@@ -125,7 +133,7 @@ function interner<T>() {
   return { of, all };
 }
 
-/** Not by subtraction: Infinity - Infinity is not a number. */
+/** Avoids subtraction, because Infinity - Infinity is NaN. */
 export const compare = (one: number, other: number): number =>
   one < other ? -1 : one > other ? 1 : 0;
 

@@ -1,15 +1,15 @@
 import type { Configuration } from './configuration.ts';
 
-/** A configuration that was visited, as far as it tells what the register could hold. */
+/** The part of a visited configuration that determines the register's possible values. */
 export interface Visited {
   readonly state: number;
   readonly openTaken: OpenTaken;
 }
 
-/** One bit an open step, as in `Configuration.openTaken`. */
+/** One bit per open step, as in `Configuration.openTaken`. */
 type OpenTaken = readonly number[];
 
-/** Estimates: a string and its place in a Map, beside its characters; an array; a Map. */
+/** Size estimates for a string with its Map entry (without its characters), an array, and a Map. */
 const BYTES_AN_ENTRY = 96;
 const BYTES_A_SET = 48;
 const BYTES_A_FRONT = 256;
@@ -17,19 +17,22 @@ const BYTES_A_FRONT = 256;
 const nothingTaken: readonly OpenTaken[] = [[]];
 
 /**
- * The configurations that were visited; from each, only the first visit goes on.
+ * The visited configurations. The search continues from each one only on its first visit.
  *
- * Lowe, "Testing for linearizability" (2017), his graph search: two partial linearizations of the same
- * steps that leave the same value have the same future. The same definite steps means the same
- * front and the same ones that may be next. Of the open steps, one that took fewer of them can do
- * all that another can, so that the other need not go on either.
+ * This is the graph search of Lowe, "Testing for linearizability" (2017): two partial
+ * linearizations with the same steps and the same value have the same continuations. They have the
+ * same definite steps if they have the same front and the same steps that may be next. A
+ * configuration that took a subset of another's open steps has all of the other's continuations, so
+ * the other is pruned too.
  */
 export class Memo {
-  /** An estimate; it counts what grows with the search. */
+  /** An estimate of the memory that grows with the search. */
   bytes = 0;
   readonly #fronts: Map<string, readonly OpenTaken[]>[] = [];
 
-  /** Whether no visited configuration can do all that this one can. */
+  /**
+   * Records a configuration. Returns false if a visited one already has all of its continuations.
+   */
   add(configuration: Configuration): boolean {
     const { openTaken } = configuration;
     const visited = this.#at(configuration.front);
@@ -47,12 +50,14 @@ export class Memo {
     return true;
   }
 
-  /** The furthest front that a search came to. */
+  /** The furthest front that the search reached. */
   get furthest(): number {
     return this.#fronts.length - 1;
   }
 
-  /** Every visited configuration with the furthest front, but for those that can do less. */
+  /**
+   * Every visited configuration with the furthest front, except those that another one subsumes.
+   */
   *atFurthest(): Generator<Visited> {
     for (const [text, sets] of this.#fronts.at(-1) ?? []) {
       const state = text.charCodeAt(0) + text.charCodeAt(1) * 0x1_0000;
@@ -77,7 +82,10 @@ const isWithin = (one: ArrayLike<number>, other: ArrayLike<number>): boolean => 
   return true;
 };
 
-/** The state and the definite steps that may be next, two UTF-16 units each: exact, not a hash. */
+/**
+ * Encodes the state and the definite steps that may be next, in two UTF-16 units each. It is exact,
+ * not a hash.
+ */
 function textOf(configuration: Configuration): string {
   const { end, state } = configuration;
   const units = [state & 0xffff, state >>> 16];
@@ -88,7 +96,7 @@ function textOf(configuration: Configuration): string {
   return fromUnits(units);
 }
 
-/** An engine takes only so many arguments in one call. */
+/** V8 limits the number of arguments in one call. */
 const UNITS_A_CALL = 8_192;
 
 function fromUnits(units: number[]): string {

@@ -1,22 +1,27 @@
 interface Attempt {
-  /** Unique in the history; what evidence names. */
+  /** Unique in the history. Evidence refers to an operation by this id. */
   readonly id: number;
-  /** The client that asked. */
+  /** The client that sent it. */
   readonly lane: number;
   /** The register. */
   readonly key: number;
   /** ms on one monotonic clock. */
   readonly invokedAt: number;
-  /** ms on the same clock, not before `invokedAt`; Infinity while nobody has answered. */
+  /** ms on the same clock, not before `invokedAt`. Infinity if there is no response yet. */
   readonly settledAt: number;
-  /** ok: happened and answered; fail: certainly did not happen; info: may have, or may yet. */
+  /**
+   * `ok`: it happened. `fail`: it definitely did not happen. `info`: it may have happened, or may
+   * happen later.
+   */
   readonly outcome: 'ok' | 'fail' | 'info';
 }
 
 export interface ReadOperation extends Attempt {
   readonly f: 'read';
   readonly value?: undefined;
-  /** What was read; null: never written. A read without it tells nothing. */
+  /**
+   * The value that was read; null if the register was never written. A read without it is ignored.
+   */
   readonly output?: number | null;
 }
 
@@ -27,10 +32,11 @@ export interface WriteOperation extends Attempt {
 }
 
 /**
- * Compare and set: writes `next` if the register holds `expected`; null: if it was never written.
+ * Compare and set: writes `next` if the register holds `expected`. Null expects a register that was
+ * never written.
  *
- * One that answered that it does not match is `ok` with output `mismatch`: it saw the register
- * hold something else. As `fail` it would say nothing, as in Jepsen.
+ * A cas that reports a mismatch is `ok` with the output `mismatch`, because it saw another value.
+ * Recording it as `fail`, as Jepsen does, would lose that information.
  */
 export interface CasOperation extends Attempt {
   readonly f: 'cas';
@@ -40,5 +46,5 @@ export interface CasOperation extends Attempt {
 
 export type RegisterOperation = ReadOperation | WriteOperation | CasOperation;
 
-/** What a register can hold; null: never written. */
+/** The value of a register; null if it was never written. */
 export type RegisterValue = number | null;

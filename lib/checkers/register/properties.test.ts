@@ -8,7 +8,7 @@ import type { ReadOperation, RegisterOperation } from './operation.ts';
 const check = (operations: readonly RegisterOperation[]) =>
   checkRegister(operations, { caps: { timeMs: 1, memoryMiB: 256 }, clock: { now: () => 0 } });
 
-/** What was known at an instant, were the answers known that came later. */
+/** The history up to an instant, taking into account the results that arrived later. */
 function until(operations: readonly RegisterOperation[], time: number): RegisterOperation[] {
   return operations.flatMap((operation): RegisterOperation[] => {
     if (operation.invokedAt > time) return [];
@@ -18,7 +18,7 @@ function until(operations: readonly RegisterOperation[], time: number): Register
   });
 }
 
-describe('held against every permutation', () => {
+describe('compared with a brute-force search', () => {
   test('the verdict is the same for any history', () => {
     fc.assert(
       fc.property(anything, (operations) => {
@@ -29,7 +29,7 @@ describe('held against every permutation', () => {
     );
   });
 
-  test('the stuck operation is the first whose return leaves no order, the values are all', () => {
+  test('the stuck operation is the first whose return leaves no order, and all possible values are listed', () => {
     fc.assert(
       fc.property(anything, (operations) => {
         const [found] = check(operations).keys;
@@ -65,7 +65,7 @@ type Operations = readonly RegisterOperation[];
 const writes = ({ f, output }: RegisterOperation) => f !== 'read' && output !== 'mismatch';
 const sure = (operation: RegisterOperation) => writes(operation) && operation.outcome === 'ok';
 
-/** Anomalies of one read: the write whose value it must not see. */
+/** Anomalies of one read. Each function picks a write whose value the read must not see. */
 const wrongWrites: Readonly<Record<string, (read: ReadOperation, all: Operations) => Operations>> =
   {
     'stale read': (read, all) =>
@@ -84,7 +84,7 @@ const wrongWrites: Readonly<Record<string, (read: ReadOperation, all: Operations
       all.filter((one) => writes(one) && one.invokedAt > read.settledAt),
   };
 
-describe('one wrong read among correct ones is found, at the read itself', () => {
+describe('one wrong read among correct ones is the reported operation', () => {
   test.each(Object.entries(wrongWrites))('%s', (_, wrong) => {
     fc.assert(
       fc.property(correct('unique'), fc.nat(), fc.nat(), (operations, anyRead, anyWrite) => {
@@ -101,7 +101,7 @@ describe('one wrong read among correct ones is found, at the read itself', () =>
     );
   });
 
-  test('read of what nobody wrote, and of nothing after a write', () => {
+  test('read of a value that was never written, and of an empty register after a write', () => {
     fc.assert(
       fc.property(correct('unique'), fc.nat(), (operations, any) => {
         const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
@@ -126,7 +126,7 @@ function expectStuck(operations: Operations, read: ReadOperation): void {
   });
 }
 
-test('the order of the input changes nothing, nor does a second run', () => {
+test('the result is the same in any input order and on a second run', () => {
   const shuffled = anything.chain((operations) =>
     fc.tuple(
       fc.constant(operations),

@@ -3,12 +3,12 @@ import { Configuration, type Mark } from './configuration.ts';
 import type { KeyHistory } from './key-history.ts';
 import { Memo } from './memo.ts';
 
-/** What a search may use. */
+/** The resource limits of a search. */
 export interface Limits {
   /** ms on the clock of `now`. */
   readonly until: number;
   readonly now: () => number;
-  /** Of its memo. */
+  /** The maximum size of its memo. */
   readonly bytes: number;
 }
 
@@ -23,20 +23,21 @@ interface Branch {
   tried: number;
 }
 
-/** Configurations between two looks at the clock. */
-const BETWEEN_LOOKS = 16;
+/** The number of configurations to visit between two checks of the clock. */
+const CLOCK_CHECK_INTERVAL = 16;
 
 /**
- * Looks for an order of one register's operations in which each is legal and none is put before
- * one that returned before it was invoked: Wing & Gong, "Testing and verifying concurrent objects"
- * (1993), with the memo of Lowe, "Testing for linearizability" (2017).
+ * Searches for a legal order of one register's operations that respects real time: no operation
+ * comes before one that returned before it was invoked. Wing & Gong, "Testing and verifying
+ * concurrent objects" (1993), with the memo of Lowe, "Testing for linearizability" (2017).
  */
 export function search(history: KeyHistory, { until, now, bytes }: Limits): Search {
   const configuration = new Configuration(history);
   const memo = new Memo();
   const branches: Branch[] = [];
   for (let visits = 0; ; visits += 1) {
-    if (visits % BETWEEN_LOOKS === 0 && now() >= until) return { found: 'limit', limit: 'timeMs' };
+    if (visits % CLOCK_CHECK_INTERVAL === 0 && now() >= until)
+      return { found: 'limit', limit: 'timeMs' };
     if (memo.bytes > bytes) return { found: 'limit', limit: 'memoryMiB' };
     configuration.takeObservers();
     if (configuration.complete) return { found: 'order' };
@@ -51,7 +52,7 @@ export function search(history: KeyHistory, { until, now, bytes }: Limits): Sear
   }
 }
 
-/** Takes the next step that is untried, the last branch first; false if there is none. */
+/** Takes the next untried step, starting with the latest branch. Returns false if there is none. */
 function goOn(configuration: Configuration, branches: Branch[]): boolean {
   for (let branch = branches.at(-1); branch !== undefined; branch = branches.at(-1)) {
     const index = branch.untried[branch.tried];

@@ -4,27 +4,36 @@ import type { Memo, Visited } from './memo.ts';
 import type { RegisterOperation, RegisterValue } from './operation.ts';
 
 /**
- * Why one register is not linearizable: the operation at whose return no order is left.
+ * Why a register is not linearizable: the first operation whose return leaves no legal order.
  *
- * Everything that returned before it can be put in order; with it nothing can. Where an operation
- * that returned later could have taken effect before, it was given that chance.
+ * The operations that returned before it can be linearized, but not together with it. The search
+ * also tried every operation that returned later but could have taken effect earlier.
  */
 export interface StuckKey {
   readonly key: number;
   /** Id of the operation that can't be linearized. */
   readonly stuck: number;
-  /** Ids of the operations in flight with it that happened or may have, by invocation. */
+  /** Ids of the concurrent operations that happened or may have happened, by invocation time. */
   readonly concurrent: readonly number[];
-  /** What the register can hold when it returns, in all orders of what returned before. */
+  /**
+   * The register's possible values when the operation returns, over all orders of the earlier
+   * operations.
+   */
   readonly values: readonly RegisterValue[];
-  /** Ids of the operations that write what it saw, those that failed among them. */
+  /** Ids of the operations that write the value which it saw, including failed ones. */
   readonly writers: readonly number[];
-  /** How many `ok` operations returned up to and with it: the smallest prefix without an order. */
+  /**
+   * The number of `ok` operations up to and including it: the shortest prefix without a legal
+   * order.
+   */
   readonly prefix: number;
   readonly explanation: string;
 }
 
-/** Reads the evidence off a search that found no order. `operations`: all of this key. */
+/**
+ * Extracts the evidence from a search that found no order. `operations` are all operations on this
+ * key.
+ */
 export function stuckKey(
   history: KeyHistory,
   operations: readonly RegisterOperation[],
@@ -58,7 +67,7 @@ const concurrentWith = (stuck: Step, steps: readonly Step[]): readonly Step[] =>
     .filter(({ returnedAt }) => returnedAt >= stuck.invokedAt)
     .sort(byInvocation);
 
-/** What the register can hold in every configuration that reached this front, by value. */
+/** The register's possible values over all configurations that reached this front, sorted. */
 function valuesAt(history: KeyHistory, stuck: Step, memo: Memo): readonly RegisterValue[] {
   const { steps, definite, values } = history;
   const open = steps.slice(definite).filter(({ invokedAt }) => invokedAt <= stuck.returnedAt);
@@ -73,7 +82,7 @@ function valuesAt(history: KeyHistory, stuck: Step, memo: Memo): readonly Regist
     );
 }
 
-/** The state, and what open steps that have not been taken can make of it. */
+/** The state, plus every state that the remaining open steps can reach from it. */
 function reachable({ state, openTaken }: Visited, open: readonly Step[]): ReadonlySet<number> {
   const isTaken = (position: number) =>
     (((openTaken[position >>> 4] ?? 0) >>> (position & 15)) & 1) === 1;

@@ -7,7 +7,7 @@ const outcome = fc.constantFrom('ok', 'ok', 'ok', 'info', 'open', 'fail');
 const tens = (most: number) => fc.nat(most).map((time) => 10 * time);
 const span = fc.record({ start: tens(20), takes: tens(12), effect: fc.nat(120) });
 
-/** Any history at all: reads may hold anything, values may be sent twice. */
+/** Arbitrary histories: reads may contain anything, and values may be sent twice. */
 export function anyHistory(): fc.Arbitrary<SetHistory> {
   const value = fc.integer({ min: -2, max: 40 });
   const elements = fc.array(value, { maxLength: 40 });
@@ -31,7 +31,10 @@ export function anyHistory(): fc.Arbitrary<SetHistory> {
     }));
 }
 
-/** What a linearizable set would show: each operation takes effect at one instant of its span. */
+/**
+ * Histories of a linearizable set: each operation takes effect at one instant between its start and
+ * its end.
+ */
 export function correctHistory(): fc.Arbitrary<SetHistory> {
   return fc
     .record({

@@ -2,13 +2,16 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { below, countBits, firstBits, hasBit, indexesOf, lastIndexOf, noBits } from './bits.ts';
 
-test.each([0, 1, 31, 32, 33, 63, 64, 65])('the first %i indexes are those below', (end) => {
-  const bits = firstBits(end, 100);
-  expect([...indexesOf(bits)]).toEqual(Array.from({ length: end }, (_, index) => index));
-  expect([countBits(bits), lastIndexOf(bits)]).toEqual([end, end - 1]);
-});
+test.each([0, 1, 31, 32, 33, 63, 64, 65])(
+  'firstBits(%i) contains exactly the indexes below that number',
+  (end) => {
+    const bits = firstBits(end, 100);
+    expect([...indexesOf(bits)]).toEqual(Array.from({ length: end }, (_, index) => index));
+    expect([countBits(bits), lastIndexOf(bits)]).toEqual([end, end - 1]);
+  },
+);
 
-test('it answers as a Set does', () => {
+test('a bit set behaves like a Set', () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat(199)), (indexes) => {
       const bits = noBits(200);
@@ -23,6 +26,6 @@ test('it answers as a Set does', () => {
   );
 });
 
-test('a word beyond the end has no bits below it', () => {
+test('a word beyond the end has no bits set', () => {
   expect([below(32, 0), below(32, 1), below(40, 1)]).toEqual([-1, 0, 0xff]);
 });

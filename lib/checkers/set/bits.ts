@@ -1,4 +1,4 @@
-/** A set of element indexes, 32 a word; signed, because V8 keeps those unboxed. */
+/** A bit set of element indexes, 32 per word. Words are signed, because V8 keeps those unboxed. */
 export type Bits = Int32Array;
 
 /** An empty set that can hold the indexes below `size`. */
@@ -6,12 +6,12 @@ export function noBits(size: number): Bits {
   return new Int32Array((size + 31) >>> 5);
 }
 
-/** The indexes below `end`, in a set for `size`. */
+/** The indexes below `end`, in a set with capacity `size`. */
 export function firstBits(end: number, size: number): Bits {
   return noBits(size).map((_, word) => below(end, word));
 }
 
-/** The bits of one word that stand for indexes below `end`. */
+/** The bits of one word that represent indexes below `end`. */
 export function below(end: number, word: number): number {
   const bits = end - word * 32;
   if (bits <= 0) return 0;
@@ -22,12 +22,12 @@ export function hasBit(bits: Bits, index: number): boolean {
   return (wordOf(bits, index >>> 5) & (1 << (index & 31))) !== 0;
 }
 
-/** The word at a position; empty beyond the end. */
+/** The word at a position, or 0 beyond the end. */
 export function wordOf(bits: Bits, word: number): number {
   return bits[word] ?? 0;
 }
 
-/** A set made word by word of two others of its size. */
+/** Combines two sets of the same size, word by word. */
 export function combine(
   one: Bits,
   other: Bits,
@@ -54,7 +54,7 @@ export function eachBit(bits: number, word: number, visit: (index: number) => vo
   for (let rest = bits; rest !== 0; rest &= rest - 1) visit(word * 32 + lowest(rest));
 }
 
-/** Position of the lowest bit of a word that is not 0. */
+/** The position of the lowest set bit. The word must not be 0. */
 export function lowest(word: number): number {
   return 31 - Math.clz32(word & -word);
 }
@@ -68,7 +68,7 @@ export function* indexesOf(bits: Bits): Generator<number> {
   }
 }
 
-/** The largest index; -1 of an empty set. */
+/** The largest index, or -1 for an empty set. */
 export function lastIndexOf(bits: Bits): number {
   for (let word = bits.length - 1; word >= 0; word -= 1) {
     const rest = wordOf(bits, word);

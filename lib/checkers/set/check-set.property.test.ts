@@ -33,7 +33,7 @@ function countsOf(result: SetResult) {
   };
 }
 
-/** The names of what is wrong. */
+/** The names of the anomalies in a result. */
 function anomalies({ lost, vanished, phantoms, duplicates, flicker, ...rest }: SetResult) {
   const { staleReads, divergence, outcomes } = rest;
   const found = { lost, vanished, phantoms, duplicates, flicker, staleReads, divergence };
@@ -45,7 +45,7 @@ const shuffled = <T>(items: readonly T[]) =>
   fc.shuffledSubarray([...items], { minLength: items.length });
 
 describe('any history', () => {
-  test('is counted as the definitions say', () => {
+  test('gives the same counts as the reference implementation', () => {
     fc.assert(
       fc.property(anyHistory(), (history) => {
         expect(countsOf(checkSet(history))).toEqual(naiveCounts(history));
@@ -54,7 +54,7 @@ describe('any history', () => {
     );
   });
 
-  test('gives the same result in any order of adds, reads and elements, and twice', () => {
+  test('gives the same result in any order of adds, reads and elements, and on a second run', () => {
     const pair = anyHistory().chain((history) =>
       fc
         .record({
@@ -100,7 +100,7 @@ describe('any history', () => {
 });
 
 describe('a correct history', () => {
-  test('has no anomaly, with its final reads or without', () => {
+  test('has no anomaly, with or without final reads', () => {
     fc.assert(
       fc.property(correctHistory(), (history) => {
         expect(anomalies(checkSet(history))).toEqual([]);
@@ -122,7 +122,7 @@ describe('a correct history', () => {
       { numRuns: 100 },
     );
 
-  test('and one hole in one final read: lost, divergence', () => {
+  test('with one element missing from one final read: lost, divergence', () => {
     injected(
       (history, value) => ({
         ...history,
@@ -134,15 +134,15 @@ describe('a correct history', () => {
     );
   });
 
-  test('and a late read with a hole: stale', () => {
+  test('with one element missing from a late read: stale', () => {
     injected((history, value) => lateReads(history, [[value]]), ['staleReads']);
   });
 
-  test('and two late reads, the second with a hole: flicker', () => {
+  test('with one element missing from the second of two late reads: flicker', () => {
     injected((history, value) => lateReads(history, [[], [value]]), ['flicker', 'staleReads']);
   });
 
-  test('and an element twice in a read: duplicate', () => {
+  test('with an element twice in a read: duplicate', () => {
     injected(
       (history, value) => {
         const [first, ...rest] = history.finalReads;
@@ -154,7 +154,7 @@ describe('a correct history', () => {
     );
   });
 
-  test('and an add that is there but turns out to have failed: phantom', () => {
+  test('with a failed add whose element is present: phantom', () => {
     injected(
       (history, value) => ({
         ...history,
@@ -178,7 +178,7 @@ function withoutIn(history: SetHistory, node: number, nth: number): SetHistory {
   return { ...history, finalReads };
 }
 
-/** Adds reads of everything but some values, one after another, after all else. */
+/** Appends sequential reads to the history. Each contains everything except some values. */
 function lateReads(history: SetHistory, holes: readonly (readonly number[])[]): SetHistory {
   const all = Array.from(history.finalReads[0]?.elements ?? []);
   const late = holes.map((hole, nth) => ({
@@ -190,7 +190,7 @@ function lateReads(history: SetHistory, holes: readonly (readonly number[])[]): 
   return { ...history, reads: [...history.reads, ...late] };
 }
 
-/** The same as a history that measures read. */
+/** Converts it to the history format that measures read. */
 function measuredHistory({ adds, finalReads }: SetHistory) {
   const base = { workload: 'set' };
   return literalHistory([

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checkSet } from './check-set.ts';
 import type { Add, FinalRead, Read } from './types.ts';
 
-/** Element n: sent at 100 n, acknowledged 10 ms later; id 1000 + n. */
+/** Element n: sent at 100 n ms and acknowledged 10 ms later. Its id is 1000 + n. */
 const add = (value: number, outcome: Add['outcome'] = 'ok'): Add => ({
   id: 1_000 + value,
   value,
@@ -11,7 +11,7 @@ const add = (value: number, outcome: Add['outcome'] = 'ok'): Add => ({
   outcome,
 });
 
-/** A read that takes 10 ms; its id is the time it began. */
+/** A read that takes 10 ms. Its id is its start time. */
 const read = (at: number, elements: readonly number[]): Read => ({
   id: at,
   invokedAt: at,
@@ -53,7 +53,7 @@ test('an empty history has no findings', () => {
 });
 
 describe('lost (measure lost-writes)', () => {
-  test('what one node lacks is lost there, with place, shape and time', () => {
+  test('an element missing from one node is lost, and the node, shape and time are reported', () => {
     const finalReads = finals([all, [0, 1]], [all, all]);
     expect(checkSet({ adds: three, reads: [], finalReads }).lost).toEqual({
       count: 1,
@@ -64,17 +64,17 @@ describe('lost (measure lost-writes)', () => {
     });
   });
 
-  test('what every final read lacks is lost everywhere', () => {
+  test('an element missing from every final read is lost everywhere', () => {
     const { lost, outcomes } = checkSet({ adds: three, reads: [], finalReads: finals([[1], [1]]) });
     expect(lost).toMatchObject({ count: 2, everywhere: 2, shape: 'scattered' });
     expect(outcomes).toEqual({ stable: 1, lost: 2, neverRead: 0, stale: 0 });
   });
 
-  test('without final reads nothing is lost, whatever the reads say', () => {
+  test('nothing is lost without final reads, whatever the other reads contain', () => {
     expect(checkSet({ adds: three, reads: [read(900, [])], finalReads: [] }).lost.count).toBe(0);
   });
 
-  test.each(['info', 'open', 'fail'] as const)('an add that ended in %s is not', (outcome) => {
+  test.each(['info', 'open', 'fail'] as const)('an add that ended in %s is not lost', (outcome) => {
     const adds = [...three, add(3, outcome)];
     expect(checkSet({ adds, reads: [], finalReads: finals([all]) }).lost.count).toBe(0);
   });
@@ -93,11 +93,11 @@ describe('outcomes (jepsen.checker/set-full)', () => {
     expect(outcomes([read(5, [])])).toEqual({ stable: 0, lost: 0, neverRead: 1, stale: 0 });
   });
 
-  test('never read: unknown fate and unseen', () => {
+  test('never read: unknown outcome, and in no read', () => {
     expect(outcomes([read(50, [])], [add(0, 'info')])).toMatchObject({ neverRead: 1 });
   });
 
-  test('stable: a concurrent read holds it', () => {
+  test('stable: a concurrent read contains it', () => {
     expect(outcomes([read(5, [0])])).toEqual({ stable: 1, lost: 0, neverRead: 0, stale: 0 });
   });
 
@@ -109,7 +109,7 @@ describe('outcomes (jepsen.checker/set-full)', () => {
     expect(outcomes([read(50, [0]), read(70, [])], [add(0, 'info')])).toMatchObject({ lost: 1 });
   });
 
-  test('stale: absent after it was known, and there at last', () => {
+  test('stale: absent after it was known, but present at the end', () => {
     expect(outcomes([read(50, []), read(70, [0])])).toMatchObject({ stable: 1, stale: 1 });
   });
 });
@@ -117,20 +117,20 @@ describe('outcomes (jepsen.checker/set-full)', () => {
 describe('vanished', () => {
   const adds = [...three, add(3, 'info')];
 
-  test('an element of unknown fate that a read saw and a final read lacks', () => {
+  test('an element with an unknown outcome that a read saw and a final read lacks', () => {
     const found = checkSet({ adds, reads: [read(500, [...all, 3])], finalReads: finals([all]) });
     expect(found.vanished.examples).toEqual([{ value: 3, id: 1_003, seenBy: { read: 500 } }]);
     expect(found.lost.count).toBe(0);
   });
 
-  test('an element of unknown fate that the restart took', () => {
+  test('an element with an unknown outcome that disappears with the restart', () => {
     const { vanished } = checkSet({ adds, reads: [], finalReads: finals([[...all, 3]], [all]) });
     expect(vanished.examples).toEqual([
       { value: 3, id: 1_003, seenBy: { machine: 'a', pass: 'live', evidence: 5_000 } },
     ]);
   });
 
-  test('not one that the restart brought', () => {
+  test('not an element that appears only after the restart', () => {
     const { vanished } = checkSet({ adds, reads: [], finalReads: finals([all], [[...all, 3]]) });
     expect(vanished.count).toBe(0);
   });
@@ -146,7 +146,7 @@ describe('phantoms', () => {
     expect(phantoms).toEqual({ count: 1, examples: [{ ...phantom, seen: { read: 250 } }] });
   });
 
-  test('an element of unknown fate is none, but recovered', () => {
+  test('an element with an unknown outcome is recovered, not a phantom', () => {
     const adds = [...three, add(3, 'open')];
     const { phantoms, recovered } = checkSet({
       adds,
@@ -158,8 +158,8 @@ describe('phantoms', () => {
   });
 });
 
-describe('duplicates (which jepsen.checker/set-full means to find)', () => {
-  test('an element twice in one read, a stranger three times', () => {
+describe('duplicates (which jepsen.checker/set-full is meant to find)', () => {
+  test('an element appears twice in one read, and a value that was never sent three times', () => {
     const reads = [read(500, [0, 1, 2, 1]), read(600, [7, 7, 7, ...all])];
     expect(checkSet({ adds: three, reads, finalReads: [] }).duplicates).toEqual({
       count: 2,
@@ -170,7 +170,7 @@ describe('duplicates (which jepsen.checker/set-full means to find)', () => {
     });
   });
 
-  test('not one that was sent twice, nor the same element in two reads', () => {
+  test('not an element that was sent twice, or that appears in two reads', () => {
     const adds = [...three, { ...add(1), id: 1_009 }];
     const reads = [read(500, [0, 1, 2, 1]), read(600, [0, 1, 2, 1])];
     expect(checkSet({ adds, reads, finalReads: [] }).duplicates.count).toBe(0);
@@ -178,7 +178,7 @@ describe('duplicates (which jepsen.checker/set-full means to find)', () => {
 });
 
 describe('flicker and staleness', () => {
-  test('flicker: seen, absent from later reads, there in the end', () => {
+  test('flicker: seen, absent from later reads, present at the end', () => {
     const reads = [read(300, all), read(400, [0, 2]), read(500, [0, 2]), read(600, all)];
     const found = checkSet({ adds: three, reads, finalReads: finals([all]) });
     expect(found.flicker).toEqual({
@@ -204,13 +204,13 @@ describe('flicker and staleness', () => {
     ]);
   });
 
-  test('flicker: twice, of one element', () => {
+  test('flicker: one element disappears twice', () => {
     const reads = [read(300, all), read(400, [0, 1]), read(500, all), read(600, [0, 1])];
     const { flicker } = checkSet({ adds: three, reads, finalReads: finals([all]) });
     expect(flicker).toMatchObject({ count: 2, elements: 1 });
   });
 
-  test('staleness alone: acknowledged, not yet seen, absent from a read', () => {
+  test('stale but no flicker: acknowledged, not yet seen, absent from a read', () => {
     const reads = [read(300, [0, 1]), read(400, all)];
     const found = checkSet({ adds: three, reads, finalReads: finals([all]) });
     expect(found.flicker.count).toBe(0);
@@ -231,14 +231,14 @@ describe('flicker and staleness', () => {
     });
   });
 
-  test('flicker alone: of unknown fate, seen, absent, there in the end', () => {
+  test('flicker but not stale: unknown outcome, seen, absent, present at the end', () => {
     const reads = [read(300, [0]), read(400, [])];
     const found = checkSet({ adds: [add(0, 'info')], reads, finalReads: finals([[0]]) });
     expect(found.flicker).toMatchObject({ count: 1, examples: [{ acknowledged: false }] });
     expect(found.staleReads.count).toBe(0);
   });
 
-  test('a read that lacks only what is lost does not lag', () => {
+  test('a read that lacks only lost elements is not lagging', () => {
     const found = checkSet({
       adds: three,
       reads: [read(300, [0, 1])],
@@ -265,7 +265,7 @@ describe('flicker and staleness', () => {
 });
 
 describe('divergence', () => {
-  test('it names who holds and who lacks, strangers included, per pass', () => {
+  test('it names the nodes with and without an element, per pass, including values that were never sent', () => {
     const finalReads = finals([[0, 1, 2, 9], all], [all, all]);
     expect(checkSet({ adds: three, reads: [], finalReads }).divergence).toEqual({
       count: 1,
@@ -273,7 +273,7 @@ describe('divergence', () => {
     });
   });
 
-  test('passes that differ from each other do not diverge', () => {
+  test('a difference between passes is not divergence', () => {
     const finalReads = finals([all, all], [[0], [0]]);
     expect(checkSet({ adds: three, reads: [], finalReads }).divergence.count).toBe(0);
   });

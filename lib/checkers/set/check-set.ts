@@ -14,10 +14,12 @@ import { vanishedIn } from './vanished.ts';
 
 /**
  * Checks a grow-only set: adds of single elements, reads of the whole set, and final reads of every
- * node. After jepsen.checker/set-full, whose search for duplicates can't find any (it looks for
- * multiplicities below 1), which has no word for flicker, and which trusts the last read alone.
- * An add of unknown fate may be there or not; only what it was seen to be counts. Reads and adds
- * at one and the same time are concurrent.
+ * node. An add with an unknown outcome may or may not be present; only what reads saw counts. Reads
+ * and adds at the same instant are concurrent.
+ *
+ * Based on jepsen.checker/set-full, with three differences. Jepsen's search for duplicates cannot
+ * find any (it tests for multiplicities below 1), it does not report flicker, and it uses only the
+ * last read.
  */
 export function checkSet({ adds, reads, finalReads }: SetHistory): SetResult {
   const elements = elementsOf(adds);

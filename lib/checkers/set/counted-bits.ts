@@ -3,7 +3,7 @@ import { type Bits, countBits, indexesOf } from './bits.ts';
 import type { Elements } from './elements.ts';
 import type { ElementReference } from './types.ts';
 
-/** Counts a set of indexes; its lowest are the examples. */
+/** Counts a set of indexes, and uses the lowest ones as examples. */
 export function countedBits<T>(bits: Bits, example: (index: number) => T): Counted<T> {
   return {
     count: countBits(bits),
@@ -11,7 +11,7 @@ export function countedBits<T>(bits: Bits, example: (index: number) => T): Count
   };
 }
 
-/** What an index stands for. */
+/** The element at an index. */
 export function elementAt({ values, ids }: Elements, index: number): ElementReference {
   return { value: values[index] ?? Number.NaN, id: ids[index] ?? Number.NaN };
 }

@@ -4,7 +4,7 @@ import type { Elements } from './elements.ts';
 import { intersection, type ScannedFinal, union } from './finals.ts';
 import type { DivergentElement, FinalRead } from './types.ts';
 
-/** Elements that some final reads of a pass hold and others lack, by value. */
+/** Finds elements that are in some final reads of a pass but not in others, sorted by value. */
 export function divergenceIn(
   reads: readonly ScannedFinal[],
   elements: Elements,

@@ -3,7 +3,7 @@ import type { Scanned } from './read-order.ts';
 import type { Scanner } from './scanner.ts';
 import type { Duplicate } from './types.ts';
 
-/** Values that some read held more often than they can have been added; most frequent first. */
+/** Values that a read contained more often than they can have been added, most frequent first. */
 export function duplicatesIn(scanner: Scanner, referTo: Scanned['referTo']): Counted<Duplicate> {
   const { count, examples } = counted(
     scanner

@@ -2,9 +2,10 @@ import type { Add } from './types.ts';
 import { ValueIndex } from './value-index.ts';
 
 /**
- * The distinct values that were sent, each with an index: first the acknowledged ones in the order
- * of acknowledgement, then those of unknown fate, then those that certainly failed. The first two
- * are so the indexes below a bound, and "acknowledged before t" is too.
+ * The distinct values that were sent, each with an index. Acknowledged values come first, in
+ * acknowledgement order, then values with an unknown outcome, then values that definitely failed.
+ * So "acknowledged", "may have happened" and "acknowledged before t" are each a prefix of the
+ * indexes.
  */
 export interface Elements {
   readonly size: number;
@@ -13,18 +14,25 @@ export interface Elements {
   /** Indexes below this may have happened; the others failed. */
   readonly possible: number;
   readonly values: Float64Array;
-  /** Id of the add that put the element in its class: the first that was acknowledged, if any. */
+  /**
+   * Id of the add that determined the element's class. This is the first acknowledged add, if any.
+   */
   readonly ids: Float64Array;
-  /** First invocation that may have happened, ms. */
+  /** The time of the first add that may have happened, in ms. */
   readonly invokedAt: Float64Array;
-  /** First acknowledgement, ms; ascending below `acknowledged`, meaningless above. */
+  /**
+   * The time of the first acknowledgement, in ms. Ascending below `acknowledged`, meaningless
+   * above.
+   */
   readonly acknowledgedAt: Float64Array;
   /** How many adds of the value may have happened, at least 1. */
   readonly attempts: Int32Array;
   readonly index: ValueIndex;
 }
 
-/** Gives every value its index. One that was sent more than once counts by its best outcome. */
+/**
+ * Assigns an index to every value. A value that was sent more than once counts by its best outcome.
+ */
 export function elementsOf(adds: readonly Add[]): Elements {
   const index = new ValueIndex(Float64Array.from(adds, ({ value }) => value));
   const columns = emptyColumns(adds.length);
@@ -37,7 +45,7 @@ export function elementsOf(adds: readonly Add[]): Elements {
   return { size: index.size, acknowledged, possible, values: index.values, ...columns, index };
 }
 
-/** How many elements were acknowledged before a time; they are the first indexes. */
+/** How many elements were acknowledged before a time. They have the first indexes. */
 export function acknowledgedBefore(
   { acknowledged, acknowledgedAt }: Elements,
   time: number,

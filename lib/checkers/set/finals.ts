@@ -3,24 +3,24 @@ import type { Elements } from './elements.ts';
 import type { Scanner, Sighting } from './scanner.ts';
 import type { FinalRead } from './types.ts';
 
-/** A final read and what it held. */
+/** A final read and its contents. */
 export interface ScannedFinal extends Sighting {
   readonly read: FinalRead;
   readonly position: number;
 }
 
-/** The final reads together. */
+/** All final reads together. */
 export interface Finals {
   readonly reads: readonly ScannedFinal[];
-  /** In every final read; nothing where there is none. */
+  /** The elements in every final read. Empty without final reads. */
   readonly everywhere: Bits;
-  /** In at least one. */
+  /** The elements in at least one final read. */
   readonly anywhere: Bits;
-  /** Acknowledged and not everywhere; nothing where there is no final read. */
+  /** The acknowledged elements that a final read lacks. Empty without final reads. */
   readonly lost: Bits;
 }
 
-/** Scans the final reads; their positions follow those of the `before` reads during the run. */
+/** Scans the final reads. Their positions start at `before`, the number of reads during the run. */
 export function scanFinals(
   finalReads: readonly FinalRead[],
   before: number,
@@ -41,7 +41,7 @@ export function scanFinals(
   return { reads, everywhere, anywhere: union(reads, size), lost };
 }
 
-/** In every one of some reads; of none: nothing. */
+/** The elements in all of the reads. Empty if there are no reads. */
 export function intersection(reads: readonly Sighting[], size: number): Bits {
   return reads
     .map(({ present }) => present)
@@ -51,7 +51,7 @@ export function intersection(reads: readonly Sighting[], size: number): Bits {
     );
 }
 
-/** In at least one of some reads. */
+/** The elements in at least one of the reads. */
 export function union(reads: readonly Sighting[], size: number): Bits {
   return reads
     .map(({ present }) => present)

@@ -9,13 +9,16 @@ interface Settings {
   readonly elements: Elements;
   /** In order of invocation. */
   readonly reads: readonly Read[];
-  /** The elements that are there in the end; others don't flicker, they are lost or vanished. */
+  /**
+   * The elements that are present at the end. Other elements count as lost or vanished, not as
+   * flicker.
+   */
   readonly last: Bits;
   /** Position of the read that saw an element first. */
   readonly seenIn: Int32Array;
 }
 
-/** Some reads next to each other, all of which lack an element. */
+/** Consecutive reads that all lack an element. */
 interface Stretch {
   readonly element: number;
   /** Position of the first of them. */
@@ -27,16 +30,16 @@ interface Stretch {
 }
 
 /**
- * Finds elements that were seen, that a later read lacked, and that are there in the end. One that
- * no read had held yet is not among them: that is staleness.
+ * Finds elements that one read contained, a later read lacked, and that are present at the end. A
+ * missing element that no read has contained yet counts as staleness instead.
  */
 export class Flickers {
   /** Elements that flickered. */
   readonly flickered: Bits;
   readonly #settings: Settings;
-  /** Elements in a stretch of absence. */
+  /** The elements that are currently absent. */
   readonly #open: Bits;
-  /** Position of the first read of the open stretch of an element. */
+  /** For each absent element, the position of the first read of its current absence. */
   readonly #since: Int32Array;
   readonly #worst = new Worst<Stretch>(byDuration);
 
@@ -48,7 +51,7 @@ export class Flickers {
     this.#since = new Int32Array(size);
   }
 
-  look({ present, seen, position }: SweptRead): void {
+  inspect({ present, seen, position }: SweptRead): void {
     const { last } = this.#settings;
     for (let word = 0; word < present.length; word += 1) {
       const absent = wordOf(seen, word) & ~wordOf(present, word) & wordOf(last, word);

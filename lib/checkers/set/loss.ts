@@ -5,7 +5,7 @@ import type { Elements } from './elements.ts';
 import type { Finals } from './finals.ts';
 import type { Loss } from './types.ts';
 
-/** Acknowledged elements that final reads lack, as the measure `lost-writes` has it. */
+/** Finds acknowledged elements that a final read lacks, as the measure `lost-writes` defines it. */
 export function lossIn({ reads, anywhere, lost }: Finals, elements: Elements): Loss {
   const acknowledged = firstBits(elements.acknowledged, elements.size);
   const perRead = reads.map(({ read: { machine, pass, evidence }, present }) => {

@@ -1,6 +1,6 @@
 import type { Add, Read, SetHistory } from './types.ts';
 
-/** The definitions of `SetResult`, word by word, with sets and without regard to speed. */
+/** A slow reference implementation that follows the definitions in `SetResult` literally. */
 export function naiveCounts({ adds, reads, finalReads }: SetHistory) {
   const of = (...outcomes: readonly Add['outcome'][]) =>
     new Set(adds.filter(({ outcome }) => outcomes.includes(outcome)).map(({ value }) => value));

@@ -5,8 +5,9 @@ import type { Scanned } from './read-order.ts';
 import type { Phantom } from './types.ts';
 
 /**
- * Elements in any read that definitely failed, that nobody sent or had yet sent; by value.
- * `strangers` are values nobody sent, with the position of a read that held them.
+ * Finds elements in any read whose add definitely failed, was never sent, or was not yet sent.
+ * Sorted by value. `strangers` maps each value that was never sent to the position of a read that
+ * contained it.
  */
 export function phantomsIn(
   scanned: Scanned,
@@ -34,7 +35,10 @@ export function phantomsIn(
   return counted(all.sort((one, other) => one.value - other.value));
 }
 
-/** Position of the read that held an element first; of a final read if none during the run did. */
+/**
+ * The position of the first read that contained an element. It is a final read if no read during
+ * the run did.
+ */
 export function firstSeen(index: number, { seen, finals }: Scanned): number {
   const during = seen.seenIn[index] ?? -1;
   if (during >= 0) return during;

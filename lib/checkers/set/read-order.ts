@@ -3,7 +3,7 @@ import type { Finals } from './finals.ts';
 import type { Seen } from './sightings.ts';
 import type { Read, ReadReference } from './types.ts';
 
-/** Everything that reads told, and how to point to one by its position. */
+/** The contents of all reads, and a function that identifies a read by its position. */
 export interface Scanned {
   readonly elements: Elements;
   readonly finals: Finals;
@@ -19,7 +19,9 @@ export function inOrder(reads: readonly Read[]): readonly Read[] {
   );
 }
 
-/** Positions count the reads during the run, in order of invocation, and then the final ones. */
+/**
+ * Positions number the reads during the run in order of invocation, followed by the final reads.
+ */
 export function referrer(reads: readonly Read[], finals: Finals): Scanned['referTo'] {
   return (position) => {
     const final = finals.reads[position - reads.length];

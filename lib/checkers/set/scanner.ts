@@ -1,24 +1,24 @@
 import { type Bits, noBits } from './bits.ts';
 import type { Elements } from './elements.ts';
 
-/** What one read held. */
+/** The contents of one read. */
 export interface Sighting {
   readonly present: Bits;
-  /** Values that nobody sent, with how often the read held them. */
+  /** Values that were never sent, with how often the read contained them. */
   readonly strangers: ReadonlyMap<number, number>;
 }
 
-/** The most that any one read held of a value, and which read that was. */
+/** The most copies of a value in any one read, and the position of that read. */
 export interface Multiplicity {
   readonly value: number;
   readonly times: number;
   readonly position: number;
 }
 
-/** Turns reads into sets of indexes and keeps the duplicates they hold. */
+/** Converts reads into sets of indexes, and records the duplicates in them. */
 export class Scanner {
   readonly #elements: Elements;
-  /** Beyond the first, in the read at hand; all 0 between reads. */
+  /** The number of extra copies of each element in the current read. All 0 between reads. */
   readonly #repeats: Int32Array;
   readonly #most: Int32Array;
   readonly #mostIn: Int32Array;
@@ -31,7 +31,7 @@ export class Scanner {
     this.#mostIn = new Int32Array(elements.size);
   }
 
-  /** `position` is what the read is called in whatever is found. */
+  /** `position` identifies the read in findings. */
   scan(elements: ArrayLike<number>, position: number): Sighting {
     const { index, size } = this.#elements;
     const present = noBits(size);
@@ -54,7 +54,7 @@ export class Scanner {
     return { present, strangers };
   }
 
-  /** The values that some read held more often than they can have been added, by value. */
+  /** The values that a read contained more often than they can have been added, sorted by value. */
   duplicates(): readonly Multiplicity[] {
     const { attempts, values } = this.#elements;
     const found = [...this.#strangers.values()].filter(({ times }) => times > 1);
@@ -66,7 +66,7 @@ export class Scanner {
     return found.sort((one, other) => one.value - other.value);
   }
 
-  /** Values that nobody sent, with the position of a read that held them most often. */
+  /** Values that were never sent, with the position of the read that contained the most copies. */
   strangers(): ReadonlyMap<number, number> {
     return new Map(this.#strangers.values().map(({ value, position }) => [value, position]));
   }

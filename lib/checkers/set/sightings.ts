@@ -2,16 +2,19 @@ import { type Bits, eachBit, noBits, wordOf } from './bits.ts';
 import type { Elements } from './elements.ts';
 import type { Read } from './types.ts';
 
-/** What completed reads have held, all of them together. */
+/** The union of the contents of all completed reads. */
 export interface Seen {
   readonly bits: Bits;
-  /** Position of the read that held an element and completed first; -1 for none. */
+  /** For each element, the position of the first completed read that contained it, or -1. */
   readonly seenIn: Int32Array;
-  /** Held by a read that completed before the first add of them was invoked. */
+  /** Elements that a read returned before their first add was invoked. */
   readonly early: Bits;
 }
 
-/** Gathers what reads held, in order of completion; keeps only reads still under way. */
+/**
+ * Merges the contents of reads in order of completion. It stores only the reads that are still in
+ * flight.
+ */
 export class Sightings {
   readonly seen: Seen;
   readonly #elements: Elements;
@@ -29,7 +32,7 @@ export class Sightings {
     this.#pending.splice(later < 0 ? this.#pending.length : later, 0, { read, position, present });
   }
 
-  /** Learns what reads held that completed before a time. */
+  /** Merges the reads that completed before a time. */
   learnUntil(time: number): void {
     const under = this.#pending.findIndex(({ read }) => !(read.settledAt < time));
     this.#learn(under < 0 ? this.#pending.length : under);

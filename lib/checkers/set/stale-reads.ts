@@ -4,13 +4,13 @@ import { elementAt } from './counted-bits.ts';
 import { acknowledgedBefore, type Elements } from './elements.ts';
 import type { Read, SetResult, StaleRead } from './types.ts';
 
-/** A read as the sweep over all reads, in order of invocation, meets it. */
+/** A read, as seen by the pass over all reads in order of invocation. */
 export interface SweptRead {
   readonly read: Read;
   /** From 0, in order of invocation. */
   readonly position: number;
   readonly present: Bits;
-  /** Held by a read that completed before this one began. */
+  /** The elements in any read that completed before this one began. */
   readonly seen: Bits;
 }
 
@@ -29,7 +29,7 @@ export class StaleReads {
     this.late = noBits(elements.size);
   }
 
-  look(swept: SweptRead): void {
+  inspect(swept: SweptRead): void {
     const { id, machine, invokedAt } = swept.read;
     const found = this.#missing(swept, acknowledgedBefore(this.#elements, invokedAt));
     if (found.missing === 0) return;
@@ -52,7 +52,7 @@ export class StaleReads {
     return { ...all, lagging: this.#lagging, worstStalenessMs: all.examples[0]?.stalenessMs ?? 0 };
   }
 
-  /** What a read lacks of the indexes below `end`; -1 for no index. */
+  /** Counts the indexes below `end` that a read lacks. -1 means that there is no such index. */
   #missing({ present, seen }: SweptRead, end: number) {
     const found = { missing: 0, lost: 0, seenBefore: 0, first: -1, firstKept: -1 };
     for (let word = 0; word * 32 < end; word += 1) {

@@ -15,16 +15,22 @@ interface Reads {
   readonly scanner: Scanner;
 }
 
-/** What the reads during the run told. */
+/** The findings from the reads during the run. */
 export interface Swept extends Pick<SetResult, 'flicker' | 'staleReads'> {
   readonly seen: Seen;
-  /** Seen, or acknowledged, before the read invoked last began; before the final reads, if any. */
+  /**
+   * Elements that were seen or acknowledged before the final reads. Without final reads: before the
+   * last read began.
+   */
   readonly known: Bits;
-  /** Known elements that a read lacked which began later. */
+  /** Elements that a read lacked although they were known before it began. */
   readonly stale: Bits;
 }
 
-/** Elements that may have been added and that every final read or, of none, the last read holds. */
+/**
+ * The elements that may have been added and are in every final read. Without final reads, the last
+ * read is used.
+ */
 export function lastWord({ elements, reads, finals, scanner }: Reads): Bits {
   const possible = firstBits(elements.possible, elements.size);
   const read = reads.at(-1);
@@ -36,7 +42,10 @@ export function lastWord({ elements, reads, finals, scanner }: Reads): Bits {
   return combine(last, possible, (held, sent) => held & sent);
 }
 
-/** Meets every read once, in order of invocation, with what had been seen before it began. */
+/**
+ * Visits every read once, in order of invocation, together with the elements that were seen before
+ * it began.
+ */
 export function sweep({
   elements,
   reads,
@@ -53,8 +62,8 @@ export function sweep({
     sightings.learnUntil(read.invokedAt);
     const { present } = scanner.scan(read.elements, position);
     const swept = { read, position, present, seen: seen.bits };
-    staleReads.look(swept);
-    flickers.look(swept);
+    staleReads.inspect(swept);
+    flickers.inspect(swept);
     if (position === reads.length - 1) known = knownBefore(read.invokedAt, elements, seen);
     sightings.add(read, position, present);
   }

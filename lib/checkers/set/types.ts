@@ -2,29 +2,29 @@ import type { Completion } from '../../core/history.ts';
 import type { Counted } from '../examples.ts';
 import type { LossShape } from '../loss-shape.ts';
 
-/** One attempt to add an element. Times are ms on one monotonic axis. */
+/** One attempt to add an element. Times are ms on one monotonic clock. */
 export interface Add {
   readonly id: number;
   readonly value: number;
   readonly invokedAt: number;
   /** Infinity while open. */
   readonly settledAt: number;
-  /** `open` is `info`: nobody knows whether it happened. */
+  /** `open` is treated as `info`: the outcome is unknown. */
   readonly outcome: Completion['type'] | 'open';
 }
 
-/** A read of the whole set during the run that was answered. */
+/** A successful read of the whole set during the run. */
 export interface Read {
   readonly id: number;
-  /** Who answered. */
+  /** The machine that responded. */
   readonly machine?: string | undefined;
   readonly invokedAt: number;
   readonly settledAt: number;
-  /** In any order; an element that is there twice is listed twice. */
+  /** In any order. A duplicated element is listed twice. */
   readonly elements: ArrayLike<number>;
 }
 
-/** What one machine held in the end: after every add and every `Read`. */
+/** The final contents on one machine, read after every add and every `Read`. */
 export interface FinalRead {
   readonly machine: string;
   readonly pass: 'live' | 'restarted';
@@ -39,7 +39,7 @@ export interface SetHistory {
   readonly finalReads: readonly FinalRead[];
 }
 
-/** Points to a read: by the id of one during the run, or as a final one. */
+/** Identifies a read: a read during the run by its id, a final read by its machine and pass. */
 export type ReadReference =
   | { readonly read: number }
   | { readonly machine: string; readonly pass: FinalRead['pass']; readonly evidence: number };
@@ -54,7 +54,7 @@ export interface LostElement extends ElementReference {
   readonly acknowledgedAt: number;
 }
 
-/** What one final read lacks of the acknowledged elements. */
+/** The acknowledged elements that one final read lacks. */
 export interface LossOfRead {
   readonly machine: string;
   readonly pass: FinalRead['pass'];
@@ -65,7 +65,7 @@ export interface LossOfRead {
 
 /** Acknowledged elements absent from at least one final read; the oldest are the examples. */
 export interface Loss extends Counted<LostElement> {
-  /** Of these, absent from every final read. */
+  /** How many of these are absent from every final read. */
   readonly everywhere: number;
   readonly shape: LossShape;
   /** The final reads that lack something. */
@@ -74,33 +74,33 @@ export interface Loss extends Counted<LostElement> {
 
 export interface Phantom {
   readonly value: number;
-  /** `before-sent`: a read that held it had completed before the add was invoked. */
+  /** `before-sent`: a read that contained it completed before the add was invoked. */
   readonly kind: 'failed' | 'never-sent' | 'before-sent';
-  /** The add, where there is one. */
+  /** The id of the add, if there is one. */
   readonly id?: number;
-  /** A read that held it. */
+  /** A read that contained it. */
   readonly seen: ReadReference;
 }
 
 export interface Duplicate {
   readonly value: number;
-  /** How often the read held it; more often than it can have been added. */
+  /** How often the read contained it. This is more often than it can have been added. */
   readonly times: number;
   readonly seen: ReadReference;
 }
 
-/** One stretch of reads, next to each other in order of invocation, that lacked a seen element. */
+/** Consecutive reads, in order of invocation, that lacked an element which had been seen before. */
 export interface Flicker extends ElementReference {
   readonly acknowledged: boolean;
-  /** The first read to complete that held it. */
+  /** The first completed read that contained it. */
   readonly seenBy: number;
   /** Ids of the reads that lacked it, in order of invocation, at most `EXAMPLES`. */
   readonly absent: readonly number[];
   /** How many reads lacked it. */
   readonly absences: number;
-  /** Invocation of the first read of the stretch, ms. */
+  /** When the first of these reads was invoked, in ms. */
   readonly from: number;
-  /** Latest completion of a read of the stretch, ms. */
+  /** When the last of these reads completed, in ms. */
   readonly until: number;
   readonly durationMs: number;
 }
@@ -110,17 +110,22 @@ export interface StaleRead {
   readonly machine?: string | undefined;
   /** Elements it lacked that were acknowledged before it began. */
   readonly missing: number;
-  /** Of the missing: lost in the end, which is a loss and no lag. */
+  /** How many of the missing elements are also lost at the end. That is data loss, not lag. */
   readonly lost: number;
-  /** Of the missing: seen by a read that had completed, so they went rather than came late. */
+  /**
+   * How many of the missing elements a completed read had seen. They disappeared rather than
+   * arrived late.
+   */
   readonly seenBefore: number;
   /** The missing element acknowledged first. */
   readonly oldest: ElementReference;
-  /** Since the first acknowledgement of a missing element that is not lost; 0 if all are. */
+  /**
+   * The time since the oldest missing element that is not lost was acknowledged. 0 if all are lost.
+   */
   readonly stalenessMs: number;
 }
 
-/** An element that some final reads of one pass hold and others lack. */
+/** An element that is in some final reads of one pass but not in others. */
 export interface DivergentElement {
   readonly value: number;
   readonly pass: FinalRead['pass'];
@@ -129,19 +134,19 @@ export interface DivergentElement {
 }
 
 /**
- * The outcome of each distinct value that may have been added, as Jepsen's checker `set-full` has
- * it (jepsen.checker/set-full): an element is known once its add is acknowledged or a read that
- * held it has completed. The last word is that of every final read or, without one, of the read
- * invoked last.
+ * The outcome of each distinct value that may have been added, as in jepsen.checker/set-full. An
+ * element is known once its add is acknowledged or a read that contained it has completed. It is
+ * present at the end if every final read contains it. Without final reads, the last-invoked read
+ * decides.
  */
 export interface Outcomes {
-  /** The last word is: present. */
+  /** Present at the end. */
   readonly stable: number;
-  /** Known, and the last word is: absent. */
+  /** Known, but absent at the end. */
   readonly lost: number;
   /** Neither. */
   readonly neverRead: number;
-  /** Of the stable: absent from a read that began after they were known. */
+  /** Stable elements that were absent from a read which began after they were known. */
   readonly stale: number;
 }
 
@@ -150,29 +155,29 @@ export interface SetResult {
   readonly attempted: number;
   /** Distinct values acknowledged. */
   readonly acknowledged: number;
-  /** Distinct values of unknown fate. */
+  /** Distinct values with an unknown outcome. */
   readonly indeterminate: number;
   readonly outcomes: Outcomes;
   readonly lost: Loss;
   /** Never acknowledged, but seen by an earlier read, and absent from a final one. */
   readonly vanished: Counted<ElementReference & { readonly seenBy: ReadReference }>;
   readonly phantoms: Counted<Phantom>;
-  /** Of unknown fate, and in a final read: fine. */
+  /** Added with an unknown outcome, and present in a final read. This is not an anomaly. */
   readonly recovered: Counted<ElementReference>;
-  /** Values some read held more often than they can have been added; the most frequent first. */
+  /** Values that a read contained more often than they can have been added, most frequent first. */
   readonly duplicates: Counted<Duplicate>;
-  /** Stretches of absence of elements that are there in the end; the longest first. */
+  /** Temporary absences of elements that are present at the end, longest first. */
   readonly flicker: Counted<Flicker> & {
     /** Distinct elements. */
     readonly elements: number;
   };
   /** Reads that lack an element acknowledged before they began; the stalest first. */
   readonly staleReads: Counted<StaleRead> & {
-    /** Of these, lacking one that is not lost in the end. */
+    /** How many of these lack an element that is not lost at the end. */
     readonly lagging: number;
-    /** Ms; 0 for none. */
+    /** In ms. 0 if there is no stale read. */
     readonly worstStalenessMs: number;
   };
-  /** Over both passes; a value that diverges in both counts once. */
+  /** Covers both passes. A value that diverges in both counts once. */
   readonly divergence: Counted<DivergentElement>;
 }

@@ -8,7 +8,7 @@ const sparse = fc.oneof(fc.maxSafeInteger(), fc.double({ noNaN: true }), dense);
 test.each([
   ['dense', dense],
   ['any', sparse],
-])('it answers as a Map does: %s values', (_, values) => {
+])('the index behaves like a Map: %s values', (_, values) => {
   fc.assert(
     fc.property(fc.array(values), fc.array(sparse), fc.array(dense), (added, some, others) => {
       const index = new ValueIndex(Float64Array.from(added));
@@ -30,7 +30,7 @@ test('-0 is 0', () => {
   expect([index.indexOf(0), ...index.values]).toEqual([0, 0]);
 });
 
-test('a fraction that rounds to a slot is no integer', () => {
+test('a fraction is not mistaken for the integer that it rounds to', () => {
   const index = new ValueIndex(Float64Array.of(-1, 0));
   index.add(-1);
   index.add(0);

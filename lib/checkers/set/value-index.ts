@@ -1,22 +1,22 @@
-/** The widest window of values that is still addressed directly, in slots a value. */
+/** Direct addressing is used if the range of values needs at most this many slots per value. */
 const WINDOW = 4;
 const doubles = new Float64Array(1);
 const halves = new Uint32Array(doubles.buffer);
 
 /**
- * Which index a value has. Integers that lie close together, as a workload's do, are addressed
- * directly; any others by open addressing with linear probing (Knuth, TAOCP 3, section 6.4,
- * algorithm L). That misses the processor's caches, so the successor of each value in the last
- * read is tried first: reads mostly list what they hold in the same order.
+ * Maps values to indexes. Integers in a narrow range, as workloads produce them, are addressed
+ * directly. Other values use open addressing with linear probing (Knuth, TAOCP 3, section 6.4,
+ * algorithm L). Probing causes CPU cache misses, so the value that followed the previous value in
+ * the last read is tried first: reads mostly list their elements in the same order.
  */
 export class ValueIndex {
   /** Index + 1 of the value in a slot; 0 for none. */
   readonly #slots: Int32Array;
   readonly #values: Float64Array;
-  /** The index that was asked for after an index, the last time; a guess. */
+  /** For each index, the index that was looked up after it last time. It is only a guess. */
   readonly #successors: Int32Array;
   #previous = 0;
-  /** Smallest value of the window; undefined where values are hashed. */
+  /** The smallest value of the directly addressed range. Undefined if values are hashed. */
   readonly #base: number | undefined;
   #size = 0;
 
@@ -38,7 +38,7 @@ export class ValueIndex {
     return this.#values.subarray(0, this.#size);
   }
 
-  /** The value's index; -1 if it has none. */
+  /** The value's index, or -1 if it has none. */
   indexOf(value: number): number {
     if (this.#base === undefined) return this.#hashedIndexOf(value);
     const slot = value - this.#base;
@@ -81,7 +81,10 @@ export class ValueIndex {
   }
 }
 
-/** The smallest value, if all are integers in a window that is worth a slot for each. */
+/**
+ * The smallest value, if all values are integers in a range that is narrow enough for direct
+ * addressing.
+ */
 function windowBase(values: Float64Array): number | undefined {
   let [low, high] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (const value of values) {
@@ -92,7 +95,7 @@ function windowBase(values: Float64Array): number | undefined {
   return high - low < values.length * WINDOW ? low : undefined;
 }
 
-/** Spreads the 64 bits of a double over 32 (MurmurHash3, fmix32); 0 and -0 are one value. */
+/** Hashes the 64 bits of a double to 32 bits (MurmurHash3, fmix32). 0 and -0 get the same hash. */
 function hash(value: number): number {
   doubles[0] = value + 0;
   let mixed = (halves[0] ?? 0) ^ Math.imul(halves[1] ?? 0, 0x9e3779b1);

@@ -7,8 +7,9 @@ import { unknownFate } from './recovered.ts';
 import type { SetResult } from './types.ts';
 
 /**
- * Elements of unknown fate that an earlier read held, which proves that they happened, and a final
- * read lacks. A live final read is earlier than a restarted one, not than another live one.
+ * Finds elements with an unknown outcome that an earlier read contained (so the add did happen) and
+ * that a final read lacks. A `live` final read counts as earlier than a `restarted` one, but not as
+ * earlier than another `live` one.
  */
 export function vanishedIn(scanned: Scanned): SetResult['vanished'] {
   const { elements, finals, seen, referTo } = scanned;

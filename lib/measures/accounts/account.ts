@@ -2,7 +2,9 @@ import type { History, WorkloadFacts } from '../../core/history.ts';
 import { onceAHistory } from '../once-a-history.ts';
 import type { Probe } from '../probes.ts';
 
-/** What can be asked of a workload, whatever its vocabulary; a measure asks one of them. */
+/**
+ * The checks that a measure can run on a workload, whatever its data model. Each measure runs one.
+ */
 export type Question =
   | 'lost'
   | 'phantoms'
@@ -18,21 +20,24 @@ export type Question =
   | 'vanished'
   | 'unheard';
 
-/** The answer: how many, and what that rests on. */
+/** The result of a check: a count and its evidence. */
 export interface Count {
   readonly value: number;
   /** Positions in the history. */
   readonly evidence: readonly number[];
   readonly note: string;
-  /** Why there may be more than that, and why none may be some; undefined where it is all. */
+  /**
+   * Why the evidence is incomplete, so that the true count may be higher. Undefined if it is
+   * complete.
+   */
   readonly missing?: string | undefined;
   /** Why it could not have been more than 0. */
   readonly notApplicable?: string | undefined;
-  /** Of what is lost: the acknowledged writes that are gone, for the recovery point. */
+  /** For `lost`: the lost acknowledged writes, from which the RPO is computed. */
   readonly gone?: readonly Probe[];
 }
 
-/** How a vocabulary answers: undefined where a question makes no sense of it. */
+/** The checks of one data model. `answer` returns undefined if a check does not apply to it. */
 export interface Account {
   readonly vocabulary: string;
   answer(question: Question, history: History, workload: WorkloadFacts): Count | undefined;
@@ -40,13 +45,15 @@ export interface Account {
 
 export interface AccountPlan<Records> {
   readonly vocabulary: string;
-  /** Takes a workload's history apart, once; a string says why that can't be done. */
+  /**
+   * Parses a workload's history. It is called once. A string result explains why parsing failed.
+   */
   readonly open: (history: History, workload: WorkloadFacts) => Records | string;
-  /** Those of the questions that make sense. */
+  /** The checks that apply to this data model. */
   readonly answers: { readonly [Asked in Question]?: (records: Records) => Count };
 }
 
-/** The account that one vocabulary gives. */
+/** Builds the checks of one data model, and caches their results. */
 export function account<Records extends object>({
   vocabulary,
   open,

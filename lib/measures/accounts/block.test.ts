@@ -37,7 +37,7 @@ const measure = (
   return of(historyOfLoad('block', [...operationEvents(operations), ...ends]))[0];
 };
 
-test('a write that was acknowledged is lost with its cache, flushed or not', () => {
+test('an acknowledged write that is lost with the cache counts as lost, flushed or not', () => {
   const written = [write(0, 1), unflushed(0, 2), unflushed(1, 3), write(2, 4)];
   expect(
     measure(lostWrites, written, [
@@ -50,11 +50,11 @@ test('a write that was acknowledged is lost with its cache, flushed or not', () 
     value: 2,
     resolution: 0,
     evidence: [3, 5, 8, 9],
-    note: 'of 3 acknowledged; a prefix in the order of acknowledgement; absent: 2 from a (live), 2 from a (restarted); from every read: 2; objects absent: 1; objects older, or there again: 1',
+    note: 'of 3 acknowledged; lost: the oldest writes; missing: 2 from a (live), 2 from a (restarted); missing everywhere: 2; objects missing: 1; objects reverted or undeleted: 1',
   });
 });
 
-test('blocks are read as objects are: in the last version, undamaged, and nobody else’s', () => {
+test('blocks are checked like objects: latest version, undamaged, and not from another block', () => {
   const written = [write(0, 1), write(0, 2), read(0, 1), read(1, null), read(0, -1), write(1, 6)];
   const held = [
     [0, 2],
@@ -68,7 +68,7 @@ test('blocks are read as objects are: in the last version, undamaged, and nobody
   expect(measure(duplicates, written, held)).toBeUndefined();
 });
 
-test('nobody deletes a block: who does speaks of something else', () => {
+test('a delete does not fit the block data model', () => {
   const operations = [write(0, 1), { f: 'delete', value: [0] }];
   expect(measure(lostWrites, operations, [])).toMatchObject({ status: 'unknown' });
 });

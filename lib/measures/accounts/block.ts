@@ -3,9 +3,9 @@ import { objectsAnswers } from './objects.ts';
 import { blockSchema, type ObjectsRecords, openObjects } from './objects-records.ts';
 
 /**
- * What blocks of a block device make of the questions: each is an object that is overwritten in
- * place. A write that was acknowledged unflushed counts as acknowledged: who asked for that believed
- * it, and what a cache took with it is lost to him.
+ * The checks for a block device. Each block is an object that is overwritten in place. A write that
+ * was acknowledged without a flush counts as acknowledged: the client relied on it, so it is lost
+ * if the cache is lost.
  */
 export const block = account<ObjectsRecords>({
   vocabulary: 'block',

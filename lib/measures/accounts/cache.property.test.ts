@@ -5,7 +5,7 @@ import { historyOfLoad, type LiteralOperation, operationEvents } from '../litera
 import { phantoms } from '../phantoms.ts';
 import { staleReads } from '../stale-reads.ts';
 
-/** One operation and how it goes; it takes effect at one instant, 100 ms after the one before. */
+/** One operation and its outcome. It takes effect at one instant, 100 ms after the previous one. */
 const step = fc.record({
   f: fc.constantFrom('update', 'fetch', 'fetch'),
   type: fc.constantFrom('ok', 'ok', 'ok', 'info', 'open', 'fail'),
@@ -14,7 +14,7 @@ const step = fc.record({
   key: fc.nat(2),
   before: fc.nat(300),
   after: fc.nat(300),
-  /** Which operation's entry a wrong cache answers with. */
+  /** The operation whose entry a faulty cache returns. */
   wrong: fc.nat(40),
 });
 
@@ -22,7 +22,7 @@ type Step = typeof step extends fc.Arbitrary<infer Each> ? Each : never;
 
 const steps = fc.array(step, { minLength: 4, maxLength: 40 });
 
-/** A cache in one place: it answers what it has, and may forget it first. */
+/** A correct single-node cache. It returns the stored entry, but may evict it first. */
 function simulate(all: readonly Step[]): readonly LiteralOperation[] {
   const held = new Map<number, number>();
   return all.map(({ f, type, happens, forgets, key, before, after }, id): LiteralOperation => {
@@ -47,7 +47,7 @@ const countOf = (measure: typeof staleReads, operations: readonly LiteralOperati
   return found?.status === 'known' ? found.value : 0;
 };
 
-test('a cache that answers what it has is never stale, and has no phantoms', () => {
+test('a correct cache has no stale reads and no phantoms', () => {
   fc.assert(
     fc.property(steps, (all) => {
       const operations = simulate(all);
@@ -56,7 +56,7 @@ test('a cache that answers what it has is never stale, and has no phantoms', () 
   );
 });
 
-/** The same, answering with whatever entry. */
+/** The same cache, but it returns an arbitrary entry. */
 function garble(all: readonly Step[]): readonly LiteralOperation[] {
   return simulate(all).map((operation, id) => {
     const wrong = all[id]?.wrong ?? 0;
@@ -93,7 +93,7 @@ const seenOf = (
   };
 };
 
-/** By the definition, each answer against each pair of operations. */
+/** A reference implementation: checks each result against each pair of operations. */
 function staleByDefinition(operations: readonly LiteralOperation[]): number {
   const seen = operations.map(seenOf);
   return seen.filter((fetch) => {
@@ -119,7 +119,7 @@ const missedByDefinition = (operations: readonly LiteralOperation[]): number => 
   ).length;
 };
 
-test('stale and missed entries are counted as they are defined', () => {
+test('stale reads and misses match the reference implementation', () => {
   fc.assert(
     fc.property(steps, (all) => {
       const operations = garble(all);

@@ -6,7 +6,7 @@ import { lostWrites } from '../lost-writes.ts';
 import { phantoms } from '../phantoms.ts';
 import { staleReads } from '../stale-reads.ts';
 
-/** Ids are positions: operation `id` makes version `id` of the entry. */
+/** Ids are positions: operation `id` creates version `id` of the entry. */
 type Entry = readonly [key: number, version: number];
 
 const update = ([...value]: Entry, changes: Partial<LiteralOperation> = {}): LiteralOperation => ({
@@ -29,7 +29,7 @@ const measure = ({ of }: Measure, operations: readonly LiteralOperation[]) =>
   of(historyOfLoad('cache', operationEvents(operations)));
 
 describe('stale reads', () => {
-  test('are answers with an entry that an acknowledged update had replaced', () => {
+  test('are fetches of an entry that an acknowledged update had replaced', () => {
     const operations = [miss([1, 0]), update([1, 1]), hit([1, 2], 1), hit([1, 3], 0)];
     expect(measure(staleReads, operations)).toEqual([
       {
@@ -38,7 +38,7 @@ describe('stale reads', () => {
         value: 1,
         resolution: 0,
         evidence: [7],
-        note: 'of 2 fetches that found something, 1 answered an entry that had been updated; #3 found 0 in entry 1',
+        note: 'of 2 cache hits, 1 returned an outdated entry; #3 found 0 in entry 1',
       },
     ]);
   });
@@ -46,29 +46,26 @@ describe('stale reads', () => {
   test.each([
     ['an update of another entry', [update([1, 0]), update([2, 1]), hit([1, 2], 0)]],
     [
-      'an update that nobody acknowledged',
+      'an unacknowledged update',
       [update([1, 0]), update([1, 1], { type: 'info' }), hit([1, 2], 0)],
     ],
+    ['a concurrent update', [update([1, 0]), update([1, 1], { after: 150 }), hit([1, 2], 0)]],
     [
-      'an update of the same time',
-      [update([1, 0]), update([1, 1], { after: 150 }), hit([1, 2], 0)],
-    ],
-    [
-      'an entry made at the time of the update',
+      'an entry created concurrently with the update',
       [update([1, 0], { after: 150 }), update([1, 1]), hit([1, 2], 0)],
     ],
-    ['an entry that was only made anew elsewhere', [update([1, 0]), miss([1, 1]), hit([1, 2], 0)]],
+    ['an entry that was only recreated elsewhere', [update([1, 0]), miss([1, 1]), hit([1, 2], 0)]],
     [
-      'an entry of unknown fate',
+      'an entry with an unknown outcome',
       [update([1, 0], { type: 'info' }), update([1, 1]), hit([1, 2], 0)],
     ],
-  ])('%s makes none', (_, operations) => {
+  ])('are not caused by %s', (_, operations) => {
     expect(measure(staleReads, operations)).toMatchObject([{ status: 'known', value: 0 }]);
   });
 
-  test('where nothing was ever found, nothing is known', () => {
+  test('are unknown without cache hits', () => {
     expect(measure(staleReads, [update([1, 0]), miss([2, 1])])).toMatchObject([
-      { status: 'unknown', reason: 'no fetch ever found anything' },
+      { status: 'unknown', reason: 'there were no cache hits to check' },
     ]);
   });
 });
@@ -76,21 +73,24 @@ describe('stale reads', () => {
 describe('phantoms', () => {
   test.each([
     ['another entry', [update([2, 0]), hit([1, 1], 0)]],
-    ['what certainly was not stored', [update([1, 0], { type: 'fail' }), hit([1, 1], 0)]],
-    ['what was found, not made', [update([1, 0]), hit([1, 1], 0), hit([1, 2], 1)]],
-    ['no entry at all', [update([1, 0]), hit([1, 1], -1)]],
-  ])('%s is one', (_, operations) => {
+    ['an entry that was definitely not stored', [update([1, 0], { type: 'fail' }), hit([1, 1], 0)]],
+    [
+      'the version of a fetch that stored nothing',
+      [update([1, 0]), hit([1, 1], 0), hit([1, 2], 1)],
+    ],
+    ['an invalid entry', [update([1, 0]), hit([1, 1], -1)]],
+  ])('%s is a phantom', (_, operations) => {
     expect(measure(phantoms, operations)).toMatchObject([{ status: 'known', value: 1 }]);
   });
 
-  test('what may have been stored is none', () => {
+  test('an entry that may have been stored is not a phantom', () => {
     const operations = [update([1, 0], { type: 'info' }), hit([1, 1], 0)];
     expect(measure(phantoms, operations)).toMatchObject([{ status: 'known', value: 0 }]);
   });
 });
 
 describe('cache misses', () => {
-  test('are fetches of what had been stored before; the first one is none', () => {
+  test('are misses of a previously stored entry, so the first fetch does not count', () => {
     const operations = [miss([1, 0]), hit([1, 1], 0), miss([1, 2]), update([2, 3]), miss([2, 4])];
     expect(measure(cacheMisses, operations)).toEqual([
       {
@@ -99,27 +99,27 @@ describe('cache misses', () => {
         value: 2,
         resolution: 0,
         evidence: [5, 9],
-        note: '1 of 3 fetches found an entry that had been stored before',
+        note: '1 of 3 fetches found a previously stored entry',
       },
     ]);
   });
 
-  test('where nothing was fetched twice, nothing is known', () => {
+  test('are unknown if no entry was fetched twice', () => {
     expect(measure(cacheMisses, [miss([1, 0])])).toMatchObject([
       { status: 'unknown', reason: 'no entry was fetched after it had been stored' },
     ]);
   });
 });
 
-test('a cache may forget: nothing is lost', () => {
+test('a cache may evict entries, so nothing is lost', () => {
   expect(measure(lostWrites, [update([1, 0])])).toEqual([]);
 });
 
-test('an answer in other words makes it unknown', () => {
+test('a malformed result makes the finding unknown', () => {
   const strange = { f: 'fetch', value: [1, 0], answer: 'hello' };
   for (const one of [staleReads, phantoms, cacheMisses]) {
     expect(measure(one, [strange])).toMatchObject([
-      { status: 'unknown', reason: expect.stringContaining('none of the vocabulary cache') },
+      { status: 'unknown', reason: expect.stringContaining('does not fit the data model cache') },
     ]);
   }
 });

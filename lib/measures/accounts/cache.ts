@@ -3,12 +3,13 @@ import type { History, WorkloadFacts } from '../../core/history.ts';
 import { outcomeOf, type Spoken, speak, unanswered } from '../vocabulary.ts';
 import { account, type Count } from './account.ts';
 
-/** Which entry, and which version of it the operation makes. */
+/** The key of the entry, and the version that the operation creates. */
 const entry = z.tuple([z.int(), z.int()]);
 
 /**
- * The vocabulary `cache`: `update` stores an entry; `fetch` gets one, and makes and stores it where it
- * finds none. `found` is the version that was there; null: none; -1: what was there is no entry.
+ * The data model `cache`. `update` stores an entry. `fetch` reads an entry, and on a miss creates
+ * and stores it. `found` is the version that was read: null for a miss, -1 for a value that is not
+ * a valid entry.
  */
 export const cacheSchema = z.discriminatedUnion('f', [
   z.object({ f: z.literal('update'), value: entry, answer: z.undefined().optional() }),
@@ -21,11 +22,11 @@ export const cacheSchema = z.discriminatedUnion('f', [
 
 type CacheOperation = z.infer<typeof cacheSchema>;
 
-/** A fetch that was answered. */
+/** A fetch that got a response. */
 interface Fetch {
   readonly id: number;
   readonly key: number;
-  /** Null for none. */
+  /** Null for a miss. */
   readonly found: number | null;
   readonly askedAt: number;
   readonly position: number;
@@ -36,25 +37,28 @@ interface Store {
   readonly f: CacheOperation['f'];
   readonly key: number;
   readonly begunAt: number;
-  /** Infinity where it was never acknowledged. */
+  /** Infinity if it was never acknowledged. */
   readonly storedAt: number;
 }
 
 interface Records {
   readonly fetches: readonly Fetch[];
-  /** By the version that each made. */
+  /** Keyed by the version that each one created. */
   readonly stores: ReadonlyMap<number, Store>;
   readonly updates: ReadonlyMap<number, Latest>;
   /** When the first version of an entry was acknowledged. */
   readonly firstStored: ReadonlyMap<number, number>;
 }
 
-/** Of one entry, by the time of their acknowledgements: the latest beginning of all up to there. */
+/**
+ * The updates of one entry in acknowledgement order. `begunAt` is the latest start time among the
+ * updates so far.
+ */
 type Latest = readonly { readonly storedAt: number; readonly begunAt: number }[];
 
 /**
- * What a cache is asked. It may forget whatever it likes; so nothing is lost, and there is no final
- * read. What it must not do is answer an entry that was replaced, or that nobody made.
+ * The checks for a cache. A cache may evict any entry, so nothing counts as lost and there is no
+ * final read. It must not return an entry that was replaced or never stored.
  */
 export const cache = account<Records>({
   vocabulary: 'cache',
@@ -109,7 +113,10 @@ function latestOf(stores: readonly Store[]): Latest {
     });
 }
 
-/** Older than an update that was acknowledged before the fetch began: made before that began. */
+/**
+ * A fetch is stale if its entry was stored before the start of an update that was acknowledged
+ * before the fetch began.
+ */
 function staleOf({ fetches, stores, updates }: Records): Count {
   const stale = fetches.filter(({ key, found, askedAt }) => {
     const made = found === null ? undefined : stores.get(found);
@@ -117,31 +124,31 @@ function staleOf({ fetches, stores, updates }: Records): Count {
     const before = updates.get(key)?.findLast(({ storedAt }) => storedAt < askedAt);
     return before !== undefined && made.storedAt < before.begunAt;
   });
-  return judged(fetches, stale, 'answered an entry that had been updated');
+  return judged(fetches, stale, 'returned an outdated entry');
 }
 
 function phantomsOf({ fetches, stores }: Records): Count {
   const phantoms = fetches.filter(
     ({ key, found }) => found !== null && stores.get(found)?.key !== key,
   );
-  return judged(fetches, phantoms, 'answered what nobody stored there');
+  return judged(fetches, phantoms, 'returned a value that was never stored under that key');
 }
 
-/** What was found says something of stale and of foreign entries; what was not found does not. */
+/** Only cache hits are evidence about stale and phantom entries. Misses are not. */
 function judged(fetches: readonly Fetch[], bad: readonly Fetch[], words: string): Count {
   const hits = fetches.filter(({ found }) => found !== null).length;
   return {
     value: bad.length,
     evidence: bad.map(({ position }) => position),
     note: [
-      `of ${hits} fetches that found something, ${bad.length} ${words}`,
+      `of ${hits} cache hits, ${bad.length} ${words}`,
       ...bad.slice(0, 3).map(({ id, key, found }) => `#${id} found ${found} in entry ${key}`),
     ].join('; '),
-    missing: hits === 0 ? 'no fetch ever found anything' : undefined,
+    missing: hits === 0 ? 'there were no cache hits to check' : undefined,
   };
 }
 
-/** An entry that was never stored can't be found, and is not missed. */
+/** A fetch of an entry that was never stored does not count as a miss. */
 function missedOf({ fetches, firstStored }: Records): Count {
   const due = fetches.filter(
     ({ key, askedAt }) => (firstStored.get(key) ?? Number.POSITIVE_INFINITY) < askedAt,
@@ -151,7 +158,7 @@ function missedOf({ fetches, firstStored }: Records): Count {
   return {
     value: missed.length,
     evidence: missed.map(({ position }) => position),
-    note: `${hits} of ${due.length} fetches found an entry that had been stored before`,
+    note: `${hits} of ${due.length} fetches found a previously stored entry`,
     missing: due.length === 0 ? 'no entry was fetched after it had been stored' : undefined,
   };
 }

@@ -1,6 +1,6 @@
 import type { FinalRead } from '../final-reads.ts';
 
-/** What some machines hold in the end and others lack, in one and the same pass. */
+/** The keys that are on some machines but not on others, within one pass of final reads. */
 export function differing<Element, Key>(
   reads: readonly FinalRead<Element>[],
   keyOf: (element: Element) => Key,
@@ -13,14 +13,14 @@ function differingIn<Element, Key>(
   reads: readonly FinalRead<Element>[],
   keyOf: (element: Element) => Key,
 ): readonly Key[] {
-  const holders = new Map<Key, number>();
+  const copies = new Map<Key, number>();
   for (const { elements } of reads) {
-    for (const key of new Set(elements.map(keyOf))) holders.set(key, (holders.get(key) ?? 0) + 1);
+    for (const key of new Set(elements.map(keyOf))) copies.set(key, (copies.get(key) ?? 0) + 1);
   }
-  return [...holders].filter(([, count]) => count < reads.length).map(([key]) => key);
+  return [...copies].filter(([, count]) => count < reads.length).map(([key]) => key);
 }
 
-/** Why final reads can't differ, if they can't. */
+/** Why the final reads cannot differ, or undefined if they can. */
 export function whyNeverDiffering(reads: readonly FinalRead<unknown>[]): string | undefined {
   return new Set(reads.map(({ machine }) => machine)).size < 2
     ? 'only one node keeps the data'

@@ -10,7 +10,9 @@ import { rpc } from './rpc.ts';
 import { set } from './set.ts';
 import { tcp } from './tcp.ts';
 
-/** Every account. A new vocabulary is a file beside this one, and a name in this list. */
+/**
+ * The checks of all data models. To add a data model, add a file in this folder and list it here.
+ */
 const accounts: readonly Account[] = [
   set,
   queue,
@@ -23,7 +25,7 @@ const accounts: readonly Account[] = [
   orders,
 ];
 
-/** What each workload answers whose vocabulary knows the question. */
+/** Runs a check on each workload whose data model supports it. */
 export function answersOf(
   question: Question,
   history: History,

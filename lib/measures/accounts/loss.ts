@@ -2,16 +2,19 @@ import { type LossShape, lossShape } from '../../checkers/loss-shape.ts';
 import type { Probe } from '../probes.ts';
 import type { Count } from './account.ts';
 
-/** A final read, or several that count as one, and what it must hold. */
+/** A final read, or several that count as one, that must contain every acknowledged write. */
 export interface Place {
-  /** As the note names it. */
+  /** Its name in the note. */
   readonly name: string;
   /** Positions of the reads. */
   readonly evidence: readonly number[];
   readonly lacks: (write: Probe) => boolean;
 }
 
-/** Of what was acknowledged, what at least one place lacks; the note says where, and its shape. */
+/**
+ * Counts the acknowledged writes that at least one place lacks. The note names the places and the
+ * shape of the loss.
+ */
 export function lossAmong(acknowledged: readonly Probe[], places: readonly Place[]): Count {
   const writes = acknowledged.toSorted((one, other) => one.settledAt - other.settledAt);
   const lost = writes.filter((write) => places.some((place) => place.lacks(write)));
@@ -30,20 +33,23 @@ export function lossAmong(acknowledged: readonly Probe[], places: readonly Place
       ...(lost.length === 0
         ? []
         : [
-            `${shapeOf(lost, writes)} in the order of acknowledgement`,
-            `absent: ${perPlace.map(({ place, count }) => `${count} from ${place.name}`).join(', ')}`,
-            `from every read: ${everywhere.length}`,
+            `lost: ${shapeOf(lost, writes)}`,
+            `missing: ${perPlace.map(({ place, count }) => `${count} from ${place.name}`).join(', ')}`,
+            `missing everywhere: ${everywhere.length}`,
           ]),
     ].join('; '),
     gone: lost,
   };
 }
 
-/** Why nothing could have been lost, given the writes that a workload tried. */
+/** Why no write could have been lost, given the writes that the workload attempted. */
 export const whyNeverLost = (tried: readonly unknown[]): string | undefined =>
   tried.length === 0 ? 'the workload writes nothing' : undefined;
 
-/** It tells a lost tail from holes. */
+/**
+ * Describes which writes were lost, in acknowledgement order. It distinguishes a lost tail from
+ * gaps.
+ */
 function shapeOf(lost: readonly Probe[], acknowledged: readonly Probe[]): string {
   const gone = new Set(lost);
   const isGone = (write: Probe) => gone.has(write);
@@ -54,9 +60,9 @@ function shapeOf(lost: readonly Probe[], acknowledged: readonly Probe[]): string
 
 const words: Readonly<Record<LossShape, string>> = {
   none: 'none',
-  prefix: 'a prefix',
-  middle: 'a middle stretch',
-  suffix: 'a suffix',
-  scattered: 'scattered',
-  all: 'all',
+  prefix: 'the oldest writes',
+  middle: 'consecutive writes in the middle',
+  suffix: 'the newest writes',
+  scattered: 'non-consecutive writes',
+  all: 'all writes',
 };

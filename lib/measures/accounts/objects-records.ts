@@ -6,7 +6,7 @@ import { type FinalRead, type FinalReads, finalReads } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
 import { type Spoken, speak, unanswered } from '../vocabulary.ts';
 
-/** The version that stands for content which is no version's. */
+/** The version number for content that matches no version. */
 const DAMAGED = -1;
 
 const name = z.int();
@@ -19,14 +19,17 @@ const readSchema = z.object({
   answer: found.nullable().optional(),
 });
 
-/** The vocabulary `objects`: write [name, version], delete [name], read [name]: the version, or null. */
+/**
+ * The data model `objects`: write [name, version], delete [name], and read [name], which returns
+ * the version or null.
+ */
 export const objectsSchema = z.discriminatedUnion('f', [
   z.object({ f: z.literal('write'), value: z.tuple([name, version]) }),
   z.object({ f: z.literal('delete'), value: z.tuple([name]) }),
   readSchema,
 ]);
 
-/** The vocabulary `block`: a block is an object by number that nobody deletes. */
+/** The data model `block`: a block is a numbered object that cannot be deleted. */
 export const blockSchema = z.discriminatedUnion('f', [
   z.object({ f: z.enum(['write', 'write-unflushed']), value: z.tuple([name, version]) }),
   readSchema,
@@ -36,21 +39,21 @@ type Operation = z.infer<typeof objectsSchema> | z.infer<typeof blockSchema>;
 
 const elementSchema = z.tuple([name, found]);
 
-/** A name, and the version that was found there. */
+/** An object's name and the version that was read. */
 export type Element = z.infer<typeof elementSchema>;
 
 export interface ObjectsRecords extends FinalReads<Element> {
   /** Writes and deletions. */
   readonly writes: readonly (ObjectWrite & { readonly probe: Probe })[];
-  /** How many reads were answered during the run. */
+  /** How many reads got a response during the run. */
   readonly answered: number;
-  /** Every read, final ones among them, each of one object. */
+  /** Every read of a single object, including final reads. */
   readonly judged: readonly Judged[];
-  /** Of operations in the history, by their ids. */
+  /** The position in the history of each operation, by id. */
   readonly positions: ReadonlyMap<number, number>;
 }
 
-/** Takes the history of objects apart, or of what is one by another name. */
+/** Parses the history of an `objects` or `block` workload. */
 export function openObjects(
   history: History,
   workload: WorkloadFacts,
@@ -94,7 +97,7 @@ function readIn({ probe, operation }: Spoken<Operation>): readonly ObjectRead[] 
   return [{ id, name: `${of}`, checksum: checksumOf(operation.answer), invokedAt, settledAt }];
 }
 
-/** What one machine held of every object: those that are not listed are absent. */
+/** The state of every object on one machine. Objects that the read does not list are absent. */
 function objectsIn({ machine, pass, elements, evidence }: FinalRead<Element>, names: Set<string>) {
   const listed = elements.map(([of, held]) => ({ name: `${of}`, checksum: checksumOf(held) }));
   const there = new Set(listed.map((one) => one.name));

@@ -23,7 +23,7 @@ interface Run {
   readonly held: ReadonlyMap<number, number>;
 }
 
-/** One operation and how it goes; it takes effect at one instant, 100 ms after the one before. */
+/** One operation and its outcome. It takes effect at one instant, 100 ms after the previous one. */
 const step = fc.record({
   f: fc.constantFrom('write', 'write', 'delete', 'read', 'read'),
   type: fc.constantFrom('ok', 'ok', 'ok', 'info', 'open', 'fail'),
@@ -35,7 +35,7 @@ const step = fc.record({
 
 type Step = typeof step extends fc.Arbitrary<infer Each> ? Each : never;
 
-/** Objects that work: each operation takes effect at once, everywhere. */
+/** A correct object store: each operation takes effect at once on all nodes. */
 function simulate(steps: readonly Step[]): Run {
   const held = new Map<number, number>();
   const operations = steps.map((one, version): LiteralOperation => {
@@ -51,7 +51,7 @@ function simulate(steps: readonly Step[]): Run {
   return { operations, held };
 }
 
-/** In the end three objects are written and read that nothing else concerns. */
+/** At the end, three objects that no other operation uses are written and read. */
 const ending: readonly LiteralOperation[] = [100, 101, 102].flatMap((name) => [
   { f: 'write', value: [name, 1], at: 90_000 + name },
   { f: 'write', value: [name, 2], at: 91_000 + name },
@@ -92,7 +92,7 @@ function anomalies(events: readonly HistoryEvent[]): readonly string[] {
 
 const anyOfThem = fc.constantFrom(100, 101, 102);
 
-test('objects that work have no anomaly', () => {
+test('a correct object store has no anomaly', () => {
   fc.assert(
     fc.property(anySoundRun, (run) => {
       expect(anomalies(eventsOf(run))).toEqual([]);
@@ -105,7 +105,7 @@ test.each<[string, number | null, readonly string[]]>([
   ['absent', null, ['lost-writes', 'rpo', 'divergence']],
   ['reverted', 1, ['lost-writes', 'rpo', 'divergence']],
   ['damaged', -1, ['lost-writes', 'rpo', 'divergence', 'corrupt-objects']],
-])('any object is found that is %s on one node', (_, version, found) => {
+])('an object that is %s on one node is always found', (_, version, found) => {
   fc.assert(
     fc.property(anySoundRun, anyOfThem, (run, name) => {
       const onOne = new Map(run.held);
@@ -116,7 +116,7 @@ test.each<[string, number | null, readonly string[]]>([
   );
 });
 
-test('any object is found that nobody wrote', () => {
+test('an object that was never written is always found', () => {
   fc.assert(
     fc.property(anySoundRun, (run) => {
       const held = new Map([...run.held, [999, 1]]);
@@ -129,7 +129,7 @@ test.each<[string, number | null, readonly string[]]>([
   ['finds nothing', null, ['stale-reads']],
   ['is late', 1, ['stale-reads']],
   ['finds damage', -1, ['corrupt-objects']],
-])('any read is found that %s', (_, answer, found) => {
+])('a read that %s is always found', (_, answer, found) => {
   fc.assert(
     fc.property(anySoundRun, anyOfThem, ({ operations, held }, name) => {
       const read: LiteralOperation = { f: 'read', value: [name], answer, at: 93_000 };
@@ -138,7 +138,7 @@ test.each<[string, number | null, readonly string[]]>([
   );
 });
 
-test('any object is found that is there again after it was deleted', () => {
+test('an object that reappears after its deletion is always found', () => {
   fc.assert(
     fc.property(anySoundRun, anyOfThem, ({ operations, held }, name) => {
       const undone: readonly LiteralOperation[] = [

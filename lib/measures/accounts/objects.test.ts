@@ -55,7 +55,7 @@ const sound: Json[] = [
 ];
 
 describe('lost objects', () => {
-  test('none where each node holds the last version of each', () => {
+  test('nothing is lost if each node has the latest version of each object', () => {
     expect(measure(lostWrites, written, held(sound))).toEqual({
       status: 'known',
       subject: { workload: 'load' },
@@ -67,14 +67,14 @@ describe('lost objects', () => {
   });
 
   test.each<[string, Json[], string]>([
-    ['absent', [[6, 2]], 'objects absent: 1'],
+    ['absent', [[6, 2]], 'objects missing: 1'],
     [
-      'there in an older version',
+      'in an older version',
       [
         [5, 0],
         [6, 2],
       ],
-      'objects older, or there again: 1',
+      'objects reverted or undeleted: 1',
     ],
     [
       'damaged',
@@ -82,20 +82,20 @@ describe('lost objects', () => {
         [5, -1],
         [6, 2],
       ],
-      'objects with contents that explain nothing: 1',
+      'objects with unexpected contents: 1',
     ],
-  ])('an object is lost that one node has %s', (_, elements, kind) => {
+  ])('an object is lost if, on one node, it is %s', (_, elements, kind) => {
     expect(measure(lostWrites, written, held(sound, elements))).toEqual({
       status: 'known',
       subject: { workload: 'load' },
       value: 1,
       resolution: 0,
       evidence: [3, 7, 9],
-      note: `of 2 acknowledged; a prefix in the order of acknowledgement; absent: 1 from b (live), 1 from b (restarted); from every read: 0; ${kind}`,
+      note: `of 2 acknowledged; lost: the oldest writes; missing: 1 from b (live), 1 from b (restarted); missing everywhere: 0; ${kind}`,
     });
   });
 
-  test('an object that was deleted and is there again lost its deletion', () => {
+  test('a deleted object that reappears counts as a lost deletion', () => {
     const found = measure(lostWrites, [...written, erase(6)], held(sound));
     expect(found).toMatchObject({ value: 1, evidence: expect.arrayContaining([7]) });
   });
@@ -112,11 +112,11 @@ describe('lost objects', () => {
       ],
     ],
     ['was never acknowledged', [...written, write(7, 3, 'open')], sound],
-  ])('not an object that %s', (_, operations, elements) => {
+  ])('an object that %s is not lost', (_, operations, elements) => {
     expect(measure(lostWrites, operations, held(elements))).toMatchObject({ value: 0 });
   });
 
-  test('without a final read of every node, what is lost is at least that', () => {
+  test('a loss is a lower bound without a final read of every node', () => {
     const one = (elements: Json[]) => finalReadEvents({ a: elements }, { workload: 'load' });
     expect(measure(lostWrites, written, one([[5, 1]]))).toMatchObject({
       status: 'censored',
@@ -125,7 +125,7 @@ describe('lost objects', () => {
     expect(measure(lostWrites, written, one(sound))).toMatchObject({ status: 'unknown' });
   });
 
-  test('the recovery point is before all that was acknowledged since what is there', () => {
+  test('the RPO covers all writes that were acknowledged after the surviving version', () => {
     const operations = [...written, write(5, 3)];
     const point = (elements: Json[]) =>
       measure(rpo, operations, [blowAt(1_000), ...held(elements)]);
@@ -158,42 +158,42 @@ describe('lost objects', () => {
 });
 
 describe('stale reads', () => {
-  test('show less than was acknowledged before they began, with the worst lag', () => {
+  test('miss a write that was acknowledged before they began, and the worst lag is noted', () => {
     expect(measure(staleReads, [...written, read(5, 0), read(5, 1), read(6, null)])).toEqual({
       status: 'known',
       subject: { workload: 'load' },
       value: 2,
       resolution: 0,
       evidence: [7, 11],
-      note: 'of 3 reads; the worst lagged 290 ms behind',
+      note: 'of 3 reads; worst lag: 290 ms',
     });
   });
 
-  test('show what had been deleted', () => {
+  test('return a deleted object', () => {
     expect(measure(staleReads, [...written, erase(6), read(6, 2)])).toMatchObject({
       value: 1,
-      note: expect.stringContaining('of what had been deleted: 1'),
+      note: expect.stringContaining('reads of deleted objects: 1'),
     });
   });
 
-  test('show what an earlier read had seen replaced, acknowledged or not', () => {
+  test('return a version older than an earlier read did, acknowledged or not', () => {
     const operations = [...written, write(5, 3, 'info'), read(5, 3), read(5, 1)];
     expect(measure(staleReads, operations)).toMatchObject({
       value: 1,
       evidence: [11],
-      note: 'of 2 reads; of what an earlier read had seen replaced: 1',
+      note: 'of 2 reads; reads older than an earlier read: 1',
     });
   });
 
-  test('not where the newer version is of unknown fate, and nobody saw it', () => {
+  test('do not include a read that misses an unobserved write with an unknown outcome', () => {
     const operations = [...written, write(5, 3, 'info'), read(5, 1)];
     expect(measure(staleReads, operations)).toMatchObject({ value: 0 });
   });
 
-  test('are unknown where nothing was read', () => {
+  test('are unknown if nothing was read', () => {
     expect(measure(staleReads, written, held(sound))).toMatchObject({
       status: 'unknown',
-      reason: 'no object was read while they were written',
+      reason: 'no object was read during the run',
     });
   });
 });
@@ -223,7 +223,7 @@ describe('corrupt objects', () => {
     });
   });
 
-  test('several reads of one object are one', () => {
+  test('several reads of one object count once', () => {
     const operations = [...written, read(5, -1), read(5, 9)];
     expect(measure(corruptObjects, operations, held(sound))).toMatchObject({ value: 1 });
   });
@@ -249,8 +249,8 @@ describe('phantom objects', () => {
       ],
       'object 6: version 9, before-sent',
     ],
-    ['nobody sent', [], [...sound, [7, 0]], 'object 7: version 0'],
-  ])('hold what %s', (_, operations, elements, note) => {
+    ['was never sent', [], [...sound, [7, 0]], 'object 7: version 0'],
+  ])('have the contents of a write that %s', (_, operations, elements, note) => {
     expect(measure(phantoms, [...written, ...operations], held(elements))).toMatchObject({
       status: 'known',
       value: 1,
@@ -259,7 +259,7 @@ describe('phantom objects', () => {
   });
 });
 
-test('nodes diverge where one has another version, or none', () => {
+test('nodes diverge if one has another version or lacks the object', () => {
   expect(measure(divergence, written, held(sound))).toMatchObject({ value: 0 });
   expect(measure(divergence, written, held(sound, [[5, 0]]))).toMatchObject({
     value: 2,
@@ -267,14 +267,14 @@ test('nodes diverge where one has another version, or none', () => {
   });
 });
 
-test('objects are not there twice', () => {
+test('objects have no check for duplicates', () => {
   expect(measure(duplicates, written, held(sound))).toBeUndefined();
 });
 
 test.each<[string, LiteralOperation]>([
-  ['another verb', { f: 'move', value: [5, 6] }],
-  ['a name that is no number', { f: 'read', value: ['five'], answer: null }],
-  ['a read that is ok without an answer', { f: 'read', value: [5] }],
+  ['an unknown operation', { f: 'move', value: [5, 6] }],
+  ['a name that is not a number', { f: 'read', value: ['five'], answer: null }],
+  ['a successful read without a result', { f: 'read', value: [5] }],
 ])('%s makes everything unknown', (_, operation) => {
   for (const one of [lostWrites, phantoms, staleReads, corruptObjects, divergence]) {
     expect(measure(one, [...written, operation], held(sound))).toMatchObject({ status: 'unknown' });

@@ -8,7 +8,7 @@ import { differing, whyNeverDiffering } from './difference.ts';
 import { lossAmong, whyNeverLost } from './loss.ts';
 import { type ObjectsRecords, openObjects } from './objects-records.ts';
 
-/** Each node is to hold the last version of each object. */
+/** Each node must have the latest version of each object. */
 export const objectsAnswers: AccountPlan<ObjectsRecords>['answers'] = {
   lost: lostOf,
   phantoms: phantomsOf,
@@ -17,14 +17,17 @@ export const objectsAnswers: AccountPlan<ObjectsRecords>['answers'] = {
   corrupt: corruptOf,
 };
 
-/** What named objects make of the questions. */
+/** The checks for named objects. */
 export const objects = account<ObjectsRecords>({
   vocabulary: 'objects',
   open: (history, workload) => openObjects(history, workload),
   answers: objectsAnswers,
 });
 
-/** An object is lost with its last acknowledged write, if no write explains a final read of it. */
+/**
+ * An object's last acknowledged write counts as lost if no write explains a final read of that
+ * object.
+ */
 function lostOf({ writes, judged, reads, missing }: ObjectsRecords): Count {
   const acknowledged = writes.filter(({ outcome }) => outcome === 'ok');
   const byName = Map.groupBy(acknowledged, ({ name }) => name);
@@ -71,9 +74,9 @@ function kindsOf(lost: readonly Judged[]): readonly string[] {
   const outdated = lost.filter(({ held }) => held !== undefined);
   const isAbsent = ({ read }: Judged) => read.checksum === undefined;
   const kinds = [
-    ['absent', outdated.filter(isAbsent)],
-    ['older, or there again', outdated.filter((one) => !isAbsent(one))],
-    ['with contents that explain nothing', unexplained],
+    ['missing', outdated.filter(isAbsent)],
+    ['reverted or undeleted', outdated.filter((one) => !isAbsent(one))],
+    ['with unexpected contents', unexplained],
   ] as const;
   return kinds
     .filter(([, some]) => some.length > 0)
@@ -98,7 +101,9 @@ function namesOf({ writes }: ObjectsRecords): ReadonlySet<string> {
   return new Set(writes.map(({ name }) => name));
 }
 
-/** What reads must not have found; several reads of the same are one. */
+/**
+ * Counts contents that no read should have returned. Several reads of the same contents count once.
+ */
 function contentsFound(
   found: readonly Judged[],
   keyOf: (one: Judged) => string,
@@ -116,7 +121,7 @@ function contentsFound(
   };
 }
 
-/** One read may be several of what is found. */
+/** One read can have several anomalies, but is listed once. */
 function positionsOf(found: readonly Judged[], { positions }: ObjectsRecords): readonly number[] {
   const all = found.flatMap(({ read: { seen } }) =>
     'read' in seen ? (positions.get(seen.read) ?? []) : seen.evidence,
@@ -136,7 +141,7 @@ function divergenceOf({ reads, missing }: ObjectsRecords): Count {
   };
 }
 
-/** What a read that had completed had seen is as certain as what was acknowledged. */
+/** A version that a completed read has returned counts like an acknowledged write. */
 function staleReadsOf(records: ObjectsRecords): Count {
   const during = records.judged.filter(({ read }) => !read.isFinal);
   const acknowledged = during.filter((one) => (one.staleFor ?? one.deletedBy) !== undefined);
@@ -154,12 +159,10 @@ function staleReadsOf(records: ObjectsRecords): Count {
     evidence: positionsOf(stale, records),
     note: [
       `of ${records.answered} reads`,
-      ...(worst > 0 ? [`the worst lagged ${formatMs(worst)} behind`] : []),
-      ...(undone > 0 ? [`of what had been deleted: ${undone}`] : []),
-      ...(inverted.length > 0
-        ? [`of what an earlier read had seen replaced: ${inverted.length}`]
-        : []),
+      ...(worst > 0 ? [`worst lag: ${formatMs(worst)}`] : []),
+      ...(undone > 0 ? [`reads of deleted objects: ${undone}`] : []),
+      ...(inverted.length > 0 ? [`reads older than an earlier read: ${inverted.length}`] : []),
     ].join('; '),
-    missing: records.answered === 0 ? 'no object was read while they were written' : undefined,
+    missing: records.answered === 0 ? 'no object was read during the run' : undefined,
   };
 }

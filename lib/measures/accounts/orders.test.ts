@@ -31,11 +31,11 @@ const history = (one: LiteralOperation, live: string[], restarted?: string[]) =>
 test.each([
   ['done', done, ['done'], ['done'], 0, 'of 1 accepted'],
   ['done late', accepted, ['done'], ['done'], 0, 'of 1 accepted'],
-  ['in BUILD for ever', accepted, ['BUILD'], ['BUILD'], 1, 'of 1 accepted; 1 BUILD'],
-  ['given up', accepted, ['BUILD'], ['ERROR'], 1, 'of 1 accepted; 1 BUILD, then ERROR'],
-  ['done, and gone', done, ['done'], [], 1, 'of 1 accepted; 1 not listed'],
+  ['stuck in BUILD', accepted, ['BUILD'], ['BUILD'], 1, 'of 1 accepted; 1 BUILD'],
+  ['abandoned', accepted, ['BUILD'], ['ERROR'], 1, 'of 1 accepted; 1 BUILD, then ERROR'],
+  ['done, then missing', done, ['done'], [], 1, 'of 1 accepted; 1 not listed'],
   [
-    'done by the restart',
+    'completed by the restart',
     accepted,
     ['BUILD'],
     ['done'],
@@ -49,17 +49,17 @@ test.each([
   ]);
 });
 
-test('without the last read, what is under way is neither lost nor safe', () => {
+test('an order in progress is unknown without the last final read', () => {
   expect(lostWrites.of(history(accepted, ['BUILD']))).toMatchObject([{ status: 'unknown' }]);
 });
 
-test('what is done though it was refused is a phantom, and the record of a failure is none', () => {
+test('a rejected order that is done is a phantom, but the record of a failure is not', () => {
   const refused = { ...order, type: 'fail' } as const;
   expect(phantoms.of(history(refused, ['done'], ['done']))).toMatchObject([{ value: 1 }]);
   expect(phantoms.of(history(refused, ['queued'], ['queued']))).toMatchObject([{ value: 0 }]);
 });
 
-test('two things for one order are a duplicate', () => {
+test('two resources for one order are a duplicate', () => {
   expect(duplicates.of(history(done, ['done', 'done'], ['done', 'done']))).toMatchObject([
     { value: 1 },
   ]);

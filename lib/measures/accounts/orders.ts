@@ -6,8 +6,8 @@ import { speak } from '../vocabulary.ts';
 import { account, type Count } from './account.ts';
 
 /**
- * The vocabulary `orders`: a thing is ordered under a number, and the operation is `ok` when that is done. An order
- * that was accepted has an answer, whatever its outcome.
+ * The data model `orders`: a numbered request creates a resource, and the operation is `ok` when
+ * the resource is ready. An accepted request always has a result, whatever its outcome.
  */
 export const ordersSchema = z.object({
   f: z.literal('order'),
@@ -15,7 +15,7 @@ export const ordersSchema = z.object({
   answer: z.object({ acceptedAfterMs: z.number() }).optional(),
 });
 
-/** A thing in a final read: its number, and `done` or the product's own word for its state. */
+/** A resource in a final read: its number, and `done` or the product's own name for its state. */
 type Listed = [number: number, state: string];
 
 const listedSchema = z.tuple([z.int(), z.string()]);
@@ -30,7 +30,7 @@ interface Records extends FinalReads<Listed> {
   readonly orders: readonly Order[];
 }
 
-/** What orders make of the questions: what was accepted is owed. */
+/** The checks for orders. Every accepted order must be completed. */
 export const orders = account<Records>({
   vocabulary: 'orders',
   open,
@@ -50,8 +50,9 @@ function open(history: History, workload: WorkloadFacts): Records | string {
 }
 
 /**
- * Lost is what was accepted and is not done even after the restart, and what was seen done and then is not. What got
- * done only by the restart is named, and not lost.
+ * An order is lost if it was accepted and is not done even after the restart, or if it was seen as
+ * done and later is not. An order that only the restart completed is mentioned in the note, but is
+ * not lost.
  */
 function lostOf({ orders: all, reads, missing }: Records): Count {
   const accepted = all.filter(({ acceptedAt }) => acceptedAt !== undefined);
@@ -75,7 +76,7 @@ function lostOf({ orders: all, reads, missing }: Records): Count {
   };
 }
 
-/** As the reads had it that lack it, in their order; none where it is not lost. */
+/** The states of a lost order in the final reads, in read order. Empty if the order is not lost. */
 function statesOfLost(order: Order, reads: readonly FinalRead<Listed>[]): readonly string[] {
   const states = reads.map((read) => stateIn(read, order));
   const doneFrom = order.outcome === 'ok' ? -1 : states.indexOf(DONE);
@@ -91,7 +92,10 @@ function stateIn({ elements }: FinalRead<Listed>, { number }: Order): string {
   return states.includes(DONE) ? DONE : (states[0] ?? NOT_LISTED);
 }
 
-/** Done, though its order definitely failed. The record that a failed order leaves is none. */
+/**
+ * Counts resources that are done although their order definitely failed. The leftover record of a
+ * failed order does not count.
+ */
 function phantomsOf({ orders: all, reads, missing }: Records): Count {
   const possible = new Set(
     all.filter(({ outcome }) => outcome !== 'fail').map((one) => one.number),
@@ -102,7 +106,10 @@ function phantomsOf({ orders: all, reads, missing }: Records): Count {
   return counted(strange, { reads, missing });
 }
 
-/** Two things for one order: somebody on the way has sent it again. */
+/**
+ * Counts orders that created two resources, which means that a component on the way resent the
+ * request.
+ */
 function duplicatesOf({ reads, missing }: Records): Count {
   const again = reads.flatMap(({ elements }) =>
     [...Map.groupBy(elements, ([number]) => number).values()].flatMap((same) => same.slice(1)),

@@ -6,10 +6,12 @@ import { type FinalRead, type FinalReads, finalReads, isNumber } from '../final-
 import type { Probe } from '../probes.ts';
 import { outcomeOf, type Spoken, speak, unanswered } from '../vocabulary.ts';
 
-/** In the order in which they came. */
+/** Deliveries in order of arrival. */
 const deliveriesSchema = z.array(z.object({ value: z.number(), redelivered: z.boolean() }));
 
-/** The vocabulary `queue`: send a number; receive, answered with what was delivered. */
+/**
+ * The data model `queue`: `send` publishes a number, and `receive` returns the delivered messages.
+ */
 export const queueSchema = z.discriminatedUnion('f', [
   z.object({ f: z.literal('send'), value: z.number() }),
   z.object({ f: z.literal('receive'), value: z.null(), answer: deliveriesSchema.optional() }),
@@ -19,16 +21,16 @@ export interface QueueRecords extends FinalReads<number> {
   readonly sends: readonly Sent[];
   readonly receives: readonly Received[];
   readonly deliveries: readonly Delivery[];
-  /** What became of the messages, with what the last pass drained. */
+  /** The checker's result, including the messages that the last pass drained. */
   readonly result: QueueResult;
-  /** Of the answers that delivered a message, in the history, the first to come first. */
+  /** For each message, the history positions of the responses that delivered it, earliest first. */
   readonly deliveredAt: ReadonlyMap<number, readonly number[]>;
 }
 
 type Sent = Probe & { readonly value: number };
 type Received = Spoken<Extract<z.infer<typeof queueSchema>, { readonly f: 'receive' }>>;
 
-/** Takes a queue's history apart. */
+/** Parses the history of a queue. */
 export function openQueue(history: History, workload: WorkloadFacts): QueueRecords | string {
   const spoken = speak(history, workload, queueSchema);
   if (typeof spoken === 'string') return spoken;
@@ -71,7 +73,7 @@ function positionsOf(receives: readonly Received[]): QueueRecords['deliveredAt']
   );
 }
 
-/** Checks what went in against what came out and what was left. */
+/** Checks the sent messages against the delivered and the remaining ones. */
 export function check(
   { sends, deliveries }: Pick<QueueRecords, 'sends' | 'deliveries'>,
   drained: readonly number[],
@@ -83,7 +85,7 @@ export function check(
   });
 }
 
-/** What was in the queue in some passes, with repetitions. */
+/** The messages in the queue in the given passes, including duplicates. */
 export function leftIn(
   { reads }: Pick<QueueRecords, 'reads'>,
   passes: readonly FinalRead['pass'][],

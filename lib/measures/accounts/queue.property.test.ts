@@ -19,11 +19,11 @@ const MACHINES = ['a', 'b'];
 
 interface Run {
   readonly operations: readonly LiteralOperation[];
-  /** What is left in the end, in order. */
+  /** The messages that are left at the end, in order. */
   readonly left: readonly number[];
 }
 
-/** One operation and how it goes; it takes effect at one instant, 100 ms after the one before. */
+/** One operation and its outcome. It takes effect at one instant, 100 ms after the previous one. */
 const step = fc.record({
   f: fc.constantFrom('send' as const, 'send' as const, 'receive' as const),
   type: fc.constantFrom('ok', 'ok', 'ok', 'info', 'open', 'fail'),
@@ -37,7 +37,7 @@ const step = fc.record({
 
 type Step = typeof step extends fc.Arbitrary<infer Each> ? Each : never;
 
-/** A queue that works: first in, first out; what was not acknowledged goes back to the front. */
+/** A correct FIFO queue. An unacknowledged message returns to the front. */
 function simulate(steps: readonly Step[]): Run {
   let messages: readonly { readonly value: number; readonly redelivered: boolean }[] = [];
   const operations = steps.map((one, value): LiteralOperation => {
@@ -60,7 +60,7 @@ function simulate(steps: readonly Step[]): Run {
 
 const anySoundRun = fc.array(step, { minLength: 5, maxLength: 60 }).map(simulate);
 
-/** The messages lie on several machines. No acknowledgement comes at the very instant of the blow. */
+/** The messages are stored on several machines. No acknowledgement coincides with the fault. */
 const eventsOf = ({ operations, left }: Run, restarted = left): readonly HistoryEvent[] => [
   blowAt(2_000.5),
   ...operationEvents(operations),
@@ -87,7 +87,7 @@ function anomalies(events: readonly HistoryEvent[]): readonly string[] {
 const known = ({ operations }: Run, f: string) =>
   operations.filter((operation) => operation.f === f && operation.type === 'ok');
 
-test('a queue that works loses, makes up, repeats and reorders nothing', () => {
+test('a correct queue has no lost, phantom, duplicated or reordered messages', () => {
   fc.assert(
     fc.property(anySoundRun, (run) => {
       expect(anomalies(eventsOf(run))).toEqual([]);
@@ -96,7 +96,7 @@ test('a queue that works loses, makes up, repeats and reorders nothing', () => {
   );
 });
 
-test('any message is found lost that is taken out of the queue, in either pass', () => {
+test('a message removed from the queue in either pass is always found as lost', () => {
   fc.assert(
     fc.property(anySoundRun, fc.nat(), fc.boolean(), (run, pick, onlyRestarted) => {
       const confirmed = known(run, 'send').map(({ value }) => Number(value));
@@ -116,7 +116,7 @@ test('any message is found lost that is taken out of the queue, in either pass',
   );
 });
 
-test('any message is found that was consumed, and is drained in the end', () => {
+test('a message that is consumed and also drained is always found', () => {
   fc.assert(
     fc.property(anySoundRun, fc.nat(), (run, pick) => {
       const consumed = known(run, 'receive')
@@ -129,7 +129,7 @@ test('any message is found that was consumed, and is drained in the end', () => 
   );
 });
 
-test('any message is found that failed or was never sent', () => {
+test('a message that failed or was never sent is always found', () => {
   fc.assert(
     fc.property(anySoundRun, fc.boolean(), (run, browsed) => {
       const failed = run.operations.find(({ f, type }) => f === 'send' && type === 'fail');
@@ -140,7 +140,7 @@ test('any message is found that failed or was never sent', () => {
   );
 });
 
-test('any two messages of one producer are found that come to a consumer the wrong way round', () => {
+test('two messages from one producer that reach a consumer in the wrong order are always found', () => {
   fc.assert(
     fc.property(anySoundRun, fc.boolean(), ({ operations, left }, together) => {
       const late = 1_000 + 100 * operations.length;

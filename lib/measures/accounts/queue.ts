@@ -4,8 +4,8 @@ import { lossAmong, type Place, whyNeverLost } from './loss.ts';
 import { check, leftIn, openQueue, type QueueRecords } from './queue-records.ts';
 
 /**
- * What a queue makes of the questions: it is one place, whoever reads it, so that the reads of all
- * machines in one pass together are what was in it. The pass `restarted` drains it.
+ * The checks for a queue. A queue is one logical store, so its contents are the union of all
+ * machines' reads in one pass. The pass `restarted` drains it.
  */
 export const queue = account<QueueRecords>({
   vocabulary: 'queue',
@@ -18,11 +18,11 @@ export const queue = account<QueueRecords>({
   },
 });
 
-/** A message that nobody can have consumed must be in the queue, in either pass. */
+/** A message that cannot have been consumed must be in the queue in both passes. */
 function lostOf(records: QueueRecords): Count {
   const { sends, deliveries, reads, whole, missing } = records;
   const taken = deliveries.filter(({ outcome }) => outcome !== 'fail').map(({ value }) => value);
-  // Where a pass was not read as a whole, the message may be in the rest of it.
+  // Incomplete passes are skipped, because the message may be on a machine that was not read.
   const places = whole.map((pass) => {
     const there = new Set<unknown>([...taken, ...leftIn(records, [pass])]);
     return {
@@ -35,23 +35,25 @@ function lostOf(records: QueueRecords): Count {
   const confirmed = sends.filter(({ outcome }) => outcome === 'ok');
   const loss = lossAmong(confirmed, places);
   const live = places.find(({ pass }) => pass === 'live');
-  const note = [loss.note, ...whence(loss, live), ...doubts(records)].join('; ');
+  const note = [loss.note, ...lossByPass(loss, live), ...uncertainties(records)].join('; ');
   return { ...loss, note, missing, notApplicable: whyNeverLost(sends) };
 }
 
-function whence({ value, gone = [] }: Count, live: Place | undefined): readonly string[] {
+function lossByPass({ value, gone = [] }: Count, live: Place | undefined): readonly string[] {
   if (value === 0 || live === undefined) return [];
   const before = gone.filter((message) => live.lacks(message)).length;
-  return [`by the incident: ${before}, only by the clean restart: ${value - before}`];
+  return [
+    `lost during the run: ${before}, lost only in the final clean restart: ${value - before}`,
+  ];
 }
 
-/** What may hide a loss, or feign one. */
-function doubts({ result, receives }: QueueRecords): readonly string[] {
+/** Notes on uncertainties that can hide a loss or cause a false one. */
+function uncertainties({ result, receives }: QueueRecords): readonly string[] {
   const { count } = result.unsettled;
   const silent = receives.filter(({ operation: { answer } }) => answer === undefined).length;
   return [
-    ...(count > 0 ? [`perhaps consumed, and gone: ${count}`] : []),
-    ...(silent > 0 ? [`receives without an answer: ${silent}`] : []),
+    ...(count > 0 ? [`gone but possibly consumed: ${count}`] : []),
+    ...(silent > 0 ? [`receives without a response: ${silent}`] : []),
   ];
 }
 
@@ -73,7 +75,7 @@ function phantomsOf(records: QueueRecords): Count {
             .slice(0, 5)
             .map(({ value, kind }) => `${value} ${kind}`)
             .join('; ')
-        : `${result.recovered.count} of ${result.indeterminate} messages of unknown fate came out`,
+        : `${result.recovered.count} of ${result.indeterminate} messages with an unknown outcome were delivered or still queued`,
     missing,
   };
 }
@@ -81,7 +83,7 @@ function phantomsOf(records: QueueRecords): Count {
 function duplicatesOf({ result, reads, deliveredAt, missing }: QueueRecords): Count {
   const { count, examples } = result.duplicated;
   const drained = new Set(examples.filter((one) => one.drained > 0).map(({ value }) => value));
-  const redelivered = `redelivered, which is fine: ${result.redelivered.count}`;
+  const redelivered = `redelivered (allowed): ${result.redelivered.count}`;
   return {
     value: count,
     evidence: [
@@ -99,7 +101,7 @@ function duplicatesOf({ result, reads, deliveredAt, missing }: QueueRecords): Co
   };
 }
 
-/** It rests on deliveries alone. */
+/** Needs only deliveries, not final reads. */
 function outOfOrderOf({ result, deliveries, deliveredAt }: QueueRecords): Count {
   const { count, examples } = result.orderViolations;
   return {
@@ -111,8 +113,8 @@ function outOfOrderOf({ result, deliveries, deliveredAt }: QueueRecords): Count 
       `of ${deliveries.length} deliveries`,
       ...examples
         .slice(0, 3)
-        .map(({ earlier, later }) => `${earlier.value} came after ${later.value}`),
+        .map(({ earlier, later }) => `${earlier.value} arrived after ${later.value}`),
     ].join('; '),
-    missing: deliveries.length === 0 ? 'nothing was delivered while it was sent' : undefined,
+    missing: deliveries.length === 0 ? 'no message was delivered during the run' : undefined,
   };
 }

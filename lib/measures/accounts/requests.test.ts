@@ -21,7 +21,7 @@ const measure = ({ of }: Measure, operations: readonly LiteralOperation[]) =>
   of(historyOfLoad('requests', operationEvents(operations)));
 
 describe('failed requests', () => {
-  test('are those that were refused or answered with an error, by status', () => {
+  test('are refused requests and error responses, counted by status', () => {
     const operations = [
       request('web-1', 200),
       request(null, 503, { type: 'fail' }),
@@ -36,20 +36,20 @@ describe('failed requests', () => {
         value: 3,
         resolution: 0,
         evidence: [3, 5, 7],
-        note: 'of 5 requests; without a status: 1; 503: 2; of unknown fate: 1',
+        note: 'of 5 requests; without a status: 1; 503: 2; unknown outcome: 1',
       },
     ]);
   });
 
-  test('what nobody asked for is unknown', () => {
+  test('are unknown if no request was sent', () => {
     expect(measure(failedRequests, [])).toMatchObject([
-      { status: 'unknown', reason: 'no request was ever due' },
+      { status: 'unknown', reason: 'the workload sent no requests' },
     ]);
   });
 });
 
 describe('misrouted', () => {
-  test('are answers, refusals too, of who must not answer', () => {
+  test('are responses, including errors, from a backend that is not allowed to respond', () => {
     const operations = [
       request('web-1', 200, { expected: ['web-1', 'web-2'] }),
       request('web-3', 200, { expected: ['web-1', 'web-2'] }),
@@ -63,33 +63,39 @@ describe('misrouted', () => {
         value: 2,
         resolution: 0,
         evidence: [3, 5],
-        note: '#1 by web-3, expected web-1 or web-2; #2 by web-3, expected web-1; answered by web-1: 1, web-3: 3',
+        note: '#1 served by web-3, expected web-1 or web-2; #2 served by web-3, expected web-1; responses from web-1: 1, web-3: 3',
       },
     ]);
   });
 
-  test('an answer of unknown fate is held against nobody', () => {
+  test('do not include a request with an unknown outcome', () => {
     const doubtful = request('web-3', 200, { expected: ['web-1'], type: 'info' });
     const sound = request('web-1', 200, { expected: ['web-1'] });
     expect(measure(misrouted, [sound, doubtful])).toMatchObject([{ value: 0 }]);
   });
 
-  test('where no answer says who may give it, nothing is known', () => {
+  test('are unknown if no response records the allowed backends', () => {
     expect(measure(misrouted, [request('web-1', 200), refused])).toMatchObject([
-      { status: 'unknown', reason: 'no answer says both who gave it and who may give it' },
+      {
+        status: 'unknown',
+        reason: 'no response records both its backend and the allowed backends',
+      },
     ]);
   });
 });
 
-test('requests keep nothing that could be lost', () => {
+test('requests store nothing that could be lost', () => {
   expect(measure(lostWrites, [request('web-1', 200)])).toEqual([]);
 });
 
-test('an answer in other words makes it unknown', () => {
+test('a malformed result makes the finding unknown', () => {
   const strange = { f: 'get', value: null, answer: 'hello' };
   for (const one of [failedRequests, misrouted]) {
     expect(measure(one, [strange])).toMatchObject([
-      { status: 'unknown', reason: expect.stringContaining('none of the vocabulary requests') },
+      {
+        status: 'unknown',
+        reason: expect.stringContaining('does not fit the data model requests'),
+      },
     ]);
   }
 });

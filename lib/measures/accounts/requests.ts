@@ -4,14 +4,19 @@ import type { History, WorkloadFacts } from '../../core/history.ts';
 import { type Spoken, speak } from '../vocabulary.ts';
 import { account, type Count } from './account.ts';
 
-/** Who answered, with what status, and who may answer; null where nobody did. */
+/**
+ * The responding backend, its status, and the backends that are allowed to respond. Null if none
+ * responded.
+ */
 const answerSchema = z.object({
   backend: z.string().nullable(),
   status: z.int().nullable(),
   expected: z.array(z.string()).optional(),
 });
 
-/** The vocabulary `requests`: get a path, or whatever the system is asked for by default. */
+/**
+ * The data model `requests`: `get` requests a path, or the system's default if the value is null.
+ */
 export const requestsSchema = z.object({
   f: z.literal('get'),
   value: z.string().nullable(),
@@ -23,11 +28,11 @@ interface Records {
   readonly result: RequestsResult;
   /** The machines of the system, if the history names them. */
   readonly backends: readonly string[] | undefined;
-  /** Of requests in the history, by their ids. */
+  /** The position in the history of each request, by id. */
   readonly positions: ReadonlyMap<number, number>;
 }
 
-/** What requests make of the questions: nothing is kept, so nothing is read in the end. */
+/** The checks for requests. Requests store nothing, so there is no final read. */
 export const requests = account<Records>({
   vocabulary: 'requests',
   open,
@@ -73,9 +78,9 @@ function failedOf({ requests: all, result, positions }: Records): Count {
     note: [
       `of ${all.length} requests`,
       ...words,
-      ...(result.indeterminate.count > 0 ? [`of unknown fate: ${result.indeterminate.count}`] : []),
+      ...(result.indeterminate.count > 0 ? [`unknown outcome: ${result.indeterminate.count}`] : []),
     ].join('; '),
-    missing: all.length === 0 ? 'no request was ever due' : undefined,
+    missing: all.length === 0 ? 'the workload sent no requests' : undefined,
   };
 }
 
@@ -92,17 +97,19 @@ function misroutedOf({ requests: all, backends, result, positions }: Records): C
         .slice(0, 3)
         .map(
           ({ id, backend, expectedBackends }) =>
-            `#${id} by ${backend}, expected ${expectedBackends.join(' or ') || 'nobody'}`,
+            `#${id} served by ${backend}, expected ${expectedBackends.join(' or ') || 'no backend'}`,
         ),
-      `answered by ${result.byBackend.map((one) => `${one.backend}: ${one.count}`).join(', ')}`,
+      `responses from ${result.byBackend.map((one) => `${one.backend}: ${one.count}`).join(', ')}`,
     ].join('; '),
     missing:
-      judged.length === 0 ? 'no answer says both who gave it and who may give it' : undefined,
+      judged.length === 0
+        ? 'no response records both its backend and the allowed backends'
+        : undefined,
     notApplicable: judged.every(
       ({ expectedBackends }) =>
         backends?.every((name) => expectedBackends?.includes(name)) === true,
     )
-      ? 'every backend may answer every request'
+      ? 'every backend is allowed to serve every request'
       : undefined,
   };
 }

@@ -13,7 +13,7 @@ import { phantoms } from '../phantoms.ts';
 import { unheardAnswers } from '../unheard-answers.ts';
 import { vanishedMessages } from '../vanished-messages.ts';
 
-/** Numbers are positions. */
+/** Each request's number is its position in the list. */
 const asked: readonly LiteralOperation[] = [
   { f: 'call', value: 0, answer: 'a' },
   { f: 'call', value: 1, type: 'info' },
@@ -34,22 +34,22 @@ const measure = ({ of }: Measure, done: Readonly<Record<string, readonly Json[]>
 
 const sound = { a: [0, 3], b: [2, 3] };
 
-test('what was carried out as it was asked for is sound', () => {
+test('requests that were executed as sent have no anomaly', () => {
   for (const one of [lostWrites, vanishedMessages, unheardAnswers, duplicates, phantoms]) {
     expect(measure(one, sound), one.name).toMatchObject([{ status: 'known', value: 0 }]);
   }
 });
 
-test('a call that was answered is lost where no server has it', () => {
+test('a successful call is lost if no server executed it', () => {
   expect(measure(lostWrites, { a: [3], b: [2, 3] })).toMatchObject([{ value: 1 }]);
 });
 
-test('what a server that was not read may have carried out is not known to be lost', () => {
+test('a call is not known to be lost if an unread server may have executed it', () => {
   expect(measure(lostWrites, { b: [2, 3] })).toMatchObject([{ status: 'unknown' }]);
   expect(measure(vanishedMessages, { a: [0, 3] })).toMatchObject([{ status: 'unknown' }]);
 });
 
-test('a cast vanishes where no server has it, a fanout where one server lacks it', () => {
+test('a cast vanishes if no server executed it, and a fanout if any server missed it', () => {
   expect(measure(vanishedMessages, { a: [0, 3], b: [] })).toEqual([
     {
       status: 'known',
@@ -57,29 +57,29 @@ test('a cast vanishes where no server has it, a fanout where one server lacks it
       value: 2,
       resolution: 0,
       evidence: [5, 7, 13, 14],
-      note: 'of 1 casts 1; of 1 fanouts 1; b lacks 1',
+      note: '1 of 1 casts lost; 1 of 1 fanouts lost; b missed 1',
     },
   ]);
 });
 
-test('a call without an answer may have been carried out, whether it timed out or stayed open', () => {
+test('a call without a response may have been executed, whether it timed out or stayed open', () => {
   expect(measure(unheardAnswers, { a: [0, 1, 3, 5], b: [2, 3] })).toMatchObject([
-    { value: 2, note: 'of 2 calls without an answer' },
+    { value: 2, note: 'of 2 calls without a response' },
   ]);
 });
 
-test('everything but a fanout is for one server', () => {
+test('a call or cast must be executed by only one server', () => {
   expect(measure(duplicates, { a: [0, 2, 3], b: [2, 3] })).toMatchObject([
-    { value: 1, note: 'cast 2 carried out 2 times' },
+    { value: 1, note: 'cast 2 executed 2 times' },
   ]);
   expect(measure(duplicates, { a: [0, 3, 3], b: [2, 3] })).toMatchObject([{ value: 1 }]);
 });
 
-test('what nobody asked for, or certainly did not send, is a phantom', () => {
+test('an executed request that was never sent or definitely failed is a phantom', () => {
   expect(measure(phantoms, { a: [0, 3, 4], b: [2, 3, 99] })).toMatchObject([{ value: 2 }]);
 });
 
-test('a server that was not read may have carried anything out', () => {
+test('an unread server may have executed any request', () => {
   const [{ a }] = [sound];
   const events = [...operationEvents(asked), ...finalReadEvents({ a }, { workload: 'load' })];
   const history = historyOfLoad('rpc', events, { machines: ['a', 'b'] });

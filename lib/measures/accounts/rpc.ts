@@ -7,8 +7,8 @@ import { account, type Count } from './account.ts';
 import { lossAmong } from './loss.ts';
 
 /**
- * The vocabulary `rpc`: servers carry numbers out. A `call` is answered by the one that did, a `cast` is for
- * any of them, a `fanout` for all.
+ * The data model `rpc`: servers execute numbered requests. A `call` gets a response from the server
+ * that executed it. A `cast` goes to any one server, and a `fanout` to all servers.
  */
 export const rpcSchema = z.discriminatedUnion('f', [
   z.object({ f: z.literal('call'), value: z.int(), answer: z.string().optional() }),
@@ -19,19 +19,22 @@ type Asked = Probe & { readonly number: number };
 
 interface Records extends FinalReads<number> {
   readonly asked: ReadonlyMap<string, readonly Asked[]>;
-  /** What each server carried out, by the last read of it. */
+  /** The requests that each server executed, according to its last final read. */
   readonly done: readonly Done[];
-  /** Whether every server was read: else one that was not may have carried out what the others lack. */
+  /**
+   * Whether every server was read. If not, an unread server may have executed a request that the
+   * others lack.
+   */
   readonly areAllRead: boolean;
 }
 
 interface Done {
   readonly read: FinalRead<number>;
-  /** How often, by the number. */
+  /** How often each number was executed. */
   readonly times: ReadonlyMap<number, number>;
 }
 
-/** What remote procedure calls make of the questions: servers write down what they carry out. */
+/** The checks for remote procedure calls. Each server records the requests that it executes. */
 export const rpc = account<Records>({
   vocabulary: 'rpc',
   open,
@@ -82,7 +85,7 @@ const evidenceOf = ({ done }: Records, some: readonly Probe[]): readonly number[
     ? []
     : [...some.map(({ settled }) => settled), ...done.map(({ read }) => read.evidence)];
 
-/** A call that was answered must be in the records of some server. */
+/** A successful call must be in the records of some server. */
 function lostOf(records: Records): Count {
   const answered = ofKind(records, 'call').filter(({ outcome }) => outcome === 'ok');
   const places = [
@@ -115,30 +118,30 @@ function vanishedOf(records: Records): Count {
     value: casts.length + fanouts.length,
     evidence: evidenceOf(records, [...casts, ...fanouts]),
     note: [
-      `of ${taken('cast').length} casts ${casts.length}`,
-      `of ${taken('fanout').length} fanouts ${fanouts.length}`,
+      `${casts.length} of ${taken('cast').length} casts lost`,
+      `${fanouts.length} of ${taken('fanout').length} fanouts lost`,
       ...lacking
         .filter((one) => one.fanouts.length > 0)
-        .map((one) => `${one.machine} lacks ${one.fanouts.length}`),
+        .map((one) => `${one.machine} missed ${one.fanouts.length}`),
     ].join('; '),
-    missing: sent === 0 ? 'the broker took no cast and no fanout' : records.missing,
+    missing: sent === 0 ? 'the broker accepted no cast and no fanout' : records.missing,
   };
 }
 
-/** Of unknown fate to who asked. */
+/** Counts the executed calls whose outcome is unknown to the caller. */
 function unheardOf(records: Records): Count {
   const unanswered = ofKind(records, 'call').filter((call) => outcomeOf(call) === 'info');
   const unheard = unanswered.filter(({ number }) => isDone(records, number));
   return {
     value: unheard.length,
     evidence: evidenceOf(records, unheard),
-    note: `of ${unanswered.length} calls without an answer`,
+    note: `of ${unanswered.length} calls without a response`,
     notApplicable: withoutCalls(records),
     missing: records.missing,
   };
 }
 
-/** A fanout is for each server once, everything else for one server once. */
+/** A fanout must be executed once per server. A call or cast must be executed once in total. */
 function duplicatesOf(records: Records): Count {
   const { done } = records;
   const timesOf = (number: number) => done.map(({ times }) => times.get(number) ?? 0);
@@ -154,13 +157,13 @@ function duplicatesOf(records: Records): Count {
     evidence: evidenceOf(records, again),
     note: again
       .slice(0, 3)
-      .map(({ f, number }) => `${f} ${number} carried out ${sum(timesOf(number))} times`)
+      .map(({ f, number }) => `${f} ${number} executed ${sum(timesOf(number))} times`)
       .join('; '),
     missing: records.missing,
   };
 }
 
-/** What nobody asked for, or what certainly was never sent. */
+/** Counts the executed requests that were never sent or definitely failed. */
 function phantomsOf(records: Records): Count {
   const asked = [...records.asked.values()].flat();
   const possible = new Set(

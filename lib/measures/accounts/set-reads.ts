@@ -3,20 +3,20 @@ import { formatMs } from '../../core/duration.ts';
 import { placeOf } from '../final-reads.ts';
 import type { Count } from './account.ts';
 
-/** A set that was read, checked. */
+/** The checked history of a set. */
 export interface SetRecords {
   readonly result: SetResult;
-  /** Reads during the run that were answered with a set. */
+  /** The number of reads during the run that returned a set. */
   readonly reads: number;
-  /** Reads that were answered with something else. */
+  /** The number of reads that returned something else. */
   readonly strange: number;
-  /** Of final reads. */
+  /** Why the final reads are incomplete, if they are. */
   readonly missing: string | undefined;
-  /** Of operations in the history, by their ids. */
+  /** The position in the history of each operation, by id. */
   readonly positions: ReadonlyMap<number, number>;
 }
 
-/** Elements that are held more often than they were added. */
+/** Counts the elements that are stored more often than they were added. */
 export function duplicatesOf(records: SetRecords): Count {
   const { count, examples } = records.result.duplicates;
   return {
@@ -26,13 +26,15 @@ export function duplicatesOf(records: SetRecords): Count {
     ),
     note: examples
       .slice(0, 3)
-      .map(({ value, times, seen }) => `${value} ${times} times in ${readWords(seen)}`)
+      .map(({ value, times, seen }) => `${value} appears ${times} times in ${readWords(seen)}`)
       .join('; '),
     missing: unreadable(records) ?? records.missing,
   };
 }
 
-/** Elements that were seen, then not, and are there in the end. */
+/**
+ * Counts the elements that were read, were missing from a later read, and are present at the end.
+ */
 export function flickerOf(records: SetRecords): Count {
   const { elements, examples } = records.result.flicker;
   return {
@@ -40,16 +42,16 @@ export function flickerOf(records: SetRecords): Count {
     evidence: examples.flatMap(({ seenBy, absent }) => positionsOf([seenBy, ...absent], records)),
     note: examples
       .slice(0, 3)
-      .map(({ value, durationMs }) => `${value} for up to ${formatMs(durationMs)}`)
+      .map(({ value, durationMs }) => `${value} missing for up to ${formatMs(durationMs)}`)
       .join('; '),
     missing: unread(records) ?? unreadable(records) ?? records.missing,
   };
 }
 
-/** Reads that lack what had been acknowledged before they began. */
+/** Counts the reads that missed a write which was acknowledged before they began. */
 export function staleReadsOf(records: SetRecords): Count {
   const { count, examples, worstStalenessMs } = records.result.staleReads;
-  const worst = count === 0 ? '' : `; the worst lagged ${formatMs(worstStalenessMs)} behind`;
+  const worst = count === 0 ? '' : `; worst lag: ${formatMs(worstStalenessMs)}`;
   return {
     value: count,
     evidence: positionsOf(
@@ -62,11 +64,11 @@ export function staleReadsOf(records: SetRecords): Count {
 }
 
 function unread({ reads, strange }: SetRecords): string | undefined {
-  return reads + strange === 0 ? 'the set was not read while it was written' : undefined;
+  return reads + strange === 0 ? 'the set was not read during the run' : undefined;
 }
 
 function unreadable({ strange }: SetRecords): string | undefined {
-  return strange > 0 ? `${strange} reads were answered with no set` : undefined;
+  return strange > 0 ? `${strange} reads did not return a set` : undefined;
 }
 
 function positionsOf(ids: readonly number[], { positions }: SetRecords): readonly number[] {

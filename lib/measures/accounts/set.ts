@@ -9,7 +9,7 @@ import { differing, whyNeverDiffering } from './difference.ts';
 import { lossAmong, whyNeverLost } from './loss.ts';
 import { duplicatesOf, flickerOf, type SetRecords, staleReadsOf } from './set-reads.ts';
 
-/** The vocabulary `set`: add a number; read, answered with every number there is. */
+/** The data model `set`: `add` adds a number, and `read` returns all numbers. */
 export const setSchema = z.discriminatedUnion('f', [
   z.object({ f: z.literal('add'), value: z.number() }),
   z.object({ f: z.literal('read'), value: z.null() }),
@@ -24,7 +24,7 @@ interface Records extends SetRecords {
 
 type Added = Probe & { readonly value: number };
 
-/** What a set makes of the questions: each node is to hold all of it. */
+/** The checks for a set. Each node must have all elements. */
 export const set = account<Records>({
   vocabulary: 'set',
   open,
@@ -80,14 +80,14 @@ function phantomsOf({ adds, finals, missing }: Records): Count {
   const possible = new Set(
     adds.filter(({ outcome }) => outcome !== 'fail').map(({ value }) => value),
   );
-  const doubtful = new Set(
+  const indeterminate = new Set(
     adds
       .filter(({ outcome }) => outcome === 'info' || outcome === 'open')
       .map(({ value }) => value),
   );
   const present = new Set(finals.flatMap(({ elements }) => elements));
   const found = [...present].filter((element) => !possible.has(element));
-  const recovered = [...present].filter((element) => doubtful.has(element));
+  const recovered = [...present].filter((element) => indeterminate.has(element));
   return {
     value: found.length,
     evidence: finals
@@ -96,7 +96,7 @@ function phantomsOf({ adds, finals, missing }: Records): Count {
     note:
       found.length > 0
         ? `for example ${found.slice(0, 5).join(', ')}`
-        : `${recovered.length} of ${doubtful.size} writes of unknown fate turned out to be there`,
+        : `${recovered.length} of ${indeterminate.size} writes with an unknown outcome were applied`,
     missing,
   };
 }

@@ -3,7 +3,10 @@ import type { History, WorkloadFacts } from '../../core/history.ts';
 import { speak } from '../vocabulary.ts';
 import { account, type Count } from './account.ts';
 
-/** The vocabulary `tcp`: connect to a port of a name, as `web:80`; who let the client in is the machine. */
+/**
+ * The data model `tcp`: connect to a host and port, such as `web:80`. The operation's machine is
+ * the one that accepted the connection.
+ */
 export const tcpSchema = z.object({
   f: z.literal('connect'),
   value: z.string(),
@@ -12,12 +15,12 @@ export const tcpSchema = z.object({
 
 interface Records {
   readonly attempts: number;
-  /** Positions of those that certainly failed. */
+  /** The history positions of the connections that definitely failed. */
   readonly refused: readonly number[];
   readonly indeterminate: number;
 }
 
-/** What connections make of the questions: nothing is kept, so nothing is read in the end. */
+/** The checks for connections. Connections store nothing, so there is no final read. */
 export const tcp = account<Records>({
   vocabulary: 'tcp',
   open,
@@ -42,8 +45,8 @@ function failedOf({ attempts, refused, indeterminate }: Records): Count {
     evidence: refused,
     note: [
       `of ${attempts} connections`,
-      ...(indeterminate > 0 ? [`of unknown fate: ${indeterminate}`] : []),
+      ...(indeterminate > 0 ? [`unknown outcome: ${indeterminate}`] : []),
     ].join('; '),
-    missing: attempts === 0 ? 'no connection was ever due' : undefined,
+    missing: attempts === 0 ? 'the workload attempted no connections' : undefined,
   };
 }
