@@ -5,11 +5,11 @@ import { defaultsOf } from '../systems/index.ts';
 import { caveatsIn } from './caveats.ts';
 import { fileKinds, knownSystems } from './file-kinds.ts';
 
-/** What an instance of keepalived's needs, behind what a test is about. */
+/** The required lines of a keepalived instance, appended after the lines under test. */
 const INSTANCE =
   'interface eth0\n  virtual_router_id 1\n  virtual_ipaddress {\n    10.0.0.1\n  }\n';
 
-/** What is said of one file with these lines, which lies in its system's folder. */
+/** The warnings for one file with these lines, placed in its system's folder. */
 const of = (path: string, lines: string) => ofText(path, `${lines}\n`);
 
 function ofText(path: string, text: string) {
@@ -19,7 +19,7 @@ function ofText(path: string, text: string) {
   return kind === undefined ? [] : caveatsIn({ files: [{ system, name, kind, path, text }] });
 }
 
-test('lines that a product can’t read are told together, by what is wrong with them', () => {
+test('unparsable lines are reported in one warning, with the reasons', () => {
   const [found, ...more] = of('galera/a.cnf', 'a = 1\n[mysqld\nb = 2');
   expect(more).toEqual([]);
   expect(found).toMatchObject({
@@ -30,7 +30,7 @@ test('lines that a product can’t read are told together, by what is wrong with
   expect(of('galera/a.cnf', '[mysqld]\nport = 3306')).toEqual([]);
 });
 
-test('a byte order mark, which an editor does not show, is a part of the first line to the product', () => {
+test('a product reads a byte order mark as part of the first line', () => {
   const [kind] = fileKinds().filter(({ system }) => system === 'galera');
   if (kind === undefined) throw new RangeError('no files of galera');
   const text = '[mysqld]\nport = 3306\n';
@@ -40,7 +40,7 @@ test('a byte order mark, which an editor does not show, is a part of the first l
   ]);
 });
 
-test('Ceph does not start with a byte order mark, nor with a line that it can’t read', () => {
+test('Ceph does not start with a byte order mark or an unparsable line', () => {
   const [kind] = fileKinds().filter(({ system }) => system === 'ceph');
   if (kind === undefined) throw new RangeError('no files of ceph');
   const file = { system: 'ceph', name: 'ceph.conf', kind, path: 'ceph.conf' };
@@ -50,7 +50,7 @@ test('Ceph does not start with a byte order mark, nor with a line that it can’
   }
 });
 
-test('a CIB is what a command printed: how it was saved stops nobody', () => {
+test('a CIB is command output, so its encoding causes no warning', () => {
   const files = fileKinds()
     .filter(({ isPrinted }) => isPrinted)
     .map((kind) => ({
@@ -69,30 +69,30 @@ test.each(
   fileKinds()
     .filter(({ isPrinted }) => !isPrinted)
     .map((kind) => [kind.program, kind] as const),
-)('%s reads no file in UTF-16', (name, kind) => {
+)('%s does not support UTF-16', (name, kind) => {
   const file = { system: kind.system, name, kind, path: name, text: '' };
   expect(caveatsIn({ files: [{ ...file, saved: 'UTF-16' }] })).toMatchObject([
-    { words: expect.stringContaining('reads no text in UTF-16'), stops: true, isReadHere: true },
+    { words: expect.stringContaining('does not support UTF-16'), stops: true, isReadHere: true },
   ]);
 });
 
 test.each([
   ['edge/haproxy.cfg', 'global\n  maxconn 100', 'global\n  maxconn 100\n# end'],
   ['ceph/ceph.conf', '[osd]\nosd heartbeat grace = 6', '[osd]\n# a # b\n '],
-])('%s: its product does not start without the last line end', (path, ...texts) => {
+])('%s: the product does not start without a final newline', (path, ...texts) => {
   for (const text of texts) {
-    const found = { words: expect.stringContaining('no line end'), stops: true };
+    const found = { words: expect.stringContaining('has no newline'), stops: true };
     expect(ofText(path, text)).toMatchObject([found]);
     expect(ofText(path, `${text}\n`)).toEqual([]);
   }
 });
 
-test('a last line without a line end is one to most products, and so is a comment to Ceph', () => {
+test('most products accept a missing final newline, and Ceph accepts it after a comment', () => {
   expect(ofText('ceph/ceph.conf', '[osd]\n# end')).toEqual([]);
   expect(ofText('redis/redis.conf', 'maxclients 100')).toEqual([]);
 });
 
-test('nothing is said for want of a line that nobody can read', () => {
+test('an unparsable line causes no follow-up warnings', () => {
   const found = of('redis/redis.conf', 'masterauth a\nrequirepass "a\nactivedefrag yes');
   expect(found.map(({ where }) => where)).toEqual([
     'redis/redis.conf line 2',
@@ -100,14 +100,14 @@ test('nothing is said for want of a line that nobody can read', () => {
   ]);
 });
 
-test('a name that no product has is told without a secret that sticks to it, and with what was meant', () => {
+test('an unknown setting is reported with a suggestion, and without a secret attached to its name', () => {
   const [found] = of('ceph/ceph.conf', '[osd]\nosd heartbeat grce = 6');
   expect(found).toMatchObject({ meant: 'osd_heartbeat_grace' });
   const said = JSON.stringify(of('edge/haproxy.cfg', 'global\n  password=TOPSECRET x'));
   expect(said).not.toContain('TOPSECRET');
 });
 
-describe('a value that is none of its setting’s', () => {
+describe('an invalid value', () => {
   test.each<[path: string, text: string, words: string, 'ends' | 'goes on']>([
     [
       'redis/redis.conf',
@@ -130,7 +130,7 @@ describe('a value that is none of its setting’s', () => {
     [
       'redis/sentinel.conf',
       'sentinel down-after-milliseconds m 5s',
-      "sentinel takes sentinel down-after-milliseconds '5s' for 5",
+      "sentinel interprets sentinel down-after-milliseconds '5s' as 5",
       'goes on',
     ],
     [
@@ -142,7 +142,7 @@ describe('a value that is none of its setting’s', () => {
     [
       'galera/a.cnf',
       '[mysqld]\nwsrep-on = yes',
-      "galera takes wsrep-on 'yes' for OFF: expected ON or OFF",
+      "galera interprets wsrep-on 'yes' as OFF: expected ON or OFF",
       'goes on',
     ],
     [
@@ -172,13 +172,13 @@ describe('a value that is none of its setting’s', () => {
     [
       'edge/haproxy.cfg',
       'defaults\n  timeout client 1m30s',
-      'haproxy takes timeout client 1m30s for 1m, and its next versions do not start with it',
+      'haproxy interprets timeout client 1m30s as 1m, and later versions do not start with it',
       'goes on',
     ],
     [
       'edge/keepalived.conf',
       `vrrp_instance a {\n  advert_int 1s\n  ${INSTANCE}}`,
-      "keepalived takes its default (1) instead of advert_int '1s'",
+      "keepalived uses its default (1) instead of advert_int '1s'",
       'goes on',
     ],
     [
@@ -190,7 +190,7 @@ describe('a value that is none of its setting’s', () => {
     [
       'ceph/ceph.conf',
       '[osd]\nosd heartbeat grace = soon',
-      "ceph takes its default (20) instead of osd heartbeat grace 'soon'",
+      "ceph uses its default (20) instead of osd heartbeat grace 'soon'",
       'goes on',
     ],
     [
@@ -206,7 +206,7 @@ describe('a value that is none of its setting’s', () => {
       'ends',
     ],
     ['memcached/memcached.conf', '-c many', "memcached does not start with -c 'many'", 'ends'],
-    ['memcached/memcached.conf', '-m 64MB', "memcached takes -m '64MB' for 64", 'goes on'],
+    ['memcached/memcached.conf', '-m 64MB', "memcached interprets -m '64MB' as 64", 'goes on'],
   ])('%s: %s', (path, text, words, end) => {
     const [found, ...more] = of(path, text);
     expect(more).toEqual([]);
@@ -216,13 +216,13 @@ describe('a value that is none of its setting’s', () => {
     expect(found?.where).toMatch(/ line [12]$/);
   });
 
-  test('ends a start in what belongs to a site as well', () => {
+  test('also prevents startup in a host-specific setting', () => {
     const [found] = of('redis/redis.conf', 'port 70000');
     expect(found).toMatchObject({ stops: true, words: expect.stringContaining('0 to 65535') });
     expect(of('redis/redis.conf', 'port 7000')).toEqual([]);
   });
 
-  test('is shown without what may be a secret', () => {
+  test('is shown with possible secrets masked', () => {
     expect(JSON.stringify(of('redis/redis.conf', 'requirepass TOPSECRET\nhz TOPSECRET'))).toContain(
       'hz',
     );
@@ -230,7 +230,7 @@ describe('a value that is none of its setting’s', () => {
   });
 });
 
-test('lines of haproxy.cfg that name each other say nothing beside one with which it does not start', () => {
+test('cross-references in haproxy.cfg are not checked if another line prevents startup', () => {
   const unread = (path: string, text: string) => of(path, text).map((one) => one.unread);
   expect(unread('edge/haproxy.cfg', 'listen a\n  bind :80\n  server a a:1 fall 0')).toContain(
     'haproxy.cfg',
@@ -238,12 +238,12 @@ test('lines of haproxy.cfg that name each other say nothing beside one with whic
   expect(unread('redis/redis.conf', 'repl-timeout soon')).toEqual([undefined]);
 });
 
-test('memcached with items above half of its memory', () => {
+test('memcached with a maximum item size above half of its memory', () => {
   const wordsOf = (name: string, text: string) => of(`memcached/${name}`, text)[0]?.words;
   const expected = 'expected at most 32m, found 64m';
   expect(wordsOf('memcached-a.conf', '-m 64\n-I 64m')).toContain(expected);
   expect(wordsOf('memcached.conf', '-I 64m')).toContain(expected);
-  // What is beside it may say more.
+  // Other files can cause more warnings.
   expect(wordsOf('memcached-a.conf', '-I 64m')).toBeUndefined();
   expect(wordsOf('memcached.conf', '-m 200\n-I 6m')).toBeUndefined();
 });
@@ -253,7 +253,7 @@ test.each([
   ['check port 9200', 0],
   ['check\n  option mysql-check', 0],
   ['check\n  http-check connect port 9200', 0],
-])('option httpchk and a database with %j: %i checks ask in vain', (words, count) => {
+])('option httpchk against a database with %j: %i checks cannot succeed', (words, count) => {
   const text = `listen db\n  bind :3306\n  option httpchk\n  server a 10.0.0.1:3306 ${words}\n`;
   expect(of('edge/haproxy.cfg', text).filter(({ stops }) => stops)).toHaveLength(count);
 });
@@ -274,45 +274,45 @@ test.each([
     '%40',
     '@',
   ],
-])('%s: one sign decides whether it works', (path, text, right, wrong) => {
+])('%s: one character decides whether it works', (path, text, right, wrong) => {
   const stopping = (sign: string) => of(path, text.replace('#', sign)).filter(({ stops }) => stops);
   expect(stopping(right)).toEqual([]);
   expect(stopping(wrong)).toMatchObject([{ words: expect.not.stringContaining('geheim') }]);
 });
 
-describe('keepalived that keeps strictly to VRRP', () => {
+describe('keepalived with vrrp_strict', () => {
   const instance = (...lines: readonly string[]) =>
     `global_defs {\n  vrrp_strict\n}\nvrrp_instance a {\n  ${lines.join('\n  ')}\n  ${INSTANCE}}\n`;
   const wordsOf = (text: string) => of('edge/keepalived.conf', text).map(({ words }) => words);
 
-  test('drops what clients send', () => {
+  test('drops client traffic', () => {
     expect(wordsOf(instance('priority 100'))).toEqual([
-      expect.stringMatching(/clients reach nobody .* vrrp_instance a: with vrrp_strict/),
+      expect.stringMatching(/clients cannot reach .* vrrp_instance a: with vrrp_strict/),
     ]);
   });
 
-  test('is harm that the files alone tell, and the rest of the packaged example is none', () => {
+  test('is a regression found from the files alone, and the rest of the packaged example is not', () => {
     const packaged = instance('priority 100').replace('}', '  vrrp_garp_interval 0\n}');
     expect(of('edge/keepalived.conf', packaged)).toMatchObject([{ stops: true }]);
   });
 
-  test('drops it with unicast peers as well', () => {
+  test('also drops client traffic with unicast peers', () => {
     expect(wordsOf(instance('unicast_peer {', '  10.0.0.2', '}'))).toEqual([
-      expect.stringContaining('clients reach nobody'),
+      expect.stringContaining('clients cannot reach'),
     ]);
   });
 
   test.each([
     ['version 3 and accept', instance('version 3', 'accept')],
-    ['an instance for itself', instance('strict_mode off')],
-    ['where it is switched off', instance('priority 1').replace('strict', 'strict false')],
-  ])('says nothing of %s', (_, text) => {
+    ['an instance with strict_mode off', instance('strict_mode off')],
+    ['vrrp_strict false', instance('priority 1').replace('strict', 'strict false')],
+  ])('gives no warning for %s', (_, text) => {
     expect(wordsOf(text)).toEqual([]);
   });
 });
 
-describe('nothing is said', () => {
-  test('of what products take by default', () => {
+describe('there is no warning', () => {
+  test('for the default values of the products', () => {
     for (const system of knownSystems()) {
       for (const [name, text] of defaultsOf(system)) {
         expect(of(`${system}/${name}`, text), `${system}/${name}`).toEqual([]);
@@ -320,7 +320,7 @@ describe('nothing is said', () => {
     }
   });
 
-  test('of our own files', () => {
+  test('for the files of this project', () => {
     const all = readdirSync(fixtureFolder('.'), { recursive: true, encoding: 'utf8' });
     const files = all.filter((path) => /^(?!field\/).*\.(conf|cnf|cfg|config|ini)$/.test(path));
     const said = files.flatMap((path) => {

@@ -15,7 +15,7 @@ import { textsLike } from './reading-order.ts';
 import { unendedLines } from './unended-lines.ts';
 import { unknownNamesIn } from './unknown-names.ts';
 
-/** What a product makes of a line otherwise than its author would think. */
+/** A warning about a line that the product interprets differently than its author would expect. */
 export interface FoundCaveat
   extends Pick<
     Caveat,
@@ -23,20 +23,25 @@ export interface FoundCaveat
   > {
   /** `redis/redis.conf line 3`. */
   readonly where: string;
-  /** Whose settings are not known with it: there is a line that it can't read, or one that others depend on. */
+  /**
+   * The program whose settings are unknown as a result: it cannot parse a line, or a line that
+   * others depend on.
+   */
   readonly unread?: string;
-  /** Of a setting that its product does not know here: to tell one from another, and never shown. */
+  /** The value of an unknown setting. It distinguishes two warnings and is never shown. */
   readonly value?: string;
-  /** Whether the file is read here as its author meant it: what it costs is foretold. */
+  /**
+   * Set if the harness reads the file as its author intended, so predictions are still possible.
+   */
   readonly isReadHere?: true;
 }
 
 /**
- * What products would make of files otherwise than who wrote them: values that are none of their setting's, and settings
- * that forbid others. What belongs to a site is left out, as no machine of a run is told it, unless
- * other machines no longer reach a product by it.
+ * Warnings about lines that a product would interpret differently than their author: invalid values
+ * and conflicting settings. Host-specific settings are skipped, because runs do not use them, unless
+ * they make a product unreachable from other machines.
  *
- * @param before the files until now
+ * @param before the baseline files
  */
 export const caveatsIn = (
   { files }: Pick<Layer, 'files'>,
@@ -53,7 +58,7 @@ export const caveatsIn = (
 
 interface Among {
   readonly files: readonly LayerFile[];
-  /** Those until now. */
+  /** The baseline files. */
   readonly earlier: readonly LayerFile[];
 }
 
@@ -75,7 +80,7 @@ function caveatsOf(file: LayerFile, { files, earlier }: Among): readonly FoundCa
     ...unendedIn(file),
     ...unreadIn(file, notUnderstood.filter(isFilled)),
     ...found
-      // Of a value that nobody knows nothing is wrong.
+      // An unfilled template value is unknown, so it cannot be called wrong.
       .filter(({ words }) => !isUnfilled(words))
       .map(
         ({
@@ -104,18 +109,18 @@ function caveatsOf(file: LayerFile, { files, earlier }: Among): readonly FoundCa
   ];
 }
 
-/** Who does not start with a name that he does not know does not start with a line that is none either. */
+/** A product that rejects unknown settings also rejects lines that it cannot parse. */
 const isStrict = ({ names, endsAtBadLine }: KnownFile): boolean =>
   endsAtBadLine === true || names?.otherwise === 'refused';
 
-/** Whether something is said for want of a line that nobody can read. */
+/** Whether a warning may only be a side effect of a line that cannot be parsed. */
 function isDoubtful(
   words: string,
   { kind, text }: LayerFile,
   unread: readonly NotUnderstood[],
 ): boolean {
   if (unread.length === 0) return false;
-  // In blocks all that follows may be meant otherwise.
+  // In a block syntax, one bad line can change the meaning of all that follows.
   if (kind.settingsAreLines !== true) return true;
   const lines = text.split('\n');
   return unread.some(({ line }) => {
@@ -124,49 +129,54 @@ function isDoubtful(
   });
 }
 
-/** No product here reads these, and editors that write them do not show it. */
+/**
+ * Warns about UTF-16 and byte order marks. No product here supports them, and editors do not show
+ * them.
+ */
 function savedOtherwise(file: LayerFile): readonly FoundCaveat[] {
   const { kind, saved } = file;
   if (saved === undefined || kind.isPrinted) return [];
   if (saved === 'UTF-16') {
-    const outcome = isStrict(kind) ? 'does not start with it' : 'understands none of its lines';
-    const words = `${productOf(kind)} reads no text in UTF-16, as this file is saved, and ${outcome}; here it is read as if it were in UTF-8`;
+    const outcome = isStrict(kind) ? 'does not start with it' : 'cannot parse any of its lines';
+    const words = `${productOf(kind)} does not support UTF-16, the encoding of this file, and ${outcome}; the harness converts it to UTF-8`;
     return [{ where: placeIn(file, 1), words, stops: true, isReadHere: true }];
   }
-  const outcome = isStrict(kind) ? 'does not start with it' : 'does not understand that line';
-  const words = `${productOf(kind)} takes the byte order mark before this line for a part of it, and ${outcome}; here it is left out`;
+  const outcome = isStrict(kind) ? 'does not start with it' : 'cannot parse that line';
+  const words = `${productOf(kind)} reads the byte order mark as part of this line, and ${outcome}; the harness removes it`;
   return [
     { where: placeIn(file, 1), words, isReadHere: true, ...(isStrict(kind) && { stops: true }) },
   ];
 }
 
-/** Others of its product may say what it does not. */
+/** Warns about an empty file. The product's other files may still contain the settings. */
 const emptyIn = (file: LayerFile): readonly FoundCaveat[] =>
   file.saved !== undefined || file.kind.whenEmpty !== undefined || !isEmpty(file)
     ? []
     : [
         {
           where: placeIn(file, 1),
-          words: `the file is empty: ${productOf(file.kind)} takes its defaults for what no other file says`,
+          words: `the file is empty: ${productOf(file.kind)} uses its defaults for all settings that no other file sets`,
           value: file.name,
         },
       ];
 
-/** The rest of the file may be missing: nothing is foretold from it. */
+/**
+ * Warns about a missing final newline. The file may be truncated, so nothing is predicted from it.
+ */
 const unendedIn = (file: LayerFile): readonly FoundCaveat[] =>
   unendedLines(file).map((line) => ({
     where: placeIn(file, line),
-    words: `${productOf(file.kind)} does not start with a last line that has no line end: the file may have been cut off there`,
+    words: `${productOf(file.kind)} does not start if the last line has no newline: the file may be truncated`,
     stops: true,
     unread: file.kind.program,
   }));
 
-/** All of a file at once: of one that is cut off, or that is something else, there may be many. */
+/** One warning for all unparsable lines of a file. A truncated or wrong file can have many. */
 function unreadIn(file: LayerFile, lines: readonly NotUnderstood[]): readonly FoundCaveat[] {
   if (lines.length === 0) return [];
   const { kind } = file;
   const reasons = shortList([...new Set(lines.map(({ why }) => why))]);
-  const outcome = isStrict(kind) ? 'does not start with' : 'does not understand';
+  const outcome = isStrict(kind) ? 'does not start with' : 'cannot parse';
   return [
     {
       where: shortList(lines.map(({ line }) => placeIn(file, line))),
@@ -177,14 +187,14 @@ function unreadIn(file: LayerFile, lines: readonly NotUnderstood[]): readonly Fo
   ];
 }
 
-/** With the names of files by which their author knows them. */
+/** Replaces internal file names in a message with the paths that the user gave. */
 const asGiven = (words: string, files: readonly LayerFile[]): string =>
   files.reduce(
     (text, { name, given }) => (given === undefined ? text : text.replaceAll(name, given)),
     words,
   );
 
-/** What one file says may take back what another one does. */
+/** Warnings that need all files of a program, because one file can override another. */
 function ofAllTogether(
   file: LayerFile,
   files: readonly LayerFile[],

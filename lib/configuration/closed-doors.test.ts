@@ -12,16 +12,16 @@ const filesOf = (texts: Texts): readonly LayerFile[] =>
     return kind === undefined ? [] : [{ system, name, kind, path, text: `${text}\n` }];
   });
 
-/** What is said of doors that others came through until now. */
+/** The warnings about listeners that other machines could reach in the baseline. */
 const closed = (before: Texts, after: Texts) =>
   caveatsIn({ files: filesOf(after) }, { files: filesOf(before) })
-    .filter(({ words }) => words.startsWith('no other machine reaches'))
+    .filter(({ words }) => words.startsWith('no other machine can reach'))
     .map(({ words, stops }) => ({ words, stops }));
 
 const HAPROXY = (bind: string) =>
   `defaults\n mode tcp\n timeout client 1m\nlisten db\n bind ${bind}\n server a 10.0.0.1:3307`;
 
-describe('a program that only its own machine reaches from now on is harm', () => {
+describe('it is a regression if a program becomes reachable only from its own machine', () => {
   test.each([
     ['memcached/memcached.conf', '-l 10.0.0.1', '-l 127.0.0.1', 'memcached'],
     ['memcached/memcached.conf', '-m 64', '-s /run/memcached.sock', 'memcached'],
@@ -86,7 +86,7 @@ describe('a program that only its own machine reaches from now on is harm', () =
     ],
   ])('%s: %j', (path, before, after, who) => {
     expect(closed({ [path]: before }, { [path]: after })).toEqual([
-      { words: expect.stringContaining(`no other machine reaches ${who}: `), stops: true },
+      { words: expect.stringContaining(`no other machine can reach ${who}: `), stops: true },
     ]);
     expect(closed({ [path]: after }, { [path]: after })).toEqual([]);
     expect(closed({ [path]: after }, { [path]: before })).toEqual([]);
@@ -94,7 +94,7 @@ describe('a program that only its own machine reaches from now on is harm', () =
   });
 });
 
-describe('it is meant so', () => {
+describe('a local-only listener is accepted', () => {
   const [open, local] = [
     'http { server { listen 8080; } }',
     'http { server { listen 127.0.0.1:8080; } }',
@@ -102,12 +102,12 @@ describe('it is meant so', () => {
   const proxy = (...hosts: readonly string[]) =>
     `listen web\n bind 10.0.0.9:80\n${hosts.map((host, index) => ` server s${index} ${host}:8080`).join('\n')}`;
 
-  test('where a proxy on the same machine is all that asks there', () => {
+  test('if its only client is a proxy on the same machine', () => {
     const files = { 'edge/nginx.conf': local, 'edge/haproxy.cfg': proxy('127.0.0.1') };
     expect(closed({ 'edge/nginx.conf': open }, files)).toEqual([]);
   });
 
-  test('where all that is known to ask comes by it, though servers behind it have the same port', () => {
+  test('if all known clients connect locally, even though backend servers use the same port', () => {
     const connection = 'connection = mysql+pymysql://keystone:password@127.0.0.1:3306/keystone';
     const files = {
       'edge/haproxy.cfg': HAPROXY('127.0.0.1:3306').replace('3307', '3306'),
@@ -116,7 +116,7 @@ describe('it is meant so', () => {
     expect(closed({ 'edge/haproxy.cfg': HAPROXY('10.0.0.9:3306') }, files)).toEqual([]);
   });
 
-  test('but not where proxies of other machines ask as well', () => {
+  test('but not if proxies on other machines also connect to it', () => {
     const files = { 'edge/nginx.conf': local, 'edge/haproxy.cfg': proxy('127.0.0.1', '10.0.0.2') };
     expect(closed({ 'edge/nginx.conf': open }, files)).toHaveLength(1);
   });

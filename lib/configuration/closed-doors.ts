@@ -7,15 +7,16 @@ import { productOf } from './product-of.ts';
 import { textsLike } from './reading-order.ts';
 
 interface Among {
-  /** All that were given: who works with the program may say where. */
+  /** All given files. A client's configuration may name the address that it connects to. */
   readonly files: readonly LayerFile[];
-  /** Those until now. */
+  /** The baseline files. */
   readonly earlier: readonly LayerFile[];
 }
 
 /**
- * Where a program listens for other machines today, and would answer its own alone: addresses are a site's, and no run
- * would show it. What only its own machine asks, such as a service behind a proxy there, is meant so.
+ * Finds listeners that other machines can reach in the baseline but that now accept only local
+ * connections. Addresses are host-specific, so no run would show this. A listener with only local
+ * clients, such as a service behind a proxy on the same machine, is not reported.
  */
 export function closedDoors(file: LayerFile, { files, earlier }: Among): readonly Caveat[] {
   const { kind, name } = file;
@@ -30,8 +31,10 @@ export function closedDoors(file: LayerFile, { files, earlier }: Among): readonl
       const [first] = at;
       if (first?.setting.file !== name) return [];
       const who = `${productOf(kind)}${of === undefined ? '' : ` (${of})`}`;
-      const reason = why ?? `it listens at ${at.map(({ address }) => address).join(', ')} alone`;
-      return [{ setting: first.setting, words: `no other machine reaches ${who}: ${reason}` }];
+      const reason =
+        why ??
+        `address).join(', ')} alone => it listens only on ${at.map(({ address }) => address).join(', ')} => address).join(', ')} alone`;
+      return [{ setting: first.setting, words: `no other machine can reach ${who}: ${reason}` }];
     });
 }
 
@@ -45,7 +48,7 @@ const HERE = 'localhost';
 /** `server a 10.0.0.1:80`, `http://localhost:80`, `user:password@10.0.0.1:3306/keystone`. */
 const ASKED = /(?<![\w.:-])(\[[\da-f:.]+\]|[\w.-]+):(\d{2,5})(?![\w.:])/gi;
 
-/** Whether files say who works with it, and all of those are on its own machine. */
+/** Whether the files name clients of this listener, and all of them connect locally. */
 function isAskedHereAlone({ at }: Door, kind: KnownFile, files: readonly LayerFile[]): boolean {
   const ports = new Set(at.map(({ port }) => port));
   const paths = at.flatMap(({ address }) => /\/.+/.exec(address) ?? []);
@@ -55,13 +58,14 @@ function isAskedHereAlone({ at }: Door, kind: KnownFile, files: readonly LayerFi
     const found = asked
       .flatMap((value) => [...value.matchAll(ASKED)])
       .flatMap(([, host = '', port = '']) => (ports.has(port) ? [host] : []));
-    // A proxy asks others at the same port, and itself only here.
+    // A proxy may use the same port on other servers. Only a loopback address refers to the proxy
+    // itself.
     return one.kind.program === kind.program ? found.filter(isLoopback) : found;
   });
   return hosts.length > 0 && hosts.every(isLoopback);
 }
 
-/** What a file says, but for where its own program listens. */
+/** The values in a file, except the addresses that its own program listens on. */
 function valuesBesideDoors({ kind, name, text }: LayerFile): readonly string[] {
   const texts = new Map([[name, text]]);
   const own = new Set(

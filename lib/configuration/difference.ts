@@ -26,9 +26,12 @@ export interface Difference {
 }
 
 /** The reason of a `harmless` difference. */
-export const HARMLESS = 'the place of a log or a pid file cannot affect service';
+export const HARMLESS = 'the path of a log or a pid file cannot affect service';
 
-/** Whether a setting is on its program's list of harmless ones, and its values differ in nothing but the place. */
+/**
+ * Whether a setting is on its program's list of harmless settings, and its values differ only in
+ * the path.
+ */
 export function isHarmless(
   { harmless = [] }: KnownFile,
   name: string,
@@ -43,7 +46,7 @@ export function isHarmless(
   );
 }
 
-/** Whether a text is equal to a pattern in which `*` stands for any text. */
+/** Whether a text matches a pattern in which `*` matches any text. */
 export const matchesPattern = (text: string, pattern: string): boolean =>
   new RegExp(`^${pattern.split('*').map(RegExp.escape).join('.*')}$`, 's').test(text);
 

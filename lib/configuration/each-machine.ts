@@ -6,7 +6,10 @@ interface Found {
   readonly words: string;
 }
 
-/** What is found in a file, of several machines in that of each: where only some have it, they are named. */
+/**
+ * Runs `find` on each machine's copy of a file. A finding that only some copies have names those
+ * copies.
+ */
 export function ofEachMachine<T extends Found>(
   file: LayerFile,
   find: (one: LayerFile) => readonly T[],
@@ -25,6 +28,6 @@ export function ofEachMachine<T extends Found>(
   });
 }
 
-/** A file as the machine has it that another one is of. */
+/** The copy of `other` on the machine that the first file belongs to. */
 export const onMachineOf = ({ home }: LayerFile, other: LayerFile): LayerFile =>
   other.machines?.find((one) => home !== undefined && one.home === home) ?? other;

@@ -13,8 +13,8 @@ test.each([
   ['haproxy.cfg', '', 'haproxy does not start: it has no listener'],
   ['haproxy.cfg', '# nothing\n\n', 'haproxy does not start: it has no listener'],
   ['nginx.conf', '', 'nginx does not start: it has no events'],
-  ['keepalived.conf', '! ours\n', 'keepalived has no instance: no machine gets an address'],
-])('an empty %s is refused: %j', (name, text, words) => {
+  ['keepalived.conf', '! ours\n', 'keepalived has no instance: no machine gets a virtual IP'],
+])('an empty %s is rejected: %j', (name, text, words) => {
   const files = [fileOf('edge', name, text)];
   expect(() => assertNoneEmpty('--candidate', { files })).toThrow(
     `--candidate: edge/${name}: the file is empty, and ${words}`,
@@ -25,7 +25,7 @@ test.each([
   ['galera', 'a.cnf'],
   ['redis', 'redis.conf'],
   ['rabbitmq', 'rabbitmq.conf'],
-])('%s goes on with its defaults where %s is empty', (system, name) => {
+])('%s uses its defaults if %s is empty', (system, name) => {
   const files = [fileOf(system, name, '')];
   expect(() => assertNoneEmpty('--candidate', { files })).not.toThrow();
   expect(caveatsIn({ files })).toMatchObject([

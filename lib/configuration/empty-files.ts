@@ -1,11 +1,14 @@
 import { UsageError } from '../core/errors.ts';
 import type { Layer, LayerFile } from './layer.ts';
 
-/** Whether a file says nothing: a disk was full, or everything in it is a comment. */
+/** Whether a file has only blank lines and comments. A full disk can cause this. */
 export const isEmpty = ({ text }: Pick<LayerFile, 'text'>): boolean =>
   text.split('\n').every((line) => /^\s*([#!;%].*)?$/.test(line));
 
-/** Refuses empty files with which their product does nothing: there is nothing to foretell, or to run. */
+/**
+ * Rejects empty files if their product does nothing without settings: there is nothing to predict
+ * or run.
+ */
 export function assertNoneEmpty(what: string, { files }: Pick<Layer, 'files'>): void {
   const found = files.flatMap((file) => {
     const { system, name, given, kind } = file;
@@ -14,6 +17,6 @@ export function assertNoneEmpty(what: string, { files }: Pick<Layer, 'files'>): 
   });
   if (found.length === 0) return;
   throw new UsageError(`${what}: ${found.join('\n  ')}`, {
-    hint: 'Give the file as it lies on the machines, or leave it out.',
+    hint: 'Provide the file as it is deployed on your machines, or leave it out.',
   });
 }

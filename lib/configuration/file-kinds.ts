@@ -1,14 +1,17 @@
 import type { FileKind } from '../core/file-kind.ts';
 import { products } from '../systems/index.ts';
 
-/** A kind of configuration file, and whose it is. */
+/** A kind of configuration file, and the system that it belongs to. */
 export interface KnownFile extends FileKind {
   readonly system: string;
 }
 
 const kindsAmong = new WeakMap<typeof products, readonly KnownFile[]>();
 
-/** Every kind of file that a gate knows: the same objects, until a product is defined. */
+/**
+ * Every kind of file that the gate supports. Returns the same objects until a new product is
+ * defined.
+ */
 export function fileKinds(): readonly KnownFile[] {
   const kinds =
     kindsAmong.get(products) ??
@@ -17,7 +20,7 @@ export function fileKinds(): readonly KnownFile[] {
   return kinds;
 }
 
-/** The systems whose files a gate knows. */
+/** The systems whose files the gate supports. */
 export const knownSystems = (): readonly string[] => [
   ...new Set(fileKinds().map(({ system }) => system)),
 ];

@@ -6,7 +6,7 @@ import { configuredAs } from '../core/topology.ts';
 /** Every configuration file of a scenario's systems, as text, by `system/name`. */
 export type Files = ReadonlyMap<string, string>;
 
-/** Those that the scenario names itself. */
+/** The files that the scenario itself provides. */
 export function ownFiles({ topology }: Scenario): Files {
   const services = topology.machines.flatMap((machine) => machine.services);
   const sources = new Map(
@@ -20,7 +20,7 @@ export function ownFiles({ topology }: Scenario): Files {
   return new Map([...sources].map(([path, source]) => [path, readBeside(source)]));
 }
 
-/** The files of one system, without its name. */
+/** The files of one system, without the system's name in their paths. */
 export const filesOf = (files: Files, system: string): Files =>
   new Map(
     [...files]

@@ -8,13 +8,13 @@ import type { LayerFile } from './layer.ts';
 
 export interface Given {
   readonly folder: string;
-  /** Of all files, within the folder. */
+  /** The paths of all files, relative to the folder. */
   readonly paths: readonly string[];
 }
 
 export interface WithInserted {
   readonly file: LayerFile;
-  /** The paths of those that stand in it now. */
+  /** The paths of the files that were inlined. */
   readonly inserted: readonly string[];
 }
 
@@ -23,7 +23,10 @@ interface Line {
   readonly origin: string;
 }
 
-/** A file with those that it includes at their place, as far as they were given: machines of a run have one file. */
+/**
+ * Replaces include directives with the included files, if they were given. The machines of a run
+ * get one file.
+ */
 export function withInserted(file: LayerFile, { folder, paths }: Given): WithInserted {
   const { inserts } = file.kind;
   if (inserts === undefined) return { file, inserted: [] };
@@ -34,7 +37,8 @@ export function withInserted(file: LayerFile, { folder, paths }: Given): WithIns
   const parts = new Map<string, string>();
   const isFolder = (path: string) =>
     path.includes('*') && posix.resolve(inserts.home, path).startsWith(`${inserts.home}/`);
-  // Who gives one folder that is included has given all: git keeps no empty ones.
+  // If one included folder was given, treat missing ones as empty: git does not store empty
+  // folders.
   const hasFolders = inserts
     .find(file.text)
     .some(
@@ -77,12 +81,12 @@ function linesOf(name: string, text: string, from: number, to: number): readonly
 
 interface Where {
   readonly names: readonly string[];
-  /** The folder of the file that includes. */
+  /** The folder of the including file. */
   readonly within: string;
   readonly home: string;
 }
 
-/** In the order of their names, as glob(3) gives them. */
+/** The files that match an include path, sorted by name as glob(3) does. */
 function filesAt(path: string, { names, within, home }: Where): readonly string[] {
   const patterns = posix.isAbsolute(path)
     ? [posix.relative(home, path)]
@@ -96,7 +100,10 @@ function filesAt(path: string, { names, within, home }: Where): readonly string[
   );
 }
 
-/** A link leads to where the file lies on its machine, which may have been given as well. */
+/**
+ * Reads an included file. A symlink points to a path on the user's machine, which may have been
+ * given too.
+ */
 function textAt(folder: string, name: string, home: string): string {
   const path = join(folder, name);
   const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
@@ -104,7 +111,7 @@ function textAt(folder: string, name: string, home: string): string {
   const target = readlinkSync(path);
   const there = posix.isAbsolute(target) ? posix.relative(home, target) : join(name, '..', target);
   if (there !== name && isThere(folder, there)) return readConfig(join(folder, there));
-  // What a package brings is the machine's: modules of nginx.
+  // Files under /usr, such as nginx modules, come from packages and need not be given.
   if (!target.startsWith('/usr/')) complain(lostLink(path));
   return '';
 }

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A link may lead to a file that was not copied with it, or in a circle. */
+/** Whether the path is an existing file. A symlink may be dangling or circular. */
 export function isThere(folder: string, path: string): boolean {
   try {
     return statSync(join(folder, path)).isFile();

@@ -5,16 +5,16 @@ import { defaultsOf } from '../systems/index.ts';
 import type { KnownFile } from './file-kinds.ts';
 
 interface NamesOfKind {
-  /** Those that the product named when it was asked for its defaults. */
+  /** The setting names in the product's dump of its defaults. */
   readonly told: ReadonlySet<string>;
   readonly isKnown: (setting: FoundSetting) => boolean;
-  /** Whether the product goes on as if it was not there. */
+  /** Whether the product ignores the setting. */
   readonly isPassedOver: (setting: FoundSetting) => boolean;
 }
 
 const found = new Map<KnownNames, NamesOfKind>();
 
-/** What is known of the settings that files of a kind may have. */
+/** The setting names that are valid in a kind of file. */
 export function knownNamesOf({ system, read }: KnownFile, names: KnownNames): NamesOfKind {
   const known = found.get(names);
   if (known !== undefined) return known;
@@ -27,10 +27,10 @@ export function knownNamesOf({ system, read }: KnownFile, names: KnownNames): Na
   return named;
 }
 
-/** Of a name that has as many letters, so many may be wrong. */
+/** A suggestion may differ by one letter for every this many letters. */
 const WRONG_AMONG = 5;
 
-/** What somebody may have meant who wrote another name. */
+/** The valid name that is closest to a misspelled one, if it is close enough. */
 export function nearest(name: string, names: readonly string[]): string | undefined {
   const far = (other: string) => leven(name, other);
   const [best] = names.toSorted((one, other) => far(one) - far(other));

@@ -20,7 +20,7 @@ function write(path: string, text = ''): void {
 const read = () =>
   readLayer('--candidate', folder).files.map(({ system, name }) => `${system}: ${name}`);
 
-test('files are known by their names, or by the folder of their system', () => {
+test('files are recognized by their name, or by the folder of their system', () => {
   write('zz-durability.cnf');
   write('sentinel.conf');
   write('haproxy.cfg');
@@ -37,7 +37,7 @@ test('files are known by their names, or by the folder of their system', () => {
   ]);
 });
 
-test('a line is named by the file that its author knows', () => {
+test('a line is reported with the file path that the user gave', () => {
   write('mysql/mariadb.conf.d/50-server.cnf', '[mysqld]\nmax_conections = 5');
   write('mysql/mariadb.conf.d/60-more.cnf', '\ufeff[mysqld]');
   expect(caveatsIn(readLayer('--candidate', folder))).toMatchObject([
@@ -46,7 +46,7 @@ test('a line is named by the file that its author knows', () => {
   ]);
 });
 
-test('files are taken from where machines have them', () => {
+test('files are found at their usual paths below /etc', () => {
   for (const path of [
     ...['passwd', 'adduser.conf', 'ssl/openssl.cnf.d/x.txt', 'default/haproxy'],
     ...['mysql/my.cnf', 'mysql/conf.d/mysql.cnf', 'mysql/mariadb.conf.d/50-server.cnf'],
@@ -76,12 +76,12 @@ test('files are taken from where machines have them', () => {
   expect(readLayer('--candidate', folder).passedOver).toContain('haproxy/site.pem');
 });
 
-test('a name by itself tells as much in the /etc of a folder as in the folder itself', () => {
+test('a bare file name is recognized in an etc sub-folder as well as in the folder itself', () => {
   for (const path of ['etc/memcached.conf', 'etc/passwd', 'srv/redis.conf']) write(path);
   expect(read()).toEqual(['memcached: memcached.conf']);
 });
 
-test('further down they are found as well', () => {
+test('files are also found in deeper folders', () => {
   for (const path of ['passwd', 'kolla/rabbitmq/advanced.config', 'kolla/mariadb/galera.cnf'])
     write(path);
   write('kolla/haproxy/haproxy.cfg');
@@ -93,7 +93,7 @@ test('further down they are found as well', () => {
   ]);
 });
 
-test('a sentinel’s file is known by what it says, and by its folder', () => {
+test('a Sentinel file is recognized by its content and by its folder', () => {
   write('kolla/redis/redis.conf', 'appendonly yes\n');
   write('kolla/redis-sentinel/redis.conf', 'sentinel monitor kolla 10.0.0.1 6379 2\n');
   expect(read()).toEqual(['redis: sentinel.conf', 'redis: redis.conf']);
@@ -103,7 +103,7 @@ test('a sentinel’s file is known by what it says, and by its folder', () => {
   ]);
 });
 
-test('files that a product reads as one are one', () => {
+test('files that a product reads as one are merged', () => {
   write('haproxy.cfg', 'global\n');
   write('services.d/web.cfg', 'listen web\n');
   write('config.json', '{}');
@@ -115,7 +115,7 @@ test('files that a product reads as one are one', () => {
   expect(passedOver).toEqual(['config.json']);
 });
 
-test('what a file includes stands at its place, where it was given', () => {
+test('an included file is inlined if it was given', () => {
   write('etc/keepalived/keepalived.conf', 'a\ninclude conf.d/*.conf\ninclude more.conf\nb');
   write('etc/keepalived/conf.d/2.conf', 'two');
   write('etc/keepalived/conf.d/1.conf', 'one\ninclude /etc/keepalived/deep.conf');
@@ -130,7 +130,7 @@ test('what a file includes stands at its place, where it was given', () => {
   expect(passedOver).toEqual(['etc/keepalived/other.conf']);
 });
 
-test('nginx has its servers from links to files that were given elsewhere', () => {
+test('nginx server blocks are read through symlinks to other given files', () => {
   write('nginx/nginx.conf', 'http { include /etc/nginx/sites-enabled/*; include mime.types; }');
   write('nginx/mime.types', 'types {}');
   write('nginx/sites-available/web', 'server {}');
@@ -150,13 +150,13 @@ describe('files of several machines', () => {
       `global_defs {\n router_id ${machine}\n}\nvrrp_script c {\n interval ${interval}\n}\nvrrp_instance v {\n${own}\n}`,
     );
 
-  test('are one configuration where each has its own name and priority', () => {
+  test('count as one configuration if only name and priority differ', () => {
     writeFor('ctl1', 'state MASTER\npriority 101\nunicast_peer {\n 10.0.0.2\n}', 2);
     writeFor('ctl2', 'state BACKUP\npriority 100\nunicast_peer {\n 10.0.0.1\n}', 2);
     expect(read()).toEqual(['edge: keepalived.conf']);
   });
 
-  test('are refused by all lines that only some of them have', () => {
+  test('are rejected with a list of the lines that only some of them have', () => {
     writeFor('ctl1', 'priority 101', 2);
     writeFor('ctl2', 'priority 100\nnopreempt', 5);
     expect(read).toThrow(
@@ -172,23 +172,23 @@ describe('files of several machines', () => {
 
 test.each([
   ['two machines', ['h1/haproxy/', 'h2/haproxy/']],
-  ['a machine and what lies beside it', ['', 'h1/haproxy/']],
+  ['one machine and the parent folder', ['', 'h1/haproxy/']],
   ['all of these', ['', 'h1/haproxy/', 'h2/haproxy/']],
-])('haproxy.cfg of %s is not joined into one', (_, folders) => {
+])('haproxy.cfg of %s is not merged into one file', (_, folders) => {
   for (const [index, path] of folders.entries())
     write(`${path}haproxy.cfg`, `global\n  maxconn ${100 * index}\n`);
   expect(read).toThrow(/found (lines that not all|two for edge)/);
 });
 
-test('more files than anybody has are refused, and thousands of others are passed over', () => {
+test('too many configuration files are rejected, and thousands of other files are ignored', () => {
   for (let index = 0; index < 3_000; index += 1) write(`texts/${index}.txt`);
   write('redis.conf');
   expect(read()).toEqual(['redis: redis.conf']);
   for (let index = 0; index <= 1_000; index += 1) write(`galera/${index}.cnf`);
-  expect(read).toThrow('expected at most 1000 files of configuration, found 1002');
+  expect(read).toThrow('expected at most 1000 configuration files, found 1002');
 });
 
-test('so they are from the folder of one product', () => {
+test('the same applies to the folder of one product', () => {
   for (const path of ['my.cnf', 'conf.d/x.cnf', 'mariadb.conf.d/60-galera.cnf', 'debian-start'])
     write(path);
   expect(read()).toEqual([
@@ -198,38 +198,42 @@ test('so they are from the folder of one product', () => {
   ]);
 });
 
-test.each(['hardened', 'kolla'])('the profile %s is such a folder', (name) => {
+test.each(['hardened', 'kolla'])('the profile %s can be read as a folder of files', (name) => {
   expect(readLayer('--baseline', fixtureFolder(`profiles/${name}`)).files.length).toBeGreaterThan(
     3,
   );
 });
 
-describe('what is wrong is said by name', () => {
+describe('errors name the file', () => {
   test.each<[string, Readonly<Record<string, string>>, string]>([
     ['nothing at all', {}, 'found none in'],
-    ['only what nobody reads', { 'README.md': '', '.hidden': '' }, 'found none in'],
-    ['a name that could be anybody’s', { 'zz-more.conf': '' }, 'found zz-more.conf'],
-    ['what its system does not read', { 'galera/my.ini': '' }, 'found galera/my.ini'],
-    ['a folder of nobody', { 'postgresql/main.conf': '' }, 'found postgresql/main.conf'],
+    ['only hidden files and a README', { 'README.md': '', '.hidden': '' }, 'found none in'],
+    ['an ambiguous name', { 'zz-more.conf': '' }, 'found zz-more.conf'],
+    ['a file that its system does not read', { 'galera/my.ini': '' }, 'found galera/my.ini'],
+    [
+      'the folder of an unknown system',
+      { 'postgresql/main.conf': '' },
+      'found postgresql/main.conf',
+    ],
     [
       'another system’s file in a folder',
       { 'galera/redis.conf': '' },
-      'galera/redis.conf is in the folder of galera, and its name is that of a file of redis',
+      'galera/redis.conf is in the folder of galera, but has the name of a redis file',
     ],
     [
       'another system’s file where any name would do',
       { 'rabbitmq/redis.conf': '' },
-      'its name is that of a file of redis',
+      'has the name of a redis file',
     ],
     [
       'another system’s settings under a name',
       { 'redis.conf': '[mariadbd]\nmax_connections = 5\n' },
-      "redis.conf should be a file of redis, and reads like one of galera ('[mariadbd]')",
+      "redis.conf should be a file for redis, but its content is for galera ('[mariadbd]')",
     ],
     [
       'a neighbour’s settings under a name',
       { 'keepalived.conf': 'defaults\n  mode http\n' },
-      "keepalived.conf should be a file of keepalived.conf, and reads like one of haproxy.cfg ('defaults')",
+      "keepalived.conf should be a file for keepalived.conf, but its content is for haproxy.cfg ('defaults')",
     ],
     [
       'the same file twice',
@@ -241,19 +245,19 @@ describe('what is wrong is said by name', () => {
     expect(read).toThrow(words);
   });
 
-  test('links that lead nowhere or in a circle, all at once', () => {
+  test('all dangling and circular symlinks are reported at once', () => {
     write('redis/redis.conf');
     mkdirSync(join(folder, 'galera'));
     symlinkSync('/nowhere/x.cnf', join(folder, 'galera/gone.cnf'));
     symlinkSync('round.cnf', join(folder, 'galera/round.cnf'));
     expect(read).toThrow(
       ['gone', 'round']
-        .map((name) => `${folder}/galera/${name}.cnf: the link leads nowhere`)
+        .map((name) => `${folder}/galera/${name}.cnf: broken symbolic link`)
         .join('\n'),
     );
   });
 
-  test('what may not be read, all at once', () => {
+  test('all unreadable files are reported at once', () => {
     for (const path of ['redis/redis.conf', 'redis/sentinel.conf', 'mysql/my.cnf', 'ssl/private/x'])
       write(path);
     for (const path of ['redis/redis.conf', 'redis/sentinel.conf', 'mysql', 'ssl/private'])
@@ -264,7 +268,7 @@ describe('what is wrong is said by name', () => {
     try {
       expect(read).toThrow(
         ['mysql/', 'redis/redis.conf', 'redis/sentinel.conf']
-          .map((path) => `${folder}/${path} may not be read`)
+          .map((path) => `${folder}/${path} is not readable: permission denied`)
           .join('\n'),
       );
     } finally {
@@ -274,14 +278,14 @@ describe('what is wrong is said by name', () => {
     }
   });
 
-  test('names in capitals, and in another encoding', () => {
+  test('file names in upper case or in another encoding', () => {
     for (const path of ['edge/HAPROXY.CFG', 'redis/REDIS.CONF', 'galera/a.cnf']) write(path);
     expect(read).toThrow('found edge/HAPROXY.CFG, redis/REDIS.CONF in');
     writeFileSync(Buffer.from(`${folder}/galera/gr\u00f6\u00dfe.cnf`, 'latin1'), '');
     expect(read).toThrow('galera/gr??e.cnf: expected a file name in UTF-8');
   });
 
-  test('a folder that is not there', () => {
+  test('a missing folder', () => {
     expect(() => readLayer('--candidate', join(folder, 'none'))).toThrow(
       '--candidate: expected a folder of files',
     );

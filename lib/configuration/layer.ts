@@ -18,7 +18,7 @@ import { ofOneMachine } from './several-machines.ts';
 import { complainOfContent, complainOfStrangers, hintOfNames, isMisplaced } from './strangers.ts';
 import { withIncluded } from './with-included.ts';
 
-/** One file of an operator's folder, and whose it is. */
+/** One of the user's configuration files, and the system that it belongs to. */
 export interface LayerFile {
   readonly system: string;
   /** Its path within its system's folder. */
@@ -26,35 +26,42 @@ export interface LayerFile {
   readonly path: string;
   readonly kind: KnownFile;
   readonly text: string;
-  /** Its path below the folder, where that is not its name as well: `mysql/mariadb.conf.d/60-galera.cnf`. */
+  /**
+   * Its path in the user's folder, if that differs from `name`:
+   * `mysql/mariadb.conf.d/60-galera.cnf`.
+   */
   readonly given?: string;
-  /** What its product takes for a part of its text, or can't read at all: a mark before it, or its encoding. */
+  /** A byte order mark or an encoding that the product misreads or cannot read. */
   readonly saved?: SavedAs;
-  /** What each machine has by this name, where there are files of several. */
+  /** Each machine's copy of the file, if the files of several machines were given. */
   readonly machines?: readonly LayerFile[];
-  /** Where that of one of several machines lies, below the folder that was given: `ctl1/etc/keepalived`. */
+  /** The folder of one machine's copy, relative to the user's folder: `ctl1/etc/keepalived`. */
   readonly home?: string;
-  /** Where each line of the text stands, if it is that of several files: `conf.d/api.conf line 3`. */
+  /**
+   * The source of each line, if the text was merged from several files: `conf.d/api.conf line 3`.
+   */
   readonly origins?: readonly string[];
-  /** Those files as they are, this one first, by their paths from its folder. */
+  /** The original texts of the merged files, this one first, by path relative to its folder. */
   readonly parts?: ReadonlyMap<string, string>;
 }
 
-/** An operator's folder of configuration files, to be put on top of others, file by file. */
+/** A folder of the user's configuration files. It overrides other layers file by file. */
 export interface Layer {
   readonly folder: string;
   readonly files: readonly LayerFile[];
   /** The paths below the folder from which `files` were read, with those that they include. */
   readonly read: readonly string[];
-  /** What lies there and is read by no system here: scripts, certificates, and the rest of a whole /etc. */
+  /**
+   * Files in the folder that no system reads: scripts, certificates, and the rest of a whole /etc.
+   */
   readonly passedOver: readonly string[];
 }
 
 /**
- * Reads a folder of files: each in a folder named after its system, by itself under a name that only one system
- * has, or where machines have it below /etc.
+ * Reads a folder of configuration files. A file is recognized in a folder named after its system,
+ * by a name that only one system uses, or at its usual path below /etc.
  *
- * @param what what the folder is to its reader, for messages: `--candidate`
+ * @param what the name of the folder in error messages: `--candidate`
  */
 export const readLayer = (what: string, folder: string, needs: Needs = 'configuration'): Layer =>
   inOneMessage(() => layerIn(what, folder, needs));
@@ -98,21 +105,29 @@ function layerIn(what: string, folder: string, needs: Needs): Layer {
   };
 }
 
-/** The path below the folder to which a link leads, as `sites-enabled/web` to `sites-available/web`. */
+/**
+ * The target of a symlink, relative to the folder: `sites-enabled/web` gives `sites-available/web`.
+ */
 function linkTarget(folder: string, path: string): readonly string[] {
   if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return [];
   const target = readlinkSync(path);
   if (!isAbsolute(target)) return [relative(folder, join(dirname(path), target))];
-  // An absolute link is meant for the machine that has this copy as its /etc.
+  // An absolute link refers to the machine that this copy of /etc came from.
   const root = /^(?:.*\/)?etc\//.exec(relative(folder, path))?.[0] ?? '';
   return target.startsWith('/etc/') ? [`${root}${target.slice('/etc/'.length)}`] : [];
 }
 
-/** Whether it has the name of its kind, and is in no folder of parts: that of another machine, or an old one. */
+/**
+ * Whether a file has the main file's name and is not in a `.d` folder. A second such file is
+ * another machine's, or an old copy.
+ */
 const isMain = ({ name, path }: LayerFile): boolean =>
   basename(path) === basename(name) && !dirname(path).endsWith('.d');
 
-/** As one file, where the product reads them so: those of folders after the one that lies beside these. */
+/**
+ * Concatenates the files that a product reads as one. Files in sub-folders come after the main
+ * file.
+ */
 export function joined(files: readonly LayerFile[]): readonly LayerFile[] {
   const steps = ({ path }: LayerFile) => path.split(sep).length;
   const mainOf = (file: LayerFile): LayerFile =>
@@ -156,7 +171,7 @@ function recognised(
   const text = readConfig(full);
   complainOfContent(what, path, text, place.kind);
   const found = placeByText(place, text);
-  // What may not be read is told by now.
+  // An unreadable file has already been reported.
   const saved = text === '' ? undefined : savedAs(full);
   return [
     {
@@ -177,7 +192,7 @@ function assertEachOnce(what: string, folder: string, files: readonly LayerFile[
     throw new UsageError(
       `${what}: expected each file once, found ${same.length === 2 ? 'two' : same.length} for ${name}: ${found.join(' and ')}`,
       {
-        hint: 'A machine reads one of them: leave the other one out.',
+        hint: 'A machine reads only one of them. Remove the other.',
       },
     );
   }

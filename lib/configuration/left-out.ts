@@ -3,15 +3,19 @@ import type { LayerFile } from './layer.ts';
 import type { Stack } from './on-top.ts';
 import { isSameKind } from './reading-order.ts';
 
-/** What is left out of a newer folder: it stays where only a few files were given, and is gone where all were. */
+/**
+ * The baseline files that a newer folder lacks. They stay if it is partial, and count as deleted if
+ * it is complete.
+ */
 export interface LeftOut {
   readonly stay: readonly LayerFile[];
   readonly gone: readonly LayerFile[];
 }
 
 /**
- * Who gives at least half of a product's files, and one of them as it was, gives its whole folder: what is not there is
- * gone. Who gives a few, or changed ones alone, puts them on top.
+ * Decides which missing files were deleted. A folder is complete if it has at least half of a
+ * product's files, and at least one of them unchanged. A folder with fewer files, or only changed
+ * ones, is applied on top.
  */
 export function leftOut(older: readonly LayerFile[], newer: readonly LayerFile[]): LeftOut {
   const again = (one: LayerFile): LayerFile | undefined =>
@@ -26,7 +30,7 @@ export function leftOut(older: readonly LayerFile[], newer: readonly LayerFile[]
   return { stay: others.filter((one) => !isWhole(one)), gone: others.filter(isWhole) };
 }
 
-/** Files as they are without these: what the scenario itself has of their kind is back. */
+/** Removes deleted files, and restores the scenario's own files of the same kind. */
 export function withoutFiles(
   gone: readonly LayerFile[],
   { files, places }: Stack,

@@ -10,17 +10,17 @@ import { placeIn } from './place-in.ts';
 export interface Difference {
   readonly file: LayerFile;
   readonly setting: FoundSetting;
-  /** What it costs, where that is known. */
+  /** The consequence of the difference, if known. */
   readonly harm: string | undefined;
 }
 
-/** The file of one of several machines, and what its product makes of it by itself. */
+/** One machine's copy of a file, and the warnings for that copy alone. */
 export interface OnMachine {
   readonly file: LayerFile;
   readonly caveats: readonly FoundCaveat[];
 }
 
-/** What some machines' files say, and others do not, but for what each machine has of its own, and for slips. */
+/** The settings that differ between machines, except per-machine settings and typos. */
 export function differencesIn(machines: readonly OnMachine[]): readonly Difference[] {
   if (machines.length < 2) return [];
   const slips = slipsIn(machines);
@@ -37,9 +37,9 @@ export function differencesIn(machines: readonly OnMachine[]): readonly Differen
   return said.flatMap(({ file, settings }) =>
     settings
       .filter((one) => countOf(one) < machines.length && !slipped.has(nameOf(one)))
-      // What is misspelt on one machine is missing there by its right name.
+      // A setting that is misspelled on one machine would otherwise be reported as missing there.
       .filter((one) => slips.size === 0 || isSaidByAll(one))
-      // Where most agree, the others are to be looked at.
+      // If a majority agrees, report only the minority.
       .filter((one) => !isSaidByAll(one) || countOf(one) <= machines.length / 2)
       .map((setting) => ({ file, setting, harm: file.kind.whenApart?.(setting) })),
   );
@@ -48,7 +48,7 @@ export function differencesIn(machines: readonly OnMachine[]): readonly Differen
 const nameOf = ({ section, name }: FoundSetting): string => `${section}: ${name}`;
 const wordsOf = (setting: FoundSetting): string => `${nameOf(setting)} ${setting.value}`;
 
-/** The lines of which their product makes something else, on some of the machines alone. */
+/** The lines that cause a warning on only some machines. */
 function slipsIn(machines: readonly OnMachine[]): ReadonlySet<string> {
   const caveats = machines.map((one) => one.caveats);
   const isOfAll = (words: string) => caveats.every((all) => all.some((one) => one.words === words));
@@ -60,7 +60,7 @@ function slipsIn(machines: readonly OnMachine[]): ReadonlySet<string> {
   );
 }
 
-/** What nobody knows is told by itself. */
+/** The settings that should be equal on all machines. Unknown settings are reported separately. */
 function sharedIn({ kind, name, text }: LayerFile): readonly FoundSetting[] {
   const { names } = kind;
   const isKnown = names === undefined ? () => true : knownNamesOf(kind, names).isKnown;
@@ -75,7 +75,7 @@ function sharedIn({ kind, name, text }: LayerFile): readonly FoundSetting[] {
     .filter(isKnown);
 }
 
-/** Each harm with its lines, and then what only makes several configurations of one. */
+/** One error for each known consequence, with its lines, then one for the remaining differences. */
 export const saidApart = (
   differences: readonly Difference[],
 ): readonly { readonly message: string; readonly hint: string }[] =>
@@ -83,11 +83,11 @@ export const saidApart = (
     .toSorted(([one], [other]) => Number(one === undefined) - Number(other === undefined))
     .map(([harm, same]) => ({
       message: `${harm ?? ONE}:\n  ${[...new Set(same.map(lineOf))].join('\n  ')}`,
-      hint: harm === undefined ? ONE_HINT : 'Write the same there on all machines.',
+      hint: harm === undefined ? ONE_HINT : 'Use the same value on all machines.',
     }));
 
 const ONE = 'expected one configuration for all machines, found lines that not all of them have';
-const ONE_HINT = 'Machines of a run have the same files: give those of one machine.';
+const ONE_HINT = 'All machines of a run use the same files. Provide the files of one machine.';
 
 function lineOf({ file, setting: { line, written, name, value } }: Difference): string {
   const shown = valueWithoutSecrets({ [name]: value }).value[name] ?? '';

@@ -9,7 +9,7 @@ import { notInEffect } from './not-in-effect.ts';
 
 const file = (name: string, text: string): Texts => new Map([[name, text]]);
 
-/** What MariaDB 10.11 told, of that which these tests set. */
+/** The values that MariaDB 10.11 reported for the settings in these tests. */
 const mariadb = optionFile([
   ['character_set_server', 'utf8mb3'],
   ['expire_logs_days', '7.000000'],
@@ -31,7 +31,7 @@ const mariadb = optionFile([
 const ofMariadb = (lines: string) =>
   notInEffect('galera', file('my.cnf', `[mysqld]\n${lines}\n`), mariadb);
 
-describe('a value in another spelling is in effect', () => {
+describe('an equivalent spelling of a value counts as in effect', () => {
   test.each([
     ['a switch', 'wsrep-on = 1'],
     ['a size', 'innodb_buffer_pool_size = 130M'],
@@ -47,12 +47,12 @@ describe('a value in another spelling is in effect', () => {
   });
 });
 
-test('what a server tells in other words than files do says nothing, and what the harness sets neither', () => {
+test('values that the server reports in another form, and settings of the harness, are not reported', () => {
   const lines = 'log_bin = binlog\nsql_mode = NO_ENGINE_SUBSTITUTION,STRICT_TRANS_TABLES';
   expect(ofMariadb(`${lines}\nwsrep_node_name = ctl1`)).toEqual({ asInFiles: 0, others: [] });
 });
 
-test('a value that the server has clamped is told with both', () => {
+test('a clamped value is reported with the configured and the effective value', () => {
   expect(ofMariadb('sort_buffer_size = 100\nmax-allowed-packet = 16777300')).toEqual({
     asInFiles: 0,
     others: [
@@ -62,7 +62,7 @@ test('a value that the server has clamped is told with both', () => {
   });
 });
 
-test('a default that predictions rest on is told where it is another one', () => {
+test('a default that predictions depend on is reported if it differs', () => {
   const told = optionFile([['wsrep_provider_options', 'evs.suspect_timeout = PT9S']]);
   expect(notInEffect('galera', file('my.cnf', '[mysqld]\n'), told).others).toEqual([
     {
@@ -72,7 +72,7 @@ test('a default that predictions rest on is told where it is another one', () =>
   ]);
 });
 
-describe('each product tells it in its own way', () => {
+describe('each product reports its effective settings in its own format', () => {
   test('Redis', () => {
     const told = serverFile({
       ...{ hz: '500', save: '60 1', 'maxmemory-policy': 'allkeys-lru', appendfsync: 'everysec' },
@@ -103,7 +103,7 @@ describe('each product tells it in its own way', () => {
     });
   });
 
-  test('Ceph, each kind of daemon by the section that counts for it', () => {
+  test('Ceph, with the section that applies to each daemon type', () => {
     const answer = (settings: Readonly<Record<string, string>>) =>
       settingLines(JSON.stringify(settings));
     const told = [
@@ -135,6 +135,6 @@ describe('each product tells it in its own way', () => {
   });
 });
 
-test('an answer that is none is no setting', () => {
+test('an invalid response gives no settings', () => {
   expect(() => termsFile('{error, "Undefined function"}')).toThrow('expected {ok, "..."}, found');
 });

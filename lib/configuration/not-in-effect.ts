@@ -14,10 +14,10 @@ import {
 export type NotInEffect = Pick<EffectiveSettings, 'asInFiles' | 'others'>;
 
 /**
- * What a system's files set, and is not so once it runs: clamped, or overruled.
+ * Finds settings whose value in the running system differs from the files: clamped or overridden.
  *
- * @param files an operator's, by their names in its folder
- * @param told the product's own answer, in files of the same kind
+ * @param files the user's files, by name in the system's folder
+ * @param told the settings that the running product reports, in the same file format
  */
 export function notInEffect(system: string, files: Texts, told: Texts): NotInEffect {
   const said = settingsIn(ofSystem(system, files));
@@ -47,7 +47,7 @@ export function notInEffect(system: string, files: Texts, told: Texts): NotInEff
 const ofSystem = (system: string, texts: Texts): Texts =>
   new Map([...texts].map(([name, text]) => [`${system}/${name}`, text]));
 
-/** Settings that the harness has a say in: what it starts a product with wins over files. */
+/** The settings that the harness manages. Its startup options override the files. */
 function ownedIn(system: string, texts: Texts): ReadonlySet<string> {
   const kinds = productNamed(system)?.files ?? [];
   return new Set(
@@ -62,7 +62,7 @@ function ownedIn(system: string, texts: Texts): ReadonlySet<string> {
 const isForetelling = (foretells: RegExp | undefined, where: string): boolean =>
   foretells?.test(where.split(': ').at(-1) ?? where) === true;
 
-/** Both are in the spelling of their reader. Of a list of words a file may give the number of one. */
+/** Compares two normalized values. A file may give an enum value by its number. */
 const isSame = (inFiles: string, effective: string): boolean =>
   inFiles.toLowerCase() === effective.toLowerCase() ||
   (/^\d+$/.test(inFiles) && /^[a-z_-]+$/i.test(effective));

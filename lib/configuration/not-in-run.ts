@@ -26,13 +26,16 @@ export function notInRun(given: Layer, translated: Layer): readonly Difference[]
           change: valueWords(shown?.before, 'set'),
           ...(isHarmless(kind, one.name, [one.value])
             ? { status: 'harmless', reason: HARMLESS }
-            : { status: 'not judged', reason: 'the run leaves it out, or has a value of its own' }),
+            : { status: 'not judged', reason: 'the run leaves it out, or uses its own value' }),
         };
       });
   });
 }
 
-/** Without the names that translation changes: those of a proxy's servers, and of some sections. */
+/**
+ * A key for comparing settings. It omits the names that translation changes: backend servers and
+ * some sections.
+ */
 const comparable = ({ kind }: LayerFile, { section, name, value }: FoundSetting): string =>
   JSON.stringify([
     kind.renamesSections ? '' : section,

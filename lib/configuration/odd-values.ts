@@ -7,20 +7,21 @@ import { defaultsOf } from '../systems/index.ts';
 import type { KnownFile } from './file-kinds.ts';
 import { productOf } from './product-of.ts';
 
-/** Values that are none of their setting's, and what its product does with them. */
+/** Warnings about invalid values, and what the product does with them. */
 export function oddValuesIn(kind: KnownFile, settings: readonly FoundSetting[]): readonly Caveat[] {
   const { values = [], owned } = kind;
   if (values.length === 0 || settings.length === 0) return [];
   const defaults = defaultsAsTold(kind);
   return settings.flatMap((setting) => {
     const { section, name, value } = setting;
-    // An empty one is none, and of a variable nobody here knows the value.
+    // An empty value is not checked, and the value of a variable is unknown.
     if (value === '' || value.includes('$')) return [];
     const byDefault = defaults.get(`${section}: ${name}`) ?? defaults.get(`global: ${name}`) ?? '';
     const found = values.find(({ isOf }) => isOf(name, byDefault));
     if (found === undefined || found.takes.test(value)) return [];
     const outcome = found.otherwise(setting);
-    // What belongs to a site ends a start as well as anything else; what else becomes of it no run is told.
+    // An invalid host-specific value is reported only if it prevents startup, because runs do not
+    // use it.
     if (outcome === 'taken' || (outcome !== 'refused' && isOfSite(owned(setting)))) return [];
     return [oddValue(kind, setting, { outcome, expected: found.expected, byDefault })];
   });
@@ -31,7 +32,10 @@ const isOfSite = (owned: ReturnType<KnownFile['owned']>): boolean =>
 
 const toldByKind = new WeakMap<KnownFile, ReadonlyMap<string, string>>();
 
-/** The default of each setting as it stands there: `TRUE` tells more than the 1 that it is read as. */
+/**
+ * Each setting's default as the product prints it: `TRUE` shows the type, the normalized 1 does
+ * not.
+ */
 function defaultsAsTold(kind: KnownFile): ReadonlyMap<string, string> {
   const told = toldByKind.get(kind) ?? readDefaults(kind);
   toldByKind.set(kind, told);
@@ -73,9 +77,9 @@ function oddValue(
     if (outcome === 'unknown') return `${product} expects ${expected}, found ${said}`;
     if (outcome === 'ignored') {
       const own = byDefault === '' ? '' : ` (${byDefault})`;
-      return `${product} takes its default${own} instead of ${said}: expected ${expected}`;
+      return `${product} uses its default${own} instead of ${said}: expected ${expected}`;
     }
-    return `${product} takes ${said} for ${outcome.takes}: expected ${expected}`;
+    return `${product} interprets ${said} as ${outcome.takes}: expected ${expected}`;
   };
   const stops = typeof outcome === 'object' && outcome.stops;
   return { setting, words: wordsFor(), ...(stops && { stops }) };

@@ -12,7 +12,7 @@ const file = (name: string, text: string): LayerFile => ({
 });
 const own: Stack = { files: new Map([['galera/galera.cnf', 'own']]), places: new Map() };
 
-/** As the product reads them; a file without text says nothing. */
+/** The files in the order in which the product reads them, without empty ones. */
 const inOrder = ({ files }: Stack) =>
   [...files]
     .toSorted(([one], [other]) => (one < other ? -1 : 1))
@@ -21,29 +21,29 @@ const inOrder = ({ files }: Stack) =>
 const put = (below: Stack, files: readonly LayerFile[], whole: readonly LayerFile[] = []) =>
   onTop({ files, whole, order: inReadingOrder(files, filesAt(below)) }, below);
 
-/** The operator's files that are there already. */
+/** The user's files that were applied before. */
 const filesAt = ({ places }: Stack) => [...places.keys()].map((path) => file(path.slice(7), ''));
 
-test('an operator’s files count after the scenario’s own, and stay in their order', () => {
+test('the user’s files are read after the scenario’s own, and keep their order', () => {
   const files = [file('50-server.cnf', 'a'), file('server.cnf', 'b'), file('galera.cnf', 'c')];
   expect(inOrder(put(own, files))).toEqual(['a', 'c', 'b']);
 });
 
-test('a candidate’s new files count after all of the baseline, and others keep their place', () => {
+test('a candidate’s new files are read after all baseline files, and the others keep their position', () => {
   const baseline = put(own, [file('50-server.cnf', 'a'), file('60-more.cnf', 'b')]);
   expect(inOrder(put(baseline, [file('50-server.cnf', 'A')]))).toEqual(['own', 'A', 'b']);
   expect(inOrder(put(baseline, [file('10-late.cnf', 'c')]))).toEqual(['own', 'a', 'b', 'c']);
   expect(inOrder(put(baseline, [file('zz-late.cnf', 'c')]))).toEqual(['own', 'a', 'b', 'c']);
 });
 
-test('where names are in order already, they stay', () => {
+test('names that are already in order do not change', () => {
   expect([...put(own, [file('my.cnf', 'a')]).files.keys()]).toEqual([
     'galera/galera.cnf',
     'galera/my.cnf',
   ]);
 });
 
-test('a file that says everything takes the place of the other main ones', () => {
+test('a complete configuration replaces the other main files', () => {
   const main = 'wsrep_provider = x';
   const scenario: Stack = {
     files: new Map([

@@ -2,25 +2,26 @@ import { isOfProfile } from '../core/profile.ts';
 import type { Files } from './files.ts';
 import type { LayerFile } from './layer.ts';
 
-/** Files as machines have them. */
+/** The files that the machines of a run get. */
 export interface Stack {
   readonly files: Files;
-  /** Where an operator's files lie among them, by the paths that he knows. */
+  /** The path of each of the user's files in `files`, by its original path. */
   readonly places: ReadonlyMap<string, string>;
 }
 
 export interface Upper {
   readonly files: readonly LayerFile[];
-  /** Those of them that say all that a machine of a site is told. */
+  /** The files among them that are complete configurations. */
   readonly whole: readonly LayerFile[];
-  /** With the operator's files that are there already, in the order in which their products read them. */
+  /** These files and the user's earlier ones, in the order in which their products read them. */
   readonly order: readonly LayerFile[];
 }
 
 /**
- * An operator's files on top of others: each in place of the one of its name, or beside the others. They count after the
- * scenario's own, however they are called, and are read in their own order. Where a file says everything, the other main
- * files and profiles of its kind are gone; what a scenario is about stays.
+ * Applies the user's files on top of others. Each replaces the file of the same name, or is added.
+ * They are read after the scenario's own files, whatever their names, and keep their order. A
+ * complete configuration replaces the other main files and profiles of its kind, but not the
+ * settings that the scenario tests.
  */
 export function onTop({ files, whole, order }: Upper, below: Stack): Stack {
   const all = new Map(
@@ -51,7 +52,7 @@ function isReplaced(path: string, text: string, whole: readonly LayerFile[]): bo
   );
 }
 
-/** Each keeps its name, or its place, where it is read after those before it there. */
+/** The path of each file. A file is renamed only if it would otherwise be read too early. */
 function placesIn(order: readonly LayerFile[], below: Stack): ReadonlyMap<string, string> {
   const lastOf = new Map<string, string>();
   return new Map(
@@ -74,7 +75,7 @@ function laterName({ system, name }: LayerFile, last: string): string {
   return `${system}/${prefix}${name}`;
 }
 
-/** The last file that is not the operator's, of those that his are read with. */
+/** The last file in read order that is not the user's, among the files that are read together. */
 function lastBelow(
   { system, kind }: LayerFile,
   order: readonly LayerFile[],

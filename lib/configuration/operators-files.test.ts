@@ -47,7 +47,7 @@ const own = (files: Record<string, string | Buffer>) => {
   return made;
 };
 
-test('what belongs to a site is translated, and the rest goes to the machines as it is', () => {
+test('host-specific settings are translated, and the rest goes to the machines unchanged', () => {
   const made = own({
     'my.cnf': '[mysqld]\nbind-address = 10.0.0.5\nmax_connections = 300\n',
     'key.bin': Buffer.from([0, 255, 1]),
@@ -63,12 +63,12 @@ test('what belongs to a site is translated, and the rest goes to the machines as
   expect(statSync(script).mode & 0o777).toBe(0o755);
   expect(topology.settings['config of galera']).toBe(made);
   expect(translatedIn(topology.settings)).toEqual([
-    'not judged: my.cnf line 2: bind_address: 10.0.0.5 (the run leaves it out, or has a value of its own).',
+    'not judged: my.cnf line 2: bind_address: 10.0.0.5 (the run leaves it out, or uses its own value).',
   ]);
   expect(readdirSync(join(folder, 'cache', 'blackstart', 'files'))).toHaveLength(1);
 });
 
-test('an operator’s files count after the scenario’s own, however they are called', () => {
+test('the user’s files are read after the scenario’s own, whatever their names', () => {
   const made = own({ '60-galera.cnf': '[mysqld]\nmax_connections = 300\n' });
   const { topology } = withOperatorsFiles(scenario(), { galera: made });
   const files = configFiles(topology.machines[0]?.services[0]?.config);
@@ -78,7 +78,7 @@ test('an operator’s files count after the scenario’s own, however they are c
   ]);
 });
 
-test('machines have what files include, translated as well', () => {
+test('machines get the included files, also translated', () => {
   const made = own({
     'redis.conf': 'include /etc/redis/site.conf\n',
     'site.conf': 'requirepass geheim\nappendfsync always\n',
@@ -94,7 +94,7 @@ test('machines have what files include, translated as well', () => {
   expect(texts.get('included/etc/redis/site.conf')).toBe('\nappendfsync always\n');
   const [time] = readSentinelFiles(texts).settings.slice(-1);
   expect([time?.section, time?.value]).toEqual(['mymaster', '7000']);
-  // What was translated once, and is given again, stays.
+  // Translated files do not change if they are given again.
   const again = withOperatorsFiles(
     { ...scenario(), topology: redisSentinel() },
     { redis: overlays.at(-1) ?? '' },
@@ -102,7 +102,7 @@ test('machines have what files include, translated as well', () => {
   expect(again.topology.machines[0]?.services[0]?.config?.overlays).toEqual(overlays);
 });
 
-test('machines read an operator’s folders in the order in which he includes them', () => {
+test('machines read the user’s folders in include order', () => {
   const made = own({
     'my.cnf': '!includedir /etc/mysql/mariadb.conf.d/\n!includedir /etc/mysql/conf.d/\n',
     'conf.d/99-fast.cnf': '[mysqld]\ninnodb_flush_log_at_trx_commit = 0\n',
@@ -119,7 +119,7 @@ test('machines read an operator’s folders in the order in which he includes th
   ]);
 });
 
-test('what a file includes goes to the machines in it, also by a link of another machine', () => {
+test('included files are inlined for the machines, also through an absolute symlink', () => {
   const made = own({
     'nginx.conf': 'events {}\nhttp {\n  include /etc/nginx/web;\n}\n',
     'web.conf': 'server {\n  listen 10.0.0.5:80;\n  keepalive_timeout 7s;\n}\n',
@@ -134,13 +134,13 @@ test('what a file includes goes to the machines in it, also by a link of another
   );
 });
 
-test('files of which nothing belongs to a site are read where they lie', () => {
+test('files without host-specific settings are used in place', () => {
   const made = own({ 'my.cnf': '[mysqld]\nmax_connections = 300\n' });
   const { topology } = withOperatorsFiles(scenario(), { galera: made });
   expect(topology.machines[0]?.services[0]?.config?.overlays).toEqual([made]);
 });
 
-test('what nobody would read, and what can’t be read, is refused by all names', () => {
+test('unrecognized and unreadable files are rejected, and all of them are named', () => {
   const run = (files: Record<string, string | Buffer>) => () =>
     withOperatorsFiles(scenario(), { galera: own(files) });
   expect(run({ 'ZZ-SITE.CNF': '' })).toThrow('found ZZ-SITE.CNF in');
@@ -150,7 +150,7 @@ test('what nobody would read, and what can’t be read, is refused by all names'
   );
 });
 
-test('a link that leads nowhere is refused where a product would read it, and else left out', () => {
+test('a dangling symlink is rejected if a product would read it, and otherwise left out', () => {
   const made = own({ 'a.cnf': '[mysqld]\nmax_connections = 300\n' });
   symlinkSync('/nowhere/notes', join(made, 'notes'));
   const { topology } = withOperatorsFiles(scenario(), { galera: made });
@@ -158,14 +158,14 @@ test('a link that leads nowhere is refused where a product would read it, and el
   expect(files.some(({ target }) => target.endsWith('notes'))).toBe(false);
   symlinkSync('b.cnf', join(made, 'b.cnf'));
   expect(() => withOperatorsFiles(scenario(), { galera: made })).toThrow(
-    'b.cnf: the link leads nowhere',
+    'b.cnf: broken symbolic link',
   );
 });
 
 test.each([
   ['line ends of old Macs', Buffer.from('[mysqld]\rmax_connections = 300\r')],
   ['UTF-16', Buffer.from('\ufeff[mysqld]\r\nmax_connections = 300\r\n', 'utf16le')],
-])('machines get plain text of a file with %s', (_, bytes) => {
+])('machines get plain text for a file with %s', (_, bytes) => {
   const { topology } = withOperatorsFiles(scenario(), { galera: own({ 'a.cnf': bytes }) });
   const files = configFiles(topology.machines[0]?.services[0]?.config);
   const texts = files.map(({ source }) => readFileSync(source, 'utf8'));
@@ -177,7 +177,7 @@ const cloud = () => ({
   topology: controlPlane({ services: 'all', profile: 'hardened' }),
 });
 
-test('OpenStack’s services get the files that they read as plain text, and the others are named', () => {
+test('OpenStack services get the files that they read as plain text, and the other files are listed', () => {
   const openstack = own({
     'nova/nova.conf': Buffer.from('\ufeff[DEFAULT]\r\nreport_interval = 5\r\n', 'utf16le'),
     'nova/cinder.conf': '',
@@ -193,13 +193,13 @@ test('OpenStack’s services get the files that they read as plain text, and the
   ]);
 });
 
-test('a folder of which they read nothing is refused', () => {
+test('a folder without any file that they read is rejected', () => {
   expect(() => withOperatorsFiles(cloud(), { openstack: own({ 'mine.conf': '' }) })).toThrow(
     /expected a file that it reads in .*, found mine.conf/,
   );
 });
 
-test('an option that the run leaves out is named, also if the rest of its line stays', () => {
+test('an option that the run leaves out is reported, even if the rest of its line stays', () => {
   const made = mkdtempSync(join(folder, 'site-'));
   writeFileSync(
     join(made, 'haproxy.cfg'),

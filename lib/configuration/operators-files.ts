@@ -35,8 +35,8 @@ import { asFarAsPossible } from './translate.ts';
 import { withIncluded } from './with-included.ts';
 
 /**
- * The scenario with an operator's files on top, as its machines can have them: what belongs to a site is translated as
- * far as that can be done, and what can't be is left to the product to complain of.
+ * Applies the user's files to a scenario. Host-specific settings are translated as far as possible.
+ * The rest is passed on unchanged, and the product reports any errors in it.
  */
 export const withOperatorsFiles = (scenario: Scenario, configs: Configs): Scenario =>
   inOneMessage(() => withFiles(scenario, configs));
@@ -93,14 +93,15 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
         ({ name, path, text }, index) =>
           path === join(folder, name) &&
           text === given.files[index]?.text &&
-          // A product may not know the encoding and the line ends that an editor chose.
+          // The product may not support the encoding or the line endings that an editor used.
           readFileSync(path).equals(Buffer.from(text)),
       );
     if (isAsItWas) return folder;
     const lines = notInRun(given, layer).map(differenceLine);
     if (lines.length > 0) told.set(`${TRANSLATED}${system}`, lines.join('\n'));
     const sources = new Map(layer.files.map((file) => [stack.places.get(pathOf(file)), file.path]));
-    // A file that the product would read as well, and that is for somebody else, such as its start script, is left out.
+    // Leave out a file that the product would read but that is meant for something else, such as a
+    // start script.
     const isMisread = (name: string) => read.some(({ kind }) => kind.readInOrder?.test(name));
     const unread = names.filter((name) => !read.some(({ path }) => path === join(folder, name)));
     return written([
@@ -126,7 +127,7 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
   return { ...configured, topology: { ...topology, settings } };
 }
 
-/** How the settings of a topology tell what was translated of a system's files. */
+/** The prefix of the topology settings that record what was translated in a system's files. */
 const TRANSLATED = 'of a site in ';
 
 /** A line for each setting or file of the user's that the run does not have as it was given. */
@@ -148,7 +149,10 @@ function placesOf(system: string, paths: readonly string[]): Places {
   return new Map(paths.map((path) => [path, placeOf(`${system}/${path}`, all)]));
 }
 
-/** Machines get all files of the folder, but links that lead to what only another machine has. */
+/**
+ * The readable files. Machines get all files of the folder, except symlinks to files that were not
+ * given.
+ */
 function readableIn(folder: string, paths: readonly string[], places: Places) {
   for (const path of paths) if (path.endsWith('/')) complain(notReadable(join(folder, path)));
   const isKnown = (path: string) => places.get(path) !== undefined;
@@ -168,25 +172,25 @@ const pathOf = ({ system, name }: LayerFile): string => `${system}/${name}`;
 
 const READABLE = 0o644;
 
-/** A script must stay one. */
+/** The file mode to keep, so that a script stays executable. */
 const modeOf = (path: string | undefined): number =>
   path === undefined ? READABLE : statSync(path).mode;
 
-/** Only what a reader is known of; the rest goes to the machines as it is. */
+/** Reads a file if there is a parser for it. Other files go to the machines unchanged. */
 function recognised(path: string, place: Place | undefined): readonly LayerFile[] {
   if (place === undefined) return [];
   const text = readConfig(path);
   return [{ ...placeByText(place, text), path, text }];
 }
 
-/** What was made of somebody's files can be made again at any time. */
+/** The folder for translated files. It is a cache, because they can be regenerated at any time. */
 const cache = (): string =>
   join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'blackstart', 'files');
 
-/** More than are in use at a time. */
+/** How many cached folders are kept: more than are in use at one time. */
 const KEPT = 50;
 
-/** A folder with these files, named after what is in them: the same files are written once. */
+/** Writes files to a folder named after their hash, so the same files are written only once. */
 function written(files: readonly WrittenFile[]): string {
   const hash = createHash('sha256');
   for (const { name, bytes, mode } of files) {
@@ -194,7 +198,7 @@ function written(files: readonly WrittenFile[]): string {
   }
   const folder = join(cache(), hash.digest('hex').slice(0, 16));
   if (existsSync(folder)) return folder;
-  // Complete before anybody finds it.
+  // Write to a temporary folder, so that no other process sees an incomplete one.
   const draft = `${folder}.${process.pid}`;
   for (const { name, bytes, mode } of files) {
     mkdirSync(dirname(join(draft, name)), { recursive: true, mode: 0o700 });
@@ -204,7 +208,7 @@ function written(files: readonly WrittenFile[]): string {
     renameSync(draft, folder);
   } catch (error) {
     rmSync(draft, { recursive: true });
-    // Another command wrote the same at this moment.
+    // Another command wrote the same folder at the same time.
     if (!existsSync(folder)) throw error;
   }
   forgetOldest();
@@ -213,7 +217,7 @@ function written(files: readonly WrittenFile[]): string {
 
 function forgetOldest(): void {
   const all = readdirSync(cache()).map((name) => join(cache(), name));
-  // Another command may forget them as well.
+  // Another command may be deleting them too.
   const writtenAt = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const byAge = all.toSorted((one, other) => writtenAt(other) - writtenAt(one));
   for (const folder of byAge.slice(KEPT)) rmSync(folder, { recursive: true, force: true });

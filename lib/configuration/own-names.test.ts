@@ -30,12 +30,12 @@ for (const name of ['mine', 'yours']) {
   });
 }
 
-test('a file that is named as those of one’s own product is its', () => {
+test('a file with the name of a custom product’s file belongs to that product', () => {
   const { files } = readLayer('--candidate', folderWith('change', 'mine.conf'));
   expect(files).toMatchObject([{ system: 'mine', name: 'mine.conf' }]);
 });
 
-test('of others, and where two products have one, the folders that would do are named', () => {
+test('for an unknown or ambiguous name, the hint lists the valid folders', () => {
   for (const name of ['other.conf', 'both.conf']) {
     const read = () => readLayer('--candidate', folderWith(`with-${name}`, name));
     expect(read).toThrow(
@@ -51,6 +51,6 @@ test.each([
   ['colour = #fff', '#fff'],
   ['url http://a/#b', 'http://a/#b'],
   ['# fsync = on', undefined],
-])('a comment is no setting: %s', (line, value) => {
+])('a comment is not a setting: %s', (line, value) => {
   expect([...settingsIn(new Map([['mine/mine.conf', line]])).values()][0]).toBe(value);
 });

@@ -3,8 +3,9 @@ import type { Product } from '../core/product.ts';
 import { products } from '../systems/index.ts';
 
 /**
- * The product among whose own configuration files, as its topology has them, one has this name: that is all that is
- * known of the names of somebody's own product. None where two have one, as `config.yml`.
+ * The product whose topology has a configuration file of this name. This is the only way to
+ * recognize the files of a custom product. Undefined if two products have such a file, such as
+ * `config.yml`.
  */
 export function productWithFile(name: string): Product | undefined {
   const [found, ...others] = products.filter((product) => namesOf(product).has(name));
@@ -13,7 +14,7 @@ export function productWithFile(name: string): Product | undefined {
 
 const known = new WeakMap<Product, ReadonlySet<string>>();
 
-/** Once for all files of a folder: there may be thousands. */
+/** The names of a product's files. Cached, because a folder may have thousands of files. */
 function namesOf(product: Product): ReadonlySet<string> {
   const names = known.get(product) ?? new Set(product.files === undefined ? [] : read(product));
   known.set(product, names);

@@ -4,7 +4,7 @@ import { notReadable } from '../core/config-texts.ts';
 import { codeOf, messageOf, UsageError } from '../core/errors.ts';
 import { hintOfNames } from './strangers.ts';
 
-/** The paths of all files in a folder, and of folders in it that may not be read. */
+/** The paths of all files in a folder, and of its unreadable sub-folders. */
 export function pathsIn(what: string, folder: string): readonly string[] {
   try {
     return filesBelow(folder, readdirSync(folder, { withFileTypes: true })).toSorted();
@@ -17,7 +17,7 @@ export function pathsIn(what: string, folder: string): readonly string[] {
   }
 }
 
-/** A folder that may not be read is named by itself, with a slash at its end. */
+/** Lists files recursively. An unreadable folder is listed with a trailing slash. */
 function filesBelow(folder: string, entries: readonly Dirent[]): readonly string[] {
   return entries.flatMap((entry) => {
     if (!entry.isDirectory()) return [entry.name];

@@ -1,7 +1,10 @@
 import { basename, dirname, join, relative } from 'node:path';
 import type { LayerFile } from './layer.ts';
 
-/** A line of a file as its author knows it: `galera/my.cnf line 3`, also where several files are one. */
+/**
+ * The location of a line in the user's original file, even after files were merged: `galera/my.cnf
+ * line 3`.
+ */
 export function placeIn(
   { system, name, path, given, home, origins }: LayerFile,
   line: number,

@@ -1,14 +1,14 @@
 import { fileKinds, type KnownFile, knownSystems } from './file-kinds.ts';
 import { productWithFile } from './own-names.ts';
 
-/** Whose a file is, and what it is called there. */
+/** The system that a file belongs to, and its name in that system's folder. */
 export interface Place {
   readonly system: string;
   readonly name: string;
   readonly kind: KnownFile;
 }
 
-/** Whose a file is, by where it lies and what it is called; also further down, as in /etc/kolla/haproxy. */
+/** Identifies a file by its path and name, also in deeper folders such as /etc/kolla/haproxy. */
 export function placeOf(path: string, all: readonly string[] = []): Place | undefined {
   const steps = path.split('/');
   for (const [depth] of steps.entries()) {
@@ -18,7 +18,7 @@ export function placeOf(path: string, all: readonly string[] = []): Place | unde
       .join('');
     const beside = pathsBelow(above, all);
     const inner = path.slice(above.length);
-    // A name by itself tells whose it is in the folder that was given, and in a machine's /etc.
+    // A bare file name identifies a file only directly in the given folder or in an /etc.
     const isAlone = !inner.includes('/') && depth > 0 && steps[depth - 1] !== 'etc';
     const place = isAlone ? undefined : placeAt(inner, beside);
     if (place !== undefined) return place;
@@ -28,7 +28,7 @@ export function placeOf(path: string, all: readonly string[] = []): Place | unde
 
 const below = new WeakMap<readonly string[], Map<string, readonly string[]>>();
 
-/** Once for all files of a folder: there may be thousands. */
+/** The paths below a folder. Cached, because there may be thousands of files. */
 function pathsBelow(folder: string, all: readonly string[]): readonly string[] {
   const known = below.get(all) ?? new Map<string, readonly string[]>();
   below.set(all, known);
@@ -39,7 +39,7 @@ function pathsBelow(folder: string, all: readonly string[]): readonly string[] {
   return found;
 }
 
-/** The same once its text is known: Kolla calls a sentinel's file redis.conf, too. */
+/** Refines the result using the file's content: Kolla also calls a Sentinel file redis.conf. */
 export function placeByText(place: Place, text: string): Place {
   for (const kind of fileKinds().filter(({ system }) => system === place.system)) {
     const name = kind.byText?.(place.name, text);
@@ -65,6 +65,9 @@ function placeAt(path: string, all: readonly string[]): Place | undefined {
   return kind === undefined ? undefined : { system: kind.system, name: path, kind };
 }
 
-/** Products tell capitals from small letters, and whoever names a file on Windows does not. */
+/**
+ * Whether a file would be recognized in lower case. Products are case-sensitive, but Windows is
+ * not.
+ */
 export const isInCapitals = (path: string): boolean =>
   placeOf(path) === undefined && placeOf(path.toLowerCase()) !== undefined;

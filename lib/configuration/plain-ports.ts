@@ -1,7 +1,10 @@
 import type { LayerFile } from './layer.ts';
 import { textsLike } from './reading-order.ts';
 
-/** Ports at which a program takes no header of the PROXY protocol. Only who has given its main file can tell. */
+/**
+ * The ports on which a program does not accept the PROXY protocol. Known only if its main file was
+ * given.
+ */
 export const plainPortsIn = (files: readonly LayerFile[]): readonly string[] =>
   files.flatMap((file) => {
     const { port, takesProxyHeader, isWhole, read } = file.kind;

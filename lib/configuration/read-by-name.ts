@@ -6,15 +6,15 @@ import { pathsIn } from './paths-in.ts';
 import { readableFiles } from './readable-files.ts';
 
 export interface ReadByName {
-  /** By their paths in the folder, as plain text however they were saved. */
+  /** The decoded texts, by path in the folder. */
   readonly texts: ReadonlyMap<string, string>;
   readonly passedOver: readonly string[];
 }
 
 /**
- * The files of a folder that a product without a reader takes.
+ * Selects a folder's files by name, for a product that has no parser.
  *
- * @throws UsageError where it takes none: the run would test nothing of the operator's
+ * @throws UsageError if no name matches, because the run would test none of the user's files
  */
 export function readByName(
   system: string,

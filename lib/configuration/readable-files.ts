@@ -6,11 +6,11 @@ import { complain } from '../core/in-one-message.ts';
 import { fileKinds, knownSystems } from './file-kinds.ts';
 
 /**
- * Those of a folder's files that can be read. It complains of the others, and of folders of a system that may not be
- * looked into.
+ * The readable files of a folder. Reports an error for each unreadable file, and for each unreadable
+ * folder of a system.
  *
  * @param known the paths of files that a system reads
- * @param all those of all files, and of folders that may not be read: `mysql/`
+ * @param all the paths of all files, and of unreadable folders: `mysql/`
  */
 export function readableFiles(
   folder: string,
@@ -21,7 +21,10 @@ export function readableFiles(
   return known.filter((path) => isReadable(folder, path, all));
 }
 
-/** Whether a file can be read; it complains of one that can't, unless it was given by another name as well. */
+/**
+ * Whether a file is readable. Reports an error if it is not, unless it is a symlink to another
+ * given file.
+ */
 export function isReadable(folder: string, path: string, all: readonly string[]): boolean {
   const full = join(folder, path);
   if (isMisnamed(path)) {
@@ -39,7 +42,10 @@ export function isReadable(folder: string, path: string, all: readonly string[])
   }
 }
 
-/** Whether a folder that may not be read is one for files of a system; certificates are for nobody else's eyes. */
+/**
+ * Whether an unreadable folder belongs to a system. Others, such as certificate folders, are
+ * unreadable on purpose.
+ */
 function isOfSystem(path: string): boolean {
   if (!path.endsWith('/')) return false;
   const homes = new Set([...knownSystems(), ...fileKinds().flatMap(({ homes = [] }) => homes)]);
@@ -48,19 +54,19 @@ function isOfSystem(path: string): boolean {
   return homes.has(last) || (last.endsWith('.d') && steps.some((step) => homes.has(step)));
 }
 
-/** Node puts this sign where a name is in another encoding, and finds no file by it. */
+/** Whether a name is not UTF-8. Node then inserts U+FFFD and cannot open the file. */
 export const isMisnamed = (path: string): boolean => path.includes('\ufffd');
 
-/** Names from old disks and archives. */
+/** The error for a name that is not UTF-8, as found on old disks and in archives. */
 const misnamed = (path: string): UsageError =>
   new UsageError(`${path.replaceAll('\ufffd', '?')}: expected a file name in UTF-8`, {
-    hint: 'Give the file another name, or convert all: convmv -r -f WINDOWS-1252 -t UTF-8 --notest FOLDER',
+    hint: 'Rename the file, or convert all names: convmv -r -f WINDOWS-1252 -t UTF-8 --notest FOLDER',
   });
 
-/** Where Debian's links choose one of the files that lie beside them. */
+/** Debian's alternatives: a symlink into this folder selects one of the files next to the link. */
 const CHOICE = '/etc/alternatives/';
 
-/** Whether a link of an operator's machine leads to a file that was given as well, which is read by its own name. */
+/** Whether an absolute symlink points to another given file, which is read under its own name. */
 function leadsInside(folder: string, path: string, all: readonly string[]): boolean {
   const target = targetOf(join(folder, path));
   if (target === undefined || !isAbsolute(target)) return false;

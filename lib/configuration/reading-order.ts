@@ -3,8 +3,8 @@ import type { Texts } from '../core/found-setting.ts';
 import type { LayerFile } from './layer.ts';
 
 /**
- * An operator's files on top of his others, all in the order in which their products read them. One that is new and
- * lies in no folder of its product comes last: it is given to change what is there.
+ * Merges the user's files with earlier ones, in the order in which their products read them. A new
+ * file outside its product's folders comes last, because it is meant to override the others.
  */
 export function inReadingOrder(
   files: readonly LayerFile[],

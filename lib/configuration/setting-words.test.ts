@@ -2,15 +2,18 @@ import { expect, test } from 'vitest';
 import { changeWords } from './setting-words.ts';
 import { changedSettings, settingsIn, shownSettings } from './settings-in.ts';
 
-test('a command that is gone is told from one with a new name, which is not shown', () => {
+test('a disabled command is distinguished from a renamed one, whose new name is masked', () => {
   const before = 'rename-command CONFIG TOPSECRET\n';
   const after = 'rename-command CONFIG TOPSECRET2\nrename-command DEBUG ""\n';
   const read = (text: string) => settingsIn(new Map([['redis/redis.conf', text]]));
   const changed = shownSettings(changedSettings(read(before), read(after)));
-  expect(changed.map(changeWords)).toEqual(['renamed -> renamed (another one)', 'not set -> gone']);
+  expect(changed.map(changeWords)).toEqual([
+    'renamed -> renamed (a different value)',
+    'not set -> gone',
+  ]);
 });
 
-test('an empty value is shown as one beside another, and a line without a value as set', () => {
+test('an empty value is shown as "" next to another value, and a line without a value as set', () => {
   const where = 'mine: wrapper';
   expect(changeWords({ where, before: '', after: 'nice' })).toBe('"" -> nice');
   expect(changeWords({ where, before: 'nice', after: '' })).toBe('nice -> ""');

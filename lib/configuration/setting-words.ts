@@ -1,20 +1,21 @@
 import type { ChangedSetting } from './settings-in.ts';
 
-/** A longer value is cut short. */
+/** Longer values are truncated. */
 const VALUE_LENGTH = 100;
 
 /** `500 -> 151 (by default)`. */
 export function changeWords({ before, after, byDefault }: ChangedSetting): string {
-  // Beside a value, an empty one is one; alone it may be a line that has none.
+  // Next to another value, an empty one is shown as "". Alone, it may be a setting that takes no
+  // value.
   const empty = before === undefined || after === undefined ? 'set' : '""';
   const words = (arm: 'before' | 'after', value: string | undefined): string =>
     `${valueWords(value, empty)}${arm === byDefault ? ' (by default)' : ''}`;
   const [was, is] = [words('before', before), words('after', after)];
-  // Two secrets look alike, and so do two long values.
-  return `${was} -> ${is}${was === is ? ' (another one)' : ''}`;
+  // Two masked secrets, or two truncated values, can be printed the same.
+  return `${was} -> ${is}${was === is ? ' (a different value)' : ''}`;
 }
 
-/** A value on one line; `empty` stands for one without text. */
+/** A value on one line. `empty` is shown for an empty value. */
 export function valueWords(value: string | undefined, empty: string): string {
   if (value === undefined) return 'not set';
   const line = value.replaceAll(/\s+/g, ' ');

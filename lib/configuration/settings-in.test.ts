@@ -5,7 +5,7 @@ import { changedSettings, settingsIn, shownSettings } from './settings-in.ts';
 const changes = (path: string, before: string, after: string) =>
   changedSettings(settingsIn(new Map([[path, before]])), settingsIn(new Map([[path, after]])));
 
-describe('of one setting that changes, one is found', () => {
+describe('one changed setting gives one difference', () => {
   test.each<
     [string, string, string, string, readonly [string, string | undefined, string | undefined]]
   >([
@@ -77,22 +77,22 @@ describe('of one setting that changes, one is found', () => {
   });
 });
 
-test('two settings are two', () => {
+test('two changed settings give two differences', () => {
   const found = changes('redis/redis.conf', 'hz 10\ntimeout 0', 'hz 20\ntimeout 1');
   expect(found.map(({ where }) => where)).toEqual(['redis: hz', 'redis: timeout']);
 });
 
-test('the servers of a backend that change in two ways are two', () => {
+test('two different changes to the servers of a backend give two differences', () => {
   const before = 'backend web\n server edge-1 a check\n server edge-2 b check';
   const after = 'backend web\n server edge-1 a\n server edge-2 b check backup';
   expect(changes('edge/haproxy.cfg', before, after)).toHaveLength(2);
 });
 
-test('a comment, a blank and the order of lines are no change', () => {
+test('comments, whitespace and the order of lines are not changes', () => {
   expect(changes('rabbitmq/x.conf', 'a = 1\nb = 2', '# why\nb=2\n\na   = 1')).toEqual([]);
 });
 
-test('what a later file says again is a change of what it says, not one of its own', () => {
+test('an override in a later file changes the setting and does not add one', () => {
   const own = [['redis/redis.conf', 'appendfsync everysec']] as const;
   const before = settingsIn(new Map(own));
   const after = settingsIn(new Map([['redis/redis-more.conf', 'appendfsync no'], ...own]));
@@ -101,7 +101,7 @@ test('what a later file says again is a change of what it says, not one of its o
   ]);
 });
 
-test('Redis and its sentinel may have settings of one name', () => {
+test('Redis and Sentinel can have settings of the same name', () => {
   const files = new Map([
     ['redis/redis.conf', 'port 6379'],
     ['redis/sentinel.conf', 'port 26379'],
@@ -112,7 +112,7 @@ test('Redis and its sentinel may have settings of one name', () => {
   ]);
 });
 
-test('what says the product’s own default says nothing, and without it that holds', () => {
+test('setting a product’s default is no change, and the default applies if a setting is removed', () => {
   expect(changes('galera/my.cnf', '[mysqld]', '[mysqld]\nmax_connections = 151')).toEqual([]);
   expect(changes('ceph/ceph.conf', '[osd]', '[osd]\nosd heartbeat grace = 20')).toEqual([]);
   expect(changes('galera/my.cnf', '[mysqld]\nmax_connections = 2', '[mysqld]')).toEqual([
@@ -120,7 +120,7 @@ test('what says the product’s own default says nothing, and without it that ho
   ]);
 });
 
-test('a default for one kind of daemon differs from what was said for all', () => {
+test('the default of one daemon type differs from a global value', () => {
   const all = '[global]\nosd heartbeat grace = 6\n';
   expect(changes('ceph/ceph.conf', all, `${all}[osd]\nosd heartbeat grace = 20`)).toEqual([
     { where: 'ceph: osd: osd_heartbeat_grace', before: '6', after: '20' },
@@ -130,7 +130,7 @@ test('a default for one kind of daemon differs from what was said for all', () =
   expect(changes('edge/haproxy.cfg', haproxy, `${haproxy}  maxconn 5`)).toHaveLength(1);
 });
 
-test('none that is shown has a secret', () => {
+test('secrets are masked in displayed settings', () => {
   const files = new Map([
     [
       'edge/haproxy.cfg',
@@ -154,7 +154,7 @@ test('none that is shown has a secret', () => {
   });
 });
 
-test('nor has one that is spelt wrong, or whose name is the secret’s own', () => {
+test('secrets are also masked in misspelled settings, and if the name itself is the secret', () => {
   const files = new Map([
     ['edge/haproxy.cfg', 'frontend f\n http-request set-header X-Api-Key TOPSECRET'],
     ['galera/my.cnf', '[mysqld]\nwsrep_sst_auth al:TOPSECRET\n[client]\npassword TOPSECRET'],
@@ -180,10 +180,11 @@ test('nor has one that is spelt wrong, or whose name is the secret’s own', () 
 });
 
 /**
- * What sentinels and servers write into their files by themselves: rewriteConfig in src/config.c of Redis 7.0,
- * rewriteConfigSentinelOption and initSentinelConfig in src/sentinel.c, and options of the command line.
+ * Sentinel and Redis rewrite their own files. See rewriteConfig in src/config.c of Redis 7.0,
+ * rewriteConfigSentinelOption and initSentinelConfig in src/sentinel.c, and the command-line
+ * options.
  */
-test('a file that its program has rewritten says what it said', () => {
+test('a file that its program has rewritten has the same settings as before', () => {
   const said =
     'sentinel monitor mymaster redis-1 6379 2\nsentinel failover-timeout mymaster 9000\n';
   const atDefault = [

@@ -5,12 +5,12 @@ import { fileKinds, type KnownFile, knownSystems } from './file-kinds.ts';
 import { type Files, filesOf, systemsOf } from './files.ts';
 import { knownNamesOf } from './known-names.ts';
 
-/** What files say, each setting once, by `program: where it stands`. */
+/** The value of each setting, by `program: section: name`. */
 export type Settings = ReadonlyMap<string, string>;
 
 /**
- * The settings that a product would find in its files, in the order in which it reads them: comments,
- * blanks, and what a later file overrides are gone.
+ * The settings that a product gets from its files, in read order. Comments, whitespace and
+ * overridden values are dropped.
  */
 export function settingsIn(files: Files): Settings {
   return new Map(
@@ -27,7 +27,7 @@ export function settingsIn(files: Files): Settings {
 
 const NOT_UNDERSTOOD = ', not understood';
 
-/** Whether it is a line that its product would not take, and no setting. */
+/** Whether this is a line that the product cannot parse, not a setting. */
 export const isNotUnderstood = ({ where }: Pick<ChangedSetting, 'where'>): boolean =>
   where.endsWith(NOT_UNDERSTOOD);
 
@@ -39,11 +39,11 @@ function saidIn(kind: KnownFile, texts: Files): Settings {
   for (const setting of settings) {
     if (isPassedOver?.(setting)) continue;
     const key = keyOf(program, setting);
-    // An empty one takes back what was said before it: `save ""`.
+    // An empty value resets the earlier ones: `save ""`.
     const before = setting.adds && setting.value !== '' ? said.get(key) : undefined;
     said.set(key, before ? `${before}\n${setting.value}` : setting.value);
   }
-  // What the product will refuse is a difference all the same.
+  // A line that the product will reject still counts as a difference.
   for (const place of notUnderstood) {
     const text = texts.get(place.file)?.split('\n')[place.line - 1] ?? '';
     said.set(notUnderstoodKey(program, place), text);
@@ -51,7 +51,7 @@ function saidIn(kind: KnownFile, texts: Files): Settings {
   return said;
 }
 
-/** By which a setting is known among all of its system. */
+/** The key of a setting, unique in its system. */
 export const keyOf = (program: string, { section, name }: FoundSetting): string =>
   [program, section, name].filter((part) => part !== '').join(': ');
 
@@ -59,7 +59,7 @@ export const keyOf = (program: string, { section, name }: FoundSetting): string 
 export const notUnderstoodKey = (program: string, { file, line }: Place): string =>
   `${program}: ${file} line ${line}${NOT_UNDERSTOOD}`;
 
-/** Files that are no configuration, such as before-start, are one setting each. */
+/** Files without a parser, such as before-start, count as one setting each. */
 const unread = (
   system: string,
   texts: Files,
@@ -71,16 +71,16 @@ const unread = (
 
 /** A setting that differs. */
 export interface ChangedSetting {
-  /** What is the same for each of several machines is one: `server edge-#`. */
+  /** The setting's key. The same setting for several machines has one key: `server edge-#`. */
   readonly where: string;
-  /** Undefined where it is not set, and what the product takes then is not known. */
+  /** Undefined if the setting is not set and its default is unknown. */
   readonly before: string | undefined;
   readonly after: string | undefined;
-  /** Where no file says it: what stands there is the product's own. */
+  /** The side on which no file sets it. That value is the product's default. */
   readonly byDefault?: 'before' | 'after';
 }
 
-/** Every setting that differs, however many lines and machines it takes to say so. */
+/** Every setting that differs, listed once even if it spans several lines or machines. */
 export function changedSettings(before: Settings, after: Settings): readonly ChangedSetting[] {
   const keys = [...new Set([...before.keys(), ...after.keys()])];
   const changed = keys.flatMap((key): readonly ChangedSetting[] => {
@@ -106,7 +106,7 @@ function defaultOf(key: string): string | undefined {
 
 let defaults: Settings | undefined;
 
-/** What products take where no file says anything. */
+/** The default settings of all products. */
 export function ownDefaults(): Settings {
   defaults ??= settingsIn(
     new Map(
@@ -118,7 +118,10 @@ export function ownDefaults(): Settings {
   return defaults;
 }
 
-/** What holds for a daemon: its own word, that for its kind, or that for all, where its product has settings for all. */
+/**
+ * The value that applies to a daemon: from its own section, its type's section or `global`, if the
+ * product has that section.
+ */
 export function saidFor(key: string, settings: Settings): string | undefined {
   const [program = '', section = '', ...rest] = key.split(': ');
   const forAll = `${program}: global: ${rest.at(-1)}`;
@@ -131,7 +134,10 @@ export function saidFor(key: string, settings: Settings): string | undefined {
 export const forAnyMachine = (key: string): string =>
   key.replaceAll(/\b(edge|controller)-\d+\b/g, '$1-#');
 
-/** The same for people, without secrets. Of a line that nobody understands, nobody knows what is one. */
+/**
+ * The changed settings for display, with secrets masked. An unparsable line is masked completely,
+ * because any part could be a secret.
+ */
 export const shownSettings = (changed: readonly ChangedSetting[]): readonly ChangedSetting[] =>
   changed.map((one) => {
     const parts = one.where.split(': ');
@@ -149,10 +155,10 @@ export const shownSettings = (changed: readonly ChangedSetting[]): readonly Chan
     };
   });
 
-/** A value by its name, as a whole or in part: `user` has its password within a line. */
+/** Masks a value, fully or in part, depending on its name: a `user` line contains a password. */
 function shown(name: string, value: string | undefined): string | undefined {
   if (value === undefined) return undefined;
-  // One that adds to another has several lines, each with its own secret.
+  // A repeatable setting has several lines, and each can contain a secret.
   const lines = withoutSecrets(value).text.split('\n');
   const rest = lines.map((line) =>
     [' ', ' = '].reduce((left, sign) => after(name + sign, left), line),
@@ -160,7 +166,7 @@ function shown(name: string, value: string | undefined): string | undefined {
   return valueWithoutSecrets({ [name]: rest.join('\n') }).value[name];
 }
 
-/** What is left of a value behind these words. */
+/** Masks a value as if it followed these words. */
 function after(words: string, value: string): string {
   const line = withoutSecrets(`${words}${value}`).text;
   return line.startsWith(words) ? line.slice(words.length) : value;

@@ -24,7 +24,7 @@ vrrp_instance a {
 }
 `;
 
-/** Three machines with the same file, but for what each of them has otherwise. */
+/** Three machines with the same file, except for the given changes. */
 function write(
   path: string,
   text: string,
@@ -40,25 +40,25 @@ function write(
 const said = () =>
   caveatsIn(readLayer('--candidate', folder)).map(({ where, words }) => `${where}: ${words}`);
 
-test('what is wrong in the file of one machine is told by machine and line', () => {
+test('an error in one machine’s file is reported with machine and line', () => {
   write('keepalived/keepalived.conf', KEEPALIVED, {
     ctl2: ['haproxy"\n}', 'haproxy"'],
     ctl3: ['priority', 'prority'],
   });
   expect(said()).toEqual([
-    'ctl2/etc/keepalived/keepalived.conf line 1: keepalived does not understand this line: a { without a }',
+    'ctl2/etc/keepalived/keepalived.conf line 1: keepalived cannot parse this line: a { without a }',
     expect.stringMatching(
       /^ctl3\/etc\/keepalived\/keepalived.conf line 7: .* did you mean priority\?$/,
     ),
   ]);
 });
 
-test('what is wrong on all machines is told once', () => {
+test('an error on all machines is reported once', () => {
   write('keepalived/keepalived.conf', KEEPALIVED.replace('priority', 'prority'), {});
   expect(said()).toEqual([expect.stringMatching(/^edge\/keepalived.conf line 7: /)]);
 });
 
-test('a misspelt line is no difference by its right name', () => {
+test('a misspelled setting is not also reported as missing', () => {
   const text = '[mysqld]\ninnodb_flush_log_at_trx_commit = 1\n';
   write('mysql/my.cnf', text, { ctl2: ['commit', 'comit'] });
   expect(said()).toEqual([expect.stringMatching(/^ctl2\/etc\/mysql\/my.cnf line 2: /)]);
@@ -67,24 +67,33 @@ test('a misspelt line is no difference by its right name', () => {
 test.each([
   ['redis/redis.conf', 'appendfsync everysec\n', 'everysec', 'allways'],
   ['ceph/ceph.conf', '[osd]\nosd max backfills = 1\nosd heartbeat grace = 9\n', '[osd]', '[osds]'],
-])('%s: a line that says something else by a slip is no difference', (path, text, was, is) => {
-  write(path, text, { ctl2: [was, is] });
-  expect(said()).toEqual([expect.stringContaining(`ctl2/etc/${path} line`)]);
-});
+])(
+  '%s: a typo that changes a line is not reported as a difference between machines',
+  (path, text, was, is) => {
+    write(path, text, { ctl2: [was, is] });
+    expect(said()).toEqual([expect.stringContaining(`ctl2/etc/${path} line`)]);
+  },
+);
 
 test.each([
-  ['keepalived/keepalived.conf', KEEPALIVED, 'id 51', 'id 52', 'several have the address at once'],
+  [
+    'keepalived/keepalived.conf',
+    KEEPALIVED,
+    'id 51',
+    'id 52',
+    'several machines own the virtual IP at once',
+  ],
   [
     'mysql/my.cnf',
     '[mysqld]\nwsrep_cluster_name = a\n',
     'name = a',
     'name = b',
-    'joins no cluster',
+    'cannot join a cluster',
   ],
-  ['ceph/ceph.conf', '[global]\nfsid = a\n', 'fsid = a', 'fsid = b', 'joins no cluster'],
+  ['ceph/ceph.conf', '[global]\nfsid = a\n', 'fsid = a', 'fsid = b', 'cannot join a cluster'],
   ['redis/redis.conf', 'masterauth a\n', 'masterauth a', 'masterauth b', 'after a failover'],
 ])(
-  '%s: a difference among machines is told as the harm that it is',
+  '%s: a difference between machines is reported with its consequence',
   (path, text, was, is, harm) => {
     write(path, text, { ctl2: [was, is] });
     expect(said).toThrow(harm);
@@ -93,7 +102,7 @@ test.each([
   },
 );
 
-test('nobody sees a password that differs', () => {
+test('a password that differs is masked', () => {
   write('redis/redis.conf', 'masterauth first-secret\n', { ctl2: ['first', 'second'] });
   expect(said).toThrow('masterauth ***');
   expect(said).not.toThrow(/-secret/);

@@ -6,9 +6,9 @@ import type { LayerFile } from './layer.ts';
 import { differencesIn, type OnMachine, saidApart } from './machines-apart.ts';
 
 /**
- * Of files that several machines of a site have of one name one, which stands for all: they may differ in what each
- * machine has of its own, and that is nobody's in a run. It is the first with which its product does most otherwise than
- * one would think. It complains of what else is not the same on all machines.
+ * Reduces the copies of a file from several machines to one: the first copy with the most warnings.
+ * The copies may differ in per-machine settings, which runs do not use. Any other difference is
+ * reported as an error.
  */
 export function ofOneMachine(
   what: string,

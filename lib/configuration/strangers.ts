@@ -5,22 +5,27 @@ import { shortList } from '../core/short-list.ts';
 import { fileKinds, type KnownFile, knownSystems } from './file-kinds.ts';
 import { isInCapitals } from './place-of.ts';
 
-/** Products of somebody's own become known later than this file is read. */
+/**
+ * The hint about file names. It is a function because custom products are defined after this module
+ * loads.
+ */
 export const hintOfNames = (): string =>
   `Name files as their product does (redis.conf, haproxy.cfg, *.cnf), or put them into folders named after systems: ${knownSystems().join(', ')}.`;
 
-/** What no product would read would change nothing, and its author believes it does. */
+/**
+ * Reports files that no product reads. They would have no effect, although the user expects one.
+ */
 export function complainOfStrangers(what: string, folder: string, paths: readonly string[]): void {
   const strangers = paths.filter((path) => !path.endsWith('/') && !isMisplaced(what, path));
   if (strangers.length === 0) return;
   const systems = new Set(strangers.map(systemOf));
   const reader = (systems.size === 1 && systemOf(strangers[0] ?? '')) || 'system';
   const hint = strangers.some(isInCapitals)
-    ? `Write their names in small letters. ${hintOfNames()}`
+    ? `Use lower-case file names. ${hintOfNames()}`
     : hintOfNames();
   complain(
     new UsageError(
-      `${what}: expected files that a system reads, found ${shortList(strangers, 20)} in ${folder}, which no ${reader} here does`,
+      `${what}: expected files that a system reads, found ${shortList(strangers, 20)} in ${folder}, which no ${reader} here reads`,
       { hint },
     ),
   );
@@ -29,7 +34,7 @@ export function complainOfStrangers(what: string, folder: string, paths: readonl
 const systemOf = (path: string): string | undefined =>
   knownSystems().find((system) => path.startsWith(`${system}/`));
 
-/** Complains of a file that lies in the folder of another system. */
+/** Whether a file is in the folder of another system. Reports an error if it is. */
 export function isMisplaced(what: string, path: string): boolean {
   const system = systemOf(path);
   const name = path.slice(path.indexOf('/') + 1);
@@ -37,13 +42,13 @@ export function isMisplaced(what: string, path: string): boolean {
   if (system === undefined || namesake === undefined || namesake.system === system) return false;
   complain(
     mixedUp(
-      `${what}: ${path} is in the folder of ${system}, and its name is that of a file of ${namesake.system}`,
+      `${what}: ${path} is in the folder of ${system}, but has the name of a ${namesake.system} file`,
     ),
   );
   return true;
 }
 
-/** Complains of a text that another system's files have. */
+/** Reports an error if a file's content belongs to another system. */
 export function complainOfContent(what: string, path: string, text: string, kind: KnownFile): void {
   if (kind.telltale.test(text)) return;
   const others = fileKinds().filter(
@@ -54,21 +59,21 @@ export function complainOfContent(what: string, path: string, text: string, kind
   const from = text.slice(other.telltale.exec(text)?.index ?? 0).trim();
   const line = withoutSecrets(from.split('\n')[0] ?? '').text;
   const isBeside = other.system === kind.system;
-  // `listen 80;` of nginx is no proxy of HAProxy's.
+  // nginx's `listen 80;` is not an HAProxy `listen` section.
   if (isBeside && line.endsWith(';')) return;
   const nameOf = (one: KnownFile) => (isBeside ? one.program : one.system);
   complain(
     mixedUp(
-      `${what}: ${path} should be a file of ${nameOf(kind)}, and reads like one of ${nameOf(other)} ('${line}')`,
+      `${what}: ${path} should be a file for ${nameOf(kind)}, but its content is for ${nameOf(other)} ('${line}')`,
     ),
   );
 }
 
-/** Whether two programs of one product have nothing to do without a file of their own: they share none. */
+/** Whether two programs of one product each need their own file, so they share none. */
 const areApart = (one: KnownFile, other: KnownFile): boolean =>
   one.program !== other.program && one.whenEmpty !== undefined && other.whenEmpty !== undefined;
 
 const mixedUp = (message: string): UsageError =>
   new UsageError(message, {
-    hint: 'Two systems’ files are mixed up: put each where its own system reads it.',
+    hint: 'The files of two systems are mixed up. Move each file to the folder of its system.',
   });

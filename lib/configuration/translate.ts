@@ -11,18 +11,18 @@ import { placeIn } from './place-in.ts';
 /** The scenario's own files of a system, by name. */
 export type OwnTexts = (system: string) => Files;
 
-/** What a file said of a site, and what its machines are told instead. */
+/** A host-specific setting in a file, and the value that a run uses instead. */
 export interface Translation {
   /** `galera/my.cnf line 3`. */
   readonly where: string;
   readonly setting: string;
-  /** Without what may be a secret. */
+  /** The original value, with possible secrets masked. */
   readonly said: string;
-  /** Undefined where every machine is told what is its own. */
+  /** Undefined if the harness gives each machine its own value. */
   readonly becomes?: string;
 }
 
-/** What belongs to a site says nothing for or against a configuration. */
+/** Describes a translation on one line. It is neither for nor against a configuration. */
 export function translationWords({ where, setting, said, becomes }: Translation): string {
   const value = (text: string) =>
     (text.startsWith(`${setting} `)
@@ -35,17 +35,17 @@ export function translationWords({ where, setting, said, becomes }: Translation)
 
 export interface Translated {
   readonly layer: Layer;
-  /** Those of the files as they were given that are of a site, and say all that a machine is told. */
+  /** The original files that have host-specific settings and are complete configurations. */
   readonly whole: readonly LayerFile[];
   readonly translations: readonly Translation[];
 }
 
 /**
- * Files with what belongs to a site (addresses, ports, names of machines, places of data and logs) as the machines of a
- * run have it. What can't be taken out of a file, such as the servers of a proxy, is refused: all such lines are named
- * at once, without what may be a secret.
+ * Replaces host-specific settings (addresses, ports, machine names, data and log paths) with the values
+ * of a run. A setting that cannot be removed from a file, such as the servers of a proxy, is an error.
+ * The error lists all such lines, with possible secrets masked.
  *
- * @param other what the files are compared with; of two files of one name the later counts
+ * @param other the files to compare with; if two have the same name, the later one is used
  */
 export function translated(
   what: string,
@@ -57,13 +57,13 @@ export function translated(
   const { layer, missing, ...found } = asFarAsPossible(given, own, other);
   if (missing.length > 0) {
     throw new UsageError(
-      `${what}: no machine of a run has what is run there:\n  ${missing.join('\n  ')}`,
+      `${what}: these lines need programs or modules that the machines of a run do not have:\n  ${missing.join('\n  ')}`,
       {
-        hint: 'Write a check with programs that every machine has, such as script "killall -0 haproxy" (or pidof, pgrep, curl); where today’s files have the same one, give them as --baseline. Leave modules out.',
+        hint: 'Write the check with a program that every machine has, such as script "killall -0 haproxy" (or pidof, pgrep, curl). If your current files have the same check, pass them as --baseline. Leave modules out.',
       },
     );
   }
-  // What is still there can't be taken out, or was written in a way that no line shows.
+  // The remaining host-specific settings cannot be removed, or are not on a line of their own.
   refuse(
     what,
     layer.files.flatMap((file) => strangeIn(file, own(file.system))),
@@ -72,7 +72,7 @@ export function translated(
   return { layer, ...found };
 }
 
-/** The same, where what can't be translated is left as it is: the product says what is wrong with it. */
+/** Like `translated`, but keeps what cannot be translated. The product then reports any error. */
 export function asFarAsPossible(
   given: Layer,
   own: OwnTexts,
@@ -98,7 +98,7 @@ export function asFarAsPossible(
     const isByLine = one.kind.settingsAreLines === true;
     return { file, all, strange: isByLine ? strangeIn(file, own(one.system)) : [] };
   });
-  // The text as it was given tells whether a file says everything.
+  // Whether a file is a complete configuration is decided from its original text.
   const whole = given.files.filter(
     ({ name, kind, text }, index) =>
       translationsOf(files[index]).length > 0 && kind.isWhole?.(name, text),
@@ -113,7 +113,7 @@ export function asFarAsPossible(
   };
 }
 
-/** A file after its own translator, if it has one, and what is left of a site in it, line by line. */
+/** A file after its product's translator, if any, and the host-specific lines that remain. */
 interface Looked {
   readonly file: LayerFile;
   readonly all: ForAll | undefined;
@@ -136,7 +136,7 @@ const translationsOf = (looked: Looked | undefined): readonly Translation[] =>
 interface Strange extends Owned {
   readonly where: string;
   readonly setting: FoundSetting;
-  /** What the scenario's own files say there. */
+  /** The values that the scenario's own files have for this key. */
   readonly meant: readonly string[];
 }
 
@@ -158,7 +158,9 @@ const ownedIn = ({ read, owned }: FileKind, texts: Files) =>
     return found === undefined ? [] : [{ ...found, setting }];
   });
 
-/** The only value there is, or none: of several each machine has its own. */
+/**
+ * The replacement value, if there is exactly one. If there are several, each machine has its own.
+ */
 const becomes = ({ meant }: Strange): string | undefined =>
   meant.length === 1 ? meant[0] : undefined;
 
@@ -173,7 +175,10 @@ function translationOf(strange: Strange): Translation {
   };
 }
 
-/** Lines keep their numbers: messages of a product speak of them. */
+/**
+ * Rewrites host-specific lines. Line numbers stay the same, because the product's messages refer to
+ * them.
+ */
 function rewritten(file: LayerFile, strange: readonly Strange[]): LayerFile {
   if (strange.length === 0) return file;
   const lines = file.text.split('\n');
@@ -202,14 +207,14 @@ function refuse(what: string, strange: readonly Strange[]): void {
   if (first === undefined) return;
   const sets = (one: Strange) => `${one.where} sets ${one.key} to '${shown(one)}'`;
   if (more.length === 0) {
-    throw new UsageError(`${what}: ${sets(first)}, which is the harness's to set`, {
+    throw new UsageError(`${what}: ${sets(first)}, which the harness must set`, {
       hint: hintFor(first),
     });
   }
   throw new UsageError(
-    `${what}: ${strange.length} lines set what is the harness's to set:\n${strange.map((one) => `  ${sets(one)}`).join('\n')}`,
+    `${what}: ${strange.length} lines set values that the harness must set:\n${strange.map((one) => `  ${sets(one)}`).join('\n')}`,
     {
-      hint: 'Leave them out, or write what stands there in fixtures/. What belongs to a site: docs/gate-files.md.',
+      hint: 'Leave them out, or use the values from fixtures/. For host-specific settings, see docs/gate-files.md.',
     },
   );
 }
@@ -219,17 +224,17 @@ function assertRequired(what: string, { files }: Layer): void {
     for (const { line, text: wanted, why } of kind.required ?? []) {
       if (line.test(text)) continue;
       throw new UsageError(`${what}: ${system}/${name} has no line '${wanted}': ${why}`, {
-        hint: 'Begin with the file of this name in fixtures/. What belongs to a site: docs/gate-files.md.',
+        hint: 'Start from the file of this name in fixtures/. For host-specific settings, see docs/gate-files.md.',
       });
     }
   }
 }
 
-/** By what its key is called one knows a password. */
+/** The value for display. It is masked if its key suggests a password. */
 const shown = ({ key, value }: Owned): string =>
   valueWithoutSecrets({ [key]: value }).value[key] ?? '';
 
 const hintFor = ({ key, meant }: Strange): string =>
   meant.length === 0
-    ? `Leave ${key} out: every machine gets its own. What belongs to a site: docs/gate-files.md.`
-    : `Leave ${key} out, or write what stands there in fixtures/: ${meant.join(' or ')}. What belongs to a site: docs/gate-files.md.`;
+    ? `Leave ${key} out: every machine gets its own. For host-specific settings, see docs/gate-files.md.`
+    : `Leave ${key} out, or use the value from fixtures/: ${meant.join(' or ')}. For host-specific settings, see docs/gate-files.md.`;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fileKinds } from './file-kinds.ts';
 import { unendedLines } from './unended-lines.ts';
 
-test('of files that HAProxy reads as one, each needs its last line end', () => {
+test('each of the files that HAProxy reads as one needs a final newline', () => {
   const kind = fileKinds().find(({ program }) => program === 'haproxy.cfg');
   if (kind === undefined) throw new RangeError('no files of HAProxy');
   const file = { system: 'edge', name: 'haproxy.cfg', path: 'haproxy.cfg', kind };

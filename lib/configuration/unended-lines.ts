@@ -1,8 +1,8 @@
 import type { LayerFile } from './layer.ts';
 
 /**
- * Last lines without a line end with which their product does not start, from 1; of a file that is several, the last line
- * of each.
+ * The numbers (from 1) of last lines whose missing newline prevents startup. In a merged file, the
+ * last line of each part is checked.
  */
 export function unendedLines({ kind, text, origins }: LayerFile): readonly number[] {
   const lines = text.split('\n');

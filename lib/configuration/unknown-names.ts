@@ -7,7 +7,10 @@ import type { KnownFile } from './file-kinds.ts';
 import { knownNamesOf, nearest } from './known-names.ts';
 import { productOf } from './product-of.ts';
 
-/** Before anything is taken for a site's: what nobody knows is nobody's. */
+/**
+ * Warnings about unknown settings. They are checked before translation, so a typo does not pass as
+ * host-specific.
+ */
 export function unknownNamesIn(
   kind: KnownFile,
   settings: readonly FoundSetting[],
@@ -20,14 +23,14 @@ export function unknownNamesIn(
     .filter((setting) => !isKnown(setting))
     .map((setting) => {
       const { near, isSlip } = guessAt(setting, names, told);
-      // One that it has elsewhere.
+      // The setting exists, but in another section.
       const isAstray = near === setting.name;
       const meant = isAstray ? undefined : near;
       const ending = meant === undefined ? '' : `; did you mean ${meant}?`;
-      const said = `${product}, as it is tested here, has no setting ${withoutSecrets(setting.written).text}${isAstray ? ' there' : ''}`;
+      const said = `the tested version of ${product} has no setting ${withoutSecrets(setting.written).text}${isAstray ? ' in this section' : ''}`;
       const about = { setting, ...(meant !== undefined && { meant }) };
       return isPassedOver(setting)
-        ? { ...about, words: `${said}, and passes it over${ending}`, isOfValue: true }
+        ? { ...about, words: `${said}, and ignores it${ending}`, isOfValue: true }
         : {
             ...about,
             ...(isSlip ? { isSlip } : { mayBeOfOtherVersion: true }),
@@ -37,7 +40,10 @@ export function unknownNamesIn(
     });
 }
 
-/** With more wrong letters it may be a name in its own right: MySQL's log_error_verbosity is no log_slow_verbosity. */
+/**
+ * The most wrong letters in a typo. With more it may be a real name: MySQL's log_error_verbosity is
+ * not a typo of log_slow_verbosity.
+ */
 const LETTERS_OF_A_SLIP = 2;
 
 interface Guess {

@@ -20,7 +20,7 @@ const namesIn = (inner: string) =>
     .files.map(({ name }) => name)
     .toSorted();
 
-test('what files include is found from any folder around them, however deep', () => {
+test('included files are found from any parent folder, at any depth', () => {
   write('etc/redis/redis.conf', 'include /etc/redis/site.conf\ninclude /etc/redis/conf.d/*.conf\n');
   write('etc/redis/site.conf', 'include "/etc/redis/redis-common.conf"\n');
   write('etc/redis/redis-common.conf', 'include /etc/redis/site.conf\n');
@@ -36,7 +36,7 @@ test('what files include is found from any folder around them, however deep', ()
   expect(readLayer('--candidate', folder).passedOver).toEqual(['etc/redis/unused.conf']);
 });
 
-test('a main file keeps its place, and a folder that was not given is no other one', () => {
+test('a main file keeps its path, and an include of a missing folder matches no other folder', () => {
   write('redis.conf', 'include /etc/redis/conf.d/*.conf\n');
   write('redis-more.conf', 'include /etc/redis/redis.conf\n');
   write('other.conf');

@@ -5,8 +5,8 @@ import type { LayerFile } from './layer.ts';
 import { isReadable } from './readable-files.ts';
 
 /**
- * An operator's files and, of the others in his folder, those that they include: a product reads them in their place.
- * Each lies below `included/`, by the path that it has on the operator's machine. A main file keeps its own place.
+ * The user's files, plus the files in the same folder that they include. An included file is stored
+ * below `included/`, under its path on the user's machine. A main file keeps its own path.
  *
  * @param all the paths of all files in the folder
  */
@@ -41,8 +41,9 @@ interface FoundFile {
 }
 
 /**
- * The files that an include names. Of its path as much as possible must be there, in a folder around the file that
- * includes: `/etc/redis/site.conf` is `etc/redis/site.conf`, `redis/site.conf`, or `site.conf` beside it.
+ * The files that match an include. The longest suffix of the path is tried first, in each parent
+ * folder of the including file: `/etc/redis/site.conf` is `etc/redis/site.conf`, `redis/site.conf`,
+ * or `site.conf` next to it.
  */
 function filesAt(pattern: string, includer: string, all: readonly string[]): readonly FoundFile[] {
   const steps = pattern.split('/').filter((step) => step !== '' && step !== '.');
@@ -55,7 +56,7 @@ function filesAt(pattern: string, includer: string, all: readonly string[]): rea
   );
   for (const [index] of steps.entries()) {
     const inner = steps.slice(index).join('/');
-    // `*.conf` by itself would be any file.
+    // A bare `*.conf` would match unrelated files.
     if (inner.startsWith('*')) return [];
     for (const folder of folders) {
       const found = all

@@ -6,7 +6,7 @@ import { fixtureFolder } from '../core/package-folder.ts';
 import { galeraLosses } from '../systems/galera/losses.ts';
 import { durabilityOf } from './durability.ts';
 
-/** The settings that a folder of these files has, by knob. */
+/** The durability settings of a folder with these files, by name. */
 function settingsIn(system: string, files: Readonly<Record<string, string>>) {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -17,7 +17,7 @@ function settingsIn(system: string, files: Readonly<Record<string, string>>) {
   }
 }
 
-test('our own files lose nothing in a power cut of Galera, and a second of Redis', () => {
+test('with the project’s files, a power cut loses nothing in Galera and one second in Redis', () => {
   expect(durabilityOf('galera', fixtureFolder('galera'))).toEqual([
     {
       ...{ system: 'galera', knob: 'innodb_flush_log_at_trx_commit', value: '1' },
@@ -51,13 +51,13 @@ test.each([
   ['log_bin\nsync-binlog = 1', '1', 'nothing'],
   ['log_bin\nsync_binlog=100', '100', 'the last writes'],
   ['skip-log-bin\nsync_binlog=0', 'no log_bin', 'nothing'],
-])('a binary log keeps what it has flushed: %s', (lines, value, loses) => {
+])('a binary log keeps what was flushed: %s', (lines, value, loses) => {
   const texts = new Map([['my.cnf', `[mysqld]\n${lines}\n`]]);
   const found = galeraLosses(texts).find(({ knob }) => knob === 'sync_binlog');
   expect(found).toMatchObject({ value, loses: expect.stringContaining(loses) });
 });
 
-test('a directive of Redis is the same in any spelling', () => {
+test('a Redis directive is recognized in any spelling', () => {
   const text = 'AppendOnly\tYES\nappendfsync   "always"\nMIN-SLAVES-TO-WRITE 1\n';
   expect(settingsIn('redis', { 'redis.conf': text })).toEqual({
     ...{ appendonly: 'yes', appendfsync: 'always' },
@@ -65,11 +65,11 @@ test('a directive of Redis is the same in any spelling', () => {
   });
 });
 
-test('without a line it is the product’s own', () => {
+test('the product’s default applies if no line sets it', () => {
   expect(settingsIn('rabbitmq', {})).toEqual({ cluster_partition_handling: 'ignore' });
   expect(settingsIn('redis', {})).toMatchObject({ appendonly: 'no' });
 });
 
-test('of other systems nothing is known', () => {
+test('other systems have no known durability settings', () => {
   expect(durabilityOf('edge', fixtureFolder('edge'))).toEqual([]);
 });

@@ -8,18 +8,18 @@ import { foretell } from './foretell.ts';
 const scenarios = await loadScenarios();
 const named = (name: string) => scenarios.filter((one) => one.name === name).flatMap(foretell);
 
-test('a part names the line that sets it', () => {
+test('each part of a prediction names the line that sets it', () => {
   const [setting] = named('galera-kill')[0]?.parts[0]?.settings ?? [];
   expect(setting).toMatchObject({ name: 'evs.suspect_timeout', file: 'galera/galera.cnf' });
   const lines = readFileSync(fixtureFolder('galera/galera.cnf'), 'utf8').split('\n');
   expect(lines[(setting?.line ?? 0) - 1]).toContain(`evs.suspect_timeout=${setting?.value}`);
 });
 
-test('what has no end has no number', () => {
+test('an unlimited outage has no maximum', () => {
   expect(named('pacemaker-unmonitored')[0]).toMatchObject({ minMs: null, maxMs: null });
 });
 
-test('every product with timers has one that its own files set, and a prediction that names it', () => {
+test('every product with timers sets one in its own files, and a prediction names it', () => {
   const some = ['control-plane-power', 'ceph-silence', 'pacemaker-power'].flatMap(named);
   const files = some.flatMap(({ parts }) => parts.flatMap(({ settings }) => settings));
   const withTimers = products.filter(({ recovery }) => recovery?.timers.length);

@@ -8,7 +8,10 @@ import type { OwnedPrediction } from './predict-blow.ts';
 import { predictOutage } from './predict-outage.ts';
 import { type SetTimer, timersIn } from './timers-in.ts';
 
-/** Every recovery time that follows from the files of a scenario, with the settings that own its parts. */
+/**
+ * Every recovery time that can be predicted from a scenario's files, with the settings that
+ * determine each part.
+ */
 export function foretell(scenario: Scenario): Foretold[] {
   const { schedule, workloads, topology } = scenario;
   const layersOf = (system: string) => ownLayers(topology, system);
@@ -26,7 +29,7 @@ export function foretell(scenario: Scenario): Foretold[] {
   );
 }
 
-/** That of the timer with which it begins. */
+/** The detection mechanism of the prediction's first timer. */
 const wayOf = ({ system, parts: [first] }: OwnedPrediction): string | undefined =>
   productNamed(system)?.recovery?.timers.find(({ owns }) => owns.test(first?.knob ?? ''))?.way;
 

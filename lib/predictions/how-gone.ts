@@ -3,14 +3,14 @@ import type { Blow } from '../core/schedule.ts';
 import type { Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 
-/** What is gone, and whose that is. */
+/** The machine or service that is lost, and the affected systems. */
 export interface Gone extends Loss {
   readonly systems: readonly string[];
 }
 
 type Way = Pick<Loss, 'how' | 'returns'>;
 
-/** How a fault lets what it befalls go; nothing of those that only harm it. */
+/** How each fault takes its target down. Faults that only degrade a target are not listed. */
 const ways: Readonly<Record<string, Way>> = {
   kill: { how: 'dies', returns: 'anew' },
   stop: { how: 'leaves', returns: 'anew' },
@@ -24,7 +24,10 @@ const ways: Readonly<Record<string, Way>> = {
 /** Of the faults that have a prediction, those that affect every service, whichever the target names. */
 const OF_MACHINES = ['reboot', 'power-cycle', 'unplug', 'partition'];
 
-/** What is lost, where it is one machine alone; undefined where nothing is that could be predicted. */
+/**
+ * What a fault takes down, if it affects one machine at a time. Undefined if no prediction is
+ * possible.
+ */
 export function howGone({ fault, target }: Blow, { machines }: Topology): Gone | undefined {
   const way = wayOf(fault);
   const role = roleOf(target);
@@ -47,17 +50,17 @@ export const lostService = ({
 }: Pick<Blow, 'fault' | 'target'>): string | undefined =>
   OF_MACHINES.includes(fault.kind) ? undefined : target.service;
 
-/** How a fault lets all go whom it befalls. */
+/** How a fault takes its targets down. */
 export const wayOf = ({ kind, settings }: Blow['fault']): Way | undefined =>
   kind === 'partition' ? cutOff(settings) : ways[kind];
 
-/** A machine that all others are cut from, both ways, is silent to them. */
+/** A machine that is isolated in both directions appears silent to the others. */
 const cutOff = ({ shape, direction, clients }: Blow['fault']['settings']): Way | undefined =>
   shape === 'isolate' && direction === 'both' && clients !== 'with-targets'
     ? { how: 'silent', returns: 'as it was' }
     : undefined;
 
-/** Which role the one machine has that a target meets at a time; undefined where it meets several. */
+/** The role of the targeted machine. Undefined if the target selects several machines at once. */
 export function roleOf({ selection, order }: Target): Loss['role'] | undefined {
   switch (selection.select) {
     case 'role':

@@ -4,7 +4,10 @@ import type { Selection } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 import { lostService, wayOf } from './how-gone.ts';
 
-/** What a system loses where a blow falls on several machines at once; undefined where that may be nothing. */
+/**
+ * What a system loses if a fault affects several machines at once. Undefined if it may lose
+ * nothing.
+ */
 export function howManyGone(
   { fault, target }: Blow,
   { machines }: Topology,
@@ -30,7 +33,10 @@ export function howManyGone(
   return { ...way, count, ...(service === undefined ? {} : { service }) };
 }
 
-/** Whoever else could be meant is hit first. */
+/**
+ * The minimum number of the system's machines that are hit: assumes that other machines are
+ * selected first.
+ */
 function leastHit(selection: Selection, own: readonly string[], meant: readonly string[]): number {
   if (selection.select === 'named') {
     return own.filter((name) => selection.names.includes(name)).length;
@@ -49,7 +55,7 @@ function hitBy(selection: Selection, machines: number): number {
       return Math.ceil(machines / 2) - 1;
     case 'some':
       return selection.count;
-    // How many have a role is not known before.
+    // The number of machines with a role is not known in advance.
     default:
       return 0;
   }

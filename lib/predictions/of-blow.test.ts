@@ -118,11 +118,11 @@ test.each<[string, Topology, FaultSpec, Target, string, number]>([
     predictRabbitmqQuorumSilence(fixtureFolder('rabbitmq')).maxMs,
   ],
   [
-    'the holder is silent',
+    'the VRRP master is silent',
     edge(),
     silent,
     primary,
-    'holder silent',
+    'VRRP master silent',
     predictEdgeLoss('holder-silent').maxMs,
   ],
   [
@@ -154,7 +154,7 @@ test.each<[string, Topology, FaultSpec, Target, string, number]>([
     ceph(),
     killed,
     service('osd', one()),
-    'an OSD that is gone',
+    'an OSD that is down',
     predictCephLoss('osd-killed').maxMs,
   ],
   [
@@ -162,7 +162,7 @@ test.each<[string, Topology, FaultSpec, Target, string, number]>([
     ceph(),
     silent,
     primary,
-    'a machine that is silent',
+    'a machine that stops responding',
     predictCephLoss('machine-silent').maxMs,
   ],
 ])('%s: predicted from the configuration', (_, topology, fault, target, of, maxMs) => {
@@ -171,8 +171,8 @@ test.each<[string, Topology, FaultSpec, Target, string, number]>([
   ]);
 });
 
-/** Each second of suspect_timeout may be waited for twice. */
-test('from the files that are on top, too', () => {
+/** The cluster may wait for suspect_timeout twice. */
+test('overlay files are used too', () => {
   writeFileSync(
     join(folder, 'zz.cnf'),
     '[mysqld]\nwsrep_provider_options = "evs.suspect_timeout=PT9S"\n',
@@ -182,7 +182,7 @@ test('from the files that are on top, too', () => {
   expect((slow?.maxMs ?? 0) - (usual?.maxMs ?? 0)).toBe(seconds(2 * 4));
 });
 
-test('a queue without a type is lost for as long as one of the kind that the files name', () => {
+test('a queue without a type is unavailable for as long as one of the configured default type', () => {
   writeFileSync(join(folder, 'zz.conf'), 'default_queue_type = quorum\n');
   const plain = rabbitmq({ version: '4', queue: 'plain', overlays: [folder] });
   expect(predicted(plain, silent, primary)).toEqual(
@@ -190,22 +190,22 @@ test('a queue without a type is lost for as long as one of the kind that the fil
   );
 });
 
-test('a silence that is over before anybody misses it costs no more than itself', () => {
+test('a silent node that returns before detection causes an outage no longer than the fault', () => {
   expect(predicted(galera(), pause({ lasts: seconds(2) }), one())).toEqual([
-    { system: 'galera', of: 'a node that is silent: healed before it is missed', maxMs: 2_000 },
+    { system: 'galera', of: 'a node that is silent: healed before it is detected', maxMs: 2_000 },
   ]);
 });
 
-test('what nobody takes over costs at least what it lasts', () => {
+test('without failover, the outage lasts at least as long as the fault', () => {
   writeFileSync(join(folder, 'redis-own.conf'), 'rename-command CONFIG ""\n');
   const group = redisSentinel({ overlays: [folder] });
-  const of = 'the primary; or longer, as only its return ends it';
+  const of = 'the primary; or longer, because the outage ends only when the node returns';
   expect(predictionsOf(at(0, killed, primary), group)).toMatchObject([
     { of, prediction: { minMs: seconds(20), maxMs: seconds(20) } },
   ]);
 });
 
-describe('Galera nodes that do not save who they were', () => {
+describe('Galera nodes that do not save the primary component', () => {
   const unsaved = () => {
     const own = join(folder, 'unsaved');
     mkdirSync(own, { recursive: true });
@@ -225,7 +225,7 @@ describe('Galera nodes that do not save who they were', () => {
     expect(predicted(galera(), killed, target)).toEqual([]);
   });
 
-  test('nor does one of a pair', () => {
+  test('nor does one node of a pair', () => {
     const pair = galera({ nodes: 2, arbitrators: 0, overlays: unsaved() });
     expect(predicted(pair, killed, one())).toEqual(never);
   });
@@ -234,19 +234,19 @@ describe('Galera nodes that do not save who they were', () => {
     ['a minority', killed, minority()],
     ['a majority that was only frozen', pause({ lasts: seconds(60) }), majority()],
     ['all, one after another', killed, staggered(all(), seconds(30))],
-  ])('%s is another matter', (_, fault, target) => {
+  ])('%s is predicted differently', (_, fault, target) => {
     expect(predicted(galera({ overlays: unsaved() }), fault, target)).toEqual([]);
   });
 });
 
-test('a controller takes its part of every system along, and whose role is not meant is not known', () => {
+test('losing a controller affects every system, and the role is known only in the targeted system', () => {
   const found = predicted(controlPlane(), silent, role('primary', { of: 'edge' }));
   expect(found.map(({ system, of }) => [system, of])).toEqual([
     ['galera', 'a node that is silent'],
     ['rabbitmq', 'the queue’s leader, if it is that one'],
     ['redis', 'the primary, if it is that one'],
-    ['keystone', 'a machine with what it stands on, if it is that one'],
-    ['edge', 'holder silent'],
+    ['keystone', 'a machine with its dependencies, if it is that one'],
+    ['edge', 'VRRP master silent'],
   ]);
 });
 
@@ -270,11 +270,11 @@ test.each<[string, Topology, FaultSpec, Target]>([
     killed,
     service('keepalived', primary),
   ],
-])('%s: no configuration says what it costs', (_, topology, fault, target) => {
+])('%s: the configuration gives no prediction', (_, topology, fault, target) => {
   expect(predicted(topology, fault, target)).toEqual([]);
 });
 
-test('nothing is foretold of systems that the machine does not run', () => {
+test('nothing is predicted for systems that the machine does not run', () => {
   const cloud = controlPlane({ services: 'all' });
   const of = (target: Target) =>
     predictionsOf(at(0, powerCycle({ offFor: seconds(20) }), target), cloud).map(

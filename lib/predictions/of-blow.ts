@@ -7,31 +7,31 @@ import { productNamed } from '../systems/index.ts';
 import { type Gone, howGone, roleOf } from './how-gone.ts';
 import { howManyGone } from './how-many-gone.ts';
 
-/** What a system's configuration predicts of a blow. */
+/** The effect of a fault, as predicted from a system's configuration. */
 export interface BlowPrediction {
   readonly system: string;
-  /** What it is the cost of, and on what condition. */
+  /** The event that is predicted, and any condition. */
   readonly of: string;
   readonly prediction: Prediction;
-  /** The same if the blow lasted long enough to be missed. */
+  /** The prediction if the fault lasted long enough to be detected. */
   readonly uncut: Prediction;
   /** `service`: how long clients wait. `return`: how long the node takes to come back. */
   readonly about: 'service' | 'return';
-  /** Whether it falls on the one that matters; else it may also cost nothing. */
+  /** Whether the fault certainly hits the node that matters. Otherwise there may be no outage. */
   readonly sure: boolean;
-  /** Whether it is no shorter for what comes back before. */
+  /** Whether the outage lasts as long even if the fault is healed earlier. */
   readonly outlasts: boolean;
 }
 
-/** Where a system's files lie. */
+/** Returns the folders of a system's files. */
 export type LayersOf = (system: string) => Layers;
 
 /**
- * What each system's configuration says of a blow that takes one machine at a time, or one service; of several at
- * once, where that is known.
+ * Each system's prediction for a fault that affects one machine or one service at a time. Faults on
+ * several machines at once are predicted if the product has a formula for them.
  *
- * @param layersOf where other files than the topology's own are meant
- * @param clientsOf the system whose clients are meant: a proxy checks each service by timers of its own
+ * @param layersOf the files to use instead of the topology's own
+ * @param clientsOf the system whose clients to predict for: a proxy has separate check timers for each service
  */
 export function predictionsOf(
   blow: Blow,
@@ -127,14 +127,17 @@ function isElsewhere(
   );
 }
 
-/** A machine that goes takes every system along; a service its own. */
+/**
+ * Whether a loss affects a system. Losing a machine affects all systems, losing a service only its
+ * own.
+ */
 const isHit = (system: string, { service, systems }: Gone): boolean =>
   service === undefined ||
   (systems.includes(system) && (productNamed(system)?.costs?.carrier ?? service) === service);
 
 /**
- * A silence that ends before anybody has missed it is waited for, and that is all. Where nothing else ends it, the
- * return of what is lost does.
+ * Limits a prediction by the fault's duration. If a silent node returns before its failure is
+ * detected, clients only wait that long. An outage without failover ends when the node returns.
  */
 function inTime(
   { of, prediction, outlasts }: FoundCost,
@@ -149,18 +152,18 @@ function inTime(
   const foundOut = foundOutMs(prediction);
   if (gone?.how === 'silent' && lastsMs < foundOut && Number.isFinite(foundOut)) {
     return {
-      of: `${of}: healed before it is missed`,
-      prediction: lasts('healed before that', 0),
+      of: `${of}: healed before it is detected`,
+      prediction: lasts('healed before detection', 0),
     };
   }
   if (Number.isFinite(prediction.maxMs)) return { of, prediction };
   return {
-    of: `${of}; or longer, as only its return ends it`,
-    prediction: lasts('its return', Math.min(prediction.minMs, lastsMs)),
+    of: `${of}; or longer, because the outage ends only when the node returns`,
+    prediction: lasts('until the node returns', Math.min(prediction.minMs, lastsMs)),
   };
 }
 
-/** The folders of a system's files, each on top of the one before. */
+/** The folders of a system's files. Each overrides the one before. */
 export function ownLayers({ machines }: Topology, system: string): readonly string[] {
   const services = machines.flatMap((machine) => machine.services);
   const config = services.find((one) => one.system === system && one.config !== undefined)?.config;

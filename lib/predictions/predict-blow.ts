@@ -5,24 +5,30 @@ import type { Workload } from '../core/workload.ts';
 import { productNamed } from '../systems/index.ts';
 import { type LayersOf, predictionsOf } from './of-blow.ts';
 
-/** Where the configuration files of a system lie. */
+/** Returns the folder of a system's configuration files. */
 export type FolderOf = (system: string) => string;
 
-/** With the system whose files it follows from: that of the workload, or the one in front of it. */
+/**
+ * A prediction, and the system whose files it comes from: the workload's system, or one that it
+ * depends on.
+ */
 export interface OwnedPrediction extends Prediction {
   readonly system: string;
 }
 
-/** No time: a formula could not read a file, or the blow is over first. */
+/**
+ * The reason why no time is predicted: a formula could not read a file, or the fault is healed
+ * first.
+ */
 export interface Unpredicted {
   readonly why: string;
-  /** What it would take if the blow lasted long enough. */
+  /** The prediction if the fault lasted long enough. */
   readonly else?: Prediction;
 }
 
 /**
- * How long this workload's operations should stop after this blow (rto.all), from the files alone; undefined where no
- * formula is known: for most that befalls more than one machine, for instance.
+ * Predicts from the files alone how long a workload's operations stop after a fault (rto.all).
+ * Undefined if there is no formula, as for most faults that affect more than one machine.
  */
 export function predictBlow(
   {
@@ -36,7 +42,7 @@ export function predictBlow(
   },
   layersOf: LayersOf,
 ): OwnedPrediction | Unpredicted | undefined {
-  // What one of several steps costs is not told apart.
+  // The steps of a rolling fault are not predicted separately.
   if (blow.target.order.order !== 'together') return undefined;
   const costs = productNamed(system)?.costs;
   if (costs?.exempts?.(settings ?? {}) === true) return undefined;
@@ -57,7 +63,7 @@ export function predictBlow(
   return later?.isOverFirst ? { why: HEALED_FIRST, else: later.time } : later?.time;
 }
 
-const HEALED_FIRST = 'nobody notices before it is over';
+const HEALED_FIRST = 'the fault is healed before it is detected';
 
 interface Foretold {
   readonly time: OwnedPrediction;
@@ -65,7 +71,7 @@ interface Foretold {
   readonly outlasts: boolean;
 }
 
-/** Two things are noticed independently of each other: the later one counts. */
+/** Two failures are detected independently, so the later recovery counts. */
 function laterOf(own: Foretold, other: Foretold | undefined): Foretold {
   if (other === undefined || other.isOverFirst) return own;
   if (own.isOverFirst) return other.outlasts ? other : own;

@@ -6,7 +6,10 @@ import { productNamed } from '../systems/index.ts';
 import { howGone } from './how-gone.ts';
 import { type OwnedPrediction, predictBlow } from './predict-blow.ts';
 
-/** As `predictBlow`, or by the settings of clients where those decide; undefined of files that can't be read. */
+/**
+ * Like `predictBlow`, but falls back to the clients' settings. Undefined if the files cannot be
+ * read.
+ */
 export const predictOutage: typeof predictBlow = (of, layersOf) =>
   unlessUnreadable(() => predictBlow(of, layersOf)) ??
   byClients(of.blow, of.workload, of.scenario.topology);
@@ -22,7 +25,7 @@ function byClients(
   return found && found.minMs <= blow.fault.lastsMs ? { ...found, system } : undefined;
 }
 
-/** A value that no formula can read is the product's to complain of, when it starts. */
+/** Ignores a value that a formula cannot read. The product reports it at startup. */
 function unlessUnreadable<T>(predict: () => T): T | undefined {
   try {
     return predict();

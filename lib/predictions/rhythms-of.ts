@@ -7,7 +7,7 @@ import { productNamed } from '../systems/index.ts';
 import { howGone, roleOf } from './how-gone.ts';
 import { ownLayers } from './of-blow.ts';
 
-/** Every timer of a topology that goes round, by its files. */
+/** Every periodic timer of a topology, according to its files. */
 export const rhythmsOf = (topology: Topology): readonly SystemRhythm[] =>
   topology.systems.flatMap(({ name: system }) =>
     (productNamed(system)?.rhythms?.(ownLayers(topology, system), topology) ?? []).map((one) => ({
@@ -16,7 +16,7 @@ export const rhythmsOf = (topology: Topology): readonly SystemRhythm[] =>
     })),
   );
 
-/** Those that a blow meets: first what can be seen, and of that the longest period. */
+/** The periodic timers that matter for a fault: observable ones first, then by longest period. */
 export function rhythmsMetBy(blow: Blow, topology: Topology): readonly SystemRhythm[] {
   const loss = howGone(blow, topology);
   const meeting = { fault: blow.fault.kind, loss, isOfMany: roleOf(blow.target) === undefined };
@@ -27,7 +27,10 @@ export function rhythmsMetBy(blow: Blow, topology: Topology): readonly SystemRhy
     .toSorted((one, other) => isSeen(other) - isSeen(one) || other.periodMs - one.periodMs);
 }
 
-/** Those that blows wait for; UsageError where one is not there, or can't be seen. */
+/**
+ * The timers that faults can wait for. Throws UsageError if a fault names one that is missing or
+ * not observable.
+ */
 export function awaitedRhythms({ schedule, topology }: Scenario): readonly SystemRhythm[] {
   if (schedule.every(({ tick }) => tick === undefined)) return [];
   const seen = rhythmsOf(topology).filter(({ sources }) => sources !== undefined);
@@ -35,10 +38,10 @@ export function awaitedRhythms({ schedule, topology }: Scenario): readonly Syste
   const problems = schedule.flatMap(({ tick }, index) =>
     tick === undefined || names.includes(tick.of)
       ? []
-      : `blow ${index + 1}: expected a timer whose ticks can be seen, found '${tick.of}'`,
+      : `fault ${index + 1}: expected a timer whose ticks can be observed, found '${tick.of}'`,
   );
   if (problems.length === 0) return seen;
   throw new UsageError(problems.join('\n'), {
-    hint: `With these files ${topology.name} has: ${names.join(', ') || 'none'} (docs/sweep.md).`,
+    hint: `With these files, ${topology.name} has these timers: ${names.join(', ') || 'none'} (docs/sweep.md).`,
   });
 }

@@ -8,7 +8,7 @@ export interface SetTimer {
   readonly setting: FoundSetting;
 }
 
-/** The timers that a system's files set: in each section the line that counts. */
+/** The timers that a system's files set. The last line in each section wins. */
 export function timersIn(system: string, texts: Texts): readonly SetTimer[] {
   const { files = [], recovery } = productNamed(system) ?? {};
   return files.flatMap(({ program, read }) => {

@@ -48,14 +48,17 @@ async function request(status: number) {
   return await client.invoke({ f: 'get', value: url });
 }
 
-test.each([200, 204, 301, 404, 499])('an answer of %i is good: somebody serves', async (status) => {
-  expect(await request(status)).toEqual({
-    ...{ type: 'ok', machine: 'web', value: { backend: null, status } },
-  });
-});
+test.each([200, 204, 301, 404, 499])(
+  'status %i is a success, because a server responded',
+  async (status) => {
+    expect(await request(status)).toEqual({
+      ...{ type: 'ok', machine: 'web', value: { backend: null, status } },
+    });
+  },
+);
 
 test.each([500, 502, 503])(
-  'an answer of %i is none, and may have been served all the same',
+  'status %i is not a success, but the request may have been processed',
   async (status) => {
     expect(await request(status)).toMatchObject({
       ...{ type: 'info', error: { code: `HTTP_${status}` }, value: { status } },
@@ -63,7 +66,7 @@ test.each([500, 502, 503])(
   },
 );
 
-test('a virtual host is asked by the name that it knows, for the whole path', async () => {
+test('a request has the virtual host’s name and the whole path', async () => {
   await request(200);
   expect(asked.at(-1)).toMatchObject({
     url: '/health?deep=1',
@@ -71,7 +74,7 @@ test('a virtual host is asked by the name that it knows, for the whole path', as
   });
 });
 
-test('where nobody listens, nothing was sent', async () => {
+test('if nothing listens, the request was not sent', async () => {
   const port = await listen(createServer());
   servers.pop()?.close();
   const url = `http://web:${port}/`;
@@ -81,7 +84,7 @@ test('where nobody listens, nothing was sent', async () => {
   });
 });
 
-test('a port that accepts is good, one that refuses certainly is not', async () => {
+test('an accepted connection is a success, and a refused one a definite failure', async () => {
   const port = await listen(createServer((socket) => socket.on('error', () => undefined)));
   const knock = async () => {
     const value = `web:${port}`;
@@ -95,8 +98,8 @@ test('a port that accepts is good, one that refuses certainly is not', async () 
   expect(await knock()).toMatchObject({ type: 'fail', error: { code: 'ECONNREFUSED' } });
 });
 
-test('where a port is not answered, nobody knows', async () => {
-  // The range set aside for documentation: nobody is there.
+test('if a port does not respond, the result is indeterminate', async () => {
+  // The address range reserved for documentation: no host uses it.
   const nowhere = [{ name: 'web', address: '192.0.2.1' } as Machine];
   await using client = connects(project).open(nowhere, {
     ...lane({ port: 'web:9' }),
@@ -107,7 +110,7 @@ test('where a port is not answered, nobody knows', async () => {
   expect(outcome).toHaveProperty('error');
 });
 
-test('a service of which nothing is known has no role and no redundancy', async () => {
+test('an unknown service has no role and no redundancy', async () => {
   const service = { name: 'web', state: async () => ({ told: { container: 'running' } }) };
   const machine = { name: 'web', services: [service] } as unknown as Machine;
   const { watch, redundancy } = attachedSystem(project);
@@ -123,7 +126,7 @@ test('a service of which nothing is known has no role and no redundancy', async 
   expect(redundancy(new Map([['web', paused]])).full).toBe(false);
 });
 
-test('who can’t be asked is told before anything is', () => {
+test('an invalid destination is rejected before any request', () => {
   const { requests, tcp } = attachedSystem(project).vocabularies;
   expect(requests?.refuses?.({})).toContain('url=http://');
   expect(requests?.refuses?.({ url: 'http://web/' })).toBeUndefined();

@@ -18,8 +18,8 @@ import {
 } from './destination.ts';
 
 /**
- * Connects to a port of a project and hangs up: each operation on a connection of its own, so that one
- * that hangs holds up no other. Nothing is sent.
+ * The `tcp` data model: connects to a port of a project and disconnects without sending anything.
+ * Each operation has its own connection, so one that hangs does not block others.
  */
 export const connects = (project: AttachedProject): Vocabulary =>
   vocabularyAt(
@@ -35,13 +35,13 @@ function askedOf({ port }: WorkloadSettings, project: AttachedProject): Destinat
 
 type Patience = Pick<LaneOptions, 'clock' | 'timeoutMs'>;
 
-/** Tries the next door where one did not let it in. */
+/** A client that moves on to the next endpoint after a failed connection. */
 function clientOf(doors: readonly Door[], patience: Patience): Client {
   let attempts = 0;
   return {
     invoke: async () => {
       const door = doors[attempts % doors.length];
-      if (door === undefined) throw new RangeError('a client needs a door');
+      if (door === undefined) throw new RangeError('a client needs an endpoint');
       const outcome = await knock(door, patience);
       if (outcome.type !== 'ok') attempts += 1;
       return outcome;
@@ -50,7 +50,7 @@ function clientOf(doors: readonly Door[], patience: Patience): Client {
   };
 }
 
-/** Nobody can have accepted then. */
+/** After these errors, the connection was certainly not accepted. */
 const DEFINITE: readonly string[] = ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH'];
 
 function knock(

@@ -20,11 +20,11 @@ test.each([
   ['a service, and all of its replicas', 'web', 80, { machines: ['web-1', 'web-2'], port: 80 }],
   ['one of them', 'web-2', 80, { machines: ['web-2'], port: 80 }],
   ['a service that shares a network', 'side', 9, { machines: ['web-2'], port: 9 }],
-])('a name means %s', (_, host, port, destination) => {
+])('a name resolves to %s', (_, host, port, destination) => {
   expect(at(host, port)).toEqual(destination);
 });
 
-test('a published port is asked on this host, by whatever it is called', () => {
+test('a published port is reached on this host, under any name of the host', () => {
   const destination = { machines: ['web-1'], address: '127.0.0.1', port: 8080 };
   expect(at('localhost', 8080)).toEqual(destination);
   expect(at('127.0.0.1', 8080)).toEqual(destination);
@@ -32,20 +32,20 @@ test('a published port is asked on this host, by whatever it is called', () => {
 });
 
 test.each([
-  ['a host of somebody else', 'example.com', 80],
-  ['a port of this host that is nobody’s of the project', 'localhost', 22],
+  ['an external host', 'example.com', 80],
+  ['a host port that the project does not publish', 'localhost', 22],
   ['a published port at another address', '127.0.0.1', 8443],
-])('%s is never asked', (_, host, port) => {
+])('%s is rejected', (_, host, port) => {
   expect(at(host, port)).toEqual({
-    because: `expected a service of shop (web, side, agent) or a port that one publishes (127.0.0.1:8080, 10.1.2.3:8443), found ${host}:${port}`,
+    because: `expected a service of shop (web, side, agent) or a published port (127.0.0.1:8080, 10.1.2.3:8443), found ${host}:${port}`,
   });
 });
 
-test('one without a network of its own is asked where it publishes a port', () => {
+test('a machine without its own network is reached through a published port', () => {
   expect(at('agent', 80)).toMatchObject({ because: expect.stringContaining('found agent') });
 });
 
-test('clients begin with different replicas, at the address that each has when they connect', () => {
+test('clients start with different replicas, and use the current address of each', () => {
   const addresses = new Map([
     ['web-1', '172.18.0.2'],
     ['web-2', '172.18.0.3'],

@@ -2,16 +2,18 @@ import { type AttachedProject, placesOf } from '../../core/attached-project.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { Client, LaneOptions, Vocabulary, WorkloadSettings } from '../../core/system.ts';
 
-/** Whom a client of a project connects to. */
+/** What a client of an attached project connects to. */
 export interface Destination {
-  /** Machines that may answer, each at its own address as it is now; in the order of the project. */
+  /**
+   * The machines that may respond, in the project's order. Each is reached at its current address.
+   */
   readonly machines: readonly string[];
-  /** The address of this host that leads to the only machine; absent for the machine's own. */
+  /** The host address of a published port. Absent if the machine's own address is used. */
   readonly address?: string;
   readonly port: number;
 }
 
-/** Why nobody may be asked there, as one sentence. */
+/** Why an address is not a valid destination, in one sentence. */
 export interface Nowhere {
   readonly because: string;
 }
@@ -19,8 +21,8 @@ export interface Nowhere {
 const THIS_HOST = ['localhost', '127.0.0.1', '0.0.0.0', '::1'];
 
 /**
- * Whom `host:port` means in a project: a service by its name, a machine by its name, or a port that one
- * of them publishes on this host. Nobody else is ever asked: load is for what was attached.
+ * Resolves `host:port` in a project: a service name, a machine name, or a port published on this
+ * host. Anything else is rejected, so that load only goes to the attached project.
  */
 export function destinationOf(
   { host, port }: { readonly host: string; readonly port: number },
@@ -49,16 +51,16 @@ function atMachines(
   if (lonely === undefined) return { machines: machines.map(({ name }) => name), port };
   const why =
     lonely.network === 'host'
-      ? 'it lives in that of this host, where anybody may listen'
-      : 'ask a port that is published for it';
+      ? 'it uses the host network, where any process may be listening'
+      : 'use one of its published ports';
   return { because: `expected a machine with a network of its own, found ${lonely.name}: ${why}` };
 }
 
-/** Whether a port that is published at an address can be asked at another one. */
+/** Whether a port that is published on `address` can be reached at `host`. */
 const leadsTo = (address: string, host: string): boolean =>
   address === host || (THIS_HOST.includes(host) && THIS_HOST.includes(address));
 
-/** `a service of shop (web, db) or a port that one publishes (127.0.0.1:8080)`. */
+/** `a service of shop (web, db) or a published port (127.0.0.1:8080)`. */
 function known(project: AttachedProject): string {
   const places = placesOf(project);
   const names = [...new Set(places.map(({ service }) => service.name))];
@@ -67,11 +69,14 @@ function known(project: AttachedProject): string {
       ({ address, port }) => `${address === '0.0.0.0' ? '127.0.0.1' : address}:${port}`,
     ),
   );
-  const published = ports.length === 0 ? '' : ` or a port that one publishes (${ports.join(', ')})`;
+  const published = ports.length === 0 ? '' : ` or a published port (${ports.join(', ')})`;
   return `a service of ${project.project} (${names.join(', ')})${published}`;
 }
 
-/** The vocabulary of a service of which only the place is known; `read` finds that in a workload's settings. */
+/**
+ * A data model for a service of which only the address is known. `read` gets that from a workload's
+ * settings.
+ */
 export const vocabularyAt = <Asked extends object>(
   read: (settings: WorkloadSettings) => Asked | Nowhere,
   open: (asked: Asked, machines: readonly Machine[], options: LaneOptions) => Client,
@@ -88,14 +93,17 @@ export const vocabularyAt = <Asked extends object>(
   },
 });
 
-/** Where one connects now: clients begin with different machines. */
+/** The current address and port of one machine. */
 export interface Door {
   readonly name: string;
   readonly address: string;
   readonly port: number;
 }
 
-/** The doors of a destination, as a client of that number tries them. */
+/**
+ * The endpoints of a destination, in the order in which a client tries them. Clients start with
+ * different machines.
+ */
 export function doorsOf(
   { machines: names, address, port }: Destination,
   machines: readonly Machine[],
@@ -107,7 +115,7 @@ export function doorsOf(
     if (machine === undefined) throw new RangeError('a destination has machines');
     return {
       name: machine.name,
-      // Whatever address it has when somebody connects.
+      // Read the address on each connect, because it can change.
       get address() {
         return address ?? machine.address;
       },

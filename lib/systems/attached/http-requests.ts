@@ -13,17 +13,17 @@ import {
 } from './destination.ts';
 
 const BACK_OFF_MS = 50;
-/** Instead of the kernel's own repetition of its SYN after a second. */
+/** Retry sooner than the kernel, which retransmits a SYN after one second. */
 const CONNECT_WITHIN_MS = 500;
-/** Long enough for the lane to give up first. */
+/** Long enough for the client to time out first. */
 const ANSWER_WITHIN_MS = 60_000;
-/** From here on a status says that the server has failed. */
+/** The first status code that means a server error. */
 const SERVER_ERROR = 500;
 const HTTP_PORT = 80;
 
 /**
- * GET requests to a URL of a project, over a connection that each lane keeps. Nothing is known of the
- * service: what is answered below 500 is good, whatever it says.
+ * GET requests to a URL of a project, with one persistent connection per client. The service is
+ * unknown, so any status below 500 is a success, whatever the body.
  */
 export const httpRequests = (project: AttachedProject): Vocabulary =>
   vocabularyAt(
@@ -41,7 +41,7 @@ export const httpRequests = (project: AttachedProject): Vocabulary =>
 
 interface Asked {
   readonly destination: Destination;
-  /** As a virtual host knows itself. */
+  /** The Host header, for virtual hosts. */
   readonly host: string;
   readonly path: string;
 }
@@ -80,10 +80,10 @@ async function openSession(door: Door, { host, path }: Asked, withinMs: number):
   };
 }
 
-/** What an error status says nobody knows here: it may have been done all the same. */
+/** A 5xx status is indeterminate: the request may have been processed. */
 function outcomeOf(status: number, { name: machine }: Door): Outcome {
   const value = { backend: null, status };
   if (status < SERVER_ERROR) return { type: 'ok', machine, value };
-  const error = { code: `HTTP_${status}`, message: 'the server’s own answer' };
+  const error = { code: `HTTP_${status}`, message: 'error response from the server' };
   return { type: 'info', machine, error, value };
 }

@@ -6,12 +6,12 @@ import { connects } from './connects.ts';
 import { httpRequests } from './http-requests.ts';
 
 /**
- * Containers that somebody else has started, as a system of which nothing is known but whether they run:
- * no role, no redundancy, nothing that could be read in the end.
+ * Containers that were started outside the harness, as a system. Only their running state is known:
+ * there are no roles, no redundancy and no final read.
  */
 export const attachedSystem = (project: AttachedProject): System => ({
   name: ATTACHED_SYSTEM,
-  // They run already, and go on running.
+  // The containers are already running, and are left running.
   form: async () => undefined,
   stop: async () => undefined,
   watch: watchContainers,
@@ -19,7 +19,7 @@ export const attachedSystem = (project: AttachedProject): System => ({
   vocabularies: { requests: httpRequests(project), tcp: connects(project) },
 });
 
-/** Where the engine says that a container is neither stopped nor paused. */
+/** Docker's state for a container that is neither stopped nor paused. */
 const RUNNING = 'running';
 
 function watchContainers(machine: Machine): Watcher {
@@ -38,14 +38,14 @@ function watchContainers(machine: Machine): Watcher {
 
 type Told = Readonly<Record<string, Fact>>;
 
-/** An engine that does not answer is an observation as well. */
+/** The container's state. If Docker does not respond, that is recorded as an observation too. */
 const stateOf = (service: Machine['services'][number]): Promise<Told> =>
   service.state().then(
     ({ told = {} }) => told,
-    () => ({ container: 'nobody can tell' }),
+    () => ({ container: 'unknown' }),
   );
 
-/** With the name of the service where a machine has several. */
+/** Prefixes the facts with the service name if a machine has several services. */
 function named(
   told: Told,
   services: Machine['services'],
@@ -55,7 +55,7 @@ function named(
   return Object.entries(told).map(([name, fact]) => [`${prefix}${name}`, fact] as const);
 }
 
-/** Not redundancy: whether all runs as it was found. */
+/** Whether all containers are still running. This is not real redundancy. */
 function allRun(observations: ReadonlyMap<string, Observation>): Redundancy {
   const up = [...observations.values()].filter(({ reachable }) => reachable).length;
   return {

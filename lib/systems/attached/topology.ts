@@ -4,8 +4,8 @@ import type { ServicePlan, Topology } from '../../core/topology.ts';
 import { attachedSystem } from './index.ts';
 
 /**
- * A Compose project that somebody else has started, as a topology. No file of scenarios names it: a run
- * starts machines of its own.
+ * A running Compose project as a topology. Scenario files cannot name it, because a run starts its
+ * own machines.
  */
 export const attachedTopology = (project: AttachedProject): Topology => ({
   name: project.project,
@@ -17,7 +17,7 @@ export const attachedTopology = (project: AttachedProject): Topology => ({
   systems: [attachedSystem(project)],
 });
 
-/** Nothing of it is ours to start, so nothing is planned. */
+/** An empty plan, because the harness does not start these services. */
 const planOf = ({ name, image, ports }: AttachedService): ServicePlan => ({
   name,
   system: ATTACHED_SYSTEM,

@@ -2,8 +2,8 @@ import { codeOf, messageOf } from '../../core/errors.ts';
 import type { OperationError } from '../../core/history.ts';
 
 /**
- * Errors after which a single-statement transaction certainly did not happen. Whatever is not in
- * this table may have happened. Codes: MariaDB's error reference.
+ * Errors after which a single-statement transaction certainly did not commit. After any other error
+ * it may have. The codes are from MariaDB's error reference.
  */
 const definite: ReadonlyMap<string, string> = new Map([
   ['ER_LOCK_DEADLOCK', 'deadlock, or certification failed: another node was first; rolled back'],
@@ -13,7 +13,7 @@ const definite: ReadonlyMap<string, string> = new Map([
   ['ER_NO_SUCH_TABLE', 'the table does not exist there (yet)'],
 ]);
 
-/** Errors that say: this node does not serve at the moment, ask another one. */
+/** Errors which mean that this node is not serving now, so the client should try another. */
 const notServing: ReadonlySet<string> = new Set([
   'ER_UNKNOWN_COM_ERROR',
   'ER_SERVER_SHUTDOWN',
@@ -26,7 +26,7 @@ export interface Classified {
   readonly serves: boolean;
 }
 
-/** Whatever went wrong: the operation certainly did not happen. */
+/** Wraps an error after which the operation certainly did not happen. */
 export class Definite extends Error {
   constructor(why: string, cause: unknown) {
     super(`${why}: ${messageOf(cause)}`, { cause });

@@ -1,19 +1,19 @@
 import mysql, { type Connection, type RowDataPacket } from 'mysql2';
 import type { Host } from '../../core/machine.ts';
 
-/** Where MariaDB's clients connect. */
+/** MariaDB's client port. */
 export const SQL_PORT = 3306;
 
-/** The account that the images make. */
+/** The account that the images create. */
 export const account = { user: 'blackstart', password: 'blackstart', database: 'blackstart' };
 
-/** A connection to one MariaDB, that rejects with the driver's own errors. */
+/** A connection to one MariaDB server. It rejects with the driver's own errors. */
 export interface Sql {
   /** Rows as arrays of column values. */
   query(text: string, values?: readonly (string | number)[]): Promise<readonly unknown[][]>;
-  /** Whether the driver has lost it. */
+  /** Whether the connection is lost. */
   readonly lost: boolean;
-  /** Closes at once, whatever is under way. */
+  /** Closes at once, even if a query is in progress. */
   destroy(): void;
 }
 
@@ -24,7 +24,8 @@ export function connectSql(host: Host, withinMs: number): Promise<Sql> {
     host: host.address,
     port: SQL_PORT,
     connectTimeout: withinMs,
-    // None is prepared here, and the driver sets room for 16,000 aside for each connection.
+    // No statement is prepared here, and by default the driver allocates room for 16,000 per
+    // connection.
     maxPreparedStatements: 1,
   });
   let lost = false;
@@ -55,7 +56,7 @@ export function connectSql(host: Host, withinMs: number): Promise<Sql> {
   });
 }
 
-/** The driver tells a query under way, and nobody else, that the connection broke. */
+/** Whether the connection broke. The driver reports this only to the query in progress. */
 const isFatal = (error: unknown): boolean =>
   error instanceof Error && 'fatal' in error && error.fatal === true;
 

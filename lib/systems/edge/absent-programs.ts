@@ -2,27 +2,31 @@ import { basename } from 'node:path';
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { nearest } from '../../core/nearest.ts';
 
-/** What a check becomes that can't be made in a run. */
+/** The replacement for a check that cannot work in a run. */
 export const ASKS_NOBODY = 'script "/bin/true"';
 
-/** As the table of processes calls them. */
+/** Process names, as in the process table. */
 const OF_THE_EDGE = ['haproxy', 'keepalived', 'nginx'];
 const OF_A_CONTROLLER = [
   ...OF_THE_EDGE,
   ...['mariadbd', 'beam.smp', 'redis-server', 'redis-sentinel', 'memcached', 'uwsgi'],
 ];
 
-/** `killall -0 sshd`, `pidof sshd`, `pgrep -x sshd`, with its output thrown away or not. */
+/** `killall -0 sshd`, `pidof sshd`, `pgrep -x sshd`, with or without an output redirect. */
 const LOOKS_FOR =
   /^(?:\S*\/)?(?:killall|pidof|pgrep|pkill)(?: +-\S+)* +([\w./-]+) *(?:[\d&]?>[^|;]*)?$/;
 
-/** What runs beside keepalived, by the scenario's own file: only controllers have an address of the database. */
+/**
+ * The programs that run next to keepalived, from the scenario's own file. Only controllers have a
+ * virtual IP for the database.
+ */
 export const programsBeside = (own: readonly FoundSetting[]): readonly string[] =>
   own.some(({ section }) => section === 'vrrp_instance database') ? OF_A_CONTROLLER : OF_THE_EDGE;
 
 /**
- * Whether a check looks for a program that the operator's machines may have, and those of a run do not. A misspelt name of
- * one that is there is not such a program: that check fails at home as well.
+ * Whether a script checks for a process that the user's machines may run but those of a run do not.
+ * A misspelled name of an existing process does not count, because that check also fails in
+ * production.
  */
 export function looksForAbsent(script: string, programs: readonly string[]): boolean {
   const path = LOOKS_FOR.exec(script)?.[1];

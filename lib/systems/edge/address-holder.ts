@@ -4,27 +4,30 @@ import { type VirtualAddress, virtualAddress } from './names.ts';
 
 const DATAGRAM = { count: 1, gapMs: 0, bytes: 24 } as const;
 
-/** Tells, from a machine's own place in the network, whether it holds a virtual address. */
+/** Determines, from inside a machine's network, whether the machine owns a virtual IP. */
 export interface HoldWatch {
-  /** Rejects where the machine's agent does not answer. */
+  /** Rejects if the machine's agent does not respond. */
   holds(): Promise<boolean>;
 }
 
-/** Measurements of hearing draw theirs from the clock; to meet one of these is a matter of 1 in 2^32. */
+/**
+ * The first datagram token. Reachability probes take theirs from the clock; a collision has a
+ * probability of 1 in 2^32.
+ */
 const TOKENS = 0xed6e_0000;
 
-/** Looks after which the datagrams that others have heard are taken away. */
+/** The number of polls after which the datagrams that other machines received are discarded. */
 const SWEEP_EVERY = 50;
 
 let watches = 0;
 
 /**
- * A datagram from the machine to the virtual address comes back to the machine itself exactly
- * where its kernel has that address: no service needs to be alive for that, and none can deny it.
- * So an address that a killed keepalived has left behind is seen, and so is a second holder.
+ * Sends a datagram from the machine to the virtual IP. It returns to the machine if and only if its
+ * kernel has that address, whatever services are running. So this detects an address left behind by
+ * a killed keepalived, and also a second owner.
  *
- * Elsewhere the datagram goes to who holds it, and is heard there: those are taken away by the way,
- * or they would pile up.
+ * Otherwise the datagram goes to the owner of the virtual IP. Those datagrams are discarded
+ * regularly, so that they do not pile up.
  */
 export function watchHold(
   machine: Machine,

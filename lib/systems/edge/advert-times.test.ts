@@ -9,16 +9,16 @@ function wordsOf(...machines: readonly [string, ...string[]]): readonly string[]
   return advertCaveats(settingsOf(machines[0]), machines).map(({ words }) => words);
 }
 
-test('machines that are heard at other intervals hold the address at once', () => {
+test('machines with different advert intervals all own the virtual IP', () => {
   expect(wordsOf(machine(''), machine('advert_int 3'))).toEqual([
     expect.stringMatching(
-      /^several machines hold the addresses of vrrp_instance a .* 1, 3 on them/,
+      /^several machines own the virtual IPs of vrrp_instance a .* 1, 3 on them/,
     ),
   ]);
   expect(wordsOf(machine(''), machine('advert_int 1.0'))).toEqual([]);
 });
 
-test('in version 3 they learn from each other', () => {
+test('in VRRP version 3 they learn the interval from each other', () => {
   const machines = [machine('', 'version 3'), machine('advert_int 3', 'version 3')] as const;
   expect(wordsOf(...machines)).toEqual([]);
 });

@@ -8,8 +8,8 @@ type Settings = readonly FoundSetting[];
 const ADVERT_S = '1';
 
 /**
- * Machines that say otherwise how often they are heard. In version 2 of VRRP each passes over what the others say then
- * (vrrp_in_chk, keepalived/vrrp/vrrp.c), and takes the address as if it were alone; in version 3 it learns from them.
+ * Warns if advert_int differs between machines. In VRRP version 2, each then ignores the others' adverts
+ * (vrrp_in_chk, keepalived/vrrp/vrrp.c) and becomes master. In version 3, backups learn the interval.
  *
  * @param machines the file of each machine
  */
@@ -24,7 +24,7 @@ export function advertCaveats(
     const times = all.map((one) => advertOf(instance, one));
     if (setting === undefined || new Set(times).size < 2 || isVersion3(instance, settings))
       return [];
-    const words = `several machines hold the addresses of ${instance} at once: advert_int is ${times.join(', ')} on them, and keepalived passes over adverts with another one than its own`;
+    const words = `several machines own the virtual IPs of ${instance} at once: advert_int is ${times.join(', ')} on them, and keepalived ignores adverts with a different interval than its own`;
     return [{ setting, words, stops: true }];
   });
 }
@@ -35,7 +35,10 @@ const advertOf = (instance: string, settings: Settings): string =>
     'advert_int',
   )?.value ?? ADVERT_S;
 
-/** Said of the instance or of all; addresses of IPv6 have no other version. */
+/**
+ * Whether an instance uses VRRP version 3: set for the instance or globally, or implied by IPv6
+ * addresses.
+ */
 function isVersion3(instance: string, settings: Settings): boolean {
   const of = (section: string) => settings.filter((one) => one.section === section);
   const said = lastOf(of(instance), 'version') ?? lastOf(of('global_defs'), 'vrrp_version');

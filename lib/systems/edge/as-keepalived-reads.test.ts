@@ -23,13 +23,13 @@ test.each([
   ['$IF=eth1 # which card', `\${IF}`],
   ['$CARD=eth1\n$IF=$CARD', '$IF'],
   ['$IF=$CARD\n$CARD=eth1', '$IF'],
-])('a definition is what it says: %s', (definition, named) => {
+])('a definition is expanded: %s', (definition, named) => {
   const text = `${definition}\n${plain.replaceAll('eth1', named)}`;
   expect(said(text)).toEqual(said(plain));
   expect(said(translated(text).text)).toEqual(said(translated(plain).text));
 });
 
-test('a definition may be a whole block, which names others that follow', () => {
+test('a definition can be a whole block that refers to later definitions', () => {
   const text = `$INSTANCE= \\
 vrrp_instance $NAME { \\
   interface eth1 \\
@@ -42,13 +42,13 @@ $INSTANCE`;
   expect(said(text)).toEqual(said(plain));
   const { text: made, changed } = translated(text);
   expect(said(made)).toEqual(said(translated(plain).text));
-  // Where it is named: so keepalived counts as well.
+  // The line of the reference, as keepalived also counts it.
   expect(changed).toContainEqual({
     ...{ line: 9, key: 'interface', value: 'interface eth1', becomes: 'interface eth0' },
   });
 });
 
-test('a definition that names itself stays as it is written', () => {
+test('a definition that refers to itself is not expanded', () => {
   expect(said('$A=x $A\nvrrp_instance a {\n  state $A\n}')).toEqual([
     'vrrp_instance a: state x $A',
   ]);

@@ -4,11 +4,11 @@ import { withoutMisspelt } from './misspelt-blocks.ts';
 import { readKeepalived } from './read-keepalived.ts';
 import { withoutRepeatedText } from './repeated-blocks.ts';
 
-/** Translates what keepalived makes of a text, and speaks of the lines that were given. */
+/** Translates a text as keepalived interprets it, and reports the original line numbers. */
 export function asKeepalivedReads(text: string, translate: (text: string) => ForAll): ForAll {
   const lines = definitionsInPlace()(text);
   const plain = withoutRepeatedText(lines.map((one) => one.text));
-  // Where a } is missing, blocks are in the wrong place, and not misspelt.
+  // If a } is missing, blocks are misplaced rather than misspelled.
   const { notUnderstood } = readKeepalived(new Map([['keepalived.conf', plain]]));
   const made = translate(notUnderstood.length > 0 ? plain : withoutMisspelt(plain));
   const asGiven = <T extends { readonly line: number }>(one: T): T => ({

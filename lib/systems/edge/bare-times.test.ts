@@ -22,9 +22,9 @@ test.each([
   ['1800', '3600s', '1800s'],
   ['30', '1m', '30s'],
   ['2', '1h', '2h'],
-])('timeout client %s, until now %s: perhaps %s was meant', (client, before, meant) => {
+])('timeout client %s, previously %s: suggests %s', (client, before, meant) => {
   expect(found(client, before)).toEqual([
-    `haproxy takes timeout client ${client} for ${client} ms; did you mean ${meant}?`,
+    `haproxy interprets timeout client ${client} as ${client} ms; did you mean ${meant}?`,
   ]);
 });
 
@@ -34,6 +34,6 @@ test.each([
   ['900ms', '10s'],
   ['3000', undefined],
   ['0', '10s'],
-])('timeout client %s, until now %s, is what it says', (client, before) => {
+])('timeout client %s, previously %s, gives no warning', (client, before) => {
   expect(found(client, before)).toEqual([]);
 });

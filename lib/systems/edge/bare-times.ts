@@ -6,13 +6,19 @@ import { isHaproxyTime } from './read-haproxy.ts';
 import { amountOf, HAPROXY_TIMES } from './units.ts';
 import { writtenTime } from './written-time.ts';
 
-/** Below these a number without a unit was hardly meant in milliseconds; who waits for people waits longer. */
+/**
+ * Below these limits, a number without a unit was probably not meant as milliseconds. Idle timeouts
+ * have a higher limit.
+ */
 const LEAST_MS = 100;
 const LEAST_IDLE_MS = 1_000;
 
 const IDLE = /^timeout (client|server|tunnel)$/;
 
-/** Numbers without a unit that were meant in seconds, or whatever stood there before: HAProxy takes milliseconds. */
+/**
+ * Warns about times without a unit that were probably meant in seconds, or in the baseline's unit.
+ * HAProxy assumes milliseconds.
+ */
 export function bareTimes(
   settings: readonly FoundSetting[],
   texts: Texts,
@@ -21,7 +27,7 @@ export function bareTimes(
   const earlier = before === undefined ? [] : readHaproxyInEffect(before).settings;
   const found = settings.flatMap((setting): readonly Caveat[] => {
     const { name, section } = setting;
-    // In the one that is in seconds.
+    // `stats refresh` defaults to seconds.
     if (!isHaproxyTime(name) || name === 'stats refresh') return [];
     const { digits, unit } = writtenIn(setting, texts);
     if (digits === undefined || unit !== '' || Number(digits) === 0) return [];
@@ -29,10 +35,10 @@ export function bareTimes(
     const meant = before && was && unitMeant(digits, writtenIn(was, before));
     const isLittle = Number(digits) < (IDLE.test(name) ? LEAST_IDLE_MS : LEAST_MS);
     if (meant === undefined && !isLittle) return [];
-    const words = `haproxy takes ${name} ${digits} for ${digits} ms; did you mean ${digits}${meant ?? 's'}?`;
+    const words = `haproxy interprets ${name} ${digits} as ${digits} ms; did you mean ${digits}${meant ?? 's'}?`;
     return [{ setting, words }];
   });
-  // What stands in `defaults` is that of many proxies.
+  // A line in `defaults` applies to many proxies; report it once.
   return [...new Map(found.map((one) => [`${one.setting.line} ${one.words}`, one])).values()];
 }
 
@@ -47,7 +53,10 @@ function writtenIn(setting: FoundSetting, texts: Texts): Written {
   return { digits, unit };
 }
 
-/** The unit with which the new number is nearest to what stood there; undefined where that is milliseconds. */
+/**
+ * The unit that brings the new number closest to the baseline value. Undefined if that is
+ * milliseconds.
+ */
 function unitMeant(
   digits: string,
   { digits: old = '', unit: its = '' }: Written,

@@ -8,19 +8,22 @@ export const beyondNginxRuns: typeof inBytes = (name, values, section) =>
     section,
   );
 
-/** A run's server answers by `return`, in a phase before limits and upstreams (nginx.org/en/docs/dev/development_guide.html). */
+/**
+ * In a run, nginx responds with `return`, in a phase before limits and upstreams
+ * (nginx.org/en/docs/dev/development_guide.html).
+ */
 const inBytes = whyBeyondRuns([
   {
     names: /^limit_(req|conn)(_zone|_dry_run)?$/,
-    why: 'no run has a site’s traffic: beyond the limit requests are refused',
+    why: 'runs do not have your production traffic, and requests above this limit are rejected',
   },
   {
     names: /^(proxy|uwsgi|fastcgi|scgi|grpc)_((connect|read|send)_timeout|next_upstream\w*)$/,
-    why: 'nothing is behind the nginx of a run: these say when it is given up',
+    why: 'nginx has no upstream in a run, and these settings control when it gives up on one',
   },
   {
     names: /^client_max_body_size$/,
     isRisky: (after, before) => after > 0 && (before === 0 || isLess(after, before)),
-    why: 'no request of a run has a body: larger ones are refused',
+    why: 'requests in a run have no body, and this setting rejects larger bodies',
   },
 ]);

@@ -20,6 +20,6 @@ vrrp_instance a {
   return keepalivedCaveats(readKeepalivedInEffect(texts).settings, texts, {}).length;
 };
 
-test('a script that runs nothing is told, unless some machines have one', () => {
+test('a vrrp_script without a command is reported, unless some machines have one', () => {
   expect([found('script'), found('user'), found('@high script')]).toEqual([0, 1, 0]);
 });

@@ -23,7 +23,7 @@ import { weakerChecks } from './weaker-checks.ts';
 
 type Caveats = NonNullable<FileKind['caveats']>;
 
-/** All that HAProxy makes of its file otherwise than one would think. */
+/** All warnings about lines that HAProxy interprets differently than one would expect. */
 export const haproxyCaveats: Caveats = (settings, texts, beside) => [
   ...listeningCaveats(texts),
   ...missingTimeouts(texts),
@@ -50,7 +50,10 @@ export const keepalivedCaveats: Caveats = (settings, texts, { machines }) => [
   ...furtherAddresses(settings),
 ];
 
-/** Lines for some machines alone, such as `@high priority 170`: what seems to be missing may be there. */
+/**
+ * Whether there are conditional lines, such as `@high priority 170`. A setting that seems missing
+ * may be among them.
+ */
 const hasConditions = (texts: Texts): boolean =>
   [...texts.values()].some((text) => /^\s*@\w/m.test(text));
 

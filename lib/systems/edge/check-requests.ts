@@ -3,8 +3,9 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 const SEND = /^send(?: (?:meth|uri|ver) \S+)+$/;
 
 /**
- * The settings of one proxy, with the request of its check in one spelling: `http-check send meth GET uri /` after a bare
- * `option httpchk` is `option httpchk GET /`. Checks with headers, a body or several requests stay as they are.
+ * Normalizes a proxy's health check request: `http-check send meth GET uri /` after a bare `option
+ * httpchk` becomes `option httpchk GET /`. Checks with headers, a body or several requests are
+ * unchanged.
  */
 export function withOneCheckRequest(settings: readonly FoundSetting[]): readonly FoundSetting[] {
   const [send, ...more] = settings.filter(

@@ -13,15 +13,18 @@ const withTime = (time: string) =>
 test.each([
   ['1m30s', '1m'],
   ['10sec', '10s'],
-])('HAProxy takes %s for %s', (written, taken) => {
+])('HAProxy interprets %s as %s', (written, taken) => {
   const texts = withTime(written);
   expect(readHaproxy(texts).settings).toEqual(readHaproxy(withTime(taken)).settings);
   expect(cutTimes(texts).map(({ words }) => words)).toEqual([
-    expect.stringContaining(`timeout server ${written} for ${taken}`),
-    expect.stringContaining(`inter ${written} for ${taken}`),
+    expect.stringContaining(`timeout server ${written} as ${taken}`),
+    expect.stringContaining(`inter ${written} as ${taken}`),
   ]);
 });
 
-test.each(['90s', '500ms', '5000', '10x'])('%s is one number with one unit, or none', (time) => {
-  expect(cutTimes(withTime(time))).toEqual([]);
-});
+test.each(['90s', '500ms', '5000', '10x'])(
+  '%s has at most one unit and gives no warning',
+  (time) => {
+    expect(cutTimes(withTime(time))).toEqual([]);
+  },
+);

@@ -8,7 +8,7 @@ const shown = (doors: ReturnType<typeof haproxyDoors>) =>
     ...(isForAdmin ? ['admin'] : []),
   ]);
 
-test('HAProxy has a door for each frontend and listen; a page of its own is for its administrators', () => {
+test('HAProxy has a listener for each frontend and listen section; one without servers is an admin page', () => {
   const text = `global
   stats socket /run/haproxy/admin.sock
 listen database
@@ -31,18 +31,18 @@ listen stats
   ]);
 });
 
-describe('nginx has a door for each name', () => {
+describe('nginx has a listener for each server name', () => {
   const doorsOf = (http: string) =>
     shown(nginxDoors(new Map([['nginx.conf', `http { ${http} }`]])));
 
-  test('at all its addresses', () => {
+  test('with all its addresses', () => {
     const web = 'server { server_name a; listen 127.0.0.1:80; }';
     expect(doorsOf(`${web} server { server_name a; listen 443 ssl; }`)).toEqual([
       ['a', '127.0.0.1:80 (local) :443'],
     ]);
   });
 
-  test('without listen at every address, and a page with its state is for administrators', () => {
+  test('on every address if there is no listen, and a status page is an admin page', () => {
     const status = 'server { listen localhost:81; location /s { stub_status; } }';
     expect(doorsOf(`server { server_name a; } ${status}`)).toEqual([
       ['a', ''],

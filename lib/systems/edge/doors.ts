@@ -4,7 +4,10 @@ import { listenersIn } from './listeners.ts';
 import { type Statement, statementsIn } from './nginx-statements.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
-/** Every frontend and listen by its name; without servers it is a page for who looks after HAProxy. */
+/**
+ * The listeners of every frontend and listen section, by name. One without servers is an admin
+ * page.
+ */
 export const haproxyDoors = (texts: Texts): readonly Door[] =>
   listenersIn(readHaproxy(texts)).map(({ section, binds, backends }) => ({
     of: section.replace(/^\w+ /, ''),
@@ -18,7 +21,9 @@ export const haproxyDoors = (texts: Texts): readonly Door[] =>
 
 const FILE = 'nginx.conf';
 
-/** Servers by their names: those of one name are one. Without `listen` they take every address. */
+/**
+ * nginx's listeners, grouped by server_name. A server without `listen` listens on every address.
+ */
 export function nginxDoors(texts: Texts): readonly Door[] {
   const servers = serversIn(statementsIn(texts.get(FILE) ?? '') ?? []);
   const nameOf = (server: Statement) => valuesOf(server, 'server_name').join(' ');

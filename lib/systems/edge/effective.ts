@@ -1,8 +1,8 @@
 import type { Effective } from '../../core/effective.ts';
 
 /**
- * HAProxy and nginx tell no values, but log what of their files they pass over. With what keepalived would pass over,
- * images/edge does not start it.
+ * HAProxy and nginx do not report their effective settings, but they log the lines that they
+ * ignore. images/edge does not start keepalived with a keyword that it would ignore.
  */
 export const edgeEffective: Effective = {
   passesOver: new RegExp(

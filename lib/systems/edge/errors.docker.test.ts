@@ -54,7 +54,7 @@ async function provision(
 const servicesNamed = (name: string): readonly Service[] =>
   machines.flatMap(({ services }) => services.filter((service) => service.name === name));
 
-/** Lane 0 is the first machine's, lane 1 the second's. */
+/** Sends one request. Client 0 uses the first machine, client 1 the second. */
 async function ask(
   to: RequestsTo,
   { lane = 0, timeoutMs = 1_000, meanwhile = async () => undefined as unknown } = {},
@@ -70,7 +70,7 @@ const stopAll = (name: string) =>
 
 const everybody = ['edge-1', 'edge-2', 'edge-3'];
 
-test('an answer says which backend gave it, and through whose HAProxy it came', async () => {
+test('a response names the backend and the HAProxy that it came through', async () => {
   const outcome = await ask('virtual-address');
   expect(outcome).toMatchObject({
     type: 'ok',
@@ -87,7 +87,7 @@ test('an answer says which backend gave it, and through whose HAProxy it came', 
 test('a connection that breaks after the request was sent: it may have been served', async () => {
   const [nginx, haproxy] = [servicesNamed(NGINX)[1], servicesNamed(HAPROXY)[1]];
   await nginx?.stop({ withinMs: WITHIN_MS });
-  // In its place: something that accepts, says nothing for half a second, and closes.
+  // Replace it with a listener that accepts, stays silent for half a second, and closes.
   const mute = ['timeout', '4', 'busybox', 'nc', '-ll', '-p', '8080', '-e', 'sleep', '0.5'];
   const outcome = await ask('each-backend', {
     lane: 1,
@@ -98,12 +98,12 @@ test('a connection that breaks after the request was sent: it may have been serv
   expect(outcome).toMatchObject({ type: 'info', error: { code: 'ECONNRESET' } });
 });
 
-test('a server that takes a request, and then counts as down: it may have been served', async () => {
-  // Until every HAProxy counts every server in again.
+test('a server that accepts a request and is then marked DOWN: it may have been served', async () => {
+  // Wait until every HAProxy has marked every server UP again.
   await form(machines, options);
   const [nginx, haproxy] = [servicesNamed(NGINX)[1], servicesNamed(HAPROXY)[1]];
   await nginx?.stop({ withinMs: WITHIN_MS });
-  // In its place: something that accepts, and never answers, until after HAProxy has given it up.
+  // Replace it with a listener that accepts and never responds, until HAProxy has marked it DOWN.
   const mute = ['timeout', '9', 'busybox', 'nc', '-ll', '-p', '8080', '-e', 'cat'];
   const silence = haproxy?.exec(mute);
   await eventually(
@@ -121,7 +121,7 @@ test('a server that takes a request, and then counts as down: it may have been s
   expect(outcomes.map(({ type }) => type).toSorted()).toEqual(['info', 'ok', 'ok']);
 });
 
-test('an address whose HAProxy refuses: the request was never sent', async () => {
+test('HAProxy refuses the connection: the request was never sent', async () => {
   const haproxy = servicesNamed(HAPROXY)[1];
   await haproxy?.stop({ withinMs: WITHIN_MS });
   expect(await haproxy?.reach()).toBe('refuses');
@@ -131,7 +131,7 @@ test('an address whose HAProxy refuses: the request was never sent', async () =>
   });
 });
 
-test('503 of HAProxy itself: no server had the request', async () => {
+test('a 503 from HAProxy itself: no server received the request', async () => {
   await stopAll(NGINX);
   const outcome = await eventually(
     'HAProxy has no server',
@@ -150,7 +150,7 @@ test('503 of HAProxy itself: no server had the request', async () => {
   });
 });
 
-test('an address that nobody holds: the request was never sent', async () => {
+test('no machine owns the virtual IP: the request was never sent', async () => {
   await stopAll(KEEPALIVED);
   expect(await ask('virtual-address')).toMatchObject({
     type: 'fail',
@@ -162,22 +162,25 @@ test.each([
   ['keepalived.conf', 'advert_int', 'advrt_int', /Line \d+\) Unknown keyword 'advrt_int'/],
   ['haproxy.cfg', 'balance', 'balanse', /unknown keyword 'balanse'/],
   ['nginx.conf', 'access_log', 'acces_log', /unknown directive "acces_log"/],
-])('a typo in %s ends the forming in seconds, in the product’s words', async (...mistake) => {
-  const [file, right, wrong, complaint] = mistake;
-  await using stack = new AsyncDisposableStack();
-  const folder = mkdtempSync(join(tmpdir(), 'blackstart-edge-'));
-  stack.defer(() => rmSync(folder, { recursive: true }));
-  cpSync(fixtureFolder(EDGE), folder, { recursive: true });
-  const text = readFileSync(join(folder, file), 'utf8');
-  writeFileSync(join(folder, file), text.replaceAll(`    ${right} `, `    ${wrong} `));
-  const own = await provision(stack, file.replace(/\W.*/, ''), [folder]);
-  const startedAt = monotonicClock.now();
-  const refusal = await form(own, options).then(() => 'it formed', messageOf);
-  expect(refusal).toMatch(complaint);
-  expect(monotonicClock.now() - startedAt).toBeLessThan(10_000);
-});
+])(
+  'a typo in %s fails the startup within seconds, with the product’s error message',
+  async (...mistake) => {
+    const [file, right, wrong, complaint] = mistake;
+    await using stack = new AsyncDisposableStack();
+    const folder = mkdtempSync(join(tmpdir(), 'blackstart-edge-'));
+    stack.defer(() => rmSync(folder, { recursive: true }));
+    cpSync(fixtureFolder(EDGE), folder, { recursive: true });
+    const text = readFileSync(join(folder, file), 'utf8');
+    writeFileSync(join(folder, file), text.replaceAll(`    ${right} `, `    ${wrong} `));
+    const own = await provision(stack, file.replace(/\W.*/, ''), [folder]);
+    const startedAt = monotonicClock.now();
+    const refusal = await form(own, options).then(() => 'it formed', messageOf);
+    expect(refusal).toMatch(complaint);
+    expect(monotonicClock.now() - startedAt).toBeLessThan(10_000);
+  },
+);
 
-test('keepalived starts with a value that it only complains of, as its packaged example has one', async () => {
+test('keepalived starts with a value that it only warns about, as in its packaged example', async () => {
   await using stack = new AsyncDisposableStack();
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-edge-'));
   stack.defer(() => rmSync(folder, { recursive: true }));
@@ -192,7 +195,7 @@ test('keepalived starts with a value that it only complains of, as its packaged 
   expect(said?.join()).toContain("vrrp_garp_interval '0' is invalid");
 });
 
-test('the resident check gives the address up while HAProxy is frozen or dead, and not for longer', async () => {
+test('the resident check releases the virtual IP only while HAProxy is frozen or dead', async () => {
   await using stack = new AsyncDisposableStack();
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-edge-'));
   stack.defer(() => rmSync(folder, { recursive: true }));

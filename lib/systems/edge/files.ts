@@ -37,7 +37,7 @@ const haproxy: FileKind = {
   endsAtBadLine: true,
   // "will not start (no listener)" (2.6.12, `haproxy -c`).
   whenEmpty: 'haproxy does not start: it has no listener',
-  // "Missing LF on last line, file might have been truncated", whatever stands there (2.6.12, `haproxy -c`).
+  // "Missing LF on last line, file might have been truncated", whatever the line contains (2.6.12, `haproxy -c`).
   endsAtUnended: /^/,
   inFolder: /^haproxy\.cfg$/,
   alone: /^haproxy\.cfg$/,
@@ -53,7 +53,7 @@ const haproxy: FileKind = {
   translate: translateHaproxy,
   owned: ({ name, written, value }) => {
     if (name === 'bind') return { key: name, value: value.split(' ')[0] ?? '' };
-    // `server inter` is what all servers of a proxy have.
+    // `server inter` is an option of all servers of a proxy, not a server.
     const [, server] = /^server (\S+)$/.exec(written) ?? [];
     return server === undefined ? undefined : { key: 'server', value: `${server} ${value}` };
   },
@@ -61,16 +61,19 @@ const haproxy: FileKind = {
     {
       line: /^[ \t]*bind\s+\*:8404\b/m,
       text: 'bind *:8404',
-      why: 'keepalived and the harness ask HAProxy there',
+      why: 'keepalived and the harness check HAProxy on this port',
     },
   ],
 };
 
-/** What one keepalived.conf has otherwise than those of the machines beside it. */
+/** The keepalived settings that may differ between machines. */
 const OF_MACHINE =
   /^(priority|advert_int|state|router_id|unicast_src_ip|mcast_src_ip|notification_email_from|smtp_helo_name)$/;
 
-/** Adverts with another one are dropped: "received an invalid passwd!" (keepalived/vrrp/vrrp.c). */
+/**
+ * Adverts are dropped if one of these differs: "received an invalid passwd!"
+ * (keepalived/vrrp/vrrp.c).
+ */
 const HEARD_BY = /^(virtual_router_id|auth_type|auth_pass|vrrp_version|version)$/;
 
 const keepalived: FileKind = {
@@ -82,7 +85,7 @@ const keepalived: FileKind = {
   values: keepalivedValues,
   caveats: keepalivedCaveats,
   renamesSections: true,
-  whenEmpty: 'keepalived has no instance: no machine gets an address',
+  whenEmpty: 'keepalived has no instance: no machine gets a virtual IP',
   inFolder: /^keepalived\.conf$/,
   alone: /^keepalived\.conf$/,
   homes: ['keepalived'],
@@ -92,7 +95,7 @@ const keepalived: FileKind = {
   ofMachine: ({ section, name }) => OF_MACHINE.test(name) || /\bunicast_peer$/.test(section),
   whenApart: ({ name }) =>
     HEARD_BY.test(name)
-      ? 'keepalived hears no machine that differs in these lines, so that several have the address at once'
+      ? 'keepalived ignores adverts from machines that differ in these lines, so several machines own the virtual IP at once'
       : undefined,
   telltale: /^\s*vrrp_(instance|script)\b/m,
   translate: (text, own, _, other) => translateKeepalived(text, own, other),
@@ -107,12 +110,12 @@ const keepalived: FileKind = {
     {
       line: /^[ \t]*include\s+\/run\/keepalived\/machine\.conf/m,
       text: 'include /run/keepalived/machine.conf',
-      why: 'the harness writes there what differs from machine to machine',
+      why: 'the harness writes the per-machine values to that file',
     },
     {
       line: /^[ \t]*notify\s+"?\/usr\/local\/bin\/edge-state\b/m,
       text: 'notify "/usr/local/bin/edge-state"',
-      why: 'the harness learns by it who claims to be master',
+      why: 'the harness uses it to learn which machine reports MASTER',
     },
   ],
 };

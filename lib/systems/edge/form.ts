@@ -14,16 +14,16 @@ import type { Service } from '../../core/service.ts';
 import type { FormOptions, Observation, Redundancy, System } from '../../core/system.ts';
 import { BACKEND_PORT, EDGE, HAPROXY, KEEPALIVED, NGINX, STATS_PORT } from './names.ts';
 
-/** What HAProxy has servers of may be another system, which starts meanwhile. */
+/** HAProxy's servers may belong to another system, which is starting at the same time. */
 const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 10_000;
 
 type Patience = Omit<PatienceOptions, 'services'>;
 
 /**
- * Starts what is not running, from the back to the front: an HAProxy that meets no server counts it
- * as down first, and a keepalived whose HAProxy does not answer yet starts in FAULT. Either would
- * have to see it twice to believe that it is back.
+ * Starts the stopped services in the order nginx, HAProxy, keepalived. Otherwise HAProxy would mark
+ * its servers DOWN and keepalived would start in FAULT. Each would then need two successful checks
+ * to recover.
  */
 export async function formEdge(
   machines: readonly Machine[],
@@ -45,9 +45,9 @@ export async function formEdge(
   const keepaliveds = servicesOf(machines, EDGE, [KEEPALIVED]);
   await startFirst(keepaliveds, machines, { watch, waiting });
   await allEnded(keepaliveds.map(startUnlessRunning));
-  options.progress('waiting for one machine to hold an address');
+  options.progress('waiting for one machine to take the virtual IP');
   await untilRedundant(
-    'the edge is complete',
+    'the load balancer is fully redundant',
     machines,
     { watch, redundancy: (observations) => inDetail(observations, redundancy(observations)) },
     { ...waiting, services: servicesOf(machines, EDGE, [NGINX, HAPROXY, KEEPALIVED]) },
@@ -55,8 +55,8 @@ export async function formEdge(
 }
 
 /**
- * Where no keepalived runs, that of the first machine begins, and the others when it waits for somebody to
- * hear: it takes the addresses, and where nobody takes them back (nopreempt) it keeps them.
+ * If no keepalived is running, starts the first machine's and waits until it has left INIT. That
+ * machine then takes the virtual IPs, and keeps them even with nopreempt.
  */
 async function startFirst(
   keepaliveds: readonly Service[],
@@ -81,7 +81,7 @@ async function startFirst(
   );
 }
 
-/** From the front to the back: the address goes before what it leads to. */
+/** Stops keepalived, HAProxy and nginx in that order, so the virtual IP is released first. */
 export async function stopEdge(
   machines: readonly Machine[],
   { progress }: FormOptions,
@@ -105,8 +105,8 @@ function inDetail(
   return { full, detail: [detail, ...states].join('; ') };
 }
 
-/** It says that it has taken an address, and what is sent there reaches nobody. */
+/** Whether keepalived reports MASTER although packets to its virtual IP are not received. */
 const isDeaf = ({ keepalived, holds }: Observation['state']): boolean =>
   holds === '' && /MASTER/.test(String(keepalived));
 
-const DEAF = ', and drops what comes to its address (vrrp_strict and no_accept do that)';
+const DEAF = ', but drops packets to its virtual IP (vrrp_strict and no_accept cause this)';

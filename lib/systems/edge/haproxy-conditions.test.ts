@@ -15,7 +15,7 @@ defaults
   return notUnderstood[0]?.why ?? settings.at(-1)?.value;
 };
 
-// Each was asked of HAProxy 2.6.12.
+// Each was verified with HAProxy 2.6.12.
 test.each([
   ['version_atleast(2.4)', '1s'],
   ['version_atleast(2.6-dev5)', '1s'],
@@ -29,12 +29,12 @@ test.each([
   ['1 || 0 && (0 || 0)', '1s'],
   ['2', '1s'],
   ['', '2s'],
-  ['enabled(POLL)', 'a condition that HAProxy 2.6 does not know'],
+  ['enabled(POLL)', 'a condition that HAProxy 2.6 does not support'],
 ])('.if %s', (condition, value) => {
   expect(timeout(condition)).toBe(value);
 });
 
-test('of several branches the first that holds is read, and of inner ones none where the outer is not', () => {
+test('the first true branch is read, and no branch inside an inactive one', () => {
   const text = '.if 0\n.if 1\na\n.endif\n.elif 1\nb\n.elif 1\nc\n.else\nd\n.endif\ne';
   expect(takenLines(text)).toEqual({ text: '\n\n\n\n\nb\n\n\n\n\n\ne', notUnderstood: [] });
 });
@@ -42,7 +42,7 @@ test('of several branches the first that holds is read, and of inner ones none w
 test.each([
   ['.else', '.else without .if'],
   ['.if 1', '.if without .endif'],
-  ['.alert "no"', 'an .alert, at which HAProxy ends'],
-])('HAProxy ends at %s', (text, why) => {
+  ['.alert "no"', 'an .alert, which stops HAProxy'],
+])('HAProxy rejects %s', (text, why) => {
   expect(takenLines(text).notUnderstood).toEqual([{ line: 1, why }]);
 });

@@ -1,22 +1,25 @@
 import type { NotUnderstood } from '../../core/found-setting.ts';
 
-/** haproxy.cfg without what HAProxy does not read, and where it ends as it reads. */
+/** haproxy.cfg without its inactive branches, and the conditional lines that HAProxy rejects. */
 export interface TakenLines {
-  /** Lines keep their numbers. */
+  /** Line numbers are unchanged. */
   readonly text: string;
   readonly notUnderstood: readonly Omit<NotUnderstood, 'file'>[];
 }
 
-/** What stands between .if and .endif, and whether it is read. */
+/** A block from .if to .endif. */
 interface Block {
   readonly line: number;
-  /** Of its branches one is read: this one, one before it, or perhaps one that follows. */
+  /** Which branch is active: this one (`read`), an earlier one (`over`), or none yet (`open`). */
   state: 'read' | 'over' | 'open';
 }
 
-/** Takes the branches that HAProxy 2.6 of Debian 12 takes (configuration manual, 2.4, "Conditional blocks"). */
+/**
+ * Selects the branches that HAProxy 2.6 on Debian 12 would read (configuration manual, 2.4,
+ * "Conditional blocks").
+ */
 export function takenLines(text: string): TakenLines {
-  // Most files have none.
+  // Most files have no conditional blocks.
   if (!/^\s*\./m.test(text)) return { text, notUnderstood: [] };
   const notUnderstood: Omit<NotUnderstood, 'file'>[] = [];
   const blocks: Block[] = [];
@@ -39,7 +42,7 @@ export function takenLines(text: string): TakenLines {
       const isSeen = isRead();
       const value = isSeen ? holds() : false;
       blocks.push({ ...place, state: value === true ? 'read' : isSeen ? 'open' : 'over' });
-      return value === undefined ? refuse('a condition that HAProxy 2.6 does not know') : '';
+      return value === undefined ? refuse('a condition that HAProxy 2.6 does not support') : '';
     }
     const block = blocks.at(-1);
     if (/^(elif|else|endif)$/.test(word)) {
@@ -49,8 +52,8 @@ export function takenLines(text: string): TakenLines {
       else if (word === 'else' || holds() === true) block.state = 'read';
       return '';
     }
-    // The others tell something (.notice), and one ends HAProxy.
-    return word === 'alert' && isRead() ? refuse('an .alert, at which HAProxy ends') : '';
+    // The other directives only print a message (.notice), except .alert, which stops HAProxy.
+    return word === 'alert' && isRead() ? refuse('an .alert, which stops HAProxy') : '';
   });
   for (const { line } of blocks) notUnderstood.push({ line, why: '.if without .endif' });
   return { text: lines.join('\n'), notUnderstood };
@@ -58,7 +61,9 @@ export function takenLines(text: string): TakenLines {
 
 type Variables = ReadonlyMap<string, string>;
 
-/** Undefined where HAProxy does not know it either; nothing at all is false. */
+/**
+ * Evaluates a condition. An empty one is false. Undefined if HAProxy does not support it either.
+ */
 function isTrue(condition: string, variables: Variables): boolean | undefined {
   if (condition === '') return false;
   const said = condition
@@ -78,11 +83,11 @@ function isTrue(condition: string, variables: Variables): boolean | undefined {
   return isAny(left);
 }
 
-/** What is not known makes all around it unknown. */
+/** An unknown term becomes `?`, which makes the whole expression unknown. */
 const digitOf = (value: boolean | undefined): string =>
   value === undefined ? '?' : value ? '1' : '0';
 
-/** Of terms without brackets; && binds more than ||. */
+/** Evaluates an expression without parentheses; && has higher precedence than ||. */
 function isAny(text: string): boolean | undefined {
   if (!/^\s*(!\s*)*\d+(\s*(&&|\|\|)\s*(!\s*)*\d+)*\s*$/.test(text)) return undefined;
   const holds = (term: string) =>

@@ -11,13 +11,14 @@ import { haproxyValues } from './value-kinds.ts';
 type Settings = readonly FoundSetting[];
 
 /**
- * What each proxy and each server of haproxy.cfg has in the end, wherever that is said: by itself, by its `defaults`, by
- * `default-server`. A number that HAProxy refuses or misreads stays where it is written, so that a caveat can name it.
+ * The effective settings of each proxy and server in haproxy.cfg: its own, and those from
+ * `defaults` and `default-server`. A number that HAProxy rejects or misreads stays at its original
+ * line, so that a warning can name it.
  */
 export function readHaproxyInEffect(texts: Texts): Reading {
   const reading = readHaproxy(texts);
   const refused = new Set(reading.settings.filter(isRefused));
-  // A server without it would seem to have what HAProxy takes by itself.
+  // Keep invalid server options. Otherwise the server would seem to use HAProxy's default.
   const isHad = (one: FoundSetting) => OF_SERVER.test(one.name);
   const taken = reading.settings.filter((one) => !refused.has(one) || isHad(one));
   const settingsOf = proxySettings({ ...reading, settings: taken });
@@ -43,7 +44,10 @@ function isRefused({ name, value }: FoundSetting): boolean {
   );
 }
 
-/** What a proxy has in the end, of its own and of its defaults, with its name before each section. */
+/**
+ * The effective settings of a proxy, including inherited ones, with its name prefixed to each
+ * section.
+ */
 export function settingsIn(
   { name: section, clients, servers }: Service,
   settingsOf: (section: string) => Settings,
@@ -63,20 +67,20 @@ export function settingsIn(
     .map((one) => ({ ...one, section: `${section}${one.section}` }));
 }
 
-/** Of these a proxy has one: each takes the place of those before it. */
+/** Groups of mutually exclusive options. A later option replaces an earlier one. */
 const ONE_OF = [
   /^option (http-keep-alive|http-server-close|httpclose|forceclose|http-tunnel)$/,
   /^option (httpchk|smtpchk|ssl-hello-chk|.+-check)$/,
   /^option (httplog|httpslog|tcplog)$/,
 ];
 
-/** What HAProxy does with connections unless it is told one of the others. */
+/** HAProxy's default connection mode. */
 const KEPT_ALIVE = 'option http-keep-alive';
 
-/** Said again, these say nothing more. */
+/** Repeating one of these with the same value has no effect. */
 const IS_SET = /^(log |errorfile$)/;
 
-/** What counts of the lines of a proxy, but for its servers; `no option ...` takes one back. */
+/** The effective lines of a proxy, without its servers. `no option ...` unsets an option. */
 function lastOfEach(settings: Settings): Settings {
   const found = new Map<string, FoundSetting>();
   for (const [index, setting] of settings.entries()) {
@@ -98,10 +102,16 @@ function lastOfEach(settings: Settings): Settings {
   return [...found.values()];
 }
 
-/** It is enough that one half has them, and what a backend says of them counts (manual, 4.2). */
+/**
+ * These apply if either the frontend or the backend sets them, and the backend's value wins
+ * (manual, 4.2).
+ */
 const EITHER = /^option (forwardfor|originalto|http-server-close)$/;
 
-/** Both halves of a proxy as one, and what only one of them has, or has otherwise, by itself. */
+/**
+ * Merges a frontend and its backend. A setting that only one has, or that differs, is labelled with
+ * its side.
+ */
 function joined(clients: Settings, servers: Settings): Settings {
   if (clients.length === 0 || servers.length === 0) return [...clients, ...servers];
   const half = (all: Settings, others: Settings, isFor: typeof isForClients, name: string) =>
@@ -126,12 +136,12 @@ function joined(clients: Settings, servers: Settings): Settings {
 }
 
 /**
- * Servers one by one, with what they have without a value (`backup`). An option with a value is one setting of all of
- * them, in which those that have another one are named.
+ * The settings of a proxy's servers. Flags (`backup`) are listed per server. An option with a value
+ * is one setting for all servers, which names those that differ.
  */
 function ofServers(settings: Settings): Settings {
   const servers = [...serversIn(settings)];
-  // A template makes servers of them later.
+  // A server-template will create servers with these options.
   if (servers.length === 0) {
     return settings.filter(({ name }) => name.startsWith('default-server ')).map(here);
   }
@@ -149,7 +159,10 @@ function ofServers(settings: Settings): Settings {
 
 const here = (setting: FoundSetting): FoundSetting => ({ ...setting, section: '' });
 
-/** The same by each of them, or by name of those that have another one than HAProxy takes by itself. */
+/**
+ * One option of all servers: the common value, or a list of the servers that do not use HAProxy's
+ * default.
+ */
 function ofAll(option: string, servers: readonly (readonly [string, Server])[]): Settings {
   const name = `server ${option}`;
   const first = servers.flatMap(([, options]) => options.get(option) ?? [])[0];

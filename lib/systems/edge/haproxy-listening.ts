@@ -3,13 +3,13 @@ import type { FoundSetting, Texts } from '../../core/found-setting.ts';
 import { proxySettings } from './proxy-settings.ts';
 import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
 
-/** Proxies that nobody reaches, that two share an address, and that have nobody to ask. */
+/** Warns about proxies that have no bind, that share an address, or that have no server. */
 export function listeningCaveats(texts: Texts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   return [...unbound(reading), ...boundTwice(reading), ...withoutServers(reading)];
 }
 
-/** HAProxy only warns of a proxy without a bind. */
+/** HAProxy only warns about a proxy without a bind. */
 function unbound({ settings, begins }: HaproxyReading): readonly Caveat[] {
   const isBound = (section: string) =>
     settings.some((one) => one.section === section && one.name === 'bind');
@@ -18,7 +18,7 @@ function unbound({ settings, begins }: HaproxyReading): readonly Caveat[] {
     .filter(([section]) => !section.startsWith('backend ') && !isBound(section))
     .map(([section, line]) => ({
       setting: headOf(section, line),
-      words: `nobody reaches ${section}: it has no bind`,
+      words: `no client can reach ${section}: it has no bind`,
     }));
 }
 
@@ -28,8 +28,8 @@ const headOf = (section: string, line: number): FoundSetting => {
 };
 
 /**
- * HAProxy opens its sockets with SO_REUSEPORT (src/sock_inet.c): the second one is no error, and the kernel deals
- * connections out to both.
+ * HAProxy opens its sockets with SO_REUSEPORT (src/sock_inet.c). A second bind is therefore no
+ * error, and the kernel distributes connections to both.
  */
 function boundTwice({ settings }: HaproxyReading): readonly Caveat[] {
   if (settings.some(({ name }) => name === 'noreuseport')) return [];
@@ -44,16 +44,18 @@ function boundTwice({ settings }: HaproxyReading): readonly Caveat[] {
   return binds.flatMap(({ setting, address }, index) => {
     const other = binds.slice(0, index).find((one) => one.address === address)?.setting;
     if (other === undefined || other.section === setting.section) return [];
-    const words = `${other.section} and ${setting.section} both listen at ${address}: each connection comes to one of them by chance`;
+    const words = `${other.section} and ${setting.section} both listen on ${address}: each connection goes to one of them at random`;
     return [{ setting, words }];
   });
 }
 
-/** What answers without a server, or finds one by itself. */
+/** Settings with which a proxy has a server, finds one itself, or responds without one. */
 const ANSWERS =
   /^(server .+|server-template|dispatch|transparent|redirect|stats .+|use-fcgi-app|use-server|option (transparent|http_proxy)|http-request (return|redirect|deny|reject|tarpit|use-service|auth|set-dst|do-resolve)|tcp-request|errorfile|errorloc\d*|http-error|monitor-uri|disabled|stick-table|default_backend|use_backend)$/;
 
-/** Clients get 503, or a connection that ends at once (manual, 1.3.1 and 4.1). */
+/**
+ * Without a server, clients get a 503 or a connection that closes at once (manual, 1.3.1 and 4.1).
+ */
 function withoutServers(reading: HaproxyReading): readonly Caveat[] {
   const settingsOf = proxySettings(reading);
   const isNamed = (section: string) =>
@@ -67,6 +69,6 @@ function withoutServers(reading: HaproxyReading): readonly Caveat[] {
     .filter(([section]) => !settingsOf(section).some(({ name }) => ANSWERS.test(name)))
     .map(([section, line]) => ({
       setting: headOf(section, line),
-      words: `haproxy answers no request that comes to ${section}: it has no server`,
+      words: `haproxy cannot serve requests to ${section}: it has no server`,
     }));
 }

@@ -1,7 +1,10 @@
-/** Options of a server in HAProxy 2.6.12 (`haproxy -dKall -q -c`): the reader must know which take a value. */
+/**
+ * Server options in HAProxy 2.6.12 (`haproxy -dKall -q -c`). The parser must know which take a
+ * value.
+ */
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
-/** Of a server, with no value after them. */
+/** Server options without a value. */
 export const SERVER_FLAGS = words(`
   agent-check allow-0rtt backup check check-send-proxy check-ssl check-via-socks4 disabled enabled
   force-sslv3 force-tlsv10 force-tlsv11 force-tlsv12 force-tlsv13 no-agent-check no-backup
@@ -11,7 +14,7 @@ export const SERVER_FLAGS = words(`
   ssl ssl-reuse stick tfo tls-tickets
 `);
 
-/** Of a server, with a value; the last ones belong to `source`. */
+/** Server options with a value, including those that belong to `source`. */
 export const SERVER_VALUES = words(`
   addr agent-addr agent-inter agent-port agent-send alpn ca-file check-alpn check-proto check-sni
   ciphers ciphersuites cookie crl-file crt downinter error-limit fall fastinter id init-addr inter

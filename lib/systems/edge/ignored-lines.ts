@@ -3,10 +3,13 @@ import { lastOf, type Texts } from '../../core/found-setting.ts';
 import { proxySettings } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
-/** What a proxy does that speaks HTTP, and no other. */
+/** Settings that work only in HTTP mode. */
 const OF_HTTP = /^(http-(request|response|after-response)\b.*|cookie|option forwardfor)$/;
 
-/** Lines that HAProxy only warns of: "ignored for proxy ... as they require HTTP mode", "without 'option httpchk'" (2.6.12). */
+/**
+ * Lines that HAProxy ignores with a warning: "ignored for proxy ... as they require HTTP mode",
+ * "without 'option httpchk'" (2.6.12).
+ */
 export function ignoredLines(texts: Texts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);

@@ -4,7 +4,7 @@ import { nginxInEffect } from './nginx-in-effect.ts';
 import { type Statement, statementsIn } from './nginx-statements.ts';
 import { readKeepalived } from './read-keepalived.ts';
 
-/** What HAProxy's proxies say by the order of their lines: rules, and servers. */
+/** The lines of HAProxy's proxies whose order matters: rules and servers. */
 export const orderOfHaproxy = (texts: Texts): readonly string[] =>
   readHaproxyInEffect(texts)
     .settings.filter(({ name, written }) => RULES.test(name) || /^server \S+$/.test(written))
@@ -15,7 +15,10 @@ const sectionOf = (line: string): string => line.split(': ')[0] ?? '';
 
 const RULES = /^(acl|use_backend|use-server|redirect|http-|tcp-|stick|capture)/;
 
-/** Lists of addresses and of routes are added in their order; everything else in a block of keepalived's is said once. */
+/**
+ * Order matters in lists of addresses and routes. All other keepalived settings appear once per
+ * block.
+ */
 const LISTS = /(virtual_ipaddress(_excluded)?|virtual_routes|virtual_rules|static_\w+)$/;
 
 export const orderOfKeepalived = (texts: Texts): readonly string[] =>
@@ -23,13 +26,16 @@ export const orderOfKeepalived = (texts: Texts): readonly string[] =>
     .settings.filter(({ section }) => LISTS.test(section))
     .map(({ section, name, value }) => `${section}: ${name} ${value}`);
 
-/** Directives of nginx's that are carried out, or looked at, one after the other; so are blocks. */
+/** nginx directives that are evaluated in order, as blocks are. */
 const STEPS = /^(if|set|rewrite|return|break|allow|deny|add_header|include|access_log|error_page)$/;
 
-/** What nginx.conf says by the order of its lines, and which block says it where several are called the same. */
+/**
+ * The lines of nginx.conf whose order matters, with their blocks, to distinguish blocks of the same
+ * name.
+ */
 export function orderOfNginx(texts: Texts): readonly string[] {
   const all = nginxInEffect(statementsIn(texts.get('nginx.conf') ?? '') ?? []);
-  // Plain settings of these are known by their names.
+  // The plain settings of these blocks are compared by name.
   const isOnce = ({ name, inner }: Statement) =>
     inner !== undefined && /^(http|events)$/.test(name);
   return [

@@ -16,7 +16,7 @@ function environments(options: Parameters<typeof edge>[0]) {
   });
 }
 
-test('keepalived is told its own address, its peers, and the one that they share', () => {
+test('keepalived gets its own address, its peers and the virtual IP', () => {
   expect(environments({})[1]).toEqual({
     EDGE_ADDRESS: '198.18.7.12',
     EDGE_CLOSE_PRIORITY: '249',
@@ -27,13 +27,13 @@ test('keepalived is told its own address, its peers, and the one that they share
   });
 });
 
-test('priorities lie in the order of the machines, and preemption is the operator’s choice', () => {
+test('priorities follow the order of the machines, and preemption is configurable', () => {
   const found = environments({ preempt: false });
   expect(found.map((one) => one['EDGE_PRIORITY'])).toEqual(['250', '150', '50']);
   expect(found.map((one) => one['EDGE_PREEMPT'])).toEqual(Array(3).fill('nopreempt'));
 });
 
-test('layer 4 lies on top of layer 7, and the operator’s own files on top of both', () => {
+test('layer 4 files override layer 7 files, and the user’s files override both', () => {
   const [first] = edge({ balance: 'tcp', overlays: ['/mine'] }).machines;
   expect(first?.services[0]?.config).toEqual({
     folder: fixtureFolder('edge'),
@@ -47,6 +47,6 @@ test.each([
   [{ machines: 2 }, 'edge machines: expected 3 with fixtures/edge, found 2'],
   [{ config: '/nowhere' }, 'edge config: expected a folder of files'],
   [{ config: fixtureFolder('galera') }, 'missing: keepalived.conf, haproxy.cfg, nginx.conf'],
-])('%o is refused', (options, why) => {
+])('%o is rejected', (options, why) => {
   expect(() => edge(options)).toThrow(why);
 });

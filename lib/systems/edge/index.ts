@@ -20,26 +20,29 @@ const optionsSchema = z.strictObject({
     .int()
     .exactOptional()
     .describe(
-      '2 or 3, each with keepalived, HAProxy and nginx; other than 3 only with files that say so.',
+      '2 or 3 machines, each with keepalived, HAProxy and nginx. 2 needs a config folder with two servers.',
     ),
   balance: z.enum(['http', 'tcp']).exactOptional().describe('Layer 7 or layer 4.'),
   preempt: z
     .boolean()
     .exactOptional()
-    .describe('Whether the first machine takes the virtual address back when it returns.'),
+    .describe('Whether the first machine takes the virtual IP back when it returns.'),
   addresses: z
     .array(z.enum(['business', 'database']))
     .readonly()
     .exactOptional()
-    .describe('The virtual addresses, each with a VRRP instance; business alone if not given.'),
+    .describe('The virtual IPs, each with a VRRP instance. The default is business only.'),
   config: folder.optional().describe('Folder with keepalived.conf, haproxy.cfg and nginx.conf.'),
-  overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
+  overlays: folders.exactOptional().describe('Folders whose files override those of config.'),
   ...retriesOptions.shape,
 });
 
-/** What no file can say. */
+/** Options that scenario files cannot set. */
 interface Further {
-  /** Backends of HAProxy whose servers start only when the edge stands: it is formed without them. */
+  /**
+   * HAProxy backends whose servers start after the load balancer. Its startup does not wait for
+   * them.
+   */
   readonly later: readonly string[];
 }
 
@@ -47,7 +50,10 @@ export type EdgeOptions = z.output<typeof optionsSchema> & Partial<Further>;
 
 const SERVERS_OF_FIXTURES = 3;
 
-/** A virtual address on one of the machines, HAProxy at it, and a stateless service behind. */
+/**
+ * A virtual IP on one of the machines, with HAProxy listening on it and a stateless backend
+ * service.
+ */
 export const edge = recipe({
   word: 'edge',
   options: optionsSchema,
@@ -103,13 +109,13 @@ function edgeMachines({
   };
 }
 
-/** As a person in the project's folder would write it. */
+/** The path relative to the project's folder. */
 const fromHere = (path: string): string => relative(packageFolder, path);
 
 function assertMachines(machines: number, config: string | undefined): void {
   if (!Number.isInteger(machines) || machines < 2 || machines > 3) {
     throw new UsageError(`edge machines: expected 2 or 3, found ${machines}`, {
-      hint: 'One machine has nobody to take over; more than 3 are no control plane’s edge.',
+      hint: 'A single machine cannot fail over, and a control plane’s load balancer has at most 3.',
     });
   }
   if (machines === SERVERS_OF_FIXTURES || config !== undefined) return;

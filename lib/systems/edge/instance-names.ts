@@ -4,8 +4,9 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 const HEADER = /^(\s*vrrp_instance\s+)"?([^\s"{]+)"?/;
 
 /**
- * Calls the instances of a site what the scenario calls its own, in their order: names often hold a site's numbers, and
- * under another name each of their settings would be another one. Rewrites the lines.
+ * Renames the user's VRRP instances to the scenario's names, in order. Names often contain
+ * host-specific numbers, and under a different name every setting would count as changed. Modifies
+ * `lines`.
  */
 export function renameInstances(
   lines: string[],
@@ -19,7 +20,7 @@ export function renameInstances(
   const theirs = headers.map(({ name }) => name);
   const names = new Map(
     theirs.flatMap((name, index) => {
-      // One more than a run has addresses is another one, whatever it is called.
+      // An instance beyond the number of virtual IPs in a run gets a generic name.
       const own = ours[index] ?? `other-${index + 1}`;
       return theirs.includes(own) ? [] : [[name, own] as const];
     }),

@@ -19,7 +19,7 @@ test.each(['10.20.0.310/24 dev bond0', '10.20.0.310', 'fe80::zz/64', 'vip.exampl
   },
 );
 
-test('of two addresses in a line the second one is nobody’s', () => {
+test('the second of two addresses in a line is ignored', () => {
   const further = (line: string) => {
     const text = `vrrp_instance a {\n  virtual_ipaddress {\n    ${line}\n  }\n}\n`;
     return furtherAddresses(readKeepalivedInEffect(new Map([['keepalived.conf', text]])).settings);
@@ -31,6 +31,6 @@ test('of two addresses in a line the second one is nobody’s', () => {
 });
 
 test.each(['10.20.0.10/24 dev bond0', '10.20.0.10', 'fe80::1/64', '$ADDRESS'])(
-  '%s is as it should be',
+  '%s is valid',
   (address) => expect(skipped(address)).toEqual([]),
 );

@@ -2,20 +2,26 @@ import { isIP } from 'node:net';
 import type { Caveat } from '../../core/caveat.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 
-/** Addresses that keepalived skips, and no machine of the site gets: "parsed invalid IP" (2.2.7, `keepalived -t`). */
+/**
+ * Warns about invalid virtual IPs, which keepalived skips: "parsed invalid IP" (2.2.7, `keepalived
+ * -t`).
+ */
 export const invalidAddresses = (settings: readonly FoundSetting[]): readonly Caveat[] =>
   settings
     .filter(({ section, name }) => /\bvirtual_ipaddress(_excluded)?$/.test(section) && isNone(name))
     .map((setting) => ({
       setting,
-      words: `keepalived skips the virtual address '${setting.name}', and no machine gets it: expected an IP address`,
+      words: `keepalived skips the virtual IP '${setting.name}', and no machine gets it: expected an IP address`,
       stops: true,
     }));
 
-/** What may stand before another address in a line, as it belongs to the first. */
+/** Keywords that take an address as an argument of the first address in a line. */
 const BEFORE = /^(brd|broadcast|peer|preferred_lft)$/;
 
-/** Of several addresses in one line keepalived takes the first: "Unknown configuration entry" (2.2.7, `keepalived -t`). */
+/**
+ * Warns about several addresses in one line. keepalived uses only the first: "Unknown configuration
+ * entry" (2.2.7, `keepalived -t`).
+ */
 export const furtherAddresses = (settings: readonly FoundSetting[]): readonly Caveat[] =>
   settings
     .filter(({ section }) => /\bvirtual_ipaddress(_excluded)?$/.test(section))
@@ -25,12 +31,15 @@ export const furtherAddresses = (settings: readonly FoundSetting[]): readonly Ca
         (word, index) => isAddress(word) && !BEFORE.test(words[index - 1] ?? ''),
       );
       if (other === undefined) return [];
-      const said = `keepalived passes over the virtual address ${other}, and no machine gets it: each wants a line of its own`;
+      const said = `keepalived ignores the virtual IP ${other}, and no machine gets it: each address needs its own line`;
       return [{ setting, words: said }];
     });
 
 const isAddress = (word: string): boolean => isIP(word.replace(/(\/\d+)?,?$/, '')) !== 0;
 
-/** Names of machines are none either, but a variable may stand for one. */
+/**
+ * Whether a word is not an IP address. Host names are invalid too, but a variable may expand to an
+ * address.
+ */
 const isNone = (word: string): boolean =>
   !/^(\$|include$)/.test(word) && isIP(word.replace(/\/.*|,$/g, '')) === 0;

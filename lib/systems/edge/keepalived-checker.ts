@@ -24,7 +24,7 @@ export const keepalivedChecker: SyntaxChecker = {
   needsInterfaces: true,
   script: (files) => [
     ...standIns(files),
-    // 2.2.7 ends its own check with SIGTERM if a script has another user than root. Here all users are root.
+    // 2.2.7 ends its own check with SIGTERM if a script's user is not root. So make all users root.
     "sed -i -E 's/:x:[0-9]+:[0-9]+:/:x:0:0:/' /etc/passwd; sed -i -E 's/:x:[0-9]+:/:x:0:/' /etc/group",
     `keepalived --config-test --use-file ${inShell(files.mains[0] ?? '')}`,
   ],

@@ -1,39 +1,40 @@
 import { sequenceIn } from './keepalived-sequences.ts';
 
-/** A line as keepalived reads it, and where the one stands that says it. */
+/** A line after substitution, and the number of the original line. */
 export interface PlainLine {
   readonly text: string;
   /** From 1. */
   readonly line: number;
 }
 
-/** $NAME=text, with nothing before it but blanks. */
+/** $NAME=text, preceded only by whitespace. */
 const DEFINITION = /^\s*\$(\w+)=\s*(.*)$/s;
 
-/** More than anybody's line names: definitions may name each other over and over. */
+/** The limit on substitutions in one line. Definitions can refer to each other many times. */
 const MOST_NAMES = 1_000;
 
 /**
- * Takes texts in the order in which keepalived reads them, and puts what they define where it is named: when it is named,
- * so that a definition may speak of others that follow it (keepalived.conf(5), "Parameter substitution"). One without a
- * definition, such as what the harness defines for each machine, stays as it is written.
+ * Returns a function that expands definitions. Call it with the texts in keepalived's read order. A
+ * name is expanded when it is used, so a definition may refer to later ones (keepalived.conf(5),
+ * "Parameter substitution"). Undefined names, such as the harness's per-machine values, are left
+ * unchanged.
  */
 export function definitionsInPlace(): (text: string) => readonly PlainLine[] {
   const known = new Map<string, string>();
   return (text) =>
     linesOf(text).flatMap(({ text: said, line }) => {
       const [, name, value = ''] = DEFINITION.exec(withoutComment(said)) ?? [];
-      // Lines keep their numbers.
+      // Line numbers are unchanged.
       if (name === undefined) return linesAt(line, said, known);
       known.set(name, value);
       return said.split('\n').map((_, index) => ({ text: '', line: line + index }));
     });
 }
 
-/** One row of numbers within another: definitions may name each other over and over. */
+/** The maximum nesting of ~SEQ. Definitions could otherwise nest it without end. */
 const MOST_ROWS = 2;
 
-/** What a line becomes: several where a definition has them, or a row of numbers. */
+/** Expands a line. A multi-line definition or a ~SEQ gives several lines. */
 function linesAt(
   line: number,
   said: string,
@@ -73,14 +74,14 @@ function linesOf(text: string): readonly PlainLine[] {
   return joined;
 }
 
-/** A comment begins with ! or # wherever it is in no quotes. */
+/** Removes comments. A comment begins with ! or # outside quotes. */
 export const withoutComment = (text: string): string =>
   text
     .split('\n')
     .map((line) => (/^(?:"[^"]*"|\\.|[^"!#\\])*/.exec(line)?.[0] ?? '').trim())
     .join('\n');
 
-/** `${NAME}`, and `$NAME` before a blank. */
+/** `${NAME}`, or `$NAME` followed by a separator. */
 const NAMED = /\$(?:\{(\w+)\}|(\w+)(?=[\s,)]|$))/g;
 
 function expanded(text: string, known: ReadonlyMap<string, string>): string {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readKeepalivedInEffect } from './keepalived-in-effect.ts';
 
-/** As files are compared: of one name the last counts, but for what adds to it. */
+/** The settings as the gate compares them: the last value wins, except for repeatable settings. */
 const said = (text: string) => {
   const { settings } = readKeepalivedInEffect(new Map([['keepalived.conf', text]]));
   const found = new Map<string, string>();
@@ -12,21 +12,21 @@ const said = (text: string) => {
   return Object.fromEntries(found);
 };
 
-test('of an option that is given twice the last counts, and of scripts to notify the first', () => {
+test('the last value of a repeated option wins, but the first notify script', () => {
   const text = 'vrrp_instance a {\n advert_int 9\n advert_int 1\n notify /a\n notify /b\n}';
   expect(said(text)).toEqual({
     ...{ 'vrrp_instance a: advert_int': '1', 'vrrp_instance a: notify': '/a' },
   });
 });
 
-test('addresses add to each other', () => {
+test('addresses accumulate', () => {
   const text = 'vrrp_instance a {\n virtual_ipaddress {\n  10.0.0.1 dev a\n  10.0.0.1 dev b\n }\n}';
   expect(said(text)).toEqual({
     'vrrp_instance a / virtual_ipaddress: 10.0.0.1': 'dev a;dev b;',
   });
 });
 
-test('what is said for all instances is what each has that says nothing itself', () => {
+test('a global setting applies to each instance that does not set it', () => {
   const text =
     'global_defs {\n vrrp_version 3\n}\nvrrp_instance a {\n version 2\n}\nvrrp_instance b {\n priority 1\n}';
   expect(said(text)).toEqual({

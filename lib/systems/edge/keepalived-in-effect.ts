@@ -3,10 +3,13 @@ import { KEEPALIVED_WORDS } from './keepalived-words.ts';
 import { misspeltAsOne } from './misspelt-blocks.ts';
 import { readKeepalived } from './read-keepalived.ts';
 
-/** What `global_defs` says for every instance that says nothing itself. */
+/** The `global_defs` settings that are defaults for every instance. */
 const FOR_ALL = /^vrrp_(version|down_timer_adverts|garp_(?!interval)\w+)$/;
 
-/** What each block of keepalived.conf has in the end: of an option that is given twice the last one counts. */
+/**
+ * The effective settings of each block of keepalived.conf. If an option is set twice, the last
+ * value wins.
+ */
 export function readKeepalivedInEffect(texts: Texts): Reading {
   const { settings: said, notUnderstood } = readKeepalived(texts);
   const settings = misspeltAsOne(said);
@@ -28,6 +31,6 @@ export function readKeepalivedInEffect(texts: Texts): Reading {
   return { settings: inEffect, notUnderstood };
 }
 
-/** In the blocks themselves; those within them are lists. */
+/** Whether a setting is directly in a top-level block. Nested blocks are lists. */
 const isSaidOnce = ({ section }: FoundSetting): boolean =>
   !section.includes(' / ') && KEEPALIVED_WORDS.has(section.split(' ')[0] ?? '');

@@ -2,12 +2,14 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 import type { KnownNames } from '../../core/known-names.ts';
 import { KEEPALIVED_WORDS } from './keepalived-words.ts';
 
-/** Whether keepalived knows a word in its block. Of lists, such as that of addresses, nothing is said. */
+/**
+ * Whether a keyword is valid in its block. Entries of lists, such as addresses, are not checked.
+ */
 export const isKnownToKeepalived = ({
   section,
   name,
 }: Pick<FoundSetting, 'section' | 'name'>): boolean =>
-  // What the harness defines for each machine may stand for a whole line.
+  // A per-machine variable of the harness can expand to a whole line.
   name.startsWith('$') || KEEPALIVED_WORDS.get(blockOf(section))?.has(name) !== false;
 
 const blockOf = (section: string): string => section.split(' / ').at(-1)?.split(' ')[0] ?? '';

@@ -1,4 +1,4 @@
-/** A line that is read once for each number of a row, which it has by a name. */
+/** A ~SEQ line: it is repeated for each number of a sequence, which it refers to by name. */
 export interface Sequence {
   readonly name: string;
   readonly values: readonly string[];
@@ -8,10 +8,13 @@ export interface Sequence {
 /** `~SEQ(name, start, step, end) text`; `~SEQx` counts in hexadecimal digits. */
 const SEQUENCE = /^\s*~SEQ(x?)\s*\(\s*([^\s,)]+)\s*,([^)]*)\)\s*(.*)$/s;
 
-/** As many as a byte of an address has. */
+/** The number of values in one byte of an address. */
 const MOST_VALUES = 256;
 
-/** Reads one as add_seq of lib/parser.c does; without values where keepalived calls it invalid, and passes it over. */
+/**
+ * Parses a ~SEQ line like add_seq in lib/parser.c. An invalid one, which keepalived ignores, has no
+ * values.
+ */
 export function sequenceIn(line: string): Sequence | undefined {
   const [, hex, name = '', numbers = '', text = ''] = SEQUENCE.exec(line) ?? [];
   if (hex === undefined) return undefined;
@@ -26,7 +29,9 @@ export function sequenceIn(line: string): Sequence | undefined {
 
 type Row = readonly [start: number, step: number, end: number];
 
-/** One number is the end of a row from 1 or -1, two are its start and end. */
+/**
+ * One number is the end of a sequence that starts at 1 or -1. Two numbers are its start and end.
+ */
 function rowOf([one = Number.NaN, two, three]: readonly number[]): Row {
   if (two === undefined) return [one < 0 ? -1 : 1, one < 1 ? -1 : 1, one];
   return three === undefined ? [one, one <= two ? 1 : -1, two] : [one, two, three];

@@ -1,12 +1,12 @@
 /**
- * Words that keepalived 2.2.7 of Debian 12 knows in each kind of block: it was asked for each of its manual
- * (`keepalived --config-test`, "Unknown keyword").
+ * The keywords that keepalived 2.2.7 on Debian 12 accepts in each kind of block. Every keyword of
+ * its manual was tested (`keepalived --config-test`, "Unknown keyword").
  */
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
 export const KEEPALIVED_WORDS: ReadonlyMap<string, ReadonlySet<string>> = new Map([
   [
-    // In no block.
+    // The top level.
     '',
     words(`
       SSL bfd_instance child_wait_time garp_group global_defs include instance

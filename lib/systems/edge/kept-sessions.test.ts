@@ -13,16 +13,16 @@ const today = file('timeout server 1h', ENDS);
 test.each([
   ['timeout server 120s', /for up to 120/],
   ['', /without a limit/],
-])('connections that are no longer ended are harm with %j', (line, words) => {
+])('no longer closing connections is a regression with %j', (line, words) => {
   expect(keptSessions(file(line), today)).toMatchObject([
     { setting: { line: 4 }, words: expect.stringMatching(words), stops: true },
   ]);
 });
 
 test.each([
-  ['says it for all servers', file(`default-server ${ENDS}`), today],
+  ['sets it in default-server', file(`default-server ${ENDS}`), today],
   ['has a short time-out', file('timeout server 30s'), today],
-  ['never ended them', file('timeout server 1h'), file('timeout server 1h')],
-])('nothing is said of a proxy that %s', (_, texts, before) => {
+  ['never closed them', file('timeout server 1h'), file('timeout server 1h')],
+])('there is no warning for a proxy that %s', (_, texts, before) => {
   expect(keptSessions(texts, before)).toEqual([]);
 });

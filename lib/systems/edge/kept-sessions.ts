@@ -5,19 +5,20 @@ import { proxySettings, serversIn } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 import { amountOf, HAPROXY_TIMES } from './units.ts';
 
-/** A time-out of more than this is far longer than any check takes to find a server down. */
+/** A longer timeout is far longer than any health check needs to mark a server DOWN. */
 const LONG_MS = 60_000;
 
 /**
- * Proxies that ended the connections of a server that is down, and now leave them to a long time-out (configuration manual,
- * 5.2, `on-marked-down`). No run shows it: its clients give up by themselves, and those of a pool mostly do not.
+ * Warns if a proxy no longer closes the connections to a DOWN server and has a long timeout
+ * (configuration manual, 5.2, `on-marked-down`). No run shows this: its clients have their own
+ * timeouts, but most connection pools do not.
  */
 export function keptSessions(texts: Texts, before: Texts = new Map()): readonly Caveat[] {
   const ended = proxiesIn(before).flatMap(({ section, ends }) => (ends ? [section] : []));
   return proxiesIn(texts).flatMap(({ section, ends, setting, waitsMs }) => {
     if (ends || setting === undefined || !ended.includes(section) || waitsMs <= LONG_MS) return [];
     const time = Number.isFinite(waitsMs) ? `for up to ${formatMs(waitsMs)}` : 'without a limit';
-    const words = `without on-marked-down shutdown-sessions, haproxy keeps connections to a server of ${section} that is down: a client without a time-out of its own waits for a silent one ${time}`;
+    const words = `without on-marked-down shutdown-sessions, haproxy keeps connections to a server of ${section} that is down: a client without its own timeout waits for a silent server ${time}`;
     return [{ setting, words, stops: true, isBeyondRuns: true }];
   });
 }

@@ -1,13 +1,16 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 import type { NewLine } from './translate-listener.ts';
 
-/** By where a client comes from, or by a file with those whom a site knows. */
+/** An ACL that matches the source address, or a list in a file. */
 const KNOWS = /^(\S+) (?:.*\s-f\s|src\s)/;
 
 const LETS_IN = /\b(accept|allow)\b/;
 const REFUSES = /\b(reject|deny|silent-drop|tarpit)\b/;
 
-/** Lists of a site's clients. Those of a run are in none of them, and are served: who may come is no difference. */
+/**
+ * Replaces ACLs that list the user's clients with constants. The clients of a run are in no such
+ * list and must be served, so the lists do not count as a difference.
+ */
 export const clientLists = (own: readonly FoundSetting[]): readonly NewLine[] =>
   own.flatMap(({ line, name, value }): readonly NewLine[] => {
     const acl = name === 'acl' ? KNOWS.exec(value)?.[1] : undefined;
@@ -16,7 +19,7 @@ export const clientLists = (own: readonly FoundSetting[]): readonly NewLine[] =>
     return [{ line, key: name, value, becomes: [becomes] }];
   });
 
-/** Whether who is in the list is served, and others are not. */
+/** Whether the ACL is an allow list. */
 const isForGuests = (acl: string, own: readonly FoundSetting[]): boolean =>
   own.some(({ name, value }) => {
     const [rule = '', how = '', condition = ''] = `${name} ${value}`.split(/ (if|unless) /);

@@ -1,13 +1,13 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
 
-/** What clients come to, and the sections with the servers that it leads to. */
+/** A frontend or listen section, and the sections with its servers. */
 export interface Listener {
   readonly section: string;
   readonly binds: readonly FoundSetting[];
   readonly backends: readonly string[];
   readonly isTcp: boolean;
-  /** Whether it sends people to its TLS port, which another one may listen at. */
+  /** Whether it redirects clients to HTTPS, which another section may serve. */
   readonly sendsOn: boolean;
 }
 
@@ -40,7 +40,7 @@ export function listenersIn({ settings, inherits, begins }: HaproxyReading): rea
     }));
 }
 
-/** By the port at which a run has a service: where else it usually is, and what its proxy is called. */
+/** The common ports and proxy names of each service, by its port in a run. */
 const usual: Readonly<Record<string, { readonly ports: RegExp; readonly names: RegExp }>> = {
   80: { ports: /^(80|443|8000|8080|8443)$/, names: /web|www|http|public|dashboard|horizon|site/i },
   3306: { ports: /^(3306|3307|33306)$/, names: /galera|mysql|maria|database|\bdb\b|percona/i },
@@ -51,7 +51,7 @@ const usual: Readonly<Record<string, { readonly ports: RegExp; readonly names: R
 export const portOf = ({ value }: FoundSetting): string =>
   /:(\d+)$/.exec(value.split(' ')[0] ?? '')?.[1] ?? '';
 
-/** Whether some run may have a proxy in its place. */
+/** Whether the proxy may correspond to a proxy of some run. */
 export const isUsual = ({ section, backends, binds }: Listener): boolean =>
   Object.values(usual).some(
     ({ ports, names }) =>
@@ -60,9 +60,9 @@ export const isUsual = ({ section, backends, binds }: Listener): boolean =>
   );
 
 /**
- * Which of somebody's proxies does what each of a run's does, as far as there is one.
+ * Matches each proxy of a run with the user's proxy for the same service, if there is one.
  *
- * @param others those of the configuration that it is compared with: a proxy that only one has takes no other's place
+ * @param others the proxies of the configuration to compare with; a proxy that both have is preferred
  */
 export function counterparts(
   ours: readonly Listener[],
@@ -92,7 +92,7 @@ export function counterparts(
   return found;
 }
 
-/** From the surest sign to the weakest. */
+/** Matching rules, from the strongest to the weakest. */
 const ALIKE: readonly ((one: Listener, port: string) => boolean)[] = [
   ({ binds, sendsOn }, port) => !sendsOn && binds.some((bind) => portOf(bind) === port),
   ({ binds }, port) => binds.some((bind) => usual[port]?.ports.test(portOf(bind))),

@@ -4,10 +4,13 @@ import { portOf } from './listeners.ts';
 import { proxySettings, serversIn } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
-/** What is spoken at well-known ports, of those where it is not HTTP. */
+/** The protocols of well-known ports that are not HTTP. */
 const SPOKEN: Readonly<Record<string, string>> = { 3306: 'SQL', 5672: 'AMQP' };
 
-/** Without `port`, a check goes where clients go (configuration manual, 5.2); of several kinds of check the last counts. */
+/**
+ * Warns about HTTP checks sent to a non-HTTP port. Without `port`, a check uses the server's port
+ * (configuration manual, 5.2). The last check type wins.
+ */
 export function misdirectedChecks(texts: Texts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
@@ -25,7 +28,7 @@ export function misdirectedChecks(texts: Texts): readonly Caveat[] {
       if (setting === undefined || !server.has('check') || server.has('addr')) return [];
       const port = server.get('port')?.value ?? portOf(setting);
       if (SPOKEN[port] === undefined) return [];
-      const words = `haproxy takes ${name} of ${section} for dead: option httpchk asks port ${port}, where ${SPOKEN[port]} is spoken`;
+      const words = `haproxy marks ${name} of ${section} DOWN: option httpchk sends HTTP to port ${port}, which expects ${SPOKEN[port]}`;
       return [{ setting, words, stops: true }];
     });
   });

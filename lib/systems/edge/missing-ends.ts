@@ -1,14 +1,14 @@
 import type { Place } from '../../core/found-setting.ts';
 import { KEEPALIVED_WORDS } from './keepalived-words.ts';
 
-/** A line of keepalived.conf by its words, with the braces among them. */
+/** A line of keepalived.conf, split into words and braces. */
 export interface Line extends Place {
   readonly words: readonly string[];
 }
 
 interface Ended {
   readonly lines: readonly Line[];
-  /** Where the blocks begin that were ended here. */
+  /** The start of each block whose } was added. */
   readonly unended: readonly Place[];
 }
 
@@ -17,12 +17,12 @@ interface Block extends Place {
 }
 
 /**
- * Where a } is missing, all that follows would seem to stand in that block. Ends it before the first line whose word belongs
- * to a block around it, and not there. Lines of which all blocks end stay as they are.
+ * Adds missing closing braces, so that later lines do not appear to be inside the block. A block is
+ * closed before the first keyword that belongs only to an outer block. Balanced input is unchanged.
  */
 export function withMissingEnds(lines: readonly Line[]): Ended {
   const open: Block[] = [];
-  /** The latest words, which name a block if a brace follows, be it on the next line. */
+  /** The latest keyword. It names a block if a brace follows, even on the next line. */
   let latest: Block = { name: '', file: '', line: 0 };
   let astray: { readonly at: number; readonly within: Block } | undefined;
   for (const [at, { file, line, words }] of lines.entries()) {
@@ -44,7 +44,10 @@ export function withMissingEnds(lines: readonly Line[]): Ended {
   return { lines: rest.lines, unended: [{ file, line }, ...rest.unended] };
 }
 
-/** Whether a word is none of the innermost block, and one of those around it or of none. */
+/**
+ * Whether a keyword is invalid in the innermost block, but valid in an outer one or at the top
+ * level.
+ */
 function isAstray(word: string, open: readonly Block[]): boolean {
   const [innermost, ...around] = ['', ...open.map(({ name }) => name)].toReversed();
   const isOf = (block = '') => KEEPALIVED_WORDS.get(block)?.has(word) === true;

@@ -7,7 +7,7 @@ const found = (text: string) =>
 const DEFAULTS = 'defaults\n timeout connect 1s\n timeout client 1m\n timeout server 1m\n';
 const PROXIES = 'frontend web\n bind :80\nbackend app\n server a a:1\n';
 
-test('proxies without timeouts are told, also where their defaults stand below them', () => {
+test('proxies without timeouts are reported, also if the defaults come after them', () => {
   const all = [
     'frontend web has no timeout client, backend app has no timeout connect, timeout server',
   ];
@@ -16,6 +16,6 @@ test('proxies without timeouts are told, also where their defaults stand below t
   expect(found(`${DEFAULTS}${PROXIES}`)).toEqual([]);
 });
 
-test('a backend that asks nobody waits for nobody', () => {
+test('a backend without servers needs no timeouts', () => {
   expect(found('backend table\n stick-table type ip size 1m\n')).toEqual([]);
 });

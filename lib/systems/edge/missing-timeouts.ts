@@ -7,8 +7,8 @@ import { readHaproxy } from './read-haproxy.ts';
 const FILE = 'haproxy.cfg';
 
 /**
- * Proxies that wait for ever, as nobody told them how long: "missing timeouts for ..." (check_config_validity,
- * src/cfgparse.c). What stands in `defaults` below a proxy is not its own.
+ * Warns about proxies without timeouts, which wait forever: "missing timeouts for ..."
+ * (check_config_validity, src/cfgparse.c). A `defaults` section below a proxy does not apply to it.
  */
 export function missingTimeouts(texts: Texts): readonly Caveat[] {
   const reading = readHaproxy(texts);
@@ -32,7 +32,7 @@ export function missingTimeouts(texts: Texts): readonly Caveat[] {
   return [
     {
       setting: { file: FILE, line, section, written: section, name: section, value: '' },
-      words: `haproxy waits for ever where somebody is silent: ${whose}`,
+      words: `haproxy waits forever for a silent client or server: ${whose}`,
     },
   ];
 }

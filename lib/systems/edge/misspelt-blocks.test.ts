@@ -18,29 +18,29 @@ const instance = (addresses: string, script: string) => `vrrp_instance a {
   advert_int 2
 }`;
 
-test('blocks that keepalived knows stay as they are', () => {
+test('valid blocks are unchanged', () => {
   const text = instance('virtual_ipaddress', 'track_script');
   expect(withoutMisspelt(text)).toBe(text);
   expect(caveats(text)).toEqual([]);
 });
 
-test('the end of a misspelt block is that of the block around it', () => {
+test('the } of a misspelled block closes the enclosing block', () => {
   const taken = withoutMisspelt(instance('virtual_ipaddres', 'track_script'));
   expect(taken.split('\n').slice(4)).toEqual(['  priority 100', '', '', '  }', '', '']);
   expect(caveats(instance('virtual_ipaddres', 'track_script'))).toEqual([
-    '7: keepalived takes the } of virtual_ipaddres for the end of vrrp_instance a, and passes over what stands below it there',
-    '7: no machine takes an address: keepalived finds none in vrrp_instance a',
+    '7: keepalived reads the } of virtual_ipaddres as the end of vrrp_instance a, and ignores the rest of that block',
+    '7: no machine gets a virtual IP: keepalived finds none in vrrp_instance a',
   ]);
 });
 
-test('an address below a misspelt block is no machine’s', () => {
+test('no machine gets an address that follows a misspelled block', () => {
   expect(withoutMisspelt(instance('virtual_ipaddress', 'track_scripts'))).not.toContain('10.0.0.1');
   expect(caveats(instance('virtual_ipaddress', 'track_scripts'))).toContain(
-    '3: no machine takes an address: keepalived finds none in vrrp_instance a',
+    '3: no machine gets a virtual IP: keepalived finds none in vrrp_instance a',
   );
 });
 
-test('of a block that stands in no other all is passed over, and the next one counts', () => {
+test('a misspelled top-level block is ignored completely, and the next block is read', () => {
   const text = 'vrrp_instnce a\n{\n  priority 1\n}\nvrrp_instance b {\n  priority 2\n}';
   expect(withoutMisspelt(text)).toBe('vrrp_instnce a\n\n\n\nvrrp_instance b {\n  priority 2\n}');
 });

@@ -5,16 +5,16 @@ import { wordsOf } from './read-keepalived.ts';
 
 type Settings = readonly FoundSetting[];
 
-/** What stands for all that is in a block which keepalived does not know. */
+/** The placeholder value for the contents of an unknown block. */
 const OPENS = '{';
 
-/** Each block that is misspelt as one setting that nobody knows, in place of all that is in it. */
+/** Replaces each misspelled block and its contents with one unknown setting. */
 export function misspeltAsOne(settings: Settings): Settings {
   const told = new Set<string>();
   return settings.flatMap((setting) => {
     const blocks = setting.section.split(' / ');
     const at = blocks.findIndex((block, index) => !isKnownIn(blocks.slice(0, index), block));
-    // What keepalived takes anyway is told of all blocks at once: defaults/keepalived.conf.
+    // defaults/keepalived.conf lists the defaults of all blocks in one section.
     if (at < 0 || /^(global)?$/.test(setting.section)) return [setting];
     const [name = ''] = (blocks[at] ?? '').split(' ');
     const section = blocks.slice(0, at).join(' / ');
@@ -27,7 +27,7 @@ export function misspeltAsOne(settings: Settings): Settings {
 const isKnownIn = (blocks: readonly string[], words: string): boolean =>
   isKnownToKeepalived({ section: blocks.join(' / '), name: words.split(' ')[0] ?? '' });
 
-/** What follows from a misspelt block. */
+/** Warnings about the consequences of a misspelled block. */
 export const blockCaveats = (settings: Settings): readonly Caveat[] => {
   const misspelt = settings.filter(({ section, value }) => section !== '' && value === OPENS);
   const instances = Map.groupBy(
@@ -37,7 +37,7 @@ export const blockCaveats = (settings: Settings): readonly Caveat[] => {
   return [
     ...misspelt.map((setting) => ({
       setting,
-      words: `keepalived takes the } of ${setting.name} for the end of ${setting.section}, and passes over what stands below it there`,
+      words: `keepalived reads the } of ${setting.name} as the end of ${setting.section}, and ignores the rest of that block`,
     })),
     ...[...instances].flatMap(([instance, own]) => {
       const end = own.findIndex((one) => misspelt.includes(one));
@@ -46,20 +46,21 @@ export const blockCaveats = (settings: Settings): readonly Caveat[] => {
         section === `${instance} / virtual_ipaddress`;
       if (setting === undefined || own.slice(0, end).some(isAddress)) return [];
       return [
-        { setting, words: `no machine takes an address: keepalived finds none in ${instance}` },
+        { setting, words: `no machine gets a virtual IP: keepalived finds none in ${instance}` },
       ];
     }),
   ];
 };
 
 /**
- * A text as keepalived takes it where blocks are misspelt: it passes over the name and the { alone (lib/parser.c,
- * "Unexpected '{' - ignoring"), so that the block's } ends the one around it. Lines keep their numbers.
+ * Rewrites a text as keepalived reads it if blocks are misspelled. It ignores only the name and the
+ * { (lib/parser.c, "Unexpected '{' - ignoring"), so the block's } closes the enclosing block. Line
+ * numbers are unchanged.
  */
 export function withoutMisspelt(text: string): string {
   const open: string[] = [];
   let isAstray = false;
-  /** The words before a brace, which may stand on the next line. */
+  /** The keyword before a brace. The brace may be on the next line. */
   let name = '';
   const taken = text.split('\n').map((line) => {
     const kept: string[] = [];

@@ -8,10 +8,13 @@ export const KEEPALIVED = 'keepalived';
 export const HAPROXY = 'haproxy';
 export const NGINX = 'nginx';
 
-/** The file with which each of them begins; they lie in one folder. */
+/** The main file of each program. All three are in one folder. */
 export const FILES: readonly string[] = ['keepalived.conf', 'haproxy.cfg', 'nginx.conf'];
 
-/** What a file may include: not the others' own files, which `*` would name as well. */
+/**
+ * The files that a file may include. The other programs' main files are excluded, although `*`
+ * would match them.
+ */
 export const includable = (texts: Texts, file: string): readonly string[] =>
   [...texts.keys()].filter((name) => name === file || !FILES.includes(name));
 
@@ -21,32 +24,35 @@ export const PUBLIC_PORT = 80;
 /** Where HAProxy connects: nginx. */
 export const BACKEND_PORT = 8_080;
 
-/** Where HAProxy says how it and its servers are. */
+/** HAProxy's stats page. */
 export const STATS_PORT = 8_404;
 
-/** Where keepalived's image says what state keepalived was last in. */
+/** The page on which the image serves keepalived's last VRRP state. */
 export const STATE_PORT = 8_405;
 
 /**
- * The virtual addresses that there may be: `business` is where requests of users come in, `database`
- * where services reach the database.
+ * The possible virtual IPs: `business` receives user requests, and services reach the database at
+ * `database`.
  */
 export type VirtualAddress = 'business' | 'database';
 
 const LAST_BYTES: Readonly<Record<VirtualAddress, number>> = { business: 200, database: 201 };
 
-/** A virtual address of machines in a /24: one that no machine gets as its own. */
+/** A virtual IP in the machines' /24. It is never a machine's own address. */
 export const virtualAddress = (
   { address }: Pick<Host, 'address'>,
   which: VirtualAddress = 'business',
 ): string => address.replace(/\.\d+$/, `.${LAST_BYTES[which]}`);
 
-/** Where keepalived's image says what state the instance of an address is in. */
+/** The path of the page with the VRRP state for a virtual IP. */
 export const statePage = (which: VirtualAddress): string =>
   which === 'business' ? '/state' : `/state-${which}`;
 
-/** In keepalived.conf: a priority that is one above that of the next machine. */
+/** The keepalived.conf variable for a priority that is 1 above the next machine's. */
 export const CLOSE_PRIORITY = '$CLOSE_PRIORITY';
 
-/** For documentation: an instance more than a run has addresses holds one that nobody asks. */
+/**
+ * An unused address from the documentation range, for instances beyond the number of virtual IPs in
+ * a run.
+ */
 export const SPARE_ADDRESS = '192.0.2.1/32 dev eth0';

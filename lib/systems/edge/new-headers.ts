@@ -4,12 +4,15 @@ import { portOf } from './listeners.ts';
 import { proxySettings, serversIn } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
-/** MariaDB, RabbitMQ and nginx may be told to expect it in the same change: without their files that is not judged. */
+/**
+ * The ports of MariaDB, RabbitMQ and nginx. The same change may enable the PROXY protocol there, so
+ * this is not judged without their files.
+ */
 const MAY_BE_TOLD = /^(330[67]|567[12]|80|443|8080|8443|)$/;
 
 /**
- * The PROXY protocol towards servers that are asked without it today. A receiver must not guess whether the header
- * is there (proxy-protocol.txt, 2), so these take it for a bad request.
+ * Warns if send-proxy is added for servers that do not get it in the baseline. A receiver must not
+ * guess whether the header is present (proxy-protocol.txt, 2), so they treat it as a bad request.
  */
 export function newHeaders(
   texts: Texts,
@@ -24,7 +27,7 @@ export function newHeaders(
       (plainPorts.includes(portOf(at)) || !MAY_BE_TOLD.test(portOf(at))),
   );
   if (first?.header === undefined) return [];
-  const words = `the servers of ${first.at.section} take every request for a bad one with send-proxy: each must be changed to expect its header at the same moment`;
+  const words = `with send-proxy, the servers of ${first.at.section} reject every request: each must be changed at the same time to expect the PROXY header`;
   return [{ setting: first.header, words, stops: true }];
 }
 

@@ -76,7 +76,10 @@ const OF_PACKAGE = /(mime\.types|_params|fastcgi\.conf|modules-enabled\/\*\.conf
 const UNDEFINED =
   /^(unknown (log format|".*" variable)|zero size shared memory|no "|no servers|".*" zone ".*" is unknown|upstream ".*" may not have port)/;
 
-/** Modules, files without a stand-in, addresses of IPv6, and parameters of later versions or of NGINX Plus. */
+/**
+ * Errors caused by the image: modules, files without a stand-in, IPv6 addresses, and parameters of
+ * later versions or NGINX Plus.
+ */
 const OF_IMAGE =
   /^dlopen\(\)|No such file|^(bind|socket|mmap)\(|requires ngx_\w+_module|^invalid parameter "(quic|resolve|slow_start=.*|service=.*)"|^unknown "(geoip\w*|http3|upstream_last_\w+)" variable/;
 

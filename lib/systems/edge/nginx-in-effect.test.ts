@@ -8,14 +8,14 @@ const said = (text: string) =>
     ({ section, name, value }) => `${section}: ${name} ${value}`,
   );
 
-test('a server that says what it has by default, or from around it, says nothing', () => {
+test('a server setting that repeats a default or inherited value is dropped', () => {
   expect(said('http { server { send_timeout 60; listen 80; } }')).toEqual([
     'http / server: listen 80',
   ]);
   expect(said('http { server { sendfile on; } sendfile on; }')).toEqual(['http: sendfile on']);
 });
 
-test('one that goes back to the default does', () => {
+test('a setting that restores the default is kept', () => {
   const text = 'http { sendfile on; server { sendfile off; location / { sendfile on; } } }';
   expect(said(text)).toHaveLength(3);
 });
@@ -28,7 +28,7 @@ test('an upstream has defaults of its own', () => {
   expect(server(' max_fails=0')).not.toEqual(server(''));
 });
 
-test('a default that is written out changes no order, and rules do', () => {
+test('an explicit default does not change the order, but rules do', () => {
   const order = (...lines: readonly string[]) =>
     orderOfNginx(files(`http { server { ${lines.join(' ')} } }`));
   expect(order('send_timeout 60s;', 'allow a;')).toEqual(order('allow a;'));

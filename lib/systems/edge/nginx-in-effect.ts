@@ -5,7 +5,10 @@ import { readNginx } from './read-nginx.ts';
 
 const FILE = 'nginx.conf';
 
-/** What nginx.conf says, without what a block within another has anyway: from those around it, or by default. */
+/**
+ * The settings of nginx.conf, without those in nested blocks that only repeat an inherited or
+ * default value.
+ */
 export function readNginxInEffect(texts: Texts): Reading {
   const { settings, notUnderstood } = readNginx(texts);
   const all = statementsIn(texts.get(FILE) ?? '') ?? [];
@@ -24,7 +27,10 @@ const placesOf = (all: readonly Statement[], path: readonly string[] = []): read
       : placesOf(inner, [...path, `${name} ${value}`.trim()]),
   );
 
-/** The same as blocks. What `http` and `events` say themselves is held against nginx's defaults elsewhere. */
+/**
+ * Removes redundant settings from statements. Those directly in `http` and `events` are compared
+ * with nginx's defaults elsewhere.
+ */
 export const nginxInEffect = (all: readonly Statement[]): readonly Statement[] =>
   all.map((one) =>
     one.name === 'http' && one.inner !== undefined
@@ -41,7 +47,10 @@ const UPSTREAM: Values = new Map([
   ['keepalive_timeout', '1m'],
 ]);
 
-/** A block without what it has from around it. An upstream has settings of the same names, and other defaults. */
+/**
+ * A block without the values that it inherits anyway. An upstream has settings of the same names
+ * with other defaults.
+ */
 function within(block: Statement, around: Values): Statement {
   const { name, inner } = block;
   if (inner === undefined) return block;
@@ -65,7 +74,7 @@ const saidIn = (all: readonly Statement[] = [], around: Values): Values =>
     ),
   ]);
 
-/** Those that a block has from the one around it, one by one. */
+/** The defaults of the settings that a block inherits individually. */
 const DEFAULTS: Values = new Map(
   readNginx(ownDefaults)
     .settings.filter(({ section }) => section === 'http')

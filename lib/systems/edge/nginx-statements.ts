@@ -1,6 +1,6 @@
 import { type Token, tokensOf, valueBehind } from './read-nginx.ts';
 
-/** A directive of nginx.conf, with what stands in its braces if it has any. */
+/** A directive of nginx.conf, with the contents of its block if it has one. */
 export interface Statement {
   readonly name: string;
   readonly value: string;
@@ -11,7 +11,7 @@ export interface Statement {
   readonly inner?: readonly Statement[];
 }
 
-/** What a text says, in its order; undefined where nginx would not understand it either. */
+/** The statements of a text, in order. Undefined if nginx could not parse it either. */
 export function statementsIn(text: string): readonly Statement[] | undefined {
   const tokens = tokensOf('', text, []);
   const open: { words: readonly Token[]; found: Statement[] }[] = [{ words: [], found: [] }];
@@ -38,11 +38,13 @@ export function statementsIn(text: string): readonly Statement[] | undefined {
   return open.length === 1 ? open[0]?.found : undefined;
 }
 
-/** With all that is within them. */
+/** The statements and all nested ones. */
 export const everyOf = (all: readonly Statement[]): readonly Statement[] =>
   all.flatMap((one) => [one, ...everyOf(one.inner ?? [])]);
 
-/** A location with nginx's own counters, or a server that has no other: nobody is served there. */
+/**
+ * Whether this is a stub_status location, or a server with only such locations. It serves no users.
+ */
 export function isStatus({ name, value, inner = [] }: Statement): boolean {
   if (name === 'location') return value !== '/' && inner.some((one) => one.name === 'stub_status');
   const locations = inner.filter((one) => one.name === 'location');

@@ -1,6 +1,6 @@
 /**
- * Directives that nginx 1.22.1 of Debian 12 knows, with the modules of its own sources: it was asked for each
- * (`nginx -t`, "unknown directive").
+ * The directives that nginx 1.22.1 on Debian 12 accepts, including its official modules. Each was
+ * tested (`nginx -t`, "unknown directive").
  */
 export const NGINX_WORDS: ReadonlySet<string> = new Set(
   `

@@ -10,21 +10,21 @@ export const edgeObstacles: readonly Obstacle[] = [
   {
     setting: 'server check',
     what: 'on, for every server',
-    risk: 'Every proxy asks every server all the time, and takes out one that answers too late.',
+    risk: 'Every proxy checks every server continuously, and marks a slow server DOWN.',
     source: 'https://docs.haproxy.org/2.6/configuration.html#5.2',
     cure: checkServers,
   },
   {
     setting: 'option httpchk',
-    what: 'GET /, where checks only connect',
-    risk: 'A server that answers GET / with neither 2xx nor 3xx is taken out: name a path of yours.',
+    what: 'GET /, if checks only open a connection',
+    risk: 'A server that returns neither 2xx nor 3xx for GET / is marked DOWN. Use a path of your application.',
     source: 'https://docs.haproxy.org/2.6/configuration.html#4.2',
     cure: askForAnswers,
   },
   {
     setting: 'track_script',
-    what: 'a vrrp_script that nobody tracks',
-    risk: 'Where the script fails on all machines, nobody has the address.',
+    what: 'a vrrp_script that no instance tracks',
+    risk: 'If the script fails on all machines, no machine has the virtual IP.',
     source: 'keepalived.conf(5)',
     cure: trackScript,
   },
@@ -37,7 +37,9 @@ function checkServers(texts: Texts): Cure | undefined {
   return { from: 'off', to: 'on', texts: withLines(texts, unchecked, checked) };
 }
 
-/** The kernel accepts connections for a process that hangs. */
+/**
+ * Adds an HTTP check. A TCP check is not enough: the kernel accepts connections for a hung process.
+ */
 function askForAnswers(texts: Texts): Cure | undefined {
   const firstServers = proxiesIn(readHaproxy(texts))
     .filter((settings) => settings.findLast(({ name }) => name === 'mode')?.value === 'http')
@@ -48,7 +50,10 @@ function askForAnswers(texts: Texts): Cure | undefined {
   return { from: 'none', to: 'GET /', texts: withLines(texts, firstServers, asked) };
 }
 
-/** Only a script that the files have: what asks HAProxy at a site is the site's to say. */
+/**
+ * Tracks an existing script. None is invented, because how to check HAProxy depends on the
+ * deployment.
+ */
 function trackScript(texts: Texts): Cure | undefined {
   const { settings } = readKeepalived(texts);
   const scripts = settings.filter(

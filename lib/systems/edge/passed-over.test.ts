@@ -14,22 +14,24 @@ const caveats = (text: string) =>
     ({ words }) => words,
   );
 
-describe('a machine that begins as MASTER', () => {
-  test.each(['nopreempt', 'preempt_delay 300'])('is told no %s', (line) => {
+describe('a machine with initial state MASTER', () => {
+  test.each(['nopreempt', 'preempt_delay 300'])('does not get %s', (line) => {
     const master = instance('state MASTER', line);
     expect(translated(master).text).not.toContain(line);
     expect(translated(master).changed).toContainEqual(
       expect.objectContaining({ line: 4, key: line.split(' ')[0] }),
     );
     expect(caveats(master)).toEqual([
-      expect.stringMatching(/^keepalived clears .* of vrrp_instance a, as its state is MASTER/),
+      expect.stringMatching(
+        /^keepalived clears .* of vrrp_instance a, because its state is MASTER/,
+      ),
     ]);
     const backup = instance('state BACKUP', line);
     expect(translated(backup).text).toContain(line);
     expect(caveats(backup)).toEqual([]);
   });
 
-  test('begins as BACKUP where VRRP is kept to strictly, unless it owns the address', () => {
+  test('starts as BACKUP in strict mode, unless it is the address owner', () => {
     const strict = (priority: number) =>
       instance('strict_mode on', 'state MASTER', 'nopreempt', `priority ${priority}`);
     expect(caveats(strict(100))).toEqual([]);
@@ -37,7 +39,7 @@ describe('a machine that begins as MASTER', () => {
   });
 });
 
-test('a word that keepalived passes over is left out, so that it starts in a run', () => {
+test('a keyword that keepalived ignores is removed, so that it starts in a run', () => {
   const { text, changed } = translated(instance('nopremt', 'advert_int 2'));
   expect(text).not.toContain('nopremt');
   expect(text).toContain('advert_int 2');

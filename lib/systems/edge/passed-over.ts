@@ -7,12 +7,13 @@ import { withoutSettings } from './without-settings.ts';
 
 type Settings = readonly FoundSetting[];
 
-/** Who owns an address has this one, and takes it whenever he is there. */
+/** The priority of the VRRP address owner, which always takes the address when it is up. */
 const OWNER = '255';
 
 /**
- * What keepalived clears as machines that begin as MASTER do not wait for others: vrrp_complete_instance of 2.2
- * (keepalived/vrrp/vrrp.c). Strictly, only the owner of an address may begin so; others begin as BACKUP then.
+ * The settings that keepalived clears if the initial state is MASTER: vrrp_complete_instance in 2.2
+ * (keepalived/vrrp/vrrp.c). In strict mode only the address owner may start as MASTER; the others
+ * start as BACKUP.
  */
 function clearedIn(settings: Settings): Settings {
   const strictForAll = settings.some((one) => isStrict(one, 'global_defs', 'vrrp_strict'));
@@ -31,16 +32,16 @@ function clearedIn(settings: Settings): Settings {
 const isStrict = (one: FoundSetting, section: string, name: string): boolean =>
   one.section === section && one.name === name && !/^(false|off|no)$/i.test(one.value);
 
-/** Tells who wrote them that these say nothing. */
+/** Warns that these settings have no effect. */
 export const clearedCaveats = (settings: Settings): readonly Caveat[] =>
   clearedIn(settings).map((setting) => ({
     setting,
-    words: `keepalived clears ${setting.name} of ${setting.section}, as its state is MASTER: the address goes back ${setting.name === 'nopreempt' ? 'when its machine returns' : 'as soon as its machine returns'}; state BACKUP keeps it`,
+    words: `keepalived clears ${setting.name} of ${setting.section}, because its state is MASTER: the virtual IP moves back ${setting.name === 'nopreempt' ? 'when its machine returns' : 'as soon as its machine returns'}; use state BACKUP to keep the setting`,
   }));
 
 /**
- * Takes out what keepalived would pass over or clear, as machines of a run do not start with it: who wrote it is to be
- * told. Rewrites the lines.
+ * Removes the settings that keepalived would ignore or clear, because the machines of a run do not
+ * start with them. Returns them, so that they can be reported. Modifies `lines`.
  */
 export function leaveOutPassedOver(settings: Settings, lines: string[]): readonly ChangedLine[] {
   const unknown = settings.filter((one) => !isKnownToKeepalived(one));
@@ -52,6 +53,6 @@ export function leaveOutPassedOver(settings: Settings, lines: string[]): readonl
   return [
     ...told(unknown, 'nothing: keepalived does not know it'),
     ...told(vain, 'nothing: there is no such script'),
-    ...told(cleared, 'nothing: keepalived clears it where the state is MASTER'),
+    ...told(cleared, 'nothing: keepalived clears it if the state is MASTER'),
   ];
 }

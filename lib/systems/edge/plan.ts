@@ -13,7 +13,7 @@ import {
 } from './names.ts';
 
 export interface EdgePlanOptions {
-  /** The operator's keepalived.conf, haproxy.cfg and nginx.conf. */
+  /** The folder with keepalived.conf, haproxy.cfg and nginx.conf. */
   readonly config: string;
   readonly overlays: readonly string[];
   /** Which machine this is, counted from 1. */
@@ -25,10 +25,13 @@ export interface EdgePlanOptions {
 /** Far enough apart that no two machines take over together: 195 ms of skew at an advert_int of 0.5. */
 const PRIORITY_STEP = 100;
 const HIGHEST_PRIORITY = 250;
-/** For files whose checks lower a priority by a weight, which operators choose for neighbours that are one apart. */
+/**
+ * For files whose checks lower the priority by a weight. Operators choose such weights for
+ * priorities that differ by 1.
+ */
 const CLOSE_STEPS = [0, 1, 100];
 
-/** What each machine of the edge runs, from the back to the front: so they start after a kill, too. */
+/** The services of a load balancer machine, in start order. The same order applies after a kill. */
 export const edgePlans = (options: EdgePlanOptions): readonly ServicePlan[] => [
   nginxPlan(options),
   haproxyPlan(options),
@@ -64,7 +67,7 @@ const haproxyPlan = (options: EdgePlanOptions): ServicePlan => ({
     EDGE_ADDRESS: self.address,
     ...virtualAddresses(self, options.addresses),
   }),
-  // A virtual address is listened at before the machine has it: every other one waits for it.
+  // HAProxy binds the virtual IP even while another machine owns it.
   sysctls: { 'net.ipv4.ip_nonlocal_bind': '1' },
   memoryMiB: 64,
 });
@@ -76,7 +79,7 @@ const nginxPlan = (options: EdgePlanOptions): ServicePlan => ({
   memoryMiB: 16,
 });
 
-/** What the operator's files call them. */
+/** The variables by which the configuration files refer to the virtual IPs. */
 const virtualAddresses = (self: Host, addresses: readonly VirtualAddress[]) => ({
   EDGE_VIP: virtualAddress(self),
   ...(addresses.includes('database')
@@ -89,7 +92,7 @@ const plan = ({ config, overlays }: EdgePlanOptions, name: string) => ({
   system: EDGE,
   image: EDGE,
   config: configOf(config, overlays),
-  // The most usual check of HAProxy asks whether there is a process of that name.
+  // The most common HAProxy check looks up its process by name.
   seesProcesses: true as const,
   data: [],
   arguments: () => [name],

@@ -13,23 +13,23 @@ function predict(loss: EdgeLoss, options: EdgePredictionOptions = {}) {
   return { minMs: Math.round(minMs), maxMs: Math.round(maxMs) };
 }
 
-test('a killed holder is missed after three announcements and a skew', () => {
+test('a killed VRRP master is detected after three adverts and the skew time', () => {
   const only = { folders: classic, backupPriority: 156 };
-  // 3 x 1 s - U(0, 1 s) + 100/256 s; 100 ms for the announcement and 550 ms for the clients.
+  // 3 x 1 s - U(0, 1 s) + 100/256 s; 100 ms for the advert and 550 ms for the clients.
   expect(predict('holder-killed', only)).toEqual({ minMs: 2_391, maxMs: 4_041 });
 });
 
-test('in version 3 the skew is a part of advert_int', () => {
+test('in version 3 the skew time is a fraction of advert_int', () => {
   expect(predict('holder-killed')).toEqual({ minMs: 1_207, maxMs: 2_550 });
   const [detected, decided] = predictEdgeLoss('haproxy-killed').parts.slice(1);
   expect([detected?.knob, decided?.knob]).toEqual(['vrrp_script fall', 'advert_int and priority']);
 });
 
-test('a clean stop costs the skew, or what the checks of its backend cost', () => {
+test('a clean stop takes the skew time, or the time of the backend checks', () => {
   expect(predict('holder-stopped')).toEqual({ minMs: 207, maxMs: 2_550 });
 });
 
-test('a script that hangs costs its timeout more, and lets the next run be left out', () => {
+test('a hung script adds its timeout, and the next run is skipped', () => {
   const killed = predict('haproxy-killed');
   expect(predict('haproxy-frozen')).toEqual({
     minMs: killed.minMs,
@@ -37,16 +37,16 @@ test('a script that hangs costs its timeout more, and lets the next run be left 
   });
 });
 
-test('a silent backend lets every check wait for its connection', () => {
+test('with a silent backend, every check waits for its connection', () => {
   expect(predict('backend-killed').maxMs).toBe(1_000 + 2 * 500 + 550);
   expect(predict('backend-silent').maxMs).toBe(1_500 + 2 * 1_000 + 550);
 });
 
-test('one that hangs accepts connections, and lets every check wait for its answer', () => {
+test('a hung backend accepts connections, so every check waits for a response', () => {
   expect(predict('backend-hangs').maxMs).toBe(2_000 + 2 * 1_500 + 550);
 });
 
-test('a backend that is not checked is never found out', () => {
+test('the failure of an unchecked backend is never detected', () => {
   const folders = [fixtureFolder('edge'), fixtureFolder('variants/edge-unchecked')];
   expect(predict('backend-killed', { folders }).maxMs).toBe(Number.POSITIVE_INFINITY);
 });
@@ -62,23 +62,23 @@ function withKeepalived(change: (text: string) => string, options: EdgePredictio
 const weighing = (weight: number) => (text: string) =>
   text.replace('interval 1', `interval 1\n    weight ${weight}`);
 
-test('a script that no instance tracks never moves the address', () => {
+test('a script that no instance tracks never moves the virtual IP', () => {
   const untracked = (text: string) => text.replace(/track_script \{[^}]*\}/, '');
   expect(withKeepalived(untracked).minMs).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('where no machine has the address clients reach nobody', () => {
+test('without a virtual IP, clients reach no machine', () => {
   const without = (text: string) => text.replace(/virtual_ipaddress \{[^}]*\}+[^}]*\}/, '');
   expect(withKeepalived(without).minMs).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('a weight lowers a priority: the address moves where another one is higher then, and preempts', () => {
+test('with a weight, the virtual IP moves only if another machine then has a higher priority and preempts', () => {
   expect(withKeepalived(weighing(-10)).minMs).toBe(Number.POSITIVE_INFINITY);
   expect(withKeepalived(weighing(-120))).toEqual({ minMs: 2_207, maxMs: 4_457 });
   expect(withKeepalived(weighing(-120), { preempt: false }).minMs).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('a file without nopreempt preempts, whatever the machines of a run are told', () => {
+test('a file without nopreempt preempts, whatever the topology’s preempt option is', () => {
   const without = (text: string) => weighing(-120)(text).replaceAll('$PREEMPT', '');
   expect(withKeepalived(without, { preempt: false })).toEqual({ minMs: 2_207, maxMs: 4_457 });
   const late = (text: string) => weighing(-120)(text).replace('    $PREEMPT', 'preempt_delay 300');
@@ -87,7 +87,7 @@ test('a file without nopreempt preempts, whatever the machines of a run are told
   expect(withKeepalived(says).minMs).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('the priority taken is that of the second machine', () => {
+test('the prediction uses the priority of the second machine', () => {
   const plan = edge().machines[1]?.services.find(({ name }) => name === 'keepalived');
   const self = { name: 'edge-2', address: '198.18.0.12' };
   const { EDGE_PRIORITY } = plan?.environment(self, [self]) ?? {};
@@ -95,7 +95,7 @@ test('the priority taken is that of the second machine', () => {
   expect(predict('holder-stopped', { backupPriority })).toEqual(predict('holder-stopped'));
 });
 
-test('a value that is no duration is named', () => {
+test('an invalid duration is named in the error', () => {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   writeFileSync(join(folder, 'haproxy.cfg'), 'backend a\n  server a a:80 check inter often\n');
   try {

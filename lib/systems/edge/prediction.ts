@@ -8,13 +8,13 @@ import { readKeepalived } from './read-keepalived.ts';
 import { type CheckTimers, checkTimers } from './server-checks.ts';
 import { type ScriptTimers, type VrrpTimers, vrrpTimers } from './vrrp-timers.ts';
 
-/** What goes away, and how: processes that are gone refuse, machines that are gone are silent. */
+/** What fails, and how. A dead process refuses connections; a dead machine is silent. */
 export type EdgeLoss =
-  /** The machine that holds the address: cleanly stopped, its processes killed, or without power. */
+  /** The VRRP master's machine: stopped cleanly, its processes killed, or without power. */
   | 'holder-stopped'
   | 'holder-killed'
   | 'holder-silent'
-  /** HAProxy alone, where the address is: killed, or frozen. */
+  /** Only HAProxy on the VRRP master: killed or frozen. */
   | 'haproxy-killed'
   | 'haproxy-frozen'
   /** A backend: its process killed, its machine without power, or its process hanging. */
@@ -23,31 +23,34 @@ export type EdgeLoss =
   | 'backend-hangs';
 
 export interface EdgePredictionOptions {
-  /** The operator's folders, each on top of the one before; fixtures/edge if they are not given. */
+  /** The configuration folders, each overriding the one before. The default is fixtures/edge. */
   readonly folders?: readonly string[] | undefined;
   /** VRRP priority of the machine that is to take over. */
   readonly backupPriority?: number;
-  /** Whether $PREEMPT lets machines take the address of one with a lower priority; yes if it is not given. */
+  /**
+   * Whether $PREEMPT lets a machine take the virtual IP from one with a lower priority. The default
+   * is true.
+   */
   readonly preempt?: boolean;
-  /** The port of the proxy whose checks count; 80 if it is not given. */
+  /** The port of the proxy whose checks apply. The default is 80. */
   readonly port?: number | undefined;
 }
 
-/** Those of the first two machines: plan.ts. */
+/** The priorities of the first two machines; see plan.ts. */
 const HIGHEST_PRIORITY = 250;
 const SECOND_PRIORITY = 150;
-/** VRRP's own: 255 is for the owner of an address. */
+/** VRRP reserves 255 for the address owner. */
 const MOST_PRIORITY = 254;
 
-/** A lane repeats a connection that nobody accepts after 500 ms, and waits 50 ms in between. */
+/** A client retries an unanswered connection after 500 ms, with a back-off of 50 ms. */
 const CLIENT_MS = 550;
 
-/** One run of a check script, and one announcement. */
+/** The time for one run of a check script, or one advert. */
 const NOISE_MS = 100;
 
 /**
- * How long requests go wrong when a part of the edge is lost. The address and the backends are
- * noticed independently of each other: the later one counts.
+ * Predicts how long requests fail when a part of the load balancer is lost. The loss of the virtual
+ * IP and of a backend are detected independently, so the later one counts.
  *
  * VRRP: RFC 5798 6.1 (version 3) and RFC 3768 6.1 (version 2): Master_Down_Interval. HAProxy:
  * configuration manual 5.2, fall, inter, fastinter; 4.2, timeout check.
@@ -64,7 +67,7 @@ export function predictEdgeLoss(loss: EdgeLoss, options: EdgePredictionOptions =
     ...checkTimers(readHaproxy(texts), options.port),
     backupPriority,
   };
-  // Whatever is lost, clients reach nobody.
+  // Without a virtual IP, clients reach no machine, whatever is lost.
   const chains = hasAddress(keepalived) ? chainsOf(loss, timers) : [[never('virtual_ipaddress')]];
   const longest = chains.toSorted((one, other) => sum(other, 'maxMs') - sum(one, 'maxMs'))[0] ?? [];
   const parts = [...longest, part('clients back', 'connect timeout and back-off', 0, CLIENT_MS)];
@@ -103,7 +106,10 @@ function chainsOf(loss: EdgeLoss, timers: Timers): readonly (readonly PredictedP
   }
 }
 
-/** Nothing was heard for so long since the last announcement, which was up to advert_int ago. */
+/**
+ * The master-down interval, counted from the last advert, which was up to advert_int before the
+ * fault.
+ */
 const masterDown = (timers: Timers): readonly PredictedPart[] => [
   part(
     'detected',
@@ -114,13 +120,13 @@ const masterDown = (timers: Timers): readonly PredictedPart[] => [
   skew(timers),
 ];
 
-/** Whoever has the higher priority waits less, so that only one takes over. */
+/** The skew time. A backup with a higher priority waits less, so that only one takes over. */
 const skew = ({ skewMs }: Timers): PredictedPart =>
   part('decided', 'advert_int and priority', skewMs, skewMs + NOISE_MS);
 
 /**
- * The next run is due within the interval, and the others follow; each takes its time to fail. One
- * that is due while the one before is still running is left out.
+ * The time until a check script has failed `fall` times. The first run starts within one interval,
+ * and each takes time to fail. A run is skipped if the previous one is still running.
  */
 function scriptFails(
   timers: Timers,
@@ -139,8 +145,9 @@ function scriptFails(
 }
 
 /**
- * Without a weight the instance gives the address up. With one its priority is lower than it was beside that of the
- * others, who take the address only if theirs is higher then, and they preempt.
+ * The time until the virtual IP moves. Without a weight, the instance releases it. With a weight,
+ * its priority drops relative to the others. They take over only if their priority is then higher
+ * and they preempt.
  */
 function addressMoves(
   timers: Timers,
@@ -159,13 +166,16 @@ function addressMoves(
 const never = (knob: string): PredictedPart =>
   part('decided', knob, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
 
-/** Requests that meet it are passed to another server at once, or wait until it is marked down. */
+/**
+ * A backend refuses connections. Its requests go to another server at once, or wait until it is
+ * marked DOWN.
+ */
 const refused = (timers: Timers): readonly PredictedPart[] => checksFail(timers, 0);
 
-/** Every check waits for its connection first. */
+/** A backend is silent. Every check waits for the connect timeout. */
 const silent = (timers: Timers): readonly PredictedPart[] => checksFail(timers, timers.connectMs);
 
-/** The kernel accepts the connection of a check, and nobody answers it. */
+/** A backend hangs. The kernel accepts each check's connection, but there is no response. */
 const hangs = (timers: Timers): readonly PredictedPart[] => checksFail(timers, timers.answerMs);
 
 function checksFail(

@@ -20,8 +20,8 @@ export const edgeProduct: Product = {
   rhythms: edgeRhythms,
   promise: edgePromise,
   plainStart: {
-    what: 'three edges',
-    // It has no data: there is only the order to leave out.
+    what: 'three load balancers',
+    // It has no data, so only the start order can be left out.
     way: 'everything is started at once',
     topology: edge,
     atOnce: true,

@@ -17,7 +17,7 @@ import { noMisrouted, twoPrimaries } from '../../measures/expectations.ts';
 import { requests } from '../../workloads/requests.ts';
 import { edge } from './index.ts';
 
-/** What its suites show to hold, and no more. */
+/** The guarantees that the suites have confirmed, and no others. */
 export const edgePromise: Promised = {
   usual: () => ({ topology: edge({ preempt: false }), workloads: [requests()] }),
   moves: [
@@ -35,7 +35,7 @@ export const edgePromise: Promised = {
   timing: { steadyMs: seconds(1.5), stabilityMs: seconds(2) },
   atOnce: () => 1,
   without: [
-    'partitions: VRRP knows no majority, and each side has a holder',
-    'kills and pauses of keepalived: it leaves the address where it was, and the next one takes it as well',
+    'partitions: VRRP has no quorum, so each side elects a master',
+    'kills and pauses of keepalived: the virtual IP stays in place, and the next machine takes it as well',
   ],
 };

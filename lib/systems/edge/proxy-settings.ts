@@ -1,7 +1,7 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
 
-/** Each line of a proxy's, after those of the defaults that it has: the last of a name counts. */
+/** Returns a proxy's settings, preceded by those of its defaults. The last value of a name wins. */
 export function proxySettings(reading: HaproxyReading): (section: string) => Settings {
   const bySection = Map.groupBy(reading.settings, ({ section }) => section);
   return (section) =>
@@ -10,7 +10,7 @@ export function proxySettings(reading: HaproxyReading): (section: string) => Set
 
 type Settings = readonly FoundSetting[];
 
-/** From the furthest to the nearest. */
+/** The defaults sections that a section inherits from, the most distant first. */
 function ancestors(section: string, { inherits }: HaproxyReading): readonly string[] {
   const found: string[] = [];
   let next = inherits.get(section);
@@ -21,7 +21,7 @@ function ancestors(section: string, { inherits }: HaproxyReading): readonly stri
   return found;
 }
 
-/** What a server has of its own, and of the default-server lines above it, by the option's name. */
+/** A server's options by name: its own, and those of the default-server lines above it. */
 export type Server = ReadonlyMap<string, FoundSetting>;
 
 /** The servers of a proxy, by name. */
@@ -40,7 +40,7 @@ export function serversIn(settings: Settings): ReadonlyMap<string, Server> {
   return servers;
 }
 
-/** `check` and `no-check` are one, and so are `disabled` and `enabled`. */
+/** Sets an option. `no-check` unsets `check`, and `enabled` unsets `disabled`. */
 function set(server: Map<string, FoundSetting>, option: string | undefined, to: FoundSetting) {
   if (option === undefined) return;
   if (option === 'enabled') server.delete('disabled');

@@ -1,6 +1,7 @@
 /**
- * Which half of a proxy a setting is for, by the matrix of keywords in HAProxy's manual (4.1): a frontend does nothing
- * with what is a backend's, such as what it has from `defaults`, and the other way round.
+ * The side of a proxy that each setting applies to, from the keyword matrix in HAProxy's manual
+ * (4.1). A frontend ignores backend settings, such as those inherited from `defaults`, and vice
+ * versa.
  */
 const OF_CLIENTS = [
   ...['backlog', 'bind', 'capture .+', 'capture', 'clitcpka-.+', 'declare', 'default_backend'],

@@ -6,7 +6,7 @@ import { checkTimers } from './server-checks.ts';
 const read = (text: string) => readHaproxy(new Map([['haproxy.cfg', text]]));
 const timers = (text: string) => checkTimers(read(text));
 
-test('words are between blanks, in quotes, or behind a backslash', () => {
+test('words are split at whitespace, except in quotes or after a backslash', () => {
   const { settings } = read(
     `global
   presetenv PACE "2 s"
@@ -25,14 +25,14 @@ backend web # clients
   ]);
 });
 
-test('a quote without an end, and a line before any section, are named by their place', () => {
+test('an unclosed quote and a line before any section are reported with their location', () => {
   expect(read('mode http\nbackend a\n server a "x').notUnderstood).toEqual([
     { file: 'haproxy.cfg', line: 1, why: 'a line before any section' },
-    { file: 'haproxy.cfg', line: 3, why: 'a quote without an end' },
+    { file: 'haproxy.cfg', line: 3, why: 'an unclosed quote' },
   ]);
 });
 
-test('a time is one value in every unit', () => {
+test('a time has the same value in every unit', () => {
   const values = (text: string) => read(text).settings.map(({ value }) => value);
   const said = (second: string, tenth: string) =>
     `defaults
@@ -49,19 +49,19 @@ backend web
   ]);
 });
 
-describe('when a server is found out', () => {
-  test('by default-server, and by what it has of its own', () => {
+describe('the time to detect a failed server', () => {
+  test('comes from default-server and the server’s own options', () => {
     const server = 'default-server inter 1s fall 2\n server a a:80 check';
     expect(timers(`backend web\n ${server}`)).toMatchObject({ interMs: 1_000, fall: 2 });
     expect(timers(`backend web\n ${server} inter 3000`)).toMatchObject({ interMs: 3_000 });
   });
 
-  test('a default-server counts for what is below it', () => {
+  test('a default-server applies to the servers below it', () => {
     const text = 'backend web\n server a a:80 check\n default-server inter 9s';
     expect(timers(text)).toMatchObject({ interMs: 2_000 });
   });
 
-  test('a section has the defaults above it, or those that it names', () => {
+  test('a section inherits the defaults above it, or those that it names', () => {
     const defaults = (name: string, inter: number) =>
       `defaults ${name}\n timeout check 1s\n timeout connect ${inter}\n default-server inter ${inter}\n`;
     const both = defaults('slow', 4_000) + defaults('', 1_000);
@@ -70,19 +70,19 @@ describe('when a server is found out', () => {
     expect(timers(`${both}backend web from slow${server}`)).toMatchObject({ interMs: 4_000 });
   });
 
-  test('of servers that differ, the last one', () => {
+  test('is that of the slowest server', () => {
     const text = 'backend web\n server a a:80 check inter 1s\n server b b:80 check inter 5s';
     expect(timers(text)).toMatchObject({ interMs: 5_000 });
     expect(timers(`${text}\n server c c:80`)).toMatchObject({ interMs: Number.POSITIVE_INFINITY });
   });
 
-  test('behind the first frontend, whatever other services have', () => {
+  test('is taken from the first frontend’s servers, whatever other services have', () => {
     const database = 'listen database\n bind :3306\n server a a:3306 check inter 9s\n';
     const web = 'frontend f\n bind :80\n default_backend web\nbackend web\n server a a:80 check';
     expect(timers(database + web)).toMatchObject({ interMs: 2_000 });
   });
 
-  test('the word check of a timeout checks nothing', () => {
+  test('`timeout check` does not enable checks', () => {
     const text = 'defaults\n timeout check 5s\nbackend web\n server a a:80';
     expect(timers(text)).toMatchObject({ interMs: Number.POSITIVE_INFINITY });
   });
@@ -93,18 +93,18 @@ describe('when a server is found out', () => {
     expect(timers(`${text}\n timeout check 1s`)).toMatchObject({ connectMs: 500, answerMs: 1_000 });
   });
 
-  test('a check that only connects never misses an answer', () => {
+  test('a TCP check never detects a missing response', () => {
     const text = 'backend web\n option tcp-check\n server a a:80 check';
     expect(timers(text)).toMatchObject({ answerMs: Number.POSITIVE_INFINITY });
   });
 });
 
-test('ten thousand lines are read at once', () => {
+test('ten thousand lines are parsed quickly', () => {
   const servers = Array.from({ length: 9_990 }, (_, index) => ` server s${index} a:80 check`);
   expect(timers(['backend web', ...servers].join('\n'))).toMatchObject({ interMs: 2_000 });
 });
 
-test('one configuration is the same in every spelling', () => {
+test('equivalent spellings give the same settings', () => {
   const blank = fc.stringMatching(/^[ \t]{1,3}$/);
   const setting = fc.tuple(
     fc.constantFrom('option forwardfor', 'balance', 'option httpchk', 'maxconn'),

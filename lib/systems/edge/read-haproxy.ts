@@ -5,9 +5,9 @@ import { HAPROXY_TIMES, inOneSpelling, untilFirstUnit } from './units.ts';
 
 /** HAProxy's file, and its sections. */
 export interface HaproxyReading extends Reading {
-  /** Which section has its defaults from which. */
+  /** The defaults section that each section inherits from. */
   readonly inherits: ReadonlyMap<string, string>;
-  /** The line with which each begins, from 1. */
+  /** The first line of each section, from 1. */
   readonly begins: ReadonlyMap<string, number>;
 }
 
@@ -17,12 +17,12 @@ const SECTIONS = new Set([
 ]);
 const PROXIES = new Set(['frontend', 'backend', 'listen']);
 
-/** Their second word belongs to their name. */
+/** Keywords whose second word is part of the setting's name. */
 const TWO_WORDS = new Set(['option', 'timeout', 'stats', 'http-request', 'http-response', 'log']);
 
 /**
- * haproxy.cfg as HAProxy 2.6 reads it (configuration manual, chapter 2). Each word of a server, and of
- * default-server, is a setting of its own, in their order.
+ * Parses haproxy.cfg as HAProxy 2.6 does (configuration manual, chapter 2). Each option of `server`
+ * and `default-server` becomes a separate setting, in order.
  */
 export function readHaproxy(texts: Texts, file = 'haproxy.cfg'): HaproxyReading {
   const notUnderstood: NotUnderstood[] = [];
@@ -40,14 +40,15 @@ export function readHaproxy(texts: Texts, file = 'haproxy.cfg'): HaproxyReading 
       return [];
     };
     const words = wordsOf(text, variables);
-    if (words === undefined) return refuse('a quote without an end');
+    if (words === undefined) return refuse('an unclosed quote');
     const [first = '', second = '', ...rest] = words;
     if (first === '' || first.startsWith('.')) return [];
     if (SECTIONS.has(first)) {
       const own = words.join(' ').replace(/ from \S+$/, '');
       const from = words.at(-2) === 'from' ? `defaults ${words.at(-1)}` : undefined;
       section = first === 'defaults' ? another(own, begins) : own;
-      if (PROXIES.has(first) && !/^\S+ \S+$/.test(own)) refuse('a section without one name');
+      if (PROXIES.has(first) && !/^\S+ \S+$/.test(own))
+        refuse('a section without exactly one name');
       if (isTaken(first, second, begins)) refuse(`a second section called ${second}`);
       if (from !== undefined && !begins.has(from)) refuse(`no ${from} above it`);
       const parent = from ?? (PROXIES.has(first) ? latest : undefined);
@@ -87,31 +88,34 @@ const isTaken = (kind: string, name: string, known: ReadonlyMap<string, number>)
       known.has(`${other} ${name}`) && (other === kind || other === 'listen' || kind === 'listen'),
   );
 
-/** Each section of defaults is one of its own, also where several have one name, or none. */
+/** A unique name for a defaults section. Several can have the same name, or none. */
 function another(name: string, known: ReadonlyMap<string, number>): string {
   let count = 1;
   while (known.has(count === 1 ? name : `${name} (${count})`)) count += 1;
   return count === 1 ? name : `${name} (${count})`;
 }
 
-/** Settings that are a time. In all of them a number without a unit is milliseconds, but in one. */
+/** Settings that are times. A number without a unit is milliseconds, except in `stats refresh`. */
 const TIME =
   /^(timeout \S+|stats (timeout|refresh)|hard-stop-after|grace|max-spread-checks|(server \S+|default-server) ((fast|down|agent-)?inter|slowstart))$/;
 export const isHaproxyTime = (name: string): boolean => TIME.test(name);
 
-/** Times among other words. */
+/** A time inside a longer value. */
 const WITHIN = /(?<=^(?:inspect-delay|nx|other|refused|timeout|valid|obsolete) |\bexpire )\w+/;
 
 function timesOnce(name: string, value: string): string {
   const once = (text: string) =>
     inOneSpelling(untilFirstUnit(text), HAPROXY_TIMES, name === 'stats refresh' ? 's' : 'ms');
   if (TIME.test(name)) return once(value);
-  // The last retry goes to another server, whether one says so or not.
+  // The last retry goes to another server, with or without the -1.
   if (name === 'option redispatch' && value === '-1') return '';
   return /^(tcp-request|stick-table|hold)$/.test(name) ? value.replace(WITHIN, once) : value;
 }
 
-/** Rules and addresses are lists; everything else is said once, or anew. */
+/**
+ * Whether a setting is repeatable, like rules and addresses. For other settings, the last value
+ * wins.
+ */
 const isRepeated = (name: string): boolean => REPEATED.test(name);
 
 const REPEATED = new RegExp(
@@ -138,7 +142,7 @@ function optionsOf(words: readonly string[]): readonly (readonly [string, string
   for (let index = 0; index < words.length; index += 1) {
     const name = words[index] ?? '';
     const next = words[index + 1] ?? '';
-    // One that nobody knows has no value where the next word is an option itself.
+    // An unknown option has no value if the next word is an option.
     const isFlag = SERVER_FLAGS.has(name) || (!SERVER_VALUES.has(name) && isOption(next));
     options.push([name, isFlag ? '' : next]);
     if (!isFlag) index += 1;
@@ -151,8 +155,9 @@ const isOption = (word: string): boolean => SERVER_FLAGS.has(word) || SERVER_VAL
 const BLANK = /\s/;
 
 /**
- * The words of a line: a backslash protects the next sign, double quotes know variables, single ones nothing, and #
- * begins a comment wherever it is in neither. Undefined where a quote does not end.
+ * Splits a line into words. A backslash escapes the next character. Variables are expanded in
+ * double quotes, and nothing is in single quotes. # outside quotes begins a comment. Undefined if a
+ * quote is not closed.
  */
 function wordsOf(
   line: string,

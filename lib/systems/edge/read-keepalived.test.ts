@@ -11,11 +11,11 @@ const said = (text: string) =>
     ({ section, name, value }) => `${section}: ${name} ${value}`,
   );
 
-test('a quote that does not end is told, and one in a remark is none', () => {
+test('an unclosed quote is reported, but not in a comment', () => {
   const { notUnderstood } = read({
     'keepalived.conf': 'vrrp_script a {\n script "pidof x\n interval 2 # it"s\n user "a" "b"\n}',
   });
-  expect(notUnderstood).toMatchObject([{ line: 2, why: 'a quote without an end' }]);
+  expect(notUnderstood).toMatchObject([{ line: 2, why: 'an unclosed quote' }]);
 });
 
 test('blocks are named by the words before them, comments begin anywhere', () => {
@@ -33,7 +33,7 @@ vrrp_instance VI_1 { track_script { check weight 5 } }`;
   ]);
 });
 
-test('definitions and includes are followed; what the harness defines stays as it is', () => {
+test('definitions and includes are expanded, but the harness’s variables are not', () => {
   const { settings } = read({
     'keepalived.conf':
       '$PACE=2\n$TWO=a 1 \\\n  b 2\ninclude /etc/keepalived/conf.d/*.conf\nx {\n $TWO\n c $PRIORITY\n}\n@other y 1',
@@ -47,7 +47,7 @@ test('definitions and includes are followed; what the harness defines stays as i
   ]);
 });
 
-test('a line for each number of a row', () => {
+test('~SEQ gives a line for each number', () => {
   const row = (text: string) => said(`a {\n${text}\n}`).map((one) => one.slice(3).trim());
   const address = `10.0.0.\${N}/24`;
   expect(row(`~SEQ(N, 1, 3) ${address}`)).toEqual(['10.0.0.1/24', '10.0.0.2/24', '10.0.0.3/24']);
@@ -58,13 +58,13 @@ test('a line for each number of a row', () => {
   ]);
   expect(row(`~SEQx(N, 10, 11) fe80::\${N}/64`)).toEqual(['fe80::a/64', 'fe80::b/64']);
   expect(row(`~SEQ(M, 1, 2) ~SEQ(N, 2) 10.0.\${M}.\${N}`)).toHaveLength(4);
-  // keepalived calls it invalid, and goes on.
+  // keepalived logs it as invalid and continues.
   expect(row(`~SEQ(N, 1, -1, 9) ${address}`)).toEqual([]);
   expect(row(`$ALL=\\\n~SEQ(N, 1, 2) ${address}\n$ALL`)).toHaveLength(2);
   expect(row(`$ALL=~SEQ(N, 1, 2) $ALL\n$ALL`).length).toBeLessThan(10);
 });
 
-test('braces that do not match are named by their place', () => {
+test('unmatched braces are reported with their location', () => {
   expect(read({ 'keepalived.conf': 'a {\n b 1\n}\n}' }).notUnderstood).toEqual([
     { file: 'keepalived.conf', line: 4, why: 'a } without a {' },
   ]);
@@ -74,7 +74,7 @@ test('braces that do not match are named by their place', () => {
   ]);
 });
 
-test('a } that is missing is told by its block, and what follows stands where it was meant', () => {
+test('a missing } is reported at its block, and later lines stay in their intended blocks', () => {
   const text = `vrrp_script c {
   script "true"
 vrrp_instance v {
@@ -96,7 +96,7 @@ vrrp_instance v {
   ]);
 });
 
-test('seconds are one value with and without a fraction', () => {
+test('seconds have the same value with and without a fraction', () => {
   expect(said('vrrp_instance v {\n advert_int 1.0\n}\nglobal_defs {\n router_id 1.0\n}')).toEqual([
     'vrrp_instance v: advert_int 1',
     'global_defs: router_id 1.0',
@@ -112,7 +112,7 @@ describe('a script', () => {
       { priority: 150, preempt: true },
     ).script;
 
-  test('counts where it is tracked', () => {
+  test('applies only if it is tracked', () => {
     expect(script('interval 2\nfall 3', '')).toBeUndefined();
     expect(script('interval 2\nfall 3', 'track_script {\n a\n}')).toEqual({
       ...{
@@ -126,13 +126,13 @@ describe('a script', () => {
     });
   });
 
-  test('has its weight from the instance, or else its own', () => {
+  test('takes its weight from the instance, or else from its own block', () => {
     expect(script('weight -10', 'track_script {\n a\n}')?.weight).toBe(-10);
     expect(script('weight -10', 'track_script {\n a weight 20\n}')?.weight).toBe(20);
   });
 });
 
-test('one configuration is the same in every spelling', () => {
+test('equivalent spellings give the same settings', () => {
   const blanks = fc.stringMatching(/^[ \t]{0,3}$/);
   const setting = fc.tuple(
     fc.constantFrom('advert_int', 'priority', 'notify'),

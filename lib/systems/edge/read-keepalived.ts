@@ -7,8 +7,8 @@ import { includable } from './names.ts';
 import { withoutRepeated } from './repeated-blocks.ts';
 
 /**
- * keepalived.conf, as lib/parser.c reads it: blocks in braces, each named by the words before it, with definitions like
- * $NAME=text in their place.
+ * Parses keepalived.conf as lib/parser.c does. Blocks are in braces and named by the words before
+ * them. Definitions like $NAME=text are expanded.
  */
 export function readKeepalived(texts: Texts, file = 'keepalived.conf'): Reading {
   const notUnderstood: NotUnderstood[] = [];
@@ -16,9 +16,9 @@ export function readKeepalived(texts: Texts, file = 'keepalived.conf'): Reading 
   const lines = readWithIncludes<Line>([file], includable(texts, file), (name, include) =>
     plainLines(texts.get(name) ?? '').flatMap(({ text, line }): readonly Line[] => {
       const words = wordsOf(text);
-      if (hasOpenQuote(text))
-        notUnderstood.push({ file: name, line, why: 'a quote without an end' });
-      // Only for the machine, or for all but the machine, that has this name: none has one here.
+      if (hasOpenQuote(text)) notUnderstood.push({ file: name, line, why: 'an unclosed quote' });
+      // @name applies only to the machine of that name, and @^name to all others. No machine here
+      // has such a name.
       if (words[0]?.startsWith('@')) {
         return words[0].startsWith('@^') ? [{ file: name, line, words: words.slice(1) }] : [];
       }
@@ -40,10 +40,10 @@ function settingsIn(
   notUnderstood: NotUnderstood[],
 ): readonly FoundSetting[] {
   const path: string[] = [];
-  /** Where each block begins that is not closed yet. */
+  /** The start of each block that is still open. */
   const open: Pick<Line, 'file' | 'line'>[] = [];
   const settings: FoundSetting[] = [];
-  /** The words before a brace, which may stand on the next line. */
+  /** The words before a brace. The brace may be on the next line. */
   let before: Line | undefined;
   const say = (): void => {
     if (before === undefined) return;
@@ -75,14 +75,14 @@ function settingsIn(
   return settings;
 }
 
-/** Times, which have no units here, and may have a fraction. */
+/** Settings in seconds. They have no unit and may have a fraction. */
 const SECONDS = /^(advert_int|interval|timeout|\w+_(delay|interval|refresh|timeout))$/;
 
 /** 1, 01 and 1.0 are the same. */
 const decimalOnce = (word: string): string =>
   /^\d+(\.\d*)?$/.test(word) ? `${Number(word)}` : word;
 
-/** Where a text includes other files. */
+/** The include directives of a text. */
 export const includesOfKeepalived = (text: string): readonly Insert[] =>
   [...text.matchAll(/^[ \t]*include[ \t]+"?([^\s"]+)"?[^\n]*/gm)].map(
     ({ 0: { length }, 1: path = '', index }) => ({ from: index, to: index + length, path }),
@@ -94,7 +94,9 @@ const hasOpenQuote = (line: string): boolean => /^(?:"[^"]*"|\\.|[^"!#\\])*"[^"]
 /** A command may be in single quotes as well: alloc_strvec_quoted_escaped (lib/parser.c). */
 const COMMAND = /((?:^|[\s{])(?:script|notify\w*)\s+)'([^'"]*)'/;
 
-/** Words, strings in quotes, and braces by themselves; those of ${NAME} belong to their word. */
+/**
+ * Splits a line into words, quoted strings and braces. The braces of ${NAME} belong to their word.
+ */
 export const wordsOf = (line: string): readonly string[] =>
   [
     ...withoutComment(line)

@@ -22,14 +22,14 @@ test('directives end with ;, blocks have braces, and files include others', () =
   ]);
 });
 
-test('a folder without files includes nothing, whatever lies beside nginx.conf', () => {
+test('an include of an empty folder matches nothing, whatever is next to nginx.conf', () => {
   const text =
     'http { include /etc/nginx/conf.d/*.conf; include /etc/nginx/sites-enabled/*; a 1; }';
   const beside = { 'haproxy.cfg': 'global\n', 'keepalived.conf': 'vrrp_instance v {\n}' };
   expect(said({ 'nginx.conf': text, ...beside })).toEqual(['http: a 1']);
 });
 
-test('what nginx refuses is named by its place', () => {
+test('a syntax error is reported with its location', () => {
   const wrong = (text: string) => readNginx(new Map([['nginx.conf', text]])).notUnderstood;
   expect(wrong('a {\n b 1\n}')).toEqual([
     { file: 'nginx.conf', line: 2, why: 'a line without a ;' },
@@ -40,7 +40,7 @@ test('what nginx refuses is named by its place', () => {
   expect(wrong('server_name a\n  user b;\nproxy_set_header A\n  user;')).toEqual([]);
   expect(wrong('access_by_lua_block {\n  if a\n  return b;\n}')).toEqual([]);
   expect(wrong('a 1;\n}')).toEqual([{ file: 'nginx.conf', line: 2, why: 'a } without a {' }]);
-  expect(wrong('a "1;')).toEqual([{ file: 'nginx.conf', line: 1, why: 'a quote without an end' }]);
+  expect(wrong('a "1;')).toEqual([{ file: 'nginx.conf', line: 1, why: 'an unclosed quote' }]);
   expect(wrong('events {}\nhttp {\n server {\n  listen 80;\n')).toEqual([
     {
       ...{ file: 'nginx.conf', line: 4 },
@@ -52,7 +52,7 @@ test('what nginx refuses is named by its place', () => {
   ]);
 });
 
-test('a time or a size is one value in every unit', () => {
+test('a time or a size has the same value in every unit', () => {
   const all = (time: string, size: string) =>
     `keepalive_timeout ${time} ${time};client_max_body_size ${size};server a fail_timeout=${time} weight=90;`;
   const expected = [
@@ -64,7 +64,7 @@ test('a time or a size is one value in every unit', () => {
   expect(said({ 'nginx.conf': all('1h30m', '1024K') })).toEqual(expected);
 });
 
-test('one configuration is the same in every spelling', () => {
+test('equivalent spellings give the same settings', () => {
   const gap = fc.constantFrom(' ', '\t', '\n', ' # why; }\n', '  ');
   const setting = fc.tuple(
     fc.constantFrom('listen', 'return', 'root'),
@@ -84,7 +84,7 @@ test('one configuration is the same in every spelling', () => {
   );
 });
 
-test('a line without a ; before a block is one, too', () => {
+test('a missing ; before a block is reported too', () => {
   const text = 'worker_processes 1\nevents { }\n';
   expect(readNginx(new Map([['nginx.conf', text]])).notUnderstood).toEqual([
     { file: 'nginx.conf', line: 1, why: 'a line without a ;' },

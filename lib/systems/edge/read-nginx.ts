@@ -18,7 +18,10 @@ export interface Token {
 const TOKEN =
   /(?<blank>\s+|#[^\n]*)|"(?<double>(?:\\.|[^"\\])*)"|'(?<single>(?:\\.|[^'\\])*)'|(?<sign>[;{}])|(?<word>(?:\\.|\$\{[^}]*\}|[^\s;{}"'\\])(?:\\.|\$\{[^}]*\}|[^\s;{}\\])*)/gsy;
 
-/** nginx.conf, as src/core/ngx_conf_file.c reads it: directives that end with ; and blocks in braces. */
+/**
+ * Parses nginx.conf as src/core/ngx_conf_file.c does: directives that end with ; and blocks in
+ * braces.
+ */
 export function readNginx(texts: Texts, file = 'nginx.conf'): Reading {
   const notUnderstood: NotUnderstood[] = [];
   const tokens = readWithIncludes<Token>([file], includable(texts, file), (name, include) => {
@@ -35,7 +38,7 @@ export function readNginx(texts: Texts, file = 'nginx.conf'): Reading {
 const isInclude = (all: readonly Token[], at: number): boolean =>
   all[at]?.text === 'include' && !all[at].sign && (at === 0 || all[at - 1]?.sign === true);
 
-/** Where a text includes other files. */
+/** The include directives of a text. */
 export function includesOfNginx(text: string): readonly Insert[] {
   const all = tokensOf('', text, []);
   return all.flatMap(({ from }, index) => {
@@ -56,7 +59,7 @@ export function tokensOf(
   while (pattern.lastIndex < text.length) {
     const match = pattern.exec(text);
     if (match === null) {
-      notUnderstood.push({ file, line, why: 'a quote without an end' });
+      notUnderstood.push({ file, line, why: 'an unclosed quote' });
       break;
     }
     const { blank, double, single, sign, word } = match.groups ?? {};
@@ -74,7 +77,7 @@ function settingsIn(
   notUnderstood: NotUnderstood[],
 ): readonly FoundSetting[] {
   const path: string[] = [];
-  /** With which word each block begins that is not closed yet. */
+  /** The first word of each block that is still open. */
   const open: Token[] = [];
   let words: Token[] = [];
   const settings = tokens.flatMap((token): readonly FoundSetting[] => {
@@ -114,15 +117,21 @@ function settingsIn(
   return settings;
 }
 
-/** What stands in these blocks is data. */
+/** These blocks contain data, not directives. */
 const DATA = /(?:^| \/ )(?:types|map|geo|split_clients|charset_map|match|\w+_by_lua_block)\b[^/]*$/;
 
 const NO_END = 'a line without a ;';
 
-/** These take any number of words: whatever follows them is one more. */
+/**
+ * These directives take any number of arguments, so a following directive would count as more of
+ * them.
+ */
 const LISTS = /^(server_name|index|try_files|log_format|error_page|env|return|\w+_types)$/;
 
-/** Whether the next directive, on a line of its own, stands among the words of this one, which nginx refuses then. */
+/**
+ * Whether a missing ; made the directive on the next line an argument of this one. nginx rejects
+ * that.
+ */
 const runsOn = ([first, ...rest]: readonly Token[], end: Token): boolean =>
   first !== undefined &&
   NGINX_WORDS.has(first.text) &&
@@ -134,7 +143,10 @@ const runsOn = ([first, ...rest]: readonly Token[], end: Token): boolean =>
       (rest[index + 1] ?? (end.text === '{' ? end : undefined))?.line === line,
   );
 
-/** Names of blocks are no secrets; what else begins one may be. */
+/**
+ * Describes a truncated file. Only known block names are shown, because other words could be
+ * secrets.
+ */
 function whyCutOff(open: readonly Token[]): string {
   if (open.length === 0) return 'the file ends before a ;';
   const blocks = open.map(
@@ -144,16 +156,19 @@ function whyCutOff(open: readonly Token[]): string {
 }
 
 const TIME = /_(timeout|time|delay|interval)$/;
-/** Those of hash tables are counts. */
+/** Sizes. The sizes of hash tables are counts, and are excluded. */
 const SIZE = /^(?!\w+_hash_)\w+_(size|buffers|rate|buffer|length)$/;
 
-/** Parameters that are a time, of `server`, `resolver` and caches. */
+/** The time parameters of `server`, `resolver` and caches. */
 const PARAMETER = /(?<=^(?:fail_timeout|slow_start|valid|inactive)=).+/;
 
-/** What a server of an upstream has anyway (ngx_http_upstream_server, src/http/ngx_http_upstream.c). */
+/**
+ * The default parameters of an upstream server (ngx_http_upstream_server,
+ * src/http/ngx_http_upstream.c).
+ */
 const OF_EVERY_SERVER = /^(weight=1|max_fails=1|fail_timeout=10s|max_conns=0)$/;
 
-/** The words of a directive behind its name, in one spelling. */
+/** The normalized arguments of a directive. */
 export const valueBehind = ({ text: name }: Token, words: readonly Token[]): string =>
   words
     .map(({ text }) => unitsOnce(name, text))

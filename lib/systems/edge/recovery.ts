@@ -3,7 +3,10 @@ import { EDGE } from './names.ts';
 import { edgeObstacles } from './obstacles.ts';
 import { addToChecked, readServerLines } from './server-lines.ts';
 
-/** A server that is down gets no more requests: that is decided and done in one line. */
+/**
+ * A server that is marked DOWN gets no more requests, so one log line is detection, election and
+ * failover.
+ */
 const proxy = (backend: string, system: string): RecoveryWay => {
   const down = new RegExp(`Server ${backend}/\\S+ is DOWN`);
   return { name: 'the proxy', holdsUp: [system], noticed: down, decided: down, moved: down };
@@ -12,7 +15,7 @@ const proxy = (backend: string, system: string): RecoveryWay => {
 const KEEPALIVED = 'keepalived.conf(5)';
 const HAPROXY = 'https://docs.haproxy.org/2.6/configuration.html#5.2';
 
-/** The address moves by VRRP; beside that each HAProxy gives servers up by its own checks. */
+/** VRRP moves the virtual IP. Independently, each HAProxy marks servers DOWN by its own checks. */
 export const edgeRecovery: Recovery = {
   ways: [
     {
@@ -35,7 +38,7 @@ export const edgeRecovery: Recovery = {
       way: 'the address',
       advice: {
         values: ['1'],
-        risk: 'A holder that is silent for three intervals loses the address. All machines must have the same value.',
+        risk: 'A VRRP master that is silent for three intervals loses the virtual IP. All machines must have the same value.',
         source: KEEPALIVED,
       },
     },
@@ -53,7 +56,7 @@ export const edgeRecovery: Recovery = {
       way: 'the address',
       advice: {
         values: ['2', '1'],
-        risk: 'The script runs more often, and has less time where no timeout is set.',
+        risk: 'The script runs more often, and has less time if no timeout is set.',
         source: KEEPALIVED,
       },
     },
@@ -65,7 +68,7 @@ export const edgeRecovery: Recovery = {
       way: 'the address',
       advice: {
         values: ['2'],
-        risk: 'Two failed checks in a row move the address.',
+        risk: 'Two failed checks in a row move the virtual IP.',
         source: KEEPALIVED,
       },
     },
@@ -77,7 +80,7 @@ export const edgeRecovery: Recovery = {
       way: 'the address',
       advice: {
         values: ['0'],
-        risk: 'Where the check fails on all machines, nobody has the address.',
+        risk: 'If the check fails on all machines, no machine has the virtual IP.',
         source: KEEPALIVED,
       },
     },
@@ -103,7 +106,7 @@ export const edgeRecovery: Recovery = {
       advice: {
         values: ['3', '2'],
         add: addToChecked('fall'),
-        risk: 'A server is taken out after fewer failed checks.',
+        risk: 'A server is marked DOWN after fewer failed checks.',
         source: HAPROXY,
       },
     },

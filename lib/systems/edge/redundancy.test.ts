@@ -15,19 +15,19 @@ const of = (...observations: readonly Observation[]) =>
     'business',
   ]);
 
-test('one holder, all servers everywhere, and every keepalived ready: full', () => {
+test('redundancy is full with one owner of the virtual IP, all servers up and every keepalived ready', () => {
   expect(of(seen('primary', { keepalived: 'MASTER' }), seen('replica'), seen('replica'))).toEqual({
     full: true,
-    detail: 'address at edge-1, 3 of 3 keepalived ready, 3 of 3 HAProxy with all servers',
+    detail: 'virtual IP at edge-1, 3 of 3 keepalived ready, 3 of 3 HAProxy with all servers',
   });
 });
 
-test('two holders are not full, and neither is none', () => {
+test('redundancy is not full with two owners, or with none', () => {
   const two = of(seen('primary'), seen('primary'), seen('replica'));
   expect(two).toMatchObject({ full: false, detail: expect.stringContaining('edge-1 and edge-2') });
   expect(of(seen('replica'), seen('replica'))).toMatchObject({
     full: false,
-    detail: expect.stringContaining('nobody'),
+    detail: expect.stringContaining('no machine'),
   });
 });
 

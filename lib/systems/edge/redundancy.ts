@@ -2,8 +2,9 @@ import type { Observation, Redundancy } from '../../core/system.ts';
 import type { VirtualAddress } from './names.ts';
 
 /**
- * Full: each address at one holder, every HAProxy has all its servers, every keepalived could take over. If an HAProxy
- * does not show its statistics, the cluster can form, but its redundancy is not known.
+ * Redundancy is full if each virtual IP has one owner, every HAProxy has all its servers, and every
+ * keepalived could take over. If an HAProxy does not show its statistics, the cluster can form, but
+ * its redundancy is unknown.
  */
 export function edgeRedundancy(
   observations: ReadonlyMap<string, Observation>,
@@ -27,21 +28,21 @@ export function edgeRedundancy(
     detail: [
       ...holders.map((names, index) => `${nameOf(index, addresses)} at ${where(names)}`),
       `${ready.length} of ${count} keepalived ready`,
-      `${balancing.length} of ${count} HAProxy ${isHidden ? 'answer, but do not show their servers' : 'with all servers'}`,
+      `${balancing.length} of ${count} HAProxy ${isHidden ? 'respond, but do not show their servers' : 'with all servers'}`,
     ].join(', '),
     ...(isHidden && { known: false }),
   };
 }
 
-const where = (names: readonly string[]): string => names.join(' and ') || 'nobody';
+const where = (names: readonly string[]): string => names.join(' and ') || 'no machine';
 
 /** A single address needs no name. */
 const nameOf = (index: number, addresses: readonly VirtualAddress[]): string =>
-  addresses.length === 1 ? 'address' : `${addresses[index]} address`;
+  addresses.length === 1 ? 'virtual IP' : `${addresses[index]} virtual IP`;
 
 const words = (text: unknown): readonly string[] => String(text ?? '').split(' ');
 
-/** `3 of 3`, as the watch writes it. */
+/** Whether a count from the watcher, such as `3 of 3`, is complete. */
 const isComplete = (servers: unknown): boolean => {
   const [up, all] = String(servers).split(' of ');
   return up === all && Number(all) > 0;

@@ -4,7 +4,7 @@ import { repeatedCaveats, withoutRepeatedText } from './repeated-blocks.ts';
 
 const read = (text: string) => readKeepalived(new Map([['keepalived.conf', text]]));
 
-test('of two instances of one name keepalived takes the first', () => {
+test('keepalived uses the first of two instances with the same name', () => {
   const text =
     'vrrp_instance a {\n priority 1\n}\nvrrp_instance a\n{\n priority 2\n track_script {\n x\n }\n}\nvrrp_instance b {\n priority 3\n}';
   const { settings, notUnderstood } = read(text);
@@ -18,12 +18,12 @@ test('of two instances of one name keepalived takes the first', () => {
   ]);
 });
 
-test('machines of a run have the first one alone', () => {
+test('the machines of a run get only the first', () => {
   const text = ['vrrp_instance a {', ' priority 1', '}'];
   expect(withoutRepeatedText([...text, ...text])).toBe(`${text.join('\n')}\n\n\n`);
 });
 
-test('blocks without a name may be there again', () => {
+test('unnamed blocks may be repeated', () => {
   const { settings, notUnderstood } = read('global_defs {\n a 1\n}\nglobal_defs {\n b 2\n}');
   expect([settings.length, notUnderstood]).toEqual([2, []]);
 });

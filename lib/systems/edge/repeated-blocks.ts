@@ -9,10 +9,16 @@ interface Kept {
   readonly repeated: readonly FoundSetting[];
 }
 
-/** Of these keepalived takes the first one of a name: "already defined" (keepalived/vrrp/vrrp_parser.c). */
+/**
+ * If two of these blocks have the same name, keepalived uses the first: "already defined"
+ * (keepalived/vrrp/vrrp_parser.c).
+ */
 const NAMED = /^vrrp_(instance|sync_group|script|track_process) \S+$/;
 
-/** Leaves out each block whose kind and name another one has before it. Lines keep their places. */
+/**
+ * Removes each block that repeats the kind and name of an earlier one. Line positions are
+ * unchanged.
+ */
 export function withoutRepeated(lines: readonly Line[]): Kept {
   const words = lines.flatMap((line, at) => line.words.map((word) => ({ word, at })));
   const known = new Set<string>();
@@ -52,7 +58,7 @@ export function withoutRepeated(lines: readonly Line[]): Kept {
   };
 }
 
-/** The same of the lines of a text. */
+/** Like `withoutRepeated`, for lines of text. */
 export function withoutRepeatedText(text: readonly string[]): string {
   const lines = linesOf(text);
   const kept = withoutRepeated(lines).lines;
@@ -64,7 +70,7 @@ export function withoutRepeatedText(text: readonly string[]): string {
 export const repeatedCaveats = (texts: Texts): readonly Caveat[] =>
   withoutRepeated(linesOf((texts.get(FILE) ?? '').split('\n'))).repeated.map((setting) => ({
     setting,
-    words: `keepalived passes over a second ${setting.name}: the first one counts`,
+    words: `keepalived ignores a second ${setting.name} and uses the first`,
   }));
 
 const FILE = 'keepalived.conf';
@@ -72,7 +78,10 @@ const FILE = 'keepalived.conf';
 const linesOf = (text: readonly string[]): readonly Line[] =>
   text.map((one, at) => ({ file: FILE, line: at + 1, words: wordsOf(one) }));
 
-/** The words that name a block: those of one line, which may be the one above the brace. */
+/**
+ * The indexes of the words that name a block. They are on one line, which may be the one above the
+ * brace.
+ */
 function headBefore(
   brace: number,
   words: readonly { readonly word: string; readonly at: number }[],

@@ -8,7 +8,7 @@ test.each([
   ['', ' fastinter 2s downinter 2s'],
   ['', ' inter 1s fastinter 1000'],
   ['  timeout queue 5s\n  timeout  tarpit 5000 # as well\n', ''],
-])('a time that HAProxy takes anyway is no setting: %j %j', (times, options) => {
+])('a time that repeats its default is removed: %j %j', (times, options) => {
   const inter = / inter \w+/.exec(options)?.[0] ?? '';
   const made = withoutRepeated(web(times, options), web('', inter));
   expect(made.replaceAll(/\n( # as well)?(?=\n)/g, '')).toBe(web('', inter));
@@ -16,7 +16,11 @@ test.each([
 
 test.each([
   ['another time', web('  timeout queue 6s\n', ' fastinter 1s'), web('', '')],
-  ['one that both say', web('  timeout queue 5s\n', ''), web('  timeout queue 7s\n', '')],
+  [
+    'one that both configurations set',
+    web('  timeout queue 5s\n', ''),
+    web('  timeout queue 7s\n', ''),
+  ],
 ])('%s stays', (_, text, other) => {
   expect(withoutRepeated(text, other)).toBe(text);
 });

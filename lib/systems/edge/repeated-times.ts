@@ -2,7 +2,7 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 import { proxySettings, serversIn } from './proxy-settings.ts';
 import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
 
-/** What HAProxy takes for these unless they are set (manual, 4.2 and 5.2). */
+/** The setting that each of these defaults to (manual, 4.2 and 5.2). */
 const LIKE: Readonly<Record<string, string>> = {
   'timeout queue': 'timeout connect',
   'timeout tarpit': 'timeout connect',
@@ -14,8 +14,8 @@ const LIKE: Readonly<Record<string, string>> = {
 const INTER = '2s';
 
 /**
- * Takes out times that HAProxy would take anyway, where another configuration leaves them to it. Where both say them they
- * stay: one of the two may differ.
+ * Removes times that only repeat their default, if the other configuration does not set them. If
+ * both set them they stay, because they may differ.
  */
 export function withoutRepeated(text: string, other: string | undefined): string {
   if (other === undefined) return text;
@@ -40,7 +40,7 @@ export function withoutRepeated(text: string, other: string | undefined): string
 const isCalled = ({ name }: FoundSetting, what: string): boolean =>
   name === what || (/^(default-)?server /.test(name) && name.endsWith(` ${what}`));
 
-/** Of each proxy and of each server, what it has in the end. */
+/** The effective settings of each proxy and each server. */
 function timesIn(reading: HaproxyReading): readonly ReadonlyMap<string, string>[] {
   const settingsOf = proxySettings(reading);
   return [...reading.begins.keys()]

@@ -13,18 +13,18 @@ export type RequestsTo = 'virtual-address' | 'each-machine' | 'each-backend';
 const BACK_OFF_MS = 50;
 
 /**
- * A client of a service repeats a connection that nobody accepts, instead of waiting for the
- * kernel's own repetition of its SYN after a second.
+ * A client retries an unanswered connection after this time, instead of waiting a second for the
+ * kernel to retransmit the SYN.
  */
 const CONNECT_WITHIN_MS = 500;
 
-/** Long enough for the lane to give up first. */
+/** Long enough for the client to time out first. */
 const ANSWER_WITHIN_MS = 60_000;
 
 /**
- * GET requests over a connection that each lane keeps, as a client's pool does, and opens anew
- * when it breaks. The machine of an outcome is that whose HAProxy passed it on; the value says
- * which backend answered.
+ * GET requests over one persistent connection per client, as in a connection pool. A broken
+ * connection is reopened. A result's machine is the one whose HAProxy forwarded the request, and
+ * its value names the backend.
  */
 export const edgeRequests: Vocabulary = {
   refuses: ({ url, address }) => {
@@ -46,18 +46,18 @@ export const edgeRequests: Vocabulary = {
 };
 
 interface Destination extends Endpoint {
-  /** Which backends may answer. */
+  /** The backends that may respond. */
   readonly expected: readonly string[];
 }
 
-/** Each lane has one: that of a machine is no other's when it is away. */
+/** Each client has one endpoint. It does not switch to another machine while its own is down. */
 function endpointsOf(
   machines: readonly Machine[],
   lane: number,
   { to = 'virtual-address' }: WorkloadSettings,
 ): readonly Destination[] {
   const machine = machines[lane % machines.length];
-  if (machine === undefined) throw new RangeError('the edge has no machine');
+  if (machine === undefined) throw new RangeError('the load balancer has no machine');
   const { name, address } = machine;
   const everybody = machines.map((one) => one.name);
   const shared = { port: PUBLIC_PORT, expected: everybody };

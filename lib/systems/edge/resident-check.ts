@@ -1,14 +1,15 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 
-/** images/edge/watch-haproxy, and where it keeps its verdict. */
+/** images/edge/watch-haproxy, and the file with its result. */
 const WATCH = /^\/usr\/local\/bin\/watch-haproxy\b/;
 const VERDICT = '/run/keepalived/haproxy-down';
-/** What it asks, as a script. */
+/** Its check, written as a script. */
 const ASKS_HAPROXY = '/bin/busybox wget -q -O /dev/null http://127.0.0.1:8404/health';
 
 /**
- * The settings, where the resident check of HAProxy is written as the `vrrp_script` that does the same. Only a file
- * that is tracked with weight 0 is such a check: with another weight it changes a priority by what it holds.
+ * Adds the `vrrp_script` that is equivalent to the resident HAProxy check. This applies only if the
+ * file is tracked with weight 0. With another weight, the file's content changes the priority
+ * instead.
  */
 export function residentAsScript(settings: readonly FoundSetting[]): readonly FoundSetting[] {
   const watch = settings.find(({ name, value }) => name === 'startup_script' && WATCH.test(value));

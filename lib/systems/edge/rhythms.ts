@@ -11,7 +11,7 @@ import { vrrpTimers } from './vrrp-timers.ts';
 export function edgeRhythms(layers: Layers): readonly Rhythm[] {
   const texts = configTexts(layers);
   const keepalived = readKeepalived(texts);
-  // No period depends on who takes over.
+  // The periods do not depend on which machine takes over.
   const { advertMs, script } = vrrpTimers(keepalived, { priority: 100, preempt: true });
   const asksPort = residentAsScript(keepalived.settings).some(
     ({ name, value }) => name === 'script' && value.includes(':8404'),
@@ -39,7 +39,10 @@ const adverts = (periodMs: number): Rhythm => ({
     ),
 });
 
-/** Those of the proxy that clients ask afterwards. Each check is a new connection; clients keep theirs. */
+/**
+ * The health checks of the proxy that clients use after the fault. Each check is a new connection,
+ * whereas clients keep theirs open.
+ */
 const checks = (periodMs: number): Rhythm => ({
   ...{ name: 'inter', tick: 'a check of the backend', periodMs },
   isMetBy: ({ loss }) =>

@@ -3,12 +3,12 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 
 const NAME = 'virtual_router_id';
 
-/** Of instances that a run has no address for. */
+/** The first ID for instances that have no virtual IP in a run. */
 const SPARE = 200;
 
 /**
- * By which number the machines of a site know an instance among those of other networks: of a run they are the scenario's.
- * Where two instances have one number it is a mistake, and stays.
+ * Replaces each virtual_router_id, which is host-specific, with the scenario's. A duplicate ID is a
+ * mistake, so it is kept.
  */
 export function routerIdsIn(
   instances: readonly (readonly FoundSetting[])[],

@@ -23,35 +23,35 @@ const caveats = (text: string) =>
     ({ words }) => words,
   );
 
-test('what a script is called is no setting', () => {
+test('renaming a script is not a change', () => {
   const [one, other] = both(checked('chk', 'chk'), checked('check_haproxy', 'check_haproxy'));
   expect(one).toBe(other);
 });
 
-test('a script that runs something else is another one', () => {
+test('a script with a different command is a different script', () => {
   const changed = checked('check_haproxy', 'check_haproxy').replace('haproxy"', 'nginx"');
   const [one, other] = both(checked('chk', 'chk'), changed);
   expect(one).toContain('vrrp_script chk {');
   expect(other).toContain('vrrp_script check_haproxy {');
 });
 
-test('where only the script has another name nothing is checked, and that alone differs', () => {
+test('if only the script’s definition is renamed, nothing is checked, and that is the only difference', () => {
   const [one = '', other = ''] = both(checked('chk', 'chk'), checked('a_check', 'chk'));
   expect(one.replace(/(?<=track_script \{\n\s*)a_check/, '')).toBe(other);
   expect(caveats(checked('a_check', 'chk'))).toEqual([
-    'track_script chk names a script that is not there: nothing is checked',
+    'track_script chk names a script that is not defined: nothing is checked',
   ]);
   expect(caveats(checked('chk', 'chk\n    other'))).toEqual([
-    'track_script other names a script that is not there: keepalived passes it over',
+    'track_script other names a script that is not defined: keepalived ignores it',
   ]);
 });
 
-test('a process that is watched may have any name as well', () => {
+test('renaming a tracked process is not a change either', () => {
   const watched = (name: string, tracked = name) =>
     `vrrp_track_process ${name} {\n  process haproxy\n}\nvrrp_instance a {\n  track_process {\n    ${tracked}\n  }\n}`;
   const [one, other] = both(watched('lb'), watched('haproxy'));
   expect(one).toBe(other);
   expect(caveats(watched('lb', 'haproxy'))).toEqual([
-    'track_process haproxy names a process that is not there: nothing is checked',
+    'track_process haproxy names a process that is not defined: nothing is checked',
   ]);
 });

@@ -4,11 +4,11 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 
 type Settings = readonly FoundSetting[];
 
-/** `script` or `process`, in the block that tracks such checks. */
+/** `script` or `process` if the setting is in a track_script or track_process block. */
 const trackedKind = ({ section }: FoundSetting): string | undefined =>
   / \/ track_(script|process)$/.exec(section)?.[1];
 
-/** Each script by its name, with what it runs, and each process that is watched. */
+/** The command of each script and the name of each tracked process, by check name. */
 const scriptsIn = (settings: Settings): ReadonlyMap<string, string> =>
   new Map(
     settings.flatMap(({ section, name, value }) => {
@@ -17,7 +17,10 @@ const scriptsIn = (settings: Settings): ReadonlyMap<string, string> =>
     }),
   );
 
-/** What is tracked and defined nowhere: "track script %s not found, ignoring..." (keepalived/vrrp/vrrp_track.c). */
+/**
+ * Tracked checks that are not defined: "track script %s not found, ignoring..."
+ * (keepalived/vrrp/vrrp_track.c).
+ */
 export function trackedInVain(settings: Settings): Settings {
   // "No script set for vrrp_script ... - removing".
   const defined = new Set(
@@ -35,17 +38,17 @@ export function scriptCaveats(settings: Settings): readonly Caveat[] {
     const { section, name } = setting;
     const kind = trackedKind(setting);
     const isAlone = settings.every((one) => one.section !== section || vain.includes(one));
-    const outcome = isAlone ? 'nothing is checked' : 'keepalived passes it over';
+    const outcome = isAlone ? 'nothing is checked' : 'keepalived ignores it';
     return {
       setting,
-      words: `track_${kind} ${name} names a ${kind} that is not there: ${outcome}`,
+      words: `track_${kind} ${name} names a ${kind} that is not defined: ${outcome}`,
     };
   });
 }
 
 /**
- * Calls a script by one name in both of two configurations, where only what it is called differs: else each of its
- * settings would be another one. Rewrites the lines.
+ * Gives a script the same name in both configurations if only its name differs. Otherwise each of
+ * its settings would count as changed. Modifies `lines`.
  */
 export function renameScripts(
   lines: string[],
@@ -71,7 +74,10 @@ export function renameScripts(
 
 const HEADER = /^(\s*vrrp_(?:script|track_process)\s+)"?([^\s"{]+)"?/;
 
-/** For each script that has another name there the first of both in the alphabet: so either side finds the same one. */
+/**
+ * The common name of each renamed script: the first of both in alphabetical order, so that both
+ * sides choose the same.
+ */
 function commonNames(
   here: ReadonlyMap<string, string>,
   there: ReadonlyMap<string, string>,
@@ -82,7 +88,7 @@ function commonNames(
     onlyHere.flatMap(([name, command]) => {
       const isSame = ([, other]: readonly [string, string]) => other === command;
       const [same, ...more] = onlyThere.filter(isSame);
-      // Of several that run the same nobody knows which is which.
+      // Several scripts with the same command cannot be matched.
       if (same === undefined || more.length > 0 || onlyHere.filter(isSame).length > 1) return [];
       const [first = name] = [name, same[0]].toSorted();
       return first === name ? [] : [[name, first] as const];

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readHaproxy } from './read-haproxy.ts';
 import { checkTimers } from './server-checks.ts';
 
-test('each proxy is foretold by its own checks, wherever it stands in the file', () => {
+test('each proxy is predicted from its own checks, wherever it is in the file', () => {
   const proxy = (port: number, fall: number) =>
     `listen p${port}\n  bind :${port}\n  server a a:1 check fall ${fall}\n`;
   const reading = readHaproxy(new Map([['haproxy.cfg', proxy(3306, 9) + proxy(80, 2)]]));

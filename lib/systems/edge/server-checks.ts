@@ -9,15 +9,15 @@ import { proxySettings, type Server, serversIn } from './proxy-settings.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
 import { amountOf, HAPROXY_TIMES } from './units.ts';
 
-/** When a server of HAProxy's is found out, in ms: configuration manual 5.2 and 4.2. */
+/** The timers by which HAProxy detects a failed server, in ms: configuration manual 5.2 and 4.2. */
 export interface CheckTimers {
   readonly interMs: number;
   readonly fastInterMs: number;
   readonly fall: number;
   readonly rise: number;
-  /** What a check waits for its connection. */
+  /** How long a check waits for its connection. */
   readonly connectMs: number;
-  /** What it waits for an answer once it is connected; infinite where it asks for none. */
+  /** How long it then waits for a response. Infinite if it expects none. */
   readonly answerMs: number;
 }
 
@@ -30,8 +30,9 @@ const NEVER: CheckTimers = {
 };
 
 /**
- * The checks of the servers behind a port; without a proxy there, those behind the first frontend, or of the first
- * section that has any. Of servers that differ, the one that is found out last.
+ * The check timers of the servers behind a port. If no proxy listens there, it uses the first
+ * frontend, or else the first section with servers. If servers differ, the slowest detection
+ * counts.
  */
 export function checkTimers(reading: HaproxyReading, port = 80): CheckTimers {
   const proxy = listenersIn(reading).find(({ binds }) => binds.map(portOf).includes(`${port}`));
@@ -39,7 +40,7 @@ export function checkTimers(reading: HaproxyReading, port = 80): CheckTimers {
   return checkTimersIn(proxySettings(reading)(section));
 }
 
-/** The same of the settings of one proxy. */
+/** The check timers in the settings of one proxy. */
 export function checkTimersIn(settings: readonly FoundSetting[]): CheckTimers {
   const ofAll = settings.filter(({ name }) => !/^(default-)?server /.test(name));
   const [first = NEVER, ...more] = [...serversIn(settings).values()].map((server) =>
@@ -48,7 +49,7 @@ export function checkTimersIn(settings: readonly FoundSetting[]): CheckTimers {
   return more.reduce((one, other) => (latest(other) > latest(one) ? other : one), first);
 }
 
-/** By when a silent server is found out. */
+/** The longest time to detect a silent server. */
 export const latest = ({ interMs, fastInterMs, fall, connectMs }: CheckTimers): number =>
   interMs + (fall - 1) * fastInterMs + fall * connectMs;
 
@@ -78,7 +79,7 @@ function timersOf(server: Server, ofAll: readonly FoundSetting[]): CheckTimers {
   };
 }
 
-/** A check only connects, unless it is told what to ask. */
+/** Whether a check expects a response. By default it only connects. */
 export const asksForAnswer = (settings: readonly FoundSetting[]): boolean =>
   settings.some(
     ({ name, value }) =>

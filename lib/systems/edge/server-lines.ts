@@ -3,7 +3,10 @@ import { withLines } from '../../core/with-lines.ts';
 import { proxySettings, type Server, serversIn } from './proxy-settings.ts';
 import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
 
-/** Each option that counts for some server as `server <option>`, in a section of its line; all else as it is. */
+/**
+ * Parses haproxy.cfg, and renames each effective server option to `server <option>`, with its line
+ * as the section.
+ */
 export function readServerLines(texts: Texts): Reading {
   const reading = readHaproxy(texts);
   const servers = proxiesIn(reading).flatMap((settings) => [...serversIn(settings).values()]);
@@ -18,11 +21,11 @@ export function readServerLines(texts: Texts): Reading {
   return { ...reading, settings };
 }
 
-/** The settings of each proxy, after those of its defaults. */
+/** The settings of each proxy, preceded by those of its defaults. */
 export const proxiesIn = (reading: HaproxyReading): readonly (readonly FoundSetting[])[] =>
   [...new Set(reading.settings.map(({ section }) => section))].map(proxySettings(reading));
 
-/** The lines of such servers. */
+/** The lines of the matching servers. */
 export const serverLines = (
   texts: Texts,
   isMeant: (server: Server) => boolean,
@@ -33,11 +36,11 @@ export const serverLines = (
       .flatMap(([server]) => settings.filter(({ name }) => name === `server ${server}`)),
   );
 
-/** Before its comment. */
+/** Appends words to a line, before its comment. */
 export const withWords = (line: string, words: string): string =>
   line.replace(/(\s+#.*|\s*)$/, ` ${words}$1`);
 
-/** Gives an option to every server that is checked. */
+/** Adds an option to every server that has checks enabled. */
 export const addToChecked =
   (option: string) =>
   (texts: Texts, value: string): Texts =>

@@ -1,8 +1,11 @@
-/** Options of a server that say where it is, or who it is: those of TLS, and its names, addresses and ports. */
+/** Host-specific server options: TLS, names, addresses and ports. */
 const OF_SITE =
   /^(ssl|no-ssl|check-ssl|verify|verifyhost|ca-file|crt|crl-file|sni|check-sni|alpn|check-alpn|ciphers|ciphersuites|force-\S+|no-sslv3|no-tls\S+|resolvers|source|addr|port)$/;
 
-/** What an operator decides of how a server is found and spoken to, where that can't be so in a run. */
+/**
+ * Options for name resolution and the PROXY protocol. They are the user's choice, but cannot work
+ * in a run.
+ */
 const NOT_IN_A_RUN = /^(resolve-\S+|init-addr|(no-)?(check-)?send-proxy\S*)$/;
 
 export const isOfSite = (option: string): boolean => OF_SITE.test(option);

@@ -3,21 +3,24 @@ import { portOf } from './listeners.ts';
 import { STATS_PORT } from './names.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
 
-/** What clients come to and the servers behind it, whether that is a `listen`, or a frontend and its backend. */
+/** A listener with its servers: a `listen` section, or a frontend and its backend. */
 export interface Service {
   /** `listen web`. */
   readonly name: string;
-  /** The section to which clients come; none of a backend that several frontends share. */
+  /** The section that clients connect to. Absent for a backend that several frontends share. */
   readonly clients?: string;
   /** The section that has the servers. */
   readonly servers?: string;
-  /** Whether it is where the harness asks how servers are: nobody is served there. */
+  /** Whether it is the stats page that the harness polls. It serves no users. */
   readonly isStatus?: true;
 }
 
 const STATUS = 'stats';
 
-/** What a run calls what it has at a port: proxies of a site have its numbers in their names. */
+/**
+ * The name of the proxy on each port in a run. The user's proxy names often contain host-specific
+ * numbers.
+ */
 const CALLED: Readonly<Record<string, string>> = {
   ...{ 80: 'web', 3306: 'database', 5000: 'keystone', [STATS_PORT]: STATUS },
 };
@@ -73,7 +76,7 @@ const calledBy = (settings: readonly FoundSetting[]): string | undefined =>
 
 interface Leads {
   readonly byRule: readonly string[];
-  /** The last one counts. */
+  /** The last default_backend wins. */
   readonly byDefault?: readonly string[];
 }
 

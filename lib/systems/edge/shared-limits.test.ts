@@ -14,11 +14,11 @@ const said = (http: string, haproxy = HAPROXY) => {
   );
 };
 
-test('behind HAProxy a limit for each address is one for all users', () => {
+test('behind HAProxy, all users share a per-address limit', () => {
   expect(said('')).toMatchObject([{ setting: { name: 'limit_req' } }]);
 });
 
-test('nothing is said where nginx is told their addresses, or HAProxy leads elsewhere', () => {
+test('there is no warning if nginx gets the real addresses, or is not behind HAProxy', () => {
   expect(said('set_real_ip_from 10.0.0.0/8; real_ip_header X-Forwarded-For;')).toEqual([]);
   expect(said('', HAPROXY.replace('8080', '9090'))).toEqual([]);
 });

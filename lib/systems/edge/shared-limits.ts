@@ -7,8 +7,9 @@ import { readNginx } from './read-nginx.ts';
 const ZONE = /^\$(?:binary_)?remote_addr .*\bzone=([^:\s]+)/;
 
 /**
- * Limits for each address, where HAProxy stands before nginx: all users have that one's address, and share the limit, unless
- * nginx is told theirs (ngx_http_limit_req_module, ngx_http_realip_module).
+ * Warns about per-address limits in an nginx behind HAProxy. All users then have HAProxy's address
+ * and share one limit, unless nginx gets their real addresses (ngx_http_limit_req_module,
+ * ngx_http_realip_module).
  */
 export function sharedLimits(texts: Texts): readonly Caveat[] {
   const { settings } = readNginx(texts);
@@ -24,7 +25,7 @@ export function sharedLimits(texts: Texts): readonly Caveat[] {
           one.value.replace('zone=', '').split(' ').includes(name),
       );
       if (name === '' || setting === undefined) return [];
-      const words = `all users together have what ${setting.written} allows one: nginx sees the address of HAProxy, as no real_ip_header tells theirs`;
+      const words = `all users share one ${setting.written} limit: without real_ip_header, nginx sees only the address of HAProxy`;
       return [{ setting, words }];
     });
 }

@@ -12,11 +12,11 @@ function proxy(options: string, { check = '', port = 6379 } = {}) {
 const today = proxy('check inter 1s', { check: ROLE });
 
 test.each([
-  ['', ROLE, 'nobody checks its servers'],
+  ['', ROLE, 'its servers are not checked'],
   ['check inter 1s', 'option redis-check', 'passes replicas as well'],
   ['check inter 1s fall 30', ROLE, 'in use for 29.00 s or more, instead of 6.00 s at most'],
   ['check inter 1s rise 30', ROLE, 'no client for 29.00 s or more, instead of 2.00 s at most'],
-])('a proxy that no run has is harmed by %j', (options, check, words) => {
+])('for a proxy that no run has, %j is a regression', (options, check, words) => {
   expect(slowerChecks(proxy(options, { check }), today)).toMatchObject([
     { setting: { line: 1 }, words: expect.stringContaining(words), stops: true },
   ]);
@@ -26,9 +26,9 @@ test.each([
   ['is a little slower', proxy('check inter 2s', { check: ROLE }), today],
   ['takes a server back later, while others serve', proxy('check rise 30'), proxy('check')],
   ['runs have', proxy('', { port: 3306 }), proxy('check', { port: 3306 })],
-  ['has a time that is none', proxy('check inter soon'), proxy('check')],
+  ['has an invalid time', proxy('check inter soon'), proxy('check')],
   ['is new', proxy(''), new Map()],
-])('nothing is said of a proxy that %s', (_, texts, before) => {
+])('there is no warning for a proxy that %s', (_, texts, before) => {
   expect(slowerChecks(texts, before)).toEqual([]);
 });
 
@@ -40,7 +40,7 @@ const nginx = (above: string, within = '', servers = 'server a; server b;') =>
     ],
   ]);
 
-test('an upstream whose silent server is given up far later is harm, wherever that is said', () => {
+test('a much longer connect timeout for an upstream is a regression, in whichever block it is set', () => {
   const quick = nginx('proxy_connect_timeout 1s;');
   const words = (texts: typeof quick, before = quick) =>
     slowerUpstreams(texts, before).map((one) => one.words);

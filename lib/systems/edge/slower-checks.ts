@@ -1,5 +1,6 @@
-// Most proxies of a site lead to something that no run has: Redis, Nova, Glance. When their checks find a lost server is
-// the same sum as for those that runs have, so a far later one is harm without a run.
+// Most proxies in a deployment lead to services that no run has: Redis, Nova, Glance. Their
+// detection time follows from the same formula as for other proxies, so a much longer one is a
+// regression without a run.
 import type { Caveat } from '../../core/caveat.ts';
 import { formatMs } from '../../core/duration.ts';
 import type { FoundSetting, Texts } from '../../core/found-setting.ts';
@@ -9,17 +10,22 @@ import { proxySettings } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 import { type CheckTimers, checkTimersIn, latest } from './server-checks.ts';
 
-/** By how much the best case must be beyond today's worst. */
+/** How much the candidate's best case must exceed the baseline's worst case. */
 export const CLEARLY_MS = 5_000;
 
 interface Checked {
   readonly setting: FoundSetting;
   readonly timers: CheckTimers;
-  /** Whether only the primary passes its check, so that clients follow a new one by it. */
+  /**
+   * Whether only the primary passes the check, so that the check directs clients to a new primary.
+   */
   readonly findsPrimary: boolean;
 }
 
-/** Proxies that no run has, and that follow the loss of a server clearly later than today, or never. */
+/**
+ * Warns about proxies that no run has and that react to a lost server much later than in the
+ * baseline, or never.
+ */
 export function slowerChecks(texts: Texts, before: Texts = new Map()): readonly Caveat[] {
   const today = checkedIn(before);
   return [...checkedIn(texts)].flatMap(([section, is]) => {
@@ -42,9 +48,9 @@ function harmOf(was: Checked, is: Checked): string | undefined {
   const [then, now] = [was.timers, is.timers];
   if (!Number.isFinite(then.interMs)) return undefined;
   if (!Number.isFinite(now.interMs))
-    return 'nobody checks its servers, and a lost one stays in use';
+    return 'its servers are not checked, so a failed server stays in use';
   if (was.findsPrimary && !is.findsPrimary)
-    return 'its check passes replicas as well as the primary, and they take no writes';
+    return 'its check passes replicas as well as the primary, but replicas do not accept writes';
   const downMs = (now.fall - 1) * now.fastInterMs;
   if (downMs > latest(then) + CLEARLY_MS)
     return `a lost server stays in use for ${formatMs(downMs)} or more, instead of ${formatMs(latest(then))} at most`;
@@ -55,7 +61,7 @@ function harmOf(was: Checked, is: Checked): string | undefined {
     : undefined;
 }
 
-/** By section, those with a choice of servers. What is no number is told elsewhere. */
+/** The proxies with at least two servers, by section. Invalid numbers are reported elsewhere. */
 function checkedIn(texts: Texts): ReadonlyMap<string, Checked> {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
@@ -72,7 +78,10 @@ function checkedIn(texts: Texts): ReadonlyMap<string, Checked> {
   );
 }
 
-/** `role:master` of Redis, in a text or a pattern; `/primary`, `/master` or `/leader` of an agent. */
+/**
+ * Whether a check tests the role: Redis' `role:master` as a string or pattern, or an agent's
+ * `/primary`, `/master` or `/leader`.
+ */
 const asksRole = ({ name, value }: FoundSetting): boolean =>
   /^(tcp-check|http-check|option httpchk)\b/.test(name) &&
   /master|primary|leader|read-write/i.test(value);

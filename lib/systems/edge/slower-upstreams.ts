@@ -11,8 +11,9 @@ const TIMEOUT = 'proxy_connect_timeout';
 const DEFAULT_MS = 60_000;
 
 /**
- * Upstreams whose silent server is given up clearly later than today. nginx has no checks: a request finds it out, by
- * waiting for its connection. No run shows it, as nothing is behind the nginx of a run.
+ * Warns about upstreams that give up on a silent server much later than in the baseline. nginx has
+ * no health checks: a request detects the failure by its connect timeout. No run shows this,
+ * because nginx has no upstream there.
  */
 export function slowerUpstreams(texts: Texts, before: Texts = new Map()): readonly Caveat[] {
   const today = waitsIn(before);
@@ -20,7 +21,7 @@ export function slowerUpstreams(texts: Texts, before: Texts = new Map()): readon
     const wasMs = today.flatMap((one) => (one.upstream === upstream ? [one.ms] : []));
     if (wasMs.length === 0 || !(ms > Math.max(...wasMs) + CLEARLY_MS)) return [];
     const setting = { file: FILE, line, section: '', written: TIMEOUT, name: TIMEOUT, value: '' };
-    const words = `nginx waits up to ${formatMs(ms)} for a silent server of upstream ${upstream} before it asks the next, instead of ${formatMs(Math.max(...wasMs))} (${TIMEOUT})`;
+    const words = `nginx waits up to ${formatMs(ms)} for a silent server of upstream ${upstream} before it tries the next, instead of ${formatMs(Math.max(...wasMs))} (${TIMEOUT})`;
     return [{ setting, words, stops: true, isBeyondRuns: true }];
   });
 }
@@ -31,7 +32,7 @@ interface Wait {
   readonly ms: number;
 }
 
-/** Of each block that leads to an upstream with a choice of servers. */
+/** The connect timeout of each block that proxies to an upstream with at least two servers. */
 function waitsIn(texts: Texts): readonly Wait[] {
   const top = statementsIn(texts.get(FILE) ?? '') ?? [];
   const upstreams = everyOf(top)

@@ -19,13 +19,13 @@ test('the servers of HAProxy’s statistics, without frontends, backends and lis
   ]);
 });
 
-test('a server on its way down is still in use, and sound no more', () => {
+test('a server that is going down is still in use, but not healthy', () => {
   const servers = serversIn(CSV) ?? [];
   expect(servers.map(isInUse)).toEqual([true, true, false]);
   expect(servers.map(isSound)).toEqual([true, false, false]);
 });
 
-test('a server that is not checked counts as sound, for nobody knows', () => {
+test('an unchecked server counts as healthy, because its state is unknown', () => {
   expect(isSound({ name: 'edge-1', status: 'no check' })).toBe(true);
 });
 

@@ -1,7 +1,7 @@
 /** One server as an HAProxy sees it. */
 export interface BackendServer {
   readonly name: string;
-  /** UP, DOWN, `UP 1/3` on its way down, `no check` ...: HAProxy management guide, 9.1. */
+  /** UP, DOWN, `UP 1/3` (going down), `no check` ...: HAProxy management guide, 9.1. */
   readonly status: string;
 }
 
@@ -28,10 +28,10 @@ export function serversIn(
     .map((values) => ({ name: values[nameAt] ?? '', status: values[statusAt] ?? '' }));
 }
 
-/** Whether it gets requests. One that is not checked gets them always. */
+/** Whether the server gets requests. An unchecked server always does. */
 export const isInUse = ({ status }: BackendServer): boolean =>
   status.startsWith('UP') || status === 'no check';
 
-/** Whether it is healthy, without a failed check since. */
+/** Whether the server is healthy and has no failed check. */
 export const isSound = ({ status }: BackendServer): boolean =>
   status === 'UP' || status === 'no check';

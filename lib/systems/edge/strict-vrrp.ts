@@ -5,17 +5,23 @@ import { withoutSettings } from './without-settings.ts';
 
 type Settings = readonly FoundSetting[];
 
-/** The networks of a run pass no multicast: each machine would be alone, and take the address. */
+/**
+ * The networks of a run do not carry multicast. Without unicast peers, every machine would become
+ * master.
+ */
 const UNICAST = ['unicast_src_ip $ADDRESS', 'unicast_peer {', '    $PEERS', '}'];
 
-/** What an instance is told to do strictly, or nothing. */
+/** A VRRP instance and its strict-mode settings. */
 interface Instance {
   readonly name: string;
   readonly own: Settings;
-  /** Who says that it keeps strictly to VRRP. */
+  /** The setting that enables strict mode. */
   readonly strictBy: FoundSetting | undefined;
   readonly isUnicast: boolean;
-  /** Whether it takes what is sent to its addresses: strictly, only where that was asked for, and in version 3. */
+  /**
+   * Whether it accepts packets to its virtual IPs in strict mode: with `accept` in version 3, or as
+   * the address owner.
+   */
   readonly accepts: boolean;
 }
 
@@ -42,19 +48,23 @@ function instancesIn(settings: Settings): readonly Instance[] {
   });
 }
 
-/** What vrrp_strict costs: without `accept` a rule of keepalived's firewall drops what comes to an address. */
+/**
+ * Warns about vrrp_strict: without `accept`, keepalived's firewall rule drops packets to the
+ * virtual IPs.
+ */
 export const strictCaveats = (settings: Settings): readonly Caveat[] =>
   instancesIn(settings).flatMap(({ name, strictBy, accepts }): readonly Caveat[] => {
     if (strictBy === undefined) return [];
     const word = strictBy.name;
     if (accepts) return [];
-    const words = `clients reach nobody at the addresses of ${name}: with ${word}, keepalived’s own firewall rule drops all that is sent there; leave ${word} out`;
+    const words = `clients cannot reach the virtual IPs of ${name}: with ${word}, keepalived’s own firewall rule drops all packets to them; leave ${word} out`;
     return [{ setting: strictBy, words, stops: true }];
   });
 
 /**
- * Lets instances that speak by multicast speak to each of the others. Strictly, VRRP is multicast alone: there
- * `vrrp_strict` becomes what else it means. Where no instance speaks by multicast, all stays as it is. Rewrites the lines.
+ * Converts multicast instances to unicast. Strict VRRP allows only multicast, so `vrrp_strict` is
+ * replaced by its other effects. Nothing changes if all instances already use unicast. Modifies
+ * `lines`.
  */
 export function speakToPeers(settings: Settings, lines: string[]): readonly ChangedLine[] {
   const instances = instancesIn(settings);
@@ -70,7 +80,7 @@ export function speakToPeers(settings: Settings, lines: string[]): readonly Chan
         .join('');
       if (isUnicast) return [];
       const { line } = first;
-      return [{ line, key: name, value: 'speaks by multicast', becomes: 'speaks to $PEERS' }];
+      return [{ line, key: name, value: 'multicast', becomes: 'unicast to $PEERS' }];
     },
   );
   const strict = settings.filter(({ name }) => name === 'vrrp_strict' || name === 'strict_mode');
@@ -80,11 +90,11 @@ export function speakToPeers(settings: Settings, lines: string[]): readonly Chan
     ...changed,
     ...strict.filter(isOn).map(({ line, name }) => ({
       ...{ line, key: name, value: 'set' },
-      becomes: isDeaf ? 'no_accept, as it drops what comes to the addresses' : 'nothing else',
+      becomes: isDeaf ? 'no_accept, because it drops packets to the virtual IPs' : 'nothing else',
     })),
   ];
 }
 
-/** What strict instances are told in vain. */
+/** The settings that a strict instance ignores. */
 const isIgnored = ({ section, name }: FoundSetting): boolean =>
   /^(accept|no_accept|preempt_delay)$/.test(name) || section.endsWith(' / authentication');

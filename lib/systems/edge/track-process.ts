@@ -2,16 +2,16 @@ import type { ChangedLine } from '../../core/file-kind.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { ASKS_NOBODY, looksForAbsent } from './absent-programs.ts';
 
-/** keepalived.conf(5): without a weight it is 1 here, and 0 of a script. */
+/** keepalived.conf(5): the default weight is 1 for a tracked process, but 0 for a script. */
 const WEIGHT = 'weight 1';
-/** What a script has no word for. */
+/** Options that have no equivalent in a script. */
 const WITHOUT = /^(param_match|full_command|quorum|quorum_max|fork_delay)$/;
-/** So long it may be away before anybody is told, in seconds. */
+/** How long a process may be down before that is reported, in seconds. */
 const DELAY = /^(delay|terminate_delay)$/;
 
 const isTracked = ({ section }: FoundSetting): boolean => section.startsWith('vrrp_track_process ');
 
-/** Whether a process that is watched changes a priority, as it does unless its weight is 0. */
+/** Whether a tracked process changes a priority. It does unless its weight is 0. */
 export const hasWeightedProcess = (settings: readonly FoundSetting[]): boolean =>
   settings.some(
     (one) =>
@@ -23,8 +23,9 @@ export const hasWeightedProcess = (settings: readonly FoundSetting[]): boolean =
   );
 
 /**
- * Processes that keepalived watches by itself, as scripts that look for them every second: the kernel tells of processes
- * that end in the host's own network alone, and a machine of a run has a network of its own. Rewrites the lines.
+ * Converts tracked processes to scripts that check for them every second. The kernel reports
+ * process exits only in the host's network namespace, and a machine of a run has its own. Modifies
+ * `lines`.
  */
 export function scriptsForProcesses(
   settings: readonly FoundSetting[],

@@ -1,17 +1,20 @@
-// What the scripts of keepalived's checks become in a run.
+// Translates keepalived's check scripts for a run.
 import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { ASKS_NOBODY, looksForAbsent } from './absent-programs.ts';
 import { residentAsScript } from './resident-check.ts';
 import { wordsOf } from './translate-instance.ts';
 
-/** Programs that come with a machine of a run. */
+/** The programs that the machines of a run have. */
 const OF_A_MACHINE =
   /^(?:(?:\/usr)?\/s?bin\/)?(?:true|false|test|\[|(?:ba|da)?sh|killall|pidof|pgrep|pkill|ps|curl|busybox|socat|ss|ip|grep|awk|sed|cat|timeout|perl|haproxy|nginx|kill|ls|head|tail|cut|wc|echo|expr|find|stat|sleep)$|^</;
-/** Who asks a service manager: a container has none. */
+/** Service manager commands. A container has no service manager. */
 const MANAGERS = /^(?:\/usr)?(?:\/s?bin\/)?(?:systemctl|service|rc-service)$/;
 
-/** Checks by scripts that lie elsewhere, of which both configurations have the same: the scenario's own asks HAProxy. */
+/**
+ * Replaces an unavailable script with the scenario's own HAProxy check, if both configurations use
+ * that same script.
+ */
 export function sharedChecksIn(
   settings: readonly FoundSetting[],
   others: readonly FoundSetting[],
@@ -31,7 +34,10 @@ export function sharedChecksIn(
 const checksIn = (settings: readonly FoundSetting[]): readonly FoundSetting[] =>
   settings.filter(({ section, name }) => section.startsWith('vrrp_script ') && name === 'script');
 
-/** A check that asks somebody else, such as a router, or looks for a program of the site's: nobody of a site is in a run. */
+/**
+ * Replaces checks of other hosts, such as a router, and of programs that only the user's machines
+ * run. Neither exists in a run.
+ */
 export function strangersIn(
   settings: readonly FoundSetting[],
   programs: readonly string[],
@@ -52,12 +58,12 @@ export function strangersIn(
   });
 }
 
-/** Scripts that lie on the operator's machines alone. */
+/** Scripts that exist only on the user's machines. */
 export const missingIn = (settings: readonly FoundSetting[]): ForAll['missing'] =>
   checksIn(settings).flatMap(({ line, value }) => {
     const [program = ''] = value.split(' ');
     if (MANAGERS.test(program))
       return [{ line, what: `${program}: containers have no service manager` }];
-    // What keepalived can't read is told as such.
+    // A line that keepalived cannot parse is reported elsewhere.
     return program === '' || OF_A_MACHINE.test(program) ? [] : [{ line, what: program }];
   });

@@ -40,7 +40,7 @@ listen stats
   stats auth admin:geheim
 `;
 
-test('each proxy leads to what does the same in a run, with the operator’s options', () => {
+test('each proxy is pointed to the matching service of a run, and keeps the user’s options', () => {
   const { text, changed, missing } = translateHaproxy(cloud, ownOf('control-plane'));
   expect(withoutBlanks(text)).toBe(`global
     log stderr format raw local0 notice
@@ -74,12 +74,12 @@ frontend stats
   expect(missing).toEqual([]);
   expect(changed).toContainEqual({
     ...{ line: 18, key: 'listen', value: 'glance_api_cluster' },
-    becomes: 'left out: no proxy of a run leads there',
+    becomes: 'left out: a run has no such service',
   });
   expect(JSON.stringify(changed)).not.toContain('geheim');
 });
 
-test('TLS, names and pages of a site go, and its timers, balance and cookies stay', () => {
+test('TLS, names and error pages are removed, and timers, balance and cookies are kept', () => {
   const site = `defaults
     mode http
 frontend http-in
@@ -115,21 +115,21 @@ test.each(['edge', 'control-plane'])('files written for %s stay as they are', (f
   expect(translateHaproxy(changed, own)).toEqual({ text: changed, changed: [], missing: [] });
 });
 
-test('what was translated needs no translation', () => {
+test('a translated file needs no further translation', () => {
   const own = ownOf('control-plane');
   const { text } = translateHaproxy(cloud, own);
   expect(translateHaproxy(text, own).changed).toEqual([]);
   expect(readHaproxy(new Map([['haproxy.cfg', text]])).notUnderstood).toEqual([]);
 });
 
-test('a script of the site is missing', () => {
+test('a script from the user’s machines is reported as missing', () => {
   const site = 'global\n  lua-load /etc/haproxy/auth.lua\nlisten a\n  bind 10.0.0.1:80\n';
   expect(translateHaproxy(site, ownOf('edge')).missing).toEqual([
     { line: 2, what: 'lua-load /etc/haproxy/auth.lua' },
   ]);
 });
 
-test('of thousands of proxies each is told', () => {
+test('each of thousands of proxies is reported', () => {
   const proxies = Array.from(
     { length: 4_900 },
     (_, index) => `backend b${index}\n  server s 10.0.0.1:80`,
@@ -138,7 +138,7 @@ test('of thousands of proxies each is told', () => {
   expect(changed.filter(({ key }) => key === 'backend')).toHaveLength(4_900);
 });
 
-test('clients of a run are served, whoever else may come', () => {
+test('the clients of a run are served, whatever the ACLs allow', () => {
   const site = (rules: string) =>
     `listen a\n  mode http\n  bind 10.0.0.1:80\n  acl x src 10.0.0.0/8\n  ${rules}\n  server a 10.0.0.2:80\n`;
   const made = (rules: string) => translateHaproxy(site(rules), ownOf('edge')).text;
@@ -147,7 +147,7 @@ test('clients of a run are served, whoever else may come', () => {
   expect(made('tcp-request content accept if x')).toContain('acl x always_true');
 });
 
-test('who HAProxy is on a machine, and where its files lie, is left out', () => {
+test('HAProxy’s user and paths are left out', () => {
   const rest = 'global\n  maxconn 100\nlisten a\n  bind 10.0.0.1:80\n  server a 10.0.0.2:80\n';
   const ofMachine = [
     ...['chroot /srv/haproxy', 'pidfile /run/haproxy.pid', 'user www', 'group www', 'daemon'],
@@ -161,7 +161,7 @@ test('who HAProxy is on a machine, and where its files lie, is left out', () => 
   expect(changed).toContainEqual({ line: 2, key: 'chroot', value: '/srv/haproxy' });
 });
 
-test('who looks up the names of servers says nothing, unless a rule asks him as well', () => {
+test('resolvers are left out, unless a rule uses them', () => {
   const asking = (rule: string) =>
     `resolvers dns\n  nameserver a 10.0.0.3:53\nlisten a\n  bind 10.0.0.1:80\n${rule}  server a a:80 resolvers dns\n`;
   const made = (rule: string) => translateHaproxy(asking(rule), ownOf('edge')).text;

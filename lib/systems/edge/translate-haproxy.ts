@@ -7,16 +7,16 @@ import { withoutRepeated } from './repeated-times.ts';
 import { type NewLine, newLinesOf, type Service } from './translate-listener.ts';
 
 const FILE = 'haproxy.cfg';
-/** Names are looked up by rules as well; servers of a run are known without. */
+/** Rules that resolve names. The servers of a run need no resolvers. */
 const RESOLVES = /\bdo-resolve\(|\bhttpclient\.resolvers/;
 
-const LEFT_OUT = 'left out: no proxy of a run leads there';
+const LEFT_OUT = 'left out: a run has no such service';
 
 /**
- * haproxy.cfg of a site, with the servers of a run. Each of its proxies leads to what does the same here, known by port or
- * name; the n-th server becomes our n-th, and keeps its options. Proxies of what a run does not have are left out, and
- * what a run needs beside them is added at the end. A file that says no other servers and addresses than the scenario's
- * own stays as it is.
+ * Translates the user's haproxy.cfg to the servers of a run. Each proxy is matched to a service of
+ * the run by port or name. Its n-th server becomes the run's n-th and keeps its options. Proxies of
+ * services that the run lacks are left out, and other proxies that the run needs are appended. A
+ * file with only the scenario's own servers and addresses is unchanged.
  */
 export const translateHaproxy = (
   text: string,
@@ -39,7 +39,8 @@ function translateTaken(text: string, own: Texts, before: string | undefined): F
   const kept = new Set(
     [...pairs.values()].flatMap(({ section, backends }) => [section, ...backends]),
   );
-  // A backend without servers asks nobody, and others may name it: a page, or a table.
+  // Keep backends without servers: they connect to nothing, and other sections may use them as a
+  // page or a table.
   const withServers = new Set(
     given.settings.filter(({ name }) => name.startsWith('server ')).map(({ section }) => section),
   );
@@ -63,7 +64,7 @@ function translateTaken(text: string, own: Texts, before: string | undefined): F
     ...services.flatMap(({ from, to }) => newLinesOf(from, given.settings, to, lines)),
   ];
   for (const { line, becomes } of news) lines[line - 1] = becomes.join('\n');
-  // Whether a site's HAProxy logs says nothing either.
+  // Whether HAProxy logs at all is host-specific too.
   const global = given.begins.get('global');
   const [log] = logsIn(meant);
   if (global !== undefined && log !== undefined && logsIn(given).length === 0) {
@@ -86,10 +87,10 @@ function translateTaken(text: string, own: Texts, before: string | undefined): F
   };
 }
 
-/** What keepalived's check and the harness ask. */
+/** The page that keepalived's check and the harness poll. */
 const STATUS_PAGE = 'bind *:8404';
 
-/** What a setting says of where something is. */
+/** The address in a bind or server setting. */
 function placesIn({ name, value }: FoundSetting): readonly string[] {
   if (name === 'bind') return [`bind ${value.split(' ')[0]}`];
   return /^server \S+$/.test(name) ? [`${name} ${value}`] : [];
@@ -130,7 +131,7 @@ function serviceOf(
 const logsIn = ({ settings }: HaproxyReading): readonly FoundSetting[] =>
   settings.filter(({ section, name }) => section === 'global' && name.startsWith('log '));
 
-/** Where a process logs to is the machine's. */
+/** Replaces the log destination, which is host-specific. */
 function logsOf(given: HaproxyReading, meant: HaproxyReading): readonly NewLine[] {
   const [ours] = logsIn(meant);
   return logsIn(given).map(({ line, name, value }, index) => ({
@@ -139,7 +140,7 @@ function logsOf(given: HaproxyReading, meant: HaproxyReading): readonly NewLine[
   }));
 }
 
-/** Files that lie on the machines that they were written for. */
+/** Removes references to files that exist only on the user's machines. */
 const filesOf = ({ settings }: HaproxyReading): readonly NewLine[] =>
   settings
     .filter(
@@ -150,19 +151,23 @@ const filesOf = ({ settings }: HaproxyReading): readonly NewLine[] =>
     )
     .map(({ line, name, value }) => ({ line, key: name, value, becomes: [] }));
 
-/** Those that come with HAProxy. */
+/** The error pages that come with HAProxy. */
 const OF_PACKAGE = / \/etc\/haproxy\/errors\/(400|403|408|500|502|503|504)\.http$/;
 
-/** More connections than machines of a run may open files for: HAProxy would not start. */
+/**
+ * The highest maxconn that the open-file limit of a run allows. Above it, HAProxy would not start.
+ */
 const MOST_CONNECTIONS = 9_000;
 
 const SOCKET = '/run/haproxy/admin.sock';
 
-/** Who HAProxy is on a machine, how it is started there, where its files lie, and TLS: nobody comes by it in a run. */
+/**
+ * Host-specific global settings: user, startup mode, paths and TLS. No client of a run uses TLS.
+ */
 const OF_MACHINE =
   /^(user|group|uid|gid|chroot|pidfile|daemon|log-send-hostname|ca-base|crt-base|ssl-.+|tune\.ssl\..+)$/;
 
-/** What a process has of its machine, and where its administrators ask. */
+/** Removes host-specific process settings, and moves the admin socket. */
 const usersOf = ({ settings }: HaproxyReading): readonly NewLine[] =>
   settings
     .filter(({ section }) => section === 'global')
@@ -185,7 +190,7 @@ const limitsOf = ({ settings }: HaproxyReading): readonly NewLine[] =>
       becomes: name === 'maxconn' ? [`    maxconn ${MOST_CONNECTIONS}`] : [],
     }));
 
-/** Lines from 0, without the last. */
+/** A range of lines, from 0. The end is exclusive. */
 interface Extent {
   readonly from: number;
   readonly to: number;
@@ -205,7 +210,10 @@ function extentsIn({ begins }: HaproxyReading, text: string): ReadonlyMap<string
   );
 }
 
-/** The scenario's own text of a proxy and of what is behind it, whatever the site's defaults are. */
+/**
+ * The scenario's own text of a proxy and its backends, with an explicit mode that overrides the
+ * user's defaults.
+ */
 function textOf(
   { section, backends, isTcp }: Listener,
   reading: HaproxyReading,

@@ -1,4 +1,4 @@
-// What the lines of a vrrp_instance become in a run.
+// Translates the lines of a vrrp_instance for a run.
 import type { ChangedLine } from '../../core/file-kind.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { SPARE_ADDRESS } from './names.ts';
@@ -28,8 +28,8 @@ const addressesOf = (instances: readonly Instance[]): readonly string[] =>
         .map(wordsOf);
 
 /**
- * An instance tells its state on the page of each instance of the scenario that it stands for. That of a spare one is
- * nobody's business.
+ * The notify line of an instance. It writes the state to the page of each scenario instance that it
+ * replaces. The page of a spare instance is never read.
  */
 export function notifyOf(meant: readonly Instance[]): string {
   const pages = meant.length === 0 ? ['spare'] : meant.flatMap(pagesOf);
@@ -42,7 +42,7 @@ const pagesOf = (instance: Instance): readonly string[] =>
     ?.value.split(' ')
     .slice(1) ?? [];
 
-/** What each line of an instance becomes, of those that are for one machine or one site. */
+/** The replacements for an instance's per-machine and host-specific lines. */
 export function changesIn(
   instance: Instance,
   meant: readonly Instance[],
@@ -54,7 +54,7 @@ export function changesIn(
     const lists: Readonly<Record<string, string>> = {
       unicast_peer: '$PEERS',
       virtual_ipaddress: addressesOf(meant).join('\n        '),
-      // Its own interface is watched without being named.
+      // keepalived always tracks the instance's own interface.
       track_interface: '',
       virtual_ipaddress_excluded: '',
       virtual_routes: '',
@@ -79,11 +79,11 @@ export function changesIn(
       notify_fault: '',
       notify_stop: '',
     };
-    // All machines of a run have the same.
+    // All machines of a run use the same password.
     if (setting.name === 'auth_pass') return changeOf(setting, 'auth_pass', said, 'auth_pass run');
     const isAgain = block === '' && setting.name === 'notify' && first.has(setting.name);
     if (block === '') first.add(setting.name);
-    // keepalived takes the first, and calls a second one a mistake.
+    // keepalived uses the first, and reports a second one as an error.
     if (isAgain) return changeOf(setting, setting.name, said, '');
     const becomes = block === '' ? single[setting.name] : undefined;
     return becomes === undefined ? [] : changeOf(setting, setting.name, said, becomes);

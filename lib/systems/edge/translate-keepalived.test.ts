@@ -39,7 +39,7 @@ vrrp_instance VI_1 {
 }
 `;
 
-test('a file of one machine becomes one for all, and the rest stays as it is', () => {
+test('one machine’s file becomes a file for all machines, and the rest is unchanged', () => {
   const { text, changed, missing } = translateKeepalived(packaged, ownOf('edge'));
   expect(text.replaceAll(/\n\s*(?=\n)/g, '')).toBe(`include /run/keepalived/machine.conf
 global_defs {
@@ -74,7 +74,7 @@ vrrp_instance edge {
   expect(missing).toEqual([]);
 });
 
-test('one instance holds what two of the scenario hold', () => {
+test('one instance gets the virtual IPs of two scenario instances', () => {
   const { text } = translateKeepalived(packaged, ownOf('control-plane'));
   expect(text).toContain(`virtual_ipaddress {
         \${VIP}/32 dev eth0
@@ -84,14 +84,14 @@ test('one instance holds what two of the scenario hold', () => {
 test.each([
   ['no script', packaged],
   ['a script of its own', packaged.replace(/notify_master/, 'notify')],
-])('and tells its state for both, with %s', (_, file) => {
+])('and reports its state for both, with %s', (_, file) => {
   const { text } = translateKeepalived(file, ownOf('control-plane'));
   expect(text.match(/notify .*/g)).toEqual([
     'notify "/usr/local/bin/edge-state state state-database"',
   ]);
 });
 
-test('what was written for all machines stays as it is', () => {
+test('a file that was written for all machines is unchanged', () => {
   for (const folder of ['edge', 'control-plane']) {
     const own = ownOf(folder);
     const text = own.get('keepalived.conf') ?? '';
@@ -111,7 +111,7 @@ test.each([
   expect(missing.map((one) => one.what)).toEqual(what);
 });
 
-test('a script that both configurations have says nothing of the difference: the scenario’s own stands for it', () => {
+test('a script that both configurations share is replaced with the scenario’s own', () => {
   const text =
     'vrrp_script c {\n  script "/check_alive.sh 80"\n  interval 2\n}\nvrrp_instance a {\n interface e\n}';
   const { text: same, changed, missing } = translateKeepalived(text, ownOf('edge'), text);
@@ -124,7 +124,7 @@ test('a script that both configurations have says nothing of the difference: the
   expect(translateKeepalived(text, ownOf('edge'), other).missing).toHaveLength(1);
 });
 
-test('what a site calls an instance is no setting', () => {
+test('an instance’s name is not a setting', () => {
   const named = (name: string) =>
     `vrrp_sync_group g {\n group {\n  ${name}\n }\n}\nvrrp_instance ${name} {\n advert_int 2\n}\n`;
   const { text, changed } = translateKeepalived(named('VI_51'), ownOf('edge'));
@@ -135,7 +135,7 @@ test('what a site calls an instance is no setting', () => {
   });
 });
 
-test('by which number a site knows an instance is no setting, unless two have one', () => {
+test('the virtual_router_id is host-specific, unless two instances share it', () => {
   const numbered = (...ids: readonly number[]) =>
     ids.map((id) => `vrrp_instance a${id} {\n  virtual_router_id ${id}\n}\n`).join('');
   const idsIn = (text: string) =>
@@ -152,7 +152,7 @@ test('files that are included and were not given are left out', () => {
   expect(changed).toContainEqual({ line: 1, key: 'include', value: 'conf.d/*.conf' });
 });
 
-test('an instance more than a run has addresses holds one that nobody asks', () => {
+test('an instance beyond the virtual IPs of a run gets an unused address', () => {
   const second = packaged.replace('VI_1', 'VI_2').replaceAll('192.0.2.1', '198.51.100.1');
   const { text } = translateKeepalived(`${packaged}${second}`, ownOf('edge'));
   expect(text).toContain(`\${VIP}/32 dev eth0`);
@@ -162,7 +162,7 @@ test('an instance more than a run has addresses holds one that nobody asks', () 
   expect(translateKeepalived(renamed, ownOf('edge')).text).toBe(text);
 });
 
-test('a process that is watched becomes a script that looks for it', () => {
+test('a tracked process becomes a script that checks for it', () => {
   const text = `vrrp_track_process haproxy {
   process haproxy
   delay 1
@@ -205,17 +205,17 @@ test.each([
   expect(text.includes('/bin/true')).toBe(isLeft);
 });
 
-test('where a weight decides, the next machine’s priority is one lower', () => {
+test('with a weight, the next machine’s priority is one lower', () => {
   const text =
     'vrrp_script c {\n  script "killall -0 haproxy"\n  weight 2\n}\nvrrp_instance a {\n priority 101\n}';
   expect(translateKeepalived(text, ownOf('edge')).text).toContain('priority $CLOSE_PRIORITY');
   const without = text.replace('  weight 2\n', '');
   expect(translateKeepalived(without, ownOf('edge')).text).toContain('priority $PRIORITY');
-  // So that the weight alone differs.
+  // So that the weight is the only difference.
   expect(translateKeepalived(without, ownOf('edge'), text).text).toContain('$CLOSE_PRIORITY');
 });
 
-describe('what speaks by multicast speaks to each of the others', () => {
+describe('multicast instances are converted to unicast', () => {
   const unicast = 'unicast_peer {\n        $PEERS\n    }';
   const textOf = (text: string) => translateKeepalived(text, ownOf('edge')).text;
   const strictly = (...lines: readonly string[]) =>
@@ -227,7 +227,7 @@ describe('what speaks by multicast speaks to each of the others', () => {
     expect(textOf(`include /run/keepalived/machine.conf\n${text}`)).toContain(unicast);
   });
 
-  test('strictly, it drops what comes to its addresses, and nobody has to log in', () => {
+  test('in strict mode, packets to the virtual IPs are dropped and authentication is removed', () => {
     const text = strictly('accept', 'authentication {', '  auth_type PASS', '  auth_pass 1', '}');
     const { text: made, changed } = translateKeepalived(text, ownOf('edge'));
     expect(made).toContain(`${unicast}\n    no_accept\n`);
@@ -235,17 +235,17 @@ describe('what speaks by multicast speaks to each of the others', () => {
     expect(changed).toContainEqual(expect.objectContaining({ line: 2, key: 'vrrp_strict' }));
   });
 
-  test('version 3 may take it all the same', () => {
+  test('version 3 can still accept them', () => {
     expect(textOf(strictly('version 3', 'accept'))).not.toContain('no_accept');
   });
 
-  test('what speaks to peers already stays strict', () => {
+  test('a unicast instance stays strict', () => {
     const text = strictly('unicast_peer {', '  10.0.0.2', '}');
     expect(textOf(text)).toContain('vrrp_strict');
   });
 });
 
-test('in a file that was written for a run, a weight decides between neighbours as well', () => {
+test('with a weight, priorities also differ by one in a file that was written for a run', () => {
   const text =
     'include /run/keepalived/machine.conf\nvrrp_script c {\n  script "killall -0 haproxy"\n  weight -2\n}\nvrrp_instance edge {\n  priority $PRIORITY\n  unicast_peer {\n    $PEERS\n  }\n}';
   expect(translateKeepalived(text, ownOf('edge')).text).toContain('priority $CLOSE_PRIORITY');
@@ -253,13 +253,13 @@ test('in a file that was written for a run, a weight decides between neighbours 
   expect(translateKeepalived(left, ownOf('edge')).text).toBe(left);
 });
 
-test('a check that asks a router finds it', () => {
+test('a check of a router succeeds', () => {
   const text =
     'vrrp_script c {\n  script "/bin/ping -c 1 172.29.236.1"\n}\nvrrp_instance a {\n interface e\n}';
   expect(translateKeepalived(text, ownOf('edge')).text).toContain('script "/bin/true"');
 });
 
-test('scripts run as somebody whom every machine has', () => {
+test('scripts run as a user that every machine has', () => {
   const text =
     'global_defs {\n  script_user keepalived_script\n}\nvrrp_instance a {\n interface e\n}';
   expect(translateKeepalived(text, ownOf('edge')).text).toContain('script_user root');
@@ -274,7 +274,7 @@ test('a file that ends within a block keeps its line numbers', () => {
   ]);
 });
 
-test('who gets mails, and how, is left out', () => {
+test('mail recipients and SMTP settings are left out', () => {
   const text = `global_defs {
   notification_email {
     a@example.org
@@ -289,7 +289,7 @@ vrrp_instance a {
   expect(readKeepalived(new Map([['keepalived.conf', made]])).notUnderstood).toEqual([]);
 });
 
-test('of two scripts to notify one stays', () => {
+test('only one of two notify scripts is kept', () => {
   const text = 'vrrp_instance a {\n  interface e\n  notify /a\n  notify /b\n}';
   const { text: made } = translateKeepalived(text, ownOf('edge'));
   expect(made.match(/notify .*/g)).toEqual(['notify "/usr/local/bin/edge-state"']);

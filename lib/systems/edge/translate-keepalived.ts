@@ -17,9 +17,10 @@ const FILE = 'keepalived.conf';
 const INCLUDE = 'include /run/keepalived/machine.conf';
 
 /**
- * keepalived.conf of one machine, as all can have it: what differs from machine to machine (address, peers, priority, who
- * begins) becomes what the harness defines for each, and the n-th instance holds what the scenario's own n-th does. A file
- * that includes those definitions was written with them in mind, and stays as it is.
+ * Translates one machine's keepalived.conf into a file for all machines. Per-machine values
+ * (address, peers, priority, initial state) are replaced with the harness's. The n-th instance gets
+ * the virtual IPs of the scenario's n-th. A file that already includes the harness's definitions
+ * keeps its per-machine lines.
  */
 export const translateKeepalived = (text: string, own: Texts, other = ''): ForAll =>
   asKeepalivedReads(text, (plain) => translatePlain(plain, own, other));
@@ -30,13 +31,13 @@ function translatePlain(text: string, own: Texts, other: string): ForAll {
   const meant = readKeepalived(own).settings;
   const theirs = instancesIn(meant);
   const others = readKeepalived(new Map([[FILE, other]])).settings;
-  // Where only one of two configurations has a weight, the weight alone should differ.
+  // If only one of two configurations has a weight, the weight should be the only difference.
   const isClose = isWeighted(settings) || isWeighted(others);
   if (/^\s*include\s+\/run\/keepalived\/machine\.conf/m.test(text)) {
     return preparedFile(text, settings, { names: theirs.flatMap(nameOf), isClose, others });
   }
   const priority = `priority ${isClose ? CLOSE_PRIORITY : '$PRIORITY'}`;
-  // The last one stands for all of the scenario's that are left.
+  // The last instance replaces all remaining instances of the scenario.
   const heldBy = (index: number) =>
     theirs.slice(index, index === instances.length - 1 ? undefined : index + 1);
   const changed = instances.flatMap((instance, index) =>
@@ -73,7 +74,8 @@ function translatePlain(text: string, own: Texts, other: string): ForAll {
   if (/^\s*([!#].*)?$/.test(head)) lines[0] = INCLUDE;
   else lines.unshift(INCLUDE);
   return {
-    // Where a block does not end no machine is told anything, and the operator is told the line: it is to be his.
+    // A file with a syntax error never reaches a machine. Keep its line numbers for the error
+    // message.
     text: (notUnderstood.length > 0 ? inPlace(lines, text) : lines).join('\n'),
     changed: [
       ...[...notGiven, ...named, ...scripts, ...passedOver, ...watched],
@@ -85,13 +87,13 @@ function translatePlain(text: string, own: Texts, other: string): ForAll {
 
 const NOT_TOLD = '$NOT_TOLD=';
 
-/** Lines that are put into a file for the harness. */
+/** The lines that the harness inserts into a file. */
 export const HARNESS_LINES =
   /^\s*(\$NOT_TOLD= \\|include \/run\/keepalived\/machine\.conf( \\)?|notify "\/usr\/local\/bin\/edge-state[^"]*")$/gm;
 
 /**
- * As many lines as the text has, without those that were put in between. What a run can't do without is in a definition
- * that nobody uses: behind a block that does not end, all else would be in that block.
+ * Drops the inserted lines, so that line numbers match the original. The lines that a run requires
+ * are appended in an unused definition. Otherwise they would become part of an unclosed block.
  */
 const inPlace = (lines: readonly string[], text: string): readonly string[] => [
   ...lines.slice(lines.length - text.split('\n').length).map((line) => line.split('\n')[0] ?? ''),
@@ -100,23 +102,23 @@ const inPlace = (lines: readonly string[], text: string): readonly string[] => [
   `  ${notifyOf([])}`,
 ];
 
-/** Who gets mails; a block without anybody is a mistake to keepalived. */
+/** Removes the notification_email block completely, because keepalived rejects an empty one. */
 const withoutMails = (text: string): string =>
   text.replace(/^([ \t]*)notification_email\s*\{[^}]*\}/gm, (block) =>
     block.replaceAll(/[^\n]/g, ''),
   );
 
 interface Prepared {
-  /** Of the scenario's own instances. */
+  /** The names of the scenario's own instances. */
   readonly names: readonly string[];
   readonly isClose: boolean;
-  /** Of the configuration that it is compared with. */
+  /** The settings of the configuration to compare with. */
   readonly others: readonly FoundSetting[];
 }
 
 /**
- * A file that was written with a run in mind says by itself what each machine has of its own. Only what a run can't have,
- * or what is a matter of names, becomes something else.
+ * Translates a file that was written for a run and already uses the per-machine variables. Only
+ * names, and settings that a run cannot support, are changed.
  */
 function preparedFile(
   text: string,
@@ -128,7 +130,7 @@ function preparedFile(
   const scripts = renameScripts(lines, settings, others);
   const spoken = speakToPeers(settings, lines);
   const named = renameInstances(lines, settings, names);
-  // Who leaves it to the harness whether machines preempt knows how far apart their priorities are.
+  // A file that uses $PREEMPT was written for the harness's priority gaps, so keep those.
   const isNear = isClose && !/\$\{?PREEMPT\b/.test(text);
   const priority = /^(\s*priority\s+)\$\{?PRIORITY\}?/gm;
   const made = isNear
@@ -137,18 +139,20 @@ function preparedFile(
   return { text: made, changed: [...named, ...scripts, ...passedOver, ...spoken], missing: [] };
 }
 
-/** Whether a check changes a priority, by so little that what the other machines have decides. */
+/**
+ * Whether a check has a weight. Its effect then depends on the priorities of the other machines.
+ */
 const isWeighted = (settings: readonly FoundSetting[]): boolean =>
   hasWeightedProcess(settings) ||
   settings.some(({ name, value }) => /\bweight -?[1-9]/.test(`${name} ${value}`));
 
-/** What a group of instances runs lies on the machines that it was written for. */
+/** Removes the notify scripts of sync groups, which exist only on the user's machines. */
 const groupsIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
   settings
     .filter(({ section, name }) => /^vrrp_sync_group \S+$/.test(section) && /^notify/.test(name))
     .map((setting) => ({ line: setting.line, key: setting.name, value: wordsOf(setting) }));
 
-/** What a machine calls itself, in mails and traps, and who takes its mails. */
+/** Removes a machine's name in mails and traps, and its SMTP server. */
 const namesIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
   settings
     .filter(({ name }) =>
@@ -156,7 +160,7 @@ const namesIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
     )
     .map((setting) => ({ line: setting.line, key: setting.name, value: wordsOf(setting) }));
 
-/** Scripts run as somebody whom every machine has. */
+/** Makes scripts run as root, which exists on every machine. */
 const usersIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
   settings
     .filter(({ name, value }) => /^(script_user|user)$/.test(name) && !value.startsWith('root'))
@@ -165,7 +169,7 @@ const usersIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
       becomes: `${setting.name} root`,
     }));
 
-/** Words may be in quotes, and any blanks apart. */
+/** Replaces a setting in a line. Its words may be quoted and separated by any whitespace. */
 function rewritten(line: string, { value, becomes = '' }: ChangedLine): string {
   const words = value.split(' ').map((word) => word.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return line.replace(new RegExp(`["']?${words.join(`["']?\\s+["']?`)}["']?`), () => becomes);

@@ -3,18 +3,18 @@ import { clientLists } from './known-clients.ts';
 import type { Listener } from './listeners.ts';
 import { isNotInRun, isOfSite } from './server-options.ts';
 
-/** How a run has what a proxy leads to. */
+/** The bind address, servers and checks of a service in a run. */
 export interface Service {
   readonly bind: string;
   /** `controller-1 controller-1:3306`. */
   readonly servers: readonly string[];
   readonly checkPort: string | undefined;
   readonly httpCheck: string | undefined;
-  /** A line that says through which machine an answer came. */
+  /** The line that adds a response header with the name of the forwarding machine. */
   readonly tells: string | undefined;
 }
 
-/** A line of a site, and what stands in its place. */
+/** One of the user's lines, and its replacement. */
 export interface NewLine {
   readonly line: number;
   readonly key: string;
@@ -22,7 +22,7 @@ export interface NewLine {
   readonly becomes: readonly string[];
 }
 
-/** What is the site's in a proxy that has a counterpart in a run, and in the sections behind it. */
+/** The replacements for the host-specific lines of a matched proxy and its backends. */
 export function newLinesOf(
   { section, binds, backends, isTcp }: Listener,
   settings: readonly FoundSetting[],
@@ -38,7 +38,8 @@ export function newLinesOf(
       ...{ line, key: 'bind', value },
       becomes: index === 0 ? [`    bind ${service.bind}`, ...tells] : [],
     })),
-    // Nobody comes by TLS here: where people do, to say that all do leads nobody elsewhere.
+    // No client of a run uses TLS. If the user's proxy has TLS, treat all clients as secure, so
+    // that none is redirected.
     ...secured.map(({ line, name, value }) => ({
       ...{ line, key: name, value },
       becomes: [
@@ -59,7 +60,7 @@ export function newLinesOf(
   ];
 }
 
-/** Other proxies of a site that share what a table knows. */
+/** Removes the peers from stick tables. */
 const tablesOf = (own: readonly FoundSetting[]): readonly NewLine[] =>
   own
     .filter(({ name, value }) => name === 'stick-table' && /\bpeers \S+/.test(value))
@@ -68,7 +69,7 @@ const tablesOf = (own: readonly FoundSetting[]): readonly NewLine[] =>
       becomes: [`    ${name} ${value.replace(/\s*\bpeers \S+/, '')}`],
     }));
 
-/** Rules that name a server. */
+/** Renames the servers in use-server rules. */
 function choicesOf(own: readonly FoundSetting[], { servers }: Service): readonly NewLine[] {
   const names = own.flatMap(({ name }) => /^server (\S+)$/.exec(name)?.[1] ?? []);
   return own
@@ -84,9 +85,9 @@ function choicesOf(own: readonly FoundSetting[], { servers }: Service): readonly
 function serversOf(all: readonly FoundSetting[], service: Service): readonly NewLine[] {
   const servers = all.filter(({ name }) => /^server \S+$/.test(name));
   const ofRun = service.servers.map((own, index) => {
-    // Of fewer machines than a run has, the last stands for the others.
+    // If the user has fewer servers than a run, the last one is the model for the rest.
     const like = servers[index] ?? servers.at(-1);
-    // Where two have one name HAProxy does not start, and a run is to show it.
+    // Keep duplicate names: HAProxy does not start with them, and the run must show that.
     const first = servers.findIndex(({ name }) => name === servers[index]?.name);
     const place = service.servers[first] ?? own;
     return `    server ${place}${like === undefined ? '' : optionsOf(like, all, service)}`;
@@ -116,12 +117,12 @@ interface Option {
   readonly value: string;
 }
 
-/** Options that lead to, or speak of, what is there and not here. */
+/** Whether an option refers to something that exists only in the user's deployment. */
 const isElsewhere = ({ name }: Option): boolean => isOfSite(name) || isNotInRun(name);
 
 const wordsOf = ({ name, value }: Option): string => `${name} ${value}`.trim();
 
-/** The words of a server's line, or of one for all. */
+/** The options on a server or default-server line. */
 const partsOf = ({ line, name }: FoundSetting, own: readonly FoundSetting[]): readonly Option[] =>
   own
     .filter((one) => one.line === line && one.name.startsWith(`${name} `))
@@ -136,7 +137,10 @@ function optionsOf(of: FoundSetting, own: readonly FoundSetting[], { checkPort }
     .join('');
 }
 
-/** What a check asks for is the service's: a path, a user, a word in the answer. Whether it asks is the operator's. */
+/**
+ * Replaces what a check requests and expects (path, user, response text) with the run's values.
+ * Whether there is a check stays as the user set it.
+ */
 const checksOf = (own: readonly FoundSetting[], { httpCheck }: Service): readonly NewLine[] =>
   own.flatMap(({ line, name, value }): readonly NewLine[] => {
     const told = { line, key: name, value };

@@ -35,7 +35,7 @@ http {
 }
 `;
 
-test('the server of a site answers HAProxy in a run, with the operator’s settings', () => {
+test('the user’s server becomes the backend of a run, and keeps the user’s settings', () => {
   const { text, changed } = translateNginx(site('10.0.0.1', 1), own);
   expect(said(text)).toEqual([
     'events: worker_connections 768',
@@ -48,7 +48,7 @@ test('the server of a site answers HAProxy in a run, with the operator’s setti
   });
 });
 
-test('a file without a server gets that of the run', () => {
+test('a file without a server gets the run’s server', () => {
   expect(said(translateNginx('events {}\nhttp {\n  gzip on;\n}\n', own).text)).toEqual([
     'http: gzip on',
     ...answers,
@@ -59,21 +59,18 @@ test.each([
   'http {\n  server {\n    listen 80;\n',
   'pid /run/a;\nhttp {\n  server { listen 80 }\n}',
   'http {\n  server {\n    listen 80\n    keepalive_timeout 5;\n  }\n}',
-])(
-  'a file that nginx can’t read says nothing of where it listens, and is no better: %j',
-  (text) => {
-    const wrongIn = (one: string) => readNginx(new Map([['nginx.conf', one]])).notUnderstood;
-    const { text: made } = translateNginx(text, own);
-    expect(said(made)).toEqual([]);
-    expect(wrongIn(made)).not.toEqual([]);
-  },
-);
+])('an unparsable file loses its listen lines and stays unparsable: %j', (text) => {
+  const wrongIn = (one: string) => readNginx(new Map([['nginx.conf', one]])).notUnderstood;
+  const { text: made } = translateNginx(text, own);
+  expect(said(made)).toEqual([]);
+  expect(wrongIn(made)).not.toEqual([]);
+});
 
-test('what was written for a run stays as it is', () => {
+test('a file that was written for a run is unchanged', () => {
   expect(translateNginx(ownText, own)).toEqual({ text: ownText, changed: [], missing: [] });
 });
 
-test('a file that was written for a run keeps all but a user that no machine has', () => {
+test('a file that was written for a run loses only its user, which no machine has', () => {
   const { text, changed } = translateNginx(`user web;\n${ownText}`, own);
   expect(text).toBe(`\n${ownText}`);
   expect(changed).toEqual([{ line: 1, key: 'user', value: 'web' }]);

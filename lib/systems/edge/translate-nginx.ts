@@ -6,21 +6,24 @@ import { readNginx } from './read-nginx.ts';
 import { unusedZones } from './unused-zones.ts';
 
 const FILE = 'nginx.conf';
-const LEFT_OUT = 'left out: the nginx of a run answers by itself';
+const LEFT_OUT = 'left out: in a run, nginx responds itself';
 
-/** Addresses, names, places, certificates, and who may come: whatever they say, clients of a run are answered. */
+/**
+ * Host-specific directives: addresses, names, paths, certificates and access rules. The clients of
+ * a run are served regardless.
+ */
 const OF_SITE =
   /^(ssl_\w+|server_name|root|index|error_log|allow|deny|return|rewrite|try_files|error_page|auth_\w+|resolver|set_real_ip_from|load_module|daemon|\w+_temp_path|(proxy|fastcgi|uwsgi|scgi)_cache(_path)?)$/;
-/** What of a site is elsewhere, or leads there. */
+/** Blocks that refer to the user's other hosts or applications. */
 const BLOCK_OF_SITE = /^(upstream|location|if|stream|mail)$/;
 /** Files that come with nginx. */
 const OF_PACKAGE =
   /^(?:\/etc\/nginx\/)?(mime\.types|fastcgi\.conf|\w+_params|koi-utf|koi-win|win-utf)$/;
 
 /**
- * nginx.conf of a site, as it answers HAProxy in a run. Of its servers the first that does more than to send people on
- * listens where the scenario's own does, and says what that says; the others, and all that is behind them, are left out.
- * A file whose server says who answered was written for a run, and only loses its `user`.
+ * Translates the user's nginx.conf into the backend of a run. The first server that does more than
+ * redirect gets the scenario's listen address and response. The other servers, and all upstreams,
+ * are left out. A file that sets X-Backend was written for a run, and only loses its `user`.
  */
 export function translateNginx(text: string, own: Texts): ForAll {
   const ownText = own.get(FILE) ?? '';
@@ -49,7 +52,7 @@ export function translateNginx(text: string, own: Texts): ForAll {
   const listen = ours.inner?.find(({ name }) => name === 'listen')?.value;
   const lifted = liftedIn(server);
   const lines = lifted.map(({ from, to }) => `\n        ${text.slice(from, to)}`).join('');
-  // Where a site logs says nothing, and nobody reads it in a run.
+  // The log destination is host-specific, and a run does not read the access log.
   const news = `${bodyOf(ours, ownText).trimEnd()}${lines}\n        access_log off;\n    `;
   const http = given.find(({ name }) => name === 'http');
   const place = server ?? http;
@@ -65,12 +68,16 @@ export function translateNginx(text: string, own: Texts): ForAll {
   };
 }
 
-/** nginx does not start with a text that it can't read: where it would listen says nothing. Lines keep their numbers. */
+/**
+ * Removes listen and pid from an unparsable text. They do not matter, because nginx will not start.
+ * Line numbers are unchanged.
+ */
 function withoutPlaces(text: string): string {
   const left = text.replaceAll(/(?<=^|[;{}\s])(?:listen|pid)\s[^;{}]*;/g, (place) =>
     place.replaceAll(/[^\n]/g, ''),
   );
-  // What was wrong may have stood there, and a run is to show that nginx does not start.
+  // The error may have been in a removed line. Add one, because the run must show that nginx does
+  // not start.
   return isReadable(left) ? `${left}\n}` : left;
 }
 
@@ -82,14 +89,16 @@ const serversIn = (all: readonly Statement[] = []): readonly Statement[] =>
     .filter(({ name }) => name === 'http')
     .flatMap(({ inner = [] }) => inner.filter(({ name }) => name === 'server'));
 
-/** To another address, mostly that with TLS. */
+/** Whether a server redirects, usually to HTTPS. */
 const sendsOn = ({ inner = [] }: Statement): boolean =>
   inner.some(({ name, value }) => name === 'return' && /^(30\d|https?:)/.test(value));
 
-/** What a location says of answers and bodies needs nothing behind it. */
+/** Directives about responses and bodies, which work without an upstream. */
 const OF_ANY_ANSWER = /^(add_header|charset|gzip\w*|client_max_body_size|proxy_set_header X-\S+) /;
 
-/** What the server of a run says for its `location /`, unless it says that itself. */
+/**
+ * The directives that move from `location /` up to the server, unless the server sets them itself.
+ */
 function liftedIn(server: Statement | undefined): readonly Statement[] {
   const own = server?.inner ?? [];
   const root = own.find(({ name, value }) => name === 'location' && value === '/');
@@ -104,7 +113,7 @@ const bodyOf = ({ inner = [], to }: Statement, text: string): string =>
 
 interface Edit {
   readonly of: Statement;
-  /** Empty where it is left out. */
+  /** Empty if the statement is left out. */
   readonly becomes: string;
 }
 
@@ -117,7 +126,10 @@ function editsOf(of: Statement, server: Statement | undefined): readonly Edit[] 
   return becomes === undefined || becomes === `${name} ${value}` ? [] : [{ of, becomes }];
 }
 
-/** Undefined of what is the operator's. The server of the run's own that is put in says where it listens. */
+/**
+ * The replacement for a directive, or undefined to keep it. The inserted server block provides
+ * `listen`.
+ */
 function lineFor(name: string, value: string): string | undefined {
   const file = OF_PACKAGE.exec(value)?.[1];
   const lines: Readonly<Record<string, string>> = {
@@ -144,7 +156,7 @@ interface Piece {
   readonly becomes: string;
 }
 
-/** Lines keep their numbers as far as nothing is put in. */
+/** Replaces pieces of a text. Line numbers are unchanged unless a replacement adds lines. */
 function replaced(text: string, pieces: readonly Piece[]): string {
   let next = 0;
   const parts = pieces

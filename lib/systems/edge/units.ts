@@ -1,4 +1,6 @@
-/** What each unit is in the smallest one; those that a value is shown in come first, from the largest. */
+/**
+ * The size of each unit in the smallest one. The units used for display come first, largest first.
+ */
 export type Units = Readonly<Record<string, number>>;
 
 /** HAProxy's configuration manual 2.5, in microseconds. */
@@ -7,7 +9,10 @@ export const HAPROXY_TIMES: Units = {
   ...{ s: 1_000_000, ms: 1_000, us: 1 },
 };
 
-/** What HAProxy 2.6 takes of a time: 1m30s is 1m (`haproxy -c`, "unexpected character '3' after the timer value"). */
+/**
+ * The part of a time that HAProxy 2.6 uses: 1m30s is 1m (`haproxy -c`, "unexpected character '3'
+ * after the timer value").
+ */
 export const untilFirstUnit = (text: string): string =>
   /^\d+(us|ms|[smhd])/.exec(text)?.[0] ?? text;
 
@@ -23,7 +28,7 @@ export const NGINX_SIZES: Units = {
   ...{ G: 1_073_741_824, M: 1_048_576, K: 1_024 },
 };
 
-/** A number with its unit, in the smallest one; undefined where it is none. */
+/** Converts a number with a unit to the smallest unit. Undefined if the text is invalid. */
 export function amountOf(text: string, units: Units, without: string): number | undefined {
   const [, digits, unit = ''] = /^(\d+)([a-z]*)$/i.exec(text) ?? [];
   const size = units[unit === '' ? without : unit];
@@ -31,8 +36,8 @@ export function amountOf(text: string, units: Units, without: string): number | 
 }
 
 /**
- * A value in one spelling, by the largest unit in which it is whole: 10000 and 10s of HAProxy are both 10s. What is
- * no such value stays as it is written.
+ * Normalizes a value to the largest unit in which it is a whole number: HAProxy's 10000 and 10s are
+ * both 10s. Other text is unchanged.
  */
 export function inOneSpelling(text: string, units: Units, without: string): string {
   const parts = text.split(/(?<=[a-z])\s*(?=\d)/i).map((part) => amountOf(part, units, without));

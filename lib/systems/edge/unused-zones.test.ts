@@ -18,7 +18,7 @@ const named = (leftOut: string) => {
   return unusedZones(all, gone).map(({ name }) => name);
 };
 
-test('limits of which all users are left out are unused', () => {
+test('a zone is unused if all directives that use it are left out', () => {
   expect(named('')).toEqual([]);
   expect(named('location')).toEqual(['limit_req_zone']);
   expect(named('server')).toEqual(['limit_req_zone', 'limit_conn_zone']);

@@ -1,12 +1,14 @@
 import type { Statement } from './nginx-statements.ts';
 
-/** By what names a zone, what uses it. */
+/** The directive that uses each kind of zone. */
 const USED_BY: Readonly<Record<string, string>> = {
   limit_req_zone: 'limit_req',
   limit_conn_zone: 'limit_conn',
 };
 
-/** Limits that nothing has any more without these parts of a file: by themselves they decide nothing. */
+/**
+ * The limit zones that are unused once these statements are left out. Alone they have no effect.
+ */
 export function unusedZones(
   all: readonly Statement[],
   leftOut: ReadonlySet<Statement>,

@@ -26,6 +26,6 @@ test.each([
   ['advert_int', '0.5'],
   ['weight', '-20'],
   ['state', 'MASTER'],
-])('%s %s is as it should be', (name, value) => {
+])('%s %s is valid', (name, value) => {
   expect(outcomeOf(name, value)).toBeUndefined();
 });

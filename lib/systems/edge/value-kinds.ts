@@ -20,7 +20,7 @@ export const haproxyValues: readonly ValueKind[] = [
     },
   },
   {
-    // Read by atol, without a word of what follows the digits (2.6.12, `haproxy -c`).
+    // Parsed by atol, with no warning about characters after the digits (2.6.12, `haproxy -c`).
     isOf: (name) => COUNTS.test(name),
     ...{ takes: /^\d+$/, expected: 'a whole number without a unit' },
     otherwise: (setting) => ({ takes: `${leadingNumber(setting)}` }),
@@ -30,7 +30,7 @@ export const haproxyValues: readonly ValueKind[] = [
 const DECIMAL = /^-?\d+(\.\d*)?$/;
 const WHOLE = /^-?\d+$/;
 
-/** Numbers within limits; others are ignored, or taken for another one. */
+/** A numeric setting with limits. Other values are ignored or replaced. */
 function within(
   names: RegExp,
   form: RegExp,
@@ -50,7 +50,7 @@ export const keepalivedValues: readonly ValueKind[] = [
   within(/^advert_int$/, DECIMAL, '0.01..255'),
   within(/^preempt_delay$/, DECIMAL, '0..1000'),
   within(/^priority$/, WHOLE, '1..255', () => ({ takes: '100' })),
-  // It has none then, and ends as it must have one (chk_min_cfg, keepalived/vrrp/vrrp.c).
+  // The instance then has no ID, which is fatal (chk_min_cfg, keepalived/vrrp/vrrp.c).
   within(/^virtual_router_id$/, WHOLE, '1..255', refused),
   within(/^version$/, WHOLE, '2..3'),
   within(/^weight$/, /^-?\d+( reverse)?$/, '-253..253'),

@@ -11,7 +11,7 @@ const found = (api: string, path: string) =>
     ]),
   );
 
-test('a check that wants 200 takes Keystone for dead at its root alone', () => {
+test('a check that expects 200 marks Keystone DOWN only at its root path', () => {
   expect(found('keystone', '/')).toMatchObject([{ stops: true, setting: { line: 4 } }]);
   expect(found('keystone', '/v3')).toEqual([]);
   expect(found('nova', '/')).toEqual([]);

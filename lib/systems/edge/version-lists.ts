@@ -4,10 +4,16 @@ import { withOneCheckRequest } from './check-requests.ts';
 import { proxySettings } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
-/** APIs whose root answers 300 Multiple Choices, with their versions: docs.openstack.org/api-ref. */
+/**
+ * APIs whose root path returns 300 Multiple Choices with a list of versions:
+ * docs.openstack.org/api-ref.
+ */
 const LISTS_VERSIONS = /keystone|glance|cinder/i;
 
-/** Checks that want 200 of such a root. No run shows it: its checks ask what its own services answer. */
+/**
+ * Warns about checks that expect 200 from such a root path. No run shows this, because runs use
+ * their own checks.
+ */
 export function versionLists(texts: Texts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
@@ -18,7 +24,7 @@ export function versionLists(texts: Texts): readonly Caveat[] {
     const asksRoot = /^(GET|HEAD) \/( |$)/.test(lastOf(settings, 'option httpchk')?.value ?? '');
     const wants200 = setting?.value === 'expect status 200' && more.length === 0;
     if (api === undefined || !asksRoot || !wants200) return [];
-    const words = `haproxy takes every server of ${section} for dead: it expects status 200, and ${api} answers / with 300`;
+    const words = `haproxy marks every server of ${section} DOWN: it expects status 200, but ${api} returns 300 for /`;
     return [{ setting, words, stops: true }];
   });
 }

@@ -6,13 +6,13 @@ import {
 } from '../../core/found-setting.ts';
 import { residentAsScript } from './resident-check.ts';
 
-/** When the address moves, and by what: keepalived.conf(5), with its defaults. */
+/** The timers that decide when the virtual IP moves: keepalived.conf(5), with its defaults. */
 export interface VrrpTimers {
   readonly advertMs: number;
-  /** How many announcements must be missing. */
+  /** How many adverts must be missed. */
   readonly downAdverts: number;
   readonly skewMs: number;
-  /** The script that an instance tracks; undefined where none does, and a dead HAProxy keeps the address. */
+  /** The tracked script. If there is none, the virtual IP stays with a dead HAProxy. */
   readonly script: ScriptTimers | undefined;
 }
 
@@ -20,22 +20,31 @@ export interface ScriptTimers {
   readonly intervalMs: number;
   readonly timeoutMs: number;
   readonly fall: number;
-  /** 0 gives the address up; any other changes a priority: by how much when it succeeds, or when it fails. */
+  /**
+   * With 0, a failure releases the virtual IP. A positive weight raises the priority on success, a
+   * negative one lowers it on failure.
+   */
   readonly weight: number;
-  /** Whether others take the address of one with a lower priority: they do, unless they are told nopreempt. */
+  /**
+   * Whether backups take the virtual IP from a master with a lower priority. They do unless
+   * nopreempt is set.
+   */
   readonly preempt: boolean;
-  /** How long they look on before they do. */
+  /** How long they wait before they preempt. */
   readonly preemptDelayMs: number;
 }
 
-/** What the harness tells the machine that is to take over, where a file leaves it to the harness. */
+/**
+ * The harness's values for the machine that takes over. They apply if the file uses the harness's
+ * variables.
+ */
 export interface Backup {
   readonly priority: number;
-  /** What $PREEMPT stands for. A file without that word says by itself whether it preempts. */
+  /** The value of $PREEMPT. A file without that variable decides itself whether it preempts. */
   readonly preempt: boolean;
 }
 
-/** Of the instance that is found out last, and of the script that it tracks. */
+/** The timers of the instance with the slowest detection, and of its tracked script. */
 export function vrrpTimers(reading: Reading, backup: Backup): VrrpTimers {
   const sections = reading.settings.flatMap(
     ({ section }) => /^vrrp_instance \S+/.exec(section) ?? [],
@@ -68,7 +77,7 @@ const preempts = (own: readonly FoundSetting[], backup: Backup): boolean =>
   lastOf(own, 'nopreempt') === undefined &&
   (backup.preempt || !own.some(({ name }) => /^\$\{?PREEMPT\}?$/.test(name)));
 
-/** Of several scripts the one that names HAProxy, or the first. */
+/** The tracked script that refers to HAProxy, or else the first. */
 function scriptOf(
   settings: readonly FoundSetting[],
   instance: string,

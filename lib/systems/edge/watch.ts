@@ -5,13 +5,13 @@ import { watchHold } from './address-holder.ts';
 import { STATE_PORT, STATS_PORT, statePage, type VirtualAddress } from './names.ts';
 import { type BackendServer, isInUse, isSound, serversIn } from './stats.ts';
 
-/** What has not answered within this does not answer. */
+/** A slower response counts as no response. */
 const ANSWER_WITHIN_MS = 500;
 
 /**
- * Watches one machine. Its role is what its kernel says (hold.ts): `primary` has the first virtual
- * address. That is known as well where clients don't reach it, or where its keepalived is dead or
- * thinks otherwise. The rest is HAProxy's and keepalived's own word.
+ * Watches one machine. Its role comes from its kernel (address-holder.ts): the `primary` has the
+ * first virtual IP. This works even if clients cannot reach it, or if its keepalived is dead or
+ * reports another state. The other facts are reported by HAProxy and keepalived.
  */
 export function watchEdge(
   machine: Machine,
@@ -41,7 +41,7 @@ export function watchEdge(
           addresses.map((which) => ask(STATE_PORT, statePage(which), (body) => body.trim())),
         ).catch(() => undefined),
       ]);
-      // Last: what is said of addresses must be true now, not before a service was waited for.
+      // Check the virtual IPs last, so that the result is not stale after waiting for a service.
       const held = await Promise.all(
         holds.map(async ({ which, hold }) => ((await hold.holds()) ? [which] : [])),
       ).catch(() => []);
@@ -58,11 +58,14 @@ export function watchEdge(
 
 interface Sight {
   readonly held: readonly VirtualAddress[];
-  /** Undefined where HAProxy does not answer. */
+  /** Undefined if HAProxy does not respond. */
   readonly servers: readonly BackendServer[] | undefined;
-  /** Whether HAProxy's last answer was not its statistics: they need a password, or have another URI. */
+  /**
+   * Whether HAProxy's last response was not its statistics: they need a password, or have another
+   * URI.
+   */
   readonly hidesServers: boolean;
-  /** keepalived's state for each address; undefined where it does not answer. */
+  /** keepalived's state for each virtual IP. Undefined if it does not respond. */
   readonly keepalived: readonly string[] | undefined;
 }
 

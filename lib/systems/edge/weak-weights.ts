@@ -4,13 +4,16 @@ import { readKeepalived } from './read-keepalived.ts';
 
 type Settings = readonly FoundSetting[];
 
-/** keepalived.conf(5), and the most that VRRP has for who does not own the address. */
+/**
+ * The default priority (keepalived.conf(5)), and the highest for a machine that is not the address
+ * owner.
+ */
 const PRIORITY = 100;
 const MOST_PRIORITY = 254;
 
 /**
- * Checks that change a priority by too little: the machine that has the address keeps it when they fail there, as the next
- * one still has no higher priority. Only the files of all machines tell.
+ * Warns about check weights that are too small. The master keeps the virtual IP when its check fails,
+ * because the next machine's priority is still not higher. This needs the files of all machines.
  *
  * @param machines the file of each machine
  */
@@ -27,13 +30,13 @@ export function weakWeights(
     return checksOf(instance, settings).flatMap(({ name, weight, setting }): readonly Caveat[] => {
       const [failed, next] = [first + Math.min(weight, 0), second + Math.max(weight, 0)];
       if (Math.min(next, MOST_PRIORITY) > failed) return [];
-      const words = `the machine with priority ${first} keeps its address when ${name} fails there: only a weight beyond ${first - second} brings it below the next one, which has ${second}`;
+      const words = `the machine with priority ${first} keeps the virtual IP when ${name} fails on it: only a weight larger than ${first - second} brings it below the next one, which has ${second}`;
       return [{ setting, words, stops: true }];
     });
   });
 }
 
-/** What one machine's keepalived.conf says. */
+/** The settings of one machine's keepalived.conf. */
 export const settingsOf = (text: string): Settings =>
   readKeepalived(new Map([['keepalived.conf', text]])).settings;
 
@@ -54,11 +57,14 @@ const priorityOf = (instance: string, settings: Settings): number =>
 interface Check {
   readonly name: string;
   readonly weight: number;
-  /** Which says the weight. */
+  /** The line that sets the weight. */
   readonly setting: FoundSetting;
 }
 
-/** The scripts that an instance tracks and that change its priority, by its own word for them or by theirs. */
+/**
+ * The tracked scripts of an instance that have a weight, set in track_script or in the script
+ * itself.
+ */
 const checksOf = (instance: string, settings: Settings): readonly Check[] =>
   settings
     .filter(({ section }) => section === `${instance} / track_script`)

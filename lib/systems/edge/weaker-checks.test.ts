@@ -8,21 +8,21 @@ const file = (check: string, server: string) =>
 
 const asking = file(' option httpchk', 'check port 9200');
 
-test('a check that only connects where the one before asked is told', () => {
+test('a TCP check that replaces an application-level check is reported', () => {
   expect(weakerChecks(file('', 'check inter 2s'), asking)).toMatchObject([
     { setting: { line: 4 }, words: expect.stringContaining('the servers of listen db') },
   ]);
 });
 
 test.each([
-  ['asks in another way', file(' option mysql-check user haproxy', 'check')],
-  ['is gone, which runs show', file('', '')],
+  ['uses another protocol', file(' option mysql-check user haproxy', 'check')],
+  ['was removed, which a run detects', file('', '')],
   ['is the same', asking],
-])('nothing is said of one that %s', (_, texts) => {
+])('there is no warning for a check that %s', (_, texts) => {
   expect(weakerChecks(texts, asking)).toEqual([]);
 });
 
-test('nor of one that never asked', () => {
+test('nor for one that was always a TCP check', () => {
   const plain = file('', 'check');
   expect(weakerChecks(plain, plain)).toEqual([]);
   expect(weakerChecks(plain)).toEqual([]);

@@ -5,8 +5,8 @@ import { readHaproxy } from './read-haproxy.ts';
 import { asksForAnswer } from './server-checks.ts';
 
 /**
- * Servers that were asked how they are, and are only connected to from now on: one that hangs, or a database that has lost
- * its cluster, still takes connections (configuration manual, 5.2, `check`).
+ * Warns if an application-level check becomes a plain TCP check. A hung server, or a database that
+ * has lost its cluster, still accepts connections (configuration manual, 5.2, `check`).
  */
 export function weakerChecks(texts: Texts, before: Texts = new Map()): readonly Caveat[] {
   const asked = new Set(
@@ -18,11 +18,11 @@ export function weakerChecks(texts: Texts, before: Texts = new Map()): readonly 
     .filter(({ section, isAsked }) => !isAsked && asked.has(section))
     .map(({ section, setting }) => ({
       setting,
-      words: `haproxy no longer asks the servers of ${section} how they are: whoever takes a connection counts as well, such as a database that has lost its cluster`,
+      words: `haproxy now checks only the TCP port of the servers of ${section}: any server that accepts a connection counts as healthy, even a database that has lost its cluster`,
     }));
 }
 
-/** The proxies whose servers are checked, and whether an answer is wanted of them. */
+/** The proxies with checked servers, and whether the check expects a response. */
 function checkedIn(texts: Texts) {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);

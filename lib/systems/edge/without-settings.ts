@@ -1,6 +1,6 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 
-/** Takes settings of keepalived's out of their lines, whatever their values have become. */
+/** Removes keepalived settings from their lines, even if their values were rewritten. */
 export function withoutSettings(lines: string[], settings: readonly FoundSetting[]): void {
   for (const { line, name } of settings) {
     const written = name.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');

@@ -1,6 +1,6 @@
 import type { FoundSetting, Texts } from '../../core/found-setting.ts';
 
-/** A time of haproxy.cfg as its author wrote it, or nothing. */
+/** A time in haproxy.cfg as it is written, or an empty string. */
 export function writtenTime({ file, line, name }: FoundSetting, texts: Texts): string {
   const text = texts.get(file)?.split('\n')[line - 1] ?? '';
   const word = name.split(' ').at(-1);

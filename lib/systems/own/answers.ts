@@ -2,7 +2,9 @@ import { type ZodType, z } from 'zod';
 import { facts } from '../../core/history.ts';
 import { doesNotFit, type Part } from './mistakes.ts';
 
-/** What the functions of a definition must answer, as far as others build on it. */
+/**
+ * Schemas for the return values of a definition's functions, as far as the harness depends on them.
+ */
 export const answers = {
   arguments: z.array(z.string()),
   environment: z.record(z.string(), z.string()),
@@ -28,9 +30,9 @@ export const answers = {
 } satisfies Readonly<Record<string, ZodType>>;
 
 /**
- * What was answered, if it fits.
+ * Returns a function's result if it matches the schema.
  *
- * @throws UsageError that says what does not
+ * @throws UsageError that lists the mismatches
  */
 export function fitting<Answer>(part: Part, expected: ZodType, answer: Answer): Answer {
   const { error } = expected.safeParse(answer, { reportInput: true });

@@ -8,7 +8,7 @@ import { asTheirs } from './as-theirs.ts';
 import type { ProductDefinition } from './definition.ts';
 import { reasonOf } from './reason-of.ts';
 
-/** A file of somebody's own, outside of Blackstart. */
+/** A user's file, outside Blackstart. */
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-theirs-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const file = join(folder, 'theirs.mjs');
@@ -54,16 +54,19 @@ test.each([
   ['redundancy', () => definition({ redundancy: fail }).redundancy?.(new Map())],
   ['failover', () => definition({ failover: fail }).failover?.(() => undefined)],
   ['vocabularies.set.prepare', () => asked({ prepare: failLater })?.prepare?.([node])],
-])('what %s throws is told as its author’s mistake, with its place', async (part, act) => {
-  const thrown = await thrownBy(act);
-  expect(thrown).toBeInstanceOf(HarnessError);
-  expect(thrown).toMatchObject({
-    message: `theirs: its ${part} failed at ${file}:2: no such table`,
-    hint: expect.stringContaining('the definition of theirs'),
-  });
-});
+])(
+  'an error in %s is reported as a bug in the definition, with its location',
+  async (part, act) => {
+    const thrown = await thrownBy(act);
+    expect(thrown).toBeInstanceOf(HarnessError);
+    expect(thrown).toMatchObject({
+      message: `theirs: its ${part} failed at ${file}:2: no such table`,
+      hint: expect.stringContaining('the definition of theirs'),
+    });
+  },
+);
 
-test('what prepare met may be the product’s fault: it is no wrong usage, which leaves no logs', async () => {
+test('an error in prepare may be the product’s fault, so it is not a usage error, which would keep no logs', async () => {
   const thrown = await thrownBy(() => asked({ prepare: failLater })?.prepare?.([node]));
   expect(thrown).not.toBeInstanceOf(UsageError);
 });
@@ -75,13 +78,13 @@ test.each([
     () => asked({ execute: misspell })?.execute(operation, node, signal),
   ],
   ['vocabularies.set.readAll', () => asked({ readAll: misspell })?.readAll?.(node)],
-])('a name that nobody has defined is no node that does not answer (%s)', async (part, act) => {
+])('a ReferenceError is not mistaken for an unreachable node (%s)', async (part, act) => {
   await expect(act).rejects.toThrow(
     `theirs: its ${part} failed at ${file}:5: nobodyDefinedThis is not defined`,
   );
 });
 
-test('a node that does not answer is no mistake; where its answer was misread is told', async () => {
+test('an unreachable node is not a bug, and a misread response is reported with its location', async () => {
   await expect(definition({ look: failLater }).look(node, [node], signal)).rejects.toThrow(
     /^no such table$/,
   );
@@ -89,7 +92,7 @@ test('a node that does not answer is no mistake; where its answer was misread is
   expect(reasonOf(thrown).message).toMatch(`(${file}:6)`);
 });
 
-test('a misreading in readAll is told with its place, as nobody sees it before the end', async () => {
+test('a TypeError in readAll is recorded with its location, because it is read only after the run', async () => {
   const readAll = (act: () => Promise<never>) => asked({ readAll: act })?.readAll?.(node);
   await expect(readAll(misread)).rejects.toThrow(
     `theirs: its vocabularies.set.readAll failed at ${file}:6: Cannot read properties of undefined`,
@@ -98,14 +101,14 @@ test('a misreading in readAll is told with its place, as nobody sees it before t
   await expect(readAll(() => Promise.reject(unheard))).rejects.toThrow('connect ECONNREFUSED');
 });
 
-test('text in place of an error is told with what is expected, and where the definition is', async () => {
+test('a string in place of an error is reported with the expected shape and the definition’s location', async () => {
   const execute = wrong({ type: 'fail', error: 'not the leader' });
   const { vocabularies } = define(asTheirs, {
     ...definition({}),
     vocabularies: { set: { execute } },
   });
   await expect(vocabularies.set.execute(operation, node, signal)).rejects.toThrow(
-    `theirs: its vocabularies.set.execute answered "not the leader" as error (expected { code, message }), defined at ${file}:7`,
+    `theirs: its vocabularies.set.execute returned "not the leader" as error (expected { code, message }), defined at ${file}:7`,
   );
 });
 
@@ -134,11 +137,11 @@ test.each([
     'nothing',
   ],
   ['vocabularies.set.readAll', () => asked({ readAll: wrong('1, 2') })?.readAll?.(node), '"1, 2"'],
-])('an answer of %s that nobody can use is told', async (part, act, found) => {
+])('an invalid result of %s is reported', async (part, act, found) => {
   const thrown = await thrownBy(act);
   expect(thrown).toBeInstanceOf(UsageError);
   expect(thrown).toHaveProperty(
     'message',
-    expect.stringContaining(`theirs: its ${part} answered ${found} (`),
+    expect.stringContaining(`theirs: its ${part} returned ${found} (`),
   );
 });

@@ -8,8 +8,8 @@ import { couldNot, doesNotFit, type Part, threw } from './mistakes.ts';
 import { reasonOf } from './reason-of.ts';
 
 /**
- * The same definition, with functions whose mistakes are told as their author's: by the product, the function and the
- * place in the author's file.
+ * Wraps a definition's functions, so that their errors name the product, the function and the
+ * location in the user's file.
  */
 export function asTheirs(definition: ProductDefinition): ProductDefinition {
   const { name: product, look, redundancy, failover, vocabularies } = definition;
@@ -46,7 +46,7 @@ const askingAsTheirs = (
   ...(readAll && { readAll: reading(part('readAll'), readAll) }),
 });
 
-/** One that asks nobody: whatever it throws is a mistake. */
+/** Wraps a function that contacts no node. Anything that it throws is a bug in the definition. */
 const telling =
   <Told extends readonly unknown[], Answer>(
     part: Part,
@@ -61,7 +61,10 @@ const telling =
     }
   };
 
-/** One that asks a node, which may not answer: that is no mistake, but a name that nobody has defined is one. */
+/**
+ * Wraps a function that contacts a node. The node may be down, so only a ReferenceError or an
+ * invalid result counts as a bug.
+ */
 const asking =
   <Told extends readonly unknown[], Answer>(
     part: Part,
@@ -76,7 +79,7 @@ const asking =
     }
   };
 
-/** One whose members are compared with those of other nodes, by the names of machines. */
+/** Checks that the reported members are machine names, because they are compared between nodes. */
 const namingMachines =
   (part: Part, look: ProductDefinition['look']): ProductDefinition['look'] =>
   async (node, all, signal) => {
@@ -89,7 +92,9 @@ const namingMachines =
     ]);
   };
 
-/** One whose failure is written down, and read when the run is over: it must tell all by itself. */
+/**
+ * Wraps `readAll`. Its error is recorded and read after the run, so the message must be complete.
+ */
 const reading =
   (part: Part, readAll: NonNullable<Asking['readAll']>): NonNullable<Asking['readAll']> =>
   async (node) => {
@@ -102,7 +107,7 @@ const reading =
     }
   };
 
-/** One that must succeed before anything else is asked. */
+/** Wraps `prepare`, which must succeed before any operation is sent. */
 const making =
   <Told extends readonly unknown[]>(part: Part, make: (...told: Told) => Promise<void>) =>
   async (...told: Told): Promise<void> => {

@@ -6,7 +6,10 @@ import { reasonOf } from './reason-of.ts';
 
 const BACK_OFF_MS = 50;
 
-/** Clients that ask one node after another: each begins with another one, and stays where it is answered. */
+/**
+ * A data model whose clients try one node after another. Each starts at a different node and stays
+ * there while operations succeed.
+ */
 export const askingVocabulary = (asking: Asking): Vocabulary => ({
   prepare: async (machines) => asking.prepare?.(machines),
   open: (machines, { clock, lane, timeoutMs }) => {
@@ -20,7 +23,10 @@ export const askingVocabulary = (asking: Asking): Vocabulary => ({
   ...(asking.readAll === undefined ? {} : { readAll: asking.readAll }),
 });
 
-/** There is no connection to keep: what fails ends the stay at this node. */
+/**
+ * A session without a persistent connection. Any failure ends it, and the client moves to the next
+ * node.
+ */
 function sessionAt(machine: Machine, { execute }: Asking): Session {
   const over = new AbortController();
   return {
@@ -36,7 +42,7 @@ function sessionAt(machine: Machine, { execute }: Asking): Session {
   };
 }
 
-/** Before there is a connection, nothing can have been done. */
+/** Errors that occur before a connection exists, so the operation certainly did not happen. */
 const NEVER_SENT = new Set(['ECONNREFUSED', 'UND_ERR_CONNECT_TIMEOUT']);
 
 function outcomeOf(thrown: unknown): Extract<Outcome, { type: 'fail' | 'info' }> {

@@ -32,11 +32,13 @@ const asking = z.strictObject({
 
 const misnamed = ({ code, keys }: { readonly code: string; readonly keys?: unknown }): string =>
   code !== 'unrecognized_keys'
-    ? 'expected how clients ask, by vocabulary'
-    : `expected what workloads ask for (${vocabularies.join(', ')}), found ${String(keys)}`;
+    ? 'expected an object with a client for each data model'
+    : `expected a data model (${vocabularies.join(', ')}), found ${String(keys)}`;
 
 const schema = z.strictObject({
-  name: z.string().regex(/^[a-z][a-z0-9-]*$/, found("a name of small letters, digits and '-'")),
+  name: z
+    .string()
+    .regex(/^[a-z][a-z0-9-]*$/, found("a name of lower-case letters, digits and '-'")),
   image: place.refine((where) => existsSync(join(pathOf(where), 'Dockerfile')), {
     error: ({ input }) => `expected a folder with a Dockerfile, found none in ${String(input)}`,
   }),
@@ -51,7 +53,7 @@ const schema = z.strictObject({
     })
     .optional(),
   data: z
-    .array(z.string().regex(/^\/[^:]+$/, found('a folder of its image, with its whole path')))
+    .array(z.string().regex(/^\/[^:]+$/, found('the absolute path of a folder in the image')))
     .readonly()
     .optional(),
   arguments: action.optional(),
@@ -66,14 +68,17 @@ const schema = z.strictObject({
   failover: action.optional(),
   survives: z
     .strictObject({
-      workloads: z.array(z.looseObject({}), found('what is asked meanwhile')).nonempty(),
-      expect: z.array(z.looseObject({}), found('what must hold')),
+      workloads: z.array(z.looseObject({}), found('a list of workloads')).nonempty(),
+      expect: z.array(z.looseObject({}), found('a list of assertions')),
       faults: z.array(z.string(), found('names of faults')).optional(),
     })
     .optional(),
 });
 
-/** Types are checked by who has an editor; the commands take whatever was written. All mistakes are told at once. */
+/**
+ * Validates a definition at run time, because the commands do not check types. Reports all errors
+ * at once.
+ */
 export function checkDefinition(definition: ProductDefinition): void {
   const { success, error } = schema.safeParse(definition);
   if (success) return;
@@ -83,11 +88,11 @@ export function checkDefinition(definition: ProductDefinition): void {
   });
   const name = typeof definition.name === 'string' ? ` ${definition.name}` : '';
   throw new UsageError(`product${name}: ${problems.join(`\nproduct${name}: `)}`, {
-    hint: `${join(packageFolder, 'examples', 'etcd')} has one, and says what it holds.`,
+    hint: `See ${join(packageFolder, 'examples', 'etcd')} for a documented example.`,
   });
 }
 
-/** Names that there are, in place of those that nobody knows. */
+/** Suggests valid keys for unknown ones. */
 function meantBy(issue: z.core.$ZodIssue): string {
   if (issue.code !== 'unrecognized_keys') return '';
   const known = keysAt(schema, issue.path.map(String));

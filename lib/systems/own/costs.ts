@@ -4,7 +4,7 @@ import { type Costs, costOfLeader } from '../../core/loss.ts';
 import type { ProductDefinition } from './definition.ts';
 import { readLines } from './lines.ts';
 
-/** What the loss of the primary costs clients; one that says goodbye may cost nothing. */
+/** Predicts the outage after the loss of the primary. A graceful shutdown may cause none. */
 export const costOfPrimary =
   (failover: NonNullable<ProductDefinition['failover']>): Costs['of'] =>
   (loss, { topology, layers }) => {

@@ -44,7 +44,7 @@ const mine = defineProduct({
   survives: { workloads: [register({ on: 'mine' })], expect: [], faults: ['kill', 'pause'] },
 });
 
-test('all that is wrong with a definition is told at once, before anything is started', () => {
+test('all errors in a definition are reported at once, before anything is started', () => {
   const wrong = {
     ...{ name: 'yours', image: '/nowhere', port: '4222', memoryMiB: '1g', args: () => [] },
     vocabularies: { set: {}, sets: { execute: async () => ({ type: 'ok' }) } },
@@ -59,15 +59,15 @@ test('all that is wrong with a definition is told at once, before anything is st
     'args',
     'look: expected a function, found nothing',
     'vocabularies.set.execute: expected a function',
-    /vocabularies: expected what workloads ask for \(bank, .*register.*\), found sets/,
-    'data.0: expected a folder of its image, with its whole path, found "var/lib/mine"',
+    /vocabularies: expected a data model \(bank, .*register.*\), found sets/,
+    'data.0: expected the absolute path of a folder in the image, found "var/lib/mine"',
     'survives.workloads: expected what is asked meanwhile, found nothing',
   ]) {
     expect(define).toThrow(words);
   }
 });
 
-test('of a field that nobody knows, it says which was probably meant', () => {
+test('an unknown field is reported with a suggestion', () => {
   const asking = { execute: async () => ({ type: 'ok' }), readall: async () => [] };
   const misspelt = { ...least, dta: ['/var/lib/mine'], vocabularies: { set: asking } };
   const define = () => defineProduct(misspelt as unknown as ProductDefinition);
@@ -75,13 +75,13 @@ test('of a field that nobody knows, it says which was probably meant', () => {
   expect(define).toThrow('vocabularies.set: Unrecognized key: "readall"; did you mean readAll?');
 });
 
-test('files of scenarios know it by its name, with its settings', () => {
+test('scenario files can use it by name, with its options', () => {
   const { machines } = topologyInWords({ mine: { nodes: 5 } });
   expect(machines.map(({ name }) => name)).toEqual([1, 2, 3, 4, 5].map((one) => `mine-${one}`));
   expect(() => topologyInWords({ mine: { nodes: 0 } })).toThrow(UsageError);
 });
 
-test('its files foretell what the loss of its primary costs', () => {
+test('the outage after the loss of its primary is predicted from its files', () => {
   const blow = at(0, kill({ downFor: 9_000 }), role('primary'));
   expect(predictionsOf(blow, mine())).toMatchObject([
     { system: 'mine', of: 'the primary', prediction: { minMs: 2_000, maxMs: 4_000 } },
@@ -93,27 +93,27 @@ test('its files foretell what the loss of its primary costs', () => {
   ]);
 });
 
-test('a search knows what it survives', () => {
+test('a search uses its `survives`', () => {
   const { moves, atOnce } = promiseNamed('mine');
   expect(moves.map(({ kind }) => kind)).toEqual(['kill', 'pause']);
   expect(atOnce).toBe(1);
 });
 
-test('a search without `survives` says that it is missing, and what it is for', () => {
+test('a search without `survives` reports that it is missing, and what it is for', () => {
   const bare = defineProduct({ ...least, name: 'unpromised' });
-  const words = /definition of unpromised has no 'survives'.* what must hold/;
+  const words = /definition of unpromised has no 'survives'.* assertions that must still hold/;
   expect(() => promiseNamed('unpromised')).toThrow(words);
   expect(() => promiseFor({ topology: bare(), workloads: [] })).toThrow(words);
 });
 
 test.each([
-  ['the name of a product that there is', { ...least, name: 'galera' }, /'galera'/],
+  ['the name of an existing product', { ...least, name: 'galera' }, /'galera'/],
   ['a name that no machine can have', { ...least, name: 'My Own' }, /"My Own"/],
-])('%s is refused', (_, definition, words) => {
+])('%s is rejected', (_, definition, words) => {
   expect(() => defineProduct(definition)).toThrow(words);
 });
 
-test('a name is taken once, and a module that is loaded twice defines one product', async () => {
+test('a name can be used once, and a module that is loaded twice defines one product', async () => {
   const [one = '', other = ''] = ['one.mjs', 'other.mjs'].map((file) => join(folder, file));
   for (const file of [one, other]) {
     writeFileSync(file, 'export const define = (by, definition) =>\n  by(definition);\n');
@@ -125,11 +125,11 @@ test('a name is taken once, and a module that is loaded twice defines one produc
   await defineAt(one);
   await defineAt(`${one}`);
   await expect(defineAt(other)).rejects.toThrow(
-    `found 'twice' at ${other}:2: the name is taken by the one at ${one}:2`,
+    `found 'twice' at ${other}:2: the name is taken by the product at ${one}:2`,
   );
 });
 
-test('files of a product that reads none are refused', () => {
+test('files are rejected for a product without config', () => {
   const bare = defineProduct({ ...least, name: 'bare' });
   expect(() => bare({ config: folder })).toThrow(/bare config: expected none/);
 });
@@ -151,15 +151,15 @@ test('a node that throws, or takes too long, is unreachable', async () => {
   }
 });
 
-test('a mistake in the definition ends the forming, and no watch over what stands', async () => {
+test('a bug in the definition aborts cluster startup, but not the polling of a running cluster', async () => {
   const look = async () => {
-    throw new UsageError('its look answered nothing', { hint: '' });
+    throw new UsageError('its look returned nothing', { hint: '' });
   };
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
   await using forming = watchNode(look, unlessMistaken)(node, [node]);
   await using standing = watchNode(look)(node, [node]);
   await expect(forming.observe()).rejects.toThrow(UsageError);
-  expect(await standing.observe()).toMatchObject({ state: { look: 'its look answered nothing' } });
+  expect(await standing.observe()).toMatchObject({ state: { look: 'its look returned nothing' } });
 
   const redundancy = () => {
     throw new Error('it has no leader');
@@ -171,7 +171,7 @@ test('a mistake in the definition ends the forming, and no watch over what stand
   });
 });
 
-test('while a cluster forms, what look threw is told with its place: it may be a mistake', async () => {
+test('during cluster startup, an error from `look` is reported with its location, because it may be a bug', async () => {
   const file = join(folder, 'look.mjs');
   writeFileSync(
     file,
@@ -181,11 +181,11 @@ test('while a cluster forms, what look threw is told with its place: it may be a
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
   await using forming = watchNode(look, unlessMistaken)(node, [node]);
   const { detail } = allTogether(new Map([['mine-1', await forming.observe()]]));
-  expect(detail).toBe(`0 of 1 answer (its look failed at ${file}:2: I know nothing)`);
+  expect(detail).toBe(`0 of 1 respond (its look failed at ${file}:2: I know nothing)`);
 });
 
-test('what a node threw is told, also where redundancy is judged by its author', () => {
-  const redundancy = () => ({ full: false, detail: 'nobody leads' });
+test('a node’s error is reported even with a custom redundancy function', () => {
+  const redundancy = () => ({ full: false, detail: 'no leader' });
   const [system] = defineProduct({ ...least, name: 'judged', redundancy })().systems;
   const silent = {
     reachable: false,
@@ -195,7 +195,7 @@ test('what a node threw is told, also where redundancy is judged by its author',
   } as const;
   expect(system?.redundancy(new Map([['judged-1', silent]]))).toEqual({
     full: false,
-    detail: 'nobody leads (refused)',
+    detail: 'no leader (refused)',
   });
 });
 

@@ -17,25 +17,25 @@ import { systemOf } from './system-of.ts';
 
 const optionsSchema = z.strictObject({
   nodes: z.int().min(1).max(9).exactOptional().describe('Machines, each with one node.'),
-  config: folder.optional().describe("Folder with the operator's files."),
-  overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
+  config: folder.optional().describe('Folder with your configuration files.'),
+  overlays: folders.exactOptional().describe('Folders whose files override those of config.'),
 });
 
-/** What the topology of a product of your own can be told; files say the same: `etcd: { nodes: 5 }`. */
+/** The topology options of a custom product. Scenario files use the same: `etcd: { nodes: 5 }`. */
 export interface OwnOptions {
-  /** Machines, each with one node, 1 to 9; as many as the definition says if not given. */
+  /** The number of machines, 1 to 9, each with one node. The default comes from the definition. */
   readonly nodes?: number;
   /** A folder of configuration files in place of the definition's own. */
   readonly config?: string | undefined;
-  /** Folders whose files come on top of those, one after another. */
+  /** Folders whose files override those, in order. */
   readonly overlays?: readonly string[];
 }
 
 /**
- * Makes a product of your own known: what comes back makes a topology of it for suites, `etcd({ nodes: 5 })`, and
- * files of scenarios and commands know it by its name from then on.
+ * Registers a custom product. Returns a function that builds its topology for suites, as in
+ * `etcd({ nodes: 5 })`. Scenario files and commands can then refer to the product by name.
  *
- * @throws UsageError that names all that is wrong with the definition, or who has taken its name
+ * @throws UsageError if the definition is invalid (all errors are listed), or if its name is taken
  */
 export function defineProduct(told: ProductDefinition): Builder<OwnOptions, Topology> {
   checkDefinition(told);
@@ -58,7 +58,7 @@ export function defineProduct(told: ProductDefinition): Builder<OwnOptions, Topo
 }
 
 const lacksSurvives = (name: string): string =>
-  `the definition of ${name} has no 'survives'. It says what is asked of ${name} while a search harms one machine after another (workloads), and what must hold all the same (expect)`;
+  `the definition of ${name} has no 'survives'. It defines the load on ${name} while a search injects faults into one machine after another (workloads), and the assertions that must still hold (expect)`;
 
 function topologyOf(
   definition: ProductDefinition,
@@ -67,8 +67,8 @@ function topologyOf(
   const { name } = definition;
   const own = definition.config;
   if (own === undefined && (config !== undefined || overlays.length > 0)) {
-    throw new UsageError(`${name} config: expected none, as its definition has no config`, {
-      hint: `Give defineProduct the folder of ${name}'s files, and where they lie in its image.`,
+    throw new UsageError(`${name} config: expected none, because its definition has no config`, {
+      hint: `Give defineProduct the folder of ${name}'s files, and their path in its image.`,
     });
   }
   const base = config ?? (own && pathOf(own.folder));
@@ -106,5 +106,5 @@ function planOf(
 const pathOf = (place: string | URL): string =>
   place instanceof URL ? fileURLToPath(place) : resolve(place);
 
-/** As a person in the project's folder would write it. */
+/** The path relative to the current folder. */
 const fromHere = (path: string): string => relative(process.cwd(), path) || '.';

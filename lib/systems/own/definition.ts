@@ -4,125 +4,154 @@ import type { Observation, Operation, Outcome, System } from '../../core/system.
 import type { Workload } from '../../core/workload.ts';
 import type { VocabularyName } from '../../workloads/vocabularies.ts';
 
-/** What one node says of itself; `{}` is enough for one without roles. One that does not answer throws instead. */
+/**
+ * The status that one node reports. `{}` is enough for a node without roles. Throw if the node does
+ * not respond.
+ */
 export interface Said {
-  /** `primary` is who leads, or takes the writes; `none` if not given. `role('primary')` aims at it. */
+  /**
+   * `primary` is the leader, or the node that accepts writes. The default is `none`.
+   * `role('primary')` targets it.
+   */
   readonly role?: Observation['role'];
   /**
-   * Names of the machines that it sees in its group, itself included: `['etcd-1', 'etcd-2']`, no addresses and no ids
-   * of the product. Itself alone if not given. Two primaries at a time are a finding where their groups share no member.
+   * The machine names in this node's group, including its own: `['etcd-1', 'etcd-2']`. Do not use
+   * addresses or the product's IDs. The default is the node alone. Two simultaneous primaries are a
+   * split brain if their groups share no member.
    *
-   * As soon as one node names another, each must name all, or the cluster never counts as whole: where nodes do not all
-   * see each other, as standbys that know their primary alone, the definition needs a `redundancy` of its own.
+   * If any node lists another, every node must list all, or the cluster never counts as complete.
+   * If not all nodes see each other, such as standbys that know only their primary, the definition
+   * needs its own `redundancy`.
    */
   readonly members?: readonly string[];
-  /** What else a report should show of it, such as a term or a position. */
+  /** Other facts for reports, such as a term or a log position. */
   readonly state?: Observation['state'];
 }
 
 /**
- * One operation's outcome, as the node that was asked told it; what is thrown may have happened, or not. `fail` says that
- * nothing was done: `{ type: 'fail', error: { code: 'NOT_LEADER', message: 'not the leader' } }`. `info`, with the same
- * fields, says that nobody knows.
+ * The result of one operation, as the node reported it. `fail` means that it certainly did not
+ * happen: `{ type: 'fail', error: { code: 'NOT_LEADER', message: 'not the leader' } }`. `info` has
+ * the same fields and means that it may or may not have happened, as does a thrown error.
  */
 export type Answer =
   | { readonly type: 'ok'; readonly value?: Json }
   | Pick<Extract<Outcome, { type: 'fail' | 'info' }>, 'type' | 'error' | 'value'>;
 
-/** How clients carry out one vocabulary: those of the workloads, such as `register` and `set`. */
+/** The client for one data model of the workloads, such as `register` or `set`. */
 export interface Asking {
   /**
-   * One operation at one node. What throws counts as perhaps done, but for a refused connection; answer with `fail`
-   * where the product says that it did nothing.
+   * Runs one operation on one node. A thrown error means that it may have happened, unless the
+   * connection was refused. Return `fail` if the product reports that it did nothing.
    *
-   * Each client begins at another node and stays there while it is answered `ok`. Anything else, or no answer in time,
-   * sends it on to the next node with its next operation: a standby that takes no writes answers `fail`, and the
-   * clients find the primary. `signal` aborts when nobody waits for the answer any more.
+   * Each client starts at a different node and stays there while results are `ok`. After any other
+   * result, or a timeout, its next operation goes to the next node. So if a read-only standby
+   * returns `fail`, the clients find the primary. `signal` aborts when the client stops waiting.
    */
   execute(operation: Operation, node: Host, signal: AbortSignal): Promise<Answer>;
   /**
-   * Makes what the operations need, such as a table: once for each workload, when the cluster has formed and before
-   * anything is asked. It runs on empty nodes, and not again after a fault. What it throws ends the run.
+   * Creates what the operations need, such as a table. It runs once for each workload, on empty
+   * nodes, after the cluster has formed and before the first operation. It does not run again after
+   * a fault. If it throws, the run ends.
    */
   readonly prepare?: (nodes: readonly Host[]) => Promise<void>;
   /**
-   * In the end, before and after a restart of everything: all that this node has, for `set` the numbers in it. Without
-   * it a loss can't be seen, but through what operations read: a run that expects `nothingLost` is refused.
+   * Reads all data on one node; for `set`, the numbers in it. It runs at the end, before and after
+   * a restart of everything. Without it, only the operations' own reads can show data loss, so a
+   * run that expects `nothingLost` is rejected.
    */
   readonly readAll?: (node: Host) => Promise<readonly Json[]>;
 }
 
 /**
- * A value that the product's files give a setting, the last one of that name; undefined where they say nothing. A line is
- * read as `name = value`, `name: value` or `name value`, without quotes around the value; `#` begins a comment, behind a
- * value only after a blank. Sections and nested values are not known: `[server]` is a name like others.
+ * Returns the last value of a setting in the product's files, or undefined if they do not set it. A
+ * line is read as `name = value`, `name: value` or `name value`, and quotes around the value are
+ * removed. `#` begins a comment; after a value it must follow whitespace. Sections and nested
+ * values are not supported: `[server]` is read as a name.
  */
 export type SettingOf = (name: string) => string | undefined;
 
-/** How long clients wait, and the setting that decides it. */
+/** How long clients wait, and the setting that determines it. */
 export interface Wait {
   readonly minMs: number;
   readonly maxMs: number;
   readonly knob: string;
 }
 
-/** What must hold whatever a search does to one machine at a time. */
+/** What must hold while a search injects faults into one machine at a time. */
 export interface Survival {
-  /** What is asked meanwhile. */
+  /** The load during the faults. */
   readonly workloads: readonly Workload[];
   readonly expect: readonly Expectation[];
-  /** Of these faults; `kill`, `stop`, `pause`, `power-cycle`, `reboot`, `partition` and `unplug` if not given. */
+  /**
+   * The faults to use. The default is `kill`, `stop`, `pause`, `power-cycle`, `reboot`, `partition`
+   * and `unplug`.
+   */
   readonly faults?: readonly string[];
 }
 
-/** A product of your own: what Blackstart must know to start it, to ask of it, and to see how it is. */
+/** A custom product: what Blackstart needs to start it, send it load and poll its status. */
 export interface ProductDefinition {
-  /** What topologies, workloads and reports call it; its machines have it with a number behind it. */
+  /**
+   * Its name in topologies, workloads and reports. Its machines have this name followed by a
+   * number.
+   */
   readonly name: string;
   /**
-   * The folder with its Dockerfile, which is given `BASE`: a Debian 12. What it starts must end within 20 s of SIGTERM, or
-   * of the `STOPSIGNAL` that the Dockerfile names. A shell passes no signal on: let it `exec` the program.
+   * The folder with its Dockerfile, which gets the build argument `BASE`: a Debian 12 image. The
+   * process must exit within 20 s of SIGTERM, or of the Dockerfile's `STOPSIGNAL`. A shell does not
+   * forward signals, so let it `exec` the program.
    */
   readonly image: string | URL;
   /**
-   * The TCP port at which a node accepts connections from other machines once it is up. Faults prove there that it
-   * died and that it is back; `look` and `execute` ask where they like.
+   * The TCP port on which a running node accepts connections from other machines. Faults use it to
+   * verify that the node died and came back. `look` and `execute` may use any port.
    */
   readonly port: number;
-  /** Machines, each with one node; 3 if not given. */
+  /** The number of machines, each with one node. The default is 3. */
   readonly nodes?: number;
-  /** Configuration files as an operator writes them, and where they lie in the container. */
+  /** The folder with its configuration files, and their path in the container. */
   readonly config?: { readonly folder: string | URL; readonly target: string };
   /**
-   * Folders that lie on the machine's disk, which loses what was not flushed when the power goes. The image must have
-   * them, as only faults of power and disks give a machine a disk of its own.
+   * The folders on the machine's disk, which loses unflushed writes in a power cut. They must exist
+   * in the image, because a machine gets its own disk only for power and disk faults.
    *
-   * Name every folder with data in it. What is written elsewhere outlives a power cut: such a fault is not proven, and
-   * the run is `unknown`, where files outside of `data` were written in the 3 s before it, or none ever in it. Files in
-   * /run, /tmp, /var/tmp, /var/log and /var/cache are taken for no data. A product that keeps nothing needs no `data`.
+   * List every folder that holds data. Writes elsewhere survive a power cut. So the fault is not
+   * verified, and the run is `unknown`, if files outside `data` were written in the 3 s before it,
+   * or if nothing was ever written to `data`. Files in /run, /tmp, /var/tmp, /var/log and
+   * /var/cache do not count as data. A stateless product needs no `data`.
    */
   readonly data?: readonly string[];
-  /** What only the harness can know, such as addresses of peers: for the process, or its environment. */
+  /**
+   * Arguments and environment variables for values that only the harness knows, such as the
+   * addresses of peers.
+   */
   readonly arguments?: (self: Host, all: readonly Host[]) => readonly string[];
   readonly environment?: (self: Host, all: readonly Host[]) => Readonly<Record<string, string>>;
-  /** What a node needs at most; 256 if not given. */
+  /** The most memory that a node needs. The default is 256. */
   readonly memoryMiB?: number;
   /**
-   * Asks a node for its role, its members and whatever a report should show, ten times a second. One that throws, or
-   * takes longer than 500 ms, does not answer. While the cluster forms, a TypeError that stays for 10 s is taken for a
-   * mistake in `look`: where a node may not know something yet, throw an Error, or leave it out.
+   * Polls a node for its role, its members and other facts for reports, ten times a second. If it
+   * throws or takes longer than 500 ms, the node counts as unreachable. While the cluster forms, a
+   * TypeError that persists for 10 s is treated as a bug in `look`. If a node may not have a value
+   * yet, throw an Error or omit the value.
    */
   readonly look: (node: Host, all: readonly Host[], signal: AbortSignal) => Promise<Said>;
   /**
-   * Whether all is as it should be, by what `look` found at each machine. The cluster has formed, and has recovered, when
-   * it is full. If not given: all answer; one is primary, where nodes have roles; and each names all as `members`, where
-   * any names others. Write it where that is not so, as with standbys that do not see each other.
+   * Whether the cluster is healthy, given the result of `look` for each machine. The cluster has
+   * formed, or recovered, when this is full. By default, all nodes must respond; exactly one must
+   * be primary, if nodes have roles; and each must list all as `members`, if any lists others.
+   * Write your own if that does not fit, as with standbys that do not see each other.
    */
   readonly redundancy?: System['redundancy'];
-  /** How clients ask, by what workloads ask for: `{ register: ... }` for `register({ on: 'etcd' })`. */
+  /** The client for each data model: `{ register: ... }` for `register({ on: 'etcd' })`. */
   readonly vocabularies: Readonly<Partial<Record<VocabularyName, Asking>>>;
-  /** Predictions: how long clients wait when the primary is lost. Without it none are made. */
+  /**
+   * Predicts how long clients wait when the primary is lost. Without it there are no predictions.
+   */
   readonly failover?: (setting: SettingOf) => Wait;
-  /** What it survives: `blackstart explore` searches for what breaks that, and needs it. */
+  /**
+   * What the product should survive. `blackstart explore` requires it, and searches for schedules
+   * that violate it.
+   */
   readonly survives?: Survival;
 }

@@ -2,14 +2,15 @@ import type { FileKind } from '../../core/file-kind.ts';
 import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
 
 /**
- * Files of a product whose grammar nobody has told: a line is a setting, `name = value`, `name: value` or `name value`,
- * and `#` begins a comment, behind a value only after a blank and outside of quotes.
+ * The file kind for a product without its own parser. Each line is a setting: `name = value`,
+ * `name: value` or `name value`. `#` begins a comment; after a value it must follow whitespace and
+ * be outside quotes.
  */
 export const linesOf = (product: string): FileKind => ({
   program: product,
   read: readLines,
   inFolder: /./,
-  // Who wants them read puts them into the folder of their product.
+  // No name pattern identifies these files. Put them in a folder named after the product.
   alone: /^(?!)/,
   telltale: /^(?!)/,
   owned: () => undefined,

@@ -11,7 +11,7 @@ const readsWrongly = async () => {
   return { role: (answer as Required<typeof answer>).leader.id === '1' ? 'primary' : 'replica' };
 };
 
-/** Looks every 100 ms for so long, and goes on after what a look throws. */
+/** Polls every 100 ms for this long, and continues after errors. */
 async function lookFor(ms: number, look: ProductDefinition['look']) {
   const clock = virtualClock();
   const told: string[] = [];
@@ -30,7 +30,7 @@ async function lookFor(ms: number, look: ProductDefinition['look']) {
   return { told, thrown, after: clock.now(), full: forming.redundancy(new Map()).full };
 }
 
-test('a misreading in look is told at once, and ends the forming where it stays', async () => {
+test('a TypeError in `look` is reported at once, and aborts startup if it persists', async () => {
   const soon = await lookFor(200, readsWrongly as ProductDefinition['look']);
   const words = /^mine: its look failed.*: Cannot read properties of undefined \(reading 'id'\)$/;
   expect(soon).toMatchObject({ told: [expect.stringMatching(words)], full: false });
@@ -41,7 +41,7 @@ test('a misreading in look is told at once, and ends the forming where it stays'
   expect(after).toBeLessThan(11_000);
 });
 
-test('a node that does not answer yet is waited for', async () => {
+test('startup waits for a node that does not respond yet', async () => {
   const look = async () => {
     throw new TypeError('fetch failed', { cause: new Error('connect ECONNREFUSED') });
   };
@@ -51,7 +51,7 @@ test('a node that does not answer yet is waited for', async () => {
   expect(full).toBe(true);
 });
 
-test('one that can be read in the end has formed', async () => {
+test('the cluster forms if the response can eventually be read', async () => {
   let looks = 0;
   const look = async () => {
     looks += 1;

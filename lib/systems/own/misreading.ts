@@ -4,18 +4,22 @@ import type { ProductDefinition } from './definition.ts';
 import { threw } from './mistakes.ts';
 
 /**
- * Whether a function stumbled over an answer that it did not expect, or over a mistake of its own. `fetch` throws the
- * same kind of error where nobody answers, but with a cause.
+ * Whether an error comes from an unexpected response or a bug in the user's function. `fetch` also
+ * throws a TypeError if a node is unreachable, but with a cause.
  */
 export const isMisreading = (thrown: unknown): boolean =>
   thrown instanceof TypeError && thrown.cause === undefined;
 
-/** A node that has just started may answer otherwise for a moment, as while nobody leads. */
+/**
+ * A node that has just started may briefly respond differently, for example while there is no
+ * leader.
+ */
 const MISREADS_FOR_MS = 10_000;
 
 /**
- * `look` and `redundancy` while a cluster forms: the first misreading is told at once, one that stays ends the wait, and
- * nothing is whole meanwhile, whatever `redundancy` makes of a node that it knows nothing of.
+ * Wraps `look` and `redundancy` during cluster startup. The first TypeError is reported at once,
+ * and a persistent one aborts the wait. Meanwhile redundancy is never full, whatever `redundancy`
+ * returns for the node without a status.
  */
 export function withoutMisreading(
   { name, look }: Pick<ProductDefinition, 'name' | 'look'>,

@@ -19,16 +19,20 @@ const wait = (service: Service) => {
 };
 
 test.each([
-  ['another port', row('00000000:1BBC'), 'it listens at 7100'],
-  ['itself alone', row('0100007F:1BBD'), 'it listens there for its own machine alone (127.0.0.1)'],
-  ['nobody', '', 'it listens nowhere'],
-])('a node that listens at %s is found before it is harmed', async (_, table, found) => {
+  ['another port', row('00000000:1BBC'), 'it listens on 7100'],
+  [
+    'loopback only',
+    row('0100007F:1BBD'),
+    'it listens on that port for local connections only (127.0.0.1)',
+  ],
+  ['no port', '', 'it listens on no port'],
+])('a node that listens on %s is detected before any fault', async (_, table, found) => {
   await expect(wait(serviceAt(async () => 'refuses', table))).rejects.toThrow(
-    `mine-1: nobody can connect to port 7101, which the definition of mine gives as 'port'; ${found}`,
+    `mine-1: cannot connect to port 7101, which the definition of mine gives as 'port'; ${found}`,
   );
 });
 
-test('one that needs a moment gets it', async () => {
+test('a node that is slow to listen is waited for', async () => {
   let looks = 0;
   const reach = async () => {
     looks += 1;

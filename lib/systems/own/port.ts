@@ -4,12 +4,12 @@ import { listenersIn } from '../../core/listeners.ts';
 import type { Service } from '../../core/service.ts';
 import type { FormOptions } from '../../core/system.ts';
 
-/** For one that answers already, but not yet there. */
+/** The wait for a node that already responds to polls, but not yet on its port. */
 const WITHIN_MS = 5_000;
 
 /**
- * Waits until a node of somebody's own product accepts connections at the port of its definition. Faults prove there
- * that it died and that it is back.
+ * Waits until a node of a custom product accepts connections on the port of its definition. Faults
+ * use that port to verify that the node died and came back.
  *
  * @throws HarnessError that names the machine, the port, and where it listens instead
  */
@@ -26,23 +26,23 @@ export async function untilAtPort(
     const found = await listening(service, port).catch(messageOf);
     throw new HarnessError(
       'PORT',
-      `${machine}: nobody can connect to port ${port}, which the definition of ${name} gives as 'port'; ${found}`,
+      `${machine}: cannot connect to port ${port}, which the definition of ${name} gives as 'port'; ${found}`,
       {
-        hint: `'port' is where each node of ${name} accepts connections once it is up, from other machines too. Faults prove there that it died, and that it is back.`,
+        hint: `'port' is where each node of ${name} accepts connections once it is up, from other machines too. Faults use it to verify that the node died and came back.`,
         cause: error,
       },
     );
   }
 }
 
-/** Where it listens instead, as the kernel of its machine has it. */
+/** Describes the ports that the node listens on, according to its kernel. */
 async function listening(service: Service, wanted: number): Promise<string> {
   const { output } = await service.exec(['cat', '/proc/net/tcp', '/proc/net/tcp6']);
   const found = listenersIn(output);
   if (found.some(({ port, isLocal }) => port === wanted && isLocal)) {
-    return 'it listens there for its own machine alone (127.0.0.1)';
+    return 'it listens on that port for local connections only (127.0.0.1)';
   }
   const open = found.filter(({ isLocal }) => !isLocal).map(({ port }) => port);
-  if (open.length === 0) return 'it listens nowhere';
-  return `it listens at ${[...new Set(open)].toSorted((one, other) => one - other).join(', ')}`;
+  if (open.length === 0) return 'it listens on no port';
+  return `it listens on ${[...new Set(open)].toSorted((one, other) => one - other).join(', ')}`;
 }

@@ -21,7 +21,7 @@ const moves = new Map(
   }),
 );
 
-/** A minority of the machines may go away, in these ways. */
+/** The product's guarantee: a minority of the machines may fail, by these faults. */
 export const promiseOf = (
   topology: () => Topology,
   { workloads, expect, faults = [...moves.keys()] }: Survival,
@@ -32,7 +32,7 @@ export const promiseOf = (
     if (move !== undefined) return move;
     throw new UsageError(
       `survives: expected faults of ${[...moves.keys()].join(', ')}, found '${kind}'`,
-      { hint: 'Others are for schedules that a person writes.' },
+      { hint: 'Other faults can only be used in hand-written schedules.' },
     );
   }),
   expect,

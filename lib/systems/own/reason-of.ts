@@ -3,8 +3,8 @@ import type { OperationError } from '../../core/history.ts';
 import { ownPlaceOf } from '../../core/own-place.ts';
 
 /**
- * Why a node was not asked with success. `fetch` and most drivers put the kernel's error into the cause of their own.
- * A TypeError is mostly an answer that its reader did not expect: it needs the reader's place.
+ * Why a request to a node failed. `fetch` and most drivers put the system error in `cause`. A
+ * TypeError usually means an unexpected response, so its location in the user's code is added.
  */
 export function reasonOf(thrown: unknown): OperationError {
   const cause = causeOf(thrown);
@@ -15,7 +15,10 @@ export function reasonOf(thrown: unknown): OperationError {
   };
 }
 
-/** The same in one sentence, for who may have to mend the function: with its name and its place, whatever it threw. */
+/**
+ * Describes any error in one sentence for the function's author, with the function's name and
+ * location.
+ */
 export function failureOf(name: string, thrown: unknown): string {
   const place = ownPlaceOf(thrown);
   return `its ${name} failed${place === undefined ? '' : ` at ${place}`}: ${messageOf(causeOf(thrown))}`;

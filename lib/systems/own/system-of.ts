@@ -18,7 +18,7 @@ import { allTogether, unlessMistaken, watchNode, withReason } from './watch.ts';
 const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 20_000;
 
-/** How nodes of somebody's own product become a cluster, and how clients ask them. */
+/** The system of a custom product: how its nodes form a cluster, and how clients use them. */
 export function systemOf(definition: ProductDefinition): System {
   const { name, look, vocabularies } = definition;
   const redundancy = definition.redundancy ? withReason(definition.redundancy) : allTogether;
@@ -30,14 +30,14 @@ export function systemOf(definition: ProductDefinition): System {
       try {
         return redundancy(observations);
       } catch (error) {
-        // Whoever watches a cluster that stands must go on.
+        // Polling of a running cluster must continue.
         return { full: false, detail: messageOf(error) };
       }
     },
     form: async (machines, options) => {
       const services = servicesOn(machines);
       await allEnded(services.map(startUnlessRunning));
-      options.progress(`waiting for ${machines.length} ${name} to be one cluster`);
+      options.progress(`waiting for ${machines.length} ${name} nodes to form a cluster`);
       const forming = withoutMisreading(definition, redundancy, options);
       await untilRedundant(
         `${name} has full redundancy`,
@@ -48,7 +48,7 @@ export function systemOf(definition: ProductDefinition): System {
       await allEnded(services.map((service) => untilAtPort(service, options)));
     },
     stop: async (machines, { progress }) => {
-      progress(`stopping every ${name}`);
+      progress(`stopping every ${name} node`);
       await allEnded(servicesOn(machines).map((service) => stopIfRunning(service, STOP_WITHIN_MS)));
     },
     vocabularies: Object.fromEntries(
@@ -57,7 +57,10 @@ export function systemOf(definition: ProductDefinition): System {
   };
 }
 
-/** Nodes that were waited for in vain may be asked at a port where nobody listens. */
+/**
+ * Adds port diagnostics to a startup timeout, because the nodes may not be listening on the
+ * expected port.
+ */
 async function withPorts(
   error: unknown,
   services: readonly Service[],

@@ -4,10 +4,10 @@ import type { Observation, Redundancy, System, Watcher } from '../../core/system
 import type { ProductDefinition } from './definition.ts';
 import { failureOf, reasonOf } from './reason-of.ts';
 
-/** What has not answered within this does not answer. */
+/** A slower response counts as no response. */
 const ANSWER_WITHIN_MS = 500;
 
-/** What it threw is the only word of why. */
+/** The observation of an unreachable node. The thrown error is the only known reason. */
 const unreachable = (look: string): Observation => ({
   ...{ reachable: false, role: 'none', members: [] },
   state: { look },
@@ -16,15 +16,15 @@ const unreachable = (look: string): Observation => ({
 const silent = (error: unknown): Observation => unreachable(reasonOf(error).message);
 
 /**
- * While a cluster forms nothing is lost yet: a mistake in the definition is told at once, and everything else with its
- * place, as it may be one.
+ * The error handler during cluster startup. A bug in the definition is thrown at once. Any other
+ * error is recorded with its location, because it may be a bug too.
  */
 export function unlessMistaken(error: unknown): Observation {
   if (error instanceof UsageError) throw error;
   return unreachable(failureOf('look', error));
 }
 
-/** Watches one node by what its definition asks it. */
+/** Watches one node by polling it with the definition's function. */
 export const watchNode =
   (look: ProductDefinition['look'], otherwise = silent) =>
   (machine: Machine, all: readonly Host[]): Watcher => ({
@@ -48,7 +48,7 @@ const reasonIn = (observations: ReadonlyMap<string, Observation>): string => {
   return why === undefined ? '' : ` (${why})`;
 };
 
-/** Somebody's own judgement, with what a node threw that it knows nothing of. */
+/** Wraps a custom `redundancy`, and appends the error of an unreachable node to its detail. */
 export const withReason =
   (redundancy: System['redundancy']): System['redundancy'] =>
   (observations) => {
@@ -56,7 +56,10 @@ export const withReason =
     return { full, detail: full ? detail : `${detail}${reasonIn(observations)}` };
   };
 
-/** Full: all answer, one of them is the primary where there is any, and whoever names members names all. */
+/**
+ * The default redundancy. It is full if all nodes respond, exactly one is primary (if there are
+ * roles), and each lists all members (if any lists others).
+ */
 export function allTogether(observations: ReadonlyMap<string, Observation>): Redundancy {
   const seen = [...observations.values()];
   const answering = seen.filter(({ reachable }) => reachable);
@@ -67,7 +70,7 @@ export function allTogether(observations: ReadonlyMap<string, Observation>): Red
   const namesOthers = seen.some(({ members }) => members.length > 1);
   const lacks = [
     ...(answering.length < seen.length
-      ? [`${answering.length} of ${seen.length} answer${reasonIn(observations)}`]
+      ? [`${answering.length} of ${seen.length} respond${reasonIn(observations)}`]
       : []),
     ...(hasRoles && primaries !== 1 ? [`${primaries} primaries`] : []),
     ...(namesOthers && together < seen.length
@@ -76,6 +79,6 @@ export function allTogether(observations: ReadonlyMap<string, Observation>): Red
   ];
   return {
     full: lacks.length === 0,
-    detail: lacks.length === 0 ? `all ${seen.length} answer` : lacks.join(', '),
+    detail: lacks.length === 0 ? `all ${seen.length} respond` : lacks.join(', '),
   };
 }
