@@ -1,10 +1,10 @@
-# Galera Arbitrator (garbd 26.4): a member that votes in a Galera cluster and keeps no data.
+# Galera Arbitrator (garbd 26.4): a voting member of a Galera cluster that stores no data.
 #
 # By hand:
 #   docker build --build-arg BASE=debian:12-slim -t arbitrator images/arbitrator
 #   docker run --rm arbitrator --group blackstart --address gcomm://<node>,<node>
 #
-# Configuration: arguments (garbd --help). Log: standard error. Ready: it accepts on port 4567.
+# Configuration: arguments (garbd --help). Log: standard error. Ready: port 4567 accepts connections.
 ARG BASE
 FROM ${BASE}
 

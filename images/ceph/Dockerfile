@@ -1,15 +1,15 @@
-# Ceph 16.2: a monitor, a manager, an OSD or the gateway of clients, as the first argument says.
+# Ceph 16.2. The first argument selects the daemon: monitor, manager, OSD or client gateway.
 #
-# By hand (one monitor of one; three machines: docker-compose.chaos.yml):
+# By hand (starts one monitor; see docker-compose.chaos.yml for three machines):
 #   docker build --build-arg BASE=debian:12-slim -t ceph images/ceph
 #   docker run --rm -e CEPH_NODE=1 -e CEPH_ADDRESS=... -e CEPH_MONS=ceph-1=...,ceph-2=...,ceph-3=... ceph mon
 #
 # Configuration: /etc/ceph/ceph.conf. Log: standard error. Ready: `ceph status`, or see gateway.py.
-# Every node begins as a member of one formed cluster, with a pool named objects: see make-seed.
+# Every node starts as a member of a prebuilt cluster with a pool named objects: see make-seed.
 ARG BASE
 FROM ${BASE}
 
-# policy-rc.d keeps the packages from starting a server while they are installed.
+# policy-rc.d stops the packages from starting a server during installation.
 RUN printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d && chmod +x /usr/sbin/policy-rc.d \
  && apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \

@@ -1,19 +1,19 @@
 #!/usr/bin/env python3
-"""Clients of a Ceph cluster behind a TCP port: JSON lines to librados and back.
+"""A TCP gateway to a Ceph cluster: translates JSON Lines requests into librados calls.
 
-One connection is one client: its requests are carried out one after another, and an answer comes
-when librados has one. librados waits for as long as a placement group is inactive; whoever asks
-gives up in his own time and closes the connection, and the operation may still happen.
+Each connection is one client. Its requests run one at a time, and each gets a response when
+librados returns. librados blocks while a placement group is inactive. A client that times out
+closes the connection, and its operation may still take effect.
 
 {"do": "write", "pool": "objects", "name": "a", "version": 3}   ->  {"ok": true}
-{"do": "read", ...}      ->  {"version": 3}, null where there is none, -1 where it is damaged
-{"do": "delete", ...}    ->  {"ok": true}, also where there is none
-{"do": "list", "pool": "objects"}   ->  {"objects": [["a", 3]]}; with "from_osd": 2, from its copies
+{"do": "read", ...}      ->  {"version": 3}, null if it is missing, -1 if it is corrupt
+{"do": "delete", ...}    ->  {"ok": true}, also if it is missing
+{"do": "list", "pool": "objects"}   ->  {"objects": [["a", 3]]}; with "from_osd": 2, from that OSD
 {"do": "create_image", "pool": "objects", "image": "disk", "bytes": 83886080}   ->  {"ok": true}
 {"do": "write_block", "image": "disk", "place": 4096, "block": 1, "version": 3, "flush": true, ...}
-{"do": "read_block", ...}   ->  {"version": 3}, null where nothing was written, -1 where damaged
+{"do": "read_block", ...}   ->  {"version": 3}, null if never written, -1 if corrupt
 {"do": "list_blocks", "places": [0, 4096], ...}   ->  {"blocks": [[1, 3]]}; also "from_osd"
-{"do": "health"}         ->  what the monitors say of OSDs, and the manager of placement groups
+{"do": "health"}         ->  OSD status (from the monitors) and PG status (from the manager)
 {"do": "command", "command": {"prefix": "osd lost", ...}}       ->  {"output": ...}
 Errors: {"error": "<code>", "message": "..."}; NOT_CONNECTED, NO_POOL, NO_IMAGE: nothing was sent.
 """
@@ -43,12 +43,12 @@ PG_STAT = '{"prefix": "pg stat", "format": "json"}'
 
 
 class Cluster:
-    """Two connections: what asks how things are is not kept waiting, everything else is."""
+    """Two connections: one with a timeout for status checks, one without for all other requests."""
 
     def __init__(self, settings: argparse.Namespace) -> None:
         conf = {'mon_host': settings.mon_host, 'fsid': settings.fsid, 'keyring': settings.keyring}
         impatient = {**conf, 'rados_mon_op_timeout': STATUS_WITHIN_SECONDS}
-        # Whether the pool can have snapshots is known: to try it out costs two maps.
+        # The pool is known to support snapshots. Validating that would cost two OSD map updates.
         self.patient = Connection(settings.user, {**conf, 'rbd_validate_pool': 'false'})
         self.impatient = Connection(settings.user, impatient)
 
@@ -75,10 +75,10 @@ class Connection:
 
 
 class Manager:
-    """What the active manager says of placement groups, asked again and again by one thread.
+    """Placement group status from the active manager, polled by a single thread.
 
-    Not by whoever wants to know: librados 16 writes the answer to a manager's command that came
-    too late into memory that it has freed.
+    Request handlers do not query the manager themselves: if the response to a manager command
+    arrives after the timeout, librados 16 writes it into freed memory.
     """
 
     def __init__(self, connection: Connection) -> None:
@@ -105,7 +105,7 @@ class Manager:
 
 
 class Refused(Exception):
-    """Nothing was sent."""
+    """The request was rejected before anything was sent to the cluster."""
 
     def __init__(self, code: str, message: str) -> None:
         super().__init__(message)
@@ -161,7 +161,7 @@ class Client(socketserver.StreamRequestHandler):
             make_primary(request['from_osd'])
         with self.pool(request) as pool:
             found = sorted(entry.key for entry in pool.list_objects())
-            # What librbd keeps images in lies in the same pool.
+            # The same pool also holds the objects in which librbd stores images.
             names = [name for name in found if not name.startswith('rbd_')]
             return {'objects': [[name, read(pool, name)] for name in names]}
 
@@ -187,7 +187,7 @@ class Client(socketserver.StreamRequestHandler):
         return {'version': images.read_block(image, request['place'], request['block'])}
 
     def do_list_blocks(self, request: dict) -> dict:
-        """As another client sees them: of what this one has not flushed that knows nothing."""
+        """Reads the blocks as a second client, which does not see this client's unflushed writes."""
         if 'from_osd' in request:
             make_primary(request['from_osd'])
         with self.pool(request) as pool, rbd.Image(pool, request['image'], read_only=True) as image:
@@ -211,7 +211,7 @@ class Client(socketserver.StreamRequestHandler):
 
 
 def command(connection: Connection, **words) -> dict | list | str:
-    """Asks the monitors; an error of theirs is raised."""
+    """Sends a command to the monitors. Raises if they return an error."""
     asked = json.dumps({**words, 'format': 'json'})
     code, output, said = connection.use().mon_command(asked, b'')
     if code != 0:
@@ -220,9 +220,9 @@ def command(connection: Connection, **words) -> dict | list | str:
 
 
 def make_primary(osd: int) -> None:
-    """Lets this OSD serve every placement group that it has a copy of, so that reads show its copy.
+    """Makes this OSD the primary of all its placement groups, so that reads return its copy.
 
-    All changes at once: the monitors publish what comes within a second in one map.
+    Sends all changes at once: the monitors publish the changes of one second in a single map.
     """
     found = {entry['osd']: entry for entry in command(CLUSTER.patient, prefix='osd dump')['osds']}
     wanted = {number: 1.0 if number == osd else 0.0 for number in found}
@@ -244,7 +244,7 @@ def read(pool: rados.Ioctx, name: str) -> int | None:
 
 
 def end(*_) -> None:
-    """Closes images, as who shuts a virtual machine down does; but not for ever."""
+    """Closes the images, as the shutdown of a virtual machine does, but with a timeout."""
     closing = threading.Thread(target=IMAGES.close, daemon=True)
     closing.start()
     closing.join(ENDS_WITHIN_SECONDS)

@@ -1,4 +1,4 @@
-"""RBD images of a pool, in blocks whose content says which block and which version it is."""
+"""Block access to a pool's RBD images. A block's content encodes its number and version."""
 
 import threading
 
@@ -9,9 +9,9 @@ from patterns import BYTES, content, version_in
 
 
 class OpenImages:
-    """One handle an image for the whole process, as a virtual machine has one for all its requests.
+    """One handle per image for the whole process, as in a virtual machine.
 
-    A handle for each connection would hand the image's exclusive lock around with every write.
+    With one handle per connection, every write would have to take over the exclusive lock.
     """
 
     def __init__(self) -> None:
@@ -19,31 +19,31 @@ class OpenImages:
         self.lock = threading.Lock()
 
     def use(self, pool: rados.Ioctx, names: tuple[str, str]) -> rbd.Image:
-        """The handle of (pool, image), opened the first time."""
+        """The handle of (pool, image), opened on first use."""
         with self.lock:
             if names not in self.opened:
                 self.opened[names] = rbd.Image(pool, names[1])
             return self.opened[names]
 
     def close(self) -> None:
-        """Flushes, and gives exclusive locks back: after whoever dies without, the next waits."""
+        """Flushes and releases exclusive locks. A lock left behind would block the next client."""
         for image in self.opened.values():
             image.close()
 
 
 def create(pool: rados.Ioctx, name: str, size: int) -> None:
-    """With the features that ceph.conf names; exclusive-lock is among Ceph's own."""
+    """Creates an image with the features set in ceph.conf. The default includes exclusive-lock."""
     rbd.RBD().create(pool, name, size)
 
 
 def write_block(image: rbd.Image, place: int, block: int, version: int, flush: bool) -> None:
-    """What is not flushed may be in this process' memory alone: librbd has a cache."""
+    """Writes a block. Without a flush the data may exist only in this process's librbd cache."""
     image.write(content(block, version), place)
     if flush:
         image.flush()
 
 
 def read_block(image: rbd.Image, place: int, block: int) -> int | None:
-    """The version of a block; None where nothing was ever written."""
+    """The version of a block; None if it was never written."""
     data = image.read(place, BYTES)
     return version_in(block, data) if any(data) else None

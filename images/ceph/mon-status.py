@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Says what this machine's own monitor says of itself, in or out of quorum: mon-status.py <socket>.
+"""Serves the status of this machine's monitor, in or out of quorum: mon-status.py <socket>.
 
-A monitor outside a quorum answers no client, but it always answers on its administration socket;
-this passes one question on: every line in is answered by one line of JSON, mon_status.
+A monitor outside the quorum does not respond to clients, but it does respond on its admin socket.
+For every line it receives, this script queries that socket and returns mon_status as a JSON line.
 """
 
 import json

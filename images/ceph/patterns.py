@@ -1,4 +1,4 @@
-"""Contents that say whose they are: bytes that follow from a name and a version."""
+"""Self-describing test data: bytes that are derived from a name and a version."""
 
 import hashlib
 import json
@@ -8,13 +8,13 @@ DAMAGED = -1
 
 
 def content(name: str | int, version: int) -> bytes:
-    """Name and version, and bytes that follow from both."""
+    """The name and the version, followed by bytes derived from both."""
     head = json.dumps([name, version]).encode() + b'\n'
     return head + hashlib.shake_128(head).digest(BYTES - len(head))
 
 
 def version_in(name: str | int, data: bytes) -> int:
-    """The version that this is the content of; DAMAGED where it is nobody's, or another's."""
+    """The version that the content encodes; DAMAGED if it is corrupt or has the wrong name."""
     try:
         found, version = json.loads(data.split(b'\n', 1)[0])
     except (ValueError, TypeError):

@@ -1,11 +1,5 @@
-# MariaDB 10.11 with Galera 4: one node of a cluster.
-#
-# By hand:
-#   docker build --build-arg BASE=debian:12-slim -t galera images/galera
-#   docker run --rm galera --wsrep-cluster-address=gcomm:// --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-on=ON
-#
-# Configuration: /etc/mysql/conf.d/*.cnf. Log: standard error. Ready: it accepts on port 3306 and
-# wsrep_local_state_comment is Synced. Accounts: see accounts.sql.
+# Configuration: /etc/mysql/conf.d/*.cnf. Log: standard error. Ready: port 3306 accepts connections
+# and wsrep_local_state_comment is Synced. Accounts: see accounts.sql.
 ARG BASE
 FROM ${BASE}
 
@@ -17,8 +11,8 @@ RUN apt-get update \
 COPY seed.cnf accounts.sql /usr/share/galera-seed/
 COPY make-seed galera-node /usr/local/bin/
 
-# The data directory that every node starts from: accounts, and one common state of the cluster,
-# so that nodes which form it agree without a state transfer.
+# The initial data directory of every node. It has the accounts and one common cluster state, so the
+# nodes can form a cluster without a state transfer.
 RUN make-seed
 
 COPY clustercheck /usr/local/bin/

@@ -1,19 +1,20 @@
-# RabbitMQ 4.0 with its management plugin, from Debian 13: one node of a cluster of three.
+# RabbitMQ 4.0 with the management plugin, from Debian 13: one node of a three-node cluster.
 #
-# By hand (under another name than rabbitmq-1 to -3 it is a cluster of its own, without the account):
+# By hand (with a hostname other than rabbitmq-1 to -3, the node is standalone and has no account):
 #   docker build --build-arg BASE=debian:12-slim -t rabbitmq-4 images/rabbitmq-4
 #   docker run --rm --hostname rabbit rabbitmq-4
 #
 # Configuration: /etc/rabbitmq/conf.d/*.conf. Log: standard output. Ready: its log says "Server startup
-# complete", and it accepts on port 5672. Account: blackstart, see make-seed.
+# complete" and port 5672 accepts connections. Account: blackstart, see make-seed.
 #
-# The other files here are those of images/rabbitmq: a build sees its own folder
-# alone, so they are copies, and a test holds them equal (lib/systems/rabbitmq/index.test.ts).
+# The other files here are copies of those in images/rabbitmq, because a build sees only its own
+# folder. A test checks that they are identical (lib/systems/rabbitmq/index.test.ts).
 ARG BASE
 FROM ${BASE}
 
-# The same mirror and keys, the next suite: the base image is Debian 12, whose keyring has Debian 13's keys.
-# policy-rc.d keeps the packages from starting a server while they are installed.
+# Use the same mirror and keys with the next Debian suite. The base image is Debian 12, whose
+# keyring has Debian 13's keys.
+# policy-rc.d stops the packages from starting a server during installation.
 RUN find /etc/apt \( -name '*.list' -o -name '*.sources' \) -exec sed -i 's/bookworm/trixie/g' {} + \
  && printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d && chmod +x /usr/sbin/policy-rc.d \
  && apt-get update \
@@ -21,17 +22,19 @@ RUN find /etc/apt \( -name '*.list' -o -name '*.sources' \) -exec sed -i 's/book
       rabbitmq-server tini \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt /usr/share/doc /usr/share/man
 
-# Three nodes share this host: by default the first scheduler of each is bound to the same processor.
+# Three nodes share this host. By default the first scheduler of each would be pinned to the same
+# CPU.
 ENV RABBITMQ_SCHEDULER_BIND_TYPE=u
 COPY ensure-epmd index-modules make-seed rabbitmq-node /usr/local/bin/
 
-# `erl` leaves starting the port mapper to ensure-epmd, which says why.
-# The data that each of three nodes starts from: a cluster that was formed once and stopped cleanly.
+# `erl` calls ensure-epmd to start the port mapper; see that script for the reason.
+# make-seed creates the initial data of the three nodes: a formed cluster that was stopped cleanly.
 RUN sed -i '1a case "$*" in *" -sname epmd-starter-"*) exec ensure-epmd ;; esac' /usr/lib/erlang/erts-*/bin/erl \
  && index-modules && make-seed
 
-# After that: the plugin brings feature flags of its own, and nodes that have those enabled and start in
-# the same moment may each find that the other does not know them, and end (INCOMPATIBLE).
+# Enable the plugin after seeding, because it adds feature flags. If these are enabled and nodes
+# start at the same time, each may find that the other does not support them, and exit
+# (INCOMPATIBLE).
 COPY enabled_plugins /etc/rabbitmq/
 
 EXPOSE 5672 15672 4369 25672

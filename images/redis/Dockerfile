@@ -1,13 +1,13 @@
-# Redis 7.0 and its Sentinel: one image for both services of a machine.
+# Redis 7.0 and Sentinel: one image for both services of a machine.
 #
 # By hand:
 #   docker build --build-arg BASE=debian:12-slim -t redis images/redis
 #   docker run --rm -v $PWD/fixtures/redis:/etc/redis redis redis-node
 #
-# Configuration: /etc/redis/redis.conf and redis-*.conf, sentinel.conf and sentinel-*.conf. What Redis and Sentinel write
-# into their configuration themselves lies with their data: /var/lib/redis, /var/lib/sentinel.
-# Log: standard output. Ready: redis-node answers PING on port 6379 with PONG, sentinel-node on
-# 26379; SENTINEL CKQUORUM mymaster says whether there are enough of them.
+# Configuration, in /etc/redis: redis.conf and redis-*.conf, sentinel.conf and sentinel-*.conf.
+# The files that Redis and Sentinel rewrite are stored in /var/lib/redis and /var/lib/sentinel.
+# Log: standard output. Ready: redis-node replies to PING on port 6379, sentinel-node on port 26379.
+# SENTINEL CKQUORUM mymaster reports whether enough sentinels are available.
 ARG BASE
 FROM ${BASE}
 

@@ -8,22 +8,25 @@ import { idOf } from './matrix-section.ts';
 import { isMarked, type Row, type Trend } from './trend.ts';
 import { formatInstant } from './write.ts';
 
-/** What did not pass in the night, what changed, and what is marked: why, and how to do it again. */
+/**
+ * Lists the scenarios that did not pass in the latest nightly run, changed their verdict, or are
+ * flaky or drifting. Each entry gives the reason and the replay command.
+ */
 export function attentionSection({ rows }: Trend, surroundings: Surroundings): Html | undefined {
   if (rows.length === 0) return undefined;
   const wanted = rows.filter((row) => isMarked(row) || needsALook(row)).toSorted(byUrgency);
   const [first, later] = [wanted.filter(isNew), wanted.filter((row) => !isNew(row))];
-  return html`<section id="attention"><h2>What needs a look</h2>
-${wanted.length === 0 ? html`<p>Nothing: every scenario of the night passed, none is marked.</p>` : undefined}
-${first.length === 0 ? undefined : html`<h3>Changed since the run before, new, or marked: ${first.length}</h3>${list(first, surroundings)}`}
-${later.length === 0 ? undefined : html`<details><summary>As in the run before: ${later.length}</summary>${list(later, surroundings)}</details>`}
+  return html`<section id="attention"><h2>Needs attention</h2>
+${wanted.length === 0 ? html`<p>Nothing. Every scenario of the latest nightly run passed, and none is flaky or drifting.</p>` : undefined}
+${first.length === 0 ? undefined : html`<h3>New, changed since the previous run, flaky or drifting: ${first.length}</h3>${list(first, surroundings)}`}
+${later.length === 0 ? undefined : html`<details><summary>Unchanged since the previous run: ${later.length}</summary>${list(later, surroundings)}</details>`}
 </section>`;
 }
 
 const needsALook = ({ whole, was, isOfNight }: Row): boolean =>
   isOfNight && (whole.kind !== 'pass' || was !== undefined);
 
-/** Not told by the page of the night before. */
+/** Whether the row has something that the previous nightly report did not show. */
 const isNew = (row: Row): boolean =>
   row.was !== undefined || isMarked(row) || row.runs.length === row.shown.length;
 
@@ -35,7 +38,7 @@ function byUrgency(one: Row, other: Row): number {
   return place(one) - place(other);
 }
 
-/** The others are in the scenario's details. */
+/** How many marks an entry lists. The rest are in the scenario's details. */
 const MARKS_TOLD = 3;
 
 const list = (rows: readonly Row[], surroundings: Surroundings): Html =>

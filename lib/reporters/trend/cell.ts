@@ -8,23 +8,23 @@ import { setupOf } from './setup.ts';
 import type { StoredFinding, StoredResults, StoredRun } from './stored-run.ts';
 import { systemOf } from './system-of.ts';
 
-/** A series with whether it drifts. */
+/** A series and its drift, if it has one. */
 export interface WatchedSeries extends Series {
   readonly drift: Drift | undefined;
 }
 
-/** What a scenario came to for one system; without a system, the verdict of whole runs. */
+/** A scenario's result for one system. Without a system, it is the result of the whole runs. */
 export interface Cell {
   readonly system: string | undefined;
-  /** The worst of the runs that it stands for; undefined where nothing was expected of the system. */
+  /** The worst verdict of the cell's runs; undefined if no assertion is about the system. */
   readonly kind: VerdictKind | undefined;
-  /** How many of the runs ended so, and of how many. */
+  /** How many runs had this verdict, and the total number of runs. */
   readonly runs: number;
   readonly of: number;
-  /** The worst time until all its clients were served again. */
+  /** The longest time to full recovery (`rto.all`). */
   readonly reading: StoredFinding | undefined;
   readonly isDoubtful: boolean;
-  /** Over the last runs of the newest one's set-up. */
+  /** Flakiness over the recent runs that have the same setup as the newest run. */
   readonly steadiness: Steadiness;
   readonly drifting: readonly WatchedSeries[];
 }
@@ -32,7 +32,7 @@ export interface Cell {
 export interface CellSources {
   /** All runs of the scenario, oldest first. */
   readonly runs: readonly StoredRun[];
-  /** Those that the cell stands for. */
+  /** The runs that the cell summarizes. */
   readonly shown: readonly StoredRun[];
   readonly series: readonly WatchedSeries[];
 }
@@ -57,7 +57,7 @@ export function cellOf(system: string | undefined, { runs, shown, series }: Cell
   };
 }
 
-/** The verdict of a run, or of what was expected of one system in it. */
+/** The verdict of a run, or the worst verdict of its assertions about one system. */
 function verdictIn(results: StoredResults, system: string | undefined): VerdictKind | undefined {
   const { verdict, expectations } = results;
   if (system === undefined || verdict === 'skipped' || verdict === 'error') return verdict;

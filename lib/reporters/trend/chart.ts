@@ -8,15 +8,18 @@ import { type Scale, scaleOf, size } from './scale.ts';
 import type { Point } from './series.ts';
 import type { StoredRun } from './stored-run.ts';
 
-/** What all drawings of a scenario share. */
+/** Data shared by all charts of a scenario. */
 export interface Drawn {
   /** The runs that are drawn, oldest first. */
   readonly runs: readonly StoredRun[];
-  /** Which of them had another set-up than the one before. */
+  /** Indexes of the runs whose setup differs from that of the previous run. */
   readonly changes: readonly number[];
 }
 
-/** A recovery time from run to run: points by how they were judged, the median with its interval, the bound. */
+/**
+ * Charts one recovery time across runs: a point per run, the median with its confidence interval,
+ * and the limit.
+ */
 export function chartOf(series: WatchedSeries, { runs, changes }: Drawn): Html {
   const places = new Map(runs.map((run, index) => [run, index]));
   const points = series.points.filter(({ run }) => places.has(run));
@@ -40,7 +43,10 @@ interface Band {
   readonly summary: TrialSummary;
 }
 
-/** One over the runs that the interval is of; where a series drifts, one a window. */
+/**
+ * One band over the runs that the confidence interval covers. A drifting series gets one band per
+ * window.
+ */
 function bandsOf(
   { points, summary, drift }: WatchedSeries,
   places: ReadonlyMap<StoredRun, number>,
@@ -62,7 +68,10 @@ function bandsOf(
   ];
 }
 
-/** A bound far above all that was found would press it flat: then it is beyond the drawing. */
+/**
+ * The values that the y axis must cover. A limit far above all values is left out, because it would
+ * flatten the chart.
+ */
 function timesOf(
   points: readonly Point[],
   bands: readonly Band[],
@@ -100,6 +109,6 @@ function bandOf({ from, to, summary: { median, interval } }: Band, { x, y, mostM
 function boundLine(bound: number, { y, mostMs }: Scale): Html {
   const isBeyond = bound > mostMs;
   const at = isBeyond ? 3 : y(bound);
-  const words = `bound ${formatMs(bound)}${isBeyond ? ', beyond the drawing' : ''}`;
+  const words = `limit ${formatMs(bound)}${isBeyond ? ', above the chart' : ''}`;
   return html`<line class="bound${isBeyond ? ' beyond' : ''}" x1="${size.left}" x2="${size.width}" y1="${at}" y2="${at}"><title>${words}</title></line>`;
 }

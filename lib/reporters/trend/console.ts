@@ -4,13 +4,15 @@ import { markSigns, marksOfAll } from './marks.ts';
 import type { Row, Trend } from './trend.ts';
 import { counted, formatInstant } from './write.ts';
 
-/** What many runs show together, for a terminal: the night in a line, then what changed or is marked. */
+/**
+ * The trend for a terminal: one line for the latest nightly run, then changed verdicts and marks.
+ */
 export function trendReport({ rows, runs, night }: Trend): string {
   if (night === undefined) return 'No run has been stored yet.';
   const own = rows.filter(({ isOfNight }) => isOfNight);
   const absent = rows.length - own.length;
   return [
-    `${counted(own.length, 'scenario')} in the night to ${formatInstant(night.until)}: ${countsOf(own)}`,
+    `${counted(own.length, 'scenario')} in the nightly run up to ${formatInstant(night.until)}: ${countsOf(own)}`,
     ...(absent > 0 ? [`${counted(absent, 'scenario')} did not run`] : []),
     ...own.flatMap(changeOf),
     ...rows.flatMap(marksIn),

@@ -22,13 +22,13 @@ const distributions: Readonly<Record<string, Distribution>> = {
   'one in five never comes back': (u) => (u < 0.2 ? never : known(1_000 + 9_000 * u)),
 };
 
-describe('a page where nothing drifts', () => {
+describe('a page without real drift', () => {
   const PAGES = 200;
   const SERIES = 10;
   const RUNS = rules.comparedValues;
 
   test.each(Object.entries(distributions))(
-    '%s: is marked no more often than is said',
+    '%s: the false positive rate is at most the stated level',
     (_, draw) => {
       const random = seededRandom(1, 'drift');
       const page = () => times(SERIES, () => times(RUNS, () => draw(random.next())));
@@ -39,7 +39,7 @@ describe('a page where nothing drifts', () => {
     },
   );
 
-  test('so does one whose series are all the same, as clocks of one outage nearly are', () => {
+  test('the same holds for identical series, as the recovery times of one outage nearly are', () => {
     const random = seededRandom(2, 'drift');
     const page = () => {
       const one = times(RUNS, () => known(random.next()));
@@ -50,14 +50,14 @@ describe('a page where nothing drifts', () => {
   });
 });
 
-describe('what drifts is marked', () => {
-  /** Values about a median, by a tenth of it up or down. */
+describe('drift is marked', () => {
+  /** Values within 10% of a median. */
   const about = (median: number, count: number, seed: number): readonly Trial[] => {
     const random = seededRandom(seed, `about ${median}`);
     return times(count, () => known(median * (0.9 + 0.2 * random.next()), 10));
   };
 
-  test('slower by half, among 300 series that stay', () => {
+  test('50% slower, among 300 stable series', () => {
     const still = times(300, (seed) => about(5_000, 30, seed));
     const slower = [...about(5_000, 24, 1), ...about(7_500, 6, 2)];
     const { found, tests } = driftsOf([slower, ...still]);
@@ -74,7 +74,7 @@ describe('what drifts is marked', () => {
     [11, 'slower'],
     [15, 'slower'],
     [18, 'slower'],
-  ])('by half, %i runs ago, among 100 that stay: %s', (age, direction) => {
+  ])('a 50% shift %i runs ago, among 100 stable series: %s', (age, direction) => {
     const still = times(100, (seed) => about(5_000, 30, seed));
     const shifted = [...about(5_000, 30 - age, 3), ...about(7_500, age, 4)];
     expect(driftsOf([shifted, ...still]).found[0]?.direction).toBe(direction);
@@ -85,30 +85,30 @@ describe('what drifts is marked', () => {
     expect(driftsOf([faster]).found[0]?.direction).toBe('faster');
   });
 
-  test('what no longer comes back is slower', () => {
+  test('a series that no longer recovers is slower', () => {
     const gone = [...about(5_000, 24, 1), ...times(6, () => never)];
     expect(driftsOf([gone]).found[0]?.direction).toBe('slower');
   });
 
-  test('what comes back at last is faster', () => {
+  test('a series that starts to recover is faster', () => {
     const back = [...times(24, () => never), ...about(5_000, 6, 1)];
     expect(driftsOf([back]).found[0]?.direction).toBe('faster');
   });
 
-  test('runs in doubt lie between the values, and are none', () => {
+  test('inconclusive runs between the values are ignored', () => {
     const slower = [...about(5_000, 24, 1), ...about(7_500, 6, 2)];
     const mixed = slower.flatMap((trial) => [trial, unknown]);
     expect(driftsOf([mixed]).found).toEqual(driftsOf([slower]).found);
   });
 });
 
-describe('what does not matter, or is not known, is not marked', () => {
+describe('small or uncertain shifts are not marked', () => {
   const step = (before: number, after: number, resolution: number): readonly Trial[] => [
     ...times(24, (index) => known(before + index / 100, resolution)),
     ...times(6, (index) => known(after + index / 100, resolution)),
   ];
 
-  test('a shift of less than a tenth, however sure', () => {
+  test('a shift of less than 10%, however significant', () => {
     expect(driftsOf([step(5_000, 5_400, 1)]).found).toEqual([undefined]);
     expect(driftsOf([step(5_000, 5_600, 1)]).found[0]?.direction).toBe('slower');
   });
@@ -118,7 +118,7 @@ describe('what does not matter, or is not known, is not marked', () => {
     expect(driftsOf([step(100, 210, 100)]).found[0]?.direction).toBe('slower');
   });
 
-  test('values that are all the same are not tested, and take nothing from what others prove', () => {
+  test('equal values are not tested, and do not reduce the power of other tests', () => {
     const nobodyAway = times(5_000, () => times(30, () => known(0)));
     const { found, tests } = driftsOf([step(5_000, 7_500, 1), ...nobodyAway]);
     expect(tests).toBe(rules.recentValues.length);

@@ -4,38 +4,38 @@ import type { Trial } from '../../statistics/sample.ts';
 import { summarizeTrials, type TrialSummary } from '../../statistics/summarize-trials.ts';
 import { rules } from './rules.ts';
 
-/** The last values of a series beside those before. */
+/** The recent values of a series, compared with the earlier values. */
 export interface Windows {
   readonly recent: TrialSummary;
   readonly earlier: TrialSummary;
   readonly test: MannWhitney;
 }
 
-/** The same before they are summarized: few are ever shown. */
+/** The two windows before they are summarized. Summaries are made on demand, as few are shown. */
 interface Split {
   readonly recent: readonly Trial[];
   readonly earlier: readonly Trial[];
   readonly test: MannWhitney;
 }
 
-/** A series whose last values lie elsewhere. */
+/** A significant shift of the recent values of a series. */
 export interface Drift extends Windows {
   readonly direction: 'slower' | 'faster';
 }
 
-/** What was found of several series, tested together. */
+/** The result of testing several series together. */
 export interface Drifts {
-  /** Of each series; undefined where it does not drift, as far as can be told. */
+  /** One entry per series; undefined if no drift was detected. */
   readonly found: readonly (Drift | undefined)[];
-  /** How many tests that took. */
+  /** The number of statistical tests that were run. */
   readonly tests: number;
 }
 
 /**
- * Of each series whether it drifts. All are tested together, so that the chance of any false mark
- * among all of them is at most `rules.driftLevel`, whatever their distributions.
+ * Tests each series for drift. All series are tested together, so the probability of any false
+ * positive is at most `rules.driftLevel`, whatever their distributions.
  *
- * @param series trials of one plan each, oldest first
+ * @param series each series holds the trials of one fault plan, oldest first
  */
 export function driftsOf(series: readonly (readonly Trial[])[]): Drifts {
   const comparisons = series.map(comparisonsOf);
@@ -56,10 +56,10 @@ export function driftsOf(series: readonly (readonly Trial[])[]): Drifts {
 }
 
 /**
- * The last values beside those before, split in several ways. None where there are not enough yet, and
- * where all are one and the same: no way to deal those out is far from any other, so to test them would
- * only take from what the others may prove (Tarone, Biometrics 46, 1990). A trial that is unknown is
- * no value.
+ * Splits a series into recent and earlier values in several ways. Unknown trials are ignored.
+ * Returns no split if there are too few values, or if all values are equal. A test of equal values
+ * can never be significant, and would only reduce the power of the other tests (Tarone, Biometrics
+ * 46, 1990).
  */
 function comparisonsOf(trials: readonly Trial[]): readonly Split[] {
   const values = trials.filter(({ kind }) => kind !== 'unknown').slice(-rules.comparedValues);
@@ -72,12 +72,12 @@ function comparisonsOf(trials: readonly Trial[]): readonly Split[] {
     });
 }
 
-/** A recovery that was not seen is worse than any that was. */
+/** A recovery that was not observed ranks worse than any observed recovery. */
 function score(trial: Trial): number {
   return trial.kind === 'known' ? trial.value : Number.POSITIVE_INFINITY;
 }
 
-/** Undefined where the medians do not differ by what matters, or not as far as is known. */
+/** Undefined unless the medians are known to differ by more than the margin. */
 function driftOf(split: Split): Drift | undefined {
   const recent = summarizeTrials(split.recent, rules.confidence);
   const earlier = summarizeTrials(split.earlier, rules.confidence);

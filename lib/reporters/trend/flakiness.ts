@@ -2,19 +2,20 @@ import type { VerdictKind } from '../../core/verdict.ts';
 import { type Bound, boundOf } from '../../statistics/bound.ts';
 import { rules } from './rules.ts';
 
-/** How steadily something passed or failed. */
+/** How consistently a scenario passed or failed. */
 export interface Steadiness {
-  /** Whether there were both, from one set-up: what decides is not in it. */
+  /** Whether it both passed and failed with the same setup. */
   readonly isFlaky: boolean;
-  /** How often it failed, with the bound that so many runs give. */
+  /** The failure rate, with its confidence interval. */
   readonly failed: Bound;
 }
 
 /**
- * Flaky is what both passed and failed within the last runs of one set-up. What a set-up decides is
- * never called so; what fails with a chance of q is, after n runs, with `chanceToBeMarked(q, n)`.
+ * A scenario is flaky if it both passed and failed in the recent runs of one setup. A deterministic
+ * outcome is never flaky. A scenario that fails with probability q is marked after n runs with
+ * probability `chanceToBeMarked(q, n)`.
  *
- * @param verdicts of one set-up, oldest first; what is neither pass nor fail says nothing
+ * @param verdicts the verdicts of one setup, oldest first; only pass and fail count
  */
 export function steadinessOf(verdicts: readonly VerdictKind[]): Steadiness {
   const decided = verdicts
@@ -27,5 +28,8 @@ export function steadinessOf(verdicts: readonly VerdictKind[]): Steadiness {
   };
 }
 
-/** The chance that n independent runs, each of which fails with a chance of q, show both. */
+/**
+ * The probability that n independent runs, each failing with probability q, include both a pass and
+ * a failure.
+ */
 export const chanceToBeMarked = (q: number, n: number): number => 1 - q ** n - (1 - q) ** n;

@@ -15,24 +15,24 @@ import type { StoredRun } from './stored-run.ts';
 import { isMarked, type Row, type Trend } from './trend.ts';
 import { counted, driftInWords } from './write.ts';
 
-/** Each scenario's recovery times from run to run; those that are marked are open. */
+/** Each scenario's recovery times across runs. Flaky and drifting scenarios are expanded. */
 export function historySection({ rows }: Trend, surroundings: Surroundings): Html {
-  return html`<section id="histories"><h2>Recovery times from run to run</h2>
+  return html`<section id="histories"><h2>Recovery times across runs</h2>
 ${legend}
 ${rows.map((row) => history(row, surroundings))}
 </section>`;
 }
 
 const legend: Html = html`<ul class="legend">
-<li><svg viewBox="-7 -7 14 14"><use href="#p-pass"/></svg> within its bound</li>
-<li><svg viewBox="-7 -7 14 14"><use href="#p-fail"/></svg> beyond it</li>
-<li><svg viewBox="-7 -7 14 14"><use href="#p-measured"/></svg> nothing expected</li>
-<li><svg viewBox="-7 -7 14 14"><use href="#p-doubtful"/></svg> in doubt, not counted</li>
-<li><svg viewBox="-7 -7 14 14"><use href="#p-censored"/></svg> at least so long, the recording ended</li>
+<li><svg viewBox="-7 -7 14 14"><use href="#p-pass"/></svg> within the limit</li>
+<li><svg viewBox="-7 -7 14 14"><use href="#p-fail"/></svg> over the limit</li>
+<li><svg viewBox="-7 -7 14 14"><use href="#p-measured"/></svg> no assertion</li>
+<li><svg viewBox="-7 -7 14 14"><use href="#p-doubtful"/></svg> inconclusive, not counted</li>
+<li><svg viewBox="-7 -7 14 14"><use href="#p-censored"/></svg> at least this long (the recording ended first)</li>
 <li><svg viewBox="-7 -9 14 14"><use href="#p-missing"/></svg> unknown</li>
-<li><svg class="chart wide" viewBox="0 0 34 14"><rect class="interval" x="1" y="2" width="32" height="10"/><line class="median" x1="1" x2="33" y1="7" y2="7"/></svg> median and its interval</li>
-<li><svg class="chart wide" viewBox="0 0 34 14"><line class="bound" x1="1" x2="33" y1="7" y2="7"/></svg> bound</li>
-<li><svg class="chart wide" viewBox="0 0 34 14"><line class="change" x1="17" x2="17" y1="0" y2="14"/></svg> set-up changed</li>
+<li><svg class="chart wide" viewBox="0 0 34 14"><rect class="interval" x="1" y="2" width="32" height="10"/><line class="median" x1="1" x2="33" y1="7" y2="7"/></svg> median and confidence interval</li>
+<li><svg class="chart wide" viewBox="0 0 34 14"><line class="bound" x1="1" x2="33" y1="7" y2="7"/></svg> limit</li>
+<li><svg class="chart wide" viewBox="0 0 34 14"><line class="change" x1="17" x2="17" y1="0" y2="14"/></svg> setup changed</li>
 </ul>`;
 
 function history(row: Row, surroundings: Surroundings): Html {
@@ -45,7 +45,7 @@ function history(row: Row, surroundings: Surroundings): Html {
 <summary><b class="name">${scenario}</b> ${whole.kind === undefined ? undefined : verdictWord(whole.kind)} ${markWords(marks)}<span class="soft">${counted(runs.length, 'run')}</span></summary>
 <p>${title}</p>
 ${marks.map(({ kind, because }) => html`<p class="because"><b class="mark ${kind}"><span aria-hidden="true">${markSigns[kind]}</span></b> ${because}.</p>`)}
-<p class="soft">Runs of the newest set-up that passed or failed, the last ${rules.flakyRuns}: failed in ${boundInWords(whole.steadiness.failed)}.</p>
+<p class="soft">Last ${rules.flakyRuns} passed or failed runs with the newest setup: failed in ${boundInWords(whole.steadiness.failed)}.</p>
 ${series.length === 0 ? html`<p class="empty">No recovery time was measured.</p>` : undefined}
 ${series.map((one) => seriesRow(one, drawing))}
 <h3>Last runs</h3>
@@ -63,11 +63,11 @@ function seriesRow(series: WatchedSeries, drawing: Drawn): Html {
 `;
 }
 
-/** Where nobody was ever away, the words say all there is. */
+/** A series without any downtime needs no chart. */
 const isWorthDrawing = ({ finding }: Point): boolean =>
   finding.status !== 'known' || finding.value !== 0;
 
-/** Runs whose set-up was not that of the run before, with what had changed. */
+/** The runs whose setup differs from that of the previous run, with the names of the changes. */
 function changesOf(runs: readonly StoredRun[]): ReadonlyMap<StoredRun, readonly string[]> {
   const setups = runs.map(setupOf);
   return new Map(
@@ -79,6 +79,6 @@ function changesOf(runs: readonly StoredRun[]): ReadonlyMap<StoredRun, readonly 
   );
 }
 
-/** Where the points of drawings lead to, in their order; nowhere where a folder is gone. */
+/** The link targets of a chart's points, in order; `-` if the run's folder was removed. */
 const pagesOf = (runs: readonly StoredRun[], { hasPage }: Surroundings): string =>
   runs.map(({ folder }) => (hasPage(folder) ? hrefOf(folder) : '-')).join(' ');

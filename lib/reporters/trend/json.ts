@@ -5,10 +5,10 @@ import type { Drift } from './drift.ts';
 import { rules } from './rules.ts';
 import type { Row, Trend } from './trend.ts';
 
-/** The version of what `blackstart trend --json` prints; a field that goes changes it. */
+/** The format version of `blackstart trend --json`. Increment it when a field is removed. */
 export const TREND_VERSION = 1;
 
-/** What many runs show together, as a JSON value. Times in ms; what has no value is absent. */
+/** The trend as a JSON value. Times are in ms. Fields without a value are omitted. */
 export function trendJson({ runs, night, rows, tests }: Trend): object {
   return {
     format: 'blackstart-trend',
@@ -69,7 +69,7 @@ function summaryValue({ n, censored, unknown, median, interval }: TrialSummary):
   };
 }
 
-/** JSON has no Infinity: what is censored has no upper end. */
+/** JSON has no Infinity, so a censored value has no `atMost`. */
 const spanValue = ({ atLeast, atMost }: Span): object => ({
   atLeast,
   ...(atMost === Number.POSITIVE_INFINITY ? {} : { atMost }),

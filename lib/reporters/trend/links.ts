@@ -1,15 +1,15 @@
 import { type Html, html } from '../html/markup.ts';
 import type { StoredRun } from './stored-run.ts';
 
-/** What the page must know beside the runs themselves. */
+/** What the page needs to know besides the runs. */
 export interface Surroundings {
-  /** What of the store could not be read. */
+  /** One message for each line of the store that could not be read. */
   readonly damage: readonly string[];
-  /** Whether the folder of a run still has its page. */
+  /** Whether a run's folder still has its HTML report. */
   readonly hasPage: (folder: string) => boolean;
 }
 
-/** A link to a run's own page, or the words alone where its folder is gone. */
+/** A link to a run's report, or plain text if its folder was removed. */
 export function toRun(
   { folder }: StoredRun,
   words: Html | string,
@@ -20,5 +20,5 @@ export function toRun(
     : html`<span class="gone" title="its folder was removed">${words}</span>`;
 }
 
-/** Relative to the page, and never an address of another scheme. */
+/** A URL relative to the page. The folder name is encoded, so it cannot introduce a URL scheme. */
 export const hrefOf = (folder: string): string => `./${encodeURIComponent(folder)}/report.html`;

@@ -3,14 +3,14 @@ import { type StoredRun, storedRunSchema } from './stored-run.ts';
 
 export interface LiteralRun {
   readonly scenario?: string;
-  /** Hours after the first one began. */
+  /** Start time, in hours after the first run. */
   readonly atHours?: number;
   readonly seed?: number;
   readonly verdict?: VerdictKind;
   readonly because?: string;
   readonly hint?: string;
   readonly doubts?: readonly string[];
-  /** Time until all clients were served again; `never` if the recording ended first, after 60 s. */
+  /** Time to full recovery; `never` if the recording ended first, after 60 s. */
   readonly rtoMs?: number | 'never' | 'unknown';
   readonly resolutionMs?: number;
   readonly boundMs?: number;
@@ -19,7 +19,7 @@ export interface LiteralRun {
   readonly versions?: Readonly<Record<string, string>>;
 }
 
-/** A stored run written down by hand, for tests and benchmarks: what is not given is a sound one. */
+/** Builds a stored run for tests and benchmarks. The defaults describe a run that passed. */
 export function literalRun({
   scenario = 'toy-kill',
   atHours = 0,
@@ -59,7 +59,7 @@ export function literalRun({
 
 function findingOf(rtoMs: LiteralRun['rtoMs'], resolution: number): object {
   const base = { subject: { blow: 0, workload: 'set' }, note: '', evidenceCount: 0 };
-  if (rtoMs === 'unknown') return { ...base, status: 'unknown', reason: 'nobody looked' };
+  if (rtoMs === 'unknown') return { ...base, status: 'unknown', reason: 'not measured' };
   if (rtoMs === 'never') return { ...base, status: 'censored', atLeast: 60_000, resolution };
   return { ...base, status: 'known', value: rtoMs, resolution };
 }

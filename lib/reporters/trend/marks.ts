@@ -2,7 +2,7 @@ import { type Html, html } from '../html/markup.ts';
 import type { Cell } from './cell.ts';
 import { driftInWords, flakyInWords } from './write.ts';
 
-/** A mark on a cell: a shape and a word for the eye, and why in a sentence. */
+/** A mark on a cell: its kind, shown as a symbol and a word, and the reason. */
 export interface Mark {
   readonly kind: 'flaky' | 'slower' | 'faster';
   readonly because: string;
@@ -26,7 +26,7 @@ export function marksOf({ steadiness, drifting }: Cell): readonly Mark[] {
   ];
 }
 
-/** Marks of whole runs that none of the cells beside shows. */
+/** Marks of the whole runs that none of the per-system cells shows. */
 export function marksOfWhole(whole: Cell, cells: readonly Cell[]): readonly Mark[] {
   const isShown = cells.some(({ steadiness }) => steadiness.isFlaky);
   const steadiness = isShown ? { ...whole.steadiness, isFlaky: false } : whole.steadiness;
@@ -40,7 +40,7 @@ export const marksOfAll = (whole: Cell, cells: readonly Cell[]): readonly Mark[]
   ...cells.flatMap(marksOf),
 ];
 
-/** Marks as they stand in a cell: each kind once. */
+/** Renders the marks of a cell, each kind once. */
 export function markWords(marks: readonly Mark[]): readonly Html[] {
   return [...Map.groupBy(marks, ({ kind }) => kind)].map(
     ([kind, all]) =>

@@ -9,11 +9,13 @@ import type { StoredRun } from './stored-run.ts';
 import { isMarked, type Row, type Trend } from './trend.ts';
 import { formatInstant, runInWords, shortFinding } from './write.ts';
 
-/** Scenarios by systems: how the night's runs ended, and how long clients were without service. */
+/**
+ * The matrix of scenarios and systems, with the verdicts and downtimes of the latest nightly run.
+ */
 export function matrixSection(trend: Trend, surroundings: Surroundings): Html {
   const { rows, systems } = trend;
-  return html`<section id="matrix"><h2>Scenarios by systems</h2>
-<p class="soft">A cell is the worst of the night's runs: the verdict on what was expected of that system, and the longest time until all its clients were served again (<span class="name">rto.all</span>). Small squares are a scenario's last ${rules.flakyRuns} runs, the newest on the right.</p>
+  return html`<section id="matrix"><h2>Scenarios by system</h2>
+<p class="soft">Each cell shows the worst result of the latest nightly run: the verdict of the assertions about that system, and its longest time to full recovery (<span class="name">rto.all</span>). Small squares are a scenario's last ${rules.flakyRuns} runs, the newest on the right.</p>
 <p class="filter"><label>Filter <input type="search" id="filter" placeholder="scenario, system or reason" autocomplete="off"></label> <span id="filtered" role="status"></span></p>
 <div class="scroll" tabindex="0" role="region" aria-label="Matrix">
 <table class="matrix">
@@ -43,7 +45,7 @@ ${systems.map((system) => {
 `;
 }
 
-/** Where a row's details are. */
+/** The HTML id of a scenario's details. */
 export const idOf = (scenario: string): string => `scenario-${scenario}`;
 
 /** The tiles that show this row. */
@@ -69,11 +71,14 @@ function cellOf(cell: Cell, system: string): Html {
   const { kind, reading, isDoubtful } = cell;
   const number = reading === undefined ? '' : shortFinding(reading);
   const sign = kind === undefined ? '·' : symbols[kind];
-  const words = `${system}: ${kind ?? 'nothing expected'}${isDoubtful ? ', in doubt' : ''}`;
+  const words = `${system}: ${kind ?? 'no assertion'}${isDoubtful ? ', inconclusive' : ''}`;
   return html`<td class="cell ${kind ?? 'nothing'}" data-head="${system}"><span class="found"><span class="sign" role="img" aria-label="${words}" title="${words}">${sign}</span> <span class="number">${number}${isDoubtful && number !== '' ? '?' : ''}</span></span>${markWords(marksOf(cell))}</td>`;
 }
 
-/** One run of a strip; those of the phone's keyboard users are in the details below. */
+/**
+ * One run in the strip of recent runs. It is not focusable: keyboard and phone users find the same
+ * links in the details.
+ */
 function square(run: StoredRun, { hasPage }: Surroundings): Html {
   const { verdict } = run.results;
   const words = runInWords(run);

@@ -12,7 +12,10 @@ import { trendOf } from './trend.ts';
 const program = findChromium(process.env);
 const reason = program === undefined ? ` (skipped: ${NO_CHROMIUM})` : '';
 
-/** Two systems, one of them slower of late, one scenario that failed, one that was not run for days. */
+/**
+ * Two systems: one scenario that recently became slower, one that failed, one that has not run for
+ * days.
+ */
 const runs: readonly LiteralRun[] = [
   ...Array.from(
     { length: 32 },
@@ -27,13 +30,13 @@ const runs: readonly LiteralRun[] = [
   { scenario: 'redis-skipped', system: 'redis', atHours: 130, verdict: 'skipped' },
 ];
 
-/** What a test looks at: the page in a browser, as a person has it. */
+/** The page in a browser, and the errors that it caused. */
 interface Look {
   readonly page: Page;
   readonly complaints: readonly string[];
 }
 
-describe.runIf(program !== undefined)(`the page over all runs in Chromium${reason}`, () => {
+describe.runIf(program !== undefined)(`the trend page in Chromium${reason}`, () => {
   let browser: Browser;
   let folder = '';
   let address = '';
@@ -70,7 +73,7 @@ describe.runIf(program !== undefined)(`the page over all runs in Chromium${reaso
 
   const rowsOf = (page: Page) => page.locator('.matrix .row:visible .scenario').allTextContents();
 
-  test('shows every scenario, asks for nothing, and has nothing to complain about', async () => {
+  test('shows every scenario, without network requests or console errors', async () => {
     const { page, complaints } = await open();
     expect(await rowsOf(page)).toEqual([
       'edge-drifts',
@@ -82,7 +85,7 @@ describe.runIf(program !== undefined)(`the page over all runs in Chromium${reaso
     await page.close();
   });
 
-  test('a tile shows its scenarios alone, and all again at the second press', async () => {
+  test('a tile filters the scenarios, and a second click clears the filter', async () => {
     const { page } = await open();
     const tile = page.locator('.tile[data-show=marked]');
     await tile.click();
@@ -93,7 +96,7 @@ describe.runIf(program !== undefined)(`the page over all runs in Chromium${reaso
     await page.close();
   });
 
-  test('keys: a slash goes to the filter, arrows from scenario to scenario, Enter opens one', async () => {
+  test('keyboard: slash focuses the filter, arrows move between scenarios, Enter opens one', async () => {
     const { page } = await open();
     await page.keyboard.press('/');
     await page.keyboard.type('REDIS');
@@ -108,13 +111,13 @@ describe.runIf(program !== undefined)(`the page over all runs in Chromium${reaso
     await page.close();
   });
 
-  test('an address with a scenario opens it', async () => {
+  test('a URL with a scenario anchor expands that scenario', async () => {
     const { page } = await open({}, '#scenario-redis-skipped');
     expect(await page.locator('#scenario-redis-skipped .runs').isVisible()).toBe(true);
     await page.close();
   });
 
-  test('a point of a drawing leads to its run', async () => {
+  test('a chart point links to its run', async () => {
     const { page } = await open();
     const point = page.locator('#scenario-edge-drifts use[href="#p-pass"]').last();
     const href = await page.locator('#scenario-edge-drifts .runs a').first().getAttribute('href');
@@ -124,7 +127,7 @@ describe.runIf(program !== undefined)(`the page over all runs in Chromium${reaso
     await page.close();
   });
 
-  test('marks are there as words and shapes, not as colours alone', async () => {
+  test('marks use words and symbols, not only colours', async () => {
     const { page } = await open();
     const textOf = (row: string) => page.locator('.row', { hasText: row }).innerText();
     expect(await textOf('edge-drifts')).toContain('▲ slower');
@@ -135,7 +138,7 @@ describe.runIf(program !== undefined)(`the page over all runs in Chromium${reaso
     await page.close();
   });
 
-  test('a phone shows all of it without scrolling sideways', async () => {
+  test('the page fits a phone screen without horizontal scrolling', async () => {
     const { page } = await open({ viewport: { width: 360, height: 740 } });
     const width = await page.locator('html').evaluate((html) => html.scrollWidth);
     expect(width).toBe(360);
@@ -143,18 +146,15 @@ describe.runIf(program !== undefined)(`the page over all runs in Chromium${reaso
     await page.close();
   });
 
-  test.each(['light', 'dark'] as const)(
-    '%s: words stand out from what is behind them',
-    async (colorScheme) => {
-      const { page } = await open({ colorScheme });
-      const contrasts: [string, number][] = [];
-      for (const selector of worded) contrasts.push([selector, await contrastOf(page, selector)]);
-      expect(contrasts.filter(([, contrast]) => !(contrast >= 4.5))).toEqual([]);
-      await page.close();
-    },
-  );
+  test.each(['light', 'dark'] as const)('%s: text has enough contrast', async (colorScheme) => {
+    const { page } = await open({ colorScheme });
+    const contrasts: [string, number][] = [];
+    for (const selector of worded) contrasts.push([selector, await contrastOf(page, selector)]);
+    expect(contrasts.filter(([, contrast]) => !(contrast >= 4.5))).toEqual([]);
+    await page.close();
+  });
 
-  test('on paper there is the matrix and what is marked, and the counts that are not 0', async () => {
+  test('the print view shows the matrix, marked scenarios and non-zero counts', async () => {
     const { page } = await open();
     await page.emulateMedia({ media: 'print' });
     expect(await page.locator('#filter').isVisible()).toBe(false);
@@ -166,7 +166,7 @@ describe.runIf(program !== undefined)(`the page over all runs in Chromium${reaso
   });
 });
 
-/** What a person must be able to read. */
+/** Selectors of text that must be readable. */
 const worded = [
   ...[
     '.sentence',
@@ -180,7 +180,7 @@ const worded = [
   ...['.tile span', '.was', '#rules dd'],
 ];
 
-/** The contrast, by WCAG 2, of an element's words with what is behind them. */
+/** The WCAG 2 contrast ratio between an element's text and its background. */
 async function contrastOf(page: Page, selector: string): Promise<number> {
   const colours = await page
     .locator(selector)
@@ -201,7 +201,7 @@ async function contrastOf(page: Page, selector: string): Promise<number> {
   return (Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05);
 }
 
-/** What shows of layers on white paper, the nearest first. */
+/** The colour of stacked layers on a white background. The top layer comes first. */
 function blend([nearest, ...rest]: readonly (readonly number[])[]): readonly number[] {
   if (nearest === undefined) return [255, 255, 255];
   const [r = 0, g = 0, b = 0, alpha = 1] = nearest;

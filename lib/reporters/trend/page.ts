@@ -14,10 +14,13 @@ import { topSection } from './top-section.ts';
 import { type Trend, verdictOf } from './trend.ts';
 import { counted } from './write.ts';
 
-/** Many runs as one self-contained HTML page, which loads nothing and links to each run's own. */
+/**
+ * The trend as one self-contained HTML page. It loads no other resource, and links to each run's
+ * report.
+ */
 export function trendPage(trend: Trend, surroundings: Surroundings): string {
   const kind = verdictOf(trend);
-  const last = trend.rows.length === 0 ? 'No runs' : `${symbols[kind]} ${kind}: the last night`;
+  const last = trend.rows.length === 0 ? 'No runs' : `${symbols[kind]} ${kind}: latest nightly run`;
   return documentOf({
     title: `${last} (Blackstart)`,
     ...{ style: style(), script: read('client/page.js'), shapes },
@@ -43,7 +46,7 @@ ${runTable({ runs, columns: 'with scenario' }, surroundings)}
 ${rulesSection(trend)}`;
 }
 
-/** Colours and tables are those of a run's own page. */
+/** Style sheets shared with the report of a single run. */
 const shared = ['colours', 'page', 'summary', 'tables', 'print'];
 const own = ['matrix', 'lists', 'histories', 'phone', 'paper'];
 

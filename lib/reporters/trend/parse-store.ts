@@ -1,15 +1,15 @@
 import { type StoredRun, storedRunSchema } from './stored-run.ts';
 
-/** What a store holds, in the order in which the runs began. */
+/** The runs of a store, ordered by start time. */
 export interface ParsedStore {
   readonly runs: readonly StoredRun[];
-  /** What of it could not be read, a sentence each. */
+  /** One message for each line that could not be read. */
   readonly damage: readonly string[];
 }
 
 /**
- * Reads the lines of a store. A line that is not whole, as a crash leaves it, is told and passed over;
- * of several lines about one run the last counts.
+ * Parses the lines of a store. An incomplete line, as left by a crash, is reported and skipped. If
+ * several lines describe the same run, the last one wins.
  */
 export function parseStore(text: string): ParsedStore {
   const lines = text.split('\n');
@@ -27,13 +27,13 @@ function readLine(line: string, number: number): StoredRun | string {
     const { success, data, error } = storedRunSchema.safeParse(JSON.parse(line));
     if (success) return data;
     const [issue] = error.issues;
-    return `line ${number} is no run: ${issue?.path.join('.')}: ${issue?.message}`;
+    return `line ${number} is not a valid run: ${issue?.path.join('.')}: ${issue?.message}`;
   } catch {
-    return `line ${number} is not whole`;
+    return `line ${number} is incomplete`;
   }
 }
 
-/** By time, and where two began in the same millisecond by name: always the same order. */
+/** Orders by start time, then by folder name, so that the order is deterministic. */
 function byStart(one: StoredRun, other: StoredRun): number {
   const [a, b] = [one, other].map((run) => `${run.results.startedAt} ${run.folder}`);
   return (a ?? '') < (b ?? '') ? -1 : 1;

@@ -4,7 +4,7 @@ import type { Scale } from './scale.ts';
 import type { Point } from './series.ts';
 import type { StoredRun } from './stored-run.ts';
 
-/** By shape as well as by colour; the legend has the same. */
+/** Draws one point. Both shape and colour show its status, as in the legend. */
 export function pointOf(point: Point, index: number, { x, y }: Scale): Html {
   const { finding, doubt, verdict, isComparable, run } = point;
   const shape = shapeOf(point);
@@ -22,14 +22,14 @@ function shapeOf({ finding, doubt, verdict }: Point): string {
   return verdict === 'pass' || verdict === 'fail' ? verdict : 'measured';
 }
 
-/** The shapes of points, once for all drawings of the page. */
+/** The point shapes, defined once for all charts of the page. */
 export const shapes: Html = html`<svg class="shapes" aria-hidden="true"><defs>
 <circle id="p-pass" r="3.6"/><path id="p-fail" d="M-3.6-3.6 3.6 3.6M3.6-3.6-3.6 3.6"/>
 <rect id="p-measured" x="-2.8" y="-2.8" width="5.6" height="5.6" transform="rotate(45)"/><circle id="p-doubtful" r="3.4"/>
 <path id="p-censored" d="M0-5.5 4.6 3H-4.6z"/><path id="p-missing" d="M-2.2-6.2a2.3 2.3 0 1 1 3 2.4q-.8.4-.8 1.6M0 0v.4"/>
 </defs></svg>`;
 
-/** Where it is drawn; undefined where nothing is known of it. */
+/** The y value of a finding; undefined if the finding is unknown. */
 export const heightOf = (finding: Point['finding']): number | undefined =>
   finding.status === 'known'
     ? finding.value
@@ -37,7 +37,7 @@ export const heightOf = (finding: Point['finding']): number | undefined =>
       ? finding.atLeast
       : undefined;
 
-/** How well a value is known, where that can be seen. */
+/** Error bars for the resolution of each value, if they are long enough to be visible. */
 export function blurLines(
   points: readonly Point[],
   places: ReadonlyMap<StoredRun, number>,

@@ -1,27 +1,33 @@
-/** What the page and the command mark, and when. Stated in docs/trend.md and on the page itself. */
+/**
+ * The rules for marking a scenario as flaky or drifting. docs/trend.md and the page itself state
+ * them too.
+ */
 export const rules = {
-  /** A night is what began within this before the last run began, that run included. */
+  /**
+   * The latest nightly run consists of the last run and all runs that started within this time
+   * before it.
+   */
   nightMs: 24 * 3_600_000,
-  /** A cell is flaky if it both passed and failed within so many runs of one set-up. */
+  /** A cell is flaky if it both passed and failed within this many runs of one setup. */
   flakyRuns: 20,
   /**
-   * A recovery time drifts if its last values lie elsewhere than those before: the last 6, or 8 and so
-   * on, so that a shift is seen soon and stays marked until it is old.
+   * The sizes of the recent window that is compared with the earlier values. With several sizes, a
+   * shift is detected early and stays marked for a while.
    */
   recentValues: [6, 8, 10, 12, 15],
-  /** Those and the values before, together, at most; and how many there must be before. */
+  /** The maximum number of values in both windows together, and the minimum in the earlier one. */
   comparedValues: 30,
   earlierValues: 8,
-  /** On a page where nothing drifts, the chance that anything is marked as drifting is at most this. */
+  /** The maximum probability that any series on the page is falsely marked as drifting. */
   driftLevel: 0.05,
-  /** Medians must differ by more than this share, and by more than they are known to. */
+  /** Medians must differ by more than this fraction, and by more than their resolution. */
   driftShare: 0.1,
-  /** Of intervals and bounds. */
+  /** The level of all confidence intervals. */
   confidence: 0.95,
-  /** An interval is that of the last so many runs with one plan. */
+  /** The median's confidence interval uses this many recent runs with the same fault plan. */
   intervalRuns: 20,
-  /** The list of all runs has the newest so many; the store has all of them. */
+  /** The run list shows this many of the newest runs. The store keeps all of them. */
   listedRuns: 1_000,
-  /** So many of a scenario's runs are drawn. */
+  /** A chart shows this many runs of a scenario. */
   drawnRuns: 40,
 } as const;

@@ -8,24 +8,24 @@ export interface RunTable {
   /** Oldest first. */
   readonly runs: readonly StoredRun[];
   readonly columns: 'with scenario' | 'without';
-  /** What of the set-up had changed since the run before. */
+  /** The parts of the setup that changed since the previous run. */
   readonly changesAt?: (run: StoredRun) => readonly string[];
 }
 
-/** Runs one by one, the newest first, each with its verdict, the reason and its own page. */
+/** A table of runs, newest first, each with its verdict, the reason and a link to its report. */
 export function runTable(
   { runs, columns, changesAt = () => [] }: RunTable,
   surroundings: Surroundings,
 ): Html {
   const isWith = columns === 'with scenario';
-  return html`<table class="runs"><thead><tr><th>Verdict</th><th>Began</th>${isWith ? html`<th>Scenario</th>` : undefined}<th>Seed</th><th>Because</th></tr></thead>
+  return html`<table class="runs"><thead><tr><th>Verdict</th><th>Started</th>${isWith ? html`<th>Scenario</th>` : undefined}<th>Seed</th><th>Reason</th></tr></thead>
 <tbody>${runs.toReversed().map((run) => {
     const { verdict, startedAt, scenario, seed, because } = run.results;
     const changes = changesAt(run);
     const changed =
       changes.length === 0
         ? undefined
-        : html`<span class="meaning">set-up changed: ${changes.join(', ')}</span>`;
+        : html`<span class="meaning">setup changed: ${changes.join(', ')}</span>`;
     return html`<tr><td>${verdictWord(verdict)}</td><td>${toRun(run, formatInstant(startedAt), surroundings)}</td>${isWith ? html`<td>${scenario}</td>` : undefined}<td data-head="seed">${seed}</td><td>${because}${changed}</td></tr>
 `;
   })}</tbody></table>`;

@@ -1,15 +1,15 @@
-/** A drawing's size, in its own units. */
+/** The size of a chart, in SVG units. */
 export const size = { width: 460, height: 76, left: 52, right: 8, top: 8, bottom: 10 } as const;
 
-/** Where runs and times are in a drawing. */
+/** Maps runs and times to chart coordinates. */
 export interface Scale {
   readonly x: (index: number) => number;
   readonly y: (ms: number) => number;
-  /** The largest time that it holds. */
+  /** The largest time on the y axis. */
   readonly mostMs: number;
 }
 
-/** Runs side by side, the last on the right; times from 0 up. */
+/** Places runs along the x axis with the newest on the right. The y axis starts at 0. */
 export function scaleOf(runs: number, times: readonly number[]): Scale {
   const { width, height, left, right, top, bottom } = size;
   const mostMs = Math.max(1, ...times) * 1.05;

@@ -7,35 +7,35 @@ import { planOf } from './setup.ts';
 import type { StoredFinding, StoredRun, StoredSubject } from './stored-run.ts';
 import { systemOf } from './system-of.ts';
 
-/** The clocks of recovery, in the order in which they usually stop. */
+/** The recovery time measures, usually from shortest to longest. */
 const CLOCKS: readonly string[] = ['rto.any', 'rto.all', 'rto.performance', 'rto.redundancy'];
 
-/** What one run says of a series. */
+/** One run's value in a series. */
 export interface Point {
   readonly run: StoredRun;
   readonly finding: StoredFinding;
-  /** Why the number is not counted, where there is one and it isn't. */
+  /** Why the value is inconclusive and not counted; undefined if it counts or there is no value. */
   readonly doubt: string | undefined;
-  /** The tightest bound that it was held against, and how that ended. */
+  /** The strictest limit that the value was checked against, and the verdict of that check. */
   readonly bound: number | undefined;
   readonly verdict: 'pass' | 'fail' | 'unknown' | undefined;
-  /** Whether the run had the plan of the newest. */
+  /** Whether the run has the same fault plan as the newest run. */
   readonly isComparable: boolean;
 }
 
-/** A recovery time from run to run: one clock, of one workload or system, after one blow. */
+/** One recovery time across runs: one measure of one workload or system, after one fault. */
 export interface Series {
   readonly measure: string;
   readonly subject: string;
   readonly system: string | undefined;
   readonly points: readonly Point[];
-  /** Of the plan that the newest run had. */
+  /** The trials with the newest run's fault plan. */
   readonly trials: readonly Trial[];
-  /** Of the last of those. */
+  /** A summary of the most recent of those trials. */
   readonly summary: TrialSummary;
 }
 
-/** Every recovery time of a scenario, from its runs, oldest first. */
+/** All recovery time series of a scenario. The runs must be ordered oldest first. */
 export function seriesOf(runs: readonly StoredRun[]): readonly Series[] {
   const newest = runs.at(-1);
   if (newest === undefined) return [];
@@ -51,7 +51,7 @@ interface Found extends Point {
   readonly subject: StoredSubject;
 }
 
-/** What only other plans had is no series any more. */
+/** A series that exists only under older fault plans is dropped. */
 function seriesFrom(points: readonly Found[]): readonly Series[] {
   const comparable = points.filter(({ isComparable }) => isComparable);
   const last = comparable.at(-1);
@@ -94,18 +94,21 @@ function pointsOf(run: StoredRun, isComparable: boolean): readonly Found[] {
 const keyOf = (measure: string, { blow, step, workload, system }: StoredSubject): string =>
   [measure, blow, step, workload, system].join('\n');
 
-/** Doubt excuses timing: a number of a run that is not believed is shown, and not counted. */
+/** Why a value is inconclusive, if it is. Such a value is shown but not counted. */
 function doubtOf(
   { results: { verdict, doubts, because } }: StoredRun,
   finding: StoredFinding,
   held: Point['verdict'],
 ): string | undefined {
   if (finding.status === 'unknown') return undefined;
-  if (verdict === 'error' || verdict === 'skipped') return `the run was ${verdict}: ${because}`;
+  if (verdict === 'error' || verdict === 'skipped')
+    return `the run's verdict was ${verdict}: ${because}`;
   const [doubt] = doubts;
   if (doubt !== undefined) return doubt;
   const isUndecided = finding.status === 'known' && held === 'unknown';
-  return isUndecided ? 'whether it is within its bound could not be told' : undefined;
+  return isUndecided
+    ? 'it could not be determined whether the value is within its limit'
+    : undefined;
 }
 
 function byBlowAndClock(one: Series, other: Series): number {

@@ -20,8 +20,9 @@ const unknown = z.object({ ...base, status: z.literal('unknown'), reason: z.stri
 const measured = { measure: z.string(), unit: z.enum(['ms', 'count', 'percent']) };
 
 /**
- * Of results.json what several runs are compared by. Not the schema that it is written by: fields of
- * later releases are of no concern, and those that earlier ones did not write may be missing.
+ * The fields of results.json that are needed to compare runs. This is looser than the schema for
+ * writing: it ignores fields from later releases, and allows fields to be missing that earlier
+ * releases did not write.
  */
 const resultsRead = z.object({
   format: z.literal('blackstart-results'),
@@ -58,10 +59,10 @@ const resultsRead = z.object({
   versions: z.record(z.string(), z.string()),
 });
 
-/** A line of runs.jsonl: a run's folder, and the results.json that it left there. */
+/** One line of runs.jsonl: a run's folder and the content of its results.json. */
 export const storedRunSchema = z.object({ folder: z.string(), results: resultsRead });
 
-/** A run as it is compared with others. */
+/** A run as read from the store. */
 export type StoredRun = z.infer<typeof storedRunSchema>;
 export type StoredResults = StoredRun['results'];
 export type StoredFinding = StoredResults['expectations'][number]['finding'];

@@ -1,6 +1,6 @@
 import type { StoredResults, StoredSubject } from './stored-run.ts';
 
-/** The system that a finding is about; undefined where it is about the whole run. */
+/** The system that a finding is about; undefined if it is about the whole run. */
 export function systemOf(results: StoredResults, subject: StoredSubject): string | undefined {
   if (subject.system !== undefined) return subject.system;
   if (subject.workload === undefined) return undefined;
@@ -8,13 +8,16 @@ export function systemOf(results: StoredResults, subject: StoredSubject): string
   return workload?.system ?? onlySystem(results);
 }
 
-/** Every system that a run has measured or loaded. */
+/** All systems that a run measured or put under load. */
 export function systemsOf(results: StoredResults): readonly string[] {
   const loaded = results.workloads.map(({ system }) => system);
   return [...new Set([...loaded, ...namedSystems(results)])];
 }
 
-/** Results of early releases do not say whom a workload asks: clear only where there is one system. */
+/**
+ * Early releases did not record a workload's system. It can be inferred only if there is one
+ * system.
+ */
 function onlySystem(results: StoredResults): string | undefined {
   const named = namedSystems(results);
   return named.length === 1 ? named[0] : undefined;

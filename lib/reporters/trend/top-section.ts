@@ -5,7 +5,10 @@ import type { Surroundings } from './links.ts';
 import { isMarked, type Row, type Trend } from './trend.ts';
 import { counted, formatInstant } from './write.ts';
 
-/** The top of the page: when the night was, and how many scenarios ended how, each a filter. */
+/**
+ * The page header: the period of the latest nightly run, and a filter tile with a count for each
+ * verdict.
+ */
 export function topSection(trend: Trend, { damage }: Surroundings): Html {
   const { night, rows, runs } = trend;
   return html`<header class="top">
@@ -15,7 +18,7 @@ ${
   night === undefined
     ? html`<p class="sentence">No run has been stored yet.</p>`
     : html`<p class="sentence">${nightSentence(trend)}</p>
-<p class="soft">The night: runs that began from <time datetime="${night.from}">${formatInstant(night.from)}</time> to <time datetime="${night.until}">${formatInstant(night.until)}</time>. The store holds ${counted(runs.length, 'run')} of ${counted(rows.length, 'scenario')}.</p>
+<p class="soft">Latest nightly run: all runs that started from <time datetime="${night.from}">${formatInstant(night.from)}</time> to <time datetime="${night.until}">${formatInstant(night.until)}</time>. The store holds ${counted(runs.length, 'run')} of ${counted(rows.length, 'scenario')}.</p>
 ${tiles(rows)}`
 }
 </header>`;
@@ -23,7 +26,7 @@ ${tiles(rows)}`
 
 function damageNotice(damage: readonly string[]): Html | undefined {
   if (damage.length === 0) return undefined;
-  return html`<p class="notice"><b>Not all of the store could be read:</b> ${damage.slice(0, 5).join('; ')}${damage.length > 5 ? ` and ${damage.length - 5} more` : ''}. The rest is below. <code>blackstart trend --rebuild</code> writes it anew from the run folders.</p>`;
+  return html`<p class="notice"><b>Part of the store could not be read:</b> ${damage.slice(0, 5).join('; ')}${damage.length > 5 ? ` and ${damage.length - 5} more` : ''}. The other runs are shown below. Run <code>blackstart trend --rebuild</code> to rebuild the store from the run folders.</p>`;
 }
 
 function nightSentence({ rows }: Trend): string {
@@ -31,7 +34,7 @@ function nightSentence({ rows }: Trend): string {
   const runs = shown.reduce((sum, row) => sum + row.shown.length, 0);
   const absent = rows.length - shown.length;
   return [
-    `${counted(shown.length, 'scenario')} in ${counted(runs, 'run')} last night`,
+    `Latest nightly run: ${counted(shown.length, 'scenario')} in ${counted(runs, 'run')}`,
     ...(absent > 0 ? [`${counted(absent, 'scenario')} did not run`] : []),
   ].join('; ');
 }

@@ -13,8 +13,8 @@ const nights = (...runs: readonly LiteralRun[]) =>
 
 const onlyRow = (...runs: readonly LiteralRun[]) => trendOf(nights(...runs)).rows[0];
 
-describe('the night', () => {
-  test('is what began within a day before the last run', () => {
+describe('the latest nightly run', () => {
+  test('includes the runs that started within a day before the last run', () => {
     const runs = [
       literalRun({ scenario: 'old', atHours: 0 }),
       literalRun({ scenario: 'first', atHours: 24 }),
@@ -29,7 +29,7 @@ describe('the night', () => {
     ]);
   });
 
-  test('of several runs of a scenario the worst is shown, and how many were so', () => {
+  test('shows the worst verdict of a scenario, and how many runs had it', () => {
     const [row] = trendOf([
       literalRun({ atHours: 1, verdict: 'pass' }),
       literalRun({ atHours: 2, verdict: 'fail', rtoMs: 9_000 }),
@@ -41,25 +41,28 @@ describe('the night', () => {
     ]);
   });
 
-  test('a recovery that was not seen is worse than any number', () => {
+  test('a recovery that was not observed is worse than any number', () => {
     const row = onlyRow({ rtoMs: 'never', verdict: 'fail' });
     expect(row?.cells[0]?.reading).toMatchObject({ status: 'censored' });
   });
 
-  test('what was another verdict before is told', () => {
+  test('a changed verdict is reported with the previous one', () => {
     expect(onlyRow({ verdict: 'fail' }, {})?.was).toBe('fail');
     expect(onlyRow({}, {})?.was).toBeUndefined();
     expect(onlyRow({})?.was).toBeUndefined();
   });
 });
 
-test.each(['skipped', 'error'] as const)('a run that was %s is that in every cell', (verdict) => {
-  const row = onlyRow({}, { verdict, rtoMs: 'unknown' });
-  expect([row?.whole.kind, row?.cells[0]?.kind]).toEqual([verdict, verdict]);
-});
+test.each(['skipped', 'error'] as const)(
+  'a run with the verdict %s shows it in every cell',
+  (verdict) => {
+    const row = onlyRow({}, { verdict, rtoMs: 'unknown' });
+    expect([row?.whole.kind, row?.cells[0]?.kind]).toEqual([verdict, verdict]);
+  },
+);
 
 describe('flaky', () => {
-  test('is both of pass and fail from one set-up', () => {
+  test('means both pass and fail with the same setup', () => {
     const row = onlyRow({}, { verdict: 'fail' }, {});
     expect(row?.whole.steadiness).toMatchObject({ isFlaky: true, failed: { failures: 1, n: 3 } });
     expect(row?.cells[0]?.steadiness.isFlaky).toBe(true);
@@ -67,14 +70,14 @@ describe('flaky', () => {
 
   test.each<[string, LiteralRun]>([
     ['a version', { versions: { configuration: 'b' } }],
-    ['an expectation', { boundMs: 500 }],
+    ['an assertion', { boundMs: 500 }],
     ['the plan', { fault: 'pause' }],
-  ])('another outcome after a change of %s is none', (_, change) => {
+  ])('a different outcome after a change of %s is not flaky', (_, change) => {
     const row = onlyRow({}, {}, { ...change, verdict: 'fail' }, { ...change, verdict: 'fail' });
     expect(row?.whole.steadiness).toMatchObject({ isFlaky: false, failed: { failures: 2, n: 2 } });
   });
 
-  test('a seed is no change', () => {
+  test('a different seed is not a change of setup', () => {
     expect(onlyRow({ seed: 7 }, { seed: 8, verdict: 'fail' })?.whole.steadiness.isFlaky).toBe(true);
   });
 });
@@ -83,21 +86,21 @@ describe('drift', () => {
   const steady = Array.from({ length: 16 }, (_, index): LiteralRun => ({ rtoMs: 1_000 + index }));
   const slow = Array.from({ length: 6 }, (_, index): LiteralRun => ({ rtoMs: 3_000 + index }));
 
-  test('is of the cell of its system', () => {
+  test('is shown in the cell of its system', () => {
     const row = onlyRow(...steady, ...slow);
     expect(row?.cells[0]?.drifting).toMatchObject([
-      { measure: 'rto.all', subject: 'set, blow 1', drift: { direction: 'slower' } },
+      { measure: 'rto.all', subject: 'set, fault 1', drift: { direction: 'slower' } },
     ]);
   });
 
-  test('counts other versions, but no other plan', () => {
+  test('includes runs with other versions, but not with another fault plan', () => {
     const upgraded = slow.map((run) => ({ ...run, versions: { configuration: 'b' } }));
     expect(onlyRow(...steady, ...upgraded)?.cells[0]?.drifting).toHaveLength(1);
     const replanned = slow.map((run) => ({ ...run, fault: 'pause' }));
     expect(onlyRow(...steady, ...replanned)?.cells[0]?.drifting).toEqual([]);
   });
 
-  test('does not count what is in doubt', () => {
+  test('ignores inconclusive runs', () => {
     const doubtful = slow.map((run) => ({ ...run, verdict: 'unknown' as const, doubts: ['slow'] }));
     const row = onlyRow(...steady, ...doubtful);
     expect(row?.cells[0]?.drifting).toEqual([]);
@@ -105,7 +108,7 @@ describe('drift', () => {
   });
 });
 
-test('the interval is that of the last runs with the newest plan', () => {
+test('the confidence interval uses the last runs with the newest fault plan', () => {
   const row = onlyRow(
     ...Array.from({ length: 5 }, () => ({ rtoMs: 9_000, fault: 'pause' })),
     ...Array.from({ length: 24 }, (_, index) => ({ rtoMs: index + 1 })),
@@ -117,7 +120,7 @@ test('the interval is that of the last runs with the newest plan', () => {
   });
 });
 
-test('what a real run leaves can be compared', async () => {
+test('the results of a real run can be read', async () => {
   const { history } = await runInMemory();
   const results = jsonReport(reportOf(history, measures));
   const { runs, damage } = parseStore(JSON.stringify({ folder: 'x', results }));
@@ -125,13 +128,13 @@ test('what a real run leaves can be compared', async () => {
   const [row] = trendOf(runs).rows;
   expect(row).toMatchObject({ scenario: 'toy-kill', topology: 'toy', whole: { kind: 'pass' } });
   expect(row?.series.map(({ measure, subject }) => `${measure} ${subject}`)).toEqual([
-    'rto.any set, blow 1',
-    'rto.all set, blow 1',
-    'rto.performance set, blow 1',
-    'rto.redundancy toy, blow 1',
+    'rto.any set, fault 1',
+    'rto.all set, fault 1',
+    'rto.performance set, fault 1',
+    'rto.redundancy toy, fault 1',
   ]);
 });
 
-test('no run is no trend', () => {
+test('no runs give an empty trend', () => {
   expect(trendOf([])).toMatchObject({ rows: [], night: undefined, systems: [] });
 });

@@ -6,39 +6,39 @@ import { type Series, seriesOf } from './series.ts';
 import type { StoredRun } from './stored-run.ts';
 import { systemsOf } from './system-of.ts';
 
-/** A scenario over its runs. */
+/** One scenario with all its runs. */
 export interface Row {
   readonly scenario: string;
   readonly title: string;
   readonly topology: string;
   /** Oldest first. */
   readonly runs: readonly StoredRun[];
-  /** Those of the night; the newest alone where there is none. */
+  /** The runs from the latest nightly run; if there are none, only the newest run. */
   readonly shown: readonly StoredRun[];
   readonly isOfNight: boolean;
-  /** The verdict of the run before those, where it was another one. */
+  /** The verdict of the run before the shown runs, if it was different. */
   readonly was: VerdictKind | undefined;
-  /** Of whole runs. */
+  /** The result of the whole runs. */
   readonly whole: Cell;
-  /** A cell a system. */
+  /** One cell per system. */
   readonly cells: readonly Cell[];
   readonly series: readonly WatchedSeries[];
 }
 
-/** What many runs show together. */
+/** The results of many runs, compared over time. */
 export interface Trend {
   /** Oldest first. */
   readonly runs: readonly StoredRun[];
-  /** From when to when the night's runs began; undefined without any run. */
+  /** The first and last start time in the latest nightly run; undefined if there are no runs. */
   readonly night: { readonly from: string; readonly until: string } | undefined;
   /** Columns of the matrix. */
   readonly systems: readonly string[];
   readonly rows: readonly Row[];
-  /** How many tests it took to tell what drifts. */
+  /** The number of statistical tests that drift detection ran. */
   readonly tests: number;
 }
 
-/** What many runs show together: a pure function of what they left. */
+/** Computes the trend. It is a pure function of the stored runs. */
 export function trendOf(runs: readonly StoredRun[]): Trend {
   const night = nightOf(runs);
   const drafts = [...Map.groupBy(runs, ({ results }) => results.scenario).values()].map((own) => ({
@@ -111,10 +111,10 @@ function byName(one: Row, other: Row): number {
   return (a ?? '') < (b ?? '') ? -1 : 1;
 }
 
-/** The verdict of all that the night's runs came to. */
+/** The worst verdict of the latest nightly run. */
 export const verdictOf = ({ rows }: Trend): VerdictKind =>
   worst(rows.filter(({ isOfNight }) => isOfNight).flatMap(({ whole }) => whole.kind ?? []));
 
-/** Whether anything in a row is marked. */
+/** Whether anything in a row is flaky or drifting. */
 export const isMarked = ({ whole, cells }: Row): boolean =>
   [whole, ...cells].some((cell) => cell.steadiness.isFlaky || cell.drifting.length > 0);

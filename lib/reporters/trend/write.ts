@@ -18,12 +18,12 @@ export function shortFinding(finding: StoredFinding): string {
 /** `2026-11-22 06:36 UTC`. */
 export const formatInstant = (iso: string): string => `${iso.slice(0, 16).replace('T', ' ')} UTC`;
 
-/** Why a cell is called flaky, with what so many runs say of it. */
+/** Explains why a cell is flaky, with its failure rate. */
 export function flakyInWords({ failed }: Steadiness): string {
-  return `flaky: with one set-up it failed in ${boundInWords(failed)}`;
+  return `flaky: with the same setup it failed in ${boundInWords(failed)}`;
 }
 
-/** Why a series is said to drift: both medians, and how likely ranks so far apart are by chance. */
+/** Explains a drift: both medians and the p-value. */
 export function driftInWords({ direction, recent, earlier, test }: Drift): string {
   return [
     `${direction}: median ${spanInWords(recent.median)} in the last ${recent.n} runs,`,
@@ -39,7 +39,7 @@ function spanInWords(span: Span | undefined): string {
     : formatValue(ms, (atLeast + atMost) / 2);
 }
 
-/** What tells a run from its neighbours. */
+/** A one-line description of a run. */
 export function runInWords({ results }: StoredRun): string {
   return `${results.verdict}, ${formatInstant(results.startedAt)}, seed ${results.seed}: ${results.because}`;
 }

@@ -18,7 +18,7 @@ import { askOnce, clientMachine } from './gateway.ts';
 import { ceph } from './index.ts';
 import { CEPH, CLIENT_MACHINE, POOL } from './port.ts';
 
-/** Each block lies in an RBD object of its own. */
+/** Each block is stored in its own RBD object. */
 const settings = { blocks: 4, imageMiB: 16 };
 const NUMBERS = [0, 1, 2, 3];
 const WITHIN_MS = 60_000;
@@ -62,7 +62,7 @@ async function invoke(f: string, ...value: readonly number[]): Promise<Outcome> 
 const each = (f: string, ...version: readonly number[]): Promise<readonly Outcome[]> =>
   allEnded(NUMBERS.map((block) => invoke(f, block, ...version)));
 
-/** What each machine's own OSD holds, and what a client reads. */
+/** The blocks on each machine's OSD, and the blocks as a client reads them. */
 async function readEverywhere(): Promise<readonly (readonly Json[])[]> {
   const found: (readonly Json[])[] = [];
   for (const machine of machines) found.push((await blocks.readAll?.(machine)) ?? []);
@@ -78,7 +78,7 @@ function service(machine: string, name: string): Service {
   return service;
 }
 
-/** Behind librbd's back: the commands of an operator who works on the objects of an image. */
+/** Changes the objects of an image directly with `rados`, bypassing librbd. */
 async function rados(script: string): Promise<void> {
   const monitors = machines.filter(({ name }) => name !== CLIENT_MACHINE);
   const hosts = monitors.map(({ address }) => `v2:${address}:3300`).join(',');
@@ -90,7 +90,7 @@ async function rados(script: string): Promise<void> {
   expect(exitCode, output).toBe(0);
 }
 
-test('an image that is not there is definite: nothing was sent', async () => {
+test('a request for a missing image definitely fails, because nothing was sent', async () => {
   const asked = { do: 'read_block', pool: POOL, image: 'nowhere', place: 0, block: 0 };
   const refused = await askOnce(clientMachine(machines), asked, z.unknown(), WITHIN_MS).then(
     () => undefined,
@@ -99,14 +99,14 @@ test('an image that is not there is definite: nothing was sent', async () => {
   expect(refused).toMatchObject({ type: 'fail', error: { code: 'NO_IMAGE' } });
 });
 
-test('a block is read as it was written, from every copy; one that was not, as none', async () => {
+test('every copy returns a written block unchanged, and an unwritten block reads as null', async () => {
   expect(await invoke('write', 0, 7)).toMatchObject({ type: 'ok' });
   expect(await invoke('read', 0)).toMatchObject({ type: 'ok', value: 7 });
   expect(await invoke('read', 1)).toMatchObject({ type: 'ok', value: null });
   expect(await readEverywhere()).toEqual(everywhere([[0, 7]]));
 });
 
-test('half a block, and a block in another’s place, are damage', async () => {
+test('a half-overwritten block and a misplaced block are reported as corrupt', async () => {
   await each('write', 8);
   await rados(`
     head -c 2048 /dev/zero > /tmp/half
@@ -123,19 +123,20 @@ test('half a block, and a block in another’s place, are damage', async () => {
   expect(await readEverywhere()).toEqual(everywhere(held));
 });
 
-test('a client that is stopped gives its lock back: the next one writes at once', async () => {
+test('a stopped client releases its lock, so the next client can write at once', async () => {
   await service(CLIENT_MACHINE, 'gateway').stop({ withinMs: WITHIN_MS });
   await form();
   // A lock that is left behind is broken after 30 s (osd_client_watch_timeout).
   expect(await invoke('write', 1, 9)).toMatchObject({ type: 'ok' });
 });
 
-test('what was not flushed is acknowledged without any OSD, and lost with its client', async () => {
+test('unflushed writes are acknowledged without any OSD, and are lost when the client dies', async () => {
   const acknowledged = NUMBERS.map(() => 'ok');
   expect((await each('write', 10)).map(({ type }) => type)).toEqual(acknowledged);
   const osds = [2, 3].map((number) => service(`${CEPH}-${number}`, 'osd'));
   await allEnded(osds.map((osd) => osd.kill()));
-  // Fewer copies than min_size: nobody serves. osd.3 did, as it was read last: no write reached any.
+  // With fewer copies than min_size no I/O is served. The primary was osd.3, which was read last,
+  // so no write reaches any OSD.
   expect((await each('write-unflushed', 11)).map(({ type }) => type)).toEqual(acknowledged);
   expect(await invoke('write', 0, 12)).toMatchObject({ type: 'info' });
   await service(CLIENT_MACHINE, 'gateway').kill();

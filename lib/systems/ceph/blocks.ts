@@ -8,7 +8,7 @@ import { askOnce, clientMachine, openCephLane } from './gateway.ts';
 import { CLIENT_MACHINE, IMAGE, osdOf, POOL } from './port.ts';
 
 const CREATE_WITHIN_MS = 10_000;
-/** A list waits until placement groups have changed their primary, and then reads every block. */
+/** Listing waits until the placement groups have changed their primary, then reads every block. */
 const LIST_WITHIN_MS = 30_000;
 const MIB = 1_048_576;
 const BLOCK_BYTES = 4_096;
@@ -20,12 +20,12 @@ const listSchema = z.object({ blocks: z.array(z.tuple([z.int(), z.int()])) });
 const layoutSchema = z.object({ blocks: z.int().positive(), imageMiB: z.int().positive() });
 
 /**
- * Blocks of one RBD image by number, through librbd: content follows from number and version, and
- * is compared byte by byte when it is read. All lanes share the gateway's one handle of the image,
- * as the requests of a virtual machine share its disk.
+ * The `block` data model: numbered blocks of one RBD image, accessed through librbd. A block's
+ * content is derived from its number and version, and is verified byte by byte on read. All clients
+ * share the gateway's image handle, as the requests of a virtual machine share its disk.
  *
- * `write` is acknowledged when a flush after it was; `write-unflushed` when librbd has taken it,
- * which may be in its memory alone.
+ * `write` is acknowledged after a flush. `write-unflushed` is acknowledged when librbd has accepted
+ * it, so the data may exist only in its cache.
  */
 export function cephBlocks(): Vocabulary {
   let prepared: { readonly gateway: Machine; readonly places: readonly number[] } | undefined;
@@ -43,20 +43,22 @@ export function cephBlocks(): Vocabulary {
       );
     },
     readAll: (machine) => {
-      if (prepared === undefined) throw new RangeError('blocks are read before prepare');
+      if (prepared === undefined) throw new RangeError('readAll was called before prepare');
       return listBlocks(prepared.gateway, prepared.places, machine);
     },
   };
 }
 
-/** Where each block lies: evenly apart over the image. */
+/** The offset of each block. Blocks are spread evenly over the image. */
 function placesOf(settings: WorkloadSettings): readonly number[] {
   const { blocks, imageMiB } = layoutSchema.parse(settings);
   const apart = Math.floor((imageMiB * MIB) / BLOCK_BYTES / blocks) * BLOCK_BYTES;
   return Array.from({ length: blocks }, (_, block) => block * apart);
 }
 
-/** From the copies of the machine's own OSD; as another client reads them on the clients' machine. */
+/**
+ * Reads the copies on the machine's own OSD. On the client machine, reads as a second client would.
+ */
 async function listBlocks(
   gateway: Machine,
   places: readonly number[],
@@ -67,7 +69,7 @@ async function listBlocks(
   return (await askOnce(gateway, list, listSchema, LIST_WITHIN_MS)).blocks;
 }
 
-/** What it read; undefined where there is nothing to be read. */
+/** Runs an operation. Returns the version for a read, and undefined for a write. */
 async function carryOut(
   conversation: Conversation,
   places: readonly number[],

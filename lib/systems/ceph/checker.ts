@@ -1,7 +1,10 @@
 import { inShell } from '../../core/in-shell.ts';
 import { errorsIn, type SyntaxChecker } from '../../core/syntax-checker.ts';
 
-/** Ceph refuses only a file that it can't parse. It ignores unknown names and invalid values, which caveats report. */
+/**
+ * Ceph rejects only a file that it cannot parse. It ignores unknown names and invalid values;
+ * warnings report those.
+ */
 export const cephChecker: SyntaxChecker = {
   name: 'ceph-conf',
   image: 'ceph',

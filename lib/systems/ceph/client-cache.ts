@@ -3,7 +3,10 @@ import type { FileKind } from '../../core/file-kind.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { isTaken } from './options.ts';
 
-/** What librbd keeps in its client's memory, each with the product's own value (docs.ceph.com, RBD configuration). */
+/**
+ * The settings of librbd's client-side cache, with their defaults (docs.ceph.com, RBD
+ * configuration).
+ */
 const DEFAULTS = {
   rbd_cache: '1',
   rbd_cache_policy: 'writearound',
@@ -15,8 +18,8 @@ type Knob = keyof typeof DEFAULTS;
 const KNOBS = Object.keys(DEFAULTS) as Knob[];
 
 /**
- * What is lost with a client: what it was told to be written, and has not flushed. A guest that never flushes is safe for as
- * long as librbd waits for its first flush before it keeps anything back.
+ * The data that is lost when a client dies: writes that were acknowledged but not flushed. A guest
+ * that never flushes is safe if librbd stays in writethrough mode until the first flush.
  */
 export function cacheLosses(settings: readonly FoundSetting[]): readonly DurabilitySetting[] {
   const valueFor = (knob: Knob): string =>
@@ -31,13 +34,13 @@ export function cacheLosses(settings: readonly FoundSetting[]): readonly Durabil
     valueFor('rbd_cache_policy') !== 'writethrough' &&
     valueFor('rbd_cache_max_dirty') !== '0';
   const waits = valueFor('rbd_cache_writethrough_until_flush') !== '0';
-  const unflushed = 'what a client that dies wrote after its last flush';
-  const all = waits ? unflushed : `${unflushed}, or anything where a guest never flushes`;
+  const unflushed = 'the writes after the last flush, if a client dies';
+  const all = waits ? unflushed : `${unflushed}, or any write of a guest that never flushes`;
   const loses = keepsBack ? all : NOTHING_LOST;
   return KNOBS.map((knob) => ({ system: 'ceph', knob, value: valueFor(knob), loses }));
 }
 
-/** With these nothing is kept back, or nothing of a guest that never flushes. */
+/** With these values no writes are cached, or none of a guest that never flushes. */
 const SAFE: Readonly<Record<string, string>> = {
   rbd_cache: '0',
   rbd_cache_policy: 'writethrough',
@@ -45,14 +48,14 @@ const SAFE: Readonly<Record<string, string>> = {
   rbd_cache_writethrough_until_flush: '1',
 };
 
-/** Clients of a run live as long as it does. */
+/** Cache settings that runs cannot test, because clients stay alive for the whole run. */
 export const ofClientsDeath: NonNullable<FileKind['beyondRuns']> = (name, values) =>
   (name in SAFE || name === 'rbd_cache_max_dirty_age') &&
   inEffect(name, values.at(-1)) !== SAFE[name]
-    ? 'no client of a run dies'
+    ? 'no client dies during a run'
     : undefined;
 
-/** Ceph goes on with its default where it does not take a value. */
+/** Ceph uses the default if a value is invalid. */
 const inEffect = (name: string, value = ''): string | undefined =>
   isTaken(name, value)
     ? value

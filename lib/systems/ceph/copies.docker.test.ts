@@ -68,7 +68,7 @@ const command = (words: Readonly<Record<string, unknown>>): Promise<unknown> =>
     WITHIN_MS,
   );
 
-/** A client of its own for each operation: what is stuck keeps nobody waiting. */
+/** Uses a new client for each operation, so a stuck operation blocks no other. */
 async function invoke(f: string, ...value: readonly number[]): Promise<Outcome> {
   const options = { clock: monotonicClock, lane: 0, timeoutMs: ANSWER_MS, settings: {} };
   const client: Client = cephObjects().open(machines, options);
@@ -92,7 +92,7 @@ const untilAcknowledged = (version: number): Promise<true> =>
     { clock: monotonicClock, withinMs: WITHIN_MS },
   );
 
-/** What clients are told of placement groups. */
+/** The placement group states as a client sees them. */
 async function placementGroups(): Promise<string> {
   await using watcher = watchCeph(clientMachine(machines));
   const { state } = await watcher.observe();
@@ -123,20 +123,20 @@ async function readAll(): Promise<readonly unknown[]> {
   );
 }
 
-/** Every object is on three disks; then two OSDs die, and the third is alone. */
+/** Writes every object to three disks, then kills two of the three OSDs. */
 async function leaveOneCopy(copies: Copies): Promise<void> {
   await form(copies);
   await untilAcknowledged(1);
   await allEnded(osds(2, 3).map((osd) => osd.kill()));
 }
 
-/** The last OSD dies, and its disk is destroyed: it never starts again. The others do. */
+/** Kills the last OSD for good, as if its disk were destroyed, and starts the other two. */
 async function destroyTheLastCopy(): Promise<void> {
   await allEnded(osds(1).map((osd) => osd.kill()));
   await allEnded(osds(2, 3).map((osd) => osd.start()));
 }
 
-test('what makes forming faster is gone when it is over', async () => {
+test('the setting that speeds up startup is removed once the cluster has formed', async () => {
   expect(JSON.stringify(await command({ prefix: 'config dump' }))).not.toContain('paxos');
   const log = await command({ prefix: 'config log', num: 9 });
   expect(JSON.stringify(log)).toContain('mon/paxos_propose_interval');
@@ -146,7 +146,7 @@ test('what makes forming faster is gone when it is over', async () => {
   expect(JSON.parse(output)).toEqual({ paxos_propose_interval: '1.000000' });
 });
 
-test('a pool that is not there is definite: nothing was sent', async () => {
+test('a write to a missing pool definitely fails, because nothing was sent', async () => {
   const asked = { do: 'write', pool: 'nowhere', name: '1', version: 1 };
   const refused = await askOnce(clientMachine(machines), asked, z.unknown(), WITHIN_MS).then(
     () => undefined,
@@ -155,34 +155,34 @@ test('a pool that is not there is definite: nothing was sent', async () => {
   expect(refused).toMatchObject({ type: 'fail', error: { code: 'NO_POOL' } });
 });
 
-test('an object that is not there is read as none, and deleting it is no error', async () => {
+test('a missing object reads as null, and deleting it succeeds', async () => {
   expect(await invoke('read', 99)).toMatchObject({ type: 'ok', value: null });
   expect(await invoke('delete', 99)).toMatchObject({ type: 'ok' });
 });
 
-test('min_size 1: what one copy alone acknowledged is lost with that copy', async () => {
+test('min_size 1: writes acknowledged by a single copy are lost with that copy', async () => {
   await leaveOneCopy({ size: 3, minSize: 1 });
   await untilAcknowledged(2);
   await destroyTheLastCopy();
-  // Ceph knows that something is missing, and waits until an operator gives it up.
+  // Ceph knows that data is missing, and waits until an operator marks the OSD as lost.
   await untilPlacementGroupsAre(/\bdown\b/);
   expect(await invoke('read', 0)).toMatchObject({ type: 'info' });
   await command({ prefix: 'osd lost', id: 1, yes_i_really_mean_it: true });
   expect(await readAll()).toEqual(NAMES.map(() => 1));
 });
 
-test('min_size 2: one copy alone acknowledges nothing, and nobody waits for it', async () => {
+test('min_size 2: a single copy acknowledges no write, so recovery does not wait for it', async () => {
   await allEnded(osds(1).map((osd) => osd.start()));
   await leaveOneCopy({ size: 3, minSize: 2 });
   await untilPlacementGroupsAre(/undersized.*peered/);
   const second = await write(2);
   expect(second.map(({ type }) => type)).toEqual(NAMES.map(() => 'info'));
   await destroyTheLastCopy();
-  // The writes of unknown fate may come late: librados has not given them up.
+  // Writes with an unknown outcome may still be applied, because librados keeps retrying them.
   for (const version of await readAll()) expect([1, 2]).toContain(version);
 });
 
-test('a gateway that has never reached a monitor has sent nothing: definite', async () => {
+test('a write definitely fails if the gateway has never reached a monitor', async () => {
   const monitors = [1, 2, 3].map((number) => service(`${CEPH}-${number}`, 'mon'));
   await allEnded(monitors.map((monitor) => monitor.kill()));
   const gateway = service('ceph-client', 'gateway');

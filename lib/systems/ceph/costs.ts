@@ -7,10 +7,10 @@ export const cephCosts: Costs = {
     if (!isOsd && service !== undefined) return undefined;
     if (how === 'silent') {
       const prediction = predictCephLoss('machine-silent', layers());
-      return { of: isOsd ? 'an OSD that hangs' : 'a machine that is silent', prediction };
+      return { of: isOsd ? 'an OSD that hangs' : 'a machine that stops responding', prediction };
     }
     const end = how === 'leaves' ? 'stopped' : 'killed';
     const prediction = predictCephLoss(`${isOsd ? 'osd' : 'machine'}-${end}`, layers());
-    return { of: isOsd ? 'an OSD that is gone' : 'a machine that refuses', prediction };
+    return { of: isOsd ? 'an OSD that is down' : 'a machine that refuses connections', prediction };
   },
 };

@@ -1,7 +1,7 @@
 import { addressOf, type Door } from '../../core/door.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 
-/** Who comes to the addresses that daemons take of those of their machine. */
+/** The settings that select the addresses a daemon listens on, and what connects to each. */
 const DOORS = [
   { of: 'its clients', names: /^public_(addr|network|bind_addr)$/ },
   { of: 'other daemons', names: /^cluster_(addr|network|bind_addr)$/ },

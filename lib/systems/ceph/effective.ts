@@ -3,7 +3,10 @@ import type { Effective } from '../../core/effective.ts';
 import type { Texts } from '../../core/found-setting.ts';
 import type { Service } from '../../core/service.ts';
 
-/** Asks a daemon on its administration socket, for a third of what the program `ceph` takes of a processor. */
+/**
+ * Queries a daemon's admin socket directly, which takes a third of the CPU time of the `ceph`
+ * command.
+ */
 const SCRIPT = `
 import glob, socket, sys
 asok = socket.socket(socket.AF_UNIX)
@@ -14,17 +17,20 @@ with asok.makefile('rb') as answer:
     sys.stdout.buffer.write(answer.read(int.from_bytes(answer.read(4), 'big')))
 `;
 
-/** Daemons that have the settings on which recovery depends. */
+/** The daemon types whose settings affect recovery. */
 const KINDS = ['mon', 'osd'];
 
-/** Every machine has the same file: a monitor and an OSD are asked, as each kind has a section of its own. */
+/**
+ * Reads the effective configuration. All machines have the same file, but each daemon type has its
+ * own section, so one monitor and one OSD are queried.
+ */
 export const cephEffective: Effective = {
   ask: async (machines, { withinMs }) => {
     const services = machines.flatMap((machine) => machine.services);
     const sections = await Promise.all(
       KINDS.map(async (kind) => {
         const daemon = services.find(({ name }) => name === kind);
-        if (daemon === undefined) throw new RangeError(`no ${kind} to ask`);
+        if (daemon === undefined) throw new RangeError(`found no ${kind} daemon to query`);
         return `[${kind}]\n${settingLines(await configOf(daemon, withinMs))}\n`;
       }),
     );
@@ -44,7 +50,7 @@ async function configOf(daemon: Service, withinMs: number): Promise<string> {
   return output;
 }
 
-/** The answer to `config show` as lines of a ceph.conf. */
+/** Converts the output of `config show` to ceph.conf lines. */
 export const settingLines = (answer: string): string =>
   Object.entries<unknown>(JSON.parse(answer))
     .map(([name, value]) => `${name} = ${String(value).replaceAll(/[\\#;]/g, '\\$&')}`)

@@ -3,17 +3,17 @@ import { GatewayError } from '../../core/gateway.ts';
 import type { OperationError } from '../../core/history.ts';
 
 /**
- * Errors after which an operation certainly did not happen. Whatever is not in this table may
- * have: librados sends an operation again when a map changes, so that even one that is refused in
- * the end may have been carried out the first time. These are the gateway's own.
+ * Errors after which an operation definitely did not take effect. All of them come from the
+ * gateway. After any other error it may have: librados resends an operation when a map changes, so
+ * the first attempt may have been applied even if the last one is rejected.
  */
 const definite: ReadonlyMap<string, string> = new Map([
-  ['NOT_CONNECTED', 'the gateway has never reached a monitor: nothing was sent'],
-  ['NO_POOL', 'the pool could not be opened, which comes before anything is sent'],
-  ['NO_IMAGE', 'the image could not be opened, which comes before any block is sent'],
+  ['NOT_CONNECTED', 'the gateway has never reached a monitor, so nothing was sent'],
+  ['NO_POOL', 'the pool could not be opened, so nothing was sent'],
+  ['NO_IMAGE', 'the image could not be opened, so no block was sent'],
 ]);
 
-/** What an error means for the operation. */
+/** Classifies an error as a definite failure (`fail`) or an unknown outcome (`info`). */
 export function classify(thrown: unknown): {
   readonly type: 'fail' | 'info';
   readonly error: OperationError;

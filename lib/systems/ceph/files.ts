@@ -33,15 +33,17 @@ const ceph: FileKind = {
   inFolder: /^ceph\.conf$/,
   alone: /^ceph\.conf$/,
   whenApart: ({ name }) =>
-    name === 'fsid' ? 'a daemon joins no cluster that has another fsid' : undefined,
+    name === 'fsid' ? 'a daemon cannot join a cluster with a different fsid' : undefined,
   telltale: /^\s*(osd|mon|mgr|rbd|ms)[_ -]\w[\w -]*=/m,
   settingsAreLines: true,
   settingsAreAll: true,
   translate: translateConf,
   beyondRuns: beyondCephRuns,
-  // "error reading config file. parse error"; it aborts at a byte order mark (16.2.15, `ceph-conf`).
+  // Ceph exits with "error reading config file. parse error", and aborts on a byte order mark
+  // (16.2.15, `ceph-conf`).
   endsAtBadLine: true,
-  // The same, but for a comment by itself (16.2.15, `ceph-mon --show-config-value`).
+  // It also exits if the last line has no newline, unless that line is a comment (16.2.15,
+  // `ceph-mon --show-config-value`).
   endsAtUnended: /^(?!\s*[#;])/,
   owned: ofSite,
 };

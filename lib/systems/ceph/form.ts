@@ -16,25 +16,29 @@ import { cephRedundancy, watchCeph } from './watch.ts';
 
 const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 30_000;
-/** The monitors publish a change within a second, and may first have to agree on a leader. */
+/** The monitors publish a change within a second, but may have to elect a leader first. */
 const COMMAND_WITHIN_MS = 5_000;
 /**
- * How long monitors gather changes before they publish them, s. At Ceph's own 1 s a start waits three
- * times: for OSDs that are up, for what they say of it, and for placement groups that peered. It counts
- * only until all is there, and not at all where ceph.conf sets it.
+ * How long monitors batch changes before they publish them, in seconds. Startup waits for this
+ * three times: for OSDs to be marked up, for their confirmation, and for placement groups to peer.
+ * The default of 1 s is lowered only until the cluster has formed. A value in ceph.conf takes
+ * precedence.
  */
 const PUBLISH = { who: 'mon', name: 'paxos_propose_interval' };
 const PUBLISH_AFTER_S = '0.1';
 
-/** How many copies a pool keeps, and how few a placement group may have and still be served. */
+/**
+ * A pool's `size` (number of copies) and `min_size` (the fewest copies with which it serves I/O).
+ */
 export interface Copies {
   readonly size: number;
   readonly minSize: number;
 }
 
 /**
- * Starts what is not running. Monitors come first, as everybody else waits for them, and managers that
- * only stand by when there is a quorum: while they start they take CPU time that OSDs need.
+ * Starts the daemons that are not running. Monitors start first, because all other daemons wait for
+ * them. Standby managers start only once there is a quorum, because they would take CPU time from
+ * the starting OSDs.
  */
 export async function formCeph(
   machines: readonly Machine[],
@@ -70,7 +74,10 @@ export async function formCeph(
   await command(gateway, { prefix: 'config rm', ...PUBLISH });
 }
 
-/** Clients first, then what keeps data, and the monitors last: they note who leaves. */
+/**
+ * Stops the clients first, then OSDs and managers. The monitors stop last, so they record the
+ * others leaving.
+ */
 export async function stopCeph(
   machines: readonly Machine[],
   { progress }: FormOptions,
@@ -85,7 +92,10 @@ export async function stopCeph(
 
 const poolSchema = z.object({ output: z.object({ size: z.int(), min_size: z.int() }) });
 
-/** Looks first: a change costs a map, and every placement group peers anew. */
+/**
+ * Sets the pool's sizes only if they differ: a change needs a new map, and every placement group
+ * peers again.
+ */
 async function keepCopies(gateway: Machine, copies: Copies): Promise<Look<true>> {
   const found = await command(gateway, { prefix: 'osd pool get', pool: POOL, var: 'all' });
   const { size, min_size: minSize } = poolSchema.parse(found).output;
@@ -94,8 +104,9 @@ async function keepCopies(gateway: Machine, copies: Copies): Promise<Look<true>>
 }
 
 /**
- * What makes a pool keep other copies than it does. Setting `size` sets `min_size` anew, by osd_pool_default_min_size,
- * and one copy is refused until monitors are told to allow it (OSDMonitor::prepare_command_pool_set).
+ * The commands that change a pool's sizes. Setting `size` resets `min_size` to
+ * osd_pool_default_min_size. Size 1 is rejected unless the monitors are configured to allow it
+ * (OSDMonitor::prepare_command_pool_set).
  */
 export function changesOf(found: Copies, { size, minSize }: Copies): readonly Command[] {
   const set = (setting: string, value: number): Command => ({
@@ -117,6 +128,6 @@ export function changesOf(found: Copies, { size, minSize }: Copies): readonly Co
 
 type Command = Readonly<Record<string, string | boolean>>;
 
-/** Asks the monitors; what they refuse is thrown. */
+/** Sends a command to the monitors. Throws if they reject it. */
 const command = (gateway: Machine, words: Command) =>
   askOnce(gateway, { do: 'command', command: words }, z.unknown(), COMMAND_WITHIN_MS);

@@ -6,7 +6,7 @@ import type { Client, LaneOptions } from '../../core/system.ts';
 import { classify } from './errors.ts';
 import { CLIENT_MACHINE, GATEWAY_PORT } from './port.ts';
 
-/** One question to the gateway on a connection of its own, with all that it takes in the time given. */
+/** Sends one request to the gateway on a new connection. The timeout includes connecting. */
 export const askOnce = <T>(
   machine: Machine,
   question: gateway.Question,
@@ -14,7 +14,7 @@ export const askOnce = <T>(
   withinMs: number,
 ): Promise<T> => gateway.askOnce(machine, question, answer, { port: GATEWAY_PORT, withinMs });
 
-/** A client of the cluster: it has one librados, which finds its way to the OSDs by itself. */
+/** Opens a client of the cluster. It uses the gateway's librados, which locates the OSDs itself. */
 export const openCephLane = (
   machines: readonly Machine[],
   { clock, timeoutMs }: LaneOptions,
@@ -26,9 +26,10 @@ export const openCephLane = (
     port: GATEWAY_PORT,
   });
 
-/** The machine of the clients among those of the system. */
+/** Finds the client machine among the system's machines. */
 export function clientMachine(machines: readonly Machine[]): Machine {
   const found = machines.find(({ name }) => name === CLIENT_MACHINE);
-  if (found === undefined) throw new RangeError(`ceph runs without ${CLIENT_MACHINE}`);
+  if (found === undefined)
+    throw new RangeError(`the ceph topology has no machine ${CLIENT_MACHINE}`);
   return found;
 }

@@ -3,7 +3,7 @@ import { GatewayError } from '../../core/gateway.ts';
 import { classify } from './errors.ts';
 import { ceph } from './index.ts';
 
-test('three machines with a monitor, a manager and an OSD each, and one of the clients', () => {
+test('has three machines with a monitor, a manager and an OSD, and one client machine', () => {
   const { machines } = ceph();
   expect(machines.map(({ name, services }) => [name, services.map((one) => one.name)])).toEqual([
     ['ceph-1', ['mon', 'mgr', 'osd']],
@@ -13,7 +13,7 @@ test('three machines with a monitor, a manager and an OSD each, and one of the c
   ]);
 });
 
-test('the clients’ machine is told of monitors, and is none', () => {
+test('the client machine gets the monitor addresses, and is not a monitor itself', () => {
   const all = ceph().machines.map(({ name }, index) => ({ name, address: `198.18.0.${index}` }));
   const [self] = all;
   if (self === undefined) throw new RangeError('ceph has machines');
@@ -30,8 +30,11 @@ test.each([
   [{ minSize: 0 }, 'ceph minSize: expected 1 to 3 (size), found 0'],
   [{ size: 1 }, 'ceph minSize: expected 1 to 1 (size), found 2'],
   [{ config: 'fixtures/galera' }, 'ceph config: expected a folder with ceph.conf, found'],
-  [{ config: 'nowhere' }, 'ceph config: expected a folder with ceph.conf, nowhere is none'],
-])('%j is refused', (options, message) => {
+  [
+    { config: 'nowhere' },
+    'ceph config: expected a folder with ceph.conf, but nowhere is not a readable folder',
+  ],
+])('%j is rejected', (options, message) => {
   expect(() => ceph(options)).toThrow(message);
 });
 
@@ -49,6 +52,6 @@ test.each([
   });
 });
 
-test('a connection that breaks tells nothing of the operation', () => {
+test('a broken connection leaves the outcome of the operation unknown', () => {
   expect(classify(new Error('closed'))).toMatchObject({ type: 'info' });
 });

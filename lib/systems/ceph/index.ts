@@ -12,25 +12,29 @@ import { assertConfiguration, gatewayPlan, nodePlan } from './plan.ts';
 import { CEPH, CLIENT_MACHINE, osdOf } from './port.ts';
 import { cephRedundancy, watchCeph } from './watch.ts';
 
-/** What images/ceph has formed: a monitor, a manager and an OSD on each. */
+/** The nodes of the prebuilt cluster in images/ceph. Each has a monitor, a manager and an OSD. */
 const NODES = [1, 2, 3];
 const NAMES = NODES.map((number) => `${CEPH}-${number}`);
 
 const optionsSchema = z.strictObject({
-  size: z.int().exactOptional().describe('Copies of each object: 1 to 3, each on another machine.'),
+  size: z
+    .int()
+    .exactOptional()
+    .describe('Copies of each object: 1 to 3, each on a different machine.'),
   minSize: z
     .int()
     .exactOptional()
-    .describe('A placement group with fewer copies takes no operations.'),
+    .describe('The fewest copies with which a placement group still serves I/O.'),
   config: folder.optional().describe("Folder with the operator's ceph.conf."),
 });
 
 export type CephOptions = z.output<typeof optionsSchema>;
 
 /**
- * Three machines with a monitor, a manager and an OSD each, and a fourth, `ceph-client`, on which
- * the clients of the cluster run. Targets such as all() and one() mean that as well: aim at the
- * cluster with `cephNodes()`, or with role('primary') (the leading monitor's) and role('replica').
+ * Three machines, each with a monitor, a manager and an OSD, and a fourth machine, `ceph-client`,
+ * that runs the clients. Targets such as all() and one() include the client machine. To target only
+ * the cluster, use `cephNodes()`, role('primary') (the machine of the leading monitor) or
+ * role('replica').
  */
 export const ceph = recipe({ word: 'ceph', options: optionsSchema, make: cephCluster });
 
@@ -64,14 +68,14 @@ function cephCluster({ size = 3, minSize = 2, config }: CephOptions): Topology {
 function assertCopies(size: number, minSize: number): void {
   if (!NODES.includes(size)) {
     throw new UsageError(`ceph size: expected 1, 2 or 3 copies, found ${size}`, {
-      hint: 'Each copy lies on another machine, and there are three.',
+      hint: 'Each copy is stored on a different machine, and there are three machines.',
     });
   }
   if (Number.isInteger(minSize) && minSize >= 1 && minSize <= size) return;
   throw new UsageError(`ceph minSize: expected 1 to ${size} (size), found ${minSize}`, {
-    hint: 'With 3 copies 2 is sound: one machine may be lost, and no write has one copy alone.',
+    hint: 'With 3 copies use 2: one machine may fail, and every write still has two copies.',
   });
 }
 
-/** The machines of the cluster: everything but that of its clients. */
+/** Targets the cluster's machines, without the client machine. */
 export const cephNodes = (): Target => named(...NAMES);

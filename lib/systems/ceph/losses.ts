@@ -5,7 +5,10 @@ import { isTaken } from './options.ts';
 import { leastCopies } from './pool-sizes.ts';
 import { readCephConf } from './read-conf.ts';
 
-/** What may be lost: monitors give a new pool its sizes. */
+/**
+ * The data that may be lost with these settings. New pools get their sizes from the monitors'
+ * defaults.
+ */
 export function cephLosses(texts: Texts): readonly DurabilitySetting[] {
   const { settings } = readCephConf(texts);
   const size = numberOf(settings, 'osd_pool_default_size') ?? 3;
@@ -16,21 +19,21 @@ export function cephLosses(texts: Texts): readonly DurabilitySetting[] {
       ...{ system: 'ceph', knob: 'osd_pool_default_min_size', value: `${minSize}` },
       loses:
         minSize === 1
-          ? 'what one copy took alone, while the others were away, when that one is lost as well'
+          ? 'writes that only one copy received while the others were down, if that copy is lost too'
           : `${NOTHING_LOST}, unless ${minSize} copies are lost`,
     },
     {
       ...{ system: 'ceph', knob: 'osd_pool_default_size', value: `${size}` },
       loses:
         size === 1
-          ? 'all that is on a disk, when that one is lost: there is no other copy'
+          ? 'all data on a disk, if that disk is lost: there is no other copy'
           : `${NOTHING_LOST}, unless all ${size} copies are lost`,
     },
     ...cacheLosses(settings),
   ];
 }
 
-/** As monitors have it: their own word counts more than that for all. */
+/** The value that monitors use: [mon] overrides [global]. */
 function numberOf(settings: readonly FoundSetting[], name: string): number | undefined {
   const [value] = ['mon', 'global'].flatMap(
     (section) =>

@@ -7,7 +7,7 @@ import type { Operation, Vocabulary } from '../../core/system.ts';
 import { askOnce, clientMachine, openCephLane } from './gateway.ts';
 import { CLIENT_MACHINE, osdOf, POOL } from './port.ts';
 
-/** A list waits until placement groups have changed their primary, and then reads every object. */
+/** Listing waits until the placement groups have changed their primary, then reads every object. */
 const LIST_WITHIN_MS = 30_000;
 
 const doneSchema = z.object({ ok: z.literal(true) });
@@ -16,8 +16,8 @@ const listSchema = z.object({ objects: z.array(z.tuple([z.string(), z.int().null
 const nameSchema = z.union([z.string(), z.int()]);
 
 /**
- * Objects of a pool by name, through librados: content follows from name and version, and is
- * compared byte by byte when it is read.
+ * The `objects` data model: named objects in a pool, accessed through librados. An object's content
+ * is derived from its name and version, and is verified byte by byte on read.
  */
 export function cephObjects(): Vocabulary {
   let gateway: Machine | undefined;
@@ -28,13 +28,13 @@ export function cephObjects(): Vocabulary {
     },
     open: (machines, options) => openCephLane(machines, options, carryOut),
     readAll: (machine) => {
-      if (gateway === undefined) throw new RangeError('objects are read before prepare');
+      if (gateway === undefined) throw new RangeError('readAll was called before prepare');
       return listObjects(gateway, machine);
     },
   };
 }
 
-/** From the copies of the machine's own OSD; as clients read them on the clients' machine. */
+/** Reads the copies on the machine's own OSD. On the client machine, reads as a client would. */
 async function listObjects(gateway: Machine, { name }: Machine): Promise<readonly Json[]> {
   const source = name === CLIENT_MACHINE ? {} : { from_osd: osdOf(name) };
   const list = { do: 'list', pool: POOL, ...source };
@@ -42,7 +42,7 @@ async function listObjects(gateway: Machine, { name }: Machine): Promise<readonl
   return objects.map(([written, version]) => [nameSchema.parse(JSON.parse(written)), version]);
 }
 
-/** What it read; undefined where there is nothing to be read. */
+/** Runs an operation. Returns the version for a read, and undefined otherwise. */
 async function carryOut(
   conversation: Conversation,
   { f, value }: Operation,

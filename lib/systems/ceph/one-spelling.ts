@@ -2,8 +2,9 @@ import { featuresAsNumber } from './image-features.ts';
 import { kindOf } from './options.ts';
 
 /**
- * Options that are sizes, where K is 1024; for every other number it is 1000 (strict_iec_cast and strict_si_cast,
- * src/common/strtol.cc). Those of Ceph 16.2 for which `ceph-conf --show-config` takes 3K for 3072.
+ * Size options, for which K means 1024. For all other numbers it means 1000 (strict_iec_cast and
+ * strict_si_cast, src/common/strtol.cc). These are the options of Ceph 16.2 for which `ceph-conf
+ * --show-config` reads 3K as 3072.
  */
 const SIZES = new Set(
   `
@@ -68,10 +69,16 @@ const SIZES = new Set(
 
 const UNITS = 'KMGTPE';
 
-/** Each channel of the cluster's log may have a word of its own; one alone is for all (get_conf_str_map_helper). */
+/**
+ * Options with one value per cluster log channel. A value without a channel applies to all
+ * (get_conf_str_map_helper).
+ */
 const OF_CHANNELS = /^(mon_cluster_log|clog_to)_/;
 
-/** A value as Ceph takes it: `TRUE` is 1, `4Ki` is 4096 for a size, and `.90` is 0.9 where it may be a fraction. */
+/**
+ * Normalizes a value as Ceph reads it: `TRUE` is 1, `4Ki` is 4096 for a size, and `.90` is 0.9 for
+ * a float option.
+ */
 export function inOneSpelling(name: string, said: string): string {
   const value = OF_CHANNELS.test(name) ? said.replace(/^default=(\S*)$/, '$1') : said;
   if (name === 'rbd_default_features') return featuresAsNumber(value);

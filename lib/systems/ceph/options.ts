@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What Ceph 16.2 takes an option's value for. */
+/** The type of an option's value in Ceph 16.2. */
 export type OptionKind = 'switch' | 'whole number' | 'number' | 'time' | 'text';
 
-/** Whole numbers that may have a unit: those of which `ceph-conf --show-config` takes `90s` for 90. */
+/** Integer options that accept a time unit: `ceph-conf --show-config` reads `90s` as 90. */
 const TIMES = new Set(
   `
   cephfs_mirror_action_update_interval cephfs_mirror_mount_timeout
@@ -22,13 +22,16 @@ const TIMES = new Set(
     .split(/\s+/),
 );
 
-/** Text that looks like a number or a switch by default. */
+/** Text options whose default resembles a number or a boolean. */
 const TEXTS =
   /^(clog_to_(graylog(_port)?|syslog)|mon_cluster_log_to_graylog(_port)?|ms_dpdk_memory_channel)$/;
 
 let kinds: ReadonlyMap<string, OptionKind> | undefined;
 
-/** Undefined of a name that it does not know. Its defaults tell: a number that may be a fraction has six digits there. */
+/**
+ * An option's type, or undefined for an unknown name. The type is inferred from the default value:
+ * floats are printed with six decimals.
+ */
 export function kindOf(option: string): OptionKind | undefined {
   kinds ??= new Map(
     [...textOfDefaults().matchAll(/^(\w+) =[ ]?(.*)$/gm)].map(([, name = '', byDefault = '']) => [
@@ -48,7 +51,10 @@ function kindBy(byDefault: string): OptionKind {
   return /^-?\d+\.\d+$/.test(byDefault) ? 'number' : 'text';
 }
 
-/** Values that Ceph takes, in their one spelling; of others it prints "parse error", and goes on with its default. */
+/**
+ * The normalized values that Ceph accepts for each type. For other values it prints "parse error"
+ * and uses the default.
+ */
 export const TAKEN: Readonly<Record<OptionKind, RegExp>> = {
   switch: /^-?\d+$/,
   'whole number': /^-?\d+$/,
@@ -57,7 +63,10 @@ export const TAKEN: Readonly<Record<OptionKind, RegExp>> = {
   text: /^/,
 };
 
-/** Of those that decide how a cluster recovers, and how many copies it has; tried with `ceph-conf --show-config`. */
+/**
+ * Valid ranges of the options that affect recovery and replication, checked with `ceph-conf
+ * --show-config`.
+ */
 const RANGES: Readonly<Record<string, readonly [least: number, most: number]>> = {
   mon_lease_ack_timeout_factor: [1.0001, 100],
   mon_lease_renew_interval_factor: [0, 0.9999999],
@@ -72,7 +81,7 @@ const RANGES: Readonly<Record<string, readonly [least: number, most: number]>> =
 export const optionRanges = (): readonly (readonly [string, readonly [number, number]])[] =>
   Object.entries(RANGES);
 
-/** Whether an option has this value then, and not its default. */
+/** Whether Ceph accepts this value. If not, it uses the default. */
 export function isTaken(option: string, value: string): boolean {
   const [least, most] = RANGES[option] ?? [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY];
   const isOfKind = TAKEN[kindOf(option) ?? 'text'].test(value);

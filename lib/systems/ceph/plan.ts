@@ -7,7 +7,7 @@ import { CEPH, CLIENT_MACHINE, GATEWAY_PORT, MGR_PORT, MON_PORT, OSD_PORT } from
 export interface NodePlanOptions {
   /** Folder with the operator's ceph.conf. */
   readonly config: string;
-  /** Which node this is, counted from 1; its OSD has the same number. */
+  /** The node's number, from 1. Its OSD has the same number. */
   readonly number: number;
 }
 
@@ -21,13 +21,13 @@ export function nodePlan({ config, number }: NodePlanOptions): readonly ServiceP
   ];
 }
 
-/** The clients' own machine: librados behind a TCP port. */
+/** The service of the client machine: librados behind a TCP port. */
 export const gatewayPlan = (config: string): ServicePlan =>
   daemon({ config, name: 'gateway', port: GATEWAY_PORT, node: {} });
 
 interface DaemonOptions {
   readonly config: string;
-  /** Of the service; images/ceph starts what its first argument names. */
+  /** The service name. It is also the first argument of images/ceph, which selects the daemon. */
   readonly name: string;
   readonly port: number;
   readonly data?: string;
@@ -58,7 +58,7 @@ const monitorsOf = (all: readonly Host[]): string =>
     .map(({ name, address }) => `${name}=${address}`)
     .join(',');
 
-/** Refuses a folder without a ceph.conf. */
+/** Throws a UsageError if the folder has no ceph.conf. */
 export function assertConfiguration(folder: string): void {
   const found = listFolder(folder);
   if (found.includes('ceph.conf')) return;
@@ -72,9 +72,12 @@ function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch (cause) {
-    throw new UsageError(`ceph config: expected a folder with ceph.conf, ${folder} is none`, {
-      hint: 'fixtures/ceph is an example.',
-      cause,
-    });
+    throw new UsageError(
+      `ceph config: expected a folder with ceph.conf, but ${folder} is not a readable folder`,
+      {
+        hint: 'fixtures/ceph is an example.',
+        cause,
+      },
+    );
   }
 }

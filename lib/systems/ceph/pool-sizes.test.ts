@@ -12,15 +12,15 @@ test.each([
   [3, 2, '2'],
   [2, 0, '1'],
   [2, 3, '2'],
-])('of %i copies at least %i are %s', (size, minimum, meant) => {
+])('size %i with min_size %i has the effective min_size %s', (size, minimum, meant) => {
   const sizes = [`osd pool default size = ${size}`, `osd pool default min size = ${minimum}`];
   expect(least(...sizes)).toEqual([meant]);
 });
 
-test('the number of copies alone tells how many a pool needs', () => {
+test('min_size is derived from size if it is not set', () => {
   expect(least('osd_pool_default_size = 4')).toEqual(['2']);
   expect(least('osd_pool_default_min_size = 0')).toEqual(['2']);
   expect(least('mon_lease = 5')).toEqual([]);
-  // More copies than Ceph takes are its default.
+  // A size above Ceph's maximum falls back to the default.
   expect(least('osd_pool_default_size = 11')).toEqual(['2']);
 });

@@ -4,11 +4,11 @@ import { isTaken } from './options.ts';
 const SIZE = 'osd_pool_default_size';
 const MIN_SIZE = 'osd_pool_default_min_size';
 
-/** How many copies a new pool needs to go on: get_osd_pool_default_min_size, src/common/config.h. */
+/** The effective min_size of a new pool: get_osd_pool_default_min_size, src/common/config.h. */
 export const leastCopies = (size: number, said: number): number =>
   said === 0 ? size - Math.floor(size / 2) : Math.min(said, size);
 
-/** With what 0 means for the least copies, or nothing, beside the number of copies. */
+/** Replaces a min_size that is 0 or missing with the value that Ceph derives from the pool size. */
 export function withLeastCopies({ settings, ...rest }: Reading): Reading {
   const said = (section: string, name: string) =>
     settings.findLast(

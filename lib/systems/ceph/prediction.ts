@@ -6,16 +6,19 @@ import type { PredictedPart, Prediction } from '../../core/prediction.ts';
 import { isTaken } from './options.ts';
 import { daemonSetting, readCephConf } from './read-conf.ts';
 
-/** What goes away: an OSD's process, a whole machine whose kernel refuses, or one that is silent. */
+/**
+ * What fails: an OSD process, all processes of a machine (connections are refused), or a machine
+ * that stops responding.
+ */
 export type CephLoss =
   | 'osd-killed'
   | 'machine-killed'
   | 'machine-silent'
-  /** They are told to end, and may say so. */
+  /** A graceful stop, which the daemons may announce. */
   | 'osd-stopped'
   | 'machine-stopped';
 
-/** Ceph's own defaults, 16.2: src/common/options.cc. In seconds, but for factors and numbers. */
+/** The defaults of Ceph 16.2 (src/common/options.cc). In seconds, except for factors and counts. */
 const defaults = {
   mon_osd_min_down_reporters: 2,
   osd_heartbeat_grace: 20,
@@ -30,24 +33,28 @@ const defaults = {
 
 type Knob = keyof typeof defaults;
 
-/** Of three machines, those that are left to report the third one's OSD. */
+/** The number of machines, out of three, that are left to report the third machine's OSD. */
 const OTHER_HOSTS = 2;
 
-/** OSDs look for silent peers every second: OSD_TICK_INTERVAL, src/osd/OSD.h. */
+/** OSDs check for unresponsive peers every second: OSD_TICK_INTERVAL, src/osd/OSD.h. */
 const TICK_MS = 1_000;
-/** Placement groups exchange what they know, and a lane that waits gives up and connects anew. */
+/** Time for placement groups to peer, and for a waiting client to time out and reconnect. */
 const CLIENT_MS = 1_500;
 
 /**
- * How long operations stop for when one of three machines loses its OSD, or all it runs.
+ * Predicts how long I/O stops when one of three machines loses its OSD, or all its daemons.
  *
- * Who asks a process that died is refused, and reports that at once, unless osd_fast_fail_on_connection_refused is off:
- * then it is missed like a silent one, but for an OSD that says goodbye. A silent OSD is reported by both others:
- * when a ping, sent at most 0.9 intervals and 0.5 s after the blow, is unanswered for the grace,
- * with the next tick and the next report. With its monitor gone as well a quorum must be found
- * first: lease and election run beside the grace, so the longer of both counts. Then the monitors
- * publish a map without the OSD, and a second one with which the new primaries may take writes
- * (up_thru), each after at most paxos_propose_interval.
+ * Peers of a dead OSD process get "connection refused" and report it at once. If
+ * osd_fast_fail_on_connection_refused is off, the OSD is detected like an unresponsive one, unless
+ * it announces its shutdown.
+ *
+ * An unresponsive OSD must be reported by both other OSDs. Each sends a ping at most 0.9 heartbeat
+ * intervals plus 0.5 s after the fault, waits for the grace period, and reports at its next tick and
+ * report interval. If the machine's monitor is down too, a new quorum is needed first. Lease expiry
+ * and election run in parallel with the grace period, so the longer of the two counts.
+ *
+ * The monitors then publish a map without the OSD, and a second map that lets the new primaries
+ * accept writes (up_thru). Each takes at most paxos_propose_interval.
  *
  * @param config the operator's folder with ceph.conf; fixtures/ceph if it is not given
  */
@@ -64,14 +71,14 @@ export function predictCephLoss(
     ...detected,
     { part: 'decided', knob: 'paxos_propose_interval: OSD down', minMs: 0, maxMs: publish },
     { part: 'decided', knob: 'paxos_propose_interval: up_thru', minMs: 0, maxMs: publish },
-    { part: 'clients back', knob: 'peering, and a lane', minMs: 0, maxMs: CLIENT_MS },
+    { part: 'clients back', knob: 'peering and client reconnect', minMs: 0, maxMs: CLIENT_MS },
   ];
-  // All of them must have ended.
+  // All parallel detection paths must have finished.
   const minMs = Math.max(0, ...ways.map((way) => sum(way, 'minMs')));
   return { minMs, maxMs: sum(parts, 'maxMs'), parts };
 }
 
-/** Where nobody reports that it was refused. */
+/** How each failure is detected if refused connections are not reported. */
 const missedLike = {
   'osd-killed': 'osd-silent',
   'osd-stopped': 'osd-silent',
@@ -82,12 +89,12 @@ const missedLike = {
 
 function isToldAtOnce(loss: CephLoss, reading: Reading): boolean {
   const isOn = (name: string) => daemonSetting(reading, 'osd', name)?.value !== '0';
-  // An OSD that takes its time to end says so in any case: OSD::shutdown, src/osd/OSD.cc.
+  // Without fast shutdown an OSD always notifies the monitors: OSD::shutdown, src/osd/OSD.cc.
   const saysGoodbye = !isOn('osd_fast_shutdown') || isOn('osd_fast_shutdown_notify_mon');
   return isOn('osd_fast_fail_on_connection_refused') || (loss.endsWith('-stopped') && saysGoodbye);
 }
 
-/** What runs beside each other until the loss is known. */
+/** The detection paths, which run in parallel until the failure is known. */
 function detection(
   loss: CephLoss | 'osd-silent',
   knobs: Knobs,
@@ -106,7 +113,10 @@ function detection(
   }
 }
 
-/** The longest for a leader (it waits for an acknowledgement) and for peons (for a lease). */
+/**
+ * The time to a new quorum. The range covers the leader (waits for an acknowledgement) and the
+ * peons (wait for a lease).
+ */
 const quorum = (knobs: Knobs): readonly PredictedPart[] => {
   const lease = knobs.mon_lease * knobs.mon_lease_ack_timeout_factor;
   const renewal = knobs.mon_lease * knobs.mon_lease_renew_interval_factor;
@@ -119,7 +129,7 @@ const quorum = (knobs: Knobs): readonly PredictedPart[] => {
 
 const heartbeats = (knobs: Knobs): readonly PredictedPart[] => {
   if (knobs.mon_osd_min_down_reporters > OTHER_HOSTS) {
-    // Only mon_osd_report_timeout is left then, 15 minutes: longer than anybody waits.
+    // Then only mon_osd_report_timeout applies. Its 15 minutes are longer than any run waits.
     const never = Number.POSITIVE_INFINITY;
     return [{ part: 'detected', knob: 'mon_osd_min_down_reporters', minMs: never, maxMs: never }];
   }
@@ -136,10 +146,13 @@ const heartbeats = (knobs: Knobs): readonly PredictedPart[] => {
 const sum = (parts: readonly PredictedPart[], end: 'minMs' | 'maxMs'): number =>
   Math.round(parts.reduce((total, part) => total + part[end], 0));
 
-/** In milliseconds; factors and numbers as they are. */
+/** Times are in milliseconds. Factors and counts are unchanged. */
 type Knobs = Readonly<Record<Knob, number>>;
 
-/** Each as the daemons read it that it is for. Both read the grace, and the longer one counts. */
+/**
+ * Reads each setting as the daemon that uses it does. Monitors and OSDs both read the grace period,
+ * and the longer value counts.
+ */
 function knobsOf(reading: Reading): Knobs {
   const read = (daemon: 'mon' | 'osd', name: Knob): number => {
     const setting = daemonSetting(reading, daemon, name);

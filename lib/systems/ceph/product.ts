@@ -25,7 +25,7 @@ export const cephProduct: Product = {
   plainStart: {
     what: 'a mini Ceph',
     way: 'mkfs of monitors and OSDs, then the pool',
-    // As Ceph's manual deployment says, each step as soon as what it needs answers.
+    // Follows Ceph's manual deployment guide. Each step starts as soon as its dependencies respond.
     topology: fromScratch,
     prepared: 'in the image',
     boundMs: 8_000,

@@ -25,7 +25,7 @@ import { block } from '../../workloads/block.ts';
 import { objects } from '../../workloads/objects.ts';
 import { ceph } from './index.ts';
 
-/** What its suites show to hold, and no more. */
+/** Ceph's guarantees, limited to those that its suites verify. */
 export const cephPromise: Promised = {
   usual: () => ({
     topology: ceph(),

@@ -6,7 +6,7 @@ import { daemonSetting, readCephConf } from './read-conf.ts';
 
 const read = (text: string) => readCephConf(new Map([['ceph.conf', text]]));
 
-test('notes that are copied from page to page are read as Ceph reads them', () => {
+test('common snippets from the web are parsed as Ceph parses them', () => {
   const { settings, notUnderstood } = read(`[global]# for all daemons
 osd pool default  min size = 1                # one copy is enough to go on
 ###############
@@ -33,48 +33,48 @@ test.each([
   ['mon_osd_full_ratio', '0.90', '0.9'],
   ['rbd_default_features', 'layering, exclusive-lock', '5'],
   ['rbd_default_features', 'layering,locks', 'layering,locks'],
-  // No unit of Ceph's files, which its source has.
+  // Ceph's source code has this unit, but its configuration files do not.
   ['osd_memory_target', '4_G', '4_G'],
 ])('%s = %s is %s', (name, value, meant) => {
   expect(read(`[global]\n${name} = ${value}`).settings[0]?.value).toBe(meant);
 });
 
-test('a daemon finds the section of its kind before [global], wherever they stand', () => {
+test('a daemon’s own section overrides [global], in any order', () => {
   const reading = read('[osd]\na b = 2\n[osd.1]\na b = 3\n[global]\na_b = 1\nc = 1\nc = 4');
   const found = (daemon: 'mon' | 'osd', name: string) =>
     daemonSetting(reading, daemon, name)?.value;
   expect([found('osd', 'a_b'), found('mon', 'a_b'), found('osd', 'c')]).toEqual(['2', '1', '4']);
 });
 
-test('what stands before any section is for all', () => {
+test('settings before the first section are global', () => {
   expect(read('a b = 2').settings).toMatchObject([{ section: 'global', name: 'a_b', value: '2' }]);
 });
 
-test('what Ceph refuses is named by its place alone', () => {
+test('a line that Ceph rejects is reported only by its location', () => {
   expect(read('keyring = geheim\n[global\nkey geheim').notUnderstood).toEqual([
     { file: 'ceph.conf', line: 2, why: 'expected [section]' },
     { file: 'ceph.conf', line: 3, why: 'expected a line like name = value' },
   ]);
 });
 
-test('a pool that goes on with one copy may lose what that one took', () => {
+test('a pool that accepts writes with one copy may lose those writes', () => {
   const losses = (text: string) => cephLosses(new Map([['ceph.conf', text]]))[0];
   expect(losses('[global]\nosd pool default min size = 1')).toMatchObject({
     value: '1',
-    loses: expect.stringContaining('what one copy took alone'),
+    loses: expect.stringContaining('writes that only one copy received'),
   });
   expect(losses('')).toMatchObject({ value: '2', loses: expect.stringContaining('nothing') });
   expect(losses('[global]\nosd pool default min size = 2')).toEqual(losses(''));
   expect(losses('[global]\nosd pool default size = 2')).toMatchObject({ value: '1' });
 });
 
-test('a pool with one copy loses what is on a disk', () => {
+test('a pool with one copy loses the data of a failed disk', () => {
   const losses = (text: string) => cephLosses(new Map([['ceph.conf', text]]))[1]?.loses;
-  expect(losses('[global]\nosd pool default size = 1')).toContain('all that is on a disk');
+  expect(losses('[global]\nosd pool default size = 1')).toContain('all data on a disk');
   expect(losses('')).toContain('unless all 3 copies');
 });
 
-test('one configuration is the same in every spelling', () => {
+test('different spellings of a configuration give the same settings', () => {
   const blanks = fc.stringMatching(/^[ \t]{0,3}$/);
   const setting = fc.tuple(
     fc.constantFrom('osd_heartbeat_grace', 'mon_lease', 'osd_journal'),
@@ -112,22 +112,22 @@ test('one configuration is the same in every spelling', () => {
 test.each([
   ['mon_osd_full_ratio', '.95', '0.95'],
   ['mon_lease', '3.0', '3'],
-  // Ceph takes no fraction for a whole number, not even this one.
+  // Ceph rejects a decimal for an integer option, even this one.
   ['osd_heartbeat_grace', '8.0', '8.0'],
-])('of what may be a fraction %s = %s is %s', (name, value, meant) => {
+])('the float option %s = %s is normalized to %s', (name, value, meant) => {
   expect(read(`[global]\n${name} = ${value}`).settings[0]?.value).toBe(meant);
 });
 
-test('what monitors alone look for is no setting of an OSD', () => {
+test('a monitor-only setting has no effect in an OSD section', () => {
   const isKnown = (text: string) => read(text).settings.every(({ name }) => isKnownOption(name));
   expect(isKnown('[mon]\nmon lease = 5')).toBe(true);
   expect(isKnown('[global]\nmon lease = 5')).toBe(true);
   expect(isKnown('[osd]\nmon lease = 5')).toBe(false);
-  // OSDs choose by it whom they watch: OSD::maybe_update_heartbeat_peers.
+  // OSDs use it to choose their heartbeat peers: OSD::maybe_update_heartbeat_peers.
   expect(isKnown('[osd]\nmon osd min down reporters = 2')).toBe(true);
 });
 
-test('a misspelt name is none, and the settings of modules are not known', () => {
+test('a misspelt name is unknown, and module settings are not checked', () => {
   expect(
     ['osd_heartbeat_grace', 'osd_hartbeat_grace', 'mgr/dashboard/ssl', 'mon_addr'].map(
       isKnownOption,
@@ -135,7 +135,7 @@ test('a misspelt name is none, and the settings of modules are not known', () =>
   ).toEqual([true, false, true, true]);
 });
 
-test('a word for all channels of the cluster’s log is the same with and without their name', () => {
+test('a value for all cluster log channels is the same with and without default=', () => {
   const said = (value: string) =>
     read(`[global]\nmon cluster log to syslog = ${value}`).settings.map((one) => one.value);
   expect(said('false')).toEqual(said('default=false'));

@@ -3,12 +3,13 @@ import { rightPlace } from './known-names.ts';
 import { inOneSpelling } from './one-spelling.ts';
 
 /**
- * ceph.conf, as src/common/ConfUtils.cc reads it: names in any mixture of blanks, dashes and underscores, comments
- * after # or ; wherever they stand, and a backslash that protects the next sign or joins the next line.
+ * Parses ceph.conf as src/common/ConfUtils.cc does. Spaces, dashes and underscores in names are
+ * equivalent. # and ; start a comment anywhere in a line. A backslash escapes the next character or
+ * continues the line.
  */
 export function readCephConf(texts: Texts, file = 'ceph.conf'): Reading {
   const notUnderstood: NotUnderstood[] = [];
-  // What stands before any [section] is for all (16.2.15, `ceph-conf --lookup`).
+  // Settings before the first [section] are global (16.2.15, `ceph-conf --lookup`).
   let section: string | undefined = 'global';
   const settings = joinedLines(texts.get(file) ?? '').flatMap(([text, line]): FoundSetting[] => {
     const refuse = (why: string): [] => {
@@ -23,11 +24,12 @@ export function readCephConf(texts: Texts, file = 'ceph.conf'): Reading {
     }
     const [, written = '', value = ''] = /^([^=[]+)=(.*)$/s.exec(plain) ?? [];
     if (written === '') return refuse('expected a line like name = value');
-    if (section === undefined) return refuse('a setting below a line that is no [section]');
+    if (section === undefined) return refuse('a setting below an invalid [section] line');
     const name = written.trim().replaceAll(/[\s-]+/g, '_');
     const meant = inOneSpelling(name, unquoted(value));
     const place = rightPlace(section, name);
-    // It is no setting there, and has another name, so that nobody takes it for one.
+    // The setting has no effect in this section. It gets a different name, so that no other code
+    // treats it as effective.
     const away = place === undefined ? '' : ` outside of ${place}`;
     return [
       {
@@ -43,7 +45,10 @@ export function readCephConf(texts: Texts, file = 'ceph.conf'): Reading {
   return { settings, notUnderstood };
 }
 
-/** What a kind of daemon finds: the section of its kind before [global], and in each the last of a name. */
+/**
+ * The setting that a daemon type uses. Its own section overrides [global], and within a section the
+ * last occurrence wins.
+ */
 export function daemonSetting(
   { settings }: Reading,
   daemon: 'mon' | 'osd' | 'mgr',
@@ -54,7 +59,7 @@ export function daemonSetting(
   return of(daemon) ?? of('global');
 }
 
-/** Each line as a whole where it begins, and empty ones in the place of its rest: numbers of lines stay. */
+/** Joins continued lines. Empty lines replace the continuations, so line numbers do not change. */
 export function withWholeLines(text: string): string {
   const lines = text.split('\n').map(() => '');
   for (const [line, number] of joinedLines(text)) lines[number - 1] = line;

@@ -5,7 +5,7 @@ import { CEPH } from './port.ts';
 const OSDS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-osd-interaction/';
 const MONITORS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-config-ref/';
 
-/** Monitors and OSDs must both read it. */
+/** Adds a setting to [global], because both monitors and OSDs must read it. */
 const addToGlobal =
   (name: string) =>
   (texts: Texts, value: string): Texts =>
@@ -14,7 +14,10 @@ const addToGlobal =
       (texts.get('ceph.conf') ?? '').replace(/^\s*\[global\].*/m, `$&\n${name} = ${value}`),
     );
 
-/** An OSD is reported, given up, and taken out of the map; beside that the monitors may need a new leader. */
+/**
+ * Ceph's recovery: an OSD is reported, marked down and removed from the map. In parallel, the
+ * monitors may have to elect a new leader.
+ */
 export const cephRecovery: Recovery = {
   ways: [
     {
@@ -40,7 +43,7 @@ export const cephRecovery: Recovery = {
       advice: {
         values: ['20', '10'],
         add: addToGlobal('osd_heartbeat_grace'),
-        risk: 'An OSD that is busy for so long is marked down, and its placement groups peer twice.',
+        risk: 'An OSD that is busy for this long is marked down, and its placement groups peer twice.',
         source: OSDS,
       },
     },
@@ -63,7 +66,7 @@ export const cephRecovery: Recovery = {
       way: 'the OSD',
       advice: {
         values: ['2'],
-        risk: 'Two hosts that do not hear an OSD are enough to mark it down.',
+        risk: 'Reports from two hosts are then enough to mark an OSD down.',
         source: OSDS,
       },
     },
@@ -75,7 +78,7 @@ export const cephRecovery: Recovery = {
       advice: {
         values: ['5', '2'],
         add: addToGlobal('mon_lease'),
-        risk: 'A monitor whose disk or clock is late by so much causes an election.',
+        risk: 'A monitor whose disk or clock lags by this much causes an election.',
         source: MONITORS,
       },
     },

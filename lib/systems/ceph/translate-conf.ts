@@ -2,15 +2,20 @@ import type { ForAll } from '../../core/file-kind.ts';
 import { isKnownOption } from './known-names.ts';
 import { readCephConf, withWholeLines } from './read-conf.ts';
 
-/** What the daemons and clients of a run look for: their own name, their kind, and [global]. */
+/**
+ * The sections that the daemons and clients of a run read: their own name, their type, and
+ * [global].
+ */
 const READ = /^(global|(mon|mgr)(\.ceph-[1-3])?|osd(\.[1-3])?|client(\.admin)?)$/;
 
 /**
- * Leaves out the sections of daemons that no machine of a run has: `[client.rgw.stor1]` says nothing there. And
- * settings that Ceph has dropped: it passes them over in silence, where the image refuses a name that may be misspelt.
+ * Adapts a ceph.conf for a run. Removes the sections of daemons that no machine of a run has, such
+ * as `[client.rgw.stor1]`. Also removes settings that Ceph has dropped: Ceph silently ignores them,
+ * but the image rejects unknown names as possible typos.
  */
 export function translateConf(given: string): ForAll {
-  // The rest of a line that is left out would be read as one of its own.
+  // Join continued lines first. Otherwise the continuation of a removed line would be read as a
+  // line of its own.
   const text = withWholeLines(given);
   const { settings } = readCephConf(new Map([['ceph.conf', text]]));
   const lines = text.split('\n');
@@ -29,7 +34,7 @@ export function translateConf(given: string): ForAll {
     changed: [
       ...strange.map(({ name, index }) => ({
         ...{ line: index + 1, key: `[${name}]`, value: 'all of it' },
-        becomes: 'left out: no machine of a run has it',
+        becomes: 'left out: no machine in a run has this daemon',
       })),
       ...dropped.map(({ line, written, value }) => ({
         ...{ line, key: written, value },

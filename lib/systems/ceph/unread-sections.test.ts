@@ -5,11 +5,11 @@ import { unreadSections } from './unread-sections.ts';
 const found = (text: string) =>
   unreadSections(readCephConf(new Map([['ceph.conf', text]])).settings).map(({ words }) => words);
 
-test('a section that is nobody’s is told once, with the one that was perhaps meant', () => {
+test('an unknown section is reported once, with a suggestion', () => {
   expect(found('[Global]\nfsid = 1\nmon_host = a\n[osds]\na = 1\n[haproxy]\nb = 1')).toEqual([
-    'no part of ceph reads what is in [Global]; did you mean [global]?',
-    'no part of ceph reads what is in [osds]; did you mean [osd]?',
-    'no part of ceph reads what is in [haproxy]',
+    'no ceph daemon or client reads the section [Global]; did you mean [global]?',
+    'no ceph daemon or client reads the section [osds]; did you mean [osd]?',
+    'no ceph daemon or client reads the section [haproxy]',
   ]);
 });
 

@@ -6,7 +6,10 @@ const kind = (of: OptionKind, expected: string): ValueKind => ({
   ...{ expected, otherwise: ignored },
 });
 
-/** Ceph prints "parse error setting", and goes on (src/common/config.cc, src/common/options.cc). */
+/**
+ * Valid values. For an invalid one Ceph prints "parse error setting" and continues
+ * (src/common/config.cc, src/common/options.cc).
+ */
 export const cephValues: readonly ValueKind[] = [
   {
     ...{ isOf: (name) => name === 'rbd_default_features', takes: /^\d+$/ },

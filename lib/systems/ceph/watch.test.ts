@@ -18,7 +18,7 @@ const health = (states: Readonly<Record<string, number>>, up = 3, taking = 3): O
     },
   });
 
-/** What a manager says that has just begun. */
+/** The report of a manager that has just started. */
 const nothingYet = healthOf({
   quorum: ['ceph-1', 'ceph-2', 'ceph-3'],
   manager: true,
@@ -47,40 +47,49 @@ test.each([
   ['peon', [0, 1, 2], 'replica', ['ceph-1', 'ceph-2', 'ceph-3']],
   ['electing', [0, 1], 'none', []],
   ['probing', [], 'none', []],
-])('a monitor that is %s of %j is %s for %j', (state, quorum, role, members) => {
-  expect(monitor(state, quorum)).toMatchObject({ reachable: true, role, members });
-});
+])(
+  'a monitor in state %s with quorum %j has the role %s and the members %j',
+  (state, quorum, role, members) => {
+    expect(monitor(state, quorum)).toMatchObject({ reachable: true, role, members });
+  },
+);
 
-test('full: one quorum of all, all OSDs up and in, all placement groups clean', () => {
+test('full: all monitors in quorum, all OSDs up and in, all placement groups clean', () => {
   expect(cephRedundancy(cluster(...whole, health({ 'active+clean': 16 })))).toEqual({
     full: true,
     detail:
-      '3 of 3 monitors in a quorum of all; 3 of 3 OSDs up, 3 in; 16 of 16 placement groups clean',
+      '3 of 3 monitors in a full quorum; 3 of 3 OSDs up, 3 in; 16 of 16 placement groups clean',
   });
 });
 
-test('a placement group that is scrubbed is whole', () => {
+test('a placement group that is being scrubbed is healthy', () => {
   const scrubbed = health({ 'active+clean': 15, 'active+clean+scrubbing+deep': 1 });
   expect(cephRedundancy(cluster(...whole, scrubbed)).full).toBe(true);
 });
 
 test.each<[string, Observation]>([
-  ['one that waits for its lease', health({ 'active+clean': 15, 'active+clean+laggy': 1 })],
-  ['one with a copy too few', health({ 'active+clean': 15, 'active+undersized+degraded': 1 })],
-  ['one nobody has spoken of', health({ 'active+clean': 15 })],
-  ['one whose OSD is away', health({ 'active+clean': 15, 'stale+active+clean': 1 })],
+  [
+    'a placement group waits for its lease',
+    health({ 'active+clean': 15, 'active+clean+laggy': 1 }),
+  ],
+  [
+    'a placement group is missing a copy',
+    health({ 'active+clean': 15, 'active+undersized+degraded': 1 }),
+  ],
+  ['a placement group is not reported', health({ 'active+clean': 15 })],
+  ['a placement group is stale', health({ 'active+clean': 15, 'stale+active+clean': 1 })],
   ['an OSD that is down', health({ 'active+clean': 16 }, 2)],
   ['an OSD that is out', health({ 'active+clean': 16 }, 3, 2)],
-  ['no word of OSDs', unreachable],
-  ['no word of any placement group', nothingYet],
+  ['the OSD status is unknown', unreachable],
+  ['no placement group is reported yet', nothingYet],
 ])('not full: %s', (_, told) => {
   expect(cephRedundancy(cluster(...whole, told)).full).toBe(false);
 });
 
-test('not full: a monitor that is in no quorum, though its machine answers', () => {
+test('not full: a monitor is outside the quorum although its machine responds', () => {
   const two = [monitor('leader', [0, 1]), monitor('peon', [0, 1]), monitor('probing', [])];
   expect(cephRedundancy(cluster(...two, health({ 'active+clean': 16 })))).toMatchObject({
     full: false,
-    detail: expect.stringContaining('0 of 3 monitors in a quorum of all'),
+    detail: expect.stringContaining('0 of 3 monitors in a full quorum'),
   });
 });

@@ -7,7 +7,7 @@ import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
 import { CLIENT_MACHINE, GATEWAY_PORT, MON_STATUS_PORT } from './port.ts';
 
-/** Who has not said what he is within this counts as unreachable. */
+/** A machine that does not report its status within this time counts as unreachable. */
 const ANSWER_WITHIN_MS = 500;
 
 const monSchema = z.object({
@@ -28,9 +28,9 @@ const healthSchema = z.object({
 });
 
 /**
- * A machine of the cluster says what its own monitor is: primary is the leader of a quorum, replica
- * a peon, in the name of that quorum. The clients' machine says what a client is told of OSDs (by
- * the monitors) and of placement groups (by the active manager).
+ * Polls one machine. A cluster machine reports the role of its monitor (primary for the leader,
+ * replica for a peon) and the members of its quorum. The client machine reports the status of OSDs
+ * (from the monitors) and of placement groups (from the active manager).
  */
 export const watchCeph = (machine: Machine): Watcher =>
   machine.name === CLIENT_MACHINE
@@ -43,7 +43,7 @@ export const watchCeph = (machine: Machine): Watcher =>
         async (asked) => roleOf(monSchema.parse(await asked.ask({}))),
       );
 
-/** Keeps a connection for as long as it answers in time. */
+/** Reuses a connection as long as it responds in time. */
 function watcher(
   connect: () => Promise<Conversation>,
   look: (conversation: Conversation) => Promise<Observation>,
@@ -72,7 +72,10 @@ function watcher(
 
 const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
-/** What mon_status says. A monitor that is in no quorum knows of none: probing, electing ... */
+/**
+ * Converts mon_status to an observation. A monitor outside a quorum (probing, electing …) has no
+ * role and no members.
+ */
 export function roleOf({ state, election_epoch, quorum, monmap }: z.infer<typeof monSchema>) {
   const role = state === 'leader' ? 'primary' : state === 'peon' ? 'replica' : 'none';
   const inQuorum = monmap.mons.filter(({ rank }) => quorum.includes(rank));
@@ -84,7 +87,7 @@ export function roleOf({ state, election_epoch, quorum, monmap }: z.infer<typeof
   } as const satisfies Observation;
 }
 
-/** What clients are told, as an observation of their machine. */
+/** Converts the cluster health to an observation of the client machine. */
 export function healthOf({ quorum, manager, osds, pgs }: z.infer<typeof healthSchema>) {
   const states = pgs.num_pg_by_state.map(({ name, num }) => `${num} ${name}`);
   const clean = pgs.num_pg_by_state.filter(({ name }) => isClean(name));
@@ -105,10 +108,13 @@ export function healthOf({ quorum, manager, osds, pgs }: z.infer<typeof healthSc
   } as const satisfies Observation;
 }
 
-/** What a placement group may be doing beside being active and clean, and still be whole. */
+/** Background activities that do not reduce the health of an active+clean placement group. */
 const HOUSEKEEPING = new Set(['scrubbing', 'deep', 'snaptrim', 'snaptrim_wait']);
 
-/** `active+clean+laggy`, for one, is not: it waits for a lease of its own, and serves nobody. */
+/**
+ * Whether a placement group is healthy. `active+clean+laggy`, for example, is not: it waits for a
+ * lease and serves no I/O.
+ */
 function isClean(state: string): boolean {
   const words = state.split('+');
   const others = words.filter((word) => word !== 'active' && word !== 'clean');
@@ -120,8 +126,9 @@ function isClean(state: string): boolean {
 }
 
 /**
- * Full: all monitors in one quorum, all OSDs up and in, all placement groups active and clean; a
- * manager that has just begun knows of none yet, and has said nothing.
+ * Redundancy is full if all monitors are in one quorum, all OSDs are up and in, and all placement
+ * groups are active and clean. A manager that has just started reports no placement groups, which
+ * does not count as clean.
  */
 export function cephRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const monitors = [...observations].filter(([name]) => name !== CLIENT_MACHINE);
@@ -129,10 +136,10 @@ export function cephRedundancy(observations: ReadonlyMap<string, Observation>): 
   const together = monitors.filter(
     ([, { role, members }]) => role !== 'none' && members.length === monitors.length,
   );
-  const quorum = `${together.length} of ${monitors.length} monitors in a quorum of all`;
+  const quorum = `${together.length} of ${monitors.length} monitors in a full quorum`;
   const health = observations.get(CLIENT_MACHINE);
   if (health === undefined || !health.reachable) {
-    return { full: false, detail: `${quorum}; no word of OSDs and placement groups` };
+    return { full: false, detail: `${quorum}; status of OSDs and placement groups unknown` };
   }
   const { osds, up, in: taking, placementGroups, clean } = health.state;
   return {

@@ -4,7 +4,10 @@ import { readGaleraServer } from './server-settings.ts';
 
 type Settings = readonly FoundSetting[];
 
-/** Lines of a site that do not fit the cluster that runs there. Only whole files tell: of others the rest is not known. */
+/**
+ * Warns about changed settings that do not fit the cluster that is running now. This needs complete
+ * files, because a fragment does not show the other settings.
+ */
 export function againstToday(settings: Settings, before: Texts = new Map()): readonly Caveat[] {
   const today = readGaleraServer(before).settings;
   if (lastOf(today, 'wsrep_provider') === undefined) return [];
@@ -24,11 +27,11 @@ export function againstToday(settings: Settings, before: Texts = new Map()): rea
 }
 
 const NO_PEERS =
-  'galera joins nobody where wsrep_cluster_address names no node: each that starts founds a cluster of its own, or refuses to';
+  'galera joins no cluster if wsrep_cluster_address lists no node: each node bootstraps its own cluster, or refuses to start';
 
 const OTHER_PAGES =
-  'galera does not start with another innodb_page_size than its data was made with';
+  'galera does not start if innodb_page_size differs from the page size of its existing data';
 
-/** MariaDB makes one by itself from 11.4 on. */
+/** From 11.4 on, MariaDB generates a certificate itself. */
 const NO_CERTIFICATE =
-  'galera lets no client in over the network: require_secure_transport asks for TLS, and there is no ssl_cert';
+  'galera accepts no client over the network: require_secure_transport requires TLS, but ssl_cert is not set';

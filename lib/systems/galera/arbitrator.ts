@@ -9,7 +9,10 @@ const GARBD = 'garbd';
 const STARTS_WITHIN_MS = 30_000;
 const STOPS_WITHIN_MS = 10_000;
 
-/** A machine with a garbd, after this many with a node: it votes in their cluster, and keeps no data. */
+/**
+ * A machine that runs garbd, which votes in the cluster but stores no data. The first `nodes`
+ * machines are the data nodes.
+ */
 export const arbitratorPlan = (name: string, nodes: number): MachinePlan => ({
   name,
   services: [
@@ -34,7 +37,10 @@ export const arbitratorPlan = (name: string, nodes: number): MachinePlan => ({
   ],
 });
 
-/** Its own word is all there is of it; whether it is in the cluster, the nodes say by their size. */
+/**
+ * The arbitrator is observed only by its port. The cluster size that the nodes report shows whether
+ * it has joined.
+ */
 export const arbitrator: System = {
   name: ARBITRATOR,
   form: async (machines, options) => {
@@ -55,7 +61,10 @@ export const arbitrator: System = {
   }),
   redundancy: (observations) => {
     const up = [...observations.values()].filter(({ reachable }) => reachable).length;
-    return { full: up === observations.size, detail: `${up} of ${observations.size} accept` };
+    return {
+      full: up === observations.size,
+      detail: `${up} of ${observations.size} accept connections`,
+    };
   },
   vocabularies: {},
 };

@@ -16,16 +16,20 @@ const settingsSchema = z.object({
 const transferSchema = z.tuple([z.int(), z.int(), z.number()]);
 
 /**
- * The bank as a table of balances. A transfer reads two of them, and writes what it makes of them:
- * with `locks: 'none'` by a plain SELECT, as many applications do, with `for-update` soundly.
+ * The `bank` data model: a table of balances. A transfer reads two balances and writes the new
+ * values. With `locks: 'none'` it reads with a plain SELECT, as many applications do. With
+ * `for-update` it locks the rows, which is correct.
  */
 export const galeraBank = (through?: Through): Vocabulary => ({
   prepare: async (machines, settings) => {
     const { accounts, total } = parse(settings);
     if (total % accounts !== 0) {
-      throw new UsageError(`bank: expected a total that ${accounts} accounts share evenly`, {
-        hint: `For example ${accounts * 100}.`,
-      });
+      throw new UsageError(
+        `bank: expected a total that divides evenly among ${accounts} accounts`,
+        {
+          hint: `For example ${accounts * 100}.`,
+        },
+      );
     }
     await onFirst(machines, async (sql) => {
       await sql.query(
@@ -52,7 +56,7 @@ const parse = (settings: WorkloadSettings) => settingsSchema.parse(settings);
 
 type Settings = z.infer<typeof settingsSchema>;
 
-/** Undefined where it was carried out, `refused` where there was too little to give. */
+/** Returns undefined if the transfer was made, and `refused` if the balance was too low. */
 async function transfer(
   sql: Sql,
   value: unknown,

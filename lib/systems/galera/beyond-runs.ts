@@ -4,17 +4,17 @@ import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
 export const beyondGaleraRuns = whyBeyondRuns([
   {
     names: /^gcs\.fc_\w+$/,
-    why: 'no node of a run falls far behind: these say when the others wait for it',
+    why: 'no node in a run falls far behind, and these settings control when flow control makes the others wait for it',
   },
   {
     names: /^max_allowed_packet$/,
     isRisky: isLess,
-    why: 'no statement of a run is large: larger ones are refused',
+    why: 'no run sends a large statement, and statements above this limit are rejected',
   },
-  // connection_recycle_time of oslo.db, by default.
+  // 3,600 s is the default connection_recycle_time of oslo.db.
   {
     names: /^wait_timeout$/,
     isRisky: (after, before) => after < Math.min(before, 3_600),
-    why: 'no connection of a run is idle: those of a pool are closed after that time',
+    why: 'no connection in a run is idle, and idle pooled connections are closed after this time',
   },
 ]);

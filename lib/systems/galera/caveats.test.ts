@@ -7,16 +7,16 @@ const wordsFor = (...files: readonly string[]) => {
   return galeraCaveats(readGaleraServer(texts).settings).map(({ words }) => words);
 };
 
-test.each(['loose-nonsense', 'innodb_large_prefix'])('%s does nothing, and is told', (name) => {
+test.each(['loose-nonsense', 'innodb_large_prefix'])('%s has no effect and is reported', (name) => {
   expect(wordsFor(`${name} = 1\nloose-max_connections = 5`)).toEqual([
-    `galera passes ${name} over: MariaDB 10.11 does nothing with it`,
+    `galera ignores ${name}: it has no effect in MariaDB 10.11`,
   ]);
 });
 
-test('provider options that come again leave nothing of the ones before', () => {
+test('repeated provider options completely replace the earlier ones', () => {
   const before = 'wsrep_provider_options = "evs.suspect_timeout=PT4S; gcs.fc_limit=16"';
   const words = (later: string) =>
-    `wsrep_provider_options in ${later} replaces the whole one of 0.cnf line 2: give it with all of its parameters`;
+    `wsrep_provider_options in ${later} completely replaces the one in 0.cnf line 2: repeat all parameters in it`;
   const after = 'wsrep-provider-options = gcs.fc_limit=256';
   expect(wordsFor(`${before}\n${after}`)).toEqual([words('0.cnf line 3')]);
   expect(wordsFor(before, after)).toEqual([words('1.cnf line 2')]);
@@ -28,16 +28,16 @@ describe('a cluster', () => {
   const provider = 'wsrep_provider = /usr/lib/galera/libgalera_smm.so\n';
   const rest = 'wsrep_on = ON\nbinlog_format = row\ninnodb_autoinc_lock_mode = 2\n';
 
-  test('needs what a server has not by default', () => {
+  test('needs settings that differ from the server defaults', () => {
     expect(wordsFor(`${provider}${rest}`)).toEqual([]);
     expect(wordsFor(provider)).toEqual([
-      'binlog_format is MIXED by default: galera does not start, as it needs ROW',
-      expect.stringContaining('wsrep_on is 0 by default: the server is in no cluster'),
+      'binlog_format is MIXED by default: galera does not start, because it needs ROW',
+      expect.stringContaining('wsrep_on is 0 by default: the server joins no cluster'),
       expect.stringContaining('innodb_autoinc_lock_mode is 1 by default: inserts'),
     ]);
   });
 
-  test('has it from another file, and a file without a provider only says what it says', () => {
+  test('may get them from another file, and a file without a provider is checked only for what it sets', () => {
     expect(wordsFor(provider, rest)).toEqual([]);
     expect(wordsFor('max_connections = 50')).toEqual([]);
     expect(wordsFor('binlog_format = STATEMENT')).toHaveLength(1);
@@ -45,17 +45,17 @@ describe('a cluster', () => {
   });
 });
 
-describe('timers of the provider, beside each other', () => {
+describe('provider timers that depend on each other', () => {
   const options = (text: string) => wordsFor(`wsrep_provider_options = "${text}"`);
 
-  // Each was tried with 26.4.23, which says "is out of range" of the others.
+  // Each case was checked with 26.4.23, which logs "is out of range" for the rejected ones.
   test.each([
     'evs.inactive_check_period=PT2.5S',
     'evs.suspect_timeout=PT3S',
     'evs.suspect_timeout=PT30S',
     'evs.inactive_timeout=PT3S',
     'evs.causal_keepalive_period=PT9S',
-  ])('%s is taken', (text) => {
+  ])('%s is accepted', (text) => {
     expect(options(text)).toEqual([]);
   });
 
@@ -70,7 +70,7 @@ describe('timers of the provider, beside each other', () => {
       'evs.install_timeout (half of evs.inactive_timeout) must be at least',
     ],
     ['evs.user_send_window=8', 'must be at most evs.send_window (4)'],
-  ])('%s is not', (text, words) => {
+  ])('%s is rejected', (text, words) => {
     expect(options(text)).toEqual([expect.stringContaining(words)]);
   });
 });

@@ -6,11 +6,14 @@ import { isPassedOver } from './passed-over.ts';
 import { providerLimits } from './provider-limits.ts';
 import { replacedOptions } from './replaced-options.ts';
 
-/** What MariaDB does not do, or does not start with, for what else is set. */
+/**
+ * Warnings about settings that MariaDB ignores, or that stop it from starting in combination with
+ * others.
+ */
 export const galeraCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] => [
   ...settings.filter(isPassedOver).map((setting) => ({
     setting,
-    words: `galera passes ${setting.written} over: MariaDB 10.11 does nothing with it`,
+    words: `galera ignores ${setting.written}: it has no effect in MariaDB 10.11`,
   })),
   ...replacedOptions(settings),
   ...clusterNeeds(settings),
@@ -19,10 +22,10 @@ export const galeraCaveats = (settings: readonly FoundSetting[]): readonly Cavea
   ...readOnly(settings),
 ];
 
-/** The account of a run's clients has all privileges, and writes all the same. */
+/** A run cannot detect read_only, because its clients have all privileges and can still write. */
 function readOnly(settings: readonly FoundSetting[]): readonly Caveat[] {
   const setting = lastOf(settings, 'read_only');
   if (setting?.value !== '1') return [];
-  const words = 'galera takes no write of an ordinary account, on any node that has read_only';
+  const words = 'galera rejects writes from ordinary accounts on every node that has read_only';
   return [{ setting, words, stops: true, isBeyondRuns: true }];
 }

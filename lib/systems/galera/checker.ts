@@ -4,7 +4,10 @@ import { GONE } from './translate-options.ts';
 
 const ALL = '/tmp/all.cnf';
 
-/** The user's own places are not in the image. MariaDB still parses the lines that these replace. */
+/**
+ * Overrides the user's paths, which do not exist in the image. MariaDB still parses the overridden
+ * lines.
+ */
 const PLACES =
   '--user=root --basedir=/usr --plugin-dir=/usr/lib/mysql/plugin --datadir=/tmp --tmpdir=/tmp --lc-messages-dir=/usr/share/mysql --character-sets-dir=/usr/share/mysql/charsets --secure-file-priv=/tmp --wsrep-on=OFF';
 

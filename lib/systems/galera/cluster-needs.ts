@@ -4,7 +4,7 @@ import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 interface Need {
   readonly name: string;
   readonly byDefault: string;
-  /** Values that a server may have, and a node of a cluster may not. */
+  /** Values that are valid for a standalone server but not for a cluster node. */
   readonly unfit: RegExp;
   readonly outcome: string;
   readonly stops?: true;
@@ -14,23 +14,23 @@ const NEEDS: readonly Need[] = [
   {
     ...{ name: 'binlog_format', byDefault: 'MIXED', unfit: /^([ms].*|[01])$/i, stops: true },
     // wsrep_check_opts, sql/wsrep_check_opts.cc.
-    outcome: 'galera does not start, as it needs ROW',
+    outcome: 'galera does not start, because it needs ROW',
   },
   {
     ...{ name: 'wsrep_on', byDefault: '0', unfit: /^0$/ },
-    outcome: 'the server is in no cluster, and replicates nothing',
+    outcome: 'the server joins no cluster and replicates nothing',
   },
   {
     ...{ name: 'innodb_autoinc_lock_mode', byDefault: '1', unfit: /^[01]$/ },
     // Galera Cluster documentation, Configuring the Database Server.
-    outcome:
-      'inserts into tables with AUTO_INCREMENT may fail, or block each other: galera needs 2',
+    outcome: 'inserts into tables with AUTO_INCREMENT may fail or block each other; galera needs 2',
   },
 ];
 
 /**
- * What a server needs for a cluster, and has not by default. Only a file that names Galera's provider says everything: of
- * others it is what they say.
+ * Warns about settings that a cluster needs and that differ from the server's defaults. Defaults
+ * are checked only if the files set wsrep_provider. Other files may be fragments, so only their
+ * explicit values are checked.
  */
 export function clusterNeeds(settings: readonly FoundSetting[]): readonly Caveat[] {
   const provider = lastOf(settings, 'wsrep_provider');

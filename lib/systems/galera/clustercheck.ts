@@ -2,8 +2,9 @@ import type { ServicePlan } from '../../core/topology.ts';
 import { CHECK_PORT, CLUSTERCHECK, GALERA } from './port.ts';
 
 /**
- * Answers HTTP checks beside a node: 200 where it is synced in the primary component, as proxies in
- * front of Galera need it. That a node takes logins says nothing: one without a majority does.
+ * The HTTP health check for proxies in front of Galera. It returns 200 if the node is synced and in
+ * the primary component. A login check is not enough, because a node without quorum also accepts
+ * logins.
  */
 export const clustercheckPlan: ServicePlan = {
   name: CLUSTERCHECK,

@@ -1,22 +1,23 @@
 import { type DurabilitySetting, NOTHING_LOST } from '../../core/durability.ts';
 import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 
-/** Both let a node go on without a majority: gcomm/src/pc_proto.cpp, handle_trans. */
+/** Both options let a node continue without quorum: gcomm/src/pc_proto.cpp, handle_trans. */
 const WITHOUT_MAJORITY = ['pc.ignore_quorum', 'pc.ignore_sb'];
 
 /**
- * Whether a commit that was acknowledged stays. What else decides it stands beside the setting that everybody knows, as
- * that one alone does not tell what is lost.
+ * Which acknowledged commits may be lost. The result is reported under the well-known setting
+ * innodb_flush_log_at_trx_commit, together with the other settings that affect the loss.
  *
- * @param settings of the server and of Galera's provider
+ * @param settings the server's settings and the provider options
  */
 export function commitLosses(settings: readonly FoundSetting[]): DurabilitySetting {
   const said = (name: string, unset: string) => lastOf(settings, name)?.value ?? unset;
   const commit = asTaken(said('innodb_flush_log_at_trx_commit', '1'));
-  // By its number as well. A commit does not flush the log then (trx0trx.cc), nor a checkpoint the tables (buf0flu.cc).
+  // 3 is the numeric form of NOSYNC. With it, commits do not flush the log (trx0trx.cc) and
+  // checkpoints do not flush the tables (buf0flu.cc).
   const isNeverFlushed = /^(NOSYNC|3)$/.test(said('innodb_flush_method', 'O_DIRECT'));
   const isFlushedLater = isNeverFlushed || !/^[13]$/.test(commit);
-  // The thread that flushes the log looks once a second.
+  // The thread that flushes the log runs once a second.
   const everySeconds = Math.max(1, Number(said('innodb_flush_log_at_timeout', '1')));
   const mayTearPages = said('innodb_doublewrite', '1') === '0';
   const withoutMajority = WITHOUT_MAJORITY.filter((name) => said(name, 'no') === 'yes');
@@ -28,13 +29,14 @@ export function commitLosses(settings: readonly FoundSetting[]): DurabilitySetti
   ];
   const byPower = [
     isFlushedLater && `${everySeconds > 1 ? `${everySeconds} s` : 'a second'} of writes`,
-    isNeverFlushed && 'what the kernel has not written of tables',
-    mayTearPages && 'pages of tables that are half written',
+    isNeverFlushed && 'table data that the kernel has not written yet',
+    mayTearPages && 'half-written table pages',
   ];
   const orKilled = commit === '0' ? ', or all processes are killed' : '';
   const lost = [
     byPower.some(Boolean) && `${listed(byPower)} when all machines lose power${orKilled}`,
-    withoutMajority.length > 0 && 'what one side of a cut took, as each side goes on',
+    withoutMajority.length > 0 &&
+      'the writes of one side of a network split, because both sides keep accepting writes',
   ];
   return {
     ...{ system: 'galera', knob: 'innodb_flush_log_at_trx_commit' },
@@ -43,7 +45,7 @@ export function commitLosses(settings: readonly FoundSetting[]): DurabilitySetti
   };
 }
 
-/** Above 3 it is taken for 3, with a warning. */
+/** MariaDB treats values above 3 as 3, with a warning. */
 const asTaken = (commit: string): string => (Number(commit) > 3 ? '3' : commit);
 
 const listed = (parts: readonly (string | false)[]): string => parts.filter(Boolean).join(' and ');

@@ -13,13 +13,13 @@ export const galeraCosts: Costs = {
   behind: 'edge',
   of: (loss, at) => {
     const { layers } = at;
-    // Two have no majority without each other.
+    // With two voters, losing one means losing the majority.
     if (votersIn(at.topology) < 3) return ofMajority({ ...loss, count: 1 }, at);
     switch (loss.how) {
       case 'dies':
         return { of: 'a node that dies', prediction: predictGaleraLoss(layers()) };
       case 'silent':
-        return { of: 'a node that is silent', prediction: predictGaleraSilence(layers()) };
+        return { of: 'a node that stops responding', prediction: predictGaleraSilence(layers()) };
       case 'leaves':
         return {
           of: 'the return of a node',
@@ -31,7 +31,10 @@ export const galeraCosts: Costs = {
   ofMany: ofMajority,
 };
 
-/** Fewer are outlived by the others; who says goodbye, or was only silent, is known again. */
+/**
+ * The cost of losing the majority. There is none if a majority survives, or if the nodes left
+ * cleanly or were only unreachable, because the cluster then recognizes them again.
+ */
 function ofMajority(
   { count, how, returns }: ManyLost,
   { topology, layers }: LossAt,

@@ -1,11 +1,11 @@
 import { addressOf, type Door } from '../../core/door.ts';
 import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 
-/** Of each the last one counts. */
+/** The settings for listen addresses. The last occurrence of each wins. */
 const DOORS = [
   { name: 'bind_address', port: '3306' },
   { name: 'gmcast.listen_addr', port: '4567', of: 'other nodes' },
-  // Where it tells others to send what it lacks.
+  // The address that the node advertises to donors for state transfers.
   { name: 'wsrep_node_address', port: '4568', of: 'state transfers' },
 ];
 

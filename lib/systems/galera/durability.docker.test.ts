@@ -14,7 +14,7 @@ import { connectSql, type Sql } from '../clients/mariadb.ts';
 import { mariadbPlan } from './plan.ts';
 import { GALERA } from './port.ts';
 
-/** Acknowledged on every machine before the blow falls. */
+/** The number of rows that every machine acknowledges before the fault is injected. */
 const ROWS = 1_000;
 const WITHIN_MS = 30_000;
 
@@ -52,7 +52,7 @@ beforeAll(async () => {
 });
 afterAll(() => kept.disposeAsync());
 
-/** Machines with a MariaDB each that knows of no other. */
+/** Machines that each run a standalone MariaDB. */
 function alone(configs: string, flushes: readonly Flush[]): Topology {
   return {
     name: 'durability',
@@ -69,8 +69,9 @@ function alone(configs: string, flushes: readonly Flush[]): Topology {
 }
 
 /**
- * Adaptive flushing would write pages, and the log ahead of them, at times of its own. A table in a file of its own
- * grows every few hundred rows, and that flushes the drive even with nosync.
+ * Adaptive flushing is off because it would write pages, and the log before them, at unpredictable
+ * times. File-per-table is off because such a file grows every few hundred rows, which flushes the
+ * drive even with nosync.
  */
 const configuration = (flush: Flush): string => `[mariadbd]
 bind_address = 0.0.0.0
@@ -93,14 +94,14 @@ const connected = ({ machine }: Server): Promise<Sql> =>
   );
 
 interface Writer {
-  /** The last number sent; all before it were acknowledged. */
+  /** The last number sent. All earlier numbers were acknowledged. */
   readonly sent: number;
   readonly acknowledged: readonly number[];
-  /** Gives up the connection, which may not have noticed that nobody is there any more. */
+  /** Closes the connection, which may not have noticed that the server is down. */
   destroy(): void;
 }
 
-/** One client that inserts 1, 2, 3 ..., each when the one before is acknowledged. */
+/** A client that inserts 1, 2, 3 ..., each after the previous one was acknowledged. */
 async function write(server: Server): Promise<Writer> {
   const sql = await connected(server);
   const acknowledged: number[] = [];
@@ -112,7 +113,7 @@ async function write(server: Server): Promise<Writer> {
       acknowledged.push(sent);
     }
   };
-  insertUntilLost().catch(() => 'the blow has fallen');
+  insertUntilLost().catch(() => 'the fault was injected');
   return {
     get sent() {
       return sent;
@@ -131,9 +132,9 @@ async function prepare(server: Server): Promise<void> {
 }
 
 /**
- * The log is also flushed once a second, which would make a loss a matter of luck: the next such
- * flush is put off for longer than the test lasts. That counts from the last one, and the first
- * comes a second after the start at any setting, so one is waited for.
+ * Postpones the periodic log flush beyond the end of the test, because it would make the loss
+ * random. The timeout counts from the last flush, and the first flush comes a second after startup
+ * with any setting, so this waits for one flush first.
  */
 async function holdFlush({ machine }: Server, sql: Sql): Promise<void> {
   await sql.query('INSERT INTO numbers (number) VALUES (0)');
@@ -176,11 +177,14 @@ async function readBack(server: Server): Promise<readonly number[]> {
 interface Outcome {
   readonly acknowledged: number;
   readonly lost: number;
-  /** Rows that nobody has ever sent. */
+  /** Rows that were never sent. */
   readonly phantoms: readonly number[];
 }
 
-/** Strikes all machines under load, lets them come back, and compares what was said with what is there. */
+/**
+ * Injects a fault on all machines under load, heals it, and compares the acknowledged rows with the
+ * stored ones.
+ */
 async function strike(
   blow: (machine: Machine) => Promise<unknown>,
   cure: (machine: Machine) => Promise<void>,
@@ -218,7 +222,7 @@ function expectLoss(
   }
 }
 
-test('a killed MariaDB loses acknowledged rows with flush 0 alone: the kernel has the others', async () => {
+test('a killed MariaDB loses acknowledged rows only with flush 0: otherwise the kernel has them', async () => {
   const outcomes = await strike(
     (machine) => serviceOf(machine, GALERA).kill(),
     (machine) => serviceOf(machine, GALERA).start(),
@@ -226,7 +230,7 @@ test('a killed MariaDB loses acknowledged rows with flush 0 alone: the kernel ha
   expectLoss(outcomes, { 0: 'some', 2: 'none', 1: 'none', nosync: 'none' });
 });
 
-test('on a drive with a battery, a MariaDB that loses power keeps all that it wrote past the page cache', async () => {
+test('with a battery-backed drive cache, a power cut loses only what was still in memory or the page cache', async () => {
   const outcomes = await strike(
     (machine) => machine.powerOff(),
     (machine) => machine.powerOn(),
@@ -234,7 +238,7 @@ test('on a drive with a battery, a MariaDB that loses power keeps all that it wr
   expectLoss(outcomes, { 0: 'some', 2: 'some', 1: 'none', nosync: 'none' });
 });
 
-test('on a drive that loses its cache, it keeps what it acknowledged with flush 1 alone, and not with nosync', async () => {
+test('with a volatile drive cache, acknowledged rows survive only with flush 1, and not with nosync', async () => {
   const outcomes = await strike(
     (machine) => machine.powerOff({ cache: { keptPercent: 0, seed: 0 } }),
     (machine) => machine.powerOn(),

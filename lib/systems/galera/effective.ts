@@ -3,10 +3,10 @@ import type { Effective } from '../../core/effective.ts';
 import type { Texts } from '../../core/found-setting.ts';
 import { connectSql } from '../clients/mariadb.ts';
 
-/** Every node has the same files: the first one is asked. */
+/** Reads the effective configuration from the first node. All nodes have the same files. */
 export const galeraEffective: Effective = {
   ask: async ([node], { withinMs }) => {
-    if (node === undefined) throw new RangeError('no node to ask');
+    if (node === undefined) throw new RangeError('found no node to query');
     const sql = await connectSql(node, withinMs);
     try {
       return optionFile(await answered(node.name, withinMs, sql.query('SHOW GLOBAL VARIABLES')));
@@ -19,20 +19,21 @@ export const galeraEffective: Effective = {
   passesOver: /unknown (?:variable|option) '(?:--)?(loose[-_][^'=]+)|'([\w-]+)' was removed/,
 };
 
-/** Variables that have another name as an option. */
+/** Variables whose option has a different name. */
 const OPTIONS: Readonly<Record<string, string>> = {
   tx_isolation: 'transaction_isolation',
   tx_read_only: 'transaction_read_only',
 };
 
 /**
- * Sets of words, told in an order of their own or with all that was not named; and names of files, told as a switch.
- * What MariaDB does not know in them, it does not start with.
+ * Variables that cannot be compared with the files. The server reports sets in its own order or
+ * with their defaults added, and reports file names as ON or OFF. An invalid value in them stops
+ * the server from starting anyway.
  */
 const TOLD_OTHERWISE =
   /^(sql_mode|old_mode|optimizer_switch|log_bin(_index)?|(myisam|aria)_recover_options|wsrep_mode|log_slow_filter|log_(slow_)?disabled_statements)$/;
 
-/** Variables as an option file has them. */
+/** Converts the server's variables to an option file. */
 export function optionFile(rows: readonly (readonly unknown[])[]): Texts {
   const lines = rows
     .map(([name, value]) => [String(name), String(value)] as const)

@@ -14,7 +14,7 @@ import { mariadbPlan } from './plan.ts';
 import { account, GALERA, SQL_PORT } from './port.ts';
 
 const WITHIN_MS = 30_000;
-/** One whom a read-only server refuses: it takes writes of its administrators. */
+/** An unprivileged user. A read-only server still accepts writes from administrators. */
 const PLAIN_USER = `GRANT ALL ON ${account.database}.* TO 'plain'@'%' IDENTIFIED BY 'plain'`;
 const kept = new AsyncDisposableStack();
 let machine: Machine;
@@ -50,7 +50,7 @@ beforeAll(async () => {
   await serviceOf(machine, GALERA).start();
   sql = await login();
   kept.defer(() => sql.destroy());
-  // It lets clients log in before it is ready for their statements.
+  // The server accepts logins before it is ready for statements.
   await eventually(
     'the server takes statements',
     async () => ({
@@ -74,7 +74,10 @@ const login = (): Promise<Sql> =>
 const numbers = async (): Promise<readonly number[]> =>
   (await sql.query('SELECT number FROM numbers ORDER BY number')).map(([number]) => Number(number));
 
-/** How the error of a statement that must fail is classified, and that it left nothing behind. */
+/**
+ * Runs a statement that must fail, checks that it changed nothing, and returns the classified
+ * error.
+ */
 async function refusalOf(statement: () => Promise<unknown>) {
   const before = await numbers();
   const refused = await statement().then(
@@ -85,7 +88,7 @@ async function refusalOf(statement: () => Promise<unknown>) {
   return refused;
 }
 
-test('of two transactions in a deadlock one is rolled back, for certain', async () => {
+test('one of two deadlocked transactions is definitely rolled back', async () => {
   const [one, other] = await Promise.all([login(), login()]);
   await one.query('BEGIN');
   await other.query('BEGIN');
@@ -106,7 +109,7 @@ test('of two transactions in a deadlock one is rolled back, for certain', async 
   other.destroy();
 });
 
-test('who waits too long for a lock has written nothing', async () => {
+test('a statement that times out waiting for a lock has written nothing', async () => {
   const [one, other] = await Promise.all([login(), login()]);
   await one.query('BEGIN');
   await one.query('SELECT * FROM numbers WHERE number = 1 FOR UPDATE');
@@ -117,7 +120,7 @@ test('who waits too long for a lock has written nothing', async () => {
   other.destroy();
 });
 
-test('a node that is not ready takes nothing, and is not asked again', async () => {
+test('a node that is not ready rejects the write, and the client moves on', async () => {
   const one = await login();
   const before = await numbers();
   await sql.query('SET GLOBAL wsrep_reject_queries = ALL');
@@ -132,7 +135,7 @@ test('a node that is not ready takes nothing, and is not asked again', async () 
   one.destroy();
 });
 
-test('a read-only server takes nothing, and is not asked again', async () => {
+test('a read-only server rejects the write, and the client moves on', async () => {
   await sql.query('SET GLOBAL read_only = 1');
   const plain = mysql
     .createConnection({
@@ -153,12 +156,12 @@ test('a read-only server takes nothing, and is not asked again', async () => {
   });
 });
 
-test('a table that is not there takes nothing', async () => {
+test('a write to a missing table definitely fails', async () => {
   const refused = await refusalOf(() => sql.query('INSERT INTO nowhere VALUES (3)'));
   expect(refused).toMatchObject({ type: 'fail', error: { code: 'ER_NO_SUCH_TABLE' } });
 });
 
-test('what is in no table may have happened', async () => {
+test('any other error leaves the outcome unknown', async () => {
   const one = await login();
   const sleeping = one.query('INSERT INTO numbers SELECT 3 + SLEEP(5)').catch(classify);
   const under =

@@ -8,7 +8,7 @@ test.each([
   'wsrep_sst_donor = db2,db3',
   'wsrep_allowlist = 10.0.0.11,10.0.0.12',
   'secure_file_priv = /srv/files',
-])('%s belongs to a site', (line) => {
+])('%s is host-specific', (line) => {
   const [kind] = galeraFiles;
   const [setting] = kind?.read(new Map([['my.cnf', `[mysqld]\n${line}`]])).settings ?? [];
   expect(setting && kind?.owned(setting)).toMatchObject({ key: setting?.name });

@@ -16,7 +16,7 @@ import { translateOptions } from './translate-options.ts';
 import { unreadGroups } from './unread-groups.ts';
 import { galeraValues } from './value-kinds.ts';
 
-/** Of Debian and of others. */
+/** The paths of option files on Debian and other distributions. */
 const DEPLOYED =
   /^(?:mysql\/|mariadb\/)?(?:((?:conf|mariadb\.conf|mysql\.conf|my\.cnf)\.d)\/)?([^/]+\.cnf)$/;
 
@@ -29,17 +29,17 @@ const OF_DATA = [
 
 const ofSite = ownedNames(
   ...['bind_address', '(?:extra_)?port', 'socket', 'datadir', 'log_error', 'wsrep_cluster_address'],
-  // By what a cluster and its nodes are known, to each other and to others.
+  // The names that identify a cluster and its nodes, to each other and to others.
   ...['wsrep_cluster_name', 'server_id', 'report_(?:host|port|user|password)', 'wsrep_sst_donor'],
   ...['wsrep_allowlist', 'proxy_protocol_networks'],
-  // Where another distribution has its programs, and its files that are no data.
+  // Paths of programs and non-data files, which differ between distributions.
   ...['character_sets_dir', 'lc_messages_dir', 'secure_file_priv', 'gcache\\.dir'],
   ...['innodb_tmpdir', 'slave_load_tmpdir', 'log_basename'],
   ...['basedir', 'plugin_dir', 'tmpdir', 'pid_file', 'wsrep_provider', 'user', 'wsrep_sst_auth'],
   '(?:general|slow_query)_log_file',
   '(?:socket\\.)?ssl(?:_(?:ca|capath|cert|key|crl|crlpath|password_file))?',
-  // Scripts and files that lie on the machines that they were written for.
-  // How the data that every machine begins with was laid out.
+  // The layout of the seed data that every machine starts with, then scripts and files that exist
+  // only on the original hosts.
   'innodb_(?:page_size|data_file_path|undo_(?:directory|tablespaces)|data_home_dir|log_group_home_dir|log_files_in_group)',
   ...[
     'skip_name_resolve',
@@ -53,8 +53,11 @@ const ofSite = ownedNames(
 );
 
 const WHEN_APART = new Map([
-  ['wsrep_cluster_name', 'a node joins no cluster that has another name'],
-  ['pc.weight', 'where one node has half of all weights or more, the others stop when it is lost'],
+  ['wsrep_cluster_name', 'a node cannot join a cluster with a different name'],
+  [
+    'pc.weight',
+    'if one node has half of the total weight or more, the others lose quorum when it fails',
+  ],
 ]);
 
 export const galeraFiles: readonly FileKind[] = [
@@ -82,7 +85,7 @@ export const galeraFiles: readonly FileKind[] = [
     homes: ['mysql', 'mariadb', 'my.cnf.d', 'mariadb.conf.d'],
     deployed: (path) => {
       const [, folder, name] = DEPLOYED.exec(path) ?? [];
-      // What a folder holds is read after the file that includes it.
+      // Files in an included folder are read after the file that includes them.
       return folder === undefined ? name : `${folderPrefix(folder)}${name}`;
     },
     whenApart: ({ name }) => WHEN_APART.get(name),

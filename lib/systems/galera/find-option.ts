@@ -2,20 +2,22 @@ import { join } from 'node:path';
 import { configTexts } from '../../core/config-texts.ts';
 import { ALIASES, OF_FURTHER_PLUGINS, UNTOLD_OPTIONS, WITHOUT_EFFECT } from './option-names.ts';
 
-/** What mariadbd makes of the name in a line of a file. */
+/** How mariadbd interprets an option name in a file. */
 export interface FoundOption {
-  /** As a whole, and one for all of its names; as it stands there where no option is called so. */
+  /**
+   * The full canonical name, the same for all aliases. For an unknown option, the name as written.
+   */
   readonly name: string;
   readonly isKnown: boolean;
-  /** Whether it starts all the same if it knows no such option. */
+  /** Whether the `loose` prefix lets the server start even if the option is unknown. */
   readonly isLoose: boolean;
-  /** The last word before the name that changes what it means: `skip`. */
+  /** The last prefix that modifies the option, such as `skip`. */
   readonly verb?: string;
 }
 
 /**
- * Finds an option as handle_options of mysys/my_getopt.c does, in any letter case: by its name, by a beginning that no
- * other one has, or by either behind words such as `loose`.
+ * Resolves an option name as handle_options in mysys/my_getopt.c does: in any letter case, by its
+ * full name or a unique abbreviation, with or without prefixes such as `loose`.
  */
 export function findOption(written: string): FoundOption {
   let rest = written.replaceAll('-', '_').toLowerCase();
@@ -31,23 +33,26 @@ export function findOption(written: string): FoundOption {
   }
 }
 
-/** Whether an option takes a number alone, by its default: of ON it makes none, and does not start. */
+/**
+ * Whether an option is numeric, judging by its default. The server does not start if such an option
+ * is set to ON.
+ */
 export const isNumber = (name: string): boolean =>
   /^-?\d+(\.\d+)?$/.test(knownOptions().get(name) ?? '');
 
 let known: ReadonlyMap<string, string> | undefined;
 
-/** Each with its default, where it told one. */
+/** All known options, each with its default if the server reports one. */
 function knownOptions(): ReadonlyMap<string, string> {
   const untold = [...UNTOLD_OPTIONS, ...WITHOUT_EFFECT].map((name) => [name, ''] as const);
   known ??= new Map([...untold, ...toldOptions()]);
   return known;
 }
 
-/** Where several begin so, it takes none of them, and does not start. */
+/** Expands an abbreviation. An ambiguous one matches nothing, and the server does not start. */
 function fullName(written: string): string | undefined {
   const options = knownOptions();
-  // Whatever a plugin has may have this word before it.
+  // Any plugin option may have the prefix `plugin_`.
   const name = written.replace(/^plugin_(?!dir|load|maturity)/, '');
   if (options.has(name) || OF_FURTHER_PLUGINS.test(name)) return name;
   const [only, ...others] = [...options.keys()].filter((one) => one.startsWith(written));

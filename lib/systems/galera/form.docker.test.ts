@@ -20,7 +20,7 @@ import { GALERA } from './port.ts';
 const WITHIN_MS = 10_000;
 const OPTIONS = { clock: monotonicClock, progress: silent };
 
-/** As the provider has them now. */
+/** The provider options that are in effect now. */
 async function providerOptions(machine: Machine): Promise<string> {
   const sql = await connectSql(machine, WITHIN_MS);
   try {
@@ -60,7 +60,7 @@ beforeAll(async () => {
 });
 afterAll(() => kept.disposeAsync());
 
-test('what makes the first start faster is gone when it is over', async () => {
+test('the setting that speeds up the first start is restored afterwards', async () => {
   const faster = lines.filter(({ line }) => line.includes('evs.join_retrans_period = PT0.3S'));
   expect(faster).toHaveLength(3);
   const afterTheFirst = await Promise.all(machines.map(providerOptions));
@@ -75,7 +75,7 @@ test('what makes the first start faster is gone when it is over', async () => {
   ).toEqual(machines.map(() => true));
 });
 
-test('a node tells what it has made of its files', async () => {
+test('a node reports the effective values of its settings', async () => {
   const told = await galeraEffective.ask?.(machines, { withinMs: WITHIN_MS });
   const files = configTexts([fixtureFolder(GALERA), overlay]);
   const { asInFiles, others } = notInEffect(GALERA, files, told ?? new Map());
@@ -89,14 +89,14 @@ test('a node tells what it has made of its files', async () => {
 
 const STEPS = ['Starting MariaDB', 'Synchronized with group'];
 
-test('after all were stopped each node starts when the one before it is synced', async () => {
+test('after a full stop, each node starts when the previous one is synced', async () => {
   await stopGalera(machines, OPTIONS);
   lines.length = 0;
   await formGalera(machines, OPTIONS);
   const steps = lines.flatMap(({ machine, line }) =>
     STEPS.filter((step) => line.includes(step)).map((step) => `${machine}: ${step}`),
   );
-  // A donor is synced once more.
+  // A donor logs that it is synced a second time.
   expect([...new Set(steps)]).toEqual(
     machines.flatMap(({ name }) => STEPS.map((step) => `${name}: ${step}`)),
   );

@@ -18,12 +18,15 @@ const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 30_000;
 
 /**
- * Starts what is not running: all at once where none has ever run (images/galera/galera-node waits
- * for its turn), else one after another, each when the one before it is synced. Nodes that start in the
- * very same moment each found a group of their own, and one that meets others amid a change of view
- * waits for evs.install_timeout: both take 7.5 s. And one that comes while another still receives its
- * state may be sent its own by that one, which lacks the view that both came with: "IST didn't contain
- * all write sets", and the node stays away until somebody restarts it.
+ * Starts the nodes that are not running. On the first start all containers start together, and
+ * images/galera/galera-node makes each node wait for its turn. Otherwise each node starts when the
+ * previous one is synced, for two reasons:
+ *
+ * - Nodes that start at the same time each form their own group, and a node that arrives during a
+ * view change waits for evs.install_timeout. Both take 7.5 s.
+ * - A joiner may get a donor that is still receiving its own state, and that lacks the view in
+ * which both joined. It then fails with "IST didn't contain all write sets" and stays down until it
+ * is restarted.
  */
 export async function formGalera(
   machines: readonly Machine[],
@@ -34,7 +37,7 @@ export async function formGalera(
   const stoppedWith = (code: number | undefined) =>
     before.every(({ running, exitCode }) => !running && exitCode === code);
   if (stoppedWith(undefined)) await allEnded(services.map((service) => service.start()));
-  // Then the first has left last, and is a cluster by itself.
+  // After a clean stop of all nodes, the first node was the last to leave, so it bootstraps.
   const firstBootstraps = stoppedWith(0);
   for (const [index, service] of services.entries()) {
     if ((await service.state()).running) continue;
@@ -57,8 +60,8 @@ export async function formGalera(
 }
 
 /**
- * Waits until a node that has been started is synced with the others. Where these are no cluster, and it
- * bootstraps none, there is nothing to wait for: they restore the view that they saved when all are up.
+ * Waits until a started node is synced. Returns at once if the others have no primary component and
+ * this node does not bootstrap one: the nodes then restore their saved view when all are up.
  */
 async function untilSynced(
   started: Service,
@@ -73,7 +76,7 @@ async function untilSynced(
     async (): Promise<Look<true>> => {
       const seen = await Promise.all(watchers.map((watcher) => watcher.observe()));
       const own = seen[machines.findIndex(({ name }) => name === started.machine)];
-      // A donor serves nobody for a while, but is in the primary component all the same.
+      // A donor serves no clients for a while, but is still in the primary component.
       const isCluster = seen.some((one) => one !== own && one.state['status'] === 'Primary');
       if (own?.role === 'primary' || !(isCluster || bootstraps)) return { done: true };
       return { state: own?.reachable === true ? `${own.state['state']}` : 'no answer' };
@@ -82,7 +85,9 @@ async function untilSynced(
   );
 }
 
-/** In reverse, so that the first node leaves last and may bootstrap the next time. */
+/**
+ * Stops the nodes in reverse order, so that the first node leaves last and can bootstrap next time.
+ */
 export async function stopGalera(
   machines: readonly Machine[],
   { progress }: FormOptions,
@@ -99,7 +104,7 @@ export async function stopGalera(
 const checksOf = (machines: readonly Machine[]): readonly Service[] =>
   servicesOf(machines, GALERA, [CLUSTERCHECK]);
 
-/** Of the nodes alone: arbitrators come after them. */
+/** Redundancy of the data nodes only, because arbitrators start after them. */
 function nodesInSync(observations: ReadonlyMap<string, Observation>): Redundancy {
   const words = [...observations].map(([name, { reachable, state }]) =>
     reachable ? `${name}: ${state['state']}, cluster of ${state['size']}` : `${name}: no answer`,

@@ -1,11 +1,14 @@
 import type { Texts } from '../../core/found-setting.ts';
 
-/** How the names of files begin here that machines have in a folder: it is read after the file that includes it. */
+/**
+ * The name prefix for files from an included folder. It sorts them after the file that includes
+ * them.
+ */
 export const folderPrefix = (folder: string): string => `zz-${folder}-`;
 
 /**
- * The number of the folder that a file lies in, in the order in which `!includedir` names them. Debian reads conf.d
- * before mariadb.conf.d, and MariaDB's own image after it.
+ * The position of a file's folder among the `!includedir` lines. The order matters: Debian reads
+ * conf.d before mariadb.conf.d, and MariaDB's own image reads it after.
  */
 export function turnOfFolder(name: string, texts: Texts): number {
   const folders = known.get(texts) ?? includedIn(texts);
@@ -13,7 +16,7 @@ export function turnOfFolder(name: string, texts: Texts): number {
   return folders.findLastIndex((folder) => name.startsWith(folderPrefix(folder)));
 }
 
-/** Each of many files asks for its turn. */
+/** A cache, because the position is looked up for each of many files. */
 const known = new WeakMap<Texts, readonly string[]>();
 
 const includedIn = (texts: Texts): readonly string[] =>

@@ -22,29 +22,31 @@ const optionsSchema = z.strictObject({
     .int()
     .exactOptional()
     .describe(
-      'Machines, each with one MariaDB: 3, 5 or 7; an even number where arbitrators are given.',
+      'The number of machines, each with one MariaDB: 3, 5 or 7. An even number is allowed if arbitrators is set.',
     ),
   arbitrators: z
     .int()
     .optional()
-    .describe('Machines, each with one garbd, that vote and keep no data.'),
+    .describe('The number of machines that run garbd, which votes but stores no data.'),
   config: folder.optional().describe("Folder with the operator's *.cnf files."),
-  overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
+  overlays: folders.exactOptional().describe('Folders whose files are added on top of config.'),
   clustercheck: z
     .enum(['yes', 'no'])
     .exactOptional()
-    .describe('yes: each machine tells an HTTP check whether its node is synced, for a proxy.'),
+    .describe(
+      'yes: each machine serves an HTTP health check that shows a proxy whether its node is synced.',
+    ),
 });
 
-/** What no file can say. */
+/** Options that are available only in code, not in a scenario file. */
 interface Further {
-  /** What is between clients and nodes; clients connect to the nodes themselves if it is not given. */
+  /** A proxy between clients and nodes. By default clients connect directly to the nodes. */
   readonly through: Through;
 }
 
 export type GaleraOptions = z.output<typeof optionsSchema> & Partial<Further>;
 
-/** MariaDB with Galera: every node takes writes, a majority decides. */
+/** A MariaDB Galera cluster: every node accepts writes, and a majority forms the quorum. */
 export const galera = recipe({ word: 'galera', options: optionsSchema, make: galeraCluster });
 
 function galeraCluster({
@@ -93,7 +95,7 @@ function galeraCluster({
   };
 }
 
-/** As a person in the project's folder would write it. */
+/** A path relative to the project folder. */
 const fromHere = (path: string): string => relative(packageFolder, path);
 
 const numbered = (name: string, count: number): readonly string[] =>
@@ -102,17 +104,17 @@ const numbered = (name: string, count: number): readonly string[] =>
 function assertVoters(nodes: number, arbitrators: number | undefined): void {
   if (arbitrators === undefined && ![3, 5, 7].includes(nodes)) {
     throw new UsageError(`galera nodes: expected 3, 5 or 7, found ${nodes}`, {
-      hint: 'An even number has no majority when it is halved: say how many arbitrators there are.',
+      hint: 'An even number of nodes has no majority if it splits in half. To test that, set arbitrators to 0 or 1.',
     });
   }
   if (!Number.isInteger(nodes) || nodes < 2 || nodes > 7) {
     throw new UsageError(`galera nodes: expected 2 to 7, found ${nodes}`, {
-      hint: 'More than 7 is not a control plane.',
+      hint: 'A control plane does not have more than 7 nodes.',
     });
   }
   if (arbitrators !== undefined && ![0, 1].includes(arbitrators)) {
     throw new UsageError(`galera arbitrators: expected 0 or 1, found ${arbitrators}`, {
-      hint: 'One makes an even number of nodes odd; more add nothing.',
+      hint: 'One arbitrator makes an even number of voters odd. More do not help.',
     });
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Options whose values are words of MariaDB's own, in any letter case: those of 10.11 that
- * `mariadbd --<name>=<value> --help --verbose` shows in its own spelling, and names of engines and character sets.
+ * Options whose values are case-insensitive keywords. These are the options of 10.11 whose value
+ * `mariadbd --<name>=<value> --help --verbose` normalizes, plus storage engines and character sets.
  */
 const OF_KEYWORDS = new Set(
   `
@@ -24,14 +24,14 @@ const OF_KEYWORDS = new Set(
     .split(/\s+/),
 );
 
-/** Those of them that are several words, in any order. */
+/** Keyword options that take a set of keywords in any order. */
 const OF_SETS =
   /^(log_(slow_)?(disabled_statements|filter|output)|myisam_recover_options|note_verbosity|old_mode|sql_mode)$/;
 
-/** Character sets and their collations: utf8 is an earlier name of utf8mb3. */
+/** Character sets and collations. utf8 is an old name for utf8mb3. */
 const OF_TEXT = /^(character_set|collation)_/;
 
-/** A value in one spelling, where its words are MariaDB's own. */
+/** Normalizes the value of a keyword option. Other values are returned unchanged. */
 export function inOwnWords(option: string, value: string): string {
   if (!OF_KEYWORDS.has(option)) return value;
   const words = value.toUpperCase();

@@ -16,15 +16,15 @@ const unknownIn = (text: string) =>
     .map(({ written }) => written);
 
 test.each([
-  ['that is no variable', 'skip-name-resolve'],
-  ['behind a word that switches it off', 'skip-external-locking'],
-  ['behind two such words', 'loose-disable-log-bin'],
-  ['for the most that a client may ask for', 'maximum-max-join-size = 1M'],
+  ['that is not a variable', 'skip-name-resolve'],
+  ['with a prefix that disables it', 'skip-external-locking'],
+  ['with two prefixes', 'loose-disable-log-bin'],
+  ['with the maximum prefix', 'maximum-max-join-size = 1M'],
   ['in capitals', 'MAX_Connections = 5'],
-  ['by a beginning that no other one has', 'key_buffer = 16M'],
+  ['abbreviated to a unique prefix', 'key_buffer = 16M'],
   ['that may be unknown', 'loose-nonsense = 1'],
   ['of an earlier version, without effect', 'innodb_large_prefix = 1'],
-  ['of an earlier version, which a run is not told', 'wsrep_replicate_myisam = 1'],
+  ['of an earlier version, which is removed before a run', 'wsrep_replicate_myisam = 1'],
   ['of a plugin that Debian’s server has', 'server_audit_logging = ON'],
   ['of a plugin in a package of its own', 'rocksdb_block_cache_size = 1G'],
   ['of replication', 'rpl-semi-sync-master-enabled = 1'],
@@ -33,7 +33,7 @@ test.each([
   expect(unknownIn(`[mysqld]\n${line}`)).toEqual([]);
 });
 
-test('options of other programs are theirs', () => {
+test('options of other programs are not checked', () => {
   expect(unknownIn('[mysqldump]\nquick\n[sst]\nstreamfmt = xbstream\nprogress = 1')).toEqual([]);
 });
 
@@ -41,7 +41,7 @@ test.each([
   ['max_conections', 'max_conections = 500'],
   ['wsrep_sst_auht', 'wsrep_sst_auht = a:b'],
   ['skip-nonsense', 'skip-nonsense'],
-  // innodb_buffer_pool_size_max begins so, too.
+  // Ambiguous: innodb_buffer_pool_size_max has the same prefix.
   ['innodb_buffer_pool_siz', 'innodb_buffer_pool_siz = 1G'],
   ['evs.suspect_timeot', 'wsrep_provider_options = evs.suspect_timeot=PT5S'],
 ])('%s is unknown', (written, line) => {

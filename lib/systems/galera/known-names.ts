@@ -4,7 +4,10 @@ import { UNTOLD_OPTIONS } from './option-names.ts';
 import { GONE } from './translate-options.ts';
 import { VARIABLES_ALONE } from './variables-alone.ts';
 
-/** Options of Galera's provider that it does not tell, or tells of its machine. Each was tried with 26.4. */
+/**
+ * Provider options that the list of defaults lacks, because Galera does not report them or their
+ * value is host-specific. Each was checked with 26.4.
+ */
 const OF_PROVIDER: readonly string[] = [
   ...['base_dir', 'base_host', 'base_port', 'cert.length_check', 'cert.max_length', 'evs.evict'],
   ...['gcache.dir', 'gcomm.thread_prio', 'gcs.stateless', 'gcs.vote_policy', 'gmcast.group'],
@@ -16,19 +19,20 @@ const OF_PROVIDER: readonly string[] = [
 ];
 
 /**
- * At another name MariaDB ends with "unknown variable" (mysys/my_getopt.c), and Galera with "Unrecognized parameter", which
- * leaves the server without its provider. Scripts that bring a new node its data pass over what they do not know.
+ * The known option names. For an unknown name MariaDB exits with "unknown variable"
+ * (mysys/my_getopt.c). Galera fails with "Unrecognized parameter", which leaves the server without
+ * its provider. The SST scripts ignore unknown names.
  */
 export const galeraNames: KnownNames = {
   has: ({ section, written, name }, told) => {
     if (section !== '' || told.has(name) || OF_PROVIDER.includes(name)) return true;
     const { isKnown, isLoose } = findOption(written);
-    // What earlier versions had is left out of a file before a run.
+    // Options of earlier versions are removed from the files before a run.
     return isKnown || isLoose || GONE.has(name);
   },
   more: [...UNTOLD_OPTIONS, ...OF_PROVIDER],
   meant: ({ name }) => VARIABLES_ALONE.get(name),
-  // Of all options of MySQL 9.6.
+  // Taken from the full option list of MySQL 9.6.
   ofOtherVersions: ['performance_schema_max_meter_classes'],
   otherwise: 'refused',
 };

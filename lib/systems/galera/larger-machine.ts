@@ -3,7 +3,7 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 
 const MIB = 1_048_576;
 
-/** What a machine of a run has room for: 250 MiB of memory, and a disk of 2 GB. */
+/** The largest sizes that fit a test machine, which has 250 MiB of memory and a 2 GB disk. */
 const MOST: Readonly<Record<string, number>> = {
   innodb_buffer_pool_size: 160 * MIB,
   innodb_log_buffer_size: 64 * MIB,
@@ -21,7 +21,9 @@ const UNITS: Readonly<Record<string, number>> = {
   T: MIB * MIB,
 };
 
-/** A size for the machines of a site, with which those of a run would not start. */
+/**
+ * Detects a size that is meant for production hosts, and with which a test machine would not start.
+ */
 export function ofLargerMachine({ name, value }: FoundSetting): Owned | undefined {
   const most = MOST[name];
   const [, digits = '', unit = ''] = /^(\d+)([KMGT]?)$/i.exec(value) ?? [];

@@ -3,7 +3,10 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 const DAY_SECONDS = 86_400;
 const MOST_DAYS = 99;
 
-/** `expire_logs_days` is `binlog_expire_logs_seconds` in another unit. A value that the server does not take stays as written. */
+/**
+ * Converts `expire_logs_days` to `binlog_expire_logs_seconds`, the same setting in another unit. An
+ * invalid value is left as written.
+ */
 export function asLinkedOption(option: FoundSetting): FoundSetting {
   const { name, value } = option;
   const isDays = name === 'expire_logs_days' && /^\d+(\.\d+)?$/.test(value);

@@ -14,7 +14,7 @@ const transactionSchema = z.array(
 
 type MicroOperation = z.infer<typeof transactionSchema>[number];
 
-/** Isolation levels of a workload, and what a session asks MariaDB for. */
+/** Maps a workload's isolation level to the level that a session requests from MariaDB. */
 const levels: Readonly<Record<string, string>> = {
   'read-uncommitted': 'READ UNCOMMITTED',
   'read-committed': 'READ COMMITTED',
@@ -24,7 +24,10 @@ const levels: Readonly<Record<string, string>> = {
   'strict-serializable': 'SERIALIZABLE',
 };
 
-/** Lists as texts in a table: appending is one statement that makes the list where there is none. */
+/**
+ * The `list-append` data model: lists stored as text in a table. An append is a single statement
+ * that creates the list if it does not exist.
+ */
 export const galeraListAppend = (through?: Through): Vocabulary => ({
   prepare: (machines) =>
     onFirst(machines, async (sql) => {
@@ -46,7 +49,7 @@ export const galeraListAppend = (through?: Through): Vocabulary => ({
     }),
 });
 
-/** One operation as it was asked for; a read with what it read. */
+/** Runs one micro-operation and returns it. A read includes the values that it read. */
 async function carryOut(sql: Sql, [verb, key, element]: MicroOperation): Promise<Json> {
   if (verb === 'r') return [verb, key, await read(sql, key)];
   await append(sql, key, element);

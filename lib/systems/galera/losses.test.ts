@@ -7,11 +7,11 @@ const ofCommits = (lines: string) => {
   return [first?.value, first?.loses];
 };
 
-test('what is taken for another value loses what that one does', () => {
+test('an out-of-range value has the same loss as the value that replaces it', () => {
   expect(ofCommits('innodb_flush_log_at_trx_commit = 7')).toEqual(['3', NOTHING_LOST]);
 });
 
-test('a log that is flushed every 30 s loses as much, unless each commit flushes it', () => {
+test('a log that is flushed every 30 s loses 30 s, unless each commit flushes it', () => {
   const every = 'innodb_flush_log_at_timeout = 30';
   expect(ofCommits(`${every}\ninnodb_flush_log_at_trx_commit = 2`)).toEqual([
     '2 with innodb_flush_log_at_timeout 30',
@@ -26,7 +26,7 @@ test('a log that is flushed every 30 s loses as much, unless each commit flushes
 test.each(['nosync', '3'])('commits are not flushed with innodb_flush_method %s', (method) => {
   expect(ofCommits(`innodb_flush_method = ${method}`)).toEqual([
     '1 with innodb_flush_method nosync',
-    'a second of writes and what the kernel has not written of tables when all machines lose power',
+    'a second of writes and table data that the kernel has not written yet when all machines lose power',
   ]);
 });
 
@@ -34,18 +34,21 @@ test.each(['fsync', 'O_DSYNC', 'O_DIRECT'])('%s flushes commits', (method) => {
   expect(ofCommits(`innodb_flush_method = ${method}`)).toEqual(['1', NOTHING_LOST]);
 });
 
-test('without a second copy, a page that is half written is lost', () => {
+test('without the doublewrite buffer, half-written pages are lost', () => {
   expect(ofCommits('skip-innodb-doublewrite')).toEqual([
     '1 with innodb_doublewrite 0',
-    'pages of tables that are half written when all machines lose power',
+    'half-written table pages when all machines lose power',
   ]);
 });
 
-test.each(['pc.ignore_quorum', 'pc.ignore_sb'])('with %s each side of a cut goes on', (name) => {
-  const options = (value: string) => `wsrep_provider_options = "${name} = ${value}"`;
-  expect(ofCommits(options('true'))).toEqual([
-    `1 with ${name} yes`,
-    'what one side of a cut took, as each side goes on',
-  ]);
-  expect(ofCommits(options('false'))).toEqual(['1', NOTHING_LOST]);
-});
+test.each(['pc.ignore_quorum', 'pc.ignore_sb'])(
+  'with %s both sides of a partition keep accepting writes',
+  (name) => {
+    const options = (value: string) => `wsrep_provider_options = "${name} = ${value}"`;
+    expect(ofCommits(options('true'))).toEqual([
+      `1 with ${name} yes`,
+      'the writes of one side of a network split, because both sides keep accepting writes',
+    ]);
+    expect(ofCommits(options('false'))).toEqual(['1', NOTHING_LOST]);
+  },
+);

@@ -3,16 +3,20 @@ import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.
 import { commitLosses } from './commit-losses.ts';
 import { readGaleraServer } from './server-settings.ts';
 
-/** What may be lost: docs/systems/galera.md says where each was measured. */
+/**
+ * The data that may be lost with these settings. docs/systems/galera.md lists where each loss was
+ * measured.
+ */
 export function galeraLosses(texts: Texts): readonly DurabilitySetting[] {
-  // Scripts that bring a node its data have sections of their own.
+  // Ignore the sections of the SST scripts.
   const settings = readGaleraServer(texts).settings.filter(({ section }) => section === '');
   return [commitLosses(settings), ofBinaryLog(settings)];
 }
 
 /**
- * A server with a binary log decides by it, after a crash, which commits hold: those that had not reached its disk are
- * rolled back, whatever InnoDB has flushed (https://mariadb.com/kb/en/group-commit-for-the-binary-log/).
+ * If the binary log is on, crash recovery uses it to decide which transactions are committed.
+ * Transactions missing from the binary log on disk are rolled back, even if InnoDB has flushed them
+ * (https://mariadb.com/kb/en/group-commit-for-the-binary-log/).
  */
 function ofBinaryLog(settings: readonly FoundSetting[]): DurabilitySetting {
   const log = lastOf(settings, 'log_bin')?.value ?? '0';
@@ -26,4 +30,4 @@ function ofBinaryLog(settings: readonly FoundSetting[]): DurabilitySetting {
 const lossOf = (value: string): readonly [string, string] =>
   value === '1'
     ? [value, NOTHING_LOST]
-    : [value, 'the last writes when all machines lose power, as log_bin is on'];
+    : [value, 'the last writes when all machines lose power, because log_bin is on'];

@@ -10,13 +10,13 @@ function said(before: Record<string, string>, after: Record<string, string>) {
   return lostProvider(readGaleraServer(texts).settings, texts, beside);
 }
 
-test('a file that has lost the provider takes its server out of the cluster', () => {
+test('removing the provider takes the server out of the cluster', () => {
   expect(said({ 'a.cnf': PROVIDER }, { 'a.cnf': '' })).toMatchObject([
-    { setting: { file: 'a.cnf', line: 1 }, words: expect.stringContaining('in no cluster') },
+    { setting: { file: 'a.cnf', line: 1 }, words: expect.stringContaining('joins no cluster') },
   ]);
 });
 
-test('nothing is said where another file has it, or none had it', () => {
+test('there is no warning if another file sets the provider, or none did before', () => {
   expect(said({ 'a.cnf': PROVIDER }, { 'a.cnf': '', 'b.cnf': PROVIDER })).toEqual([]);
   expect(said({ 'a.cnf': '' }, { 'a.cnf': '' })).toEqual([]);
   expect(said({ 'a.cnf': PROVIDER }, { 'b.cnf': '' })).toEqual([]);

@@ -5,7 +5,7 @@ import { readGaleraServer } from './server-settings.ts';
 
 const NAME = 'wsrep_provider';
 
-/** Where a file named Galera's provider until now, and none does any more: MariaDB has none by default. */
+/** Warns if a change removes wsrep_provider from all files. MariaDB has no provider by default. */
 export function lostProvider(
   settings: readonly FoundSetting[],
   texts: Texts,
@@ -14,8 +14,9 @@ export function lostProvider(
   const was = lastOf(readGaleraServer(before).settings, NAME);
   const isLost = was !== undefined && lastOf(settings, NAME) === undefined;
   if (!isLost || /^none$/i.test(was.value) || !texts.has(was.file)) return [];
-  // It may be in what can't be read, such as a group without its last bracket.
+  // The setting may be in a part that could not be parsed, such as a group without its closing
+  // bracket.
   if (readGaleraServer(texts).notUnderstood.length > 0) return [];
-  const words = `no file has ${NAME} any more: the server is in no cluster, and replicates nothing`;
+  const words = `no file sets ${NAME} any more: the server joins no cluster and replicates nothing`;
   return [{ setting: { ...was, line: 1 }, words }];
 }

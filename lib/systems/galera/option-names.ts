@@ -1,6 +1,9 @@
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** Options of 10.11 of which `mariadbd --no-defaults --help --verbose` tells no value, or one of its machine's. */
+/**
+ * Options of 10.11 for which `mariadbd --no-defaults --help --verbose` prints no value, or a
+ * host-specific one.
+ */
 const UNTOLD = words(`
   ansi aria_log_dir_path aria_recover_options back_log basedir bind_address binlog_do_db
   binlog_ignore_db bootstrap character_sets_dir chroot datadir debug debug_exit_info
@@ -25,8 +28,8 @@ const UNTOLD = words(`
 `);
 
 /**
- * Options of earlier versions and of MySQL that 10.11 takes, and makes nothing of: it warns of each that it "was removed",
- * or is "not used or needed in MariaDB".
+ * Options of earlier versions and of MySQL that 10.11 accepts and ignores. It warns that each "was
+ * removed", or is "not used or needed in MariaDB".
  */
 export const WITHOUT_EFFECT: readonly string[] = words(`
   abort_slave_event_count binlog_max_flush_queue_time binlog_order_commits
@@ -87,9 +90,11 @@ const OF_PLUGINS = words(`
   sql_error_log_with_db_and_thread_info wsrep_membership wsrep_status
 `);
 
-/** Those of plugins that Debian has in packages of their own: each begins with the name of its plugin. */
+/**
+ * Options of the plugins that Debian packages separately. Each starts with the name of its plugin.
+ */
 export const OF_FURTHER_PLUGINS: RegExp =
   /^(columnstore|connect|cracklib|gssapi|hashicorp|mroonga|oqgraph|provider|rocksdb|s3|spider)(_|$)/;
 
-/** What it does not tell when it is asked for its defaults. */
+/** All valid options that are missing from the list of defaults. */
 export const UNTOLD_OPTIONS: readonly string[] = [...UNTOLD, ...OF_PLUGINS];

@@ -1,11 +1,14 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { msOf } from './provider-options.ts';
 
-/** Options of Galera's provider that are a time, by their names. */
+/** Whether a provider option is a duration, judging by its name. */
 export const isTime = (option: string): boolean =>
   /(_(margin|period|timeout|wait)|\.linger)$/.test(option);
 
-/** An option as Galera itself would show it: `PT90S` is `PT1M30S`, 134217728 bytes are `128M`, `true` is `yes`. */
+/**
+ * Normalizes a provider option as Galera displays it: `PT90S` is `PT1M30S`, 134217728 bytes are
+ * `128M`, `true` is `yes`.
+ */
 export function inOneSpelling(option: FoundSetting): FoundSetting {
   const { name, value } = option;
   if (isTime(name)) return { ...option, value: timeOnce(value) };
@@ -34,7 +37,7 @@ function timeOnce(value: string): string {
 
 const UNITS = ['T', 'G', 'M', 'K'];
 
-/** By the largest unit in which it is whole. */
+/** Formats a size in the largest unit that gives a whole number. */
 function sizeOnce(value: string): string {
   const [, digits = '', unit = ''] = /^(\d+)([KMGT]?)$/i.exec(value) ?? [];
   const power = unit === '' ? 0 : UNITS.length - UNITS.indexOf(unit.toUpperCase());

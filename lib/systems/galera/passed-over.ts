@@ -2,7 +2,7 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 import { findOption } from './find-option.ts';
 import { WITHOUT_EFFECT } from './option-names.ts';
 
-/** Whether MariaDB starts with a setting of its own groups and does nothing with it. */
+/** Whether MariaDB accepts a server setting but ignores it. */
 export function isPassedOver({ written, name }: FoundSetting): boolean {
   if (WITHOUT_EFFECT.includes(name)) return true;
   const { isKnown, isLoose } = findOption(written);

@@ -6,14 +6,17 @@ import { GALERA, SQL_PORT } from './port.ts';
 export interface MariadbPlanOptions {
   /** Folder with the operator's *.cnf files. */
   readonly config: string;
-  /** Folders whose files come on top. */
+  /** Folders whose files are added on top of `config`. */
   readonly overlays?: readonly string[];
-  /** Which node this is, counted from 1, of how many. */
+  /** The node's number, from 1, and the cluster size. */
   readonly number: number;
   readonly nodes: number;
 }
 
-/** MariaDB as a service: the operator's files as they are, and our arguments for what we own. */
+/**
+ * The MariaDB service. It uses the operator's files unchanged, and gets the settings that
+ * Blackstart controls as arguments.
+ */
 export function mariadbPlan({
   config,
   overlays = [],
@@ -30,9 +33,10 @@ export function mariadbPlan({
     config: { folder: config, overlays, target: '/etc/mysql/conf.d' },
     data: ['/var/lib/mysql'],
     arguments: (self, all) => [
-      // Alone: a proxy on the same machine may have this port at a virtual address.
+      // Listen only on this address: a proxy on the same machine may use the same port on a virtual
+      // IP.
       `--bind-address=${self.address}`,
-      // Nobody here knows names of addresses, and each login would wait for one.
+      // There is no reverse DNS here, and each login would wait for a lookup.
       '--skip-name-resolve',
       `--wsrep-node-name=${self.name}`,
       `--wsrep-node-address=${self.address}`,
@@ -56,9 +60,12 @@ function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch (cause) {
-    throw new UsageError(`galera config: expected a folder with *.cnf files, ${folder} is none`, {
-      hint: 'fixtures/galera is an example.',
-      cause,
-    });
+    throw new UsageError(
+      `galera config: expected a folder with *.cnf files, but ${folder} is not a readable folder`,
+      {
+        hint: 'fixtures/galera is an example.',
+        cause,
+      },
+    );
   }
 }

@@ -1,14 +1,14 @@
 /** The system's name, in topologies, workloads and reports. */
 export const GALERA = 'galera';
 
-/** The system of a member that only votes. */
+/** The system name of an arbitrator, a member that only votes. */
 export const ARBITRATOR = 'arbitrator';
 
 export { account, SQL_PORT } from '../clients/mariadb.ts';
 
-/** Where nodes talk to each other: Galera's group communication. */
+/** The port of Galera's group communication between nodes. */
 export const PEER_PORT = 4567;
 
-/** The service beside a node that says whether it is synced, and where it does. */
+/** The health check service that reports whether a node is synced, and its port. */
 export const CLUSTERCHECK = 'clustercheck';
 export const CHECK_PORT = 4569;

@@ -6,7 +6,7 @@ import type { PredictedPart, Prediction } from '../../core/prediction.ts';
 import { durationMs, isOff, providerOptions } from './provider-options.ts';
 import { readOptionFiles, serverOptions } from './read-options.ts';
 
-/** Galera's own defaults, ms: Galera Cluster documentation, Galera parameters. */
+/** Galera's defaults in ms: Galera Cluster documentation, Galera parameters. */
 const defaults = {
   'evs.suspect_timeout': 5_000,
   'evs.inactive_timeout': 15_000,
@@ -15,20 +15,20 @@ const defaults = {
   'evs.keepalive_period': 1_000,
 } as const;
 
-/** A lane reconnects after at most this: its back-off and one login. */
+/** The longest time a client needs to reconnect: its back-off and one login. */
 const CLIENT_MS = 250;
 
-/** A lane gives a silent node up after this: workloads wait for a second unless told otherwise. */
+/** A client's timeout for an unresponsive node. Workloads wait one second by default. */
 const CLIENT_TIMEOUT_MS = 1_000;
 
 /**
- * How long writes stop when one of at least three nodes dies: the others suspect it after
- * suspect_timeout, checked every inactive_check_period, and agree on a view without it by join
- * messages. Measured here: 5.0 s to 7.5 s at the defaults, and 11.4 s where they disagreed at first,
- * once in 60 cuts.
+ * Predicts how long writes stop when one of at least three nodes dies. The others suspect it after
+ * suspect_timeout, which they check every inactive_check_period. They then exchange join messages
+ * to agree on a new view. Measured with the defaults: 5.0 s to 7.5 s, and 11.4 s if the nodes
+ * disagree at first (about 1 in 60 faults).
  *
- * @param config the operator's folder of *.cnf files, or several on top of each other; fixtures/galera if
- *   it is not given
+ * @param config the operator's folder of *.cnf files, or several layered folders; default:
+ *   fixtures/galera
  */
 export function predictGaleraLoss(config: Layers = fixtureFolder('galera')): Prediction {
   return predicted([
@@ -38,8 +38,8 @@ export function predictGaleraLoss(config: Layers = fixtureFolder('galera')): Pre
 }
 
 /**
- * The same where the node is silent, not dead: who tries it just then, instead of the others, is
- * told nothing until its own time is up.
+ * Like `predictGaleraLoss`, for a node that stops responding. A client that connects to that node
+ * gets no error, and must wait for its own timeout.
  */
 export function predictGaleraSilence(config: Layers = fixtureFolder('galera')): Prediction {
   return predicted([
@@ -50,26 +50,28 @@ export function predictGaleraSilence(config: Layers = fixtureFolder('galera')): 
 }
 
 /**
- * How many repetitions of join messages agreement may take. Galera does not send again what it holds
- * back at once (join_rate_limit), nor when it comes to suspect a node itself: the next repetition
- * carries it. A second one is needed where one node had messages that another lacked, or where the
- * repetitions of two nodes cross: gcomm/src/evs_proto.cpp of Galera 4.
+ * How many retransmissions of join messages consensus may need. Galera does not immediately send a
+ * join message that it has rate-limited (join_rate_limit), nor one for its own new suspicion; the
+ * next retransmission carries it. A second one is needed if one node had messages that another
+ * lacked, or if the retransmissions of two nodes cross (gcomm/src/evs_proto.cpp of Galera 4).
  */
 const JOIN_REPETITIONS = 2;
 
-/** Who joins looks every half second whether it is in (PC::connect, gcomm/src/pc.cpp); all wait for it. */
+/**
+ * A joiner checks every 0.5 s whether it has joined (PC::connect, gcomm/src/pc.cpp). All nodes wait
+ * for it.
+ */
 const JOINER_LOOKS_EVERY_MS = 500;
 
 /**
- * How long a node that joins holds writers up: all agree on a view with it, tell each other where they are
- * in that view, save it, and then wait until the node has noticed. What one tells before another has the
- * view is dropped there, and said again with the next keepalive (handle_user, handle_gap and
+ * Predicts how long a joining node blocks writes. All nodes agree on a new view, exchange their
+ * positions, save the view, and wait until the joiner notices. A node drops messages that arrive
+ * before it has the view; they are resent with the next keepalive (handle_user, handle_gap and
  * handle_retrans_timer in gcomm/src/evs_proto.cpp).
  *
- * Measured here: 0.5, 1.5 (mostly) or 2.5 s in 9 joins at the defaults, 3.0 s once beside another cluster
- * on the same disk, 3.5 s once of which 1.0 s was that keepalive (all had
- * the view 2.0 s after writers stopped, and what was told in it 1.0 s later), and 0.5 to 1.7 s in 6 where join messages are
- * repeated every 0.3 s.
+ * Measured with the defaults: 0.5, 1.5 (most often) or 2.5 s. It can take 3.0 s if another cluster
+ * shares the disk, and 3.5 s if the keepalive (1.0 s) is needed. With join messages retransmitted
+ * every 0.3 s: 0.5 to 1.7 s.
  */
 export function predictGaleraJoin(config: Layers = fixtureFolder('galera')): Prediction {
   const options = optionsOf(config);
@@ -93,9 +95,10 @@ export function predictGaleraJoin(config: Layers = fixtureFolder('galera')): Pre
 }
 
 /**
- * How long a cluster is away whose majority began anew: for ever, where nobody has saved in which view it was. A primary
- * component comes back by itself when all members of the last one are there (Proto::is_prim in gcomm/src/pc_proto.cpp),
- * and a node that does not know who it was is none of them. Undefined where they have saved it: no formula is known.
+ * Predicts the downtime after a majority of nodes has restarted. Without a saved view it is
+ * unlimited. The primary component recovers by itself only when all members of the last one are
+ * back (Proto::is_prim in gcomm/src/pc_proto.cpp), and a node that has lost its identity is not one
+ * of them. Returns undefined if the view is saved, because no formula is known for that case.
  */
 export function predictGaleraBlackStart(
   config: Layers = fixtureFolder('galera'),
@@ -108,20 +111,24 @@ export function predictGaleraBlackStart(
   return { ...forEver, parts: [{ part: 'decided', knob: 'pc.recovery', ...forEver }] };
 }
 
-/** A new view is flushed to the disk (gvwstate.dat) before it is used: measured, up to 0.41 s on a busy one. */
+/**
+ * A new view is flushed to disk (gvwstate.dat) before it is used. Measured: up to 0.41 s on a busy
+ * disk.
+ */
 const SAVED_MS = 500;
 
 /**
- * Until the others go on without a node. A keepalive may be needed here, too (predictGaleraJoin): that
- * second is within what disagreement adds, and both at once were not seen in some 60 cuts.
+ * The time until the others continue without a failed node. A keepalive may be needed here too (see
+ * predictGaleraJoin). That second is covered by the allowance for disagreement: about 60 faults
+ * never showed both at once.
  */
 function eviction(config: Layers): readonly PredictedPart[] {
   const options = optionsOf(config);
   const { knob, ms: suspect } = givenUpAfter(options);
   const check = optionMs(options, 'evs.inactive_check_period');
   const join = optionMs(options, 'evs.join_retrans_period');
-  // The first to suspect puts the others' own check off by a whole period: usually over before the
-  // first repetition, which is what carries their suspicion.
+  // The first node to suspect delays the others' own check by a whole period. That delay usually
+  // ends before the first retransmission, which carries their suspicion.
   const putOff = join < check ? check : 0;
   return [
     { part: 'detected', knob, minMs: suspect, maxMs: suspect },
@@ -134,7 +141,7 @@ function eviction(config: Layers): readonly PredictedPart[] {
     },
     {
       part: 'decided',
-      knob: `${knob}, where peers disagree`,
+      knob: `${knob}, if peers disagree`,
       minMs: 0,
       maxMs: disagreementMs(suspect, join),
     },
@@ -142,7 +149,10 @@ function eviction(config: Layers): readonly PredictedPart[] {
   ];
 }
 
-/** Who is silent is suspected, and is out when all others do; or it is inactive, and out whatever they say. */
+/**
+ * The timeout that evicts a silent node. After suspect_timeout it is evicted if all others suspect
+ * it too. After inactive_timeout it is evicted in any case.
+ */
 function givenUpAfter(options: Options): { readonly knob: string; readonly ms: number } {
   const suspect = { knob: 'evs.suspect_timeout', ms: optionMs(options, 'evs.suspect_timeout') };
   const inactive = { knob: 'evs.inactive_timeout', ms: optionMs(options, 'evs.inactive_timeout') };
@@ -150,10 +160,10 @@ function givenUpAfter(options: Options): { readonly knob: string; readonly ms: n
 }
 
 /**
- * By how much longer peers may disagree than repetitions of join messages take. Where the lost node’s last
- * messages reached one of them only, that one hands them on, and they count as a sign of life: the other
- * does not suspect the node before it has been silent for suspect_timeout once more, and follows the first
- * as late, at the next repetition (asymmetry_elimination and the timestamps of handle_user in
+ * The extra time that peers may disagree, beyond the retransmissions of join messages. If the
+ * failed node's last messages reached only one peer, that peer forwards them, and they count as a
+ * sign of life. The other peer then waits another suspect_timeout, and agrees at the next
+ * retransmission (asymmetry_elimination and the timestamps of handle_user in
  * gcomm/src/evs_proto.cpp).
  */
 const disagreementMs = (suspect: number, join: number): number =>
@@ -177,13 +187,13 @@ const predicted = (parts: readonly PredictedPart[]): Prediction => ({
   parts,
 });
 
-/** How often a node looks for silent ones. */
+/** How often a node checks for unresponsive peers. */
 export const checkPeriodMs = (config: Layers): number =>
   optionMs(optionsOf(config), 'evs.inactive_check_period');
 
 type Options = readonly FoundSetting[];
 
-/** Those of the last wsrep_provider_options: it is one value, and nothing of an earlier one is left. */
+/** The options of the last wsrep_provider_options, which completely replaces any earlier one. */
 function optionsOf(layers: Layers): Options {
   const settings = serverOptions(readOptionFiles(configTexts(layers)));
   const whole = lastOf(settings, 'wsrep_provider_options');

@@ -25,8 +25,8 @@ export const galeraProduct: Product = {
   promise: galeraPromise,
   plainStart: {
     what: 'three Galera nodes',
-    way: 'one node begins, the others join with a state transfer',
-    // Each believes that nobody else has its data.
+    way: 'one node bootstraps, the others join with a state transfer',
+    // Each node assumes that no other node has its data.
     topology: () =>
       withServices(galera(), (service) => withEnvironment(service, { GALERA_NODES: '1' })),
     prepared: 'in the image',

@@ -25,7 +25,7 @@ import {
 import { set } from '../../workloads/set.ts';
 import { galera } from './index.ts';
 
-/** What its suites show to hold, and no more. */
+/** Galera's guarantees, limited to those that its suites verify. */
 export const galeraPromise: Promised = {
   usual: () => ({ topology: galera({}), workloads: [set({ ratePerSecond: 200 })] }),
   moves: [

@@ -3,7 +3,7 @@ import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 import { isTime } from './option-spelling.ts';
 import { msOf } from './provider-options.ts';
 
-/** What an option must be beside another one. */
+/** A constraint between two provider options. */
 interface Limit {
   readonly name: string;
   readonly by: string;
@@ -14,8 +14,9 @@ interface Limit {
 const atMost = (own: number, other: number) => own <= other;
 
 /**
- * At anything else "is out of range", and the node does not open its cluster: the constructor of gcomm/src/evs_proto.cpp.
- * Defaults count as well: who lowers one timer alone may have to lower another.
+ * If one of these is violated, Galera logs "is out of range" and the node does not start its
+ * cluster (the constructor in gcomm/src/evs_proto.cpp). They also apply to defaults, so lowering
+ * one timer may require lowering another.
  */
 const LIMITS: readonly Limit[] = [
   {
@@ -53,7 +54,7 @@ const DEFAULTS: Readonly<Record<string, string>> = {
 export function providerLimits(settings: readonly FoundSetting[]): readonly Caveat[] {
   const amountOf = (name: string): number | undefined => {
     const value = lastOf(settings, name)?.value ?? DEFAULTS[name];
-    // Half of the time after which a node is out.
+    // evs.install_timeout defaults to half of evs.inactive_timeout.
     if (value === undefined) return (amountOf('evs.inactive_timeout') ?? Number.NaN) / 2;
     return isTime(name) ? msOf(value) : Number(value);
   };

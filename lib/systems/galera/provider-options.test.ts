@@ -42,7 +42,7 @@ test('provider options are the same in every spelling', () => {
   );
 });
 
-/** As the start script of a node finds it among what my_print_defaults says. */
+/** Searches the output of my_print_defaults as the node's start script does. */
 function foundAtFirstStart(...said: readonly string[]): string {
   const script = readFileSync(join(packageFolder, 'images/galera/galera-node'), 'utf8');
   const [reading = ''] = /^said_of\(\).*$/m.exec(script) ?? [];
@@ -57,7 +57,7 @@ test.each([
   '--wsrep-provider-options',
   '--loose_wsrep_provider_options',
   '--loose-wsrep-provider_o',
-])('the first start keeps what %s says', (name) => {
+])('the first start keeps the value of %s', (name) => {
   const found = foundAtFirstStart(
     '--wsrep_provider_options=a=1',
     '--wsrep_provider=x',

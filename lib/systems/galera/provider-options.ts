@@ -1,8 +1,8 @@
 import { type FoundSetting, unexpectedValue } from '../../core/found-setting.ts';
 
 /**
- * The options within `wsrep_provider_options`: `name = value; ...`, where a backslash protects what follows
- * (galerautils/src/gu_config.cpp). They keep the place of the whole.
+ * Splits `wsrep_provider_options` into its options: `name = value; ...`, with backslash escapes
+ * (galerautils/src/gu_config.cpp). Each option keeps the file and line of the whole setting.
  */
 export function providerOptions(whole: FoundSetting): readonly FoundSetting[] {
   return partsOf(whole.value, ';')
@@ -19,7 +19,7 @@ export function providerOptions(whole: FoundSetting): readonly FoundSetting[] {
     });
 }
 
-/** Between separators, without blanks around them and without the backslashes. */
+/** Splits at unescaped separators, trims each part, and removes the escapes. */
 function partsOf(text: string, separator: string): readonly string[] {
   const parts = [''];
   for (let index = 0; index < text.length; index += 1) {
@@ -36,7 +36,7 @@ function partsOf(text: string, separator: string): readonly string[] {
 
 const DAY_S = 86_400;
 
-/** A duration, or what is wrong with it. */
+/** An option's duration in ms. Throws if the value is not a duration. */
 export function durationMs(option: FoundSetting): number {
   const ms = msOf(option.value);
   if (ms === undefined) throw unexpectedValue(option, 'a duration like PT5S');
@@ -44,7 +44,7 @@ export function durationMs(option: FoundSetting): number {
 }
 
 /**
- * A duration as Galera takes it: `PT1M30S`, `PT0.5S`, and plain seconds since 26.4.14
+ * Parses a duration as Galera does: `PT1M30S`, `PT0.5S`, and plain seconds since 26.4.14
  * (galerautils/src/gu_datetime.cpp).
  */
 export function msOf(value: string): number | undefined {
@@ -58,6 +58,6 @@ export function msOf(value: string): number | undefined {
   return Math.round(sum * 1_000);
 }
 
-/** A switch as Galera takes it: gu_str2bool. */
+/** Whether Galera reads a boolean option as false: gu_str2bool. */
 export const isOff = ({ value }: FoundSetting): boolean =>
   /^(0|n|no|off|none|nope|false)$/i.test(value);

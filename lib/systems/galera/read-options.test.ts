@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { lastOf } from '../../core/found-setting.ts';
 import { readOptionFiles, serverOptions } from './read-options.ts';
 
-/** What the server takes each name for, last of all. */
+/** The final value of each option, as the server reads it. */
 const read = (...files: readonly string[]) => {
   const texts = new Map(files.map((text, index) => [`${index}.cnf`, text]));
   return Object.fromEntries(
@@ -11,13 +11,13 @@ const read = (...files: readonly string[]) => {
   );
 };
 
-describe('one option, as people write it', () => {
+describe('the spellings of one option', () => {
   test.each([
-    ['with blanks', '  innodb_flush_log_at_trx_commit  =  2  '],
+    ['with spaces', '  innodb_flush_log_at_trx_commit  =  2  '],
     ['with dashes', 'innodb-flush-log-at-trx-commit=2'],
     ['with both', 'innodb-flush_log-at_trx_commit=2'],
     ['loose', 'loose-innodb_flush_log_at_trx_commit=2'],
-    ['shortened as far as it is the only one', 'innodb_flush_log_at_tr=2'],
+    ['abbreviated to a unique prefix', 'innodb_flush_log_at_tr=2'],
     ['in quotes', "innodb_flush_log_at_trx_commit='2'"],
     ['with a comment after it', 'innodb_flush_log_at_trx_commit = 2 # faster'],
   ])('%s', (_, line) => {
@@ -25,15 +25,15 @@ describe('one option, as people write it', () => {
   });
 });
 
-describe('a value is what the server takes it for', () => {
+describe('values are read as the server reads them', () => {
   test.each([
     ['a size', 'innodb_buffer_pool_size=2G', '2147483648'],
     ['a switch that is on', 'wsrep_on=ON', '1'],
-    ['a number that is none, with which it does not start', 'sync_binlog=ON', 'ON'],
+    ['an invalid number, with which it does not start', 'sync_binlog=ON', 'ON'],
     ['a switch without a value', 'wsrep_on', '1'],
     ['a switch that is skipped', 'skip-wsrep_on', '0'],
-    ['a word of MariaDB’s own', 'binlog_format=row', 'ROW'],
-    ['a name, which is nobody’s word', 'wsrep_sst_method=rsync', 'rsync'],
+    ['a keyword', 'binlog_format=row', 'ROW'],
+    ['a name that is not a keyword', 'wsrep_sst_method=rsync', 'rsync'],
     ['a # in quotes', 'wsrep_on="a # b"', 'a # b'],
     ['quotes in quotes, and an escape', `wsrep_on='it\\'s "so"\\s'`, `it's "so" `],
     ['a backslash that escapes nothing', 'wsrep_on=C:\\data', 'C:\\data'],
@@ -43,18 +43,18 @@ describe('a value is what the server takes it for', () => {
   });
 });
 
-test('an option is the same by its other name', () => {
+test('an alias is the same option', () => {
   expect(read('[mysqld]\nlog_slow_query_time=2\nslow_query_log=1')).toEqual(
     read('[mysqld]\nlong_query_time=2\nlog_slow_query=ON'),
   );
 });
 
-test('groups count in the order in which they stand, not in one of their own', () => {
+test('groups apply in file order, and no group has priority', () => {
   expect(read('[galera]\na=1\n[mysqld]\na=2')).toEqual({ a: '2' });
   expect(read('[mysqld]\na=2\n[ galera ]\nb=1\n[galera ]\na=1')).toEqual({ a: '1' });
 });
 
-test('groups of other programs and other versions are not the server’s', () => {
+test('the server does not read the groups of other programs and other versions', () => {
   expect(
     read('[client]\na=1\n[mariadb-10.6]\na=2\n[mysqld_safe]\na=3\n[mariadb-10.11]\nb=1'),
   ).toEqual({
@@ -62,7 +62,7 @@ test('groups of other programs and other versions are not the server’s', () =>
   });
 });
 
-test('files come in the order of their names, and where they are included', () => {
+test('files are read in name order, and included files at the include line', () => {
   const texts = new Map([
     ['my.cnf', '[mysqld]\na=1\nb=1\n!includedir /etc/mysql/conf.d/\nb=3'],
     ['conf.d/x.cnf', '[mysqld]\na=2\nb=2'],
@@ -73,16 +73,16 @@ test('files come in the order of their names, and where they are included', () =
   expect(lastOf(settings, 'b')).toMatchObject({ value: '3', file: 'my.cnf', line: 5 });
 });
 
-test('what the server would refuse is named by its place, without what stands there', () => {
+test('a line that the server rejects is reported by its location, without its content', () => {
   const texts = new Map([['my.cnf', 'password=geheim\n[mysqld\n!wrong']]);
   expect(readOptionFiles(texts).notUnderstood).toEqual([
-    { file: 'my.cnf', line: 1, why: 'an option without a group above it' },
+    { file: 'my.cnf', line: 1, why: 'an option before the first [group]' },
     { file: 'my.cnf', line: 2, why: 'a group that does not end with ]' },
     { file: 'my.cnf', line: 3, why: 'expected !include or !includedir and a path' },
   ]);
 });
 
-test('one configuration is the same in every spelling', () => {
+test('different spellings of a configuration give the same settings', () => {
   const names = ['wsrep_provider_options', 'innodb_flush_log_at_trx_commit', 'max_connections'];
   const blanks = fc.stringMatching(/^[ \t]{0,3}$/);
   const setting = fc.record({

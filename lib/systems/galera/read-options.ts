@@ -4,8 +4,8 @@ import { findOption, isNumber } from './find-option.ts';
 import { inOwnWords } from './keywords.ts';
 
 /**
- * What mariadbd 10.11 reads of option files: `mariadbd --help --verbose`, "The following groups are read". It knows them
- * in any letter case (handle_default_option, mysys/my_default.c).
+ * The option groups that mariadbd 10.11 reads: `mariadbd --help --verbose`, "The following groups
+ * are read". Group names are case-insensitive (handle_default_option, mysys/my_default.c).
  */
 const SERVER_GROUPS = new Set([
   ...['mysqld', 'server', 'mysqld-10.11', 'mariadb', 'mariadb-10.11', 'mariadbd', 'mariadbd-10.11'],
@@ -13,9 +13,9 @@ const SERVER_GROUPS = new Set([
 ]);
 
 /**
- * MariaDB's option files, as mysys/my_default.c and mysys/my_getopt.c read them: file after file in the order of
- * their names, each where it is included, and line after line whatever the group is. Of an option that comes
- * again the last one counts. Groups that the server does not read are here as well, by their names.
+ * Parses MariaDB's option files as mysys/my_default.c and mysys/my_getopt.c do: files in name
+ * order, included files at the include line, and lines in order regardless of their group. The last
+ * occurrence of an option wins. The result also has the groups that the server does not read.
  */
 export function readOptionFiles(texts: Texts): Reading {
   const names = [...texts.keys()].filter((name) => name.endsWith('.cnf')).toSorted();
@@ -41,7 +41,7 @@ export function readOptionFiles(texts: Texts): Reading {
         section = line.slice(1, end).trimEnd();
         return [];
       }
-      if (section === undefined) return refuse('an option without a group above it');
+      if (section === undefined) return refuse('an option before the first [group]');
       return [{ ...place, section, ...parseOption(section, line) }];
     });
   });
@@ -54,7 +54,7 @@ export const isForServer = (group: string): boolean => SERVER_GROUPS.has(group.t
 export const serverOptions = ({ settings }: Reading): readonly FoundSetting[] =>
   settings.filter(({ section }) => isForServer(section));
 
-/** Options of which each line counts. */
+/** Options for which every occurrence adds a value. */
 const ADDING =
   /^(plugin_load_add|ignore_db_dirs|(binlog|replicate)_(\w+_)?(do|ignore|rewrite)_\w+)$/;
 
@@ -68,7 +68,7 @@ function parseOption(
   return { written, ...meant, ...(ADDING.test(meant.name) ? { adds: true } : {}) };
 }
 
-/** Up to a # that is in no quotes; within them a backslash protects. */
+/** Removes a comment, which starts at a # outside quotes. Inside quotes a backslash escapes. */
 function withoutComment(line: string): string {
   let quote = '';
   for (let index = 0; index < line.length; index += 1) {
@@ -92,13 +92,14 @@ function unquoted(text: string): string {
   return inner.replaceAll(/\\(.)/gs, (whole, one: string) => ESCAPES[one] ?? whole);
 }
 
-/** Which option a name means, and what it is set to: mysys/my_getopt.c. */
+/** Resolves an option's name and value: mysys/my_getopt.c. */
 function meaningOf(
   section: string,
   written: string,
   value: string | undefined,
 ): Pick<FoundSetting, 'name' | 'value'> {
-  // Other programs have options of their own, which may begin like one of the server's.
+  // Other programs have their own options, which must not be expanded as abbreviations of server
+  // options.
   if (!isForServer(section)) {
     const name = written.replaceAll('-', '_').replace(/^loose_/, '');
     return { name, value: canonical(value ?? '1') };
@@ -106,7 +107,7 @@ function meaningOf(
   const { name, verb } = findOption(written);
   if (verb === 'skip' || verb === 'disable') return { name, value: value === '0' ? '1' : '0' };
   if (verb === 'enable') return { name, value: value === '0' ? '0' : '1' };
-  // The most that a client may ask for.
+  // The highest value that a client may set.
   if (verb === 'maximum') return { name: `maximum_${name}`, value: canonical(value ?? '1') };
   const inWords = isNumber(name) ? inBytes : canonical;
   return { name, value: inOwnWords(name, inWords(value ?? '1')) };
@@ -114,7 +115,7 @@ function meaningOf(
 
 const SIZES = 'KMGTPE';
 
-/** ON is 1. */
+/** Normalizes a value: ON is 1, OFF is 0. */
 function canonical(value: string): string {
   if (/^(on|true)$/i.test(value)) return '1';
   return /^(off|false)$/i.test(value) ? '0' : inBytes(value);

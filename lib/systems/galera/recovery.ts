@@ -6,7 +6,10 @@ import { readOptionFiles, serverOptions } from './read-options.ts';
 
 const PARAMETERS = 'https://galeracluster.com/library/documentation/galera-parameters.html';
 
-/** A node is suspected, the others agree on a view without it, and the server takes that view up. */
+/**
+ * Galera's recovery: a node is suspected, the others agree on a view without it, and the server
+ * applies that view.
+ */
 export const galeraRecovery: Recovery = {
   ways: [
     {
@@ -20,8 +23,8 @@ export const galeraRecovery: Recovery = {
   obstacles: [
     {
       setting: 'arbitrators',
-      what: 'one, beside two nodes',
-      risk: 'It needs a third machine, which receives all replication: a slow link to it holds every commit up.',
+      what: 'one, in addition to two nodes',
+      risk: 'It needs a third machine, which receives all replication traffic. A slow link to it delays every commit.',
       source: 'https://galeracluster.com/library/documentation/arbitrator.html',
       holdsUp: ({ how }) => how !== 'leaves',
       cure: (_, { settings: { nodes, arbitrators } }) =>
@@ -39,7 +42,7 @@ export const galeraRecovery: Recovery = {
       advice: {
         values: ['PT5S', 'PT3S'],
         add: (texts, value) => withProviderOption(texts, `evs.suspect_timeout=${value}`),
-        risk: 'A node that is silent for so long is evicted, and needs a state transfer to return.',
+        risk: 'A node that does not respond for this long is evicted, and needs a state transfer to rejoin.',
         source: PARAMETERS,
       },
     },
@@ -70,7 +73,9 @@ export const galeraRecovery: Recovery = {
   ],
 };
 
-/** Into the last wsrep_provider_options: another line would take the place of all that it says. */
+/**
+ * Adds an option to the last wsrep_provider_options. A new line would replace all existing options.
+ */
 function withProviderOption(texts: Texts, option: string): Texts {
   const settings = serverOptions(readOptionFiles(texts));
   const last = lastOf(settings, 'wsrep_provider_options');

@@ -2,12 +2,15 @@ import type { Caveat } from '../../core/caveat.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { providerOptions } from './provider-options.ts';
 
-/** An option of Galera's provider, and the earlier `wsrep_provider_options` that its own took the place of. */
+/** A provider option, with the earlier `wsrep_provider_options` settings that its line replaced. */
 export interface ProviderOption extends FoundSetting {
   readonly replaced?: readonly FoundSetting[];
 }
 
-/** The last `wsrep_provider_options` is all that counts: one that came before is gone, with what only it said. */
+/**
+ * Warns if a later `wsrep_provider_options` drops options that only an earlier one set. Only the
+ * last one takes effect.
+ */
 export function replacedOptions(settings: readonly ProviderOption[]): readonly Caveat[] {
   const [first] = settings.filter(({ replaced }) => replaced !== undefined);
   if (first === undefined) return [];
@@ -19,12 +22,12 @@ export function replacedOptions(settings: readonly ProviderOption[]): readonly C
   return [...new Map(lost.map((whole) => [`${whole.file} ${whole.line}`, whole])).values()].map(
     ({ file, line }) => ({
       setting: first,
-      words: `wsrep_provider_options in ${first.file} line ${first.line} replaces the whole one of ${file} line ${line}: give it with all of its parameters`,
+      words: `wsrep_provider_options in ${first.file} line ${first.line} completely replaces the one in ${file} line ${line}: repeat all parameters in it`,
     }),
   );
 }
 
-/** None where Galera would refuse the whole. */
+/** The option names in a value; none if Galera would reject the value. */
 function namesIn(whole: FoundSetting): readonly string[] {
   try {
     return providerOptions(whole).map(({ name }) => name);

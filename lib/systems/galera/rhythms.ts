@@ -17,17 +17,17 @@ export function galeraRhythms(layers: Layers): readonly Rhythm[] {
   const said = (name: string) => Number(lastOf(settings, name)?.value ?? 1);
   const commit = said('innodb_flush_log_at_trx_commit');
   const flushes: Rhythm = {
-    ...{ name: 'innodb_flush_log_at_timeout', tick: 'a flush of the log' },
+    ...{ name: 'innodb_flush_log_at_timeout', tick: 'a log flush' },
     periodMs: Math.max(1, said('innodb_flush_log_at_timeout')) * 1_000,
     isMetBy: ({ fault, isOfMany }) =>
       isOfMany && (fault === 'power-cycle' || (fault === 'kill' && commit === 0)),
-    // The node that has flushed last hands its rows to the others.
+    // The node that flushed last sends its rows to the others.
     sources: ({ struck }) => struck.map(logFlushes),
   };
   const looks: Rhythm = {
     ...{
       name: 'evs.inactive_check_period',
-      tick: 'a look for silent nodes',
+      tick: 'a check for unresponsive nodes',
       periodMs: checkPeriodMs(layers),
     },
     isMetBy: ({ loss }) => loss !== undefined && loss.how !== 'leaves',

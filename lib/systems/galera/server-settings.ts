@@ -5,12 +5,12 @@ import { providerOptions } from './provider-options.ts';
 import { readOptionFiles, serverOptions } from './read-options.ts';
 import type { ProviderOption } from './replaced-options.ts';
 
-/** Groups of the scripts that bring a new node its data: wsrep_sst_common. */
+/** The groups that the SST scripts read: wsrep_sst_common. */
 const OF_TRANSFER = /^(sst|mariabackup|xtrabackup)$/;
 
 /**
- * What the server reads, whatever its group is called, the options of Galera’s provider one by one, and what the
- * scripts read that it starts.
+ * Parses all settings that affect a node: the server's options from any of its groups, the
+ * individual provider options, and the options of the SST scripts.
  */
 export function readGaleraServer(texts: Texts): Reading {
   const reading = readOptionFiles(texts);
@@ -25,7 +25,7 @@ export function readGaleraServer(texts: Texts): Reading {
   return { ...reading, settings: [...others, ...counting, ...transfer] };
 }
 
-/** As they stand there where Galera itself would refuse them. */
+/** The individual provider options, or the unparsed setting if Galera would reject it. */
 function optionsOf(whole: FoundSetting): readonly FoundSetting[] {
   try {
     return providerOptions(whole).map(inOneSpelling);

@@ -14,16 +14,16 @@ const READ_WITHIN_MS = 10_000;
 /** Galera itself waits up to repl.causal_read_timeout (30 s) until a node has caught up. */
 const WORK_WITHIN_MS = 60_000;
 
-/** Waits until everything that the cluster has committed so far is applied on this node, too. */
+/** Makes reads wait until this node has applied everything that the cluster has committed. */
 const CAUGHT_UP = 'SET SESSION wsrep_sync_wait = 15';
 
-/** Carries out one operation; what comes back is the answer. Rejects with the driver's errors. */
+/** Runs one operation and returns its result. Rejects with the driver's errors. */
 export type Carry = (sql: Sql, operation: Operation) => Promise<Json | undefined>;
 
-/** Where clients connect instead of the nodes themselves: what is in front of them, and passes them on. */
+/** A proxy in front of the nodes, to which clients connect instead. */
 export interface Through {
   readonly name: string;
-  /** Its address, for nodes on these machines. */
+  /** The proxy's address, given the machines of the nodes. */
   readonly address: (machines: readonly Host[]) => string;
 }
 
@@ -34,7 +34,7 @@ export interface ClientOptions {
   readonly through?: Through | undefined;
 }
 
-/** A client of one lane; each lane prefers another node, so that all nodes are written to. */
+/** Opens a client. Each client prefers a different node, so that all nodes receive writes. */
 export function openClient(
   machines: readonly Machine[],
   { clock, lane, timeoutMs }: LaneOptions,
@@ -86,7 +86,7 @@ async function openSession(
   };
 }
 
-/** Works on a connection to the first machine, whichever that is. */
+/** Runs `work` on a connection to the first machine. */
 export async function onFirst<T>(
   machines: readonly Machine[],
   work: (sql: Sql) => Promise<T>,
@@ -97,13 +97,13 @@ export async function onFirst<T>(
 }
 
 /**
- * Works on a connection to a machine that has caught up with its peers. One that refuses is asked again: a
- * node answers 1047 or 1205 in the moment in which its group changes, and the question here is what it
- * holds, not whether it serves.
+ * Runs `work` on a node that has caught up with its peers. Errors are retried: a node returns 1047
+ * or 1205 during a view change, and the goal here is to read its data, not to test its
+ * availability.
  */
 export const onCaughtUp = <T>(machine: Machine, work: (sql: Sql) => Promise<T>): Promise<T> =>
   eventually(
-    `${machine.name} says what it holds`,
+    `${machine.name} returns its data`,
     async () => ({
       done: await onConnection(machine, async (sql) => {
         await sql.query(CAUGHT_UP);
@@ -118,7 +118,7 @@ async function onConnection<T>(machine: Machine, work: (sql: Sql) => Promise<T>)
   try {
     const answer = await within(monotonicClock, WORK_WITHIN_MS, work(sql));
     if (answer !== 'late') return answer.value;
-    throw new Error(`${machine.name}: no answer within ${WORK_WITHIN_MS / 1_000} s`);
+    throw new Error(`${machine.name}: no response within ${WORK_WITHIN_MS / 1_000} s`);
   } finally {
     sql.destroy();
   }

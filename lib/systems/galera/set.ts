@@ -2,9 +2,9 @@ import type { Vocabulary } from '../../core/system.ts';
 import type { Sql } from '../clients/mariadb.ts';
 import { onCaughtUp, onFirst, openClient, type Through } from './session.ts';
 
-/** The set as a table: adding is an INSERT that commits by itself. */
+/** The `set` data model: a table, in which each add is an autocommitted INSERT. */
 export const galeraSet = (through?: Through): Vocabulary => ({
-  notApplicable: { duplicates: 'the primary key refuses a second copy of an element' },
+  notApplicable: { duplicates: 'the primary key rejects a duplicate element' },
   prepare: async (machines) => {
     await onFirst(machines, (sql) =>
       sql.query('CREATE TABLE elements (element BIGINT NOT NULL PRIMARY KEY)'),
@@ -24,7 +24,7 @@ export const galeraSet = (through?: Through): Vocabulary => ({
   readAll: (machine) => onCaughtUp(machine, selectElements),
 });
 
-/** What this node holds now: without waiting it may lag behind the others. */
+/** The elements on this node now. Without wsrep_sync_wait they may lag behind the other nodes. */
 async function selectElements(sql: Sql): Promise<readonly number[]> {
   const rows = await sql.query('SELECT element FROM elements ORDER BY element');
   return rows.map(([element]) => Number(element));

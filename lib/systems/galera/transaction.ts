@@ -1,12 +1,12 @@
 import type { Sql } from '../clients/mariadb.ts';
 import { Definite } from '../clients/mariadb-errors.ts';
 
-/** As oslo.db does (wrap_db_retry, max_retries 5): a deadlock is nobody's fault, and is tried again. */
+/** Deadlocks are normal and are retried, as in oslo.db (wrap_db_retry, max_retries 5). */
 const ATTEMPTS = 6;
 
 /**
- * Carries out work in one transaction. One that the cluster refuses because another was first
- * (certainly rolled back) is tried again; one that broke before its COMMIT was sent did not happen.
+ * Runs `work` in one transaction. A transaction that loses a conflict is definitely rolled back,
+ * and is retried. One that fails before its COMMIT was sent definitely did not take effect.
  */
 export async function inTransaction<T>(sql: Sql, work: () => Promise<T>): Promise<T> {
   for (let attempt = 1; ; attempt += 1) {
@@ -30,10 +30,12 @@ async function begun<T>(sql: Sql, work: () => Promise<T>): Promise<T> {
     return await work();
   } catch (error) {
     if (!sql.lost && !isDeadlock(error)) await sql.query('ROLLBACK');
-    throw isDeadlock(error) ? error : new Definite('broke before COMMIT', error);
+    throw isDeadlock(error) ? error : new Definite('failed before COMMIT', error);
   }
 }
 
-/** A lock conflict on this node, or a certification that another node's transaction won. */
+/**
+ * A lock conflict on this node, or a certification conflict that another node's transaction won.
+ */
 const isDeadlock = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && error.code === 'ER_LOCK_DEADLOCK';

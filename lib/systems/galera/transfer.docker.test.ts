@@ -20,7 +20,7 @@ beforeAll(async () => {
   });
 });
 
-/** Each node believes that it is the only one with its data: the others need a transfer. */
+/** Each node assumes that no other node has its data, so the joiners need a state transfer. */
 function strangers(overlays: readonly string[]): Topology {
   const topology = galera({ nodes: 3, overlays });
   const machines = topology.machines.map((machine) => ({
@@ -39,7 +39,7 @@ function strangers(overlays: readonly string[]): Topology {
 test.each([
   ['rsync', []],
   ['mariabackup', [fixtureFolder('variants/galera-mariabackup')]],
-])('nodes without data get it from another one by %s', async (method, overlays) => {
+])('joiners get their data from a donor with %s', async (method, overlays) => {
   const lines: string[] = [];
   const topology = strangers(overlays);
   await using cluster = await dockerPlatform({ ...ready, keep: 'no' }).provision(topology, {

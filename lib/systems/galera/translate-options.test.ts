@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { translateOptions } from './translate-options.ts';
 
-test('what MariaDB passes over is left out: it makes no difference', () => {
+test('an option that MariaDB ignores is left out', () => {
   const text = '[mysqld]\nloose-nonsense = 1\nloose-max_connections = 5\ninnodb-large-prefix';
-  const becomes = 'left out: MariaDB 10.11 does nothing with it';
+  const becomes = 'left out: it has no effect in MariaDB 10.11';
   expect(translateOptions(text)).toMatchObject({
     text: '[mysqld]\n\nloose-max_connections = 5\n',
     changed: [

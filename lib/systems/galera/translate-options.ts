@@ -2,14 +2,20 @@ import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
 import { isPassedOver } from './passed-over.ts';
 import { isForServer, readOptionFiles } from './read-options.ts';
 
-/** What programs beside the server are told of a site: who logs in where, and by which certificates. */
+/** Host-specific options of programs other than the server: logins, addresses and certificates. */
 const OF_SITE =
   /^(user|password|host|port|socket|ssl(_\w+)?|encrypt|t(key|cert|ca)|sockopt|encrypt_(key|algo))$/;
 
-/** Logs that are part of the data: a place of a site's becomes one beside the data, and they are kept. */
+/**
+ * Logs that are part of the data. They stay enabled, but their path is moved into the data
+ * directory.
+ */
 const LOGS = /^(log_bin|relay_log)(_index)?$/;
 
-/** What earlier versions had, and 10.11 does not start with: `mariadbd --no-defaults --<name>=1 --help --verbose`. */
+/**
+ * Options of earlier versions with which 10.11 does not start: `mariadbd --no-defaults --<name>=1
+ * --help --verbose`.
+ */
 export const GONE: ReadonlySet<string> = new Set([
   ...[
     'wsrep_replicate_myisam',
@@ -22,8 +28,9 @@ export const GONE: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Programs that run beside a server read its files, too, such as mariabackup for a new node: what they are told of a site
- * is left out. So is what includes files that lie there, and what this version has no more.
+ * Adapts an option file for a run. Removes the host-specific options of other programs that read
+ * the file (such as mariabackup), includes of files on the original host, and options that this
+ * version no longer has.
  */
 export function translateOptions(text: string): ForAll {
   const { settings } = readOptionFiles(new Map([['my.cnf', text]]));
@@ -41,7 +48,7 @@ export function translateOptions(text: string): ForAll {
         const becomes = 'left out: MariaDB 10.11 has no such setting';
         return [{ line, key: written, value, becomes }];
       }
-      const becomes = 'left out: MariaDB 10.11 does nothing with it';
+      const becomes = 'left out: it has no effect in MariaDB 10.11';
       return isPassedOver(setting) ? [{ line, key: written, value, becomes }] : [];
     }),
     ...lines.flatMap((line, index) => {

@@ -6,9 +6,9 @@ const found = (text: string) =>
     ({ setting, words }) => `${setting.line}: ${words}`,
   );
 
-test('options of the server in another program’s group are told, once for each', () => {
+test('server options in another program’s group are reported once per group', () => {
   expect(found('[mysql]\nwsrep_on=ON\nbinlog-format=ROW\n[client]\nport=3306')).toEqual([
-    '2: the server does not read wsrep_on in [mysql], nor 1 more of its options there: expected in [mysqld]',
+    '2: the server does not read wsrep_on in [mysql] (and 1 more there): expected in [mysqld]',
   ]);
   expect(found('[marriadb]\ninnodb_flush_log_at_trx_commit=2')).toEqual([
     '2: the server does not read innodb_flush_log_at_trx_commit in [marriadb]: expected in [mariadb]',
@@ -20,6 +20,6 @@ test.each([
   '[mariadb-10.6]\nwsrep_on=ON',
   '[mysqldump]\nmax_allowed_packet=1G\nquick',
   '[mariabackup]\ninnodb_buffer_pool_size=1G',
-])('nothing is said of %j', (text) => {
+])('there is no warning for %j', (text) => {
   expect(found(text)).toEqual([]);
 });

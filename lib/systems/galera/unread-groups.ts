@@ -4,14 +4,17 @@ import { nearest } from '../../core/nearest.ts';
 import { findOption } from './find-option.ts';
 import { isForServer, readOptionFiles } from './read-options.ts';
 
-/** Options of a server that no program beside it has: what decides about a cluster, its data and its log. */
+/** Options that only the server has: those about the cluster, its data and its logs. */
 const OF_SERVER = /^(wsrep_|innodb_|binlog_|sync_binlog$|log_bin|gtid_|max_connections$)/;
 
-/** Programs that bring a new node its data read options of the server's, and other versions have groups of their own. */
+/** Groups in which server options are valid: those of SST programs and of other server versions. */
 const OTHERS =
   /^(mariabackup|xtrabackup|sst|mysqld_(safe|multi)|embedded|(mysqld|mariadbd?)[-\d.]+)$/i;
 
-/** Options of a server in a group that it does not read, such as `[mysql]`: that one is the client's. */
+/**
+ * Warns about server options in a group that the server does not read, such as the client's
+ * `[mysql]`.
+ */
 export function unreadGroups(texts: Texts): readonly Caveat[] {
   const unread = readOptionFiles(texts).settings.filter(
     ({ section, written }) =>
@@ -21,7 +24,7 @@ export function unreadGroups(texts: Texts): readonly Caveat[] {
   return [...groups.values()].flatMap(([setting, ...more]) => {
     if (setting === undefined) return [];
     const { section, written } = setting;
-    const others = more.length === 0 ? '' : `, nor ${more.length} more of its options there`;
+    const others = more.length === 0 ? '' : ` (and ${more.length} more there)`;
     const meant =
       nearest(section.toLowerCase(), ['mysqld', 'mariadb', 'galera', 'server']) ?? 'mysqld';
     return [

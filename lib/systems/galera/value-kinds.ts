@@ -5,7 +5,10 @@ import { valueRanges } from './value-ranges.ts';
 const ENGINES =
   /^(innodb|myisam|aria|memory|heap|csv|merge|mrg_myisam|archive|blackhole|federatedx?|rocksdb|tokudb|spider|connect|mroonga|columnstore|s3|sequence|oqgraph|sphinx)$/i;
 
-/** mysys/my_getopt.c: what is no value of an option's ends the server, and of a switch it is only warned. */
+/**
+ * Valid values. An invalid value stops the server; an invalid boolean only causes a warning
+ * (mysys/my_getopt.c).
+ */
 export const galeraValues: readonly ValueKind[] = [
   ...valueRanges(),
   {
@@ -21,7 +24,7 @@ export const galeraValues: readonly ValueKind[] = [
     ...{ expected: 'a storage engine like InnoDB', otherwise: refused },
   },
   {
-    // It stands here as a whole only where Galera can't take it apart: galerautils/src/gu_config.cpp.
+    // The setting is left unsplit only if Galera cannot parse it: galerautils/src/gu_config.cpp.
     isOf: (name) => name === 'wsrep_provider_options',
     ...{ takes: /^(?!)/, expected: 'options like name=value; name=value', otherwise: refused },
   },
@@ -31,7 +34,8 @@ export const galeraValues: readonly ValueKind[] = [
     otherwise: () => ({ takes: 'OFF' }),
   },
   {
-    // Those of Galera's provider, which can't join a cluster then (galerautils/src/gu_datetime.cpp).
+    // Provider durations. With an invalid one the node cannot join a cluster
+    // (galerautils/src/gu_datetime.cpp).
     isOf: (name, byDefault) => isTime(name) && byDefault.startsWith('P'),
     ...{
       takes: /^(P[\dTYMDHS.]+|\d+\.?\d*|\.\d+)$/,
@@ -40,7 +44,7 @@ export const galeraValues: readonly ValueKind[] = [
     },
   },
   {
-    // One letter behind the digits, and no more: gu_str2ll, galerautils/src/gu_utils.c.
+    // At most one letter may follow the digits: gu_str2ll, galerautils/src/gu_utils.c.
     isOf: (name) => /^gcache\.(\w+_)?size$/.test(name),
     ...{ takes: /^\d+[kmgt]?$/i, expected: 'a size like 1G', otherwise: refused },
   },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { galeraValues } from './value-kinds.ts';
 
-/** What becomes of a value; undefined where the server takes it as it is. */
+/** How the server treats a value; undefined if it accepts the value unchanged. */
 function outcomeOf(name: string, value: string) {
   const kind = galeraValues.find(({ isOf }) => isOf(name, ''));
   if (kind?.takes.test(value) !== false) return undefined;
@@ -9,7 +9,7 @@ function outcomeOf(name: string, value: string) {
   return kind.otherwise({ ...place, name, value });
 }
 
-// Each was tried with mariadbd 10.11.19: --name=value --help --verbose.
+// Each case was checked with mariadbd 10.11.19: --name=value --help --verbose.
 test.each([
   ['innodb_autoinc_lock_mode', '3', '2'],
   ['innodb_autoinc_lock_mode', '-1', '0'],
@@ -18,7 +18,7 @@ test.each([
   ['innodb_lock_wait_timeout', '5min', '5242880'],
   ['wait_timeout', '1e3', '31536000'],
   ['innodb_max_dirty_pages_pct', '100', '99.999'],
-])('%s = %s is taken for %s', (name, value, takes) => {
+])('%s = %s is read as %s', (name, value, takes) => {
   expect(outcomeOf(name, value)).toEqual({ takes });
 });
 
@@ -45,6 +45,6 @@ test.each([
   ['log_output', 'file,TABLE'],
   ['log_slow_verbosity', 'all'],
   ['innodb_buffer_pool_size', '8G'],
-])('%s = %s is as it should be', (name, value) => {
+])('%s = %s is valid', (name, value) => {
   expect(outcomeOf(name, value)).toBeUndefined();
 });

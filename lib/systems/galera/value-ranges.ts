@@ -4,8 +4,9 @@ import { shortList } from '../../core/short-list.ts';
 import { refused, type ValueKind } from '../../core/value-kind.ts';
 
 /**
- * What each option of mariadbd 10.11 takes, in known/values.txt: from the results of the tests that come with it
- * (mysql-test/suite/sys_vars/r). A number outside of its range becomes the nearest within, and another word ends the server.
+ * The valid values of each option of mariadbd 10.11. known/values.txt is derived from the results
+ * of MariaDB's own tests (mysql-test/suite/sys_vars/r). A number out of range is clamped. An
+ * unknown keyword stops the server.
  */
 export const valueRanges = (): readonly ValueKind[] =>
   readFileSync(join(import.meta.dirname, 'known', 'values.txt'), 'utf8')
@@ -21,7 +22,7 @@ export const valueRanges = (): readonly ValueKind[] =>
 
 type Values = Omit<ValueKind, 'isOf'>;
 
-/** Words by their beginning or their number, in any letter case. */
+/** Keywords match by prefix or by index, in any letter case. */
 function ofWords(words: readonly string[], how: 'one' | 'some'): Values {
   const isWord = (value: string) =>
     /^\d+$/.test(value)
@@ -37,7 +38,7 @@ function ofWords(words: readonly string[], how: 'one' | 'some'): Values {
   };
 }
 
-/** What a text is as a number; undefined where the server does not start with it. */
+/** Parses a number; undefined if the server does not start with this text. */
 type AsNumber = (value: string) => number | undefined;
 
 const ofNumbers = (least: string, most: string, asNumber: AsNumber): Values => ({
@@ -61,7 +62,10 @@ const decimal: AsNumber = (value) =>
 
 const UNITS = 'kmgtpe';
 
-/** Of what follows the digits only the first letter counts: `5min` is 5 M (eval_num_suffix of mysys/my_getopt.c). */
+/**
+ * Only the first letter after the digits counts: `5min` is 5 M (eval_num_suffix in
+ * mysys/my_getopt.c).
+ */
 const whole =
   (type: string): AsNumber =>
   (value) => {

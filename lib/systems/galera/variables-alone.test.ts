@@ -7,6 +7,6 @@ test.each([
   ["unknown variable 'time_zone_name=UTC'", 'time_zone_name'],
   ["unknown variable 'tx_isolation=READ-COMMITTED'", undefined],
   ["unknown option '--sql-log-bin'", undefined],
-])('%s may be of another version: %s', (words, setting) => {
+])('%s may belong to another version: %s', (words, setting) => {
   expect(UNKNOWN_SETTING.exec(words)?.[1]).toBe(setting);
 });

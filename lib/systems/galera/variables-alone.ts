@@ -1,6 +1,7 @@
 /**
- * Variables of 10.11 that `SET` takes and no file does, with the option that has their meaning, if one does. A server
- * ends with "unknown variable" at them, as at a setting of another version; but these are of this one.
+ * Variables of 10.11 that work with `SET` but not in an option file, each with the equivalent
+ * option if there is one. The server exits with "unknown variable", as it does for a setting of
+ * another version, although these belong to this version.
  */
 export const VARIABLES_ALONE: ReadonlyMap<string, string | undefined> = new Map([
   ['tx_isolation', 'transaction_isolation'],
@@ -19,7 +20,7 @@ export const VARIABLES_ALONE: ReadonlyMap<string, string | undefined> = new Map(
 
 const ANY = [...VARIABLES_ALONE.keys()].join('|').replaceAll('_', '[-_]');
 
-/** What a server says of a setting that its version does not have in any form. */
+/** Matches the server's error for a setting that this version does not have in any form. */
 export const UNKNOWN_SETTING = new RegExp(
   `unknown (?:variable|option) '(?:--)?(?!-|(?:${ANY})['=])([^'=]+)`,
 );

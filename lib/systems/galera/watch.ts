@@ -4,7 +4,7 @@ import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
 import { connectSql, type Sql } from '../clients/mariadb.ts';
 
-/** A node that has not told its status within this counts as unreachable. */
+/** A node that does not report its status within this time counts as unreachable. */
 const ANSWER_WITHIN_MS = 500;
 
 const statusVariables = [
@@ -24,8 +24,8 @@ const QUERY = `SHOW GLOBAL STATUS WHERE Variable_name IN (${statusVariables.map(
 type Status = Readonly<Record<string, string>>;
 
 /**
- * Watches one node by its wsrep status. A node is primary while it is synced in the primary
- * component: then it takes writes, in the name of all members of that component.
+ * Polls a node's wsrep status. A node is primary while it is synced in the primary component. It
+ * then accepts writes on behalf of all members of that component.
  */
 export function watchGalera(machine: Machine, all: readonly Machine[]): Watcher {
   let sql: Sql | undefined;
@@ -54,8 +54,9 @@ export function watchGalera(machine: Machine, all: readonly Machine[]): Watcher 
 const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
 /**
- * What a node's status makes of it. The provider lists the members of a new view, arbitrators as empty entries, before
- * the server tells that view's size and whether it is primary: between the two, its role is not known.
+ * Converts a node's status to an observation. The provider lists the members of a new view
+ * (arbitrators as empty entries) before the server reports the view's size and whether it is
+ * primary. In between, the node's role is unknown.
  */
 export function observationOf(status: Status, all: readonly Host[]): Observation {
   const serves =
@@ -82,7 +83,10 @@ export function observationOf(status: Status, all: readonly Host[]): Observation
   };
 }
 
-/** Full: every node is synced, in one component of all voters, arbitrators among them. */
+/**
+ * Redundancy is full if every node is synced, in one component with all voters, including
+ * arbitrators.
+ */
 export const galeraRedundancy =
   (voters: number) =>
   (observations: ReadonlyMap<string, Observation>): Redundancy => {

@@ -5,21 +5,23 @@ import type { Host } from '../../core/machine.ts';
 import { within } from '../../core/within.ts';
 import { AMQP_PORT, account } from './port.ts';
 
-/** How often a silent connection is asked for a sign, s: oslo.messaging's heartbeat_timeout_threshold. */
+/** The AMQP heartbeat timeout in seconds: oslo.messaging's heartbeat_timeout_threshold. */
 const HEARTBEAT_S = 60;
 
 /** One connection to one node with one channel in confirm mode. */
 export interface Amqp {
   readonly channel: ConfirmChannel;
-  /** Whether the node or the network has ended the connection or the channel, and why. */
+  /**
+   * Why the node or the network closed the connection or channel; undefined while both are open.
+   */
   readonly lost: Error | undefined;
-  /** Closes as the protocol wants it, so that what was not acknowledged is back at once. */
+  /** Closes gracefully, so that unacknowledged messages are requeued at once. */
   close(): Promise<void>;
-  /** Closes at once, whatever is under way. */
+  /** Closes the socket at once, even during an operation. */
   destroy(): void;
 }
 
-/** Connects, logs in and opens the channel, or rejects within the time given. */
+/** Connects, logs in and opens the channel. Rejects if that takes longer than `withinMs`. */
 export async function connectAmqp(host: Host, withinMs: number): Promise<Amqp> {
   let abandoned = false;
   const opening = open(host, withinMs).then((amqp) => {
@@ -29,7 +31,7 @@ export async function connectAmqp(host: Host, withinMs: number): Promise<Amqp> {
   const found = await within(monotonicClock, withinMs, opening);
   if (found !== 'late') return found.value;
   abandoned = true;
-  opening.catch(() => 'nobody waits for it any more');
+  opening.catch(() => 'the caller has already timed out');
   throw new Error(`${host.name}: no channel within ${withinMs} ms`);
 }
 
@@ -66,9 +68,12 @@ async function open({ address }: Host, timeoutMs: number): Promise<Amqp> {
   };
 }
 
-/** The driver offers no way to give up a connection whose other end is silent. */
+/**
+ * The underlying socket. The driver has no other way to drop a connection to an unresponsive peer.
+ */
 function socketOf(model: ChannelModel): Socket {
   const connection: { readonly stream?: Socket } = model.connection as object;
-  if (connection.stream === undefined) throw new TypeError('amqplib keeps its socket elsewhere');
+  if (connection.stream === undefined)
+    throw new TypeError('expected amqplib to have its socket in connection.stream');
   return connection.stream;
 }

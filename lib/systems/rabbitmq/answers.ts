@@ -3,30 +3,30 @@ import type { Host } from '../../core/machine.ts';
 import { ask } from './management.ts';
 import { nodeName, QUEUE } from './port.ts';
 
-/** What a node knows of the queue. */
+/** The queue's state as one node reports it. */
 export interface QueueAnswer {
-  /** The machine with its leader. */
+  /** The machine that has the queue's leader. */
   readonly leader: string;
-  /** The machines that have a copy and are there, the leader among them. */
+  /** The online machines that have a copy, including the leader. */
   readonly copies: readonly string[];
-  /** Those of them that have all of it. */
+  /** The machines whose copy is fully synchronised. */
   readonly synchronised: readonly string[];
-  /** Of how many machines a majority decides: all that a quorum queue is on, and else none. */
+  /** The number of members of a quorum queue; 0 for other queue types. */
   readonly voters: number;
-  /** Whether another node takes it over when the leader's is missed, without asking a majority. */
+  /** Whether a mirror takes over when the leader's node fails, without a majority vote. */
   readonly isMirrored: boolean;
 }
 
-/** What a node knows of its cluster. */
+/** The cluster's state as one node reports it. */
 export interface ClusterAnswer {
   readonly running: readonly string[];
-  /** Machines that some node has been separated from, and has not merged with since. */
+  /** Machines that some node reports as partitioned, and has not merged with since. */
   readonly partitioned: readonly string[];
 }
 
-/** How a node is asked. */
+/** Options for a status request. */
 export interface Asking {
-  /** The machines of the cluster, in their order: answers name those. */
+  /** The cluster's machines in node order, used to map node names to machine names. */
   readonly all: readonly Host[];
   readonly withinMs: number;
 }
@@ -34,7 +34,7 @@ export interface Asking {
 const queueSchema = z.object({
   state: z.string(),
   node: z.string().optional(),
-  /** Of mirrored queues alone. */
+  /** Only for mirrored queues. */
   slave_nodes: z.array(z.string()).optional(),
   synchronised_slave_nodes: z.array(z.string()).default([]),
   leader: z.string().optional(),
@@ -51,9 +51,9 @@ const nodesSchema = z.array(
 );
 
 /**
- * The queue as this node's own tables have it, without statistics: 1 ms, and of this moment. Undefined
- * where it does not exist (yet). For a quorum queue the node asks the others who is there, and that
- * takes 2 s where one of them is silent.
+ * Reads the queue's current state from this node's own tables, without statistics, which takes 1
+ * ms. Undefined if the queue does not exist (yet). For a quorum queue the node contacts the other
+ * members, which takes 2 s if one does not respond.
  */
 export async function askForQueue(
   host: Host,
@@ -84,7 +84,10 @@ export async function askForQueue(
   };
 }
 
-/** The cluster as this node sees it; it asks the others, and may wait for one that is silent. */
+/**
+ * Reads the cluster's state from this node. The node contacts the others, and may wait for an
+ * unresponsive one.
+ */
 export async function askForCluster(host: Host, { all, withinMs }: Asking): Promise<ClusterAnswer> {
   const machineOf = (node: string) => machineOfNode(node, all);
   const found = await ask(host, 'nodes?columns=name,running,partitions', { withinMs });
@@ -95,6 +98,6 @@ export async function askForCluster(host: Host, { all, withinMs }: Asking): Prom
   };
 }
 
-/** Nodes are called by their numbers (port.ts), whatever their machines are called. */
+/** Node names are based on the node's number (port.ts), not on the machine's name. */
 const machineOfNode = (node: string, all: readonly Host[]): string =>
   all.find((_, index) => node === nodeName(index + 1))?.name ?? node;

@@ -8,7 +8,9 @@ import { bytesOf } from './one-spelling.ts';
 import { withoutPauseNodes } from './pause-nodes.ts';
 import { shortTableWait } from './table-wait.ts';
 
-/** What RabbitMQ makes of settings otherwise than their author would think. */
+/**
+ * Warnings about settings that RabbitMQ treats differently from what their author probably expects.
+ */
 export const rabbitmqCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] => [
   ...shortTableWait(settings),
   ...lateFlushes(settings),
@@ -17,7 +19,7 @@ export const rabbitmqCaveats = (settings: readonly FoundSetting[]): readonly Cav
   ...settings.flatMap((setting): readonly Caveat[] => {
     const { written } = setting;
     if (isLine(setting) && !isInSchema(written) && isKnownTerm(`rabbit.${written}`)) {
-      const words = `rabbitmq does not start with ${written} in ${setting.file}: it is a term of advanced.config`;
+      const words = `rabbitmq does not start with ${written} in ${setting.file}: this setting belongs in advanced.config`;
       return [{ setting, words, stops: true }];
     }
     return blocksPublishers(setting)
@@ -27,8 +29,8 @@ export const rabbitmqCaveats = (settings: readonly FoundSetting[]): readonly Cav
 ];
 
 function blockedWords({ written, value }: FoundSetting): string {
-  // A fraction has no unit to forget.
+  // A fraction cannot have a missing unit.
   const bytes = /^[\d.]+$/.test(value) ? 0 : (bytesOf(value) ?? 0);
   const meant = bytes > 0 && bytes < 1_000_000 ? `; did you mean ${bytes}MB?` : '';
-  return `rabbitmq itself takes more memory than ${written} allows (${bytes} bytes), so that nobody can ever publish${meant}`;
+  return `rabbitmq itself needs more memory than ${written} allows (${bytes} bytes), so all publishers are blocked permanently${meant}`;
 }

@@ -8,7 +8,10 @@ const place = { image: 'rabbitmq', home: '/etc/rabbitmq' };
 
 const LIBRARIES = '/usr/lib/rabbitmq/lib/rabbitmq_server-*/plugins';
 
-/** What a node does first (rabbit_prelaunch_conf): cuttlefish reads *.conf by the schemas, Erlang reads *.config. */
+/**
+ * The first step of a node's start (rabbit_prelaunch_conf): cuttlefish checks *.conf against the
+ * schemas, and Erlang parses *.config.
+ */
 const CHECK = `
   Fail = fun(Errors) -> [io:format("error: ~ts~n", [string:replace(E, "\\n", " ", all)]) || E <- Errors], halt(1) end,
   Words = fun(Errors) -> Fail([cuttlefish_error:xlate(E) || E <- Errors]) end,
@@ -28,7 +31,10 @@ const CHECK = `
     end
   end.`;
 
-/** RabbitMQ has no command for it, and a whole node takes many seconds to start. */
+/**
+ * Runs that check in a plain Erlang VM. RabbitMQ has no check command, and a full node takes many
+ * seconds to start.
+ */
 export const rabbitmqChecker: SyntaxChecker = {
   ...place,
   name: 'cuttlefish of rabbitmq-server',
@@ -46,7 +52,7 @@ export const rabbitmqChecker: SyntaxChecker = {
   isLimitOfImage: (error) => isInSchema(/unknown variable: (\S+)/i.exec(error)?.[1] ?? ''),
 };
 
-/** rabbitmq-env.conf is a shell script. `-n` reads it, and runs nothing. */
+/** rabbitmq-env.conf is a shell script. `sh -n` parses it without running it. */
 export const environmentChecker: SyntaxChecker = {
   ...place,
   name: 'sh -n',

@@ -5,7 +5,7 @@ import { viewCluster } from './cluster-view.ts';
 
 const whole = { running: ['a', 'b', 'c'], partitioned: [] };
 
-/** A look every 100 ms for three seconds. */
+/** Polls every 100 ms for three seconds. */
 async function watch(answer: (time: number) => Promise<ClusterAnswer>, doubtAt?: number) {
   let time = 0;
   const askedAt: number[] = [];
@@ -23,7 +23,7 @@ async function watch(answer: (time: number) => Promise<ClusterAnswer>, doubtAt?:
   return { askedAt, seen };
 }
 
-test('a whole cluster is asked once a second, and known in between', async () => {
+test('a healthy cluster is queried once a second, and cached in between', async () => {
   const { askedAt, seen } = await watch(async () => whole);
   expect(askedAt).toEqual([0, 1_000, 2_000]);
   expect([...seen.values()]).toEqual([undefined, ...Array(29).fill(whole)]);
@@ -32,16 +32,16 @@ test('a whole cluster is asked once a second, and known in between', async () =>
 test.each([
   { ...whole, running: ['a', 'b'] },
   { ...whole, partitioned: ['c'] },
-])('one that is not whole is asked at every look: %j', async (answer) => {
+])('an unhealthy cluster is queried on every poll: %j', async (answer) => {
   expect((await watch(async () => answer)).askedAt).toHaveLength(30);
 });
 
-test('so is a whole one after something has happened', async () => {
+test('a healthy cluster is queried on every poll after a change', async () => {
   const { askedAt } = await watch(async () => whole, 300);
   expect(askedAt.slice(0, 4)).toEqual([0, 300, 400, 500]);
 });
 
-test('a node that keeps silent is asked once, and its last answer is not believed for long', async () => {
+test('an unresponsive node is queried once, and its last status soon expires', async () => {
   const { askedAt, seen } = await watch(async (time) =>
     time === 0 ? whole : new Promise(() => {}),
   );

@@ -1,16 +1,25 @@
 import type { Clock } from '../../core/clock.ts';
 import type { ClusterAnswer } from './answers.ts';
 
-/** What a node said of its cluster is believed this long. */
+/** How long a node's cluster status stays valid. */
 const BELIEVE_FOR_MS = 2_000;
-/** The question costs every node of the cluster several times as much as that for the queue. */
+/**
+ * The polling interval for a healthy cluster. This request costs every node several times as much
+ * as the queue request.
+ */
 const WHILE_WHOLE_EVERY_MS = 1_000;
 
-/** What a node says of its cluster, asked beside what else is asked: it may wait for one that is silent. */
+/**
+ * A node's cluster status. It is fetched in the background, because the request may wait for an
+ * unresponsive peer.
+ */
 export interface ClusterView {
-  /** The last answer, while it is believed. Asks for the next one: seldom, as long as the cluster is whole. */
+  /**
+   * Returns the last status while it is valid, and starts a refresh. Refreshes are rare while the
+   * cluster is healthy.
+   */
   take(): ClusterAnswer | undefined;
-  /** Something has happened: for a second, each `take` asks. */
+  /** Signals that something has changed. For one second, every `take` starts a refresh. */
   doubt(): void;
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstComplaint } from './complaint.ts';
 
-test('a node’s first complaint is told, not the crash reports that follow', () => {
+test('a node’s first error is reported, not the crash reports that follow', () => {
   const lines = [
     '2026-11-21 20:56:52.1+00:00 [info] <0.1.0> list of feature flags found',
     '2026-11-21 20:56:52.2+00:00 [error] <0.132.0> ',
@@ -12,7 +12,7 @@ test('a node’s first complaint is told, not the crash reports that follow', ()
   expect(firstComplaint(lines.slice(0, 1))).toBeUndefined();
 });
 
-test('what a boot failed of is told, not that it did', () => {
+test('the cause of a failed boot is reported, not the heading', () => {
   const refused =
     'Error during startup: {error,<<"[{ha-mode,all}] are not recognised policy settings (//ha-all)">>}';
   const lines = ['', 'BOOT FAILED', '===========', refused].map(

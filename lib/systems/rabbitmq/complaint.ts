@@ -2,7 +2,10 @@ import { HarnessError } from '../../core/errors.ts';
 import { assertRunning, logName } from '../../core/running.ts';
 import type { Service } from '../../core/service.ts';
 
-/** Rejects for a node that has ended, with what it complained of first: crash reports of Erlang follow. */
+/**
+ * Rejects if the node has exited, with its first logged error. Later errors are Erlang crash
+ * reports.
+ */
 export async function assertNodeRuns(service: Service): Promise<void> {
   if ((await service.state()).running) return;
   const complaint = firstComplaint(await service.lastLines());
@@ -14,10 +17,10 @@ export async function assertNodeRuns(service: Service): Promise<void> {
   );
 }
 
-/** Before what a boot failed of. */
+/** The heading lines before the cause of a failed boot. */
 const HEADING = /^(BOOT FAILED|=+)$/;
 
-/** The text of the first line that is logged as an error, and is no heading. */
+/** The text of the first error line that is not a heading. */
 export function firstComplaint(lines: readonly string[]): string | undefined {
   return lines
     .map((line) => line.match(/\[error\] <[\d.]+> (.*\S)/)?.[1])

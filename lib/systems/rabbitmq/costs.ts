@@ -15,15 +15,15 @@ import { readRabbitmqFiles } from './read-files.ts';
 export const rabbitmqCosts: Costs = {
   carrier: 'rabbitmq',
   of: (loss, { topology: { settings }, layers }) => {
-    // Among others, a topology's settings have its name before them.
+    // In a combined topology, each setting is prefixed with the name of its topology.
     const said = settings['queue'] ?? settings['rabbitmq queue'];
-    // One that is declared without a type is of the kind that the files name.
+    // A queue that is declared without a type gets the default_queue_type of the files.
     const queue = said === 'plain' ? defaultQueueType(layers()) : said;
     if (loss.role === 'replica' || queue === 'classic') return undefined;
     const silence = queue === 'quorum' ? predictRabbitmqQuorumSilence : predictRabbitmqSilence;
     const prediction = loss.how === 'silent' ? silence(layers()) : predictRabbitmqKill();
     return isBlocked(layers())
-      ? { of: 'publishers, who are blocked', prediction: endless(prediction) }
+      ? { of: 'blocked publishers', prediction: endless(prediction) }
       : costOfLeader('the queue’s leader', loss, prediction);
   },
 };
@@ -34,7 +34,7 @@ function isBlocked(layers: Layers): boolean {
   return limit !== undefined && blocksPublishers(limit);
 }
 
-/** Nobody publishes before the blow either: whatever else is over, that is not. */
+/** Publishers are blocked even before the fault, so the outage never ends. */
 function endless({ parts }: Prediction): Prediction {
   const never = Number.POSITIVE_INFINITY;
   const extent = { minMs: never, maxMs: never, ends: 'by hand' } as const;

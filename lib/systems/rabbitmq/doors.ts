@@ -5,7 +5,10 @@ const CLIENTS = 'clients';
 
 type Settings = readonly FoundSetting[];
 
-/** Clients come by TCP, at every address unless a file says others, or by TLS; nodes by Erlang's distribution. */
+/**
+ * The listeners. Clients connect over TCP (on all addresses by default) or TLS. Nodes connect over
+ * the Erlang distribution.
+ */
 export function rabbitmqDoors(settings: Settings): readonly Door[] {
   const plain = settings.filter(({ name }) => /^(listeners\.tcp(\..+)?|tcp_listeners)$/.test(name));
   const tls = settings.filter(({ name }) => /^(listeners\.ssl(\..+)?|ssl_listeners)$/.test(name));
@@ -24,7 +27,10 @@ export function rabbitmqDoors(settings: Settings): readonly Door[] {
   ];
 }
 
-/** `127.0.0.1:5672` or `5672`; in Erlang's terms a list of `{127.0.0.1, 5672}` and 5672, and an address as `{127, 0, 0, 1}`. */
+/**
+ * Parses `127.0.0.1:5672` or `5672`. In Erlang terms it is a list of `{127.0.0.1, 5672}` or 5672,
+ * and an address may be `{127, 0, 0, 1}`.
+ */
 function addressesOf(setting: FoundSetting): readonly Address[] {
   const { value } = setting;
   if (value === 'none') return [];

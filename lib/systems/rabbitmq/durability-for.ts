@@ -12,7 +12,10 @@ export interface DurabilityOptions {
 
 const MIRROR_ALL: MirrorPolicy = { haMode: 'all', haSyncMode: 'automatic' };
 
-/** What the options mean in this release; refuses what it does not have, or would not heed. */
+/**
+ * Resolves the queue options for a release. Rejects options that the release does not support or
+ * would ignore.
+ */
 export function durabilityFor({
   release: { mirrors },
   nodes,
@@ -22,12 +25,12 @@ export function durabilityFor({
 }: DurabilityOptions): Durability {
   if (queue === 'mirrored' && mirrors === 'no') {
     throw new UsageError('rabbitmq queue: expected quorum or plain in version 4, found mirrored', {
-      hint: "It refuses ha-mode. Take queue: 'quorum', or keptPolicy: what an upgrade leaves of mirrors.",
+      hint: "Version 4 rejects ha-mode. Use queue: 'quorum', or keptPolicy for a mirroring policy left over from an upgrade.",
     });
   }
   if (queue !== 'mirrored' && policy !== undefined) {
     throw new UsageError(`rabbitmq policy: expected a mirrored queue, found ${queue}`, {
-      hint: "It is about mirrors: leave it out, or take queue: 'mirrored' in version 3.10.",
+      hint: "The policy applies only to mirrors. Remove it, or use queue: 'mirrored' with version 3.10.",
     });
   }
   if (keptPolicy !== undefined && (queue !== 'plain' || mirrors === 'yes')) {

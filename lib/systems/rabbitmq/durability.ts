@@ -1,41 +1,44 @@
 import { z } from 'zod';
 import { UsageError } from '../../core/errors.ts';
 
-/** The policy of mirrored queues, in RabbitMQ's own words; what is left out is its default. */
+/** The policy of a mirrored queue, with RabbitMQ's names. Omitted keys use RabbitMQ's defaults. */
 export const mirrorPolicy = z.strictObject({
   haMode: z
     .union([z.literal('all'), z.strictObject({ exactly: z.int() })])
     .exactOptional()
-    .describe('On all nodes, or on this many.'),
+    .describe('Mirror to all nodes, or to exactly this many.'),
   haSyncMode: z
     .enum(['automatic', 'manual'])
     .exactOptional()
     .describe(
-      'Whether a mirror that joins copies what is in the queue: at once, or only when it is told to.',
+      'Whether a new mirror copies the existing messages at once, or only on an explicit command.',
     ),
   haPromoteOnFailure: z
     .enum(['always', 'when-synced'])
     .exactOptional()
-    .describe('Whether an unsynchronised mirror may take over from a leader that was lost.'),
+    .describe('Whether an unsynchronised mirror may be promoted when the leader fails.'),
   haPromoteOnShutdown: z
     .enum(['always', 'when-synced'])
     .exactOptional()
-    .describe('Whether it may take over from one that is stopped.'),
+    .describe('Whether an unsynchronised mirror may be promoted when the leader is shut down.'),
 });
 
 export type MirrorPolicy = Readonly<z.output<typeof mirrorPolicy>>;
 
-/** On which nodes the queue is. */
+/** How the queue is replicated. */
 export type Durability =
   | {
       readonly queue: 'plain';
-      /** What mirrored it before an upgrade to version 4, and is still there, without effect. */
+      /**
+       * The mirroring policy from before an upgrade to version 4. It still exists but has no
+       * effect.
+       */
       readonly keptPolicy?: MirrorPolicy | undefined;
     }
   | { readonly queue: 'quorum' }
   | { readonly queue: 'mirrored'; readonly policy: MirrorPolicy };
 
-/** A policy's definition as the management API takes it. */
+/** A policy's definition in the format of the management API. */
 export function definitionOf(policy: MirrorPolicy): Readonly<Record<string, string | number>> {
   const { haMode = 'all', haSyncMode, haPromoteOnFailure, haPromoteOnShutdown } = policy;
   return {
@@ -48,7 +51,7 @@ export function definitionOf(policy: MirrorPolicy): Readonly<Record<string, stri
   };
 }
 
-/** On how many of the nodes the queue is, its leader included. */
+/** The number of nodes that have the queue, including the leader. */
 export function copiesOf(durability: Durability, nodes: number): number {
   if (durability.queue === 'plain') return 1;
   if (durability.queue === 'quorum') return nodes;
@@ -56,11 +59,11 @@ export function copiesOf(durability: Durability, nodes: number): number {
   return haMode === 'all' ? nodes : haMode.exactly;
 }
 
-/** Refuses what RabbitMQ would take and understand otherwise. */
+/** Rejects a number of copies that RabbitMQ would accept but interpret differently. */
 export function assertDurability(durability: Durability, nodes: number): void {
   const copies = copiesOf(durability, nodes);
   if (Number.isInteger(copies) && copies >= 1 && copies <= nodes) return;
   throw new UsageError(`rabbitmq policy: expected ha-mode exactly 1 to ${nodes}, found ${copies}`, {
-    hint: 'It counts the leader: 2 is a leader and one mirror.',
+    hint: 'The number includes the leader: 2 means a leader and one mirror.',
   });
 }

@@ -4,7 +4,10 @@ import type { Texts } from '../../core/found-setting.ts';
 import { serviceOf } from '../../core/machine.ts';
 import { RABBITMQ } from './port.ts';
 
-/** Words and numbers of the node's environment, without two that rabbitmq.conf has in other words. */
+/**
+ * Collects the atoms and numbers of the node's environment, except two that rabbitmq.conf writes
+ * differently.
+ */
 const EXPRESSION = `
   Told = [{K, V} || {K, V} <- application:get_all_env(rabbit), is_atom(V) orelse is_number(V),
     not lists:member(K, [default_queue_type, queue_index_embed_msgs_below])],
@@ -13,23 +16,26 @@ const EXPRESSION = `
     {aten, [{poll_interval, application:get_env(aten, poll_interval, 1000)}]},
     {rabbit, Told}]])).`;
 
-/** 20 ms of a processor; `rabbitmqctl eval` starts an Erlang of its own, which takes over half a second. */
+/**
+ * erl_call needs 20 ms of CPU time. `rabbitmqctl eval` starts its own Erlang VM, which takes over
+ * half a second.
+ */
 const script = (withinMs: number): string =>
   `timeout ${withinMs / 1_000} erl_call -e -n "$RABBITMQ_NODENAME" -c "$(cat /var/lib/rabbitmq/.erlang.cookie)" <<'END'
 ${EXPRESSION}
 END`;
 
-/** Every node has the same files: the first one is asked. */
+/** Reads the effective configuration from the first node. All nodes have the same files. */
 export const rabbitmqEffective: Effective = {
   ask: async ([node], { withinMs }) => {
-    if (node === undefined) throw new RangeError('no node to ask');
+    if (node === undefined) throw new RangeError('found no node to query');
     const asked = serviceOf(node, RABBITMQ).exec(['bash', '-c', script(withinMs)]);
     return termsFile((await answered(node.name, withinMs, asked)).output);
   },
   foretells: /^(net_ticktime|cluster_partition_handling)$/,
 };
 
-/** The answer `{ok, "[{rabbit, ...}]."}` as an advanced.config. */
+/** Converts the response `{ok, "[{rabbit, ...}]."}` to an advanced.config. */
 export function termsFile(answer: string): Texts {
   const [, terms] = /^\{ok, "(.*)"\}\s*$/s.exec(answer) ?? [];
   if (terms === undefined) throw new Error(`expected {ok, "..."}, found ${answer.trim()}`);

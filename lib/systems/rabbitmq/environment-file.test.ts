@@ -9,7 +9,7 @@ const said = (text: string) =>
   readEnvironment(textsOf(text)).settings.map(({ name, value }) => `${name} ${value}`);
 const translated = (text: string) => environmentFile.translate?.(text, new Map(), new Map());
 
-test('arguments are the same in any spelling of the shell', () => {
+test('arguments are the same in any shell syntax', () => {
   const words = ['+P', '2000000', '-kernel', 'net_ticktime', '10'];
   const spelling = fc.record({
     exported: fc.constantFrom('', 'export ', '  export\t'),
@@ -34,7 +34,7 @@ test('arguments are the same in any spelling of the shell', () => {
   );
 });
 
-test('a later line replaces a variable, unless it names it; RABBITMQ_ before a name wins', () => {
+test('a later line replaces a variable unless it refers to it, and the RABBITMQ_ prefix wins', () => {
   expect(said('SERVER_START_ARGS="+P 1"\nSERVER_START_ARGS="+t 2"')).toEqual(['+t 2']);
   expect(said('SERVER_START_ARGS="+P 1"\nSERVER_START_ARGS="$SERVER_START_ARGS +t 2"')).toEqual([
     '+P 1',
@@ -43,7 +43,7 @@ test('a later line replaces a variable, unless it names it; RABBITMQ_ before a n
   expect(said('RABBITMQ_NODENAME=a\nNODENAME=b')).toEqual(['NODENAME a']);
 });
 
-test('files of configuration win over arguments, and that is told', () => {
+test('configuration files override arguments, with a warning', () => {
   const texts = textsOf('SERVER_START_ARGS="-kernel net_ticktime 10"\n');
   const tickTime = () => readRabbitmqFiles(texts).settings.at(-1);
   expect(tickTime()).toMatchObject({ name: 'net_ticktime', value: '10', line: 1 });
@@ -55,7 +55,7 @@ test('files of configuration win over arguments, and that is told', () => {
   ]);
 });
 
-test('a node is told limits and settings, and nothing of the site or that a shell would run', () => {
+test('a node gets limits and settings, but nothing host-specific and no shell commands', () => {
   const all = translated(`NODENAME=rabbit@$(hostname -s)
 ulimit -n 65536
 DISTRIBUTION_BUFFER_SIZE=192000
@@ -71,13 +71,13 @@ SERVER_ADDITIONAL_ERL_ARGS="+S 2:2 -kernel inetrc '/etc/erl_inetrc' net_ticktime
   expect(translated(all?.text ?? '')).toMatchObject({ text: all?.text, changed: [] });
 });
 
-test('a quote without an end is told with its line', () => {
+test('an unterminated quote is reported with its line', () => {
   expect(readEnvironment(textsOf('A=1\nB="2\nC=3\n')).notUnderstood).toEqual([
-    { file: ENVIRONMENT, line: 2, why: 'a quote without an end' },
+    { file: ENVIRONMENT, line: 2, why: 'an unterminated quote' },
   ]);
 });
 
-test('variables that name each other stay small', () => {
+test('variables that refer to each other cannot grow without limit', () => {
   const text = `A=x\n${'A="$A$A"\n'.repeat(200)}`;
   expect(said(text).join().length).toBeLessThan(30_000);
 });

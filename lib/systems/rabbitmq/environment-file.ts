@@ -7,16 +7,22 @@ import { owned } from './of-site.ts';
 import { COMMAND, ENVIRONMENT, readEnvironment } from './read-environment.ts';
 import { readRabbitmqFiles, termsOfArgument } from './read-files.ts';
 
-/** Limits and allocators of Erlang's machine (erl(1), erts_alloc(3)): a node of a run is started with them. */
+/**
+ * Limits and allocator flags of the Erlang VM (erl(1), erts_alloc(3)). Test nodes are started with
+ * them.
+ */
 const LIMITS = /^\+(P|Q|t|e|A|K|zdbbl|hms|hmbs|M[A-Za-z]+)$/;
-/** No path and no quotes. */
+/** A value without a path or quotes. */
 const PLAIN = /^[\w.,[\]{}-]+$/;
 
 const isForRuns = (setting: FoundSetting): boolean =>
   PLAIN.test(setting.value) &&
   (LIMITS.test(setting.name) || termsOfArgument(setting).some((term) => !owned(term)));
 
-/** rabbitmq-env.conf. It is a shell script, and nothing here runs it: nodes get the arguments for Erlang that it has. */
+/**
+ * rabbitmq-env.conf. It is a shell script, which is parsed but never run. Nodes get only its Erlang
+ * arguments.
+ */
 export const environmentFile: FileKind = {
   program: 'rabbitmq-env.conf',
   checker: environmentChecker,
@@ -34,7 +40,10 @@ export const environmentFile: FileKind = {
   caveatsBeside: overruled,
 };
 
-/** Nobody knows which words of a command are a secret. */
+/**
+ * Describes a line that is left out. A command's arguments are hidden, because any of them may be a
+ * secret.
+ */
 const ofSite = ({ name, value }: FoundSetting) => ({
   key: name,
   value: name === COMMAND ? value.replace(/[\s=].*/s, ' …') : value,
@@ -43,12 +52,15 @@ const ofSite = ({ name, value }: FoundSetting) => ({
 const wordsOf = ({ name, value }: FoundSetting): string =>
   name === COMMAND ? value : `${name}${/^[+-]/.test(name) ? ' ' : '='}${value}`;
 
-/** One line with all that a node of a run is told, where the last of it stood: images/rabbitmq/rabbitmq-node reads it. */
+/**
+ * Reduces the file to one line with all arguments for a test node, at the position of the last one.
+ * images/rabbitmq/rabbitmq-node reads that line.
+ */
 function translateEnvironment(text: string): ForAll {
   const { settings } = readEnvironment(new Map([[ENVIRONMENT, text]]));
   const told = settings.filter(isForRuns);
   const lines = text.split('\n').map(() => '');
-  lines[0] = '# What nodes are told of rabbitmq-env.conf';
+  lines[0] = '# The settings from rabbitmq-env.conf that test nodes use';
   const last = told.at(-1);
   if (last !== undefined)
     lines[last.line - 1] = `SERVER_ADDITIONAL_ERL_ARGS='${told.map(wordsOf).join(' ')}'`;
@@ -61,7 +73,10 @@ function translateEnvironment(text: string): ForAll {
   };
 }
 
-/** Files of configuration are read after Erlang has started, and replace what its arguments said. */
+/**
+ * Warns about Erlang arguments that a configuration file overrides. The files are read after the VM
+ * has started.
+ */
 function overruled(texts: Texts): readonly Caveat[] {
   const { settings } = readRabbitmqFiles(texts);
   return settings.flatMap((setting) => {

@@ -21,13 +21,13 @@ import { rabbitmqQueue } from './queue.ts';
 const WITHIN_MS = 10_000;
 const mirrored: MirrorPolicy = { haMode: 'all' };
 
-/** A client waits this long for an answer. */
+/** The client's timeout for a response. */
 const TIMEOUT_MS = 3_000;
 
 /**
- * What clients hear of a queue whose node is down: 4 refuses a message instead of returning it, and does
- * not answer consumers. There, too, the queue has the policy that an upgrade leaves: it must make no
- * difference.
+ * The errors that clients get for a queue whose node is down. Version 4 nacks a message instead of
+ * returning it, and does not respond to consumers. In version 4 the queue also has a policy left
+ * over from an upgrade, which must make no difference.
  */
 const versions = [
   {
@@ -50,7 +50,10 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
   let machines: readonly Machine[] = [];
   let amqp: Amqp;
   let lane: Client;
-  /** What brokers log of a test that fails, as a client hears no more than INTERNAL_ERROR of a crash. */
+  /**
+   * The brokers' error logs, printed if a test fails. After a crash a client sees only
+   * INTERNAL_ERROR.
+   */
   const complaints: string[] = [];
 
   beforeEach(({ onTestFailed }) => onTestFailed(() => console.error(complaints.join('\n'))));
@@ -88,7 +91,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
   });
   afterAll(() => kept.disposeAsync());
 
-  /** Not the one with the queue. */
+  /** A machine that does not have the queue. */
   function second(): Machine {
     const machine = machines[1];
     if (machine === undefined) throw new RangeError('three machines were asked for');
@@ -98,39 +101,44 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
   const send = (value: number) => lane.invoke({ f: 'send', value });
   const receive = () => lane.invoke({ f: 'receive', value: null });
 
-  test('what was confirmed is received, once, in order', async () => {
+  test('confirmed messages are received once and in order', async () => {
     expect([await send(1), await send(2)]).toMatchObject([{ type: 'ok' }, { type: 'ok' }]);
     const deliveries = [1, 2].map((value) => ({ value, redelivered: false }));
     expect(await receive()).toMatchObject({ type: 'ok', machine: 'rabbitmq-2', value: deliveries });
     expect(await receive()).toMatchObject({ type: 'ok', value: [] });
   });
 
-  test('a queue is browsed first and drained then, and what was browsed is back', async () => {
+  test('the first read browses the queue and requeues the messages, and the second drains it', async () => {
     await send(3);
     expect(await vocabulary.readAll?.(second())).toEqual([3]);
     expect(await vocabulary.readAll?.(second())).toEqual([3]);
     expect(await vocabulary.readAll?.(second())).toEqual([]);
   });
 
-  test.runIf(keptPolicy)('mirrors: refused, and a policy that is there has no effect', async () => {
-    const refused = ask(second(), 'policies/%2f/mirrored', {
-      withinMs: WITHIN_MS,
-      method: 'PUT',
-      body: { pattern: '.*', definition: definitionOf(mirrored) },
-    });
-    await expect(refused).rejects.toThrow(/400 .*ha-mode.*not recognised policy settings/);
-    const listing = [...rabbitmqctl, 'list_queues', '--silent', 'name', 'policy'];
-    const { output } = await serviceOf(second(), RABBITMQ).exec(listing);
-    expect(output.trim().split(/\s+/)).toEqual([QUEUE, 'ha-all']);
-    expect(await ask(second(), 'deprecated-features/used', { withinMs: WITHIN_MS })).toContainEqual(
-      expect.objectContaining({ name: 'classic_queue_mirroring', deprecation_phase: 'removed' }),
-    );
-    expect(await askForQueue(second(), { all: machines, withinMs: WITHIN_MS })).toMatchObject({
-      copies: ['rabbitmq-1'],
-    });
-  });
+  test.runIf(keptPolicy)(
+    'a mirroring policy is rejected, and an existing one has no effect',
+    async () => {
+      const refused = ask(second(), 'policies/%2f/mirrored', {
+        withinMs: WITHIN_MS,
+        method: 'PUT',
+        body: { pattern: '.*', definition: definitionOf(mirrored) },
+      });
+      await expect(refused).rejects.toThrow(/400 .*ha-mode.*not recognised policy settings/);
+      const listing = [...rabbitmqctl, 'list_queues', '--silent', 'name', 'policy'];
+      const { output } = await serviceOf(second(), RABBITMQ).exec(listing);
+      expect(output.trim().split(/\s+/)).toEqual([QUEUE, 'ha-all']);
+      expect(
+        await ask(second(), 'deprecated-features/used', { withinMs: WITHIN_MS }),
+      ).toContainEqual(
+        expect.objectContaining({ name: 'classic_queue_mirroring', deprecation_phase: 'removed' }),
+      );
+      expect(await askForQueue(second(), { all: machines, withinMs: WITHIN_MS })).toMatchObject({
+        copies: ['rabbitmq-1'],
+      });
+    },
+  );
 
-  test('a queue whose node is down takes nothing and gives nothing', async () => {
+  test('a queue whose node is down neither accepts nor delivers messages', async () => {
     await send(4);
     const [first] = machines;
     if (first === undefined) throw new RangeError('three machines were asked for');
@@ -141,7 +149,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     expect(await vocabulary.readAll?.(first)).toEqual([4]);
   });
 
-  test('a queue that does not exist: neither', async () => {
+  test('a missing queue neither accepts nor delivers messages', async () => {
     const other = await connectAmqp(second(), WITHIN_MS);
     await other.channel.deleteQueue(QUEUE);
     other.destroy();

@@ -2,17 +2,17 @@ import { messageOf } from '../../core/errors.ts';
 import type { OperationError } from '../../core/history.ts';
 
 /**
- * Errors after which a message certainly was not taken, and none was given. Whatever is not in this
- * table may have happened: an answer that never came, a connection that broke, and a basic.nack, by
- * which a broker says that it could not answer for the message, not that it does not have it.
- * Codes: AMQP 0-9-1 with RabbitMQ's extensions.
+ * Errors after which a message was definitely neither enqueued nor delivered. After any other error
+ * it may have been: a timeout, a broken connection, or a basic.nack. A nack means that the broker
+ * cannot guarantee the message, not that it does not have it. Codes: AMQP 0-9-1 with RabbitMQ's
+ * extensions.
  */
 const definite: ReadonlyMap<string, string> = new Map([
-  ['NO_ROUTE', 'mandatory, and returned: no queue took it'],
-  ['NOT_FOUND', 'the queue does not exist, or its node is down: there was nothing to get'],
+  ['NO_ROUTE', 'the mandatory message was returned, so no queue received it'],
+  ['NOT_FOUND', 'the queue does not exist, or its node is down, so nothing was delivered'],
 ]);
 
-/** The reply codes that mean one of these. */
+/** The AMQP reply codes of these errors. */
 const replies: ReadonlyMap<number, string> = new Map([
   [312, 'NO_ROUTE'],
   [404, 'NOT_FOUND'],
@@ -23,7 +23,7 @@ export interface Classified {
   readonly error: OperationError;
 }
 
-/** A broker's answer to a mandatory message that no queue took. */
+/** The broker returned a mandatory message that no queue received. */
 export class Returned extends Error {
   readonly code = 312;
 }
@@ -33,7 +33,7 @@ export class Refused extends Error {
   readonly code = 'NACK';
 }
 
-/** What an error of the driver means for the operation. */
+/** Classifies a driver error as a definite failure (`fail`) or an unknown outcome (`info`). */
 export function classify(thrown: unknown): Classified {
   const code = codeOf(thrown);
   return {

@@ -10,13 +10,13 @@ import { AMQP_PORT, RABBITMQ } from './port.ts';
 import { seesAll, watchRabbitmq } from './watch.ts';
 
 const FORM_WITHIN_MS = 90_000;
-/** A node takes 6 to 10 s; one whose queue is stuck (autoheal) never ends. */
+/** A node takes 6 to 10 s to stop. One whose queue is stuck (autoheal) never stops. */
 const STOP_WITHIN_MS = 30_000;
 
 /**
- * Starts what is not running, all at once: a node waits for those that stopped after it. Then waits
- * until every node sees all others, and the queue, if there is one, has a leader. Mirrors that are
- * to be synchronised by hand may be without its messages.
+ * Starts all stopped nodes together, because a node waits for those that stopped after it. Then
+ * waits until every node sees all others, and the queue, if it exists, has a leader. Mirrors with
+ * manual synchronisation may still lack messages.
  */
 export async function formRabbitmq(
   machines: readonly Machine[],
@@ -32,11 +32,12 @@ export async function formRabbitmq(
     { watch: watchRabbitmq, redundancy: areOneCluster },
     { ...waiting, services },
   );
-  // A node says what it is before it has loaded its definitions, and may end of those.
+  // A node reports its status before it has loaded its definitions, and invalid definitions may
+  // still stop it.
   await allEnded(services.map((service) => untilAccepts(service, AMQP_PORT, waiting)));
 }
 
-/** Full: every node sees all others, and the queue, if there is one, has a leader. */
+/** Redundancy is full if every node sees all others, and the queue, if it exists, has a leader. */
 export function areOneCluster(observations: ReadonlyMap<string, Observation>): Redundancy {
   const nodes = [...observations.values()];
   const together = nodes.filter((node) => seesAll(node, nodes.length)).length;
@@ -44,13 +45,14 @@ export function areOneCluster(observations: ReadonlyMap<string, Observation>): R
   const led = nodes.some(({ role }) => role === 'primary');
   return {
     full: together === nodes.length && (led || !known),
-    detail: `${together} of ${nodes.length} see all${known && !led ? ', no leader' : ''}`,
+    detail: `${together} of ${nodes.length} nodes see all${known && !led ? ', no leader' : ''}`,
   };
 }
 
 /**
- * In reverse, so that the first node leaves last and waits for nobody the next time; each as soon as
- * the one before it takes no more clients: ending takes 5 s more, which its management plugin waits.
+ * Stops the nodes in reverse order, so that the first node leaves last and need not wait at the
+ * next start. Each stop begins as soon as the previous node refuses clients, because the management
+ * plugin delays the exit by another 5 s.
  */
 export async function stopRabbitmq(
   machines: readonly Machine[],
@@ -62,9 +64,9 @@ export async function stopRabbitmq(
     if (!(await service.state()).running) continue;
     progress(`stopping RabbitMQ on ${machine.name}`);
     const stopped = service.stop({ withinMs: STOP_WITHIN_MS });
-    stopped.catch(() => 'told when all have ended');
+    stopped.catch(() => 'reported after all nodes have stopped');
     stopping.push(stopped);
-    await eventually(`${machine.name} takes no more clients`, () => closed(service), {
+    await eventually(`${machine.name} stops accepting clients`, () => closed(service), {
       clock,
       signal,
       everyMs: 50,

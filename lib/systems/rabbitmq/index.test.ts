@@ -6,7 +6,7 @@ import { definitionOf } from './durability.ts';
 import { rabbitmq } from './index.ts';
 import { storing } from './kept-policy.ts';
 
-test('a policy is worded as RabbitMQ wants it', () => {
+test('a policy is converted to RabbitMQ’s format', () => {
   expect(
     definitionOf({
       haMode: { exactly: 2 },
@@ -24,23 +24,23 @@ test('a policy is worded as RabbitMQ wants it', () => {
   expect(definitionOf({})).toEqual({ 'ha-mode': 'all' });
 });
 
-test('more copies than nodes are refused', () => {
+test('more copies than nodes are rejected', () => {
   expect(() => rabbitmq({ policy: { haMode: { exactly: 4 } } })).toThrow(
     'rabbitmq policy: expected ha-mode exactly 1 to 3, found 4',
   );
 });
 
-test('a folder without configuration is refused', () => {
+test('a folder without configuration is rejected', () => {
   expect(() => rabbitmq({ config: '/nowhere' })).toThrow('rabbitmq config: expected a folder');
 });
 
-test('handling of partitions comes on top of the operator’s files', () => {
+test('the partition handling option overrides the operator’s files', () => {
   expect(rabbitmq({ partitionHandling: 'pause_minority' }).settings).toMatchObject({
     config: 'fixtures/rabbitmq + fixtures/variants/rabbitmq-pause-minority',
   });
 });
 
-test('a version is its image, its configuration and the name of its clusters', () => {
+test('the version selects the image, the configuration and the cluster name', () => {
   const { name, machines, settings } = rabbitmq({ version: '4' });
   expect(name).toBe('rabbitmq-4');
   expect(machines.map((machine) => machine.name)).toEqual([
@@ -58,8 +58,8 @@ test('a version is its image, its configuration and the name of its clusters', (
   expect(rabbitmq().settings).toMatchObject({ version: '3.10', queue: 'mirrored' });
 });
 
-test('a version without an image is refused', () => {
-  // @ts-expect-error: what a scenario in JavaScript may ask for
+test('a version without an image is rejected', () => {
+  // @ts-expect-error: a JavaScript scenario can pass any value
   expect(() => rabbitmq({ version: '3.13' })).toThrow(
     'rabbitmq version: expected 3.10 or 4, found 3.13',
   );
@@ -86,7 +86,7 @@ test.each([
   expect(() => rabbitmq(options)).toThrow(message);
 });
 
-test('a policy that an upgrade has kept is stored as RabbitMQ 3 stores it', () => {
+test('a policy left over from an upgrade is stored as RabbitMQ 3 stores it', () => {
   expect(storing({ haMode: { exactly: 2 }, haSyncMode: 'automatic' })).toBe(
     'rabbit_db_rtparams:set(<<"/">>,<<"policy">>,<<"ha-all">>,[{<<"pattern">>,<<"^messages$">>},' +
       '{<<"definition">>,[{<<"ha-mode">>,<<"exactly">>},{<<"ha-params">>,2},{<<"ha-sync-mode">>,<<"automatic">>}]},' +
@@ -94,7 +94,7 @@ test('a policy that an upgrade has kept is stored as RabbitMQ 3 stores it', () =
   );
 });
 
-test('both images make their seed and start their node in the same way', () => {
+test('both images have identical seed and start scripts', () => {
   for (const file of [
     'ensure-epmd',
     'index-modules',

@@ -18,36 +18,39 @@ const optionsSchema = z.strictObject({
   version: z
     .enum(['3.10', '4'])
     .exactOptional()
-    .describe(
-      '3.10 if it is not given; 4 is 4.0, where queues are replicated by quorum or not at all.',
-    ),
+    .describe('Default: 3.10. 4 means 4.0, in which only quorum queues are replicated.'),
   nodes: z
     .literal(3)
     .exactOptional()
-    .describe('Machines, each with one node. The image holds a cluster of three.'),
+    .describe('The number of machines, each with one node. The image has a three-node cluster.'),
   queue: z
     .enum(['plain', 'quorum', 'mirrored'])
     .exactOptional()
-    .describe('Mirrored if it is not given, or a quorum queue in version 4.'),
+    .describe('The queue type. Default: mirrored, or quorum in version 4.'),
   policy: mirrorPolicy
     .exactOptional()
-    .describe('Of mirrored queues; on all nodes, synchronised as they join, if it is not given.'),
+    .describe(
+      'The policy of a mirrored queue. Default: mirror to all nodes, with automatic synchronisation.',
+    ),
   keptPolicy: mirrorPolicy
     .exactOptional()
     .describe(
-      'Of a plain queue in version 4: the policy that mirrored it before the upgrade. It is kept, and shown beside the queue, and has no effect.',
+      'For a plain queue in version 4: the mirroring policy from before the upgrade. RabbitMQ keeps it and shows it with the queue, but it has no effect.',
     ),
   partitionHandling: z
     .enum(['ignore', 'pause_minority', 'autoheal'])
     .exactOptional()
-    .describe("Wins over cluster_partition_handling in the operator's files."),
+    .describe("Overrides cluster_partition_handling in the operator's files."),
   config: folder.optional().describe("Folder with the operator's *.conf files."),
-  overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
+  overlays: folders.exactOptional().describe('Folders whose files are added on top of config.'),
 });
 
 export type RabbitmqOptions = z.output<typeof optionsSchema>;
 
-/** RabbitMQ: a cluster with one durable queue, mirrored, replicated by quorum, or on one node. */
+/**
+ * A RabbitMQ cluster with one durable queue: a mirrored queue, a quorum queue, or a plain queue on
+ * one node.
+ */
 export const rabbitmq = recipe({ word: 'rabbitmq', options: optionsSchema, make: queueCluster });
 
 function queueCluster({
@@ -93,7 +96,7 @@ function queueCluster({
   };
 }
 
-/** How a report names it. */
+/** The queue settings as a report shows them. */
 function factsOf(durability: Durability): Readonly<Record<string, string>> {
   const { queue } = durability;
   if (queue === 'mirrored') return { queue, policy: JSON.stringify(durability.policy) };
@@ -104,12 +107,12 @@ function factsOf(durability: Durability): Readonly<Record<string, string>> {
 const handling = (mode: RabbitmqOptions['partitionHandling']): readonly string[] =>
   mode === undefined ? [] : [fixtureFolder(`variants/rabbitmq-${mode.replaceAll('_', '-')}`)];
 
-/** As a person in the project's folder would write it. */
+/** A path relative to the project folder. */
 const fromHere = (path: string): string => relative(packageFolder, path);
 
 function assertNodes(nodes: number): void {
   if (nodes === 3) return;
   throw new UsageError(`rabbitmq nodes: expected 3, found ${nodes}`, {
-    hint: 'The images hold the data of a cluster of three; make-seed makes it.',
+    hint: 'The images contain the data of a three-node cluster, which make-seed creates.',
   });
 }

@@ -3,29 +3,30 @@ import { type Machine, serviceOf } from '../../core/machine.ts';
 import { definitionOf, type MirrorPolicy } from './durability.ts';
 import { QUEUE, RABBITMQ } from './port.ts';
 
-/** The policy's name, as operators have it. */
+/** The name that operators usually give this policy. */
 const NAME = 'ha-all';
 
 /**
- * Puts a policy of mirrored queues to where an upgrade leaves it: into the metadata store. RabbitMQ 4
- * refuses to take it any other way, and keeps, shows and applies what it finds there.
+ * Writes a mirroring policy directly into the metadata store, where an upgrade leaves it. RabbitMQ
+ * 4 rejects such a policy through any other interface, but keeps, shows and applies one that it
+ * finds there.
  */
 export async function keepPolicy(machine: Machine, policy: MirrorPolicy): Promise<void> {
   const service = serviceOf(machine, RABBITMQ);
   const { exitCode, output } = await service.exec([...rabbitmqctl, 'eval', storing(policy)]);
   if (exitCode === 0) return;
   throw new HarnessError('KEPT_POLICY', `${machine.name} did not store the policy: ${output}`, {
-    hint: `rabbitmqctl eval ended with code ${exitCode}.`,
+    hint: `rabbitmqctl eval exited with code ${exitCode}.`,
   });
 }
 
-/** Run as the server's own account, whose cookie it needs. */
+/** rabbitmqctl, run as the server's user because it needs that user's Erlang cookie. */
 export const rabbitmqctl = [
   ...['setpriv', '--reuid=rabbitmq', '--regid=rabbitmq', '--init-groups'],
   ...['env', 'HOME=/var/lib/rabbitmq', '/usr/lib/rabbitmq/bin/rabbitmqctl'],
 ];
 
-/** The expression, in Erlang, that stores it as RabbitMQ 3 does. */
+/** The Erlang expression that stores the policy as RabbitMQ 3 does. */
 export function storing(policy: MirrorPolicy): string {
   const definition = Object.entries(definitionOf(policy)).map(([key, value]) =>
     pair(key, typeof value === 'number' ? `${value}` : binary(value)),

@@ -4,14 +4,14 @@ import type { KnownNames } from '../../core/known-names.ts';
 import { ENVIRONMENT } from './read-environment.ts';
 
 /**
- * Keys of rabbitmq.conf: priv/schema of all that Debian's packages of 3.10.8 and 4.0.5 have. A node reads the schemas
- * of plugins that are not enabled, too (rabbit_prelaunch_conf:find_cuttlefish_schemas).
+ * The keys of rabbitmq.conf, from all priv/schema files in Debian's packages of 3.10.8 and 4.0.5. A
+ * node also reads the schemas of disabled plugins (rabbit_prelaunch_conf:find_cuttlefish_schemas).
  */
 const KEYS = knownLines(import.meta.dirname, 'conf-keys.txt');
 
 /**
- * Terms of the application rabbit: its environment, what the schemas make of a key, and what any module of these
- * packages asks for (application:get_env).
+ * The Erlang terms of the application rabbit: its environment, the targets of schema keys, and
+ * every key that a module of these packages reads (application:get_env).
  */
 const TERMS = new Set(knownLines(import.meta.dirname, 'terms.txt'));
 
@@ -19,7 +19,7 @@ const stepsOf = (key: string): readonly string[] => key.split(/(?<!\\)\./);
 
 const byLength = Map.groupBy(KEYS.map(stepsOf), ({ length }) => length);
 
-/** Whether a schema has a key; a step of its own that begins with $ stands for any word. */
+/** Whether a schema has this key. In a schema, a segment that starts with $ matches any word. */
 export function isInSchema(key: string): boolean {
   const steps = stepsOf(key);
   return (byLength.get(steps.length) ?? []).some((known) =>
@@ -30,13 +30,19 @@ export function isInSchema(key: string): boolean {
 export const isLine = ({ file }: FoundSetting): boolean =>
   !file.endsWith('.config') && file !== ENVIRONMENT;
 
-/** Whether the broker asks for a term; of other applications nobody keeps a list. */
+/**
+ * Whether the broker reads this term. Terms of other applications count as known, because there is
+ * no list of them.
+ */
 export const isKnownTerm = (written: string): boolean => {
   const [, key] = /^rabbit\.(.*)$/s.exec(written) ?? [];
   return key === undefined || TERMS.has(key);
 };
 
-/** A line of rabbitmq.conf that is none ends the start, a term of advanced.config is passed over. */
+/**
+ * The known names. An unknown key in rabbitmq.conf stops the start; an unknown term in
+ * advanced.config is ignored.
+ */
 export const rabbitmqNames: KnownNames = {
   has: (setting) =>
     isLine(setting)

@@ -8,9 +8,9 @@ const wordsFor = (term: string) => {
 };
 
 test.each(['wal_write_strategy, sync_after_notify', 'wal_sync_method, none'])(
-  'with %s a confirmed message may be on no disk',
+  'with %s a confirmed message may not be on disk',
   (term) => {
-    expect(wordsFor(term)).toEqual([expect.stringContaining('before a disk has them')]);
+    expect(wordsFor(term)).toEqual([expect.stringContaining('before they are on disk')]);
   },
 );
 

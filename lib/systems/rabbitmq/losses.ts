@@ -2,10 +2,13 @@ import { type DurabilitySetting, durabilityIn, NOTHING_LOST } from '../../core/d
 import type { Texts } from '../../core/found-setting.ts';
 import { readRabbitmqFiles } from './read-files.ts';
 
-/** Their members decide by a majority of their own, whatever the nodes do. */
-const ofQueues = (what: string): string => `${what}; nothing of quorum queues`;
+/** Quorum queues use their own majority, whatever the partition handling is. */
+const ofQueues = (what: string): string => `${what}; quorum queues lose nothing`;
 
-/** What may be lost: docs/systems/rabbitmq.md says where each was measured. */
+/**
+ * The data that may be lost with these settings. docs/systems/rabbitmq.md lists where each loss was
+ * measured.
+ */
 export function rabbitmqLosses(texts: Texts): readonly DurabilitySetting[] {
   // {pause_if_all_down, [...], ignore} in Erlang's terms.
   const settings = readRabbitmqFiles(texts).settings.map((one) => ({
@@ -17,11 +20,13 @@ export function rabbitmqLosses(texts: Texts): readonly DurabilitySetting[] {
       knob: 'cluster_partition_handling',
       unset: 'ignore',
       loses: {
-        pause_minority: `${NOTHING_LOST}, with mirrors in step: the smaller side stops`,
-        autoheal: ofQueues('what one side of a partition took, when the other one wins'),
-        ignore: ofQueues('what one side of a partition took: both lead, and they never merge'),
+        pause_minority: `${NOTHING_LOST}, if the mirrors are synchronised: the minority side pauses`,
+        autoheal: ofQueues('the messages that the losing side of a partition accepted'),
+        ignore: ofQueues(
+          'the messages that one side of a partition accepted: both sides have a leader and never merge',
+        ),
         pause_if_all_down: ofQueues(
-          'what one side of a partition took, where both sides see a node that must be up',
+          'the messages that one side of a partition accepted, if both sides can reach a listed node',
         ),
       },
     },

@@ -5,7 +5,10 @@ import { account, MANAGEMENT_PORT } from './port.ts';
 
 const authorization = `Basic ${Buffer.from(`${account.user}:${account.password}`).toString('base64')}`;
 
-/** Closes an idle connection before a node does (after 5 s): no question meets one that is just ending. */
+/**
+ * Closes idle connections before the node does (after 5 s), so that no request uses a closing
+ * connection.
+ */
 const agent = new Agent({ keepAlive: true, timeout: 3_000 });
 
 export interface ManagementOptions {
@@ -14,7 +17,7 @@ export interface ManagementOptions {
   readonly body?: Readonly<Record<string, unknown>>;
 }
 
-/** One request to a node's management API; undefined where there is no such thing (404). */
+/** Sends one request to a node's management API. Returns undefined for 404. */
 export async function ask(
   { name, address }: Host,
   path: string,

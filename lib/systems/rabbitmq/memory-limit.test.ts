@@ -12,16 +12,20 @@ const wordsOf = (line: string) =>
     readRabbitmqFiles(new Map([['rabbitmq.conf', `vm_memory_high_watermark.${line}`]])).settings,
   ).map(({ words }) => words);
 
-test('a limit below what RabbitMQ takes itself blocks every publisher', () => {
+test('a limit below RabbitMQ’s own memory use blocks every publisher', () => {
   expect(wordsOf('absolute = 2048')).toEqual([
-    expect.stringMatching(/allows \(2048 bytes\), so that nobody can ever publish; .* 2048MB\?$/),
+    expect.stringMatching(
+      /allows \(2048 bytes\), so all publishers are blocked permanently; .* 2048MB\?$/,
+    ),
   ]);
-  expect(wordsOf('relative = 0.0')).toEqual([expect.stringMatching(/\(0 bytes\).* publish$/)]);
+  expect(wordsOf('relative = 0.0')).toEqual([
+    expect.stringMatching(/\(0 bytes\).* blocked permanently$/),
+  ]);
   expect(wordsOf('absolute = 2048MB')).toEqual([]);
   expect(wordsOf('relative = 0.4')).toEqual([]);
 });
 
-test('then no blow costs what it would cost otherwise', () => {
+test('with such a limit the predicted downtime of a fault is unlimited', () => {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   const cost = (text: string) => {
     writeFileSync(join(folder, 'rabbitmq.conf'), text);

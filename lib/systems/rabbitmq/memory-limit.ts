@@ -1,12 +1,12 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { bytesOf } from './one-spelling.ts';
 
-/** Erlang with an idle broker takes two to four times this. */
+/** An idle broker needs two to four times this much memory. */
 const LEAST_BYTES = 32 * 1_024 ** 2;
 
 /**
- * Whether a node is above its limit of memory from its start on: then it never reads what publishers send. An absolute
- * limit of 2048 is 2048 bytes.
+ * Whether a node is above its memory limit from the start, so that it never reads from publishers.
+ * An absolute limit of 2048 means 2048 bytes.
  */
 export function blocksPublishers({ name, value }: Pick<FoundSetting, 'name' | 'value'>): boolean {
   if (name !== 'vm_memory_high_watermark') return false;

@@ -3,14 +3,14 @@ import { inBytes, inOneSpelling, inUnits } from './one-spelling.ts';
 
 type Said = Pick<FoundSetting, 'name' | 'value'>;
 
-/** Limits that rabbitmq.conf has two keys for each, and Erlang's terms one. */
+/** Limits that have two keys in rabbitmq.conf but one Erlang term. */
 const LIMITS = ['vm_memory_high_watermark', 'disk_free_limit'];
 
-/** Those of the schema's type bytesize. */
+/** Keys with the schema type bytesize. */
 const SIZES =
   /^((initial_)?frame_max|mirroring_sync_batch_size|queue_index_embed_msgs_below|default_policies\..+_bytes)$/;
 
-/** What a line of rabbitmq.conf sets, as the schema has it. */
+/** The canonical name and value of a rabbitmq.conf line, according to the schema. */
 export function ofLine(key: string, value: string): Said {
   if (SIZES.test(key)) return { name: key, value: inBytes(value) };
   const [, name = '', way] = /^(.+)\.(relative|absolute)$/.exec(key) ?? [];
@@ -18,13 +18,13 @@ export function ofLine(key: string, value: string): Said {
   return { name, value: way === 'absolute' ? inUnits(value) : relative(name, value) };
 }
 
-/** The same of `{rabbit, [{key, value}]}`. */
+/** The canonical name and value of a term `{rabbit, [{key, value}]}`. */
 export function ofTerm(application: string, key: string, value: string): Said {
   const name = nameOf(application, key);
   if (!LIMITS.includes(name)) return { name, value: inOneSpelling(value) };
   const [, way = '', amount = value] = /^\{(\w+), (.*)\}$/.exec(value) ?? [];
   const isRelative = way.endsWith('relative') || (way === '' && name !== 'disk_free_limit');
-  // A whole number is a part as well, other than in rabbitmq.conf.
+  // Unlike in rabbitmq.conf, an integer is a valid fraction here.
   const part = /^\d+$/.test(amount) ? `${amount}.0` : amount;
   return { name, value: isRelative ? relative(name, part) : inUnits(amount) };
 }
@@ -32,7 +32,7 @@ export function ofTerm(application: string, key: string, value: string): Said {
 const relative = (name: string, value: string): string =>
   name === 'disk_free_limit' ? `{mem_relative, ${inOneSpelling(value)}}` : inOneSpelling(value);
 
-/** What rabbitmq.conf calls them, where that is not the name of the term: priv/schema of each application. */
+/** Terms whose key in rabbitmq.conf has a different name: priv/schema of each application. */
 const NAMES: Readonly<Record<string, string>> = {
   'kernel.net_ticktime': 'net_ticktime',
   'kernel.inet_dist_listen_max': 'distribution.listener.port_range.max',

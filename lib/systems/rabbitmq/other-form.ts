@@ -1,9 +1,10 @@
 import type { NotUnderstood } from '../../core/found-setting.ts';
 
-const TERMS = 'Erlang’s terms, which belong into advanced.config: here a line is like key = value';
-const LINES = 'lines like key = value, which belong into rabbitmq.conf: here are Erlang’s terms';
+const TERMS =
+  'expected lines like key = value, found Erlang terms, which belong in advanced.config';
+const LINES = 'expected Erlang terms, found lines like key = value, which belong in rabbitmq.conf';
 
-/** Why a node can't read a file that is written as those of its other kind are, or nothing where it is not. */
+/** Detects a file that is written in the syntax of RabbitMQ's other file format. */
 export function inOtherForm(file: string, text: string): NotUnderstood | undefined {
   const lines = text.split('\n');
   const first = lines.findIndex((line) => !/^\s*([#%].*)?$/.test(line));

@@ -1,23 +1,23 @@
-/** A term of Erlang, as far as configuration has them. */
+/** An Erlang term, limited to the kinds that configuration files use. */
 export type Term = Extent &
   (
     | { readonly type: 'word' | 'text'; readonly value: string }
     | { readonly type: 'list' | 'tuple'; readonly items: readonly Term[] }
   );
 
-/** Where something stands in a text. */
+/** A position in a text. */
 interface Extent {
   /** From 1. */
   readonly line: number;
-  /** Its first letter, from 0, and the one after its last. */
+  /** The offset of the first character (from 0), and the offset after the last. */
   readonly from: number;
   readonly to: number;
 }
 
-/** Why a text is no term, and where. */
+/** A syntax error in an Erlang term, with its line. */
 export class NoTerm extends Error {
   readonly line: number;
-  /** What else is wrong above it: a comma may be missing anywhere. */
+  /** Earlier errors in the same file. Parsing continues after a missing comma. */
   readonly above: readonly NoTerm[];
 
   constructor(message: string, line: number, above: readonly NoTerm[] = []) {
@@ -32,15 +32,16 @@ interface Token extends Extent {
   readonly value: string;
 }
 
-/** Of a file that was copied in part. */
+/** The error for a file that was only partly copied. */
 const CUT_OFF = 'the file ends before its list does';
 
-/** Deeper than any configuration. */
+/** The maximum nesting depth, far beyond any real configuration. */
 const DEEPEST = 100;
 
 /**
- * The one term of a file, as file:consult reads it: lists, tuples, atoms, numbers, strings and binaries, comments
- * from % to the end of a line, and a full stop after it. It reads on where only a comma is missing.
+ * Parses the single term of a file as file:consult does: lists, tuples, atoms, numbers, strings,
+ * binaries, % comments, and a final full stop. After a missing comma it continues, to report
+ * further errors.
  */
 export function parseTerm(text: string): Term {
   const mistakes: NoTerm[] = [];
@@ -70,7 +71,7 @@ function termIn(text: string, mistakes: NoTerm[]): Term {
     if (type !== 'sign') return { type, value, ...extent };
     const end = { '[': ']', '{': '}' }[value];
     if (end === undefined) throw new NoTerm('expected a value, a list or a tuple', line);
-    if (depth === DEEPEST) throw new NoTerm('lists within lists without end', line);
+    if (depth === DEEPEST) throw new NoTerm('lists are nested too deeply', line);
     const items: Term[] = [];
     while (!isSign(tokens[at], end)) {
       items.push(take(depth + 1));
@@ -105,8 +106,7 @@ function tokensOf(text: string): readonly Token[] {
   let line = 1;
   while (pattern.lastIndex < text.length) {
     const match = pattern.exec(text);
-    if (match === null)
-      throw new NoTerm('a sign that no term has, or a quote without an end', line);
+    if (match === null) throw new NoTerm('an invalid character or an unterminated quote', line);
     const { blank, binary, text: string, atom, word, sign } = match.groups ?? {};
     if (word?.startsWith('#')) throw new NoTerm('only % begins a comment', line);
     const quoted = binary ?? string;

@@ -11,14 +11,14 @@ const wordsOf = (file: string, text: string) =>
 const conf = (...more: readonly string[]) =>
   wordsOf('rabbitmq.conf', ['cluster_partition_handling = pause_if_all_down', ...more].join('\n'));
 
-test('a node that pauses must be told for whom, and how to go on', () => {
+test('pause_if_all_down needs a node list and a recovery mode', () => {
   expect(conf()).toEqual([expect.stringMatching(/without .*nodes\.1 and .*recover$/)]);
   expect(conf(RECOVER)).toEqual([expect.stringMatching(/without \S*nodes\.1$/)]);
   expect(conf(NODES)).toEqual([expect.stringMatching(/without \S*recover$/)]);
   expect(conf(NODES, RECOVER)).toEqual([]);
 });
 
-test('Erlang’s terms say all in one', () => {
+test('one Erlang term sets all three', () => {
   const terms = '[{rabbit, [{cluster_partition_handling, {pause_if_all_down, [a], ignore}}]}].';
   expect(wordsOf('advanced.config', terms)).toEqual([]);
 });

@@ -3,7 +3,10 @@ import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 
 const HANDLING = 'cluster_partition_handling';
 
-/** A node does not start where lines say that it shall pause, and not for whom and until when: rabbit.schema. */
+/**
+ * With pause_if_all_down, a node does not start unless the node list and the recovery mode are set
+ * too: rabbit.schema.
+ */
 export function withoutPauseNodes(settings: readonly FoundSetting[]): readonly Caveat[] {
   const setting = lastOf(settings, HANDLING);
   if (setting?.value !== 'pause_if_all_down') return [];

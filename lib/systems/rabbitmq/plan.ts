@@ -4,17 +4,20 @@ import type { ServicePlan } from '../../core/topology.ts';
 import { AMQP_PORT, nodeName, RABBITMQ } from './port.ts';
 
 export interface RabbitmqPlanOptions {
-  /** A folder under images/: which version. */
+  /** The folder under images/, which selects the version. */
   readonly image: string;
-  /** Folder with the operator's *.conf files, or with Erlang's terms (rabbitmq.config, advanced.config). */
+  /**
+   * Folder with the operator's *.conf files, or with Erlang term files (rabbitmq.config,
+   * advanced.config).
+   */
   readonly config: string;
-  /** Folders whose files come on top. */
+  /** Folders whose files are added on top of `config`. */
   readonly overlays: readonly string[];
-  /** Which node this is, counted from 1. */
+  /** The node's number, from 1. */
   readonly number: number;
 }
 
-/** RabbitMQ as a service: the operator's files as they are, in the order of their names. */
+/** The RabbitMQ service. It uses the operator's files unchanged, in name order. */
 export function rabbitmqPlan({
   image,
   config,

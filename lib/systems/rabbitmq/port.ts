@@ -1,20 +1,23 @@
 /** The system's name, in topologies, workloads and reports. */
 export const RABBITMQ = 'rabbitmq';
 
-/** Where clients connect. */
+/** The port for clients. */
 export const AMQP_PORT = 5672;
 
-/** Where the management plugin answers. */
+/** The port of the management plugin. */
 export const MANAGEMENT_PORT = 15672;
 
-/** The account that images/rabbitmq makes. */
+/** The account that images/rabbitmq creates. */
 export const account = { user: 'blackstart', password: 'blackstart' };
 
 /** The queue that the workloads use, in the default virtual host. */
 export const QUEUE = 'messages';
 
-/** What a node is called in the cluster that the images hold, counted from 1; its host must be known so. */
+/**
+ * The name of a node in the images' prebuilt cluster, by its number from 1. Its host name must
+ * resolve.
+ */
 export const nodeName = (number: number): string => `rabbit@${nodeHost(number)}`;
 
-/** The name by which its peers find a node, beside that of its machine. */
+/** The host name by which peers reach a node, in addition to its machine's name. */
 export const nodeHost = (number: number): string => `${RABBITMQ}-${number}`;

@@ -29,25 +29,25 @@ function inFolder<T>(files: Files, look: (folder: string) => T): T {
   }
 }
 
-test('without a setting, silence is noticed after 45 s to 75 s', () => {
+test('by default an unresponsive node is detected after 45 s to 75 s', () => {
   expect(predict({ 'rabbitmq.conf': '# net_ticktime = 10\n' })).toMatchObject({
     minMs: 45_000,
     maxMs: 81_000,
   });
 });
 
-test('net_ticktime moves its part; the last file wins', () => {
+test('net_ticktime changes its part of the prediction, and the last file wins', () => {
   const files = { 'rabbitmq.conf': 'net_ticktime = 20\n', 'zz.conf': 'net_ticktime = 10\n' };
   expect(predict(files)).toMatchObject({ minMs: 7_500, maxMs: 18_500 });
 });
 
-test('a value that is no number of seconds is named', () => {
+test('a value that is not a number of seconds is reported', () => {
   expect(() => predict({ 'rabbitmq.conf': 'net_ticktime = 10s\n' })).toThrow(
     "rabbitmq.conf line 1: expected a number of seconds, found net_ticktime = '10s'",
   );
 });
 
-test('what Erlang’s terms say wins over lines', () => {
+test('Erlang terms override rabbitmq.conf', () => {
   const files = {
     'rabbitmq.conf': 'net_ticktime = 20\n',
     'advanced.config': '[{kernel, [{net_ticktime, 10}]}].',
@@ -55,18 +55,18 @@ test('what Erlang’s terms say wins over lines', () => {
   expect(predict(files)).toMatchObject({ minMs: 7_500, maxMs: 18_500 });
 });
 
-test('a process that dies is noticed at once', () => {
+test('a dead process is detected at once', () => {
   expect(predictRabbitmqKill()).toMatchObject({ minMs: 0, maxMs: 6_000 });
 });
 
-test('a node that finds itself without a majority stops after net_ticktime, and takes its time', () => {
+test('a minority node pauses after net_ticktime plus the time to stop its broker', () => {
   expect(predict({ 'rabbitmq.conf': 'net_ticktime = 10\n' }, predictRabbitmqPause)).toMatchObject({
     minMs: 7_500,
     maxMs: 23_500,
   });
 });
 
-test('who needs a node that paused waits for the end of the cut, and of the pause where that is later', () => {
+test('a queue that needs a paused node waits until the partition has healed and the pause is complete', () => {
   const after = (cutMs: number) =>
     predict({ 'rabbitmq.conf': 'net_ticktime = 10\n' }, (config) =>
       predictRabbitmqReturn({ cutMs, config }),
@@ -75,7 +75,7 @@ test('who needs a node that paused waits for the end of the cut, and of the paus
   expect(after(20_000)).toBe(16_500);
 });
 
-test('a quorum queue has a detector of its own, which net_ticktime has no part in', () => {
+test('a quorum queue has its own failure detector, independent of net_ticktime', () => {
   const asDeployed = { minMs: 5_000, maxMs: 16_150 };
   expect(predict({ 'rabbitmq.conf': '' }, predictRabbitmqQuorumSilence)).toMatchObject(asDeployed);
   expect(
@@ -83,7 +83,7 @@ test('a quorum queue has a detector of its own, which net_ticktime has no part i
   ).toMatchObject(asDeployed);
 });
 
-test('its poll interval moves its part twice; a short net_ticktime only the first time', () => {
+test('the poll interval counts twice, and a short net_ticktime replaces only the first', () => {
   const polled = { 'rabbitmq.conf': 'raft.adaptive_failure_detector.poll_interval = 2000\n' };
   expect(predict(polled, predictRabbitmqQuorumSilence)).toMatchObject({
     minMs: 2_000,
@@ -96,7 +96,7 @@ test('its poll interval moves its part twice; a short net_ticktime only the firs
   });
 });
 
-test('net_ticktime does not end a wait that the suspicion has begun', () => {
+test('net_ticktime does not shorten a wait that the failure detector has begun', () => {
   const ticked = { 'rabbitmq.conf': 'net_ticktime = 6\n' };
   expect(predict(ticked, predictRabbitmqQuorumSilence)).toMatchObject({
     minMs: 4_600,
@@ -104,7 +104,7 @@ test('net_ticktime does not end a wait that the suspicion has begun', () => {
   });
 });
 
-test('a queue without a type is of the kind that default_queue_type says', () => {
+test('a queue without a type uses default_queue_type', () => {
   const kinds = [
     { 'rabbitmq.conf': '' },
     { 'rabbitmq.conf': 'default_queue_type = quorum\n' },

@@ -5,69 +5,81 @@ import { fixtureFolder } from '../../core/package-folder.ts';
 import type { PredictedPart, Prediction } from '../../core/prediction.ts';
 import { readRabbitmqFiles } from './read-files.ts';
 
-/** Erlang's kernel application, net_ticktime; RabbitMQ leaves it at that. */
+/** The default net_ticktime of Erlang's kernel application, which RabbitMQ does not change. */
 const DEFAULT_TICK_TIME_S = 60;
 
-/** A mirror takes over when its node has heard that the leader's is down; measured here: 0.1 to 0.6 s. */
+/**
+ * The time to promote a mirror once the leader's node is known to be down. Measured: 0.1 to 0.6 s.
+ */
 const PROMOTION_MS = 1_000;
 
-/** How long a client of suites/rabbitmq waits for an answer, and then for a connection. */
+/** The timeout of a client in suites/rabbitmq, for a response and then for a connection. */
 const GIVES_UP_AFTER_MS = 2_000;
 
-/** oslo.messaging's kombu_reconnect_delay, before the next host. */
+/** oslo.messaging's kombu_reconnect_delay, before it tries the next host. */
 const RECONNECT_DELAY_MS = 1_000;
 
-/** How often a node that pauses looks for the others: rabbit_node_monitor, RABBIT_DOWN_PING_INTERVAL. */
+/** How often a paused node pings the others: rabbit_node_monitor, RABBIT_DOWN_PING_INTERVAL. */
 const PING_MS = 1_000;
 
-/** TCP repeats the first packet of a connection after 1, 2 and 4 s; a try that is older has ended (7 s). */
+/** TCP resends a SYN after 1, 2 and 4 s. An older connection attempt has timed out (7 s). */
 const REPEATED_CONNECT_MS = 4_000;
 
-/** A node that pauses stops its broker, and starts it again in the same process; measured: 5.1 to 10.1 s, 0.4 to 1 s. */
+/**
+ * A pausing node stops its broker, and later restarts it in the same process. Measured: 5.1 to 10.1
+ * s, and 0.4 to 1 s.
+ */
 const PAUSING_MS = 11_000;
 const RESUMING_MS = 2_000;
 
-/** What clients wait for beside a leader. */
+/** The time that clients need after there is a new leader. */
 const clientsBack: readonly PredictedPart[] = [
   { part: 'clients back', knob: 'timeout of a call in flight', minMs: 0, maxMs: GIVES_UP_AFTER_MS },
   {
     part: 'clients back',
-    knob: 'kombu_reconnect_delay, and one host that is away',
+    knob: 'kombu_reconnect_delay, and one host that is down',
     minMs: 0,
     maxMs: GIVES_UP_AFTER_MS + RECONNECT_DELAY_MS,
   },
 ];
 
 /**
- * How long a queue is away when its leader's machine goes silent: without power, or cut off. The
- * others give it up when it has been silent for net_ticktime, give or take a quarter (Erlang, kernel:
- * net_ticktime), and a mirror takes over. A client that waits for an answer at that time may try the
- * silent machine next.
+ * Predicts the queue's downtime when its leader's machine stops responding (power cut or partition).
+ * The other nodes declare it down after net_ticktime, plus or minus 25% (Erlang, kernel:
+ * net_ticktime), and a mirror takes over. A client that is waiting for a response at that time may
+ * try the unresponsive machine next.
  *
- * @param config the operator's folder of *.conf files; fixtures/rabbitmq if it is not given
+ * @param config the operator's folder of *.conf files; default: fixtures/rabbitmq
  */
 export function predictRabbitmqSilence(config?: Layers): Prediction {
   return predictionOf([detection(config), ...afterDetection]);
 }
 
-/** How often members of quorum queues ask their detector of silent nodes, ms (RabbitMQ's raft.*). */
+/** How often quorum queue members poll their failure detector, in ms (RabbitMQ's raft.*). */
 const DEFAULT_POLL_INTERVAL_MS = 5_000;
 
-/** Its heartbeats come every 100 ms; more than 1.5 times the usual pause is suspect (aten, defaults). */
+/**
+ * The detector's heartbeats come every 100 ms. A gap of over 1.5 times that is suspect (aten,
+ * defaults).
+ */
 const SUSPECT_AFTER_MS = 150;
 
-/** Ra, election_timeout_action: a random part of 10 broadcast times (100 ms), after a whole poll interval. */
+/**
+ * Ra, election_timeout_action: a random wait of up to 10 broadcast times (100 ms each), after a
+ * whole poll interval.
+ */
 const RANDOM_WAIT_MS = 1_000;
 
-/** Where the connection is gone first, it waits one broadcast time at least. */
+/** If the connection closes first, a member waits at least one broadcast time. */
 const SHORT_WAIT_MS = 100;
 
 /**
- * The same of a quorum queue. Its members have a detector of their own beside net_ticktime: it is asked
- * every poll interval, and what it suspects has another one to come back before they elect a leader. A short
- * net_ticktime may come before the suspicion, but does not end a wait that has begun (Ra, maybe_set_election_timeout).
+ * Like `predictRabbitmqSilence`, for a quorum queue. Its members have their own failure detector in
+ * addition to net_ticktime. It is polled every poll interval, and a suspected node gets one more
+ * interval to return before an election starts. A short net_ticktime may fire before the detector,
+ * but does not shorten a wait that has begun (Ra, maybe_set_election_timeout).
  *
- * @param config the operator's folder of *.conf files; fixtures/rabbitmq-4 if it is not given
+ * @param config the operator's folder of *.conf files; default: fixtures/rabbitmq-4
  */
 export function predictRabbitmqQuorumSilence(
   config: Layers = fixtureFolder('rabbitmq-4'),
@@ -88,37 +100,42 @@ export function predictRabbitmqQuorumSilence(
 }
 
 /**
- * How long it is away when the leader's process dies: its peers see their connections close. A quorum
- * queue elects within the time that a mirror takes (Ra: 0.1 to 0.6 s).
+ * Predicts the queue's downtime when the leader's process dies. Its peers see their connections
+ * close at once. A quorum queue's election takes no longer than the promotion of a mirror (Ra: 0.1
+ * to 0.6 s).
  */
 export function predictRabbitmqKill(): Prediction {
   return predictionOf(afterDetection);
 }
 
-/** How long after a cut a node without a majority has stopped (pause_minority): until then it takes part. */
+/**
+ * Predicts how long a minority node takes to pause after a partition (pause_minority). Until then
+ * it stays active.
+ */
 export function predictRabbitmqPause(config?: Layers): Prediction {
   return predictionOf([
     detection(config),
-    { part: 'decided', knob: 'end of the broker', minMs: 0, maxMs: PAUSING_MS },
+    { part: 'decided', knob: 'stop of the broker', minMs: 0, maxMs: PAUSING_MS },
   ]);
 }
 
 export interface RabbitmqCut {
-  /** For how long nodes are cut from each other. */
+  /** The duration of the partition. */
   readonly cutMs: number;
-  /** The operator's folder of *.conf files; fixtures/rabbitmq if it is not given. */
+  /** The operator's folder of *.conf files. Default: fixtures/rabbitmq. */
   readonly config?: Layers;
 }
 
 /**
- * How long after the end of a cut a queue is away that needed a node which paused (pause_minority): that
- * stops its broker to the end, sees the others again, and starts.
+ * Predicts the downtime after a partition heals, for a queue that needs a paused node
+ * (pause_minority). That node must finish stopping its broker, reach the others again, and restart
+ * the broker.
  */
 export function predictRabbitmqReturn({ cutMs, config }: RabbitmqCut): Prediction {
   const lateMs = Math.max(0, predictRabbitmqPause(config).maxMs - cutMs);
   return predictionOf([
     { part: 'decided', knob: 'pause_minority', minMs: 0, maxMs: lateMs },
-    { part: 'detected', knob: 'ping of nodes that are away', minMs: 0, maxMs: PING_MS },
+    { part: 'detected', knob: 'ping of nodes that are down', minMs: 0, maxMs: PING_MS },
     { part: 'detected', knob: 'repeated connect', minMs: 0, maxMs: REPEATED_CONNECT_MS },
     { part: 'decided', knob: 'start of the broker', minMs: 0, maxMs: RESUMING_MS },
     ...afterDetection,
@@ -143,7 +160,10 @@ function detection(config: Layers = fixtureFolder('rabbitmq')): PredictedPart {
 
 const POLL_INTERVAL = 'raft.adaptive_failure_detector.poll_interval';
 
-/** Of which kind a queue is that an application declares without saying so; Erlang’s terms have rabbit_quorum_queue. */
+/**
+ * The type of a queue that is declared without one. In Erlang terms the value is, for example,
+ * rabbit_quorum_queue.
+ */
 export function defaultQueueType(layers: Layers): string {
   const { settings } = readRabbitmqFiles(configTexts(layers));
   const said = lastOf(settings, 'default_queue_type')?.value ?? 'classic';

@@ -26,7 +26,7 @@ export const rabbitmqProduct: Product = {
   processor: { underLoadPercent: 56 },
   plainStart: {
     what: 'three RabbitMQ nodes',
-    // The operator's own files name the peers; whoever comes later joins who was first.
+    // The operator's files list the peers. Nodes that start later join the first one.
     way: 'empty nodes find each other by classic_config',
     topology: () =>
       withServices(

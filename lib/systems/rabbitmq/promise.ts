@@ -19,7 +19,7 @@ import { noPhantoms, nothingLost, twoPrimaries } from '../../measures/expectatio
 import { queue } from '../../workloads/queue.ts';
 import { rabbitmq } from './index.ts';
 
-/** What its suites show to hold, and no more. */
+/** RabbitMQ's guarantees, limited to those that its suites verify. */
 export const rabbitmqPromise: Promised = {
   calledAlso: 'rabbitmq-4',
   usual: () => ({
@@ -42,6 +42,6 @@ export const rabbitmqPromise: Promised = {
   expect: [nothingLost, noPhantoms, twoPrimaries.never],
   timing: { steadyMs: seconds(2), stabilityMs: seconds(2) },
   without: [
-    'pauses of more than 3 s: pause_minority does not see a node that was frozen for longer than net_ticktime',
+    'pauses of more than 3 s: pause_minority does not detect a node that was frozen for longer than net_ticktime',
   ],
 };

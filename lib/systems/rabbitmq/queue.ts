@@ -15,9 +15,10 @@ const PREPARE_WITHIN_MS = 10_000;
 const RECONNECT_DELAY_MS = 1_000;
 
 /**
- * One durable queue; each lane begins at another node and goes on to the next, round robin. In the end
- * it is read through every node twice: the first time everything is left in it, the second time not, as
- * what several nodes hand out must not be counted several times.
+ * The `queue` data model: one durable queue. Each client starts at a different node and fails over
+ * round robin. At the end the queue is read twice through every node. The first read leaves all
+ * messages in the queue. The second removes them, so that messages delivered by several nodes are
+ * not counted several times.
  */
 export function rabbitmqQueue(durability: Durability): Vocabulary {
   const browsed = new Set<string>();
@@ -66,7 +67,7 @@ async function declare(machine: Machine, { queue }: Durability): Promise<void> {
       ...(queue === 'quorum' && { arguments: { 'x-queue-type': 'quorum' } }),
     });
   } catch (error) {
-    // A connection that the broker has ended tells why better than its channel.
+    // If the broker closed the connection, its error is more informative than the channel's.
     const why = amqp.lost ?? error;
     amqp.destroy();
     throw why;

@@ -3,7 +3,10 @@ import { takeAllFrom } from './read-all.ts';
 
 const message = (number: number) => ({ content: Buffer.from(`${number}`) });
 
-/** As a quorum queue after a restart: it has no message ready long before it has read them from its disk. */
+/**
+ * Behaves like a restarted quorum queue, which reports no ready messages long before it has read
+ * them all from disk.
+ */
 const slowQueue = ([first, ...rest]: readonly number[]) => ({
   get: async () =>
     first !== undefined && { ...message(first), fields: { messageCount: rest.length } },
@@ -13,9 +16,6 @@ const slowQueue = ([first, ...rest]: readonly number[]) => ({
   checkQueue: async () => ({ messageCount: 0 }),
 });
 
-test.each([[[1, 2, 3]], [[1]], [[]]])(
-  'messages that are on their way are waited for: %j',
-  async (held) => {
-    expect(await takeAllFrom(slowQueue(held) as never, { noAck: true })).toEqual(held);
-  },
-);
+test.each([[[1, 2, 3]], [[1]], [[]]])('messages in flight are waited for: %j', async (held) => {
+  expect(await takeAllFrom(slowQueue(held) as never, { noAck: true })).toEqual(held);
+});

@@ -12,8 +12,8 @@ const READ_WITHIN_MS = 10_000;
 const CLOSE_WITHIN_MS = 1_000;
 
 /**
- * Everything that is in the queue, asked for through this node. Nothing is acknowledged: when the
- * channel closes, all of it is back, and only then this resolves, so that the next reader finds it.
+ * Reads all messages through this node without acknowledging them. Closing the channel requeues
+ * them. Resolves only when they are back, so that the next reader finds them.
  */
 export async function browse(machine: Machine): Promise<readonly number[]> {
   const found = await takeAll(machine, { noAck: false });
@@ -25,11 +25,11 @@ export async function browse(machine: Machine): Promise<readonly number[]> {
 }
 
 /**
- * Everything that is in the queue, taken out of it: each message as it is handed out. Acknowledged at
- * the end, some would be back: where another node has the queue, an acknowledgement goes by way of a
- * process of its own there, and the end of its channel directly, so that it may come first
- * (rabbitmq-server#6126). Broken off, it has taken out what it can't tell: the pass is not whole then, and
- * no message is called lost by it.
+ * Reads and removes all messages, with automatic acknowledgement. Acknowledging at the end could
+ * requeue some: if the queue is on another node, an ack passes through an extra process there, so
+ * the channel's close may overtake it (rabbitmq-server#6126). An interrupted drain may have removed
+ * messages that it cannot report. The read is then incomplete, and no message is counted as lost
+ * because of it.
  */
 export const drain = (machine: Machine): Promise<readonly number[]> =>
   takeAll(machine, { noAck: true });
@@ -38,8 +38,9 @@ const takeAll = (machine: Machine, options: Options.Get): Promise<readonly numbe
   connected(machine, ({ channel }) => takeAllFrom(channel, options));
 
 /**
- * The first message is asked for by itself: with it the queue says how many more it has. That none is ready any more does
- * not say that all have come, and what is still on its way would count as lost.
+ * Fetches the first message separately, because that response says how many more there are. A ready
+ * count of zero does not prove that all have arrived, and messages still in flight would count as
+ * lost.
  */
 export async function takeAllFrom(
   channel: Channel,
@@ -53,14 +54,17 @@ export async function takeAllFrom(
   };
   await channel.consume(QUEUE, take, options);
   const enough = (ready: number, still: boolean) => found.length >= held && ready === 0 && still;
-  await waitFor(`all ${held} messages have come`, channel, enough, found);
+  await waitFor(`all ${held} messages have arrived`, channel, enough, found);
   return found;
 }
 
-/** A node that has lost its way may take a request and never answer: all of it is bounded. */
+/**
+ * Runs `work` on a new connection, with a timeout: a broken node may accept a request and never
+ * respond.
+ */
 async function connected<T>(machine: Machine, work: (amqp: Amqp) => Promise<T>): Promise<T> {
   const amqp = await connectAmqp(machine, CONNECT_WITHIN_MS);
-  const what = `${machine.name} to hand out its messages`;
+  const what = `${machine.name} to deliver its messages`;
   try {
     return await inTime(monotonicClock, work(amqp), READ_WITHIN_MS, what);
   } finally {
@@ -69,7 +73,7 @@ async function connected<T>(machine: Machine, work: (amqp: Amqp) => Promise<T>):
   }
 }
 
-/** Looks at how many messages are ready, and whether none has come since the look before. */
+/** Polls the number of ready messages, and whether any message has arrived since the last poll. */
 async function waitFor(
   what: string,
   channel: Channel,

@@ -1,10 +1,13 @@
 import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
 import { type Statement, statementsIn } from './shell-variables.ts';
 
-/** What rabbitmq-env.conf is called beside the other files: a node takes all *.conf there for its configuration. */
+/**
+ * The name of rabbitmq-env.conf in the configuration folder. It has no extension, because a node
+ * reads every *.conf there as configuration.
+ */
 export const ENVIRONMENT = 'rabbitmq-env';
 
-/** Variables that become arguments of Erlang, in their order, with what stands before the value (sbin/rabbitmq-env). */
+/** Variables that become Erlang arguments, in order, each with its flag (sbin/rabbitmq-env). */
 const ARGUMENTS: Readonly<Record<string, string>> = {
   MAX_NUMBER_OF_PROCESSES: '+P',
   MAX_NUMBER_OF_ATOMS: '+t',
@@ -16,15 +19,16 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   SERVER_START_ARGS: '',
 };
 
-/** `-kernel net_ticktime`: a setting of an application, as Erlang's terms have them. */
+/** An argument that sets an application's parameter, such as `-kernel net_ticktime`. */
 export const OF_APPLICATION = /^-(kernel|rabbit|ra|aten|mnesia) (\w+)$/;
 
-/** The name of all that is no assignment. */
+/** The setting name for any statement that is not an assignment. */
 export const COMMAND = 'command';
 
 /**
- * rabbitmq-env.conf: its variables without RABBITMQ_ before them, and each of Erlang's arguments by itself, as `+P` or
- * `-kernel net_ticktime`. Of two arguments of one name the last counts.
+ * Parses rabbitmq-env.conf into its variables, without the RABBITMQ_ prefix, and the individual
+ * Erlang arguments, such as `+P` or `-kernel net_ticktime`. If an argument is repeated, the last
+ * one wins.
  */
 export function readEnvironment(texts: Texts): Reading {
   const notUnderstood: NotUnderstood[] = [];
@@ -49,7 +53,7 @@ export function readEnvironment(texts: Texts): Reading {
 
 const nameOf = ({ sets }: Statement): string => sets?.name.replace(/^RABBITMQ_/, '') ?? '';
 
-/** RABBITMQ_X wins over X, wherever it stands. */
+/** RABBITMQ_X overrides X, in any order. */
 function counts(statements: readonly Statement[]): (one: Statement) => boolean {
   const given = new Set(statements.flatMap(({ sets }) => (sets?.value ? [sets.name] : [])));
   return ({ sets }) => sets !== undefined && !given.has(`RABBITMQ_${sets.name}`);

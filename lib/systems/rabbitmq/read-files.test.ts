@@ -11,7 +11,7 @@ const read = (files: Readonly<Record<string, string>>) =>
     ]),
   );
 
-test('the main file comes first, conf.d by name, and Erlang’s terms last', () => {
+test('the main file comes first, then conf.d by name, then Erlang terms', () => {
   expect(
     read({
       'advanced.config': '[{rabbit, [{heartbeat, 4}]}].',
@@ -22,7 +22,7 @@ test('the main file comes first, conf.d by name, and Erlang’s terms last', () 
   ).toEqual({ heartbeat: '4', channel_max: '3', 'log.file': 'false' });
 });
 
-test('a file of the older form is read as RabbitMQ reads it', () => {
+test('a file in the older format is read as RabbitMQ reads it', () => {
   const text = `%% from a template
 [
   { rabbit, [
@@ -50,7 +50,7 @@ test('a file of the older form is read as RabbitMQ reads it', () => {
   ]);
 });
 
-test('an empty file is one that was taken away', () => {
+test('an empty file counts as removed', () => {
   const texts = new Map([
     ['rabbitmq.config', ''],
     ['advanced.config', '[{rabbit, [{heartbeat, 4}]}].'],
@@ -60,27 +60,27 @@ test('an empty file is one that was taken away', () => {
   });
 });
 
-describe('what RabbitMQ refuses is named by its place alone', () => {
+describe('a line that RabbitMQ rejects is reported only by its location', () => {
   test.each<[string, string, number, string]>([
     ['rabbitmq.conf', 'a = 1\ndefault_pass: geheim', 2, 'expected a line like key = value'],
     ['advanced.config', '[{rabbit, [\n{a, 1}\n{b, 2}]}].', 3, 'expected , or ]'],
     ['advanced.config', '[{rabbit, [\n{a, 1', 2, 'the file ends before its list does'],
     ['advanced.config', '[{rabbit, [\n{a, 1},', 2, 'the file ends before its list does'],
     ['advanced.config', '[{rabbit, [{a, 1}]}]', 1, 'expected a full stop after the list'],
-    ['advanced.config', '[{rabbit, [{a,\n"geheim}]}].', 2, 'a sign that no term has'],
-    ['advanced.config', '['.repeat(1_000), 1, 'lists within lists without end'],
+    ['advanced.config', '[{rabbit, [{a,\n"geheim}]}].', 2, 'an invalid character'],
+    ['advanced.config', '['.repeat(1_000), 1, 'lists are nested too deeply'],
     ['advanced.config', '# ours\n[{rabbit, [{a, 1}]}].', 1, 'only % begins a comment'],
     ['rabbitmq.conf', 'a = 1\n% ours', 2, 'only # begins a comment'],
-    ['rabbitmq.conf', '%% ours\n[\n{rabbit, [\n{a, 1}]}].', 2, 'belong into advanced.config'],
-    ['advanced.config', '# ours\na = 1\nb = 2', 2, 'belong into rabbitmq.conf'],
-    ['rabbitmq.config', 'a.b = 1', 1, 'belong into rabbitmq.conf'],
+    ['rabbitmq.conf', '%% ours\n[\n{rabbit, [\n{a, 1}]}].', 2, 'belong in advanced.config'],
+    ['advanced.config', '# ours\na = 1\nb = 2', 2, 'belong in rabbitmq.conf'],
+    ['rabbitmq.config', 'a.b = 1', 1, 'belong in rabbitmq.conf'],
   ])('%s, %#', (file, text, line, why) => {
     const { notUnderstood } = readRabbitmqFiles(new Map([[file, text]]));
     expect(notUnderstood).toEqual([{ file, line, why: expect.stringContaining(why) }]);
   });
 });
 
-test('of Erlang’s terms all that is wrong is told, and not the first alone', () => {
+test('all errors in Erlang terms are reported, not only the first', () => {
   const text = '[{rabbit, [\n{a, 1}\n{b, 2},\n{c, 3}\n{d, 4}]}]';
   const { notUnderstood } = readRabbitmqFiles(new Map([['advanced.config', text]]));
   expect(notUnderstood.map(({ line, why }) => `${line}: ${why}`)).toEqual([
@@ -88,7 +88,7 @@ test('of Erlang’s terms all that is wrong is told, and not the first alone', (
   ]);
 });
 
-test('what partitions cost is said of each kind of queue', () => {
+test('the data loss in a partition is stated for each queue type', () => {
   const files = [
     ['rabbitmq.conf', 'cluster_partition_handling = autoheal'],
     [
@@ -97,12 +97,15 @@ test('what partitions cost is said of each kind of queue', () => {
     ],
   ] as const;
   expect(files.map((file) => rabbitmqLosses(new Map([file]))[0])).toMatchObject([
-    { value: 'autoheal', loses: expect.stringContaining('nothing of quorum queues') },
-    { value: 'pause_if_all_down', loses: expect.stringContaining('both sides see a node') },
+    { value: 'autoheal', loses: expect.stringContaining('quorum queues lose nothing') },
+    {
+      value: 'pause_if_all_down',
+      loses: expect.stringContaining('both sides can reach a listed node'),
+    },
   ]);
 });
 
-test('one configuration is the same in every spelling, and as terms', () => {
+test('different spellings of a configuration, including Erlang terms, give the same settings', () => {
   const blanks = fc.stringMatching(/^[ \t]{0,3}$/);
   const setting = fc.tuple(
     fc.constantFrom('heartbeat', 'net_ticktime', 'default_user', 'cluster_partition_handling'),
@@ -144,7 +147,7 @@ test('one configuration is the same in every spelling, and as terms', () => {
   );
 });
 
-test('a limit is one setting, whichever of its keys says it', () => {
+test('a limit is one setting, whichever of its keys is used', () => {
   const conf = (text: string) => read({ 'rabbitmq.conf': text });
   expect(conf('vm_memory_high_watermark.absolute = 2048MB')).toEqual({
     vm_memory_high_watermark: '2048MB',
@@ -159,7 +162,7 @@ test('a limit is one setting, whichever of its keys says it', () => {
   });
 });
 
-test('a list of options for listeners says each, and takes the place of RabbitMQ’s own', () => {
+test('a list of listener options sets each of them, and replaces RabbitMQ’s default list', () => {
   const list = (options: string) =>
     read({ 'advanced.config': `[{rabbit, [{tcp_listen_options, [${options}]}]}].` });
   const lines = `tcp_listen_options.backlog = 128

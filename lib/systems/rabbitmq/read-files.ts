@@ -6,13 +6,13 @@ import { NoTerm, parseTerm, type Term } from './parse-terms.ts';
 import { OF_APPLICATION, readEnvironment } from './read-environment.ts';
 
 /**
- * RabbitMQ's files, as rabbit_prelaunch_conf reads them: rabbitmq.conf, then those of conf.d in the order of their
- * names, and what advanced.config or the older rabbitmq.config says wins over all of them. Erlang's arguments in
- * rabbitmq-env.conf count where no file says the same.
+ * Parses RabbitMQ's files as rabbit_prelaunch_conf does: rabbitmq.conf, then conf.d in name order.
+ * advanced.config, or the older rabbitmq.config, overrides all of them. Erlang arguments in
+ * rabbitmq-env.conf apply only if no file sets the same key.
  */
 export function readRabbitmqFiles(texts: Texts): Reading {
   const notUnderstood: NotUnderstood[] = [];
-  // An empty one is one that was taken away.
+  // An empty file counts as removed.
   const names = [...texts.keys()].filter((name) => texts.get(name) !== '');
   const plain = names.filter((name) => name.endsWith('.conf')).toSorted(inReadingOrder);
   const older = names.find((name) => lastStep(name) === 'rabbitmq.config');
@@ -28,7 +28,10 @@ export function readRabbitmqFiles(texts: Texts): Reading {
   return { settings: withListenOptions(settings), notUnderstood };
 }
 
-/** Of a limit that has both, what is absolute is ignored, in whatever order they stand (3.10; 4 does the opposite). */
+/**
+ * If a limit has both forms, 3.10 ignores the absolute one, in any order. Version 4 does the
+ * opposite.
+ */
 const relativeLast = (settings: readonly FoundSetting[]): readonly FoundSetting[] =>
   settings.toSorted((one, other) => Number(isRelative(one)) - Number(isRelative(other)));
 
@@ -38,7 +41,7 @@ type Refuse = (why: NotUnderstood) => void;
 
 const lastStep = (path: string): string => path.split('/').at(-1) ?? path;
 
-/** conf.d comes after the file beside it. */
+/** conf.d is read after the main file. */
 const inReadingOrder = (one: string, other: string): number =>
   one.split('/').length - other.split('/').length || (one < other ? -1 : 1);
 
@@ -68,10 +71,10 @@ function readPlain(file: string, text: string, refuse: Refuse): readonly FoundSe
   });
 }
 
-/** A setting, and where in its file all of it stands. */
+/** A setting with its start and end offset in the file. */
 export type FoundTerm = FoundSetting & Pick<Term, 'from' | 'to'>;
 
-/** Stands where a pair was taken out: no application asks for it, and it says nothing. */
+/** The placeholder for a removed pair. No application reads it, so it has no effect. */
 export const LEFT_OUT = 'left_out';
 
 /** `[{rabbit, [{key, value}, ...]}, ...].` */
@@ -98,7 +101,10 @@ export function readTerms(file: string, text: string, refuse: Refuse): readonly 
   }
 }
 
-/** `-kernel net_ticktime 10` is `[{kernel, [{net_ticktime, 10}]}].`; other arguments are no term. */
+/**
+ * Converts `-kernel net_ticktime 10` to `[{kernel, [{net_ticktime, 10}]}].` Other arguments give no
+ * term.
+ */
 export function termsOfArgument({
   file,
   line,
@@ -111,7 +117,7 @@ export function termsOfArgument({
   return terms.map((term) => ({ ...term, line }));
 }
 
-/** What an application's environment has, by key; a bare atom is one that is true. */
+/** The key-value pairs of an application's environment. A bare atom means `{atom, true}`. */
 function pairsOf(term: Term): readonly (readonly [key: Term, value: Term, whole: Term])[] {
   if (term.type !== 'list') throw new NoTerm('expected a list of {key, value}', term.line);
   return term.items.map((item) => {
@@ -126,7 +132,10 @@ function pairsOf(term: Term): readonly (readonly [key: Term, value: Term, whole:
 
 const wordOf = (term: Term): string => ('value' in term ? term.value : textOf(term));
 
-/** A tuple that begins with a word is a choice with details: {pause_if_all_down, [...], ignore}. */
+/**
+ * A term as text. A tuple that starts with an atom is a choice with parameters: {pause_if_all_down,
+ * [...], ignore}.
+ */
 function textOf(term: Term): string {
   if ('value' in term) return term.value;
   const inner = term.items.map(textOf);

@@ -3,7 +3,10 @@ import { RABBITMQ } from './port.ts';
 
 const NETTICK = 'https://www.rabbitmq.com/docs/nettick';
 
-/** A node is given up; then a mirror takes over without a vote, or the members of a quorum queue elect one. */
+/**
+ * RabbitMQ's recovery: a node is declared down. Then a mirror takes over without a vote, or the
+ * members of a quorum queue elect a leader.
+ */
 export const rabbitmqRecovery: Recovery = {
   ways: [
     {
@@ -17,8 +20,8 @@ export const rabbitmqRecovery: Recovery = {
   obstacles: [
     {
       setting: 'queue',
-      what: 'quorum, in place of plain',
-      risk: 'A queue must be deleted and declared anew to change its type, and each confirmation waits for two disks.',
+      what: 'quorum instead of plain',
+      risk: 'A queue must be deleted and declared again to change its type, and each confirm waits for two disks.',
       source: 'https://www.rabbitmq.com/docs/quorum-queues',
       holdsUp: ({ role }) => role !== 'replica',
       cure: (_, { settings: { queue } }) =>
@@ -32,7 +35,7 @@ export const rabbitmqRecovery: Recovery = {
       name: 'net_ticktime',
       advice: {
         values: ['10'],
-        risk: 'A node that stalls for so long counts as a partition. All nodes must have the same value.',
+        risk: 'A node that stalls for this long counts as a partition. All nodes must have the same value.',
         source: NETTICK,
         line: (value) => `net_ticktime = ${value}`,
       },

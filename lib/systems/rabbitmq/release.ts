@@ -1,13 +1,15 @@
 import { UsageError } from '../../core/errors.ts';
 
-/** A version of RabbitMQ that there is an image of: that of Debian 12, and that of Debian 13. */
+/** The RabbitMQ versions that have an image: those of Debian 12 and Debian 13. */
 export type RabbitmqVersion = '3.10' | '4';
 
-/** What is different from one version to the next. */
+/** The differences between versions. */
 export interface Release {
-  /** Of its folder under images/, of that under fixtures/, and of its clusters. */
+  /** The name of its folders under images/ and fixtures/, and of its clusters. */
   readonly name: string;
-  /** Whether it mirrors queues: 4 has none but quorum queues and queues on one node. */
+  /**
+   * Whether it supports mirrored queues. Version 4 has only quorum queues and single-node queues.
+   */
   readonly mirrors: 'yes' | 'no';
 }
 
@@ -16,7 +18,7 @@ const releases: ReadonlyMap<string, Release> = new Map([
   ['4', { name: 'rabbitmq-4', mirrors: 'no' }],
 ]);
 
-/** The release of a version; refuses one that there is no image of. */
+/** The release of a version. Throws a UsageError if the version has no image. */
 export function releaseOf(version: RabbitmqVersion): Release {
   const release = releases.get(version);
   if (release !== undefined) return release;

@@ -5,13 +5,13 @@ const INTEGER = String.raw`[+-]?\d+`;
 const BYTES = String.raw`[+-]?(?:\d+\.?\d*|\.\d+)(?:[KMG]B|[kmg]b)?`;
 const DURATION = String.raw`(?:\d+(?:\.\d+)?(?:ms|[fwdhms]))+`;
 
-/** What a schema calls a type, as cuttlefish_datatypes:from_string of both images takes it. */
+/** The schema types, as cuttlefish_datatypes:from_string parses them in both images. */
 const TYPES: Readonly<Record<string, readonly [takes: string, expected: string]>> = {
   integer: [INTEGER, 'a whole number without a unit'],
   'integer-or-infinity': [`${INTEGER}|infinity`, 'a whole number without a unit, or infinity'],
   'integer-or-off': [`${INTEGER}|off`, 'a whole number without a unit, or off'],
   fraction: [String.raw`\+?0+\.0*[1-9]\d*`, 'a number between 0 and 1, like 0.5'],
-  listener: [String.raw`\d+|[\da-f.:]+:\d+`, 'a port, or an IP address with one'],
+  listener: [String.raw`\d+|[\da-f.:]+:\d+`, 'a port, or an IP address with a port'],
   bytes: [BYTES, 'bytes, or a size like 10MB'],
   'bytes-or-off': [`${BYTES}|off`, 'bytes, a size like 10MB, or off'],
   duration: [DURATION, 'a time like 5s'],
@@ -19,8 +19,8 @@ const TYPES: Readonly<Record<string, readonly [takes: string, expected: string]>
 };
 
 /**
- * Settings by the type that priv/schema of 3.10.8 and 4.0.5 gives them, with what its validators say of numbers. Of those
- * that are any text nothing is known.
+ * Valid values by the type that priv/schema of 3.10.8 and 4.0.5 gives each setting, including the
+ * validators' numeric ranges. Free-text settings are not checked.
  */
 export const schemaTypes = (otherwise: ValueKind['otherwise']): readonly ValueKind[] => {
   const lines = knownLines(import.meta.dirname, 'conf-types.txt').map((line) => line.split(' '));
@@ -34,7 +34,7 @@ export const schemaTypes = (otherwise: ValueKind['otherwise']): readonly ValueKi
   });
 };
 
-/** One of TYPES, limits (`1..`, `bytes:1..1000000`), or words with | between them. */
+/** A type is one of TYPES, a range (`1..`, `bytes:1..1000000`), or keywords separated by |. */
 function valuesOf(type: string): Pick<ValueKind, 'takes' | 'expected'> {
   const [, bytes, limits] = /^(bytes:)?(\d+\.\.\d*)$/.exec(type) ?? [];
   if (limits !== undefined) {
@@ -46,7 +46,7 @@ function valuesOf(type: string): Pick<ValueKind, 'takes' | 'expected'> {
   return { takes: new RegExp(`^(?:${takes})$`, 's'), expected };
 }
 
-/** A step that begins with $ stands for any word. */
+/** A segment that starts with $ matches any word. */
 const patternOf = (key: string): string =>
   key
     .split('.')

@@ -7,10 +7,10 @@ import { type Amqp, connectAmqp } from './amqp.ts';
 import { classify, Refused, Returned } from './errors.ts';
 import { QUEUE } from './port.ts';
 
-/** How many messages a consumer takes before it acknowledges them. */
+/** How many messages a consumer fetches before it acknowledges them. */
 const BATCH = 10;
 
-/** A publisher and consumer on one connection: an operation that fails ends it, as in kombu. */
+/** A publisher and consumer on one connection. A failed operation closes it, as in kombu. */
 export async function openSession(machine: Machine, withinMs: number, kib = 0): Promise<Session> {
   const amqp = await connectAmqp(machine, withinMs);
   return {
@@ -35,14 +35,20 @@ async function execute(
   );
 }
 
-/** Of a channel that ends, an operation under way hears that it did, and the channel why. */
+/**
+ * When a channel closes, a pending operation gets only a generic error. The reason is on the
+ * channel.
+ */
 const reasonOf = (thrown: unknown, { lost }: Amqp): unknown =>
   lost !== undefined && 'code' in lost ? lost : thrown;
 
-/** Persistent and mandatory: confirmed by every queue that took it, or returned if none did. */
+/**
+ * Publishes a persistent, mandatory message. It is confirmed by every queue that received it, or
+ * returned if none did.
+ */
 function send({ channel }: Amqp, value: number, kib: number): Promise<void> {
   return new Promise((resolve, reject) => {
-    const returned = () => reject(new Returned(`no queue took ${value}`));
+    const returned = () => reject(new Returned(`no queue received message ${value}`));
     channel.once('return', returned);
     channel.publish(
       '',
@@ -58,15 +64,15 @@ function send({ channel }: Amqp, value: number, kib: number): Promise<void> {
   });
 }
 
-/** The driver has one kind of error for a nack and for a channel that closed meanwhile. */
+/** The driver uses the same error type for a nack and for a closed channel. */
 const refusalOf = (error: unknown, value: number): unknown =>
   error instanceof Error && error.message === 'message nacked'
-    ? new Refused(`the broker could not take ${value}`)
+    ? new Refused(`the broker nacked message ${value}`)
     : error;
 
 /**
- * What is in the queue, up to a batch, acknowledged together: an empty answer where it is empty. What
- * breaks before it comes to that has certainly not been acknowledged, and the queue has it back.
+ * Fetches up to one batch of messages and acknowledges them together. The result is empty if the
+ * queue is. After an earlier error the messages were definitely not acknowledged, and are requeued.
  */
 async function receive(amqp: Amqp, { name: machine }: Machine): Promise<Outcome> {
   const messages: GetMessage[] = [];

@@ -1,10 +1,10 @@
 import type { NotUnderstood } from '../../core/found-setting.ts';
 
-/** One command of a shell script, which may go over several lines. */
+/** One command of a shell script. It may span several lines. */
 export interface Statement {
   readonly line: number;
   readonly text: string;
-  /** Undefined where it is no assignment, or only a shell could tell the value. */
+  /** Undefined if the command is not an assignment, or if only a shell could compute the value. */
   readonly sets?: { readonly name: string; readonly value: string };
 }
 
@@ -17,7 +17,10 @@ const ASSIGNMENT = new RegExp(
 const PART = new RegExp(`${QUOTED}|[^"'\\\\]+`, 'gs');
 const COMPUTED = /`|\$\(|\$\{\w+[^\w}]/;
 
-/** A file that a shell reads for its variables, without running any of it: quotes, comments, and variables set above. */
+/**
+ * Parses a shell file of variables without running it. Handles quotes, comments and references to
+ * earlier variables.
+ */
 export function statementsIn(
   file: string,
   text: string,
@@ -30,7 +33,7 @@ export function statementsIn(
     new RegExp(STATEMENT, 'gs'),
   )) {
     if (end === '' && index + whole.length < text.length) {
-      refuse({ file, line, why: 'a quote without an end' });
+      refuse({ file, line, why: 'an unterminated quote' });
       break;
     }
     const said = words.trim();
@@ -45,7 +48,10 @@ export function statementsIn(
   return statements;
 }
 
-/** Far more than anybody writes: variables that name each other could double a value with every line. */
+/**
+ * Limits far above real files. Variables that refer to each other could otherwise double a value
+ * with every line.
+ */
 const MOST = { letters: 4_000, variables: 20 };
 
 function plainValue(written: string, variables: ReadonlyMap<string, string>): string | undefined {

@@ -7,7 +7,7 @@ const wordsOf = (...lines: readonly string[]) =>
     ({ words }) => words,
   );
 
-test('a wait for other nodes that is meant in seconds ends at once', () => {
+test('a wait for other nodes that was meant in seconds is reported as too short', () => {
   expect(wordsOf('mnesia_table_loading_retry_timeout = 30')).toEqual([
     expect.stringContaining('waits 0.3 s for the other nodes'),
   ]);

@@ -8,7 +8,7 @@ const own = new Map([
   ['rabbitmq.conf', readFileSync(join(fixtureFolder('rabbitmq'), 'rabbitmq.conf'), 'utf8')],
 ]);
 
-/** A file of a site as the machines of a run have it. */
+/** An operator's file, translated for a run. */
 function translated(name: string, files: Readonly<Record<string, string>>) {
   const [kind] = rabbitmqFiles;
   const given = new Map(Object.entries(files));
@@ -24,7 +24,7 @@ const up = (...nodes: readonly string[]) =>
       `cluster_partition_handling.pause_if_all_down.nodes.${index + 1} = ${node} # up`,
   );
 
-test('the n-th node of a site is the n-th of a run, in whatever order a setting has them', () => {
+test('the operator’s n-th node becomes the n-th node of a run, in any order within a setting', () => {
   const [first, second] = up('rabbit@mq10', 'rabbit@mq1');
   const found = translated('rabbitmq.conf', {
     'rabbitmq.conf': `${formed}\n# rabbit@mq1\n${first}\n${second}`,
@@ -40,7 +40,7 @@ test('the n-th node of a site is the n-th of a run, in whatever order a setting 
   ]);
 });
 
-test('in a file of terms too, where the other file says who is a member', () => {
+test('Erlang terms are translated too, with the member list from the other file', () => {
   const terms = (...nodes: readonly string[]) =>
     `[{rabbit, [{cluster_partition_handling,\n  {pause_if_all_down, [${nodes.join(', ')}], autoheal}}]}].`;
   const found = translated('advanced.config', {
@@ -50,7 +50,7 @@ test('in a file of terms too, where the other file says who is a member', () => 
   expect(found?.text).toBe(terms("'rabbit@rabbitmq-2'", "'rabbit@rabbitmq-1'"));
 });
 
-test('and in the older file, which says so itself', () => {
+test('the older file format is translated with its own member list', () => {
   const found = translated('rabbitmq.config', {
     'rabbitmq.config': `[{rabbit, [{cluster_nodes, {['rabbit@b', 'rabbit@a'], disc}},
       {cluster_partition_handling, {pause_if_all_down, ['rabbit@a'], ignore}}]}].`,
@@ -59,14 +59,14 @@ test('and in the older file, which says so itself', () => {
       {cluster_partition_handling, {pause_if_all_down, ['rabbit@rabbitmq-2'], ignore}}]}].`);
 });
 
-test('who is no member stays a stranger: no node of a run is called so', () => {
+test('a node that is not a member keeps its name, which no node of a run has', () => {
   const [line = ''] = up('rabbit@typo');
   expect(translated('rabbitmq.conf', { 'rabbitmq.conf': `${formed}\n${line}` })?.text).toContain(
     line,
   );
 });
 
-test('where nobody says who is a member, those that are listed are', () => {
+test('without a member list, the listed nodes are the members', () => {
   const lines = up('rabbit@x', 'rabbit@y', 'rabbit@z', 'rabbit@w').join('\n');
   const found = translated('rabbitmq.conf', { 'rabbitmq.conf': lines });
   expect(found?.changed.map(({ becomes }) => becomes)).toEqual(

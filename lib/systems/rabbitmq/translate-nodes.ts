@@ -4,8 +4,9 @@ import { type FoundTerm, readRabbitmqFiles, readTerms } from './read-files.ts';
 import { isTerms } from './translate-terms.ts';
 
 /**
- * Names of nodes, wherever a setting has them: the n-th node of a site becomes the n-th of a run. Of more nodes than a run
- * has, those at the end begin with the first again, so that all of them are all of them here.
+ * Replaces node names in all settings: the n-th node of the operator's cluster becomes the n-th
+ * node of the run. If that cluster is larger, the mapping wraps around, so a list of all its nodes
+ * is still a list of all nodes.
  */
 export function translateNodes(
   text: string,
@@ -33,13 +34,13 @@ export function translateNodes(
 
 const NODE = /[\w.-]+@[\w.-]+/g;
 
-/** An atom with a dash in it needs them. */
+/** Quotes node names, because an atom that contains a dash needs quotes. */
 const withQuotes = (term: string): string =>
   term.replaceAll(/'[^']*'|"[^"]*"|[\w.-]+@[\w.-]+/g, (word) =>
     /^['"]/.test(word) ? word : `'${word}'`,
   );
 
-/** Settings that are lines, and where in the text each of them stands. */
+/** The settings of a rabbitmq.conf, each with its offsets in the text. */
 function linesOf(text: string): readonly FoundTerm[] {
   const lines = text.split('\n');
   const { settings } = readRabbitmqFiles(new Map([['rabbitmq.conf', text]]));
@@ -49,7 +50,9 @@ function linesOf(text: string): readonly FoundTerm[] {
   });
 }
 
-/** The nodes of a cluster in their order: as it is formed, or as one of its settings lists them. */
+/**
+ * The cluster's nodes in order, from the cluster formation settings or else from another node list.
+ */
 function membersIn(texts: Texts): readonly string[] {
   const { settings } = readRabbitmqFiles(texts);
   const lists = [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { rabbitmqFiles } from './files.ts';
 
-test('what is left out of a file of terms is no setting that could be refused', () => {
+test('the placeholder for a removed term is not read as a setting', () => {
   const [kind] = rabbitmqFiles;
   const given = '[{rabbitmq_shovel,[{shovels,[]}]},{rabbit,[{default_pass,<<"x">>},{a,1}]}].';
   const text = kind?.translate?.(given, new Map(), new Map()).text ?? '';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readRabbitmqFiles } from './read-files.ts';
 import { rabbitmqValues } from './value-kinds.ts';
 
-/** What a node makes of a setting, or nothing where it takes it as it is. */
+/** How a node treats a setting; undefined if it accepts the value unchanged. */
 function outcomeOf(file: string, text: string) {
   const [setting] = readRabbitmqFiles(new Map([[file, text]])).settings;
   if (setting === undefined) throw new RangeError('one setting');
@@ -30,18 +30,18 @@ test.each([
   ['ssl_options.depth = 256', 'ssl_options.depth = 2'],
   ['listeners.tcp.local = ctl1:5672', 'listeners.tcp.local = :::5672'],
   ['mqtt.prefetch = many', 'mqtt.prefetch = 10'],
-])('the schema refuses %s, and takes %s', (refused, taken) => {
+])('the schema rejects %s, and accepts %s', (refused, taken) => {
   expect(outcomeOf('rabbitmq.conf', refused)).toBe('refused');
   expect(outcomeOf('rabbitmq.conf', taken)).toBeUndefined();
 });
 
-test('Erlang’s terms are held against no schema', () => {
+test('Erlang terms are not checked against a schema', () => {
   const term = (value: string) => `[{rabbit, [{consumer_timeout, ${value}}]}].`;
   expect(outcomeOf('advanced.config', term('undefined'))).toBe('taken');
   expect(outcomeOf('advanced.config', term('soon'))).toBe('unknown');
 });
 
-test('what is no limit to the broker is another one', () => {
+test('the broker replaces an invalid limit with another value', () => {
   const limit = (value: string) =>
     outcomeOf('advanced.config', `[{rabbit, [{vm_memory_high_watermark, ${value}}]}].`);
   expect(limit('40')).toEqual({ takes: '1.0' });
@@ -51,7 +51,7 @@ test('what is no limit to the broker is another one', () => {
   expect(outcomeOf('rabbitmq.conf', 'disk_free_limit.absolute = 5GB')).toBeUndefined();
 });
 
-test('a size is the same with a unit and without', () => {
+test('a size is the same with and without a unit', () => {
   const read = (text: string) => readRabbitmqFiles(new Map([['rabbitmq.conf', text]])).settings;
   expect(read('frame_max = 128KB')).toEqual(read('frame_max = 131072'));
 });

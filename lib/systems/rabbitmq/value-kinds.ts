@@ -3,13 +3,13 @@ import { choice, type Outcome, type ValueKind } from '../../core/value-kind.ts';
 import { limitValues } from './limit-values.ts';
 import { schemaTypes } from './schema-types.ts';
 
-/** What rabbitmq.conf says is held against a schema before a node starts; Erlang's terms are taken as they are. */
+/** rabbitmq.conf is checked against a schema before a node starts. Erlang terms are not checked. */
 const bySchema = ({ file, value }: FoundSetting): Outcome => {
   if (file.endsWith('.conf')) return 'refused';
   return TERM.test(value) ? 'taken' : 'unknown';
 };
 
-/** What Erlang's terms may say where a schema wants a number or a word. */
+/** Erlang terms that are valid where the schema expects a number or a keyword. */
 const TERM = /^(?:[{[].*|infinity|undefined)$/s;
 
 /** deps/rabbit/priv/schema/rabbit.schema */

@@ -27,11 +27,11 @@ test('the node with the leader is primary, those with a copy are replicas', () =
   expect(roles({ ...mirrored, copies: names.slice(0, 2) })).toEqual(['primary', 'replica', 'none']);
 });
 
-test('it acts in the name of all that have a copy', () => {
+test('the primary acts on behalf of all nodes that have a copy', () => {
   expect(observationOf('rabbitmq-1', mirrored, together).members).toEqual(names);
 });
 
-test('a quorum queue’s leader without a majority is none', () => {
+test('a quorum queue’s leader without a majority is not primary', () => {
   const alone = { ...mirrored, copies: ['rabbitmq-1'], synchronised: ['rabbitmq-1'], voters: 3 };
   expect(roles(alone)).toEqual(['none', 'none', 'none']);
   expect(roles({ ...alone, copies: names.slice(0, 2) })).toEqual(['primary', 'replica', 'none']);
@@ -40,17 +40,17 @@ test('a quorum queue’s leader without a majority is none', () => {
 const only = names.slice(2);
 test.each<[string, Partial<QueueAnswer>, ClusterAnswer | undefined, boolean]>([
   ['all copies', {}, together, false],
-  ['two copies, whoever runs', { copies: names.slice(1) }, undefined, false],
+  ['two copies, with no cluster status', { copies: names.slice(1) }, undefined, false],
   ['one copy, and sees a majority', { copies: only }, together, false],
   ['one copy, and is alone', { copies: only }, { running: only, partitioned: [] }, true],
-  ['one copy, and has not said who is there', { copies: only }, undefined, true],
+  ['one copy, with no cluster status', { copies: only }, undefined, true],
   ['a queue without mirrors', { copies: only, isMirrored: false }, undefined, false],
-])('who leads %s is left alone or not', (_, more, seen, alone) => {
+])('whether the leader of %s is isolated', (_, more, seen, alone) => {
   expect(isLeftAlone({ role: 'primary' }, { ...mirrored, ...more }, seen, 3)).toBe(alone);
   expect(isLeftAlone({ role: 'replica' }, { ...mirrored, ...more }, seen, 3)).toBe(false);
 });
 
-test('a node that knows of no queue claims nothing', () => {
+test('a node that does not know the queue reports no role', () => {
   expect(observationOf('rabbitmq-1', undefined, together)).toMatchObject({
     reachable: true,
     role: 'none',
@@ -61,10 +61,10 @@ test('a node that knows of no queue claims nothing', () => {
 test.each([
   ['all is well', all(mirrored), true],
   ['a mirror is not in sync', all({ ...mirrored, synchronised: names.slice(1) }), false],
-  ['a node is away', all(mirrored, { running: names.slice(1), partitioned: [] }), false],
+  ['a node is down', all(mirrored, { running: names.slice(1), partitioned: [] }), false],
   ['there was a partition', all(mirrored, { running: names, partitioned: ['rabbitmq-3'] }), false],
   [
-    'nobody knows of the cluster',
+    'no node has reported the cluster status',
     new Map(
       [...all(mirrored)].map(([name, { state, ...rest }]) => [
         name,
@@ -74,18 +74,18 @@ test.each([
     false,
   ],
   ['there is no queue', all(undefined), false],
-])('redundancy where %s', (_, observations, full) => {
+])('redundancy if %s', (_, observations, full) => {
   expect(rabbitmqRedundancy(3)(observations).full).toBe(full);
 });
 
-test('a queue without a type may have more copies than one', () => {
+test('a queue without a type may have more than one copy', () => {
   expect(rabbitmqRedundancy(1)(all(mirrored))).toEqual({
     full: true,
     detail: '3 of 3 nodes see all, 1 leaders, 3 of 3 copies in sync',
   });
 });
 
-test('redundancy says what is missing', () => {
+test('redundancy reports what is missing', () => {
   const synchronised = names.slice(0, 2);
   expect(rabbitmqRedundancy(3)(all({ ...mirrored, synchronised })).detail).toBe(
     '3 of 3 nodes see all, 1 leaders, 2 of 3 copies in sync',

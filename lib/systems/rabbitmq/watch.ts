@@ -12,16 +12,20 @@ import {
 } from './answers.ts';
 import { viewCluster } from './cluster-view.ts';
 
-/** A node that has not answered within this counts as unreachable. */
+/** A node that does not respond within this time counts as unreachable. */
 const ANSWER_WITHIN_MS = 500;
-/** A question is given up after this; until then the node is not asked again. */
+/** The request timeout. No new request is sent to the node while one is pending. */
 const GIVE_UP_AFTER_MS = 5_000;
-/** A node that pauses, as it sees no majority, answers nobody after this; measured: 0.1 s. */
+/**
+ * A node that pauses because it sees no majority stops responding within this time. Measured: 0.1
+ * s.
+ */
 const PAUSES_WITHIN_MS = 2_000;
 
 /**
- * Watches one node through its management API. It is primary while it has the queue's leader and, for
- * a quorum queue, a majority of the members: then it acts in the name of all that have a copy.
+ * Polls one node through its management API. The node is primary while it has the queue's leader
+ * and, for a quorum queue, a majority of the members. It then acts on behalf of all nodes that have
+ * a copy.
  */
 export function watchRabbitmq(machine: Machine, all: readonly Machine[]): Watcher {
   const asking: Asking = { all, withinMs: GIVE_UP_AFTER_MS };
@@ -57,7 +61,8 @@ export function watchRabbitmq(machine: Machine, all: readonly Machine[]): Watche
       if (hasChanged) cluster.doubt();
       const seen = cluster.take();
       const found = observationOf(machine.name, queue, seen);
-      // What it said of its cluster before the queue changed does not tell whether it is alone now.
+      // A cluster status from before the queue changed does not show whether the node is isolated
+      // now.
       const current = hasChanged ? undefined : seen;
       if (queue === undefined || !isLeftAlone(found, queue, current, all.length)) {
         aloneSince = undefined;
@@ -73,7 +78,7 @@ export function watchRabbitmq(machine: Machine, all: readonly Machine[]): Watche
 
 const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
-/** What a node's answers make of it. */
+/** Converts a node's responses to an observation. */
 export function observationOf(
   self: string,
   queue: QueueAnswer | undefined,
@@ -106,9 +111,10 @@ function roleOf(
 }
 
 /**
- * Whether a node leads what is left of a mirrored queue, and sees no majority of the nodes. With pause_minority it
- * mostly stops at once, and confirms nothing until it has (RabbitMQ's rabbit_node_monitor, pause_partition_guard): that
- * is no primary. One that goes on beside the mirror that the others have promoted is one.
+ * Whether a node leads the rest of a mirrored queue and sees no majority of the nodes. With
+ * pause_minority it usually stops at once and confirms nothing until then (RabbitMQ's
+ * rabbit_node_monitor, pause_partition_guard), so it is not a primary. If it keeps running while
+ * the others promote a mirror, it is one.
  */
 export function isLeftAlone(
   { role }: Pick<Observation, 'role'>,
@@ -126,8 +132,9 @@ export function isLeftAlone(
 }
 
 /**
- * Full: every node sees all others, one leads the queue, and every copy has all of it. There are more of them than
- * were asked for where a queue was declared without a type, and default_queue_type makes it a quorum queue.
+ * Redundancy is full if every node sees all others, the queue has one leader, and every copy is
+ * synchronised. There can be more copies than requested if default_queue_type turns a queue without
+ * a type into a quorum queue.
  */
 export const rabbitmqRedundancy =
   (copies: number) =>
@@ -143,7 +150,7 @@ export const rabbitmqRedundancy =
     };
   };
 
-/** Whether a node sees that all run, and of no partition. */
+/** Whether a node sees all nodes running and reports no partition. */
 export const seesAll = ({ reachable, state }: Observation, nodes: number): boolean =>
   reachable && wordsOf(state['running']).length === nodes && state['partitioned'] === '';
 

@@ -4,10 +4,10 @@ import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
 export const beyondRedisRuns = whyBeyondRuns([
   {
     names: /^(maxmemory-(policy|samples|eviction-tenacity)|lfu-.+)$/,
-    why: 'no run fills a server: a full one refuses writes with noeviction, and drops keys with other policies',
+    why: 'no run fills a server’s memory; a full server rejects writes with noeviction, and evicts keys with other policies',
   },
   {
     ...{ names: /^maxmemory$/, isRisky: (after, before) => after > 0 && isLess(after, before) },
-    why: 'no run fills a server: above its limit it refuses writes or drops keys',
+    why: 'no run fills a server’s memory; above this limit it rejects writes or evicts keys',
   },
 ]);

@@ -1,8 +1,9 @@
 import { isIPv4, isIPv6 } from 'node:net';
 
 /**
- * Whether a server can listen at a word of `bind`, as far as the word tells: listenToPort (src/server.c) takes what has a :
- * for IPv6, and ends at what getaddrinfo does not find. A - before it forgives an address that the machine does not have.
+ * Whether a `bind` value is a syntactically valid address. listenToPort (src/server.c) treats
+ * anything with a colon as IPv6, and exits if getaddrinfo fails. A leading - allows an address that
+ * the machine does not have.
  */
 export function isBindAddress(word: string): boolean {
   const address = word.replace(/^-/, '');
@@ -11,5 +12,5 @@ export function isBindAddress(word: string): boolean {
   return isIPv4(address) || HOST.test(address);
 }
 
-/** A name, which is not all digits: 10.0.0.300 is none. */
+/** A host name. It must not resemble an IPv4 address: 10.0.0.300 is invalid. */
 const HOST = /^(?!\d+(\.\d+){3}$)[\w-]+(\.[\w-]+)*\.?$/;

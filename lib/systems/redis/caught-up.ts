@@ -6,8 +6,8 @@ import { type Facts, parseInfo } from './info.ts';
 const WITHIN_MS = 10_000;
 
 /**
- * Waits until a replica holds all that its primary has written by now; a primary is caught up with
- * itself. Rejects for a replica that has no link to its primary: what it holds says nothing then.
+ * Waits until a replica has everything that its primary has written so far. Returns at once for a
+ * primary. Rejects for a replica without a link to its primary, because its data proves nothing.
  */
 export async function awaitCaughtUp(name: string, connection: Connection): Promise<void> {
   const info = await replicationOf(connection);

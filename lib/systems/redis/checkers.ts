@@ -16,7 +16,10 @@ import {
 
 const ALL = '/tmp/all.conf';
 
-/** The log must be readable here, and the user's addresses are not. Redis still parses the lines that these replace. */
+/**
+ * Overrides that make the log readable and replace the user's addresses, which do not exist here.
+ * Redis still parses the overridden lines.
+ */
 const OVERRIDES = [
   'daemonize no',
   'supervised no',
@@ -35,7 +38,7 @@ const common = {
     ),
 };
 
-/** Redis has no checker. It is started alone, and stopped when it is ready. */
+/** Redis has no check command, so the server is started standalone and stopped when it is ready. */
 export const redisChecker: SyntaxChecker = {
   ...common,
   name: 'redis-server',
@@ -50,7 +53,7 @@ export const sentinelChecker: SyntaxChecker = {
   ...common,
   name: 'redis-sentinel',
   script: (files) => {
-    // A file that comes on top of the scenario's own names a primary that only that one defines.
+    // An overlay file may refer to a primary that only the scenario's own file defines.
     const isPart = !files.mains.some((path) => !/\/sentinel-[^/]+$/.test(path));
     const monitored = wordsIn(files, /^[ \t]*sentinel[ \t]+monitor[ \t]+(\S+)/gim);
     const named = wordsIn(files, /^[ \t]*sentinel[ \t]+\S+[ \t]+(\S+)[ \t]+\S/gim);
@@ -61,7 +64,7 @@ export const sentinelChecker: SyntaxChecker = {
       ...standInHosts(wordsIn(files, /\s(?:monitor|known-\w+)[ \t]+\S+[ \t]+(\S+)/gi)),
       allOf(files, [
         ...missing.map((name) => `sentinel monitor ${name} 198.19.0.1 6379 2`),
-        // In the files of the scenarios the harness replaces this name with an address.
+        // In the scenarios' files the harness replaces this host name with an address.
         ...(wordsIn(files, /\smonitor\s+\S+\s+(redis-\d+)\s/gi).length > 0
           ? ['sentinel resolve-hostnames yes']
           : []),
@@ -96,11 +99,11 @@ function allOf({ mains }: FilesToCheck, first: readonly string[]): string {
 
 const isOnTop = (path: string): boolean => /\/(redis|sentinel)-(?!sentinel\.)[^/]+$/.test(path);
 
-/** The server stays behind, and ends with its container. */
+/** The server keeps running until its container exits. */
 const startedAlone = (command: string, ready: string): string =>
   `while IFS= read -r line; do [[ $line == *'${ready}'* ]] && exit 0; echo "$line"; done < <(${command} 2>&1); exit 1`;
 
-/** A fatal error has several lines: the number of the line, the line itself, and the reason. */
+/** A fatal error spans several lines: the line number, the line itself, and the reason. */
 function errorsOf(output: string): readonly string[] {
   const [, fatal] = /\*\*\* FATAL CONFIG FILE ERROR[^\n]*\n(.+)/s.exec(output) ?? [];
   if (fatal !== undefined) return [fatal.trim().replaceAll('\n', ' ')];

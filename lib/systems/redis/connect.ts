@@ -5,8 +5,8 @@ import { within } from '../../core/within.ts';
 type RedisOptions = Omit<DriverOptions, 'replyMapping'>;
 
 /**
- * A driver that does what it is told, once: it neither queues while it has no connection nor
- * reconnects nor sends again what got no answer. Any of that would hide an outage, or write twice.
+ * Driver options that send each command exactly once: no offline queue, no reconnects and no
+ * resends. Any of these would hide an outage or write twice.
  */
 const plain = {
   lazyConnect: true,
@@ -20,9 +20,9 @@ const plain = {
   protocol: 2,
 } as const satisfies RedisOptions;
 
-/** A connection to one server or sentinel, that rejects with the driver's own errors. */
+/** A connection to one server or sentinel. It rejects with the driver's errors. */
 export interface Connection {
-  /** The answer as the protocol has it: text, numbers, lists. */
+  /** Sends a command and returns the raw reply: strings, numbers or arrays. */
   call(command: string, ...values: readonly (string | number)[]): Promise<unknown>;
   /** Address of the server at the other end. */
   readonly address: string;
@@ -30,10 +30,10 @@ export interface Connection {
   destroy(): void;
 }
 
-/** Connects, or rejects within the time given. */
+/** Connects, or rejects after `withinMs`. */
 export async function connectRedis(options: RedisOptions, withinMs: number): Promise<Connection> {
   const redis = new Redis({ connectTimeout: withinMs, ...plain, ...options });
-  redis.on('error', () => 'who waits for an answer is told');
+  redis.on('error', () => 'pending commands get the error');
   const connected = await within(monotonicClock, withinMs, redis.connect()).catch(
     (error: unknown) => {
       redis.disconnect();
@@ -54,21 +54,21 @@ export async function connectRedis(options: RedisOptions, withinMs: number): Pro
   };
 }
 
-/** Connects to one server itself, whatever its role; one that still loads is waited for. */
+/** Connects directly to one server, whatever its role. Waits for a server that is still loading. */
 export const connectServer = (address: string, port: number, withinMs: number) =>
   connectRedis({ host: address, port }, withinMs);
 
-/** Connects to a server or sentinel as it is, without asking whether it is ready. */
+/** Connects to a server or sentinel without a ready check. */
 export const connectWatcher = (address: string, port: number, withinMs: number) =>
   connectRedis({ host: address, port, enableReadyCheck: false }, withinMs);
 
-/** Text of an answer that is text. */
+/** A reply as a string. Throws if it has another type. */
 export function text(answer: unknown): string {
   if (typeof answer === 'string') return answer;
   throw new TypeError(`expected text, found ${JSON.stringify(answer)}`);
 }
 
-/** Texts of an answer that is a list of them. */
+/** A reply as an array of strings. Throws if it has another type. */
 export function texts(answer: unknown): readonly string[] {
   if (Array.isArray(answer)) return answer.map(text);
   throw new TypeError(`expected a list, found ${JSON.stringify(answer)}`);

@@ -10,9 +10,9 @@ export const redisCosts: Costs = {
     const sentinels = topology.machines.filter(({ services }) =>
       services.some(({ name }) => name === SENTINEL),
     ).length;
-    // With a machine goes the sentinel on it.
+    // A failed machine takes its sentinel with it.
     const sentinelsLeft = loss.service === undefined ? sentinels - 1 : sentinels;
-    // Of the others one is the next primary.
+    // One of the remaining servers becomes the primary.
     const replicasLeft = topology.machines.length - 2;
     const left = { sentinelsLeft, replicasLeft };
     return costOfLeader('the primary', loss, predictRedisLoss({ config, overlays, ...left }));

@@ -1,14 +1,20 @@
 import { knownLines } from '../../core/known-lines.ts';
 
-/** What Redis takes behind the name of a directive. */
+/** The arguments that a directive accepts. */
 interface Directive {
-  /** How many words: `1`, `3-4`, `1+` for any number from 1 on, `2*` for any number of pairs. */
+  /** The number of arguments: `1`, `3-4`, `1+` for one or more, `2*` for any number of pairs. */
   readonly count: string;
-  /** Of its values: words (`yes|no`), limits (`1..128`, `bytes:1..`), `text` for any, or a name of value-kinds.ts. */
+  /**
+   * The value type: keywords (`yes|no`), a range (`1..128`, `bytes:1..`), `text` for anything, or a
+   * name from value-kinds.ts.
+   */
   readonly kind: string;
 }
 
-/** All that Redis 7.0.15 and its Sentinel know, and what they said that they take when they were given something else. */
+/**
+ * All directives of Redis 7.0.15 and its Sentinel, with the valid values that their error messages
+ * state.
+ */
 export const directives: ReadonlyMap<string, Directive> = new Map(
   knownLines(import.meta.dirname, 'directives.txt').map((line) => {
     const [count = '', kind = '', ...name] = line.split(' ');
@@ -16,7 +22,10 @@ export const directives: ReadonlyMap<string, Directive> = new Map(
   }),
 );
 
-/** The kind of a setting's values; `user` and others are known by what they say it of: `user worker`. */
+/**
+ * A setting's value type. A name with a subject, such as `user worker`, is looked up by its first
+ * word.
+ */
 export function kindOf(name: string): string | undefined {
   const [first = ''] = name.split(' ');
   return (directives.get(name) ?? directives.get(first))?.kind;

@@ -3,12 +3,13 @@ import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.
 
 type Settings = readonly FoundSetting[];
 
-/** Who says who may log in may give the default user a password. */
+/** Settings that may give the default user a password. */
 const USERS = /^(requirepass|aclfile|user .*)$/;
 
 /**
- * Where a server is reached. In protected mode, its default, one whose default user has no password answers its own
- * machine alone, whatever `bind` says (7.0, src/networking.c, clientAcceptHandler).
+ * A server's listeners. In protected mode (the default), a server whose default user has no
+ * password accepts only local clients, whatever `bind` says (7.0, src/networking.c,
+ * clientAcceptHandler).
  */
 export function serverDoors(settings: Settings, texts: Texts): readonly Door[] {
   const mode = lastOf(settings, 'protected-mode');
@@ -16,14 +17,17 @@ export function serverDoors(settings: Settings, texts: Texts): readonly Door[] {
   const isOpen =
     mode?.value === 'no' ||
     settings.some(({ name }) => USERS.test(name)) ||
-    // A file that was not given may have the password.
+    // An included file that was not provided may set the password.
     [...texts.values()].some((text) => /^\s*include\s/im.test(text));
   if (isOpen || setting === undefined) return sentinelDoors(settings);
   const why = 'protected-mode is on, and its default user has no password';
   return [{ at: [{ setting, address: '', port: '', isLocal: true }], why }];
 }
 
-/** Sentinels have no protected mode by default. Without a port there is only that for TLS, and the socket. */
+/**
+ * A sentinel's listeners. Sentinels have no protected mode by default. With port 0 only the TLS
+ * port and the Unix socket remain.
+ */
 export function sentinelDoors(settings: Settings): readonly Door[] {
   const [bind, port] = [lastOf(settings, 'bind'), lastOf(settings, 'port')];
   const tls = lastOf(settings, 'tls-port')?.value ?? '0';

@@ -6,7 +6,10 @@ import { type Facts, pairs } from './info.ts';
 import { MASTER, REDIS_PORT, SENTINEL_PORT } from './port.ts';
 import { hasSentinel } from './session.ts';
 
-/** Every machine has the same files: the first server is asked, and the first sentinel of its primary. */
+/**
+ * Reads the effective configuration from the first server and the first sentinel. All machines have
+ * the same files.
+ */
 export const redisEffective: Effective = {
   ask: async (machines, options) => {
     const [server] = machines;
@@ -29,7 +32,7 @@ async function asked(
   [command, ...words]: readonly [string, ...string[]],
   { withinMs }: AskOptions,
 ): Promise<Facts> {
-  if (machine === undefined) throw new RangeError('no machine to ask');
+  if (machine === undefined) throw new RangeError('found no machine to query');
   const connection: Connection = await connectWatcher(machine.address, port, withinMs);
   try {
     const answer = connection.call(command, ...words);
@@ -39,10 +42,16 @@ async function asked(
   }
 }
 
-/** Letters that it tells in an order of its own; it does not start with one that it does not know. */
+/**
+ * Settings that cannot be compared with the files, because Redis reports the flags in its own
+ * order. An unknown flag stops it from starting anyway.
+ */
 const TOLD_OTHERWISE = ['notify-keyspace-events'];
 
-/** The answer to CONFIG GET as a redis.conf, which may have several values in one pair of quotes. */
+/**
+ * Converts the reply of CONFIG GET to a redis.conf, in which one quoted string may have several
+ * values.
+ */
 export const serverFile = (settings: Facts): string =>
   Object.entries(settings)
     .filter(([name]) => !TOLD_OTHERWISE.includes(name))
@@ -52,7 +61,10 @@ export const serverFile = (settings: Facts): string =>
 const quoted = (value: string): string =>
   `"${value.replaceAll(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 
-/** What a sentinel says of a primary, as far as its file decides it alone. */
+/**
+ * Converts a sentinel's report on a primary to a sentinel.conf, with the settings that only its
+ * file determines.
+ */
 export const sentinelFile = (watched: Facts): string =>
   ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs']
     .filter((name) => watched[name] !== undefined)

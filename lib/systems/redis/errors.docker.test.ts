@@ -22,7 +22,7 @@ const WITHIN_MS = 10_000;
 const waiting = { clock: monotonicClock, withinMs: WITHIN_MS } as const;
 
 const kept = new AsyncDisposableStack();
-/** A primary, its replica, and a server of a cluster that has no other. */
+/** A primary, its replica, and the only server of a Redis Cluster. */
 let servers: readonly Machine[] = [];
 
 beforeAll(async () => {
@@ -93,7 +93,7 @@ function server(number: 1 | 2 | 3): Machine {
   return found;
 }
 
-/** Asks a server whatever it is doing; waits until it lets somebody in. */
+/** Sends a command to a server in any state. Waits until the server accepts a connection. */
 async function asked(machine: Machine, ...words: readonly [string, ...string[]]): Promise<unknown> {
   const connection = await eventually(
     `${machine.name} answers`,
@@ -109,7 +109,7 @@ async function asked(machine: Machine, ...words: readonly [string, ...string[]])
 
 const infoOf = async (machine: Machine) => parseInfo(text(await asked(machine, 'INFO')));
 
-/** Settings of a server for as long as something is tried. */
+/** Changes a server's settings while `attempt` runs. */
 async function configured<T>(
   machine: Machine,
   settings: Readonly<Record<string, readonly [during: string, after: string]>>,
@@ -140,21 +140,21 @@ async function addTo(machine: Machine): Promise<Outcome> {
   return await add(client);
 }
 
-/** The element that was sent last is not there. */
+/** Checks that the last element was rejected and is not stored. */
 async function expectRefused(outcome: Outcome, code: string, holder = server(1)): Promise<void> {
   expect(outcome).toMatchObject({ type: 'fail', error: { code } });
   const elements = await asked(holder, 'LRANGE', 'elements', '0', '-1');
   expect(elements).not.toContain(`${element}`);
 }
 
-test('READONLY: a replica takes no write, by a command or by a script', async () => {
+test('READONLY: a replica rejects writes by command and by script', async () => {
   await expectRefused(await addTo(server(2)), 'READONLY');
   await using registers = registerOf(server(2));
   const swapped = await registers.invoke({ f: 'cas', value: [1, null, 5] });
   expect(swapped).toMatchObject({ type: 'fail', error: { code: 'READONLY' } });
 });
 
-test('NOREPLICAS: a primary that misses replicas takes no write, by a command or by a script', async () => {
+test('NOREPLICAS: a primary with too few replicas rejects writes by command and by script', async () => {
   await configured(server(1), { 'min-replicas-to-write': ['5', '0'] }, async () => {
     await expectRefused(await addTo(server(1)), 'NOREPLICAS');
     await using registers = registerOf(server(1));
@@ -164,7 +164,7 @@ test('NOREPLICAS: a primary that misses replicas takes no write, by a command or
   expect(await asked(server(1), 'GET', 'register:1')).toBeNull();
 });
 
-test('MASTERDOWN: a replica that may not show stale data does not answer without its primary', async () => {
+test('MASTERDOWN: a replica that must not serve stale data rejects reads without its primary', async () => {
   const stale = { 'replica-serve-stale-data': ['no', 'yes'] } as const;
   await asked(server(2), 'REPLICAOF', '127.0.0.1', '1');
   const read = await configured(server(2), stale, async () => {
@@ -175,7 +175,7 @@ test('MASTERDOWN: a replica that may not show stale data does not answer without
   expect(read).toMatchObject({ type: 'fail', error: { code: 'MASTERDOWN' } });
 });
 
-test('MISCONF: a primary whose saves fail takes no write', async () => {
+test('MISCONF: a primary whose saves fail rejects writes', async () => {
   const service = serviceOf(server(1), REDIS);
   await using cleanUp = new AsyncDisposableStack();
   await service.exec(['chmod', '0500', '/var/lib/redis']);
@@ -186,8 +186,8 @@ test('MISCONF: a primary whose saves fail takes no write', async () => {
     await eventually(
       'the save has failed',
       async () => {
-        // It refuses while it saves for a replica that has just come back.
-        await asked(server(1), 'BGSAVE').catch(() => 'it says that it failed, or is at it');
+        // BGSAVE is rejected while the server saves for a replica that has just reconnected.
+        await asked(server(1), 'BGSAVE').catch(() => 'the save failed or is in progress');
         const status = (await infoOf(server(1)))['rdb_last_bgsave_status'];
         return status === 'err' ? { done: true as const } : { state: `last save ${status}` };
       },
@@ -197,13 +197,13 @@ test('MISCONF: a primary whose saves fail takes no write', async () => {
   });
 });
 
-test('OOM: a primary whose memory is used up takes no write', async () => {
+test('OOM: a primary at its memory limit rejects writes', async () => {
   await configured(server(1), { maxmemory: ['1', '0'] }, async () => {
     await expectRefused(await addTo(server(1)), 'OOM');
   });
 });
 
-test('BUSY: while a script runs for too long nothing else does', async () => {
+test('BUSY: a long-running script blocks all other commands', async () => {
   await using client = setOf(server(1));
   await add(client);
   const scripting = await connectServer(server(1).address, REDIS_PORT, WITHIN_MS);
@@ -217,7 +217,7 @@ test('BUSY: while a script runs for too long nothing else does', async () => {
   scripting.destroy();
 });
 
-test('LOADING: a server that reads its data takes nothing', async () => {
+test('LOADING: a server that is loading its data rejects writes', async () => {
   await using client = setOf(server(1));
   await add(client);
   await asked(server(1), 'DEBUG', 'POPULATE', '20', 'load', '5000');
@@ -236,7 +236,7 @@ test('LOADING: a server that reads its data takes nothing', async () => {
   loading.destroy();
 });
 
-/** Adds until one is refused: what is to refuse it has then begun. */
+/** Adds elements until one is rejected, which shows that the error condition has begun. */
 const untilNotOk = (client: Client): Promise<Outcome> =>
   eventually(
     'an element is refused',
@@ -247,7 +247,7 @@ const untilNotOk = (client: Client): Promise<Outcome> =>
     { ...waiting, everyMs: 1 },
   );
 
-test('a server that refuses to end while it writes its first append-only file ends after that', async () => {
+test('a server that refuses to exit while it writes its first AOF stops afterwards', async () => {
   const service = serviceOf(server(2), REDIS);
   const said = async () => (await service.lastLines()).filter((line) => /can't exit/.test(line));
   await asked(server(2), 'REPLICAOF', 'NO', 'ONE');
@@ -269,12 +269,12 @@ test('a server that refuses to end while it writes its first append-only file en
   await service.start();
 });
 
-test('CLUSTERDOWN: a server of a cluster without slots takes nothing', async () => {
+test('CLUSTERDOWN: a cluster server without slots rejects writes', async () => {
   const outcome = await addTo(server(3));
   expect(outcome).toMatchObject({ type: 'fail', error: { code: 'CLUSTERDOWN' } });
 });
 
-test('NOT_SENT: what the driver could not write was never sent', async () => {
+test('NOT_SENT: a command that the driver could not write was never sent', async () => {
   const connection: Connection = await connectServer(server(1).address, REDIS_PORT, WITHIN_MS);
   connection.destroy();
   const thrown = await connection.call('RPUSH', 'elements', -1).catch((error: unknown) => error);
@@ -289,13 +289,14 @@ async function isBusy(connection: Connection): Promise<Look<true>> {
   return answer === 'late' ? { done: true } : { state: 'it answers' };
 }
 
-test('a connection that is lost before the answer says nothing about the write', async () => {
+test('a connection that is lost before the reply leaves the outcome unknown', async () => {
   await using client = setOf(server(1));
   await add(client);
   const [busy, other] = await Promise.all([directly(server(1)), directly(server(1))]);
-  // Killed long before that is over; frozen, it could still answer between its thaw and its end.
+  // The server is killed long before the sleep ends. A frozen server could still reply between its
+  // thaw and its exit.
   const asleep = busy.call('DEBUG', 'SLEEP', '10').catch(() => 'killed');
-  await eventually('it answers nobody', () => isBusy(other), waiting);
+  await eventually('the server stops responding', () => isBusy(other), waiting);
   const unanswered = add(client);
   await serviceOf(server(1), REDIS).kill();
   expect(await asleep).toBe('killed');

@@ -2,37 +2,43 @@ import { messageOf } from '../../core/errors.ts';
 import type { OperationError } from '../../core/history.ts';
 
 interface Meaning {
-  /** Why the command certainly did not happen. */
+  /** Why the command definitely did not take effect. */
   readonly why: string;
-  /** Whether another server should be asked instead. */
+  /** Whether the client can keep using this server. */
   readonly serves: boolean;
 }
 
 /**
- * Errors after which a command that writes one key, or a script that does, certainly did not
- * happen: Redis checks all of them before it executes anything (processCommand). Whatever is not
- * in this table may have happened. errors.docker.test.ts provokes each.
+ * Errors after which a single-key write, by command or script, definitely did not take effect.
+ * Redis checks all of them before it executes anything (processCommand). After any other error the
+ * write may have taken effect. errors.docker.test.ts provokes each of them.
  */
 const definite: ReadonlyMap<string, Meaning> = new Map([
   ['READONLY', { why: 'the server is a replica', serves: false }],
-  ['NOREPLICAS', { why: 'too few replicas are in time (min-replicas-to-write)', serves: false }],
-  ['LOADING', { why: 'the server still loads its data', serves: false }],
-  ['MASTERDOWN', { why: 'a replica without its primary refuses to answer', serves: false }],
-  ['MISCONF', { why: 'the last save failed, and writes are stopped for it', serves: false }],
-  ['CLUSTERDOWN', { why: 'the server is of a cluster that does not serve', serves: false }],
-  ['OOM', { why: 'maxmemory is used up', serves: true }],
-  ['BUSY', { why: 'a script has been running for too long; others wait', serves: true }],
+  [
+    'NOREPLICAS',
+    { why: 'too few replicas are within the allowed lag (min-replicas-to-write)', serves: false },
+  ],
+  ['LOADING', { why: 'the server is still loading its data', serves: false }],
+  ['MASTERDOWN', { why: 'a replica that has lost its primary rejects commands', serves: false }],
+  ['MISCONF', { why: 'the last save failed, so writes are disabled', serves: false }],
+  ['CLUSTERDOWN', { why: 'the server belongs to a cluster that is down', serves: false }],
+  ['OOM', { why: 'maxmemory is reached', serves: true }],
+  [
+    'BUSY',
+    { why: 'a script has been running for too long and blocks other commands', serves: true },
+  ],
   ['NOT_SENT', { why: 'there was no connection to write to', serves: false }],
 ]);
 
 export interface Classified {
   readonly type: 'fail' | 'info';
   readonly error: OperationError;
-  /** Whether the connection is of further use. */
+  /** Whether the connection can still be used. */
   readonly serves: boolean;
 }
 
-/** What an error of the driver means for the operation and for the connection. */
+/** Classifies a driver error: its effect on the operation and on the connection. */
 export function classify(thrown: unknown): Classified {
   const message = messageOf(thrown);
   const code = codeOf(message);
@@ -44,7 +50,7 @@ export function classify(thrown: unknown): Classified {
   };
 }
 
-/** The server's errors begin with their code; the driver's own are told by their words. */
+/** Server errors start with their code. The driver's own errors are recognized by their text. */
 function codeOf(message: string): string {
   if (message.startsWith("Stream isn't writeable")) return 'NOT_SENT';
   if (message.startsWith('Connection is closed')) return 'CONNECTION_CLOSED';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { redisFiles } from './files.ts';
 
-test.each(['redis.conf', 'sentinel.conf'])('what %s logs where belongs to a site', (name) => {
+test.each(['redis.conf', 'sentinel.conf'])('the log settings in %s are host-specific', (name) => {
   const kind = redisFiles.find((one) => one.inFolder.test(name));
   const text = 'syslog-enabled yes\nsyslog-ident redis-1\nsyslog-facility local3\nlogfile ""';
   const { settings = [] } = kind?.read(new Map([[name, text]])) ?? {};
@@ -9,7 +9,7 @@ test.each(['redis.conf', 'sentinel.conf'])('what %s logs where belongs to a site
   expect(settings).toHaveLength(4);
 });
 
-test('an empty value is told by what it means', () => {
+test('an empty value is described by its meaning', () => {
   const [server] = redisFiles;
   expect(server?.inWords?.({ name: 'save', value: '' })).toBe('no snapshots');
   expect(server?.inWords?.({ name: 'logfile', value: '' })).toBe('empty');

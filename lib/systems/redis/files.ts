@@ -17,7 +17,9 @@ import { includesIn, translateRedis } from './translate-redis.ts';
 import { translateSentinel } from './translate-sentinel.ts';
 import { redisValues, sentinelValues } from './value-kinds.ts';
 
-/** What is said of a user is his password, mostly. */
+/**
+ * Detects host-specific settings. `user` lines are masked, because they usually contain a password.
+ */
 function withoutUsers(...names: readonly string[]): FileKind['owned'] {
   const owned = ownedNames(...names);
   return (setting) => {
@@ -29,20 +31,23 @@ function withoutUsers(...names: readonly string[]): FileKind['owned'] {
   };
 }
 
-/** Only INFO shows a server's role together with the replicas that it hears, so it keeps its name in a run. */
+/**
+ * INFO keeps its name in a run, because only INFO shows a server's role together with its connected
+ * replicas.
+ */
 const renamesInfo = ({ name, value }: Pick<FoundSetting, 'name' | 'value'>): boolean =>
   /^(sentinel )?rename-command info\b/i.test(`${name} ${value}`);
 
 /**
- * What a machine's limit of open files has left of maxclients, and a server has written down by itself: 32 less than
- * such a limit (adjustOpenFilesLimit, src/server.c).
+ * Whether maxclients was written by the server itself, which lowers it to the open files limit
+ * minus 32 (adjustOpenFilesLimit, src/server.c).
  */
 const isLeftByLimit = ({ name, value }: Pick<FoundSetting, 'name' | 'value'>): boolean =>
   name === 'maxclients' && [1_024, 4_096, 8_192].includes(Number(value) + 32);
 
 const inWords: FileKind['inWords'] = ({ name, value }) => {
-  // A command that is renamed into nothing is gone; whoever knows its new name may use it.
-  if (name.startsWith('rename-command ')) return value === '' ? 'gone' : 'renamed';
+  // An empty name disables a command. A new name is not shown, because it acts as a secret.
+  if (name.startsWith('rename-command ')) return value === '' ? 'disabled' : 'renamed';
   if (value !== '') return undefined;
   return name === 'save' ? 'no snapshots' : 'empty';
 };
@@ -61,7 +66,8 @@ const redis: FileKind = {
   port: (settings) => lastOf(settings, 'port')?.value ?? '6379',
   inFolder: /^(redis(-(?!sentinel\.)[^/]+)?\.conf|included\/.+|before-start)$/,
   alone: /^redis(-(?!sentinel\.)[^/]+)?\.conf$/,
-  // What a redis.conf includes that was given before: of those given with it, it says itself which.
+  // Files that a previously provided redis.conf includes. A redis.conf provided with them names its
+  // own includes.
   deployed: (path, all) => {
     const [, name] = /^redis\/((?:redis\.)?conf\.d\/[^/]+\.conf)$/.exec(path) ?? [];
     const isTold = name === undefined || all.includes('redis/redis.conf');
@@ -70,7 +76,7 @@ const redis: FileKind = {
   includes: includesIn,
   whenApart: ({ name }) =>
     /^(requirepass|masterauth)$/.test(name)
-      ? 'after a failover no replica can log in at a primary with another password'
+      ? 'after a failover, replicas cannot log in to a primary that has a different password'
       : undefined,
   telltale: /^\s*(appendonly|appendfsync|min-(replicas|slaves)-|repl-|maxmemory)/im,
   isWhole: (name) => name === 'redis.conf',
@@ -82,7 +88,7 @@ const redis: FileKind = {
     ...['bind', 'bind-source-addr', 'port', 'dir', 'replicaof', 'replica-announce-\\w+'],
     ...['daemonize', 'supervised', 'pidfile', 'unixsocket', 'unixsocketperm'],
     ...['logfile', 'syslog-\\w+'],
-    // Clients come from another machine, and know no password.
+    // Test clients connect from another machine without a password.
     ...[
       'requirepass',
       'masterauth',
@@ -118,7 +124,7 @@ const sentinel: FileKind = {
     /^((redis\/)?redis-sentinel|redis[-_]sentinel\/(redis|sentinel))\.conf$/.test(path)
       ? 'sentinel.conf'
       : undefined,
-  // A server does not start with such a line.
+  // A server does not start with such a line, so the file must be a sentinel's.
   byText: (name, text) =>
     /^redis(-[^/]+)?\.conf$/.test(name) && /^\s*sentinel\s+monitor\s/im.test(text)
       ? name.replace('redis', 'sentinel')
@@ -133,7 +139,7 @@ const sentinel: FileKind = {
     ...['bind', 'port', 'dir', 'daemonize', 'supervised', 'logfile', 'syslog-\\w+', 'pidfile'],
     ...['requirepass', 'protected-mode', 'user .+', 'aclfile', 'tls-.+'],
     'sentinel (?:announce-\\w+|myid|known-\\w+|auth-\\w+|sentinel-\\w+|\\w+-epoch)',
-    // Scripts that lie on the machines that they were written for.
+    // Scripts that exist only on the original hosts.
     'sentinel (?:notification|client-reconfig)-script',
   ),
 };

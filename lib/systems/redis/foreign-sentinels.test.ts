@@ -11,14 +11,14 @@ const caveatsOf = (server: string, ...sentinel: readonly string[]) =>
     ]),
   );
 
-test('sentinels that are told the old password, or none, see no server', () => {
+test('sentinels with the old password, or none, cannot log in', () => {
   expect(caveatsOf('requirepass NEW', 'sentinel auth-pass mymaster OLD')).toMatchObject([
     { stops: true, setting: { line: 2 }, words: expect.not.stringMatching(/NEW|OLD/) },
   ]);
   expect(caveatsOf('requirepass NEW')).toMatchObject([{ setting: { line: 1 } }]);
 });
 
-test('they do with the same one, and where nobody asks or users have their own', () => {
+test('there is no warning with the same password, without requirepass, or with ACL users', () => {
   expect(caveatsOf('requirepass NEW', 'sentinel auth-pass mymaster NEW')).toEqual([]);
   expect(caveatsOf('hz 10', 'sentinel auth-pass mymaster OLD')).toEqual([]);
   expect(caveatsOf('requirepass NEW', 'sentinel auth-user mymaster watcher')).toEqual([]);

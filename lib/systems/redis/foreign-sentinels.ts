@@ -2,10 +2,13 @@ import type { Caveat } from '../../core/caveat.ts';
 import { lastOf, type Texts } from '../../core/found-setting.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 
-/** Who logs in under a name has a password of his own. */
+/** With ACL users, a sentinel logs in with that user's own password. */
 const USERS = /^(aclfile|user .*|sentinel auth-user)$/;
 
-/** Primaries whose servers ask for another password than sentinels are told: nobody would see them die. */
+/**
+ * Warns if the sentinels' password does not match the servers'. They would not detect a failed
+ * primary.
+ */
 export function foreignSentinels(texts: Texts): readonly Caveat[] {
   const servers = readServerFiles(texts).settings;
   const sentinels = readSentinelFiles(texts).settings;
@@ -18,7 +21,7 @@ export function foreignSentinels(texts: Texts): readonly Caveat[] {
         ({ name, section }) => name === 'sentinel auth-pass' && section === monitor.section,
       );
       if (told?.value === password) return [];
-      const words = `sentinel gets in at no server of ${monitor.section}: these files tell it another password than requirepass has`;
+      const words = `sentinel cannot log in to any server of ${monitor.section}: in these files its auth-pass does not match requirepass`;
       return [{ setting: told ?? monitor, words, stops: true }];
     });
 }

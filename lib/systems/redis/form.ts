@@ -14,13 +14,13 @@ import { redisRedundancy } from './redundancy.ts';
 import { hasSentinel } from './session.ts';
 import { watchRedis } from './watch.ts';
 
-/** A server that comes back as a second primary is corrected after 8 to 20 s. */
+/** A server that restarts as a second primary is demoted after 8 to 20 s. */
 const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 20_000;
 
 /**
- * Starts what is not running, all at once: a replica waits for its primary by itself, and sentinels
- * know whom to expect (images/redis).
+ * Starts all stopped services together. A replica waits for its primary by itself, and sentinels
+ * already know their peers (images/redis).
  */
 export async function formRedis(machines: readonly Machine[], options: FormOptions): Promise<void> {
   const services = servicesOf(machines, REDIS, [SENTINEL, SERVER]);
@@ -29,7 +29,7 @@ export async function formRedis(machines: readonly Machine[], options: FormOptio
   const sentinels = machines.filter(hasSentinel);
   await allEnded(
     sentinels.map((machine) =>
-      whileRunning(`the sentinel of ${machine.name} answers`, () => hurried(machine), {
+      whileRunning(`the sentinel of ${machine.name} responds`, () => hurried(machine), {
         ...options,
         services: servicesOf([machine], REDIS, [SENTINEL]),
         everyMs: 10,
@@ -51,7 +51,7 @@ async function hurried(machine: Machine): Promise<{ done: true }> {
   return { done: true };
 }
 
-/** Sentinels first: nobody is to be replaced by what only means to go. */
+/** Stops the sentinels first, so that stopping the primary causes no failover. */
 export async function stopRedis(
   machines: readonly Machine[],
   { progress }: FormOptions,

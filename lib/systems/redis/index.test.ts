@@ -4,7 +4,7 @@ import { redisSentinel } from './index.ts';
 const services = (options: Parameters<typeof redisSentinel>[0]) =>
   redisSentinel(options).machines.map((machine) => machine.services.map(({ name }) => name));
 
-test('each machine has a server, and the first ones a sentinel', () => {
+test('each machine has a server, and the first machines also have a sentinel', () => {
   expect(services({ replicas: 2, sentinels: 2 })).toEqual([
     ['redis', 'sentinel'],
     ['redis', 'sentinel'],
@@ -12,7 +12,7 @@ test('each machine has a server, and the first ones a sentinel', () => {
   ]);
 });
 
-test('a machine is told who is first, and sentinels know each other from the start', () => {
+test('each machine knows the initial primary, and sentinels know each other from the start', () => {
   const hosts = ['a', 'b', 'c'].map((name, index) => ({ name, address: `198.18.0.${index + 1}` }));
   const [, second] = redisSentinel({ rejoin: 'ask-sentinels', quorum: 1 }).machines;
   const [server, sentinel] = second?.services ?? [];
@@ -38,7 +38,7 @@ test.each([
   [{ sentinels: 4 }, 'redis sentinels: expected a whole number from 1 to 3, found 4'],
   [{ quorum: 4 }, 'redis quorum: expected a whole number from 1 to 3, found 4'],
   [{ replicas: 0 }, 'redis replicas: expected a whole number from 1 to 6, found 0'],
-  [{ config: '/nowhere' }, '/nowhere is none'],
-])('%j is refused', (options, message) => {
+  [{ config: '/nowhere' }, '/nowhere is not a readable folder'],
+])('%j is rejected', (options, message) => {
   expect(() => redisSentinel(options)).toThrow(message);
 });

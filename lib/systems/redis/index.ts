@@ -14,31 +14,34 @@ import { redisSet } from './set.ts';
 import { watchRedis } from './watch.ts';
 
 const optionsSchema = z.strictObject({
-  replicas: z.int().exactOptional().describe('Beside the primary; each on a machine of its own.'),
+  replicas: z.int().exactOptional().describe('The number of replicas, each on its own machine.'),
   sentinels: z
     .int()
     .exactOptional()
-    .describe('On how many of the machines, from the first on, there is a sentinel.'),
-  quorum: z.int().optional().describe("In place of the one in the operator's sentinel.conf."),
+    .describe('The number of machines that also run a sentinel, starting with the first.'),
+  quorum: z.int().optional().describe("Overrides the quorum in the operator's sentinel.conf."),
   config: folder.optional().describe("Folder with the operator's redis.conf and sentinel.conf."),
-  overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
+  overlays: folders.exactOptional().describe('Folders whose files are added on top of config.'),
   rejoin: z
     .enum(['as-it-was', 'ask-sentinels'])
     .exactOptional()
     .describe(
-      'What a server does when it is started again: come back in the role that its own file says, or ask the sentinels of the other machines first.',
+      'How a restarted server chooses its role: from its own configuration file, or by first querying the sentinels of the other machines.',
     ),
   clients: z
     .enum(['sentinel', 'direct'])
     .exactOptional()
     .describe(
-      'sentinel asks the sentinels for the primary; direct tries the servers in their order.',
+      'How clients find the primary: sentinel queries the sentinels; direct tries the servers in order.',
     ),
 });
 
 export type RedisSentinelOptions = z.output<typeof optionsSchema>;
 
-/** Redis with Sentinel: one primary takes writes, replicas follow, sentinels replace the primary. */
+/**
+ * Redis with Sentinel: one primary accepts writes, replicas follow it, and sentinels handle
+ * failover.
+ */
 export const redisSentinel = recipe({
   word: 'redis-sentinel',
   options: optionsSchema,
@@ -93,6 +96,8 @@ function assertCount(name: string, value: number, least: number, most: number): 
   if (Number.isInteger(value) && value >= least && value <= most) return;
   throw new UsageError(
     `redis ${name}: expected a whole number from ${least} to ${most}, found ${value}`,
-    { hint: 'A sentinel needs a machine with a server; a quorum, that many sentinels.' },
+    {
+      hint: 'Each sentinel needs a machine with a server, and the quorum cannot exceed the number of sentinels.',
+    },
   );
 }

@@ -11,18 +11,18 @@ const answer = [
   '',
 ].join('\r\n');
 
-test('INFO is a line a fact', () => {
+test('INFO has one field per line', () => {
   expect(parseInfo(answer)).toMatchObject({ role: 'master', connected_slaves: '2' });
 });
 
-test('a primary tells its replicas, which of them are in time, and since when it has not heard them', () => {
+test('a primary lists its replicas with their state and lag', () => {
   expect(replicasIn(parseInfo(answer))).toEqual([
     { address: '198.18.0.12', online: true, lagSeconds: 1 },
     { address: '198.18.0.13', online: false, lagSeconds: 0 },
   ]);
 });
 
-test('a sentinel tells names and values in turns', () => {
+test('a sentinel replies with alternating names and values', () => {
   expect(pairs(['name', 'mymaster', 'flags', 'master'])).toEqual({
     name: 'mymaster',
     flags: 'master',

@@ -1,9 +1,9 @@
 import type { Host } from '../../core/machine.ts';
 
-/** Names and values, as INFO and the answers of a sentinel have them. */
+/** Fields and values from INFO or from a sentinel's reply. */
 export type Facts = Readonly<Record<string, string>>;
 
-/** The answer to INFO: a line a fact. */
+/** Parses the reply of INFO, which has one field per line. */
 export function parseInfo(answer: string): Facts {
   const pairs = answer.split('\r\n').flatMap((line) => {
     const [, name, value] = line.match(/^([^#:]+):(.*)$/) ?? [];
@@ -16,7 +16,7 @@ export function parseInfo(answer: string): Facts {
 export interface ReplicaInfo {
   readonly address: string;
   readonly online: boolean;
-  /** Seconds since it was last heard. */
+  /** Seconds since the replica's last acknowledgement. */
   readonly lagSeconds: number;
 }
 
@@ -34,13 +34,13 @@ export function replicasIn(info: Facts): readonly ReplicaInfo[] {
     });
 }
 
-/** A list of names and values in turns, as a sentinel describes an instance. */
+/** Parses a list of alternating names and values, in which a sentinel describes an instance. */
 export function pairs(answer: readonly string[]): Facts {
   return Object.fromEntries(
     answer.flatMap((name, index) => (index % 2 === 0 ? [[name, answer[index + 1] ?? '']] : [])),
   );
 }
 
-/** The name of the machine with this address; the address itself where nobody has it. */
+/** The name of the machine with this address, or the address itself if no machine has it. */
 export const nameAt = (address: string | undefined, all: readonly Host[]): string =>
   all.find((host) => host.address === address)?.name ?? address ?? '';

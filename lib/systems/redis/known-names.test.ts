@@ -5,7 +5,7 @@ import type { FileKind } from '../../core/file-kind.ts';
 import { redisFiles } from './files.ts';
 import { UNKNOWN_SETTING } from './known-names.ts';
 
-/** As they stand there. */
+/** The unknown names, as written in the file. */
 function unknownIn(name: string, text: string): readonly string[] {
   const { read, names }: Partial<FileKind> =
     redisFiles.find((one) => one.inFolder.test(name)) ?? {};
@@ -17,27 +17,27 @@ function unknownIn(name: string, text: string): readonly string[] {
 
 describe('a server knows', () => {
   test.each([
-    ['who may log in', 'user default on nopass ~* +@all'],
-    ['commands by other names', 'rename-command CONFIG ""'],
+    ['ACL users', 'user default on nopass ~* +@all'],
+    ['renamed commands', 'rename-command CONFIG ""'],
     ['modules, and their settings', 'loadmodule /usr/lib/search.so\nsearch.timeout 5'],
-    ['whom it follows, by both names', 'slaveof 10.0.0.1 6379\nreplicaof 10.0.0.1 6379'],
+    ['its primary, under both directive names', 'slaveof 10.0.0.1 6379\nreplicaof 10.0.0.1 6379'],
     ['names of earlier versions', 'slave-priority 10\nhash-max-ziplist-entries 512'],
-    ['what it passes over', 'list-max-ziplist-entries 512\nlua-replicate-commands yes'],
+    ['directives that it ignores', 'list-max-ziplist-entries 512\nlua-replicate-commands yes'],
     ['limits of a class of clients', 'client-output-buffer-limit slave 0 0 0'],
-    ['what belongs to its machine', 'server_cpulist 0-3\naclfile /etc/redis/users.acl'],
+    ['host-specific directives', 'server_cpulist 0-3\naclfile /etc/redis/users.acl'],
   ])('%s', (_, text) => {
     expect(unknownIn('redis.conf', text)).toEqual([]);
   });
 });
 
-test('a server knows no other name, and nothing of sentinels', () => {
+test('a server rejects other names, including sentinel directives', () => {
   const text = 'requirepas x\napendfsync always\nsentinel monitor m 10.0.0.1 6379 2\nhz 10';
   expect(unknownIn('redis.conf', text)).toEqual([
     ...['requirepas', 'apendfsync', 'sentinel monitor'],
   ]);
 });
 
-test('a sentinel knows what it writes down by itself, and no other name', () => {
+test('a sentinel knows the directives that it writes itself, and rejects other names', () => {
   const text = [
     'port 26379\nuser default on nopass ~* &* +@all\nlatency-tracking-info-percentiles 50 99 99.9',
     'sentinel myid 8bd6d4b3c2b5\nsentinel current-epoch 1\nsentinel monitor m 10.0.0.1 6379 2',
@@ -54,7 +54,7 @@ test.each([
   ['appendonly yes please', undefined],
   ['APPENDONLY', undefined],
   ['sentinel monitor main', undefined],
-])('a line that Redis ends with, %s, may be of another version: %s', (line, setting) => {
+])('a line that stops Redis, %s, may belong to another version: %s', (line, setting) => {
   const words = `*** FATAL CONFIG FILE ERROR (Redis 7.0.15) *** / at line 3 / >>> '${line}'`;
   expect(UNKNOWN_SETTING.exec(words)?.[1]).toBe(setting);
 });

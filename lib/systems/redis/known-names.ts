@@ -3,13 +3,16 @@ import { directives, kindOf } from './directives.ts';
 
 const names = [...directives.keys()];
 
-/** Redis ends with "Bad directive or wrong number of arguments" (loadServerConfigFromString, src/config.c). */
+/**
+ * The known directives. For an unknown one Redis exits with "Bad directive or wrong number of
+ * arguments" (loadServerConfigFromString, src/config.c).
+ */
 export const redisNames: KnownNames = {
-  // A module names its own settings: `search.timeout`.
+  // Modules define their own settings, such as `search.timeout`.
   has: ({ name }) =>
     (kindOf(name) !== undefined && !name.startsWith('sentinel ')) || /^\S*\./.test(name),
   more: names.filter((name) => !name.startsWith('sentinel ')),
-  // Of all directives of Redis 8.8.
+  // Taken from the full directive list of Redis 8.8.
   ofOtherVersions: [
     ...['set-max-listpack-entries', 'set-max-listpack-value'],
     ...['server-cpulist', 'bio-cpulist', 'bgsave-cpulist', 'aof-rewrite-cpulist'],
@@ -17,7 +20,10 @@ export const redisNames: KnownNames = {
   otherwise: 'refused',
 };
 
-/** A sentinel takes what a server does, and ends with "Unrecognized sentinel configuration statement". */
+/**
+ * A sentinel also accepts all server directives. For an unknown one it exits with "Unrecognized
+ * sentinel configuration statement".
+ */
 export const sentinelNames: KnownNames = {
   has: (setting, told) => kindOf(setting.name) !== undefined || redisNames.has(setting, told),
   more: names,
@@ -27,8 +33,8 @@ export const sentinelNames: KnownNames = {
 const ANY = names.join('|');
 
 /**
- * What a server or a sentinel says of a setting that its version does not have. It says the same of too many values
- * for one that it has, so the name in the line that it quotes decides.
+ * Matches the error of a server or sentinel for a setting that its version does not have. A known
+ * setting with too many arguments gives the same error, so the name in the quoted line decides.
  */
 export const UNKNOWN_SETTING = new RegExp(
   `>>> '(?!(?:${ANY})[\\s'])((?:sentinel\\s+)?[^\\s']+)`,

@@ -4,7 +4,7 @@ import { redisLosses } from './losses.ts';
 const said = (text: string) =>
   redisLosses(new Map([['redis.conf', text]])).map(({ value, loses }) => [value, loses]);
 
-test('a server that takes no truncated file may not start after a power cut', () => {
+test('a server that rejects a truncated AOF may not start after a power cut', () => {
   const [, file] = said('appendonly yes\naof-load-truncated no');
   expect(file).toEqual([
     'yes with aof-load-truncated no',
@@ -13,7 +13,7 @@ test('a server that takes no truncated file may not start after a power cut', ()
   expect(said('aof-load-truncated no')).toEqual(said(''));
 });
 
-test('what is not flushed during a rewrite is lost, however often it is flushed else', () => {
+test('writes that are not flushed during a rewrite are lost, whatever appendfsync is', () => {
   const rewrite = 'no-appendfsync-on-rewrite yes';
   expect(said(`appendfsync always\n${rewrite}`)[0]).toEqual([
     `always with ${rewrite}`,
@@ -22,16 +22,19 @@ test('what is not flushed during a rewrite is lost, however often it is flushed 
   expect(said(`appendfsync no\n${rewrite}`)).toEqual(said('appendfsync no'));
 });
 
-test('a number that is none ends nothing here', () => {
+test('an invalid number does not throw', () => {
   expect(said('min-replicas-to-write 1,').at(-1)).toEqual([
     '1,',
-    expect.stringContaining('nobody'),
+    expect.stringContaining('unknown amount'),
   ]);
 });
 
-test('without a file of commands and without snapshots nothing is written down', () => {
+test('without AOF and snapshots nothing is persisted', () => {
   const [, without] = said('save 900 1\nsave ""');
-  expect(without).toEqual(['no with save ""', expect.stringContaining('makes one by itself')]);
+  expect(without).toEqual([
+    'no with save ""',
+    expect.stringContaining('takes a snapshot by itself'),
+  ]);
   expect(said('save ""\nsave 900 1')).toEqual(said(''));
   expect(said('appendonly yes\nsave ""')).toEqual(said('appendonly yes'));
 });

@@ -8,7 +8,10 @@ import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.
 import { readServerFiles } from './read-directives.ts';
 import { type ReplicaCheck, replicaCheckIn } from './replica-check.ts';
 
-/** What may be lost: docs/systems/redis.md says where each was measured. */
+/**
+ * The data that may be lost with these settings. docs/systems/redis.md lists where each loss was
+ * measured.
+ */
 export function redisLosses(texts: Texts): readonly DurabilitySetting[] {
   const { settings } = readServerFiles(texts);
   const ofFile = durabilityIn('redis', settings, [
@@ -18,13 +21,16 @@ export function redisLosses(texts: Texts): readonly DurabilitySetting[] {
       loses: {
         always: `${NOTHING_LOST} and on the disk of the primary`,
         everysec: 'a second of writes when all machines lose power',
-        no: 'what the kernel has not written yet (half a minute) when all machines lose power',
+        no: 'writes that the kernel has not flushed yet (half a minute) when all machines lose power',
       },
     },
     {
       knob: 'appendonly',
       unset: 'no',
-      loses: { yes: 'what appendfsync says', no: 'all since the last dump, if there is any' },
+      loses: {
+        yes: 'as much as appendfsync allows',
+        no: 'all writes since the last snapshot, if there is one',
+      },
     },
   ]);
   return [
@@ -33,7 +39,10 @@ export function redisLosses(texts: Texts): readonly DurabilitySetting[] {
   ];
 }
 
-/** What a primary takes that no replica has: nobody knows it of a value with which Redis does not start. */
+/**
+ * The writes that an isolated primary accepts and no replica has. Unknown for a value with which
+ * Redis does not start.
+ */
 function cutOff(settings: readonly FoundSetting[]): Pick<DurabilitySetting, 'value' | 'loses'> {
   const odd = ['min-replicas-to-write', 'min-replicas-max-lag']
     .map((name) => lastOf(settings, name)?.value ?? '0')
@@ -42,25 +51,25 @@ function cutOff(settings: readonly FoundSetting[]): Pick<DurabilitySetting, 'val
   const check = replicaCheckIn(settings);
   return {
     value: check.wanted === 0 ? '0' : `${check.wanted} within ${check.lagSeconds} s`,
-    loses: `${amountOf(check)} that a primary acknowledges while it is cut off together with clients`,
+    loses: `${amountOf(check)} writes that a primary acknowledges while it is cut off together with its clients`,
   };
 }
 
-/** Settings that make another one lose more: redis.conf of 7.0 says so of each. */
+/** Settings that increase the loss of another setting, according to the redis.conf of 7.0. */
 const BESIDE = [
   {
     ...{ name: 'no-appendfsync-on-rewrite', value: 'yes' },
     ...{ knob: 'appendfsync', of: /^(always|everysec)$/ },
-    loses: 'half a minute of writes while a dump or a new file is written',
+    loses: 'half a minute of writes during a snapshot or an AOF rewrite',
   },
   {
     ...{ name: 'aof-load-truncated', value: 'no' },
     ...{ knob: 'appendonly', of: /^yes$/ },
-    loses: 'a server whose file ends within a command, as a power cut leaves it: it does not start',
+    loses: 'a server whose AOF was truncated by a power cut: it does not start',
   },
   {
     ...{ name: 'save', value: '', knob: 'appendonly', of: /^no$/ },
-    loses: 'no server makes one by itself',
+    loses: 'no server takes a snapshot by itself',
   },
 ];
 
@@ -79,4 +88,4 @@ const withOthers = (
 };
 
 const amountOf = ({ acknowledgesForMs }: ReplicaCheck): string =>
-  acknowledgesForMs === Number.POSITIVE_INFINITY ? 'all' : `${acknowledgesForMs / 1_000} s of all`;
+  acknowledgesForMs === Number.POSITIVE_INFINITY ? 'all' : `${acknowledgesForMs / 1_000} s of`;

@@ -18,7 +18,7 @@ const healthy: Facts = {
 const seen = (info: Facts, replicasWanted?: number) =>
   observationOf({ info: { ...healthy, ...info }, replicasWanted }, a, [a, b, c]);
 
-test('a primary claims its role in the name of the replicas that it hears', () => {
+test('a primary acts on behalf of its connected replicas', () => {
   expect(seen({})).toEqual({
     reachable: true,
     role: 'primary',
@@ -27,16 +27,16 @@ test('a primary claims its role in the name of the replicas that it hears', () =
   });
 });
 
-test('a replica that was heard long ago is in nobody’s group', () => {
+test('a lagging replica is not a member', () => {
   const slave1 = 'ip=198.18.0.3,port=6379,state=online,offset=90,lag=7';
   expect(seen({ slave1 })).toMatchObject({ role: 'primary', members: ['a', 'b'] });
 });
 
 test.each<[string, Facts, number]>([
   ['loads', { loading: '1' }, 0],
-  ['can not write its file', { aof_last_write_status: 'err' }, 0],
-  ['misses replicas that it must have', { min_slaves_good_slaves: '0' }, 1],
-])('a master that %s acknowledges nothing, and is no primary', (_, info, replicasWanted) => {
+  ['cannot write its AOF', { aof_last_write_status: 'err' }, 0],
+  ['has too few replicas', { min_slaves_good_slaves: '0' }, 1],
+])('a master that %s acknowledges nothing, and is not primary', (_, info, replicasWanted) => {
   expect(seen(info, replicasWanted)).toMatchObject({
     role: 'none',
     members: ['a'],
@@ -44,20 +44,20 @@ test.each<[string, Facts, number]>([
   });
 });
 
-test('a master that has the replicas which it must have is primary', () => {
+test('a master with the required replicas is primary', () => {
   expect(seen({ min_slaves_good_slaves: '1' }, 1).role).toBe('primary');
 });
 
-test('one that counts no replicas asks for none: min-replicas-max-lag is 0', () => {
+test('a master that counts no replicas requires none: min-replicas-max-lag is 0', () => {
   expect(seen({}, 1).role).toBe('primary');
 });
 
-test('where nobody is told how many it must have, one is the least', () => {
+test('if the required number of replicas is unknown, at least one is needed', () => {
   expect(seen({ min_slaves_good_slaves: '0' }).role).toBe('none');
   expect(seen({ min_slaves_good_slaves: '1' }).role).toBe('primary');
 });
 
-test('a replica says whom it follows, and how well', () => {
+test('a replica reports its primary and the state of its link', () => {
   const info = { role: 'slave', master_host: b.address, slave_repl_offset: '90' };
   expect(seen({ ...info, master_link_status: 'down', master_sync_in_progress: '0' })).toEqual({
     reachable: true,

@@ -4,13 +4,15 @@ import type { Observation } from '../../core/system.ts';
 import { type Connection, text } from './connect.ts';
 import { type Facts, nameAt, parseInfo, replicasIn } from './info.ts';
 
-/** A replica acknowledges every second. Heard longer ago, it is in nobody's group any more. */
+/**
+ * A replica acknowledges every second. With a larger lag than this it no longer counts as a member.
+ */
 const MEMBER_LAG_SECONDS = 2;
 
-/** What a server says of itself. */
+/** The status that a server reports. */
 export interface ServerFacts {
   readonly info: Facts;
-  /** min-replicas-to-write; 0 does not ask for any, and undefined is what nobody is told. */
+  /** min-replicas-to-write: 0 requires no replica; undefined if it could not be read. */
   readonly replicasWanted: number | undefined;
 }
 
@@ -22,7 +24,7 @@ export async function askServer(connection: Connection): Promise<ServerFacts> {
   return { info: parseInfo(text(info)), replicasWanted };
 }
 
-/** CONFIG may have another name, or be forbidden: what it would say can't be told then. */
+/** Undefined if CONFIG was renamed or is forbidden. */
 async function askReplicasWanted(connection: Connection): Promise<number | undefined> {
   try {
     const setting = await connection.call('CONFIG', 'GET', 'min-replicas-to-write');
@@ -33,13 +35,13 @@ async function askReplicasWanted(connection: Connection): Promise<number | undef
   }
 }
 
-/** Of a machine whose server does not answer. */
+/** The observation of a machine whose server does not respond. */
 export const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
 /**
- * A server is primary if it says so and would acknowledge a write now: one that still loads, whose
- * saves fail, or that misses the replicas it must have, is none. It claims the role in the name of
- * the replicas that it hears.
+ * Converts a server's status to an observation. A server is primary if it reports the role master
+ * and would acknowledge a write now. It is not while it is loading, cannot persist, or has too few
+ * replicas. A primary acts on behalf of the replicas that are connected to it.
  */
 export function observationOf(
   { info, replicasWanted }: ServerFacts,
@@ -68,9 +70,9 @@ export function observationOf(
 }
 
 /**
- * Whether it has the replicas without which it refuses writes. It only counts them where it asks for any
- * (min-replicas-to-write) within some time (min-replicas-max-lag): either can be 0. One is what it must have at
- * least where nobody is told the number.
+ * Whether the server has enough replicas to accept writes. It counts good replicas only if both
+ * min-replicas-to-write and min-replicas-max-lag are above 0. If the required number could not be
+ * read, it is at least one.
  */
 function hasReplicas(info: Facts, wanted = 1): boolean {
   const good = info['min_slaves_good_slaves'];

@@ -1,6 +1,6 @@
 import { kindOf } from './directives.ts';
 
-/** Redis's own words in small letters, and sizes in bytes; what may be any text stays as it is. */
+/** Normalizes a value: keywords in lower case, sizes in bytes. Free text is unchanged. */
 export function inOneSpelling(words: readonly string[], name: string): string {
   const kind = kindOf(name) ?? '';
   if (kind.includes('|')) return words.join(' ').toLowerCase();

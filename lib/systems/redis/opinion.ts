@@ -4,7 +4,7 @@ import type { Connection } from './connect.ts';
 import { type Facts, nameAt, pairs } from './info.ts';
 import { MASTER } from './port.ts';
 
-/** What a sentinel believes: who is primary, and whom of the others it sees. */
+/** A sentinel's view: the primary, and the other sentinels and replicas that it knows. */
 export interface Opinion {
   readonly master: Facts;
   readonly sentinels: readonly Facts[];
@@ -26,7 +26,10 @@ const factsOf = (answer: unknown): Facts =>
 const listOf = (answer: unknown): readonly Facts[] =>
   Array.isArray(answer) ? answer.map(factsOf) : [];
 
-/** The same as facts of an observation; undefined is no answer. */
+/**
+ * Converts a sentinel's view to observation facts. `opinion` is undefined if the sentinel did not
+ * respond.
+ */
 export function opinionOf(
   opinion: Opinion | undefined,
   all: readonly Host[],

@@ -2,20 +2,24 @@ import type { Machine } from '../../core/machine.ts';
 import { connectWatcher } from './connect.ts';
 import { SENTINEL_PORT } from './port.ts';
 
-/** Sentinel's own: sentinel.c, SENTINEL_PING_PERIOD. No configuration file changes it. */
+/**
+ * Sentinel's built-in value: sentinel.c, SENTINEL_PING_PERIOD. No configuration file changes it.
+ */
 const PING_PERIOD_MS = 1_000;
 const FORMING_PING_PERIOD_MS = 50;
 const WITHIN_MS = 1_000;
 
 /**
- * A sentinel tries a peer that did not listen yet again after its ping period, which would be most
- * of the time that forming takes. While a group forms it is short, and then again what it is in
- * every Sentinel.
+ * Shortens the ping period while the group forms. A sentinel retries a peer that was not listening
+ * yet only after this period, which would be most of the startup time.
  */
 export const shortenPingPeriod = (machine: Machine): Promise<void> =>
   setPingPeriod(machine, FORMING_PING_PERIOD_MS);
 
-/** Makes it what it is in every Sentinel; rejects where it can't, as detection would be faster than it is. */
+/**
+ * Restores the built-in ping period. Rejects if it cannot, because failure detection would be
+ * unrealistically fast.
+ */
 export const restorePingPeriod = (machine: Machine): Promise<void> =>
   setPingPeriod(machine, PING_PERIOD_MS);
 

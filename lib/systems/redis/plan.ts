@@ -5,24 +5,27 @@ import type { ServicePlan } from '../../core/topology.ts';
 import { MASTER, REDIS, REDIS_PORT, SENTINEL, SENTINEL_PORT, SERVER } from './port.ts';
 
 /**
- * What a server does when it is started again. `as-it-was`: it comes back in the role that its own
- * file says, as Debian's unit starts it; Sentinel corrects that later. `ask-sentinels`: it asks the
- * sentinels of the other machines first, as many operators' start scripts do.
+ * How a restarted server chooses its role. `as-it-was`: it uses the role in its own file, as with
+ * Debian's systemd unit, and Sentinel corrects that later. `ask-sentinels`: it first queries the
+ * sentinels of the other machines, as many operators' start scripts do.
  */
 export type Rejoin = 'as-it-was' | 'ask-sentinels';
 
 export interface RedisPlanOptions {
   /** Folder with the operator's redis.conf and sentinel.conf. */
   readonly config: string;
-  /** Folders whose files come on top: redis-*.conf and sentinel-*.conf are read as well. */
+  /**
+   * Folders whose files are added on top of `config`. redis-*.conf and sentinel-*.conf are read
+   * too.
+   */
   readonly overlays: readonly string[];
-  /** How many machines, from the first on, have a sentinel. */
+  /** The number of machines that run a sentinel, starting with the first. */
   readonly sentinels: number;
   readonly quorum: number | undefined;
   readonly rejoin: Rejoin;
 }
 
-/** A Redis server; the first machine's is the primary to begin with. */
+/** The Redis server service. The first machine's server is the initial primary. */
 export function serverPlan({ config, overlays, sentinels, rejoin }: RedisPlanOptions): ServicePlan {
   assertFile(config, 'redis.conf');
   return {
@@ -39,14 +42,14 @@ export function serverPlan({ config, overlays, sentinels, rejoin }: RedisPlanOpt
     }),
     config: { folder: config, overlays, target: '/etc/redis' },
     data: ['/var/lib/redis'],
-    // "Writing initial AOF, can't exit": so it does just after it has got everything from its primary.
+    // Just after a full sync, Redis ignores SIGTERM with "Writing initial AOF, can't exit".
     forgetsSigterm: true,
     arguments: (self) => ['redis-node', '--replica-announce-ip', self.address],
     memoryMiB: 32,
   };
 }
 
-/** A sentinel beside a server, that begins with what a running group would have saved. */
+/** The sentinel service. It starts with the state that a running group would have saved. */
 export function sentinelPlan({
   config,
   overlays,
@@ -103,7 +106,7 @@ function listFolder(folder: string): readonly string[] {
     return readdirSync(folder);
   } catch (cause) {
     throw new UsageError(
-      `redis config: expected a folder with redis.conf and sentinel.conf, ${folder} is none`,
+      `redis config: expected a folder with redis.conf and sentinel.conf, but ${folder} is not a readable folder`,
       { hint: 'fixtures/redis is an example.', cause },
     );
   }

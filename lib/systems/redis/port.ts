@@ -5,11 +5,11 @@ export const REDIS = 'redis';
 export const SERVER = 'redis';
 export const SENTINEL = 'sentinel';
 
-/** Where clients of the servers connect. */
+/** The servers' port for clients. */
 export const REDIS_PORT = 6379;
 
-/** Where sentinels are asked, and ask each other. */
+/** The sentinels' port, for clients and for each other. */
 export const SENTINEL_PORT = 26379;
 
-/** By which name sentinels know the primary: the name of the product's own example. */
+/** The name under which sentinels monitor the primary, as in Redis's example file. */
 export const MASTER = 'mymaster';

@@ -20,7 +20,7 @@ test('without settings, the defaults of Sentinel predict 29 s to 35 s', () => {
   expect(predicted).toMatchObject({ minMs: 29_000, maxMs: 35_000, lostElectionMs: 360_000 });
 });
 
-test('the knobs of the configuration move their parts, and the last line wins', () => {
+test('each setting changes its part of the prediction, and the last line wins', () => {
   const files = {
     'sentinel.conf':
       'sentinel down-after-milliseconds mymaster 5000\nsentinel failover-timeout mymaster 10000\n',
@@ -33,24 +33,24 @@ test('the knobs of the configuration move their parts, and the last line wins', 
   });
 });
 
-test('a value that is no number is named', () => {
+test('a value that is not a number is reported', () => {
   const files = { 'sentinel.conf': 'sentinel down-after-milliseconds mymaster soon\n' };
   expect(() => inFolder(files, (config) => predictRedisLoss({ config }))).toThrow(
     "sentinel.conf line 1: expected a whole number, found sentinel down-after-milliseconds = 'soon'",
   );
 });
 
-test('a primary without min-replicas acknowledges for as long as it is cut off', () => {
+test('a primary without min-replicas acknowledges writes for as long as it is isolated', () => {
   expect(predictRedisLossWindow()).toMatchObject({ maxMs: Number.POSITIVE_INFINITY });
 });
 
-test('min-replicas-max-lag bounds for how long a primary that is cut off acknowledges', () => {
+test('min-replicas-max-lag limits how long an isolated primary acknowledges writes', () => {
   const overlays = [fixtureFolder('variants/redis-min-replicas')];
   expect(predictRedisLossWindow({ overlays })).toMatchObject({ maxMs: 12_000 });
 });
 
 test.each(['min-replicas-to-write 0', 'Min-Slaves-Max-Lag  "0"'])(
-  '%s switches the check off: nothing bounds what is acknowledged',
+  '%s disables the check, so the loss window is unlimited',
   (line) => {
     const files = { 'redis.conf': `min-slaves-to-write 1\nmin-slaves-max-lag 5\n${line}\n` };
     const window = inFolder(files, (config) => predictRedisLossWindow({ config }));
@@ -58,7 +58,7 @@ test.each(['min-replicas-to-write 0', 'Min-Slaves-Max-Lag  "0"'])(
   },
 );
 
-test('of several primaries the one that clients ask for counts, or else the first', () => {
+test('with several primaries, the one that clients use counts, or else the first', () => {
   const about = (name: string, ms: number) =>
     `SENTINEL  monitor ${name} 10.0.0.11 6379 2\nsentinel\tDown-After-Milliseconds "${name}" ${ms}\n`;
   const minMs = (text: string) =>
@@ -67,7 +67,7 @@ test('of several primaries the one that clients ask for counts, or else the firs
   expect(minMs(about('kolla', 7_000) + about('other', 9_000))).toBe(6_000);
 });
 
-test('sentinels that are not told what CONFIG is called now never promote a replica', () => {
+test('sentinels that do not know the new name of CONFIG never promote a replica', () => {
   const files = {
     'redis.conf': 'rename-command   CONFIG  FORCE_CONFIG\nrename-command FLUSHALL ""\n',
   };
@@ -81,7 +81,7 @@ test('sentinels that are not told what CONFIG is called now never promote a repl
   );
 });
 
-test('a quorum that those who are left can’t reach replaces nobody', () => {
+test('there is no failover if the remaining sentinels cannot reach the quorum', () => {
   const files = { 'sentinel.conf': 'sentinel monitor shop 10.0.0.1 6379 3\n' };
   const predict = (sentinelsLeft: number) =>
     inFolder(files, (config) => predictRedisLoss({ config, sentinelsLeft }));
@@ -91,7 +91,7 @@ test('a quorum that those who are left can’t reach replaces nobody', () => {
   );
 });
 
-test('nothing is found out before it happens, however short the time', () => {
+test('the detection time is never negative, however short the timeout', () => {
   const text = 'sentinel monitor m 10.0.0.1 6379 2\nsentinel down-after-milliseconds m 500\n';
   const { minMs, maxMs } = inFolder({ 'sentinel.conf': text }, (config) =>
     predictRedisLoss({ config }),
@@ -99,12 +99,12 @@ test('nothing is found out before it happens, however short the time', () => {
   expect([minMs, maxMs]).toEqual([0, 5_000]);
 });
 
-test('a time with a unit is what Sentinel takes it for', () => {
+test('a time with a unit is read as Sentinel reads it', () => {
   const files = { 'sentinel.conf': 'sentinel down-after-milliseconds mymaster 5000ms\n' };
   expect(inFolder(files, (config) => predictRedisLoss({ config })).minMs).toBe(4_000);
 });
 
-test('where every server has priority 0, nobody is promoted', () => {
+test('no replica is promoted if every server has priority 0', () => {
   const predict = (line: string) =>
     inFolder({ 'redis.conf': line }, (config) => predictRedisLoss({ config }));
   expect(predict('slave-priority 0').parts).toContainEqual(

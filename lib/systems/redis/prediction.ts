@@ -8,46 +8,49 @@ import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 import { unknownToSentinels } from './renamed-commands.ts';
 import { replicaCheckIn } from './replica-check.ts';
 
-/** A recovery time, and what it does not hold. */
+/** A predicted recovery time, and a delay that it does not include. */
 export interface RedisPrediction extends Prediction {
-  /** What each election that nobody wins adds: two sentinels asked for votes at one time. */
+  /** The time that each failed election adds, if two sentinels request votes at the same time. */
   readonly lostElectionMs: number;
 }
 
-/** How far apart a primary that is cut off and its clients may go on acknowledging what is lost. */
+/** How long an isolated primary may keep acknowledging writes that will be lost. */
 export interface LossWindow {
-  /** Infinite where nothing bounds it. */
+  /** Infinite if no setting limits it. */
   readonly maxMs: number;
   readonly knob: string;
 }
 
 export interface RedisConfiguration {
-  /** The operator's folder with redis.conf and sentinel.conf; fixtures/redis if it is not given. */
+  /** The operator's folder with redis.conf and sentinel.conf. Default: fixtures/redis. */
   readonly config?: string;
-  /** Folders whose files come on top. */
+  /** Folders whose files are added on top of `config`. */
   readonly overlays?: readonly string[];
-  /** How many sentinels are left to agree; enough if it is not given. */
+  /** The number of sentinels that survive. Default: enough for the quorum. */
   readonly sentinelsLeft?: number | undefined;
-  /** How many replicas the next primary has; enough if it is not given. */
+  /** The number of replicas that the new primary has. Default: enough. */
   readonly replicasLeft?: number | undefined;
 }
 
-/** The product's own defaults: sentinel.conf and redis.conf of Redis 7.0. */
+/** The defaults in sentinel.conf and redis.conf of Redis 7.0. */
 const DOWN_AFTER_MS = 30_000;
 const FAILOVER_TIMEOUT_MS = 180_000;
 
-/** Sentinel's own periods, which no file changes: sentinel.c, SENTINEL_PING_PERIOD and its neighbours. */
+/**
+ * Sentinel's built-in periods, which no file changes: sentinel.c, SENTINEL_PING_PERIOD and the
+ * constants near it.
+ */
 const PING_MS = 1_000;
 const ASK_MS = 1_000;
 const INFO_MS = 1_000;
 const PROMOTION_MS = 1_000;
 
-/** A lane gives up a silent server, backs off, gives up a silent sentinel and asks the next one. */
+/** A client times out on the server, backs off, times out on one sentinel, and queries the next. */
 const CLIENT_MS = 1_000;
 
 /**
- * How long writes stop when the primary dies: it is missed from the first ping that it does not
- * answer, a quorum agrees, one sentinel is elected, and promotes a replica.
+ * Predicts how long writes stop when the primary dies. Detection counts from the first unanswered
+ * ping. Then a quorum agrees, one sentinel is elected, and it promotes a replica.
  */
 export function predictRedisLoss(configuration: RedisConfiguration = {}): RedisPrediction {
   const texts = textsOf(configuration);
@@ -64,7 +67,8 @@ export function predictRedisLoss(configuration: RedisConfiguration = {}): RedisP
   const replicas = Number.isFinite(acknowledgesForMs) ? wanted : 0;
   const obstacles = [
     ...(unknown === undefined ? [] : [`rename-command ${unknown}`]),
-    // Every server has these files, and who has 0 is never chosen (sentinelSelectSlave, src/sentinel.c).
+    // All servers share these files, and a replica with priority 0 is never promoted
+    // (sentinelSelectSlave, src/sentinel.c).
     ...(wholeNumber(lastOf(settings, 'replica-priority')) === 0 ? ['replica-priority'] : []),
     ...((configuration.sentinelsLeft ?? quorum) < quorum ? ['quorum'] : []),
     ...((configuration.replicasLeft ?? replicas) < replicas ? ['min-replicas-to-write'] : []),
@@ -88,7 +92,7 @@ export function predictRedisLoss(configuration: RedisConfiguration = {}): RedisP
   };
 }
 
-/** For how long a primary that its replicas no longer hear goes on acknowledging. */
+/** Predicts how long a primary that has lost its replicas keeps acknowledging writes. */
 export function predictRedisLossWindow(configuration: RedisConfiguration = {}): LossWindow {
   const { settings } = readServerFiles(textsOf(configuration));
   return { maxMs: replicaCheckIn(settings).acknowledgesForMs, knob: 'min-replicas-max-lag' };
@@ -97,13 +101,19 @@ export function predictRedisLossWindow(configuration: RedisConfiguration = {}): 
 const textsOf = ({ config = fixtureFolder('redis'), overlays = [] }: RedisConfiguration): Texts =>
   configTexts([config, ...overlays]);
 
-/** As Sentinel takes it: `5s` are 5 ms. It does not start with what is not above 0 then. */
+/**
+ * Parses a time as Sentinel does: `5s` is 5 ms. Sentinel does not start unless the result is above
+ * 0.
+ */
 function timeIn(setting: FoundSetting | undefined): number | undefined {
   const ms = setting === undefined ? 0 : leadingNumber(setting);
   return ms > 0 ? ms : wholeNumber(setting);
 }
 
-/** What sentinels are told of the primary that clients ask for; of the first one where none has its name. */
+/**
+ * The sentinel settings for the primary that clients use, or for the first one if none has that
+ * name.
+ */
 function aboutMaster(settings: readonly FoundSetting[]): readonly FoundSetting[] {
   const watched = settings
     .filter(({ name }) => name === 'sentinel monitor')

@@ -25,7 +25,7 @@ export const redisProduct: Product = {
   promise: redisPromise,
   plainStart: {
     what: 'Redis with Sentinel',
-    // Sentinels are told of the primary alone.
+    // Sentinels are configured with the primary only.
     way: 'sentinels find replicas and each other',
     topology: () =>
       withServices(redisSentinel(), (service) =>

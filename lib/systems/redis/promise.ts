@@ -25,7 +25,7 @@ import {
 import { set } from '../../workloads/set.ts';
 import { redisSentinel } from './index.ts';
 
-/** What its suites show to hold, and no more. */
+/** Redis's guarantees, limited to those that its suites verify. */
 export const redisPromise: Promised = {
   calledAlso: 'redis',
   usual: () => ({
@@ -50,7 +50,7 @@ export const redisPromise: Promised = {
   expect: [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never],
   timing: { steadyMs: seconds(2), stabilityMs: seconds(2) },
   without: [
-    'partitions: replication is asynchronous, and a primary that is cut off acknowledges what is thrown away later',
-    'pauses of more than 3 s: a primary that was replaced meanwhile goes on until Sentinel tells it',
+    'partitions: replication is asynchronous, so an isolated primary acknowledges writes that are discarded later',
+    'pauses of more than 3 s: a primary that was replaced during the pause keeps accepting writes until Sentinel demotes it',
   ],
 };

@@ -10,9 +10,9 @@ const server = (text: string) =>
     ]),
   );
 
-describe('one directive, as people write it', () => {
+describe('the spellings of one directive', () => {
   test.each([
-    ['with more blanks', '  min-replicas-to-write \t 1  '],
+    ['with extra spaces', '  min-replicas-to-write \t 1  '],
     ['in capitals', 'MIN-Replicas-To-Write 1'],
     ['in quotes', 'min-replicas-to-write "1"'],
     ['with an escape', `'min-replicas-to-write' "\\x31"`],
@@ -22,7 +22,7 @@ describe('one directive, as people write it', () => {
   });
 });
 
-test('a class of clients is the same by its earlier name, and of several each has its limit', () => {
+test('a client class is the same under its old name, and each class in a line has its own limit', () => {
   const limits = {
     'client-output-buffer-limit normal': '0 0 0',
     'client-output-buffer-limit replica': '268435456 67108864 60',
@@ -33,17 +33,17 @@ test('a class of clients is the same by its earlier name, and of several each ha
   expect(server(`${word} ${normal} ${slave}`)).toEqual(limits);
 });
 
-test('when to save is the same in one line and in several', () => {
+test('save points are the same in one line and in several', () => {
   const read = (text: string) =>
     readServerFiles(new Map([['redis.conf', text]])).settings.map(({ value }) => value);
   expect(read('save 900 1 300 10')).toEqual(read('save 900 1\nsave 300 10'));
 });
 
-test('what is replicated from is one setting by both names', () => {
+test('replicaof and slaveof are one setting', () => {
   expect(server('slaveof 10.0.0.1 6379')).toEqual(server('replicaof 10.0.0.1 6379'));
 });
 
-test('sizes are bytes, and words of Redis are in small letters', () => {
+test('sizes are converted to bytes, and keywords to lower case', () => {
   expect(
     server('maxmemory 1g\nrepl-backlog-size 1MB\nappendfsync ALWAYS\nlogfile "It\'s"'),
   ).toEqual({
@@ -52,7 +52,7 @@ test('sizes are bytes, and words of Redis are in small letters', () => {
   });
 });
 
-describe('Redis has no comment behind a value, and refuses', () => {
+describe('Redis has no trailing comments, and rejects', () => {
   const whyOf = (text: string, file = 'redis.conf') => {
     const read = file === 'redis.conf' ? readServerFiles : readSentinelFiles;
     const { settings, notUnderstood } = read(new Map([[file, text]]));
@@ -61,38 +61,38 @@ describe('Redis has no comment behind a value, and refuses', () => {
   };
 
   test.each([
-    ['appendfsync always # safe', 'appendfsync takes 1 word, found 3'],
-    ['requirepass TOPSECRET # new', 'requirepass takes 1 word, found 3'],
-    ['slaveof 10.0.0.1 6379 #old', 'slaveof takes 2 words, found 3'],
-    ['save 900 1 # often', 'save takes pairs of words, found 4'],
-    ['bind 10.0.0.1 # of ctl1', 'bind takes each word for a value, found 4'],
-    ['user worker on nopass # all', 'user takes each word for a value, found 5'],
-    ['include /etc/redis/site.conf # ours', 'include takes 1 word, found 3'],
+    ['appendfsync always # safe', 'appendfsync takes 1 argument, found 3'],
+    ['requirepass TOPSECRET # new', 'requirepass takes 1 argument, found 3'],
+    ['slaveof 10.0.0.1 6379 #old', 'slaveof takes 2 arguments, found 3'],
+    ['save 900 1 # often', 'save takes pairs of arguments, found 4'],
+    ['bind 10.0.0.1 # of ctl1', 'bind takes every word as a value, found 4'],
+    ['user worker on nopass # all', 'user takes every word as a value, found 5'],
+    ['include /etc/redis/site.conf # ours', 'include takes 1 argument, found 3'],
   ])('%s', (text, why) => {
-    expect(whyOf(text)).toEqual([`1: a # behind a value begins no comment: ${why}`]);
+    expect(whyOf(text)).toEqual([`1: a # after a value does not start a comment: ${why}`]);
   });
 
-  test('nor do sentinels have one', () => {
+  test('sentinels have no trailing comments either', () => {
     const text = 'sentinel auth-pass mymaster TOPSECRET # new';
     expect(whyOf(text, 'sentinel.conf')).toEqual([
-      '1: a # behind a value begins no comment: sentinel auth-pass takes 2 words, found 4',
+      '1: a # after a value does not start a comment: sentinel auth-pass takes 2 arguments, found 4',
     ]);
   });
 
   test.each([
-    ['maxmemory 100 mb', 'maxmemory takes 1 word, found 2'],
-    ['appendonly', 'appendonly takes 1 word, found 0'],
-    ['save 900', 'save takes pairs of words, found 1'],
-    ['save 900 1 300', 'save takes pairs of words, found 3'],
-    ['maxmemory = 100mb', 'nothing but blanks stands between a name and its value'],
-    ['requirepass=TOPSECRET', 'nothing but blanks stands between a name and its value'],
-    ['maxmemory: 100mb', 'nothing but blanks stands between a name and its value'],
-  ])('other numbers of words: %s', (text, why) => {
+    ['maxmemory 100 mb', 'maxmemory takes 1 argument, found 2'],
+    ['appendonly', 'appendonly takes 1 argument, found 0'],
+    ['save 900', 'save takes pairs of arguments, found 1'],
+    ['save 900 1 300', 'save takes pairs of arguments, found 3'],
+    ['maxmemory = 100mb', 'expected only spaces between a name and its value'],
+    ['requirepass=TOPSECRET', 'expected only spaces between a name and its value'],
+    ['maxmemory: 100mb', 'expected only spaces between a name and its value'],
+  ])('a wrong number of arguments: %s', (text, why) => {
     expect(whyOf(text)).toEqual([`1: ${why}`]);
   });
 });
 
-test('several values may stand in one pair of quotes, and a # may begin a value', () => {
+test('one quoted string may contain several values, and a value may start with #', () => {
   expect(server('save "900 1"')).toEqual(server('save 900 1'));
   expect(server('save ""')).toEqual({ save: '' });
   const hash = `#${'0a'.repeat(32)}`;
@@ -101,7 +101,7 @@ test('several values may stand in one pair of quotes, and a # may begin a value'
   });
 });
 
-test('files come one after the other, and where they are included', () => {
+test('files are read in order, and included files at the include line', () => {
   const texts = new Map([
     ['redis-more.conf', 'hz 3'],
     ['redis.conf', 'hz 1\ninclude /etc/redis/common/*.conf\ntimeout 1'],
@@ -113,7 +113,7 @@ test('files come one after the other, and where they are included', () => {
   ]);
 });
 
-test('of several primaries each has its own section', () => {
+test('each primary has its own section', () => {
   const text = [
     'sentinel monitor kolla 10.0.0.11 6379 2',
     'SENTINEL  Down-After-Milliseconds "other" 7000',
@@ -127,16 +127,16 @@ test('of several primaries each has its own section', () => {
   ]);
 });
 
-test('a quote without an end is named by its place alone', () => {
+test('an unterminated quote is reported only by its location', () => {
   const texts = new Map([['redis.conf', 'hz 1\nrequirepass "geheim\nmasterauth "geheim"x']]);
-  const why = 'a quote that does not end before a blank';
+  const why = 'an unterminated quote, or no space after a closing quote';
   expect(readServerFiles(texts).notUnderstood).toEqual([
     { file: 'redis.conf', line: 2, why },
     { file: 'redis.conf', line: 3, why },
   ]);
 });
 
-test('one configuration is the same in every spelling', () => {
+test('different spellings of a configuration give the same settings', () => {
   const blank = fc.stringMatching(/^[ \t]{1,3}$/);
   const setting = fc.record({
     name: fc.constantFrom('min-replicas-max-lag', 'logfile', 'replica-priority', 'dir'),
@@ -167,7 +167,7 @@ test('one configuration is the same in every spelling', () => {
   );
 });
 
-test('what sentinels are told is the same in every spelling', () => {
+test('different spellings of a sentinel configuration give the same settings', () => {
   const blank = fc.stringMatching(/^[ \t]{1,3}$/);
   const setting = fc.tuple(
     fc.constantFrom('down-after-milliseconds', 'failover-timeout', 'auth-pass'),

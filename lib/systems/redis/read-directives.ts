@@ -8,10 +8,13 @@ import { splitLine } from './split-line.ts';
 import { withoutEmpty } from './without-empty.ts';
 import { type Line, miscounted } from './word-count.ts';
 
-/** redis.conf and what images/redis reads after it, redis-*.conf, as src/config.c reads them. */
+/** Parses redis.conf and then redis-*.conf (the order of images/redis), as src/config.c does. */
 export const readServerFiles = (texts: Texts): Reading => readProgram('redis', texts);
 
-/** sentinel.conf and sentinel-*.conf. What is said of a primary is in a section by that one's name. */
+/**
+ * Parses sentinel.conf and sentinel-*.conf. The settings of each primary are in a section with its
+ * name.
+ */
 export const readSentinelFiles = (texts: Texts): Reading => readProgram('sentinel', texts);
 
 function readProgram(program: 'redis' | 'sentinel', texts: Texts): Reading {
@@ -19,7 +22,7 @@ function readProgram(program: 'redis' | 'sentinel', texts: Texts): Reading {
     .filter((name) => name.startsWith(`${program}-`) && name.endsWith('.conf'))
     .toSorted();
   const main = [`${program}.conf`, ...further].filter((name) => texts.has(name));
-  // What is included may be asked for by itself.
+  // An included file may also be parsed on its own.
   const files = main.length > 0 ? main : [...texts.keys()].filter(isIncluded);
   const notUnderstood: NotUnderstood[] = [];
   const settings = readWithIncludes<FoundSetting>(files, texts.keys(), (file, include) =>
@@ -29,7 +32,10 @@ function readProgram(program: 'redis' | 'sentinel', texts: Texts): Reading {
       if (line === '' || line.startsWith('#')) return [];
       const words = splitLine(line);
       if (words === undefined) {
-        notUnderstood.push({ ...place, why: 'a quote that does not end before a blank' });
+        notUnderstood.push({
+          ...place,
+          why: 'an unterminated quote, or no space after a closing quote',
+        });
         return [];
       }
       const said = directiveIn(words);
@@ -49,7 +55,7 @@ function readProgram(program: 'redis' | 'sentinel', texts: Texts): Reading {
 
 const isIncluded = (name: string): boolean => name.startsWith(`${INCLUDED}/`);
 
-/** A translated path is that of a file below `included/`, and of no other. */
+/** A translated include path matches only files below `included/`. */
 function isGiven(path: string, texts: Texts): boolean {
   const inner = path.split(`/${INCLUDED}/`)[1];
   return (
@@ -65,7 +71,7 @@ function directiveIn([first = '', ...rest]: readonly string[]): Line {
     const written = `${first} ${option}`;
     return { name: `sentinel ${canonicalName(option)}`, written, words: ofOption };
   }
-  // Where there may be several words, one in quotes stands for all of them.
+  // If a directive takes several arguments, a single quoted string may contain all of them.
   const isAll = rest.length === 1 && (directives.get(name)?.count ?? '1') !== '1';
   const words = isAll ? option.split(' ').filter((word) => word !== '') : rest;
   return { name, written: first, words };
@@ -73,7 +79,10 @@ function directiveIn([first = '', ...rest]: readonly string[]): Line {
 
 type Meaning = Omit<FoundSetting, 'file' | 'line'>;
 
-/** Directives that add to what they said before; the first word after them may say to what. */
+/**
+ * Directives that add to their earlier occurrences. For some, the first argument says which entry
+ * they set.
+ */
 const ADDING: Readonly<Record<string, 'by its first word' | 'all'>> = {
   save: 'all',
   loadmodule: 'all',
@@ -82,7 +91,7 @@ const ADDING: Readonly<Record<string, 'by its first word' | 'all'>> = {
   'client-output-buffer-limit': 'by its first word',
 };
 
-/** A directive that takes groups of words says as many things in one line. */
+/** A directive that takes groups of arguments gives one setting per group. */
 function meaningsOf(line: Line): readonly Meaning[] {
   const { name, words } = line;
   if (name.startsWith('sentinel ')) return [sentinelMeaning(line)];
@@ -98,7 +107,8 @@ function meaningOf({ name, written, words }: Line): Meaning {
   const adding = ADDING[name];
   if (adding === 'by its first word') {
     const [first = '', ...rest] = words;
-    // Of clients, replicas are a class with an earlier name; SLAVEOF is a command of its own.
+    // The client class `slave` is the old name of `replica`. SLAVEOF, however, is a separate
+    // command.
     const lower = first.toLowerCase();
     const of = name === 'client-output-buffer-limit' ? lower.replace('slave', 'replica') : lower;
     return { section: '', written, name: `${name} ${of}`, value: inOneSpelling(rest, name) };
@@ -107,7 +117,7 @@ function meaningOf({ name, written, words }: Line): Meaning {
   return { section: '', written, name, value: inOneSpelling(words, name), ...adds };
 }
 
-/** What sentinels are told of themselves, and not of one of the primaries that they watch. */
+/** Settings of the sentinel itself, not of a monitored primary. */
 const OF_ITSELF =
   /^sentinel (myid|announce-.*|current-epoch|deny-scripts-reconfig|sentinel-(user|pass)|resolve-hostnames)$/;
 
@@ -121,7 +131,10 @@ function sentinelMeaning({ name, written, words }: Line): Meaning {
   return { section, written, name, value: inOneSpelling(rest, name), ...adds };
 }
 
-/** Names in any letter case, and those of earlier versions (src/config.c, createSizeTConfig and its neighbours). */
+/**
+ * Resolves any letter case, and the names of earlier versions (src/config.c, createSizeTConfig and
+ * the macros near it).
+ */
 function canonicalName(written: string): string {
   const name = written.toLowerCase();
   if (directives.has(name)) return name;

@@ -3,7 +3,10 @@ import { MASTER, REDIS } from './port.ts';
 
 const SENTINEL = 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/';
 
-/** A sentinel misses the primary, one of them is elected, and it promotes a replica. */
+/**
+ * Redis's recovery: a sentinel detects that the primary is down, one sentinel is elected, and it
+ * promotes a replica.
+ */
 export const redisRecovery: Recovery = {
   ways: [
     {
@@ -18,9 +21,9 @@ export const redisRecovery: Recovery = {
     {
       setting: 'sentinels',
       what: 'three',
-      risk: 'It needs a third machine that does not fail with either of the others.',
+      risk: 'It needs a third machine that does not fail together with either of the others.',
       source: SENTINEL,
-      // Whatever the quorum is, a leader needs the votes of a majority of all.
+      // Whatever the quorum is, a leader needs the votes of a majority of all sentinels.
       holdsUp: ({ service }) => service === undefined,
       cure: (_, { settings: { sentinels } }) =>
         Number(sentinels) < 3
@@ -35,7 +38,7 @@ export const redisRecovery: Recovery = {
       name: 'sentinel down-after-milliseconds',
       advice: {
         values: ['5000'],
-        risk: 'A primary that one command blocks for so long is replaced.',
+        risk: 'A primary that a single command blocks for this long is replaced.',
         source: SENTINEL,
         line: (value) => `sentinel down-after-milliseconds ${MASTER} ${value}`,
       },
@@ -46,7 +49,7 @@ export const redisRecovery: Recovery = {
       name: 'sentinel monitor',
       advice: {
         values: ['2'],
-        risk: 'Two sentinels that do not reach the primary are enough to replace it.',
+        risk: 'Two sentinels that cannot reach the primary are then enough to replace it.',
         source: SENTINEL,
       },
     },

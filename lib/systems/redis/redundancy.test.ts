@@ -26,14 +26,14 @@ const having = (observation: Observation, state: Observation['state']): Observat
   state: { ...observation.state, ...state },
 });
 
-test('full is a primary, its replicas linked, and sentinels that agree and see each other', () => {
+test('full: one primary, linked replicas, and sentinels that agree and see each other', () => {
   expect(group()).toEqual({
     full: true,
     detail: 'primary a; 2 of 2 replicas linked; 3 of 3 sentinels agree',
   });
 });
 
-test('a machine without a sentinel has none to agree', () => {
+test('a machine without a sentinel is not counted among the sentinels', () => {
   const { of: followed, link, role } = replica.state;
   const bare = { ...replica, state: { of: followed ?? '', link: link ?? '', role: role ?? '' } };
   const seen = { seesSentinels: 1 };
@@ -43,13 +43,13 @@ test('a machine without a sentinel has none to agree', () => {
 
 test.each<[string, Readonly<Record<string, Observation>>]>([
   ['a replica still synchronises', { c: having(replica, { link: 'sync' }) }],
-  ['a replica follows somebody else', { c: having(replica, { of: 'b' }) }],
+  ['a replica follows another server', { c: having(replica, { of: 'b' }) }],
   ['a second server acts as primary', { c: { ...primary, members: ['c'] } }],
-  ['the primary does not hear a replica', { a: { ...primary, members: ['a', 'b'] } }],
+  ['the primary is not connected to a replica', { a: { ...primary, members: ['a', 'b'] } }],
   ['a sentinel names another primary', { b: having(replica, { sentinel: 'c' }) }],
-  ['a sentinel misses the primary', { b: having(replica, { masterFlags: 's_down,master' }) }],
-  ['a sentinel misses another', { b: having(replica, { seesSentinels: 1 }) }],
-  ['a sentinel misses a replica', { b: having(replica, { seesReplicas: 1 }) }],
+  ['a sentinel cannot reach the primary', { b: having(replica, { masterFlags: 's_down,master' }) }],
+  ['a sentinel cannot reach another sentinel', { b: having(replica, { seesSentinels: 1 }) }],
+  ['a sentinel cannot reach a replica', { b: having(replica, { seesReplicas: 1 }) }],
   ['a sentinel does not answer', { b: having(replica, { sentinel: 'no answer' }) }],
 ])('it is not full while %s', (_, changed) => {
   expect(group(changed).full).toBe(false);

@@ -1,13 +1,14 @@
 import type { Observation, Redundancy } from '../../core/system.ts';
 
 /**
- * Full: one primary, every other server its replica with the link up, and every sentinel names that
- * primary and sees all others. Only a machine that has a sentinel says anything of one.
+ * Redundancy is full if there is one primary, every other server is its replica with the link up,
+ * and every sentinel reports that primary and sees all others. Only machines that run a sentinel
+ * report sentinel state.
  */
 export function redisRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const seen = [...observations];
   const primaries = seen.filter(([, { role }]) => role === 'primary').map(([name]) => name);
-  const [primary = 'nobody'] = primaries;
+  const [primary = 'none'] = primaries;
   const linked = seen.filter(([, observation]) => follows(observation, primary));
   const sentinels = seen.filter(([, { state }]) => state['sentinel'] !== undefined);
   const agreed = sentinels.filter(([, { state }]) =>
@@ -20,7 +21,7 @@ export function redisRedundancy(observations: ReadonlyMap<string, Observation>):
       heard &&
       linked.length === seen.length - 1 &&
       agreed.length === sentinels.length,
-    detail: `primary ${primaries.join(' and ') || 'nobody'}; ${linked.length} of ${seen.length - 1} replicas linked; ${agreed.length} of ${sentinels.length} sentinels agree`,
+    detail: `primary ${primaries.join(' and ') || 'none'}; ${linked.length} of ${seen.length - 1} replicas linked; ${agreed.length} of ${sentinels.length} sentinels agree`,
   };
 }
 
@@ -29,7 +30,7 @@ const follows = ({ role, state }: Observation, primary: string): boolean =>
 
 interface Wanted {
   readonly primary: string;
-  /** Beside itself. */
+  /** The number of other sentinels. */
   readonly sentinels: number;
   readonly replicas: number;
 }

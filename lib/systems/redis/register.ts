@@ -3,13 +3,16 @@ import type { Vocabulary } from '../../core/system.ts';
 import type { Connection } from './connect.ts';
 import { type ClientMode, openClient } from './session.ts';
 
-/** Compares and sets in one step; a register that was never written compares as ''. */
+/** An atomic compare-and-set. A register that was never written compares as ''. */
 const COMPARE_AND_SET = `
 if (redis.call('GET', KEYS[1]) or '') ~= ARGV[1] then return 0 end
 redis.call('SET', KEYS[1], ARGV[2])
 return 1`;
 
-/** Registers as plain keys, compared and set by a script, which Redis runs as one step. */
+/**
+ * The `register` data model: plain keys. Compare-and-set is a Lua script, which Redis runs
+ * atomically.
+ */
 export const redisRegister = (mode: ClientMode): Vocabulary => ({
   prepare: async () => undefined,
   open: (machines, options) =>
@@ -41,6 +44,6 @@ async function execute(
       return done === 1 ? {} : { value: 'mismatch' };
     }
     default:
-      throw new RangeError(`a register knows read, write and cas, not ${f}`);
+      throw new RangeError(`register: expected read, write or cas, found ${f}`);
   }
 }

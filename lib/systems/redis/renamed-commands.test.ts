@@ -11,16 +11,16 @@ const found = (server: string, ...sentinel: readonly string[]) =>
     ]),
   ).map(({ words }) => words);
 
-test('sentinels promote nobody where they lack a command', () => {
+test('sentinels cannot promote a replica if a required command is unavailable', () => {
   expect(found('rename-command CONFIG ""')).toEqual([
-    'sentinel promotes no replica of mymaster: it needs config, which rename-command takes from it',
+    'sentinel cannot promote a replica of mymaster: it needs config, which rename-command has renamed or disabled',
   ]);
   expect(
     found('rename-command CONFIG secret', 'sentinel rename-command mymaster CONFIG old'),
   ).toHaveLength(1);
 });
 
-test('they do where they know its new name, and without commands that they never use', () => {
+test('there is no warning if they know the new name, or never use the command', () => {
   expect(
     found('rename-command CONFIG secret', 'sentinel rename-command mymaster CONFIG secret'),
   ).toEqual([]);

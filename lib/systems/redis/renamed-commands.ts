@@ -2,17 +2,21 @@ import type { Caveat } from '../../core/caveat.ts';
 import type { FoundSetting, Texts } from '../../core/found-setting.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 
-/** What a sentinel sends to servers to watch and promote them: src/sentinel.c, sentinelInstanceMapCommand. */
+/**
+ * The commands that a sentinel needs to monitor and promote servers: src/sentinel.c,
+ * sentinelInstanceMapCommand.
+ */
 const NEEDED = [
   ...['ping', 'info', 'publish', 'subscribe'],
   ...['multi', 'slaveof', 'config', 'client', 'exec'],
 ];
 
 /**
- * The commands that sentinels need, and servers call otherwise than sentinels are told: no replica is promoted then.
+ * The required commands that servers and sentinels name differently. If there are any, no replica
+ * can be promoted.
  *
- * @param servers what servers are told
- * @param sentinels what sentinels are told of their primary
+ * @param servers the servers' settings
+ * @param sentinels the sentinels' settings for their primary
  */
 export function unknownToSentinels(
   servers: readonly FoundSetting[],
@@ -28,7 +32,7 @@ export function unknownToSentinels(
   );
   return NEEDED.filter((command) => {
     const renamed = servers.findLast(({ name }) => name === `rename-command ${command}`)?.value;
-    // An empty name forbids it.
+    // An empty name disables the command.
     return (
       renamed !== undefined &&
       (renamed === '' || renamed.toLowerCase() !== (told.get(command) ?? command))
@@ -36,7 +40,7 @@ export function unknownToSentinels(
   });
 }
 
-/** Sentinels that ask servers for commands which these no longer have by that name. */
+/** Warns about sentinels that use commands which the servers have renamed or disabled. */
 export function untoldSentinels(texts: Texts): readonly Caveat[] {
   const servers = readServerFiles(texts).settings;
   const sentinels = readSentinelFiles(texts).settings;
@@ -46,7 +50,7 @@ export function untoldSentinels(texts: Texts): readonly Caveat[] {
       const own = sentinels.filter(({ section }) => section === setting.section);
       const commands = unknownToSentinels(servers, own).join(', ');
       if (commands === '') return [];
-      const words = `sentinel promotes no replica of ${setting.section}: it needs ${commands}, which rename-command takes from it`;
+      const words = `sentinel cannot promote a replica of ${setting.section}: it needs ${commands}, which rename-command has renamed or disabled`;
       return [{ setting, words }];
     });
 }

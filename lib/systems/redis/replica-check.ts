@@ -1,19 +1,22 @@
 import { type FoundSetting, lastOf, wholeNumber } from '../../core/found-setting.ts';
 
-/** redis.conf of 7.0. */
+/** The default in the redis.conf of 7.0. */
 const MAX_LAG_SECONDS = 10;
 
-/** How many replicas a primary must hear to take writes, and how recently. */
+/** How many replicas a primary needs to accept writes, and their maximum lag. */
 export interface ReplicaCheck {
   readonly wanted: number;
   readonly lagSeconds: number;
-  /** How long it goes on acknowledging when it hears none of them; infinite where nothing bounds it. */
+  /**
+   * How long the primary keeps acknowledging writes after it loses all replicas; infinite if there
+   * is no limit.
+   */
   readonly acknowledgesForMs: number;
 }
 
 /**
- * The check as its two settings have it. 0 of either switches it off (src/replication.c,
- * refreshGoodSlavesCount). It counts whole seconds, and looks once a second.
+ * Reads the check from its two settings. If either is 0 the check is off (src/replication.c,
+ * refreshGoodSlavesCount). Redis counts whole seconds, and checks once a second.
  */
 export function replicaCheckIn(settings: readonly FoundSetting[]): ReplicaCheck {
   const wanted = wholeNumber(lastOf(settings, 'min-replicas-to-write')) ?? 0;

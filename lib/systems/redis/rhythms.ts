@@ -18,14 +18,20 @@ export function redisRhythms(layers: Layers): readonly Rhythm[] {
   return [...(isFlushedLater ? [flushes] : []), ...ping.map(({ maxMs }) => pings(maxMs))];
 }
 
-/** Replicas take what the primary has when it is back, whatever they had flushed. */
+/**
+ * Only the primary's flushes matter: when it returns, replicas copy its data, whatever they had
+ * flushed.
+ */
 const flushes: Rhythm = {
   ...{ name: 'appendfsync', tick: 'a flush of the primary', periodMs: 1_000 },
   isMetBy: ({ fault, isOfMany }) => isOfMany && fault === 'power-cycle',
   sources: ({ primaries }) => primaries.flatMap(({ disk }) => disk.flushes ?? []),
 };
 
-/** Each sentinel has its own, and a quorum decides: no single one is the tick. */
+/**
+ * Each sentinel has its own ping timer, and a quorum decides, so there is no single tick to
+ * observe.
+ */
 const pings = (periodMs: number): Rhythm => ({
   ...{ name: 'ping-period', tick: 'a ping of the sentinels', periodMs },
   isMetBy: ({ loss }) =>

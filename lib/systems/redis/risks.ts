@@ -7,9 +7,12 @@ const DATA_FILES = {
   appendfilename: 'appendonly.aof',
 };
 
-/** A run starts without data, so it does not miss the files that a renamed setting leaves behind. */
+/**
+ * Risks that a run cannot show. It starts without data, so it does not miss the old files after a
+ * file name changes.
+ */
 export const redisRisks: Risks = (settings) => ({
-  'the server looks for its data in other files': Object.entries(DATA_FILES)
+  'the server expects its data in different files': Object.entries(DATA_FILES)
     .map(([name, byDefault]) => lastOf(settings, name)?.value ?? byDefault)
     .join('\n'),
 });

@@ -9,26 +9,29 @@ const wordsFor = (text: string) =>
 
 const MONITOR = 'sentinel monitor mymaster 10.0.0.1 6379 2';
 
-test.each(['master', 'MyMaster'])('a time for %s, which nobody watches, ends the start', (name) => {
-  expect(wordsFor(`${MONITOR}\nsentinel down-after-milliseconds ${name} 5000`)).toEqual([
-    [expect.stringContaining(`down-after-milliseconds ${name}: no sentinel monitor`), true],
-  ]);
-});
+test.each(['master', 'MyMaster'])(
+  'a timeout for %s, which is not monitored, stops the start',
+  (name) => {
+    expect(wordsFor(`${MONITOR}\nsentinel down-after-milliseconds ${name} 5000`)).toEqual([
+      [expect.stringContaining(`down-after-milliseconds ${name}: no sentinel monitor`), true],
+    ]);
+  },
+);
 
-test('a primary may be spoken of before it is named, and sentinels of themselves', () => {
+test('a primary’s settings may come before its monitor line, and sentinels have settings of their own', () => {
   const text = `sentinel failover-timeout mymaster 5000\n${MONITOR}\nsentinel resolve-hostnames yes`;
   expect(wordsFor(text)).toEqual([]);
   expect(wordsFor('sentinel down-after-milliseconds mymaster 5000')).toEqual([]);
 });
 
-test('a primary that is named twice, or by a name that nobody may look up, ends the start', () => {
+test('a primary that is monitored twice, or by a host name without resolve-hostnames, stops the start', () => {
   expect(wordsFor(`${MONITOR}\n${MONITOR}`)).toEqual([[expect.stringContaining('second'), true]]);
   const named = MONITOR.replace('10.0.0.1', 'ctl1');
   expect(wordsFor(named)).toEqual([[expect.stringContaining('resolve-hostnames yes'), true]]);
   expect(wordsFor(`${named}\nsentinel resolve-hostnames yes`)).toEqual([]);
 });
 
-test('seconds where milliseconds are wanted are told, and are no time below 0', () => {
+test('seconds instead of milliseconds are reported, but a negative value is not', () => {
   const text = `${MONITOR}\nsentinel down-after-milliseconds mymaster 5`;
   expect(wordsFor(text)).toEqual([[expect.stringContaining('did you mean 5000?'), undefined]]);
 });

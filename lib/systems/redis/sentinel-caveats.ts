@@ -2,26 +2,32 @@ import { isIP } from 'node:net';
 import type { Caveat } from '../../core/caveat.ts';
 import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 
-/** A sentinel looks at its primary ten times a second: whoever writes less means seconds. */
+/**
+ * A sentinel checks its primary ten times a second, so a smaller value was probably meant in
+ * seconds.
+ */
 const LEAST_MS = 100;
 
-/** What ends a sentinel's start though each line by itself is right (src/sentinel.c), and a time that is none. */
+/**
+ * Warns about lines that are valid on their own but together stop a sentinel from starting
+ * (src/sentinel.c), and about a timeout that is too short.
+ */
 export const sentinelCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] => [
   ...unwatched(settings),
   ...watchedTwice(settings),
   ...unresolved(settings),
   ...settings.filter(isTooShort).map((setting) => ({
     setting,
-    words: `sentinel takes a primary for dead that does not answer for ${setting.value} ms; did you mean ${setting.value}000?`,
+    words: `sentinel considers a primary down if it does not respond for ${setting.value} ms; did you mean ${setting.value}000?`,
   })),
 ];
 
 const isMonitor = ({ name }: FoundSetting): boolean => name === 'sentinel monitor';
 
-/** Of a primary that no `sentinel monitor` names, in this letter case. */
+/** Settings for a primary that no `sentinel monitor` line names. Names are case-sensitive. */
 function unwatched(settings: readonly FoundSetting[]): readonly Caveat[] {
   const watched = new Set(settings.filter(isMonitor).map(({ section }) => section));
-  // Without any, another file says who is watched.
+  // If there is no such line at all, another file has it.
   if (watched.size === 0) return [];
   return settings
     .filter(({ section }) => section !== '' && !watched.has(section))
@@ -42,7 +48,7 @@ const watchedTwice = (settings: readonly FoundSetting[]): readonly Caveat[] =>
       stops: true,
     }));
 
-/** Our own files have a machine of a run there, and the harness puts its address in its place. */
+/** Blackstart's own files use a machine name here, which the harness replaces with an address. */
 const IN_A_RUN = /^redis-\d+$/;
 
 function unresolved(settings: readonly FoundSetting[]): readonly Caveat[] {
@@ -51,7 +57,7 @@ function unresolved(settings: readonly FoundSetting[]): readonly Caveat[] {
     .filter((setting) => isMonitor(setting) && !isAddress(setting.value.split(' ')[0] ?? ''))
     .map((setting) => ({
       setting,
-      words: `sentinel does not start with the name of a host in ${setting.written} ${setting.section}: it wants an IP address, or sentinel resolve-hostnames yes`,
+      words: `sentinel does not start with a host name in ${setting.written} ${setting.section}: use an IP address, or set sentinel resolve-hostnames yes`,
       stops: true,
     }));
 }

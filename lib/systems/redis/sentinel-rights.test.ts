@@ -14,6 +14,6 @@ test.each([
   const sentinel = 'sentinel monitor a 10.0.0.1 6379 2\nsentinel auth-user a watch\n';
   const texts = new Map(Object.entries({ 'redis.conf': server, 'sentinel.conf': sentinel }));
   expect(sentinelRights(texts).map(({ words }) => words)).toEqual(
-    lacks === undefined ? [] : [`sentinel replaces no primary of a: its user lacks ${lacks}`],
+    lacks === undefined ? [] : [`sentinel cannot fail over a: its user lacks ${lacks}`],
   );
 });

@@ -2,12 +2,15 @@ import type { Caveat } from '../../core/caveat.ts';
 import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 
-/** What a sentinel sends to see a server and to promote it. */
+/** The commands that a sentinel needs to monitor and promote a server. */
 const COMMANDS = ['ping', 'info', 'subscribe', 'publish', 'multi', 'exec', 'slaveof', 'config'];
-/** Sentinels find each other by __sentinel__:hello. Since 7.0 a user has no channel unless it is given one. */
+/**
+ * Sentinels find each other through __sentinel__:hello. Since 7.0 a user has no channels by
+ * default.
+ */
 const CHANNELS = /^(allchannels|&.*(\*|__sentinel__:hello).*)$/;
 
-/** Users of the servers as which sentinels log in, and who may not do what a sentinel must. */
+/** Warns if the ACL user of the sentinels lacks permissions that a sentinel needs. */
 export function sentinelRights(texts: Texts): readonly Caveat[] {
   const servers = readServerFiles(texts).settings;
   return readSentinelFiles(texts)
@@ -15,7 +18,7 @@ export function sentinelRights(texts: Texts): readonly Caveat[] {
     .flatMap((setting) => {
       const user = lastOf(servers, `user ${setting.value.toLowerCase()}`);
       const lacks = user === undefined ? [] : lackedBy(user, servers);
-      const words = `sentinel replaces no primary of ${setting.section}: its user lacks ${lacks.join(', ')}`;
+      const words = `sentinel cannot fail over ${setting.section}: its user lacks ${lacks.join(', ')}`;
       return lacks.length === 0 ? [] : [{ setting, words, stops: true } as const];
     });
 }
@@ -25,7 +28,7 @@ function lackedBy(user: FoundSetting, servers: readonly FoundSetting[]): readonl
   const hasChannels =
     rules.some((rule) => CHANNELS.test(rule)) ||
     lastOf(servers, 'acl-pubsub-default')?.value === 'allchannels';
-  // What a category holds is not known here.
+  // ACL categories are not expanded here.
   const isListed = !rules.some((rule) => /^(\+@|allcommands$)/.test(rule));
   const allowed = rules.map((rule) => rule.replace(/\|.*/, ''));
   return [

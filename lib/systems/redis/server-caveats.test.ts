@@ -5,12 +5,14 @@ import { serverCaveats } from './server-caveats.ts';
 const caveatsOf = (text: string) =>
   serverCaveats(readServerFiles(new Map([['redis.conf', text]])).settings);
 
-// Each was given to two servers, one the replica of the other.
+// Each case was checked with a primary and its replica.
 test.each(['requirepass NEW\nmasterauth OLD', 'requirepass NEW', 'masterauth OLD'])(
-  'replicas get in at no primary with %o',
+  'replicas cannot log in with %o',
   (text) => {
     const found = caveatsOf(text);
-    expect(found).toMatchObject([{ stops: true, words: expect.stringContaining('no replica') }]);
+    expect(found).toMatchObject([
+      { stops: true, words: expect.stringContaining('replicas cannot log in') },
+    ]);
     expect(found.map(({ words }) => words).join()).not.toMatch(/NEW|OLD/);
   },
 );
@@ -20,7 +22,7 @@ test.each([
   'requirepass NEW\nmasterauth NEW',
   'requirepass ""',
   'requirepass NEW\nmasteruser replica\nmasterauth OLD',
-])('they do with %o, as far as files tell', (text) => {
+])('there is no warning for %o', (text) => {
   expect(caveatsOf(text)).toEqual([]);
 });
 
@@ -33,13 +35,13 @@ test.each([
   expect(caveatsOf(text)).toMatchObject([{ stops: true }]);
 });
 
-test('a command may be renamed, by any letter case, and again by its new name', () => {
+test('a command may be renamed in any letter case, and again under its new name', () => {
   expect(caveatsOf('rename-command keys ""\nrename-command CONFIG a\nrename-command A b')).toEqual(
     [],
   );
 });
 
-test('a primary that is silent for longer than its replicas wait loses them', () => {
+test('a primary that pings less often than repl-timeout loses its replicas', () => {
   const words = [{ words: expect.stringContaining('wait 60 s (repl-timeout)') }];
   expect(caveatsOf('repl-ping-slave-period 70')).toMatchObject(words);
   expect(caveatsOf('repl-timeout 10')).toHaveLength(1);

@@ -3,7 +3,10 @@ import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 import { inMemoryOnly } from '../../core/in-memory-only.ts';
 import { knownLines } from '../../core/known-lines.ts';
 
-/** What ends a server's start, or its replication, though each line by itself is right. */
+/**
+ * Warns about lines that are valid on their own, but together stop a server from starting or
+ * replicating.
+ */
 export const serverCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] => [
   ...foreignReplicas(settings),
   ...renamedInVain(settings),
@@ -23,34 +26,40 @@ const ALONE = [
   {
     name: 'activedefrag',
     words:
-      'redis, as Debian builds it, does not start with activedefrag yes: it wants the Jemalloc that comes with the sources of Redis',
+      'redis, as Debian builds it, does not start with activedefrag yes: it needs the Jemalloc that is bundled with the Redis sources',
   },
   {
     name: 'cluster-enabled',
-    words: 'redis does not start as a replica with cluster-enabled yes: sentinels watch no cluster',
+    words:
+      'redis does not start as a replica with cluster-enabled yes: sentinels do not monitor a Redis Cluster',
   },
 ];
 
-/** Who says who may log in says it of replicas as well. */
+/** ACL settings, which also decide how replicas log in. */
 const USERS = /^(masteruser|aclfile|user .*)$/;
 
-/** All servers have these files, and each may be the primary at which the others log in. */
+/**
+ * All servers share these files, and any of them may become the primary that the others log in to.
+ */
 function foreignReplicas(settings: readonly FoundSetting[]): readonly Caveat[] {
   const [asked, told] = [lastOf(settings, 'requirepass'), lastOf(settings, 'masterauth')];
   const setting = told ?? asked;
   const isSame = (asked?.value ?? '') === (told?.value ?? '');
   if (setting === undefined || isSame || settings.some(({ name }) => USERS.test(name))) return [];
   const words =
-    'redis takes no replica of its own: in these files masterauth is not the password that requirepass asks for';
+    'redis replicas cannot log in to their primary: in these files masterauth does not match requirepass';
   return [{ setting, words, stops: true }];
 }
 
-/** All that COMMAND LIST of 7.0.15 names. */
+/** The output of COMMAND LIST in 7.0.15. */
 const COMMANDS = new Set(
   knownLines(import.meta.dirname, 'commands.txt').flatMap((line) => line.split(' ')),
 );
 
-/** Of a command that it does not have, or that a line above has renamed: loadServerConfigFromString, src/config.c. */
+/**
+ * Renames of a command that does not exist, or that an earlier line has renamed:
+ * loadServerConfigFromString, src/config.c.
+ */
 function renamedInVain(settings: readonly FoundSetting[]): readonly Caveat[] {
   const left = new Set(COMMANDS);
   return settings
@@ -62,23 +71,26 @@ function renamedInVain(settings: readonly FoundSetting[]): readonly Caveat[] {
     })
     .map((setting) => ({
       setting,
-      words: `redis does not start with ${setting.name}: it has no such command there`,
+      words: `redis does not start with ${setting.name}: the command does not exist or is already renamed`,
       stops: true,
     }));
 }
 
-/** Of Redis itself, in seconds. */
+/** Redis's defaults, in seconds. */
 const PING_PERIOD = '10';
 const TIMEOUT = '60';
 
-/** redis.conf of 7.0 warns of it: a primary that is silent for longer than its replicas wait loses them again and again. */
+/**
+ * If the primary pings less often than repl-timeout, its replicas disconnect repeatedly. The
+ * redis.conf of 7.0 warns about this.
+ */
 function quietReplicas(settings: readonly FoundSetting[]): readonly Caveat[] {
   const period = lastOf(settings, 'repl-ping-replica-period');
   const timeout = lastOf(settings, 'repl-timeout');
   const setting = period ?? timeout;
   const [pingS, waitS] = [period?.value ?? PING_PERIOD, timeout?.value ?? TIMEOUT];
   if (setting === undefined || !(Number(pingS) >= Number(waitS))) return [];
-  const words = `redis loses its replicas whenever nobody writes: they wait ${waitS} s (repl-timeout) for a ping that comes every ${pingS} s (repl-ping-replica-period)`;
+  const words = `redis loses its replicas whenever there are no writes: they wait ${waitS} s (repl-timeout) for a ping that comes every ${pingS} s (repl-ping-replica-period)`;
   return [{ setting, words }];
 }
 

@@ -6,13 +6,13 @@ import { classify } from './errors.ts';
 import { MASTER, REDIS_PORT, SENTINEL, SENTINEL_PORT } from './port.ts';
 
 /**
- * How clients find the primary. `sentinel`: they ask the sentinels, each time they connect, and stay
- * with what they found for as long as it serves, as most drivers do. `direct`: they try the servers
- * in their order, and go to the next one when they are refused.
+ * How clients find the primary. `sentinel`: they query the sentinels on every connect, and keep
+ * that connection while it works, as most drivers do. `direct`: they try the servers in order, and
+ * move to the next one when they are rejected.
  */
 export type ClientMode = 'sentinel' | 'direct';
 
-/** How one vocabulary's operations are carried out; rejects with the driver's errors. */
+/** Runs one operation of a data model. Rejects with the driver's errors. */
 export type Execute = (
   connection: Connection,
   operation: Operation,
@@ -20,10 +20,10 @@ export type Execute = (
 
 const BACK_OFF_MS = 100;
 
-/** A sentinel, or a primary that it names, which is silent for so long is given up. */
+/** The timeout for a sentinel, and for the primary that it reports. */
 const SILENT_MS = 400;
 
-/** A client of the group. */
+/** Opens a client of the Redis group. */
 export const openClient = (
   machines: readonly Machine[],
   { clock, lane, timeoutMs }: LaneOptions,
@@ -43,7 +43,7 @@ export const openClient = (
     },
   });
 
-/** Asks this machine's sentinel first, then the others. */
+/** Queries this machine's sentinel first, then the others. */
 const connectThroughSentinels = (
   first: Machine,
   machines: readonly Machine[],
@@ -93,7 +93,7 @@ function nameOf(address: string, machines: readonly Machine[]): string {
   return found.name;
 }
 
-/** Each lane prefers another sentinel. */
+/** Each client prefers a different sentinel. */
 const rotate = <T>(items: readonly T[], by: number): readonly T[] => {
   const start = by % items.length;
   return [...items.slice(start), ...items.slice(0, start)];

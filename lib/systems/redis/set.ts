@@ -9,8 +9,8 @@ const KEY = 'elements';
 const READ_WITHIN_MS = 10_000;
 
 /**
- * The set as a list: adding is RPUSH, reading is one LRANGE of all. A Redis set would swallow an
- * element that is written twice; in a list it is seen.
+ * The `set` data model, stored as a list: add is RPUSH, read is one LRANGE. A Redis set would hide
+ * an element that is written twice; a list shows it.
  */
 export const redisSet = (mode: ClientMode): Vocabulary => ({
   prepare: async () => undefined,

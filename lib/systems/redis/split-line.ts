@@ -7,8 +7,9 @@ const ESCAPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * The words of a line as Redis has them (sdssplitargs, src/sds.c): between blanks, or in quotes, where double
- * ones know escapes. Undefined where a quote does not end, or something follows its end.
+ * Splits a line into arguments as Redis does (sdssplitargs, src/sds.c): at whitespace, except
+ * inside quotes. Double quotes support escapes. Undefined if a quote is unterminated, or a closing
+ * quote is not followed by whitespace.
  */
 export function splitLine(line: string): readonly string[] | undefined {
   const words: string[] = [];

@@ -5,14 +5,14 @@ import { translateRedis } from './translate-redis.ts';
 
 const text = 'hz 1\ninclude /etc/redis/site.conf\nappendonly yes\n';
 
-/** What a run's machines read, in their order. */
+/** The settings that test machines read, in order. */
 function read(given: Texts): readonly string[] {
   const main = translateRedis(text, new Map(), given).text;
   const { settings } = readServerFiles(new Map([...given, ['redis.conf', main]]));
   return settings.map(({ name, value }) => `${name} ${value}`);
 }
 
-test('what is included is read in its place, and no other file is', () => {
+test('an included file is read at the include line, and other files are not read', () => {
   const given = new Map([
     ['included/etc/redis/site.conf', 'hz 2\nappendonly no'],
     ['included/etc/redis/other.conf', 'hz 3'],
@@ -22,14 +22,14 @@ test('what is included is read in its place, and no other file is', () => {
   expect(translateRedis(text, new Map(), given).changed).toEqual([]);
 });
 
-test('an include of what was not given is named', () => {
+test('an include of a file that was not provided is reported', () => {
   expect(read(new Map())).toEqual(['hz 1', 'appendonly yes']);
   expect(translateRedis(text, new Map(), new Map([['redis.conf', text]])).changed).toEqual([
     { line: 2, key: 'include', value: '/etc/redis/site.conf', becomes: 'not among these files' },
   ]);
 });
 
-test('an include with a remark behind it stays, for Redis to refuse', () => {
+test('an include with a trailing comment is kept, so that Redis rejects it', () => {
   const remarked = 'include /etc/redis/site.conf # ours';
   expect(translateRedis(remarked, new Map(), new Map()).text).toBe(remarked);
 });

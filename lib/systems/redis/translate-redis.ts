@@ -3,12 +3,12 @@ import { type ForAll, INCLUDED } from '../../core/file-kind.ts';
 import type { Texts } from '../../core/found-setting.ts';
 import { splitLine } from './split-line.ts';
 
-/** Where machines of a run have what files of a site include. */
+/** The folder on test machines for the files that the operator's files include. */
 const PLACE = `/etc/redis/${INCLUDED}/`;
 
 /**
- * Where a file includes others, it includes what was given of them. Modules are part of what a site decides, and no
- * machine has them.
+ * Adapts a redis.conf for a run. Includes are redirected to the files that were provided. Modules
+ * are reported as missing, because they affect behaviour and no test machine has them.
  */
 export function translateRedis(text: string, _own: Texts, given: Texts): ForAll {
   const lines = text.split('\n');
@@ -29,19 +29,22 @@ export function translateRedis(text: string, _own: Texts, given: Texts): ForAll 
   };
 }
 
-/** The paths that a site's file includes. */
+/** The paths that an operator's file includes. */
 export const includesIn = (text: string): readonly string[] =>
   directivesIn(text, 'include')
     .map(({ path }) => path)
     .filter((path) => !path.startsWith(PLACE));
 
-/** As a pattern, which may find nothing: without it Redis 7 would not start where the file was not given. */
+/**
+ * The translated path, as a glob, which may match nothing. With a plain path Redis 7 would not
+ * start if the file was not provided.
+ */
 const placeOf = (path: string): string =>
   `${PLACE}${posix.normalize(path).replace(/^\//, '')}`.replace(/^[^*?[]+$/, (plain) =>
     plain.replace(/.$/, '[$&]'),
   );
 
-/** A main file is read by itself. */
+/** Whether an included file was provided. A main file counts, because it is read anyway. */
 function isGiven(path: string, given: Texts): boolean {
   const place = placeOf(path).slice(PLACE.length);
   const name = path.split('/').at(-1) ?? '';
@@ -53,7 +56,7 @@ function isGiven(path: string, given: Texts): boolean {
 const directivesIn = (text: string, name: string) =>
   text.split('\n').flatMap((line, index) => {
     const [first = '', path = '', ...more] = splitLine(line) ?? [];
-    // Redis refuses an include of several words, and shall do so in a run.
+    // Redis rejects an include with several arguments. The line is kept, so that a run shows that.
     if (first.toLowerCase() !== name || (name === 'include' && more.length > 0)) return [];
     return [{ line: index + 1, path: [path, ...more].join(' ') }];
   });

@@ -7,7 +7,7 @@ const own = new Map([['sentinel.conf', 'sentinel monitor mymaster redis-1 6379 2
 const translated = (text: string) =>
   translateSentinel(text, own, new Map([['sentinel.conf', text]]));
 
-test('a primary of another name gets the one by which clients ask, and others are left out', () => {
+test('a primary is renamed to the name that clients use, and other primaries are left out', () => {
   const text = `port 26379
 sentinel monitor "shop"  10.0.0.1 6379 2
 SENTINEL down-after-milliseconds shop 3000
@@ -30,12 +30,12 @@ sentinel resolve-hostnames yes
   ]);
 });
 
-test('where one has that name, it is the one', () => {
+test('a primary that already has that name is the one that is kept', () => {
   const text = 'sentinel monitor x 10.0.0.2 6379 2\nsentinel monitor mymaster 10.0.0.1 6379 2\n';
   expect(translated(text).text).toBe('\nsentinel monitor mymaster redis-1 6379 2\n');
 });
 
-test('where the primary is, and what sentinels have learnt, is of a site; the quorum is not', () => {
+test('the primary’s address and the sentinels’ saved state are host-specific, but the quorum is not', () => {
   expect(translated('sentinel monitor os 10.0.0.2 6380 3\n').text).toBe(
     'sentinel monitor mymaster redis-1 6379 3\n',
   );
@@ -51,7 +51,7 @@ test('where the primary is, and what sentinels have learnt, is of a site; the qu
   );
 });
 
-test('what a sentinel’s machine and unit made it write down is of a site', () => {
+test('settings that a sentinel wrote because of its machine and systemd unit are host-specific', () => {
   const kind = redisFiles.find(({ program }) => program === 'sentinel');
   const lines = 'port 26379\ndir "/tmp"\nsupervised systemd\nmaxclients 4064\nmaxclients 100\n';
   const all = `${lines}user default on nopass sanitize-payload ~* &* +@all\npidfile "/run/x.pid"\n`;
@@ -61,7 +61,7 @@ test('what a sentinel’s machine and unit made it write down is of a site', () 
   ]);
 });
 
-test('what is said of a primary that nobody watches stays, as Sentinel does not start with it', () => {
+test('settings for an unmonitored primary are kept, because Sentinel does not start with them', () => {
   const line = 'sentinel down-after-milliseconds master 5000\n';
   expect(translated(`sentinel monitor mymaster redis-1 6379 2\n${line}`).text).toContain(line);
 });

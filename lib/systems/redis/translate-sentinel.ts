@@ -5,20 +5,22 @@ import { readSentinelFiles } from './read-directives.ts';
 import { translateRedis } from './translate-redis.ts';
 
 /**
- * Clients ask for one primary, by the name that it has here; what is said of others is left out: they are not here.
- * Its address is a site's, and another one after each failover.
+ * Adapts a sentinel.conf for a run. One primary is renamed to the name that clients use, and the
+ * settings of other primaries are removed. Its address is replaced, because it is host-specific and
+ * changes with each failover.
  */
 export function translateSentinel(said: string, own: Texts, given: Texts): ForAll {
   const { text, ...rest } = translateRedis(said, own, given);
   const settings = settingsIn(text);
   const watched = settings.filter(isMonitor);
-  // Another file may say who is watched.
+  // The monitor line may be in another file.
   const all = [...given.values()].flatMap(settingsIn).filter(isMonitor);
   const first = all.find(({ section }) => section === MASTER) ?? all[0];
   if (first === undefined) return { text, ...rest };
   const ours = readSentinelFiles(own).settings.find(isMonitor);
   const lines = text.split('\n');
-  // What is said of a primary that nobody watches stays: Sentinel does not start with it.
+  // Settings for a primary that is not monitored are kept, because Sentinel does not start with
+  // them.
   for (const { line, section } of settings.filter((one) => isWatched(one, all))) {
     lines[line - 1] = section === first.section ? renamed(lines[line - 1] ?? '') : '';
   }
@@ -49,6 +51,6 @@ function partsOf({ value }: FoundSetting) {
   return { address: `${host} ${port}`, quorum: quorum.join(' ') };
 }
 
-/** `sentinel <option> <name> ...`, with any blanks and quotes. */
+/** Renames the primary in `sentinel <option> <name> ...`, with any whitespace and quotes. */
 const renamed = (line: string): string =>
   line.replace(/^(\s*\S+\s+\S+\s+)("[^"]*"|'[^']*'|\S+)/, `$1${MASTER}`);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FileKind } from '../../core/file-kind.ts';
 import { redisFiles } from './files.ts';
 
-/** What a program makes of the one setting of a line, or nothing where it takes it as it is. */
+/** How a program treats the setting in a line; undefined if it accepts the value unchanged. */
 function outcomeOf(file: string, line: string) {
   const { read, values }: Partial<FileKind> =
     redisFiles.find(({ inFolder }) => inFolder.test(file)) ?? {};
@@ -12,7 +12,7 @@ function outcomeOf(file: string, line: string) {
   return kind === undefined || kind.takes.test(setting.value) ? undefined : kind.otherwise(setting);
 }
 
-// Each was given to redis-server 7.0.15.
+// Each case was checked with redis-server 7.0.15.
 test.each([
   ['io-threads 256', 'io-threads 128'],
   ['databases 0', 'databases 1'],
@@ -35,18 +35,18 @@ test.each([
   ['appendfilename /data/a.aof', 'appendfilename a.aof'],
   ['dbfilename data/a.rdb', 'dbfilename a.rdb'],
   ['unixsocketperm 888', 'unixsocketperm 0770'],
-])('a server refuses %s, and takes %s', (refused, taken) => {
+])('a server rejects %s, and accepts %s', (refused, taken) => {
   expect(outcomeOf('redis.conf', refused)).toBe('refused');
   expect(outcomeOf('redis.conf', taken)).toBeUndefined();
 });
 
-// What ends each of them is where it listens: listenToPort, src/server.c.
+// Each of these fails when the server starts to listen: listenToPort, src/server.c.
 test.each([
   ['bind 10.0.0.1, 127.0.0.1', 'bind 10.0.0.1 127.0.0.1'],
   ['bind 10.0.0.1:6379', 'bind -::1 fe80::1%eth0'],
   ['bind 10.0.0.300', 'bind redis-1.example.org localhost'],
   ['bind 10.0.0.0/24', 'bind * -::*'],
-])('a server can not listen with %s, and can with %s', (refused, taken) => {
+])('a server cannot listen with %s, and can with %s', (refused, taken) => {
   expect(outcomeOf('redis.conf', refused)).toBe('refused');
   expect(outcomeOf('sentinel.conf', refused)).toBe('refused');
   expect(outcomeOf('redis.conf', taken)).toBeUndefined();
@@ -61,7 +61,7 @@ test.each([
   expect(outcomeOf('sentinel.conf', `sentinel monitor mymaster ${value}`)).toEqual(outcome);
 });
 
-test('a sentinel takes the values that a server does', () => {
+test('a sentinel accepts the same values as a server', () => {
   expect(outcomeOf('sentinel.conf', 'protected-mode maybe')).toBe('refused');
   expect(outcomeOf('sentinel.conf', 'sentinel resolve-hostnames maybe')).toBe('refused');
   expect(outcomeOf('sentinel.conf', 'sentinel resolve-hostnames yes')).toBeUndefined();

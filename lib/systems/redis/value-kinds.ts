@@ -4,20 +4,20 @@ import { directives, kindOf } from './directives.ts';
 
 type Values = Pick<ValueKind, 'takes' | 'expected'>;
 
-/** Kinds of directives.txt that are neither words nor limits. */
+/** The value types in directives.txt that are neither keywords nor ranges. */
 const NAMED: Readonly<Record<string, Values>> = {
   addresses: {
     takes: eachWord({ test: isBindAddress }),
-    expected: 'addresses with nothing but blanks between them',
+    expected: 'addresses separated only by spaces',
   },
   'yes|no': { takes: /^(yes|no)$/i, expected: 'yes or no' },
   'bytes-or-percent': {
     takes: /^(\d+|(\d|[1-9]\d|100)%)$/,
-    expected: 'bytes, a size like 100mb, or a part like 10%',
+    expected: 'bytes, a size like 100mb, or a percentage like 10%',
   },
-  events: { takes: /^[Ag$lshzxeKEtmdn]*$/, expected: 'letters of Ag$lshzxeKEtmdn' },
+  events: { takes: /^[Ag$lshzxeKEtmdn]*$/, expected: 'letters from Ag$lshzxeKEtmdn' },
   filename: { takes: /^[^/]+$/, expected: 'a name without a path' },
-  id: { takes: /^.{40}$/, expected: 'the 40 letters that a sentinel has given itself' },
+  id: { takes: /^.{40}$/, expected: 'the 40-character id that the sentinel generated' },
   limits: { takes: /^\d+ \d+ \+?\d+$/, expected: 'two sizes like 256mb, and seconds' },
   octal: { takes: /^0*[0-7]{1,3}$/, expected: 'permissions like 700' },
   percentiles: {
@@ -26,15 +26,21 @@ const NAMED: Readonly<Record<string, Values>> = {
   },
   snapshots: {
     takes: /^\+?0*[1-9]\d* \+?\d+$/,
-    expected: 'seconds from 1 on, and a number of changes',
+    expected: 'a number of seconds (at least 1) and a number of changes',
   },
 };
 
-/** Redis ends with "FATAL CONFIG FILE ERROR" at the first value that it does not take (src/config.c). */
+/**
+ * Valid values. Redis exits with "FATAL CONFIG FILE ERROR" at the first invalid one (src/config.c).
+ */
 export const redisValues: readonly ValueKind[] = [
   {
     isOf: (name) => /^client-output-buffer-limit (?!(normal|replica|pubsub)$)/.test(name),
-    ...{ takes: /^(?!)/, expected: 'normal, replica or pubsub before them', otherwise: refused },
+    ...{
+      takes: /^(?!)/,
+      expected: 'normal, replica or pubsub before the limits',
+      otherwise: refused,
+    },
   },
   ...[...new Set([...directives.values()].map(({ kind }) => kind))]
     .filter((kind) => kind !== 'text')
@@ -72,7 +78,10 @@ const LAST_PORT = 65_535;
 /** `<address> <port> <quorum>` */
 const MONITOR = /^\S+ (\d+) 0*[1-9]\d*$/;
 
-/** Sentinel reads numbers with atoi, and ends where a time is not above 0 (src/sentinel.c). */
+/**
+ * Valid values for Sentinel. It parses numbers with atoi, and exits if a time is not above 0
+ * (src/sentinel.c).
+ */
 export const sentinelValues: readonly ValueKind[] = [
   {
     isOf: (name) => name === 'sentinel monitor',
@@ -94,6 +103,6 @@ export const sentinelValues: readonly ValueKind[] = [
       return number <= 0 && isTime ? 'refused' : { takes: `${number}` };
     },
   },
-  // What it reads as a server does.
+  // The directives that it shares with the server.
   ...redisValues,
 ];

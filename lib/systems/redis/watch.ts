@@ -8,12 +8,15 @@ import { askSentinel, opinionOf } from './opinion.ts';
 import { REDIS_PORT, SENTINEL_PORT } from './port.ts';
 import { hasSentinel } from './session.ts';
 
-/** A server or sentinel that has not answered within this counts as unreachable. */
+/** A server or sentinel that does not respond within this time counts as unreachable. */
 const ANSWER_WITHIN_MS = 500;
-/** Less, so that no connection is still being made when an answer is given up. */
+/** Shorter, so that no connection attempt is still pending when a poll times out. */
 const CONNECT_WITHIN_MS = 400;
 
-/** Watches the server and, where there is one, the sentinel of a machine: each says who is primary. */
+/**
+ * Polls a machine's server and, if it has one, its sentinel. Each reports which server is the
+ * primary.
+ */
 export function watchRedis(machine: Machine, all: readonly Machine[]): Watcher {
   const server = poll(machine.address, REDIS_PORT, askServer);
   const sentinel = hasSentinel(machine)
@@ -34,12 +37,12 @@ export function watchRedis(machine: Machine, all: readonly Machine[]): Watcher {
 }
 
 interface Poll<T> {
-  /** Undefined where there was no answer in time. */
+  /** Undefined if there was no response in time. */
   ask(): Promise<T | undefined>;
   drop(): void;
 }
 
-/** Asks over a connection of its own, which is made anew when it is lost or silent. */
+/** Polls over a dedicated connection, which is reopened after an error or a timeout. */
 function poll<T>(
   address: string,
   port: number,

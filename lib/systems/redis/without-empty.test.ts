@@ -4,9 +4,9 @@ import { readServerFiles } from './read-directives.ts';
 const said = (text: string) =>
   readServerFiles(new Map([['redis.conf', text]])).settings.map(({ value }) => value);
 
-test('what is empty by default says nothing, unless it takes something back', () => {
+test('a setting that is empty by default is dropped, unless it resets an earlier value', () => {
   expect(said('notify-keyspace-events ""')).toEqual([]);
   expect(said('notify-keyspace-events Ex\nnotify-keyspace-events ""')).toEqual(['Ex', '']);
-  // It takes back the product's own.
+  // This resets Redis's default.
   expect(said('save ""')).toEqual(['']);
 });

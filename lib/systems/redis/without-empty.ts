@@ -1,9 +1,12 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 
-/** Empty by default, and the operator's. */
+/** Settings that are empty by default, and are not host-specific. */
 const EMPTY = /^(notify-keyspace-events|\w+_cpulist)$/;
 
-/** `notify-keyspace-events ""`, as the example file has it, says nothing, unless it takes back what was said before. */
+/**
+ * Drops empty settings such as `notify-keyspace-events ""` from the example file. They have no
+ * effect unless they reset an earlier value.
+ */
 export const withoutEmpty = (settings: readonly FoundSetting[]): readonly FoundSetting[] =>
   settings.filter(
     ({ name, value }, index) =>

@@ -1,27 +1,29 @@
 import { directives } from './directives.ts';
 
-/** What stands behind the name of a directive. */
+/** A directive with its arguments. */
 export interface Line {
-  /** By which Redis knows it. */
+  /** The canonical name. */
   readonly name: string;
   readonly written: string;
   readonly words: readonly string[];
 }
 
-/** Why Redis does not take so many words; undefined where it does, and of a name that it does not know. */
+/**
+ * Why Redis rejects this number of arguments; undefined if it is valid or the directive is unknown.
+ */
 export function miscounted({ name, written, words }: Line): string | undefined {
   if (/[=:]/.test(written) || /^[=:]$/.test(words[0] ?? '')) {
-    return 'nothing but blanks stands between a name and its value';
+    return 'expected only spaces between a name and its value';
   }
   const { count } = directives.get(name) ?? {};
   if (count === undefined) return undefined;
   const isRemarked = words.slice(1).some((word) => word.startsWith('#') && !HASH.test(word));
   if (fits(words.length, count) && !(isRemarked && /[*+]$/.test(count))) return undefined;
   const said = `${written} takes ${inWords(count)}, found ${words.length}`;
-  return isRemarked ? `a # behind a value begins no comment: ${said}` : said;
+  return isRemarked ? `a # after a value does not start a comment: ${said}` : said;
 }
 
-/** A password of a user, as ACL files have it. */
+/** A user's password hash, as in ACL files. */
 const HASH = /^#[0-9a-f]{64}$/;
 
 const COUNT = /^(\d+)(?:-(\d+)|([*+]))?$/;
@@ -33,8 +35,8 @@ function fits(found: number, count: string): boolean {
 }
 
 function inWords(count: string): string {
-  if (count === '2*') return 'pairs of words';
-  if (count.endsWith('*')) return `words in groups of ${count.slice(0, -1)}`;
-  if (count.endsWith('+')) return 'each word for a value';
-  return count === '1' ? '1 word' : `${count.replace('-', ' to ')} words`;
+  if (count === '2*') return 'pairs of arguments';
+  if (count.endsWith('*')) return `arguments in groups of ${count.slice(0, -1)}`;
+  if (count.endsWith('+')) return 'every word as a value';
+  return count === '1' ? '1 argument' : `${count.replace('-', ' to ')} arguments`;
 }

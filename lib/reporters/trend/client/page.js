@@ -1,4 +1,7 @@
-/** What moves on the page over many runs: filters, links into closed details, keys. */
+/**
+ * The interactive parts of the trend page: filters, links into collapsed details, keyboard
+ * shortcuts.
+ */
 {
   const rows = [
     .../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.matrix .row')),
@@ -42,7 +45,7 @@
     });
   }
 
-  /** What an address points to is of no use while it is closed. */
+  /** Expands the details element that the URL fragment points to. */
   const openTarget = () => {
     const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
     const closed = target?.closest('details');
@@ -54,7 +57,7 @@
   openTarget();
 
   for (const link of document.querySelectorAll('a[href^="#"]')) {
-    // The second click on one link changes no hash.
+    // A second click on the same link does not fire hashchange.
     link.addEventListener('click', () => setTimeout(openTarget));
   }
 
