@@ -24,7 +24,7 @@ test('unparsable lines are reported in one warning, with the reasons', () => {
   expect(more).toEqual([]);
   expect(found).toMatchObject({
     where: expect.stringMatching(/^galera\/a.cnf line 1, galera\/a.cnf line 2/),
-    words: expect.stringContaining('an option without a group above it'),
+    words: expect.stringContaining('an option before the first [group]'),
     unread: 'galera',
   });
   expect(of('galera/a.cnf', '[mysqld]\nport = 3306')).toEqual([]);

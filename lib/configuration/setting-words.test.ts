@@ -9,7 +9,7 @@ test('a disabled command is distinguished from a renamed one, whose new name is 
   const changed = shownSettings(changedSettings(read(before), read(after)));
   expect(changed.map(changeWords)).toEqual([
     'renamed -> renamed (a different value)',
-    'not set -> gone',
+    'not set -> disabled',
   ]);
 });
 

@@ -65,8 +65,22 @@ const primary = role('primary');
 
 test.each<[string, Topology, FaultSpec, Target, string, number]>([
   ['a Galera node dies', galera(), killed, one(), 'a node that dies', predictGaleraLoss().maxMs],
-  ['one is silent', galera(), silent, one(), 'a node that is silent', predictGaleraSilence().maxMs],
-  ['one is cut off', galera(), cut, one(), 'a node that is silent', predictGaleraSilence().maxMs],
+  [
+    'one is silent',
+    galera(),
+    silent,
+    one(),
+    'a node that stops responding',
+    predictGaleraSilence().maxMs,
+  ],
+  [
+    'one is cut off',
+    galera(),
+    cut,
+    one(),
+    'a node that stops responding',
+    predictGaleraSilence().maxMs,
+  ],
   [
     'one leaves',
     galera(),
@@ -192,7 +206,11 @@ test('a queue without a type is unavailable for as long as one of the configured
 
 test('a silent node that returns before detection causes an outage no longer than the fault', () => {
   expect(predicted(galera(), pause({ lasts: seconds(2) }), one())).toEqual([
-    { system: 'galera', of: 'a node that is silent: healed before it is detected', maxMs: 2_000 },
+    {
+      system: 'galera',
+      of: 'a node that stops responding: healed before it is detected',
+      maxMs: 2_000,
+    },
   ]);
 });
 
@@ -242,7 +260,7 @@ describe('Galera nodes that do not save the primary component', () => {
 test('losing a controller affects every system, and the role is known only in the targeted system', () => {
   const found = predicted(controlPlane(), silent, role('primary', { of: 'edge' }));
   expect(found.map(({ system, of }) => [system, of])).toEqual([
-    ['galera', 'a node that is silent'],
+    ['galera', 'a node that stops responding'],
     ['rabbitmq', 'the queue’s leader, if it is that one'],
     ['redis', 'the primary, if it is that one'],
     ['keystone', 'a machine with its dependencies, if it is that one'],

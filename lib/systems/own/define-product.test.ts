@@ -61,7 +61,7 @@ test('all errors in a definition are reported at once, before anything is starte
     'vocabularies.set.execute: expected a function',
     /vocabularies: expected a data model \(bank, .*register.*\), found sets/,
     'data.0: expected the absolute path of a folder in the image, found "var/lib/mine"',
-    'survives.workloads: expected what is asked meanwhile, found nothing',
+    'survives.workloads: expected a list of workloads, found nothing',
   ]) {
     expect(define).toThrow(words);
   }
