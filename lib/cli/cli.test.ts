@@ -330,6 +330,38 @@ test.each([
   expect(stdout).toContain('Examples:');
 });
 
+test('--help groups the commands by task, each on one line of at most 100 columns', async () => {
+  const { stdout } = await blackstart(['--help']);
+  const sections = stdout.split('\n\n').map((section) => section.split('\n'));
+  const headings = sections.map(([heading]) => heading);
+  const groups = sections.slice(headings.indexOf('Options:') + 1, headings.indexOf('Examples:'));
+  // The rest of a wrapped summary starts with more spaces, and so has no name.
+  const nameIn = (line: string) => /^ {2}(\S+) {2,}\S/.exec(line)?.[1] ?? 'wrapped';
+  expect(groups.map(([heading, ...lines]) => [heading, lines.map(nameIn).join(' ')])).toEqual([
+    ['Run scenarios:', 'list run scenario'],
+    ['Check a configuration:', 'gate advise'],
+    ['Inject faults by hand:', 'up attach status fault heal load shell logs capture down'],
+    ['Find and reproduce failures:', 'explore shrink sweep replay'],
+    ['Work with results:', 'report judge trend bundle'],
+    ['Set up and maintain:', 'doctor prepare clean mcp completion help'],
+  ]);
+  expect(sections.flat().filter((line) => line.length > 100)).toEqual([]);
+});
+
+test('list groups scenarios by system, and keeps the given order in JSON', async () => {
+  const names = ['rabbitmq-mirrored', 'galera-kill', 'control-plane-power', 'rabbitmq-4-quorum'];
+  const { stdout } = await blackstart(['list', ...names]);
+  const withoutTitles = stdout.replaceAll(/^( {2}\S+) {2,}\S.*$/gm, '$1');
+  expect(withoutTitles.split('\n\n')).toEqual([
+    'control-plane:\n  control-plane-power',
+    'galera:\n  galera-kill',
+    'rabbitmq:\n  rabbitmq-mirrored\n  rabbitmq-4-quorum',
+    'Run one with: blackstart run <name>\n',
+  ]);
+  const json = await blackstart(['list', ...names, '--json']);
+  expect(JSON.parse(json.stdout)).toMatchObject(names.map((name) => ({ name })));
+});
+
 test('list shows every scenario with its faults', async () => {
   const { status, stdout } = await blackstart(['list', '--json']);
   expect(status).toBe(0);

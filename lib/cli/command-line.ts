@@ -10,6 +10,8 @@ const USAGE = 64;
 const ERROR = 3;
 /** The maximum length of a message line. Any path fits, but the content of a file may be cut. */
 const LONGEST = 5_000;
+/** The width of the top-level help if it is not printed to a terminal. */
+const HELP_COLUMNS = 100;
 
 /** Runs a command line and returns its exit code. */
 export async function commandLine(argv: readonly string[]): Promise<number> {
@@ -23,6 +25,10 @@ export async function commandLine(argv: readonly string[]): Promise<number> {
     )
     .addHelpText('after', EXAMPLES)
     .showHelpAfterError('(blackstart --help shows the commands and examples)')
+    .configureOutput({
+      getOutHelpWidth: () => process.stdout.columns || HELP_COLUMNS,
+      getErrHelpWidth: () => process.stderr.columns || HELP_COLUMNS,
+    })
     .configureHelp({ subcommandTerm: (command) => command.name() });
   try {
     await loadOwnProducts(process.cwd());

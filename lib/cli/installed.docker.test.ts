@@ -197,7 +197,7 @@ test(
   () => {
     expect(demand('npx', ['blackstart', 'list'])).toContain('galera-kill');
     const own = demand('npx', ['blackstart', 'list', '--suites', 'suites']);
-    expect(own).toMatch(/^mine {2}A scenario of my own/);
+    expect(own).toMatch(/^ledger:\n {2}mine {2}A scenario of my own/);
     expect(run('npx', ['blackstart', 'judge', 'slow.jsonl']).status).toBe(1);
   },
   ANSWERS_WITHIN_MS,

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import type { Scenario } from '../core/scenario.ts';
 import { shortLine } from '../core/short-line.ts';
 import { namedScenarios } from '../harness/named-scenarios.ts';
 
@@ -7,7 +8,7 @@ interface ListFlags {
   readonly json?: true;
 }
 
-/** `blackstart list`: lists the available scenarios. */
+/** `blackstart list`: lists the available scenarios, grouped by system. */
 export function listCommand(): Command {
   return new Command('list')
     .argument(
@@ -30,13 +31,28 @@ export function listCommand(): Command {
         console.log(JSON.stringify(values, null, 2));
         return;
       }
-      const width = Math.max(...scenarios.map(({ name }) => name.length));
-      for (const { name, title } of scenarios) {
-        console.log(`${name.padEnd(width)}  ${shortLine(title)}`);
-      }
+      for (const line of groupedLines(scenarios)) console.log(line);
       const isOfFiles = scenarios.some(({ file }) => file !== undefined);
-      console.log(`\nRun one with: blackstart run ${isOfFiles ? '<file>' : '<name>'}`);
+      console.log(`Run one with: blackstart run ${isOfFiles ? '<file>' : '<name>'}`);
     });
+}
+
+/** The scenarios under one heading for each system, in alphabetical order of the headings. */
+function groupedLines(scenarios: readonly Scenario[]): readonly string[] {
+  const width = Math.max(...scenarios.map(({ name }) => name.length));
+  return [...Map.groupBy(scenarios, systemOf)]
+    .toSorted(([one], [other]) => one.localeCompare(other, 'en'))
+    .flatMap(([system, own]) => [
+      `${shortLine(system)}:`,
+      ...own.map(({ name, title }) => `  ${name.padEnd(width)}  ${shortLine(title)}`),
+      '',
+    ]);
+}
+
+/** The system that a scenario tests. A topology of several systems is listed under its own name. */
+function systemOf({ topology }: Scenario): string {
+  const [only, ...others] = topology.systems;
+  return only !== undefined && others.length === 0 ? only.name : topology.name;
 }
 
 const EXAMPLES = `
