@@ -2,23 +2,23 @@ import { cephBlackout, cephBridge, cephCrash, cephCuts, cephSilence } from './ce
 import { fails, passes, test } from './support/claims.ts';
 
 test(
-  'nothing costs nothing, and what dies what monitors need to agree on it, and no object',
+  'a dead process causes downtime only until the monitors agree, and no object is lost',
   passes(cephCrash),
 );
 
-test('what is silent costs the grace of heartbeats, and no object', passes(cephSilence));
+test(
+  'a silent OSD causes downtime for the heartbeat grace period, and no object is lost',
+  passes(cephSilence),
+);
 
 test(
-  'clients that are cut off with one machine wait, and so do they for one that hears nobody',
+  'clients wait while they are partitioned with one machine, or a machine receives no packets',
   passes(cephCuts),
 );
 
-test(
-  'with fewer copies than min_size, or none, objects wait and none is lost',
-  passes(cephBlackout),
-);
+test('with fewer copies than min_size, requests wait and no object is lost', passes(cephBlackout));
 
 test(
-  'two machines that don’t hear each other stop writes for as long as that lasts',
+  'a partition between two of three machines blocks writes for as long as it lasts',
   fails(cephBridge, ['rto.all']),
 );

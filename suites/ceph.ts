@@ -31,7 +31,7 @@ import {
 } from '../lib/index.ts';
 
 const load = objects({ ratePerSecond: 50 });
-/** A block device beside the objects: every write is flushed before it counts. */
+/** A block device workload. A write counts only after it has been flushed. */
 const disk = block({ ratePerSecond: 20 });
 const soundData = [nothingLost, nothingCorrupt, noPhantoms, nothingDiverged, twoPrimaries.never];
 
@@ -39,19 +39,21 @@ const osdKilled = predictCephLoss('osd-killed').maxMs;
 const machineKilled = predictCephLoss('machine-killed').maxMs;
 const silent = predictCephLoss('machine-silent').maxMs;
 
-/** An OSD that starts is up, has peered and is clean within this. */
+/** A starting OSD is up, peered and clean within this time. */
 const backWithinMs = seconds(20);
 
 /**
- * What dies is refused, and that is quick: an OSD alone costs two changes of the map, killed or
- * stopped. With a machine a monitor dies, and the others first wait for its lease.
+ * A dead process refuses connections, so it is detected quickly. Losing one OSD costs two OSD map
+ * changes, whether it is killed or stopped. Losing a machine also kills a monitor, and the others
+ * first wait for its lease.
  *
- * An OSD that returns changes the map again, and costs no more than its loss. Either may be over
- * within the deadline, so what is bounded is every outage, not the time until the last is over.
+ * A returning OSD changes the map again, which costs no more than its loss. Either outage may end
+ * within the deadline, so the limit applies to each outage, not to the time until the last one
+ * ends.
  */
 export const cephCrash = chaos('ceph-crash', {
   title:
-    'Nothing happens to a Ceph cluster; an OSD is killed, another one stopped, the leader’s machine killed',
+    'After a no-fault control, one OSD is killed, another is stopped, and the leading monitor’s machine is killed',
   topology: ceph(),
   workloads: [load, disk],
   schedule: [
@@ -74,9 +76,10 @@ export const cephCrash = chaos('ceph-crash', {
   ],
 });
 
-/** What is silent is only gone after osd_heartbeat_grace, whatever made it silent. */
+/** A silent OSD is marked down only after osd_heartbeat_grace, whatever the cause. */
 export const cephSilence = chaos('ceph-silence', {
-  title: 'An OSD hangs for 3 s and then for 18 s, the leader loses power, a machine is cut off',
+  title:
+    'An OSD hangs for 3 s and then for 18 s, the leading monitor loses power, and a machine is partitioned',
   topology: ceph(),
   workloads: [load],
   schedule: [
@@ -86,7 +89,7 @@ export const cephSilence = chaos('ceph-silence', {
     afterRecovery(partition({ lasts: seconds(18) }), role('replica')),
   ],
   expect: [
-    // Shorter than the grace: nobody is marked down, and it serves when it wakes up.
+    // Shorter than the grace period: the OSD is not marked down, and serves again when it resumes.
     ofBlow(1, rto.all.atMost(seconds(3) + osdKilled)),
     ofBlow(2, rto.all.atMost(silent)),
     ofBlow(3, rto.all.atMost(silent)),
@@ -97,11 +100,12 @@ export const cephSilence = chaos('ceph-silence', {
 });
 
 /**
- * Clients that are cut off together with one machine are served by nobody: it has one copy, and may
- * not acknowledge alone. Who hears nobody, and is heard, is gone like who is silent.
+ * Clients that are partitioned with one machine are not served: it has one copy, and may not
+ * acknowledge alone. A machine that can send but not receive is marked down like a silent one.
  */
 export const cephCuts = chaos('ceph-cuts', {
-  title: 'A Ceph machine is cut off with all clients for 8 s, then one hears nobody for 18 s',
+  title:
+    'A Ceph machine is partitioned with all clients for 8 s, then one receives no packets for 18 s',
   topology: ceph(),
   workloads: [load],
   schedule: [
@@ -119,7 +123,8 @@ export const cephCuts = chaos('ceph-cuts', {
 
 /** With fewer copies than min_size nothing is served, and so nothing can be lost. */
 export const cephBlackout = chaos('ceph-blackout', {
-  title: 'Two OSDs of three die, all machines lose power, OSDs and monitors are restarted in turn',
+  title:
+    'Two of three OSDs are killed, all machines lose power, and OSDs and monitors are restarted in turn',
   topology: ceph({ size: 3, minSize: 2 }),
   workloads: [load, disk],
   schedule: [
@@ -132,18 +137,19 @@ export const cephBlackout = chaos('ceph-blackout', {
     ofBlow(1, rto.all.atMost(seconds(8) + backWithinMs)),
     ofBlow(2, rto.all.atMost(seconds(3) + backWithinMs)),
     ofBlow(3, rto.all.atMost(backWithinMs)),
-    // Who knows the map needs no monitor.
+    // A client that has the map needs no monitor.
     ofBlow(4, rto.all.atMost(0)),
     ...soundData,
   ],
 });
 
 /**
- * Known to be bad: two OSDs that don't hear each other have one reporter each, and two are wanted.
- * Nobody is put down, and writes wait for as long as the cut lasts.
+ * Expected to fail. Two OSDs that cannot reach each other have one failure reporter each, and two
+ * are required. Neither is marked down, so writes block for as long as the partition lasts.
  */
 export const cephBridge = chaos('ceph-bridge', {
-  title: 'Two of three Ceph machines don’t hear each other, the third hears both, for 20 s',
+  title:
+    'Two of three Ceph machines are partitioned from each other for 20 s, while the third reaches both',
   topology: ceph(),
   workloads: [load],
   schedule: [at(0, partition({ lasts: seconds(20), shape: 'bridge' }), cephNodes())],

@@ -3,7 +3,7 @@ import { openstackUnfenced } from './compute-host.ts';
 import { fails, test } from './support/claims.ts';
 
 test(
-  'servers of a host that is evacuated without a fence run twice, until its nova-compute is restarted',
+  'the servers of a host that is evacuated without fencing run twice, until its nova-compute is restarted',
   fails(openstackUnfenced, ['two-copies']),
   ({ verdict }) => {
     const notes = verdict.judgements.map(({ finding }) => finding.note);

@@ -14,10 +14,11 @@ import {
 const host = named('compute-1');
 
 /**
- * Ground truth: Nova believes whoever says that a host is down, and its guests run on. It must be red.
+ * Expected to fail. Nova trusts a report that a host is down, while the host's guests keep running.
  */
 export const openstackUnfenced = chaos('openstack-unfenced', {
-  title: 'A compute host is cut off and evacuated, comes back, and has its nova-compute restarted',
+  title:
+    'A compute host is partitioned and evacuated, comes back, and has its nova-compute restarted',
   topology: controlPlane({ services: 'all', profile: 'hardened', instanceHa: 'evacuate' }),
   workloads: [guests({ name: 'local' }), guests({ name: 'volume', disk: 'volume' })],
   schedule: [

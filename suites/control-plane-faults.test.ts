@@ -31,7 +31,7 @@ test(
 );
 
 test(
-  'a controller that is cut off from its peers takes the virtual IPs too, and nothing is lost',
+  'a controller that is partitioned from its peers takes the virtual IPs too, and nothing is lost',
   fails(controlPlaneIsolated, ['two-primaries']),
   onlyVrrpSplits,
 );

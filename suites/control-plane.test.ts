@@ -8,11 +8,11 @@ import {
 import { fails, passes, test } from './support/claims.ts';
 
 test(
-  'the controller that holds the addresses loses power: every service is back as predicted, and has lost nothing',
+  'after the controller with the virtual IPs loses power, every service recovers as predicted and loses nothing',
   passes(controlPlanePower),
 );
 
-/** When those writes of Redis were acknowledged that are lost, ms. */
+/** The times (ms) at which the lost Redis writes were acknowledged. */
 const lostOfRedis = ({ history, measurements }: Report): readonly number[] =>
   measurements
     .filter(({ measure }) => measure.name === 'rpo')
@@ -21,7 +21,7 @@ const lostOfRedis = ({ history, measurements }: Report): readonly number[] =>
     .flatMap(({ evidence }) => evidence.map((position) => history.events.at(position)))
     .flatMap((event) => (event?.type === 'ok' ? [event.t] : []));
 
-/** When sentinels first began to replace the primary after the power had failed, ms; Infinity if they did not. */
+/** The time (ms) of the first Sentinel failover after the power cut. Infinity if there was none. */
 function replacedAt({ history }: Report): number {
   const [blow] = history.events.of('injected');
   const begun = history.events
@@ -31,10 +31,10 @@ function replacedAt({ history }: Report): number {
 }
 
 /**
- * Sentinels that are back before the primary's controller may replace it just when it is back, too, and what it
- * acknowledges before it hears of that is lost: met by chance, and Redis' doing (docs/systems/control-plane.md). Such
- * a run is skipped with that reason; a write that was acknowledged before the power failed, one of anybody else's,
- * or any other doubt still fails.
+ * Skips a run that hit a known Redis race (docs/systems/control-plane.md). Sentinels that return
+ * before the primary's controller may replace the primary just as it returns. The writes that it
+ * acknowledges before it learns of that are lost. The run still fails if a write from before the
+ * power cut is lost, if another service loses one, or if the run is inconclusive.
  */
 function sentinelReplacedOneThatWasBack(report: Report, { skip }: TestContext): boolean {
   const { kind, doubts, judgements } = report.verdict;
@@ -51,7 +51,7 @@ function sentinelReplacedOneThatWasBack(report: Report, { skip }: TestContext): 
   expect(others, words).toEqual([]);
   expect(Math.min(...lost), words).toBeGreaterThan(replacedAt(report));
   return skip(
-    'Sentinel replaced a Redis primary that was just back: docs/systems/control-plane.md',
+    'Sentinel replaced a Redis primary that had just returned: docs/systems/control-plane.md',
   );
 }
 
@@ -60,7 +60,7 @@ test(
   passes(controlPlaneBlackStart, { unless: sentinelReplacedOneThatWasBack }),
 );
 
-/** Chance decides what else goes wrong. Rows of the database must be among what is lost. */
+/** Other failures vary from run to run. The lost writes must include database rows. */
 function moreGoesWrong(report: Report): boolean {
   const lost = report.verdict.judgements.filter(
     ({ measure, verdict }) => measure.name === 'lost-writes' && verdict === 'fail',
@@ -71,6 +71,6 @@ function moreGoesWrong(report: Report): boolean {
 }
 
 test(
-  'the same by Kolla-Ansible, flushed once a second: acknowledged rows of the database are lost',
+  'a Kolla-Ansible control plane that flushes once a second loses acknowledged rows in a black start',
   fails(controlPlaneKollaBlackStart, ['lost-writes'], { unless: moreGoesWrong }),
 );

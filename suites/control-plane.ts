@@ -39,7 +39,7 @@ import {
   twoPrimaries,
 } from '../lib/index.ts';
 
-/** Eighteen services are asked what they are: every 100 ms that takes a tenth of two processors. */
+/** Eighteen services are polled. Polling every 100 ms would take a tenth of two CPUs. */
 const timing = {
   steadyMs: seconds(2),
   stabilityMs: seconds(3),
@@ -48,9 +48,9 @@ const timing = {
 };
 
 /**
- * What users and services ask of a control plane, all at once: 153 operations a second, at paces that fall in step.
- * Those of Keystone are few, and so are its clients: a new project makes it work out everybody's roles anew, which
- * takes a slow processor 200 ms, and there are two.
+ * The combined load on a control plane: 153 operations per second, at rates that line up. Keystone
+ * gets few operations and few clients. A new project makes it recompute all role assignments, which
+ * takes 200 ms on a slow CPU, and there are only two CPUs.
  */
 const everything = [
   set({ name: 'database', ratePerSecond: 50 }),
@@ -66,16 +66,22 @@ const edgeFolders = [fixtureFolder('edge'), fixtureFolder('control-plane')];
 
 const loss = (what: EdgeLoss): number => predictEdgeLoss(what, { folders: edgeFolders }).maxMs;
 
-/** A machine that holds an address goes silent: VRRP and HAProxy notice it by themselves. */
+/** The VRRP master goes silent. VRRP and HAProxy each detect that independently. */
 const holder = loss('holder-silent');
 
-/** The database is behind the edge: what takes longer of the two counts. */
+/** The database is behind the load balancer, so the slower of the two counts. */
 const database = Math.max(holder, predictGaleraSilence().maxMs);
 
-/** A client of the cache asks every 120 ms, and seldom eight times in a row past any of three hosts. */
+/**
+ * A cache client sends a request every 120 ms, and rarely skips one of three hosts eight times in a
+ * row.
+ */
 const PACE_MS = milliseconds(1_000);
 
-/** How long each service may be away when a controller goes silent, from its own configuration. */
+/**
+ * The allowed downtime of each service when a controller goes silent, predicted from its
+ * configuration.
+ */
 const predicted = {
   database,
   messages: predictRabbitmqSilence().maxMs,
@@ -84,24 +90,27 @@ const predicted = {
   web: holder,
 };
 
-/** The same for whoever logs in, as hardened: its Keystone gives each query a time. */
+/** The allowed downtime for logins. The hardened profile gives Keystone's queries a timeout. */
 const logins = predictKeystoneSilence({ databaseMs: database, addressMs: holder }, [
   fixtureFolder('keystone'),
   fixtureFolder('profiles/hardened/keystone'),
 ]).maxMs;
 
 /**
- * Each service is back in time. What the return of a controller costs is in the report, and not bounded: no
- * configuration says what it takes of the processors to start everything at once.
+ * Asserts that each service recovers within its limit. The cost of a controller's return is
+ * reported but has no limit, because no setting determines how much CPU time it takes to start all
+ * services at once.
  */
 const inTime = (bounds: Readonly<Record<string, number>>): readonly Expectation[] =>
   Object.entries(bounds).map(([name, maxMs]) => ofWorkload(name, rto.all.atMost(maxMs)));
 
 const soundData = [nothingLost, noPhantoms, nothingDiverged];
 
-/** The plug of the controller that has it all: the addresses, the node that takes writes, the leaders. */
+/**
+ * Cuts the power of the controller that has the virtual IPs, the database writer and the leaders.
+ */
 export const controlPlanePower = chaos('control-plane-power', {
-  title: 'The controller that holds the addresses of a control plane loses power for 20 s',
+  title: 'The controller that owns the virtual IPs of a control plane loses power for 20 s',
   topology: controlPlane({ profile: 'hardened' }),
   workloads: everything,
   schedule: [at(0, powerCycle({ offFor: seconds(20) }), role('primary', { of: 'edge' }))],
@@ -116,8 +125,8 @@ export const controlPlanePower = chaos('control-plane-power', {
 const { cache: firstLossOfCache, ...ofEachController } = predicted;
 
 /**
- * Each controller in turn, when the one before is back: a rolling maintenance that nobody announced. Clients of
- * the cache ask nobody that was lost for a minute (dead_timeout): by the third loss they have no host left.
+ * Each controller fails in turn, after the previous one has recovered. Cache clients skip a lost
+ * host for a minute (dead_timeout), so by the third loss they have no host left.
  */
 export const controlPlaneRolling = chaos('control-plane-rolling', {
   title: 'Each controller of a control plane loses power for 8 s, one after another',
@@ -138,11 +147,11 @@ export const controlPlaneRolling = chaos('control-plane-rolling', {
 const killed = (name: string, of: string) => service(name, role('primary', { of }));
 
 /**
- * A process a time, where it matters most. keepalived is left out: killed, it leaves its address where
- * it was, and there are two holders (edge-kill).
+ * Kills one process at a time, on the node where it matters most. keepalived is left out: when it
+ * is killed, its virtual IP stays configured, which causes split brain (see edge-kill).
  */
 export const controlPlaneKills = chaos('control-plane-kills', {
-  title: 'Each service of a control plane is killed in turn, where it leads',
+  title: 'Each service of a control plane is killed in turn on its active node',
   topology: controlPlane({ profile: 'hardened' }),
   workloads: everything,
   schedule: [
@@ -171,11 +180,12 @@ export const controlPlaneKills = chaos('control-plane-kills', {
 });
 
 /**
- * Ground truth: a controller that the others don't hear has no majority in the database and in the
- * queue, and takes both addresses, as VRRP knows no majority. It must be red, by that alone.
+ * Expected to fail, by split brain only. An isolated controller has no quorum in the database or
+ * the broker, but takes both virtual IPs, because VRRP has no quorum.
  */
 export const controlPlaneIsolated = chaos('control-plane-isolated', {
-  title: 'A controller of a control plane is cut from the others for 15 s, and not from clients',
+  title:
+    'A controller of a control plane is partitioned from its peers, but not from clients, for 15 s',
   topology: controlPlane({ profile: 'hardened' }),
   workloads: everything,
   schedule: [at(0, partition({ lasts: seconds(15) }), machine(3))],
@@ -183,9 +193,13 @@ export const controlPlaneIsolated = chaos('control-plane-isolated', {
   timing,
 });
 
-/** The reverse: no user hears the controller with the addresses, and its peers do. They stay where they are. */
+/**
+ * The opposite case: clients cannot reach the VRRP master, but its peers can. The virtual IPs do
+ * not move.
+ */
 export const controlPlaneUnreachable = chaos('control-plane-unreachable', {
-  title: 'Users are cut from the controller that holds the addresses for 15 s, its peers are not',
+  title:
+    'Clients, but not peers, are partitioned from the controller that owns the virtual IPs for 15 s',
   topology: controlPlane({ profile: 'hardened' }),
   workloads: everything,
   schedule: [
@@ -200,11 +214,13 @@ export const controlPlaneUnreachable = chaos('control-plane-unreachable', {
 });
 
 /**
- * The network between controllers drops, and users reach each of them. Each takes the addresses, as VRRP knows
- * no majority: red, by that alone. Nothing that is asked for a majority is answered, and nothing is lost.
+ * Expected to fail, by split brain only. The network between the controllers fails, and each takes
+ * the virtual IPs, because VRRP has no quorum. Requests that need a quorum are not served, and
+ * nothing is lost.
  */
 export const controlPlaneManagement = chaos('control-plane-management', {
-  title: 'No controller of a control plane hears another for 30 s; users hear all',
+  title:
+    'All controllers of a control plane are partitioned from each other for 30 s, but not from clients',
   topology: controlPlane({ profile: 'hardened' }),
   workloads: everything,
   schedule: [at(0, partition({ lasts: seconds(30), shape: 'apart' }), all({ of: 'edge' }))],
@@ -213,17 +229,18 @@ export const controlPlaneManagement = chaos('control-plane-management', {
 });
 
 /**
- * Clients of a cache all of whose hosts were dead don't try again for a minute (pymemcache's
- * dead_timeout): it would only make the recording longer.
+ * After all cache hosts were dead, clients do not retry for a minute (pymemcache's dead_timeout).
+ * The cache workload would only make the run longer.
  */
 const withoutCache = everything.filter(({ vocabulary }) => vocabulary !== 'cache');
 
-/** When the power fails again: the database takes writes some 25 s after the first time. */
+/** The time of the second power cut. The database accepts writes about 25 s after the first. */
 const AGAIN_AFTER_MS = seconds(35);
 
 /**
- * The last, with the primary of Redis, is back well before two sentinels have missed it for 5 s. At 4 s it would
- * return just as they replace it, and chance would decide the run: docs/systems/control-plane.md.
+ * The last controller, which has the Redis primary, returns well before two sentinels have missed
+ * it for 5 s. With a 4 s interval it would return just as they replace it, and the result would be
+ * random. See docs/systems/control-plane.md.
  */
 const darkness = [
   powerCycle({ offFor: seconds(5), backEveryMs: seconds(2), backIn: 'reverse' }),
@@ -231,12 +248,13 @@ const darkness = [
 ] as const;
 
 /**
- * Black start: all lose power at once, and come back one after another. What was acknowledged is there. For how
- * long each service was away is in the report; no configuration predicts that.
+ * Black start: all controllers lose power at once, and return one after another. No acknowledged
+ * write is lost. The downtime of each service is reported, but cannot be predicted from the
+ * configuration.
  */
 export const controlPlaneBlackStart = chaos('control-plane-black-start', {
   title:
-    'All controllers of a control plane lose power at once, and come back one by one, the last first',
+    'All controllers of a control plane lose power at once, and come back one by one in reverse order',
   topology: controlPlane({ profile: 'hardened' }),
   workloads: withoutCache,
   schedule: [at(0, ...darkness)],
@@ -245,24 +263,26 @@ export const controlPlaneBlackStart = chaos('control-plane-black-start', {
 });
 
 /**
- * The same for the gate, where one lost write fails a candidate: the primary of Redis is back before two sentinels
- * are, so that they never replace it, however slow the host is.
+ * The black start for the gate, where one lost write fails a candidate. The Redis primary returns
+ * before two sentinels do, so they never replace it, however slow the host is.
  */
 export const controlPlaneAllPower = chaos('control-plane-all-power', {
   ...controlPlaneBlackStart,
-  title: 'All controllers of a control plane lose power at once, and come back in their order',
+  title: 'All controllers of a control plane lose power at once, and come back one by one in order',
   schedule: [
     at(0, powerCycle({ offFor: seconds(5), backEveryMs: seconds(2) }), all({ of: 'edge' })),
   ],
 });
 
 /**
- * For the gate. Only the first power cut meets the primary of Redis, and a cache that Keystone still asks. Their times have
- * no limit here, as each sample of them would take a new control plane.
+ * For the gate. Only the first power cut hits the Redis primary, and a cache that Keystone still
+ * uses. Their recovery times have no limit here, because each sample would need a new control
+ * plane.
  */
 export const controlPlaneGate = chaos('control-plane-gate', {
   ...controlPlaneAllPower,
-  title: 'The controller with the addresses loses power; its HAProxy is killed; all lose power',
+  title:
+    'The controller with the virtual IPs loses power, the active HAProxy is killed, and all controllers lose power',
   schedule: [
     ...controlPlanePower.schedule,
     afterRecovery(kill({ downFor: seconds(6) }), killed('haproxy', 'edge')),
@@ -276,21 +296,22 @@ export const controlPlaneGate = chaos('control-plane-gate', {
 });
 
 /**
- * Ground truth: the same as Kolla-Ansible deploys it, and with a database that flushes once a second. Acknowledged rows
- * are lost: it must be red. Twice, as a node that has flushed in that very moment spares them all; at a time of its
- * own, as Redis may not be back before it.
+ * Expected to fail: acknowledged rows are lost. The black start with Kolla-Ansible's configuration
+ * and a database that flushes once a second. The power is cut twice, because a node that has just
+ * flushed would save all rows. The second cut has a fixed time, because Redis may not have
+ * recovered by then.
  */
 export const controlPlaneKollaBlackStart = chaos('control-plane-kolla-black-start', {
   ...controlPlaneBlackStart,
   title:
-    'All controllers of a control plane by Kolla-Ansible that flushes once a second lose power at once, twice',
+    'All controllers of a Kolla-Ansible control plane that flushes once a second lose power at once, twice',
   topology: controlPlane({
     profile: 'kolla',
     overlays: { galera: [fixtureFolder('variants/galera-flush-0')] },
   }),
   schedule: [at(0, ...darkness), at(AGAIN_AFTER_MS, ...darkness)],
-  // Often enough that something has been acknowledged since the last flush of any node.
+  // A high rate, so that some write has been acknowledged since the last flush of any node.
   workloads: [...withoutCache.slice(1), set({ name: 'database', ratePerSecond: 200 })],
-  // Its Redis does not come back at all, and everything else some 10 s after the last controller.
+  // Its Redis never recovers. Everything else recovers about 10 s after the last controller.
   timing: { ...timing, recoverWithinMs: seconds(30) },
 });

@@ -1,18 +1,18 @@
 /**
- * The control matrix: what is known to go wrong, and what is known not to, by other evidence than this
- * harness. One that does not see these is broken. Each cell is a test of a suite, which says by what measures
- * a red one is seen (suites/support/claims.ts); lib/harness/controls.test.ts holds the two against each other.
- * Nothing is run twice for it.
+ * The control matrix: failures and non-failures that are known from sources other than this
+ * harness. A harness that does not reproduce them is broken. Each cell refers to an existing test,
+ * so nothing runs twice. A test that is expected to fail names the measures that must fail
+ * (suites/support/claims.ts). lib/harness/controls.test.ts checks the matrix against the tests.
  */
 export interface Control {
   readonly truth: string;
-  /** Who says so, beside us. */
+  /** The independent source. */
   readonly source: string;
-  /** Must be seen. */
+  /** The tests that must reproduce the failure. */
   readonly red: readonly Cell[];
-  /** Must be seen not to happen. */
+  /** The tests that must show that it does not happen. */
   readonly green: readonly Cell[];
-  /** What of it is not shown here, and why. */
+  /** What is not shown here, and why. */
   readonly open?: string;
 }
 
@@ -22,44 +22,45 @@ export type Cell = ScenarioCell | TestCell;
 export interface ScenarioCell {
   /** Under suites/, without .test.ts. */
   readonly suite: string;
-  /** By its name. */
+  /** The scenario's name. */
   readonly scenario: string;
-  /** Judged runs on the machine that it was developed on, until 2026-11-22: how many were red. */
+  /** How many judged runs on the development machine failed, up to 2026-11-22. */
   readonly seen: { readonly red: number; readonly of: number } | undefined;
 }
 
 export interface TestCell {
-  /** What it does, and on what. */
+  /** What the test does, and on which system. */
   readonly shows: string;
   readonly file: string;
-  /** The beginning of its name. */
+  /** The start of the test's name. */
   readonly test: string;
 }
 
-/** On real containers, in a suite. */
+/** A scenario of a suite, on real containers. */
 const cell = (suite: string, scenario: string, seen?: ScenarioCell['seen']): ScenarioCell => ({
   suite,
   scenario,
   seen,
 });
 
-/** A Ceph cluster of containers whose last copy is destroyed and declared lost, step by step. */
+/** A test that destroys the last copy in a real Ceph cluster and declares it lost, step by step. */
 const lastCopyDestroyed = (test: string): TestCell => ({
   shows: test,
   file: 'lib/systems/ceph/copies.docker.test.ts',
   test,
 });
 
-/** One MariaDB a setting, whose machines lose power. */
+/** A test that cuts the power of one MariaDB for each setting. */
 const mariadbAlone = (test: string): TestCell => ({
-  shows: `MariaDB with nosync ${test}`,
+  shows: `MariaDB with nosync, ${test}`,
   file: 'lib/systems/galera/durability.docker.test.ts',
   test,
 });
 
 export const controls: readonly Control[] = [
   {
-    truth: 'Galera that flushes at every commit or not: all nodes lose power within a second',
+    truth:
+      'Galera loses acknowledged rows if all nodes lose power within a second, unless it flushes at every commit',
     source: 'MDEV-38974',
     red: [
       cell('galera-power', 'galera-flush-0-black-start'),
@@ -69,11 +70,11 @@ export const controls: readonly Control[] = [
       cell('galera-power', 'galera-black-start', { red: 0, of: 5 }),
       cell('galera-power', 'galera-flush-0-power-cut', { red: 0, of: 4 }),
     ],
-    open: 'The claims cut the power twice: a single cut spared every row in one run of some thirty, as a node had flushed in that moment.',
+    open: 'The scenarios cut the power twice. About one cut in thirty loses no row, because a node has just flushed.',
   },
   {
     truth:
-      'A SIGKILL tells a commit that is not written from one that is; only a power cut tells one that is not flushed',
+      'A SIGKILL loses commits that were not written. Only a power cut also loses commits that were written but not flushed',
     source: 'https://mariadb.com/kb/en/innodb-system-variables/#innodb_flush_log_at_trx_commit',
     red: [
       cell('galera-power', 'galera-flush-0-all-killed'),
@@ -87,37 +88,37 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'A drive loses what it was not told to flush: with O_DIRECT alone, innodb_flush_method = nosync, or an ext4 without barriers',
+      'A drive loses data that was not flushed: with O_DIRECT alone, innodb_flush_method = nosync, or ext4 without barriers',
     source: 'open(2), O_DIRECT; ext4(5), barrier',
     red: [
       cell('drives', 'ledger-direct'),
       cell('drives', 'ledger-no-barriers'),
-      mariadbAlone('on a drive that loses its cache'),
+      mariadbAlone('with a volatile drive cache'),
     ],
     green: [
       cell('drives', 'ledger-direct-battery'),
-      mariadbAlone('on a drive with a battery'),
+      mariadbAlone('with a battery-backed drive cache'),
       cell('night-drives', 'ledger-hundred-cuts'),
       cell('night-drives', 'ledger-hundred-cuts-battery'),
     ],
   },
   {
     truth:
-      'Galera, nothing broken: a plain SELECT and then an UPDATE, under load on several nodes, loses updates',
+      'Even without a fault, Galera loses updates if clients on several nodes run a plain SELECT and then an UPDATE',
     source: 'MDEV-38977',
     red: [cell('galera-unlocked', 'galera-unlocked', { red: 3, of: 3 })],
     green: [cell('galera', 'galera-transactions', { red: 0, of: 4 })],
-    open: 'Chance decides whether two clients meet: with clients that did not think between reading and writing it was red in 4 of 9 runs.',
+    open: 'Whether two clients conflict is random. Without a pause between reading and writing, only about half of the runs fail.',
   },
   {
-    truth: 'Two Galera nodes and no arbitrator: the one that is left has no majority',
+    truth: 'With two Galera nodes and no arbitrator, the surviving node has no quorum',
     source: 'https://galeracluster.com/library/documentation/arbitrator.html',
     red: [cell('galera', 'galera-pair', { red: 3, of: 3 })],
     green: [cell('galera', 'galera-arbitrated', { red: 0, of: 5 })],
   },
   {
     truth:
-      'A mirrored queue whose mirror is not synchronised, and ha-promote-on-failure = always: the leader is lost',
+      'A mirrored queue with an unsynchronised mirror and ha-promote-on-failure = always loses messages with its leader',
     source: 'https://www.rabbitmq.com/docs/3.13/ha (unsynchronised mirrors)',
     red: [cell('rabbitmq', 'rabbitmq-unsynchronised', { red: 4, of: 4 })],
     green: [
@@ -127,30 +128,30 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'A mirrored queue in a partition: with ignore there is a leader on each side, with autoheal one side is thrown away',
+      'A partitioned mirrored queue has a leader on each side with ignore, and discards one side with autoheal',
     source: 'https://www.rabbitmq.com/docs/partitions',
     red: [
       cell('rabbitmq-cuts', 'rabbitmq-ignore', { red: 3, of: 3 }),
       cell('rabbitmq-cuts', 'rabbitmq-autoheal', { red: 3, of: 3 }),
-      // No partition in its own eyes: found here.
+      // The paused node does not detect a partition. This harness found this case.
       cell('rabbitmq-cuts', 'rabbitmq-frozen', { red: 3, of: 3 }),
     ],
     green: [
       cell('rabbitmq-cuts', 'rabbitmq-quorum-cuts', { red: 1, of: 1 }),
       cell('rabbitmq-cuts', 'rabbitmq-mirrored-cuts', { red: 0, of: 1 }),
     ],
-    open: 'The one red run of rabbitmq-quorum-cuts was a node that RabbitMQ 3.10 left away for good (docs/systems/rabbitmq.md): its return was late, and no message was lost. A frozen node pauses once in a while, by chance: such a run shows nothing, and is skipped.',
+    open: 'In the one failed run of rabbitmq-quorum-cuts, RabbitMQ 3.10 left a node down permanently (docs/systems/rabbitmq.md). No message was lost. A frozen node occasionally detects the partition and pauses itself. Such a run shows nothing, and is skipped.',
   },
   {
-    truth: 'A queue on one node, and that node is lost',
+    truth: 'A queue on a single node is unavailable when that node is lost',
     source: '2335 of 80385 notifications lost in OpenStack’s own report',
     red: [cell('rabbitmq', 'rabbitmq-plain', { red: 4, of: 4 })],
     green: [cell('rabbitmq', 'rabbitmq-mirrored', { red: 0, of: 4 })],
-    open: 'Messages of a durable queue are back with their node: what is shown is that they are away. Messages that nobody kept on a disk are not asked for here.',
+    open: 'The messages of a durable queue return with their node, so the scenario shows only that they are unavailable. Transient messages are not tested.',
   },
   {
     truth:
-      'A server of oslo.messaging that is silently cut off from one node of its broker stays deaf, though others are reachable',
+      'An oslo.messaging server that is silently partitioned from its broker node stays unresponsive, although other nodes are reachable',
     source:
       'oslo.messaging 14.0.3, AMQPListener.poll and Connection.consume; kombu 5.2.4, Connection.connect_timeout',
     red: [cell('messaging', 'messaging-deaf')],
@@ -158,35 +159,36 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'A server of oslo.messaging whose durable queue is on one node is away for as long as that',
+      'An oslo.messaging server whose durable queue is on one node is unavailable for as long as that node is down',
     source: 'https://github.com/rabbitmq/rabbitmq-server/issues/2454 (Neutron)',
     red: [cell('messaging', 'messaging-durable')],
     green: [cell('messaging', 'messaging-mirrored')],
   },
   {
     truth:
-      'A node of RabbitMQ that went silent is missed after net_ticktime, and until then nobody can use what is on it',
+      'A silent RabbitMQ node is detected after net_ticktime, and its queues are unusable until then',
     source: 'https://www.rabbitmq.com/docs/nettick',
     red: [cell('messaging', 'messaging-not-missed')],
     green: [cell('messaging', 'messaging-syn-retries')],
   },
   {
     truth:
-      'A silent cut from its node of the broker makes nova-compute deaf, while the list of services still says "up"',
-    source: 'Nova 26.2.2, service_down_time: the list goes by reports, and not by answers',
+      'A silent partition from its broker node makes nova-compute unresponsive, while the service list still shows "up"',
+    source:
+      'Nova 26.2.2, service_down_time: the list is based on state reports, not on RPC replies',
     red: [cell('openstack', 'openstack-deaf')],
     green: [cell('messaging', 'messaging-syn-retries')],
   },
   {
     truth:
-      'Idle connections to a database address that has moved hold their service for as long as tcp_retries2 says',
+      'Idle connections to a database virtual IP that has moved block their service until tcp_retries2 ends them',
     source:
       'https://docs.openstack.org/kolla-ansible/zed/reference/high-availability/haproxy-guide.html',
     red: [cell('openstack', 'openstack-idle-pools')],
     green: [cell('openstack', 'openstack-idle-pools-bounded')],
   },
   {
-    truth: 'The servers of a host that is evacuated without a fence run twice',
+    truth: 'The servers of a host that is evacuated without fencing run twice',
     source:
       'Nova 26.2.2, ComputeManager.init_host: evacuated guests are destroyed at its next start',
     red: [cell('compute-host', 'openstack-unfenced')],
@@ -199,7 +201,7 @@ export const controls: readonly Control[] = [
     green: [cell('openstack-hosts', 'openstack-fenced')],
   },
   {
-    truth: 'Keystone refuses a valid token whose Fernet key it never had, or has rotated away',
+    truth: 'Keystone rejects a valid token if it never had the Fernet key, or has rotated it out',
     source: 'Keystone 22, [fernet_tokens] key_repository and max_active_keys',
     red: [
       cell('openstack-keys', 'keystone-keys-differ'),
@@ -209,7 +211,7 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'Redis with Sentinel by default: a primary that is cut off together with clients loses what it acknowledges',
+      'With the default settings, a Redis primary that is partitioned together with clients loses acknowledged writes',
     source:
       'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ (56 % lost in a published test)',
     red: [cell('redis', 'redis-isolated', { red: 3, of: 3 })],
@@ -217,62 +219,64 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'Two sentinels, quorum 1: the one that is left when the other goes with the primary elects nobody',
+      'With two sentinels and quorum 1, the surviving sentinel cannot fail over if the other is lost with the primary',
     source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ (example 1)',
     red: [cell('redis', 'redis-two-sentinels', { red: 3, of: 3 })],
     green: [cell('redis', 'redis-power', { red: 0, of: 6 })],
   },
   {
-    truth: 'Redis that does not flush first: the whole group loses power',
+    truth:
+      'Redis that does not flush before acknowledging loses writes if the whole group loses power',
     source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/',
     red: [cell('redis', 'redis-black-start', { red: 3, of: 3 })],
     green: [cell('redis', 'redis-power', { red: 0, of: 6 })],
   },
   {
-    truth: 'Ceph: what one copy alone acknowledged is lost with that copy',
+    truth: 'Ceph loses writes that only one copy acknowledged if that copy is lost',
     source: 'https://docs.ceph.com/en/pacific/rados/operations/pools/ (min_size)',
-    red: [lastCopyDestroyed('min_size 1: what one copy alone acknowledged is lost')],
+    red: [lastCopyDestroyed('min_size 1: writes acknowledged by a single copy are lost')],
     green: [
-      lastCopyDestroyed('min_size 2: one copy alone acknowledges nothing'),
+      lastCopyDestroyed('min_size 2: a single copy acknowledges no write'),
       cell('ceph', 'ceph-blackout', { red: 0, of: 1 }),
     ],
-    open: 'No fault here destroys a disk, so that loss is shown on a real cluster with steps of its own, and not as a scenario with measures.',
+    open: 'No fault destroys a disk, so a separate test shows this loss on a real cluster, not a scenario with measures.',
   },
   {
-    truth: 'keepalived whose VRRP is blocked, also in one direction: two hold one address',
-    source: 'RFC 5798, 6.4: a backup that hears nothing takes over',
+    truth:
+      'If VRRP is blocked, even in one direction, two keepalived nodes own the same virtual IP',
+    source: 'RFC 5798, 6.4: a backup that receives no advertisements takes over',
     red: [
       cell('edge', 'edge-split-brain', { red: 5, of: 5 }),
-      // A keepalived that is killed, not stopped, leaves its address behind: found here.
+      // A killed keepalived leaves its virtual IP configured. This harness found this case.
       cell('edge', 'edge-kill', { red: 5, of: 5 }),
     ],
     green: [cell('edge', 'edge-losses', { red: 0, of: 5 })],
   },
   {
-    truth: 'HAProxy without check: a share of requests goes wrong for as long as a server is away',
+    truth: 'Without check, HAProxy fails a share of the requests for as long as a server is down',
     source: 'https://docs.haproxy.org/2.6/configuration.html#5.2-check',
     red: [cell('edge', 'edge-unchecked', { red: 6, of: 6 })],
     green: [cell('edge', 'edge-checked', { red: 0, of: 6 })],
   },
   {
     truth:
-      'Clients of a cache that keep asking a dead host stall, and such as take it back see old values',
+      'Cache clients stall if they keep using a dead host, and read stale values if they use it again after a partition',
     source: 'https://pymemcache.readthedocs.io/ (HashClient)',
     red: [cell('memcached', 'memcached-keeps-dead-hosts'), cell('memcached', 'memcached-returns')],
     green: [cell('memcached', 'memcached-losses', { red: 0, of: 1 })],
   },
   {
-    truth: 'Any fault that is not done: the verdict is unknown, as it is not proven',
+    truth: 'If a fault has no effect, it is not proven and the verdict is unknown',
     source: 'this project’s design',
     red: [
       {
         shows: 'every fault, in memory',
         file: 'lib/memory/pipeline.test.ts',
-        test: '%s is not proven where it does nothing',
+        test: '%s is not proven if it has no effect',
       },
     ],
     green: [cell('ledger', 'ledger-everything', { red: 1, of: 9 })],
-    open: 'The one red run of ledger-everything had lost writes: it was of an early day of development.',
+    open: 'The one failed run of ledger-everything lost writes. It used an early version of the harness.',
   },
   {
     truth: 'Pacemaker without fencing runs a service twice, and damages a shared disk',
@@ -292,7 +296,7 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'Two Pacemaker nodes shoot each other without a delay, and again and again without wait_for_all',
+      'Two Pacemaker nodes fence each other without a fencing delay, and do so in a loop without wait_for_all',
     source: 'pacemaker-fenced(7), pcmk_delay_base; votequorum(5)',
     red: [
       cell('pacemaker-fencing', 'pacemaker-fence-race'),
@@ -305,7 +309,7 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'Pacemaker recovers only what it can fence and what it monitors, and a late monitor is a failure',
+      'Pacemaker recovers only what it can fence and monitor, and treats a monitor timeout as a failure',
     source: 'Pacemaker Explained 2.1',
     red: [
       cell('pacemaker-fencing', 'pacemaker-no-switch'),
@@ -323,7 +327,7 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'A Galera node that can’t keep up stops all writers by flow control, and is not evicted; one that can’t apply a row is voted out',
+      'A Galera node that cannot keep up blocks all writers through flow control and is not evicted. A node that cannot apply a row is voted out',
     source: 'Galera Cluster documentation: flow control, inconsistency voting',
     red: [cell('night-galera', 'galera-long-stall'), cell('night-galera', 'galera-disk-full')],
     green: [cell('night-galera', 'galera-half-ill'), cell('night-galera', 'galera-disk-fails')],
@@ -340,13 +344,14 @@ export const controls: readonly Control[] = [
   },
   {
     truth:
-      'A broker at its memory mark blocks publishers, and the log of quorum queues may take it there',
+      'A broker at its memory high watermark blocks publishers, and the log of quorum queues can push it there',
     source: 'https://www.rabbitmq.com/docs/quorum-queues (resource use)',
     red: [cell('night-rabbitmq', 'rabbitmq-memory-mark')],
     green: [cell('night-rabbitmq', 'rabbitmq-small-log')],
   },
   {
-    truth: 'A Redis primary that was replaced while it hung is a primary until a sentinel tells it',
+    truth:
+      'A Redis primary that was replaced while it hung stays a primary until a sentinel reconfigures it',
     source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
     red: [cell('night-redis', 'redis-long-stall')],
     green: [cell('night-redis', 'redis-half-ill')],
@@ -358,20 +363,20 @@ export const controls: readonly Control[] = [
     green: [cell('night-ceph', 'ceph-disk-fails'), cell('night-ceph', 'ceph-half-ill')],
   },
   {
-    truth: 'A Keystone judges the age of a token by its own clock',
+    truth: 'Keystone checks the age of a token against its own clock',
     source: 'Keystone 22, [token] expiration',
     red: [cell('night-keystone', 'keystone-clock-far-ahead')],
     green: [cell('night-keystone', 'keystone-clock-ahead')],
   },
   {
     truth:
-      'A connection from an address that has gone hangs until tcp_retries2 ends it; an idle one to an address that has moved fails when it is used',
+      'A connection from a removed virtual IP hangs until tcp_retries2 ends it. An idle connection to a moved virtual IP fails at its next use',
     source: 'tcp(7)',
     red: [cell('night-edge', 'edge-virtual-source'), cell('night-edge', 'edge-idle-pool')],
     green: [cell('night-edge', 'edge-few-retries'), cell('night-edge', 'edge-own-source')],
   },
   {
-    truth: 'The nodes that are left must take the connections of a lost one',
+    truth: 'The surviving nodes must have room for the connections of a lost node',
     source: 'MariaDB, max_connections',
     red: [cell('night-galera', 'galera-storm-refused')],
     green: [cell('night-galera', 'galera-storm'), cell('night-edge', 'edge-storm')],

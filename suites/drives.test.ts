@@ -2,10 +2,10 @@ import { ledgerDirect, ledgerDirectBattery, ledgerNoBarriers } from './drives.ts
 import { fails, passes, test } from './support/claims.ts';
 
 test(
-  'O_DIRECT without a flush is lost with the drive’s cache',
+  'O_DIRECT writes without a flush are lost with the drive cache',
   fails(ledgerDirect, ['lost-writes']),
 );
 
-test('a battery saves it', passes(ledgerDirectBattery));
+test('a battery-backed drive keeps O_DIRECT writes', passes(ledgerDirectBattery));
 
-test('without barriers a flush saves nothing', fails(ledgerNoBarriers, ['lost-writes']));
+test('without barriers, flushed writes are lost too', fails(ledgerNoBarriers, ['lost-writes']));

@@ -11,35 +11,35 @@ import {
 import { fails, passes, test } from './support/claims.ts';
 
 test(
-  'whatever is stopped, hangs or loses power, one machine holds the address, in time',
+  'after each stop, hang or power cut, exactly one machine owns the virtual IP in time',
   passes(edgeLosses),
 );
 
 test(
-  'a cut that leaves the holder heard moves nothing, and an edge without power comes back',
+  'the virtual IP stays if the backups still hear the master, and the load balancer recovers from power cuts',
   passes(edgeBlackStart),
 );
 
-test('layer 4 is back as soon, and an address that goes back is never held twice', passes(edgeTcp));
+test('layer 4 recovers as quickly, and preemption never causes split brain', passes(edgeTcp));
 
 test(
-  'a VRRP that is cut has two holders of one address, and clients are served in time',
+  'a VRRP partition causes split brain, and clients are served in time',
   fails(edgeSplitBrain, ['two-primaries']),
 );
 
 test(
-  'a keepalived that is killed or hangs leaves its address behind: there are two holders',
+  'a killed or hung keepalived leaves its virtual IP configured, which causes split brain',
   fails(edgeKill, ['two-primaries']),
 );
 
 test(
-  'without checks, requests go wrong for as long as a backend is away',
+  'without health checks, requests fail for as long as a backend is down',
   fails(edgeUnchecked, ['rto.all', 'unavailability']),
 );
 
-test('with checks, they go wrong until those have failed', passes(edgeChecked));
-
 test(
-  'where nothing is broken, nothing is away and nobody answers in place of another',
-  passes(edgeNone),
+  'with health checks, requests fail only until the backend is marked down',
+  passes(edgeChecked),
 );
+
+test('without a fault, there is no downtime and no request is misrouted', passes(edgeNone));

@@ -33,16 +33,16 @@ import {
 const variant = (name: string): string => fixtureFolder(`variants/edge-${name}`);
 const timing = { steadyMs: seconds(1.5), stabilityMs: seconds(2) };
 
-/** Every lane is back within what the configuration predicts for this kind of loss. */
+/** Asserts that every client recovers within the time predicted for this kind of loss. */
 const within = (loss: EdgeLoss, folders?: readonly string[]) =>
   rto.all.atMost(predictEdgeLoss(loss, { folders }).maxMs);
 
-/** Each machine’s own backend, without an HAProxy in between. */
+/** Requests to each machine's own backend, bypassing HAProxy. */
 const backends = requests({ name: 'backends', ratePerSecond: 30, lanes: 3, to: 'each-backend' });
 
-/** The control: where nothing is broken, nothing is away, and each machine's own backend answers. */
+/** The control: without a fault there is no downtime, and each machine's own backend responds. */
 export const edgeNone = chaos('edge-none', {
-  title: 'Nothing happens to an edge for 3 s',
+  title: 'A load balancer runs without a fault for 3 s',
   topology: edge(),
   workloads: [requests(), backends],
   schedule: [at(0, none({ lasts: seconds(3) }), role('primary'))],
@@ -57,9 +57,12 @@ export const edgeNone = chaos('edge-none', {
   timing,
 });
 
-/** Whatever of it is stopped, loses power or hangs: one machine holds the address, and in time. */
+/**
+ * After each stop, power cut or hang, exactly one machine owns the virtual IP within the predicted
+ * time.
+ */
 export const edgeLosses = chaos('edge-losses', {
-  title: 'Parts of an edge are stopped, frozen and without power, one after another',
+  title: 'Parts of a load balancer are stopped, killed, paused and powered off, one after another',
   topology: edge({ preempt: false }),
   workloads: [requests()],
   schedule: [
@@ -84,12 +87,13 @@ export const edgeLosses = chaos('edge-losses', {
 });
 
 /**
- * Cuts that VRRP survives: the holder hears nobody but is heard; the backups don't hear each other
- * (edge-1 holds the address, and is the middle of the bridge).
- * Then a majority goes, all, and each in turn: it comes back by itself.
+ * First, two partitions that VRRP survives: the master can send but not receive, and the backups
+ * cannot reach each other (edge-1 is the master and the middle of the bridge). Then a majority
+ * loses power, all lose power, and each machine restarts in turn. The cluster recovers by itself.
  */
 export const edgeBlackStart = chaos('edge-black-start', {
-  title: 'An edge is cut where VRRP survives it, loses power in part and as a whole, and restarts',
+  title:
+    'A load balancer has two partitions that VRRP survives, a partial and a full power cut, and a rolling restart',
   topology: edge(),
   workloads: [requests()],
   schedule: [
@@ -104,7 +108,7 @@ export const edgeBlackStart = chaos('edge-black-start', {
     ofBlow(2, rto.all.atMost(0)),
     ofBlow(3, rto.all.atMost(seconds(10))),
     ofBlow(4, rto.all.atMost(seconds(15))),
-    // One step follows the other before clients have been well for long: what they cost adds up.
+    // Each restart follows the previous one before clients are stable, so their downtimes add up.
     ofBlow(5, rto.all.atMost(seconds(8))),
     twoPrimaries.never,
   ],
@@ -113,9 +117,9 @@ export const edgeBlackStart = chaos('edge-black-start', {
 
 const layer4 = [fixtureFolder('edge'), variant('tcp')];
 
-/** Layer 4, and an address that goes back to where it came from: no worse, and never held twice. */
+/** Layer 4 with preemption: recovery is no slower, and the virtual IP is never on two machines. */
 export const edgeTcp = chaos('edge-tcp', {
-  title: 'Layer 4: a backend is killed, then the holder loses power and comes back',
+  title: 'At layer 4, a backend is killed, then the VRRP master loses power and comes back',
   topology: edge({ balance: 'tcp' }),
   workloads: [requests()],
   schedule: [
@@ -131,11 +135,11 @@ export const edgeTcp = chaos('edge-tcp', {
 });
 
 /**
- * Ground truth: a VRRP that is cut has two holders, whichever way it is cut. It must be red, by that
- * alone: clients are served within the prediction.
+ * Expected to fail, by split brain only. Each of these partitions gives two VRRP masters. Clients
+ * are still served within the predicted time.
  */
 export const edgeSplitBrain = chaos('edge-split-brain', {
-  title: 'The machines of an edge are cut from each other in every shape',
+  title: 'The machines of a load balancer are partitioned from each other in four ways',
   topology: edge(),
   workloads: [requests()],
   schedule: [
@@ -157,11 +161,12 @@ export const edgeSplitBrain = chaos('edge-split-brain', {
 const classic = variant('vrrp2');
 
 /**
- * Ground truth: keepalived that is killed, or that hangs, leaves the address where it was. The next
- * one takes it as well, and there are two. A hang that is shorter than VRRP’s timeout costs nothing.
+ * Expected to fail. A killed or hung keepalived leaves the virtual IP configured. The next node
+ * takes it too, which is split brain. A hang shorter than the VRRP timeout has no effect.
  */
 export const edgeKill = chaos('edge-kill', {
-  title: 'VRRP 2: the holder’s processes are killed; later its keepalived hangs, shortly and long',
+  title:
+    'With VRRP 2, the master’s processes are killed, then its keepalived hangs for 1 s and for 7 s',
   topology: edge({ overlays: [classic] }),
   workloads: [requests()],
   schedule: [
@@ -190,13 +195,13 @@ const naive = (name: 'checked' | 'unchecked') => ({
   timing,
 });
 
-/** Ground truth: without `check`, its share of requests goes wrong while a backend is away. Red. */
+/** Expected to fail. Without `check`, a share of the requests fails while a backend is down. */
 export const edgeUnchecked = chaos('edge-unchecked', {
   title: 'A backend is killed for 6 s, and HAProxy does not check its backends',
   ...naive('unchecked'),
 });
 
-/** The same with checks: it lasts until they have failed. */
+/** With health checks, requests fail only until the checks mark the backend down. */
 export const edgeChecked = chaos('edge-checked', {
   title: 'A backend is killed for 6 s, and HAProxy checks its backends',
   ...naive('checked'),

@@ -2,12 +2,12 @@ import { etcdCutOff, etcdKill, etcdNone, etcdPower } from '../examples/etcd/scen
 import { passes, test } from './support/claims.ts';
 
 test(
-  'an etcd whose leader is killed elects another one, and its registers stay linearizable',
+  'etcd elects a new leader after a kill, and its registers stay linearizable',
   passes(etcdKill),
 );
 
-test('so does one whose leader loses power', passes(etcdPower));
+test('etcd elects a new leader after a power cut, and stays linearizable', passes(etcdPower));
 
-test('so does one whose leader is cut off', passes(etcdCutOff));
+test('etcd elects a new leader after a partition, and stays linearizable', passes(etcdCutOff));
 
-test('where nothing is broken, nothing is away', passes(etcdNone));
+test('without a fault, there is no downtime', passes(etcdNone));

@@ -10,27 +10,27 @@ import {
 import { fails, passes, test } from './support/claims.ts';
 
 test(
-  'a lost majority serves nothing, loses nothing, and comes back by itself',
+  'without a majority the cluster serves nothing, loses nothing, and recovers by itself',
   passes(galeraMajority),
 );
 
 test(
-  'a cluster that loses power altogether comes back by itself, with every row',
+  'after a full power cut, the cluster recovers by itself with every row',
   passes(galeraBlackStart),
 );
 
 test(
-  'a cluster that flushes once a second loses acknowledged rows with its power',
+  'a cluster that flushes once a second loses acknowledged rows in a power cut',
   fails(galeraFlush0BlackStart, ['lost-writes']),
 );
 
 test(
-  'a cluster that writes at once and flushes once a second loses them, too',
+  'a cluster that writes at each commit and flushes once a second also loses rows in a power cut',
   fails(galeraFlush2BlackStart, ['lost-writes']),
 );
 
 test(
-  'one node that flushes once a second loses nothing: the others have it',
+  'a power cut of one node that flushes once a second loses nothing',
   passes(galeraFlush0PowerCut),
 );
 
@@ -40,6 +40,6 @@ test(
 );
 
 test(
-  'processes that write at once lose nothing, however seldom that is flushed',
+  'processes that write at each commit lose nothing when all are killed, even without a flush',
   passes(galeraFlush2AllKilled),
 );

@@ -21,7 +21,10 @@ import {
 const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
 const variant = (name: string) => fixtureFolder(`variants/galera-${name}`);
 
-/** Without a majority nothing serves, and nothing is lost; it is back when the nodes are. */
+/**
+ * Without a majority, nothing is served and nothing is lost. The cluster recovers when the nodes
+ * return.
+ */
 export const galeraMajority = chaos('galera-majority', {
   title: 'Two of three Galera machines lose power for 10 s',
   topology: galera({ nodes: 3 }),
@@ -39,19 +42,20 @@ export const galeraBlackStart = chaos('galera-black-start', {
   expect: [rto.all.atMost(seconds(30)), ...soundData],
 });
 
-/** Often enough that something has been acknowledged since the last flush, mostly. */
+/** A high rate, so that some write has usually been acknowledged since the last flush. */
 const often = [set({ ratePerSecond: 300 })];
 
 /**
- * What one node has flushed in the last few milliseconds all have: of three that do so once a second, one
- * did in one cut of some thirty (measured). Twice in a row that is one run in some thousand.
+ * Two power cuts. If one node flushed in the last few milliseconds, no row is lost. With three
+ * nodes that flush once a second, that happens in about one cut in thirty, and twice in a row in
+ * about one run in a thousand.
  */
 const darkTwice = [
   at(seconds(1), powerCycle({ offFor: seconds(5) }), all()),
   afterRecovery(powerCycle({ offFor: seconds(5) }), all()),
 ];
 
-/** Ground truth: what is not flushed when it is acknowledged is lost. It must be red. */
+/** Expected to fail: commits that are acknowledged before they are flushed are lost. */
 export const galeraFlush0BlackStart = chaos('galera-flush-0-black-start', {
   ...galeraBlackStart,
   title: 'All Galera machines, flushing once a second, lose power at once, twice',
@@ -60,17 +64,17 @@ export const galeraFlush0BlackStart = chaos('galera-flush-0-black-start', {
   topology: galera({ nodes: 3, overlays: [variant('flush-0')] }),
 });
 
-/** Ground truth: what the kernel has and the disk has not is lost. It must be red. */
+/** Expected to fail: commits that are in the page cache but not on disk are lost. */
 export const galeraFlush2BlackStart = chaos('galera-flush-2-black-start', {
   ...galeraBlackStart,
   title:
-    'All Galera machines, writing at once and flushing once a second, lose power at once, twice',
+    'All Galera machines, writing at each commit and flushing once a second, lose power at once, twice',
   workloads: often,
   schedule: darkTwice,
   topology: galera({ nodes: 3, overlays: [variant('flush-2')] }),
 });
 
-/** One node alone loses nothing, however seldom it flushes: the others have it. */
+/** The loss of one node loses no data, however rarely it flushes, because the others have it. */
 export const galeraFlush0PowerCut = chaos('galera-flush-0-power-cut', {
   title: 'One Galera machine, flushing once a second, loses power for 5 s',
   topology: galera({ nodes: 3, overlays: [variant('flush-0')] }),
@@ -89,17 +93,20 @@ const allKilled = {
   expect: [nothingLost, noPhantoms, nothingDiverged],
 };
 
-/** Ground truth: with 0 a commit is not even written when it is acknowledged. It must be red. */
+/** Expected to fail: with 0, a commit is acknowledged before it is even written. */
 export const galeraFlush0AllKilled = chaos('galera-flush-0-all-killed', {
   ...allKilled,
   title: 'All MariaDB processes that write once a second are killed at once, twice',
   topology: galera({ nodes: 3, overlays: [variant('flush-0')] }),
 });
 
-/** With 2 the kernel has it, and outlives them: only a power cut tells 2 from 1. */
+/**
+ * With 2, commits are in the page cache, which survives a kill. Only a power cut distinguishes 2
+ * from 1.
+ */
 export const galeraFlush2AllKilled = chaos('galera-flush-2-all-killed', {
   ...allKilled,
   title:
-    'All MariaDB processes that write at once and flush once a second are killed at once, twice',
+    'All MariaDB processes that write at each commit and flush once a second are killed at once, twice',
   topology: galera({ nodes: 3, overlays: [variant('flush-2')] }),
 });

@@ -18,23 +18,20 @@ test(
 );
 
 test(
-  'however one node goes away, it costs at most what is predicted, and no row',
+  'every way of losing one node causes at most the predicted downtime, and loses no row',
   passes(galeraOneNode),
 );
 
-test(
-  'however nodes are cut off from each other, one component serves, and loses no row',
-  passes(galeraCuts),
-);
+test('in every partition, one primary component serves and no row is lost', passes(galeraCuts));
+
+test('a rolling restart loses no row, and never causes split brain', passes(galeraRolling));
+
+test('two nodes with an arbitrator survive the loss of one', passes(galeraArbitrated));
 
 test(
-  'nodes that are restarted in turn lose no row, and are never two clusters',
-  passes(galeraRolling),
+  'two nodes without an arbitrator do not survive the loss of one',
+  fails(galeraPair, ['rto.all']),
 );
-
-test('an arbitrator lets two nodes outlive one of them', passes(galeraArbitrated));
-
-test('two nodes without one do not', fails(galeraPair, ['rto.all']));
 
 test(
   'if the node that is behind returns first, no primary component forms, and the verdict names all three',
@@ -53,6 +50,6 @@ test(
   },
 );
 
-test('transactions keep their promises when a node dies', passes(galeraTransactions));
+test('transactions keep their guarantees when a node dies', passes(galeraTransactions));
 
-test('where nothing is broken, nothing is away and nothing is lost', passes(galeraNone));
+test('without a fault, there is no downtime and nothing is lost', passes(galeraNone));

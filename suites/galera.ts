@@ -36,7 +36,9 @@ import {
 const predicted = predictGaleraLoss();
 const silent = predictGaleraSilence();
 const joining = predictGaleraJoin();
-/** Away for longer than their eviction may take: a node that is never evicted can't pass by its return. */
+/**
+ * Longer than an eviction may take, so that a node that is never evicted cannot pass by returning.
+ */
 const AWAY_MS = seconds(15);
 const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
 
@@ -57,9 +59,9 @@ export const galeraKill = chaos('galera-kill', {
 /** A silent node is evicted after evs.suspect_timeout; before that the others wait for it. */
 const SHORT_PAUSE_MS = seconds(2);
 
-/** Every way in which one node goes away: what is silent costs as much as what is killed. */
+/** Every way to lose one node. A silent node causes about as much downtime as a killed one. */
 export const galeraOneNode = chaos('galera-one-node', {
-  title: 'One Galera node is stopped, frozen, loses power and is cut off, one after another',
+  title: 'One Galera node is stopped, paused, powered off and partitioned, one after another',
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [
@@ -71,18 +73,18 @@ export const galeraOneNode = chaos('galera-one-node', {
     afterRecovery(partition({ lasts: AWAY_MS, clients: 'with-targets' }), one()),
   ],
   expect: [
-    // Its goodbye costs nothing that counts, its return what joining costs.
+    // A graceful leave causes no relevant downtime. The return costs the time of a join.
     ofBlow(1, longestOutage.atMost(joining.maxMs)),
     ofBlow(2, rto.all.atMost(SHORT_PAUSE_MS + 1_000)),
-    // Who is cut off from the others still takes clients in, and keeps them waiting.
+    // A partitioned node still accepts clients, and keeps them waiting.
     ...[3, 4, 5].map((blow) => ofBlow(blow, rto.all.atMost(silent.maxMs))),
     ...soundData,
   ],
 });
 
-/** Shapes in which nodes see each other in part: one component serves, and never two. */
+/** Partial partitions: one primary component serves, and there are never two. */
 export const galeraCuts = chaos('galera-cuts', {
-  title: 'Galera nodes are halved, bridged, and cut in one direction',
+  title: 'Galera nodes are partitioned into halves, as a bridge, and in one direction',
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [
@@ -99,29 +101,30 @@ export const galeraRolling = chaos('galera-rolling', {
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [at(seconds(1), restart(), rolling(all()))],
-  // How long joining holds writers up is not bounded here: a step falls while the one before settles.
+  // The stall during a join has no limit here, because each restart starts while the previous one
+  // settles.
   expect: soundData,
 });
 
-/** Two nodes and an arbitrator outlive one of them. */
+/** Two nodes with an arbitrator survive the loss of one node. */
 export const galeraArbitrated = chaos('galera-arbitrated', {
-  title: 'Of two Galera nodes and an arbitrator one node is killed for 15 s',
+  title: 'One of two Galera nodes with an arbitrator is killed for 15 s',
   topology: galera({ nodes: 2, arbitrators: 1 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [at(seconds(1), kill({ downFor: AWAY_MS }), machine(1))],
   expect: [rto.all.atMost(predicted.maxMs), ...soundData],
 });
 
-/** Ground truth: two nodes without an arbitrator do not. It must be red. */
+/** Expected to fail: two nodes without an arbitrator do not survive the loss of one. */
 export const galeraPair = chaos('galera-pair', {
   ...galeraArbitrated,
-  title: 'Of two Galera nodes without an arbitrator one is killed for 10 s',
+  title: 'One of two Galera nodes without an arbitrator is killed for 15 s',
   topology: galera({ nodes: 2, arbitrators: 0 }),
 });
 
 /** Transfers that lock what they read, and transactions at read committed, under the loss of a node. */
 export const galeraTransactions = chaos('galera-transactions', {
-  title: 'A Galera node is killed while money is moved and lists are appended to',
+  title: 'A Galera node is killed during bank transfers and list-append transactions',
   topology: galera({ nodes: 3 }),
   workloads: [
     bank({ ratePerSecond: 50 }),
@@ -131,9 +134,9 @@ export const galeraTransactions = chaos('galera-transactions', {
   expect: [noBankErrors, noAnomalies, twoPrimaries.never],
 });
 
-/** The control: where nothing is broken, nothing is away and nothing is lost. */
+/** The control: without a fault, there is no downtime and nothing is lost. */
 export const galeraNone = chaos('galera-none', {
-  title: 'Nothing happens to a Galera cluster for 5 s',
+  title: 'A Galera cluster runs without a fault for 5 s',
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [at(seconds(1), none({ lasts: seconds(5) }), role('primary'))],

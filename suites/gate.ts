@@ -52,9 +52,10 @@ import { redisMinReplicas } from './redis.ts';
 import { stall } from './support/half-ill.ts';
 import { load, soundData as soundMessages } from './support/rabbitmq.ts';
 
-// The faults of the default gate. A failover has a time limit, so the gate must show that it is no slower: timers decide
-// it, and those are what a change of configuration moves. A black start, a restart and a stalled disk have none, as the
-// host decides how long they take. The gate watches their times, and checks that nothing is lost.
+// The faults of the default gate. A failover has a time limit, so the gate must show that it is no
+// slower. Its duration depends on timers, which a configuration change can affect. A black start, a
+// restart and a stalled disk have no limit, because their duration depends on the host. The gate
+// reports their times, and checks that nothing is lost.
 
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
 const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
@@ -64,7 +65,8 @@ const failovers = (...predicted: readonly { readonly maxMs: number }[]) =>
   predicted.map(({ maxMs }, index) => ofBlow(index + 1, rto.all.atMost(maxMs)));
 
 export const galeraGate = chaos('galera-gate', {
-  title: 'A Galera node is killed, loses power and is cut off; all lose power; one stops or stalls',
+  title:
+    'A Galera node is killed, loses power and is partitioned; all lose power; one stops; one disk stalls',
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [
@@ -87,7 +89,8 @@ const impatient = queue({ ...load, timeoutMs: seconds(1) });
 const silentLeader = predictRabbitmqSilence();
 
 export const rabbitmqGate = chaos('rabbitmq-gate', {
-  title: 'The leader of a mirrored queue is killed, loses power and is cut off; all lose power',
+  title:
+    'The leader of a mirrored queue is killed, loses power and is partitioned; all nodes lose power',
   topology: rabbitmq(),
   workloads: [impatient],
   schedule: [
@@ -115,7 +118,7 @@ const replaced = predictRedisLoss();
 const awayMs = replaced.maxMs + seconds(2);
 
 export const redisGate = chaos('redis-gate', {
-  title: 'The primary of a Redis group is killed, hangs and loses power; all lose power',
+  title: 'The primary of a Redis group is killed, loses power and hangs; all machines lose power',
   topology: redisSentinel({
     rejoin: 'ask-sentinels',
     overlays: [fixtureFolder('variants/redis-fsync-always')],
@@ -138,7 +141,7 @@ const lossWindow = predictRedisLossWindow({
 /** It flushes once a second, so that a change to `appendfsync always` has a scenario too. */
 export const redisPartitionGate = chaos('redis-partition-gate', {
   ...redisMinReplicas,
-  title: 'A primary that must have a replica is cut off together with all clients',
+  title: 'A Redis primary that requires a replica is partitioned together with all clients',
   schedule: redisMinReplicas.schedule.slice(-1),
   expect: [rpo.atMost(lossWindow.maxMs), noPhantoms, nothingDiverged],
 });

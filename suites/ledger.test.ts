@@ -8,18 +8,18 @@ import {
 } from './ledger.ts';
 import { fails, firstValue, passes, test } from './support/claims.ts';
 
-test('a SIGKILL loses nothing that was only written', passes(ledgerKill));
+test('a SIGKILL does not lose unflushed writes', passes(ledgerKill));
 
 test(
-  'a power cut loses what was acknowledged and only written',
+  'a power cut loses acknowledged writes that were not flushed',
   fails(ledgerPowerCut, ['lost-writes']),
   (report) => expect(firstValue(report, 'lost-writes')).toBeGreaterThan(0),
 );
 
-test('a power cut loses nothing that was flushed first', passes(ledgerFlushedPowerCut));
+test('a power cut does not lose flushed writes', passes(ledgerFlushedPowerCut));
 
 test(
-  'every kind of fault is done, proven, healed, and proven to be over',
+  'every kind of fault is injected, verified, healed, and verified to be over',
   passes(ledgerEverything),
   ({ history }) => {
     const blows = history.events.of('healed');
@@ -28,7 +28,7 @@ test(
 );
 
 test(
-  'several machines are met at one moment, or one after another',
+  'a fault can hit several machines at once, or one after another',
   passes(ledgerMedley),
   ({ history }) => {
     const injected = history.events.of('injected');
@@ -39,7 +39,7 @@ test(
       [1, 2],
       [2, undefined],
     ]);
-    // By agreement each waits for the same moment; ordered one after another they would be further apart.
+    // All machines wait for the same scheduled time. Sequential commands would be further apart.
     expect(injected[0]?.uncertaintyMs).toBeLessThan(30);
   },
 );

@@ -48,21 +48,21 @@ const lose = (flush: 'before' | 'never', how: 'process' | 'power') => ({
   timing,
 });
 
-/** A crashed process loses nothing that the kernel has: the page cache survives it. */
+/** A killed process loses no written data, because the page cache survives it. */
 export const ledgerKill = chaos('ledger-kill', {
   title: 'A process that never flushes is killed',
   ...lose('never', 'process'),
 });
 
-/** Ground truth: a power cut takes what was acknowledged and not flushed. It must be red. */
+/** Expected to fail: a power cut loses writes that were acknowledged but not flushed. */
 export const ledgerPowerCut = chaos('ledger-power-cut', {
   title: 'A machine whose service never flushes loses power',
   ...lose('never', 'power'),
 });
 
-/** What was flushed before it was acknowledged survives a power cut. */
+/** Writes that were flushed before they were acknowledged survive a power cut. */
 export const ledgerFlushedPowerCut = chaos('ledger-flushed-power-cut', {
-  title: 'A machine whose service flushes first loses power',
+  title: 'A machine whose service flushes before acknowledging loses power',
   ...lose('before', 'power'),
 });
 
@@ -93,9 +93,11 @@ const everything = [
   none(short),
 ];
 
-/** Every kind of fault is done, proven, healed and proven again, at a machine that no client needs. */
+/**
+ * Injects, verifies, heals and re-verifies every kind of fault, on a machine that no client uses.
+ */
 export const ledgerEverything = chaos('ledger-everything', {
-  title: 'Every kind of fault meets a machine beside the one that is used',
+  title: 'Every kind of fault is injected into a machine that clients do not use',
   topology: ledger({ flush: 'before', machines: 3 }),
   workloads: load,
   schedule: everything.map((fault) => afterRecovery(fault, machine(2), { jitterMs: 0 })),
@@ -103,9 +105,9 @@ export const ledgerEverything = chaos('ledger-everything', {
   timing,
 });
 
-/** Several machines at once, and one after another. */
+/** Faults on several machines at once, and on one after another. */
 export const ledgerMedley = chaos('ledger-medley', {
-  title: 'All machines lose power at once, and then each is rebooted in turn',
+  title: 'All machines lose power at once, are rebooted in turn, and are partitioned into a ring',
   topology: ledger({ flush: 'before', machines: 3 }),
   workloads: load,
   schedule: [

@@ -8,21 +8,21 @@ import {
 import { fails, firstValue, passes, test } from './support/claims.ts';
 
 test(
-  'a memcached that is lost costs entries and no more than the predicted stall',
+  'a lost memcached causes cache misses, and at most the predicted stall',
   passes(memcachedLosses),
   (report) => expect(firstValue(report, 'cache-misses')).toBeGreaterThan(0),
 );
 
 test(
-  'clients that keep a dead host stall for as long as it is away',
+  'clients that keep a dead host stall for as long as it is down',
   fails(memcachedKeepsDeadHosts, ['rto.all']),
   (report) => expect(firstValue(report, 'rto.all')).toBeGreaterThan(5_000),
 );
 
 test(
-  'a memcached that was cut off answers old entries when its clients take it back',
+  'a memcached that was partitioned serves stale entries when its clients use it again',
   fails(memcachedReturns, ['stale-reads']),
   (report) => expect(firstValue(report, 'stale-reads')).toBeGreaterThan(0),
 );
 
-test('where nothing is broken, nothing is away, missed or old', passes(memcachedNone));
+test('without a fault, there is no downtime, cache miss or stale read', passes(memcachedNone));

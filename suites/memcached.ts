@@ -26,18 +26,24 @@ const KEYS = 25;
 const load = [cache({ keys: KEYS })];
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
 
-/** A client asks every 60 ms, and never more than seven times in a row past any of three hosts. */
+/**
+ * A client sends a request every 60 ms, and never skips one of three hosts more than seven times in
+ * a row.
+ */
 const pace = { askedEveryMs: milliseconds(500) };
 const refused = predictMemcachedLoss(hashClient, { host: 'refuses', ...pace });
 const silent = predictMemcachedLoss(hashClient, { host: 'silent', ...pace });
 const silentToPool = predictMemcachedLoss(memcachePool, { host: 'silent', ...pace });
 
-/** Longer than any client needs to take a host out: one that is back sooner divides them. */
+/**
+ * Longer than any client needs to remove a host. If the host returned sooner, clients would
+ * disagree about it.
+ */
 const beyond = (predicted: { readonly maxMs: number }) => predicted.maxMs + seconds(1);
 
-/** A lost host costs entries and a bounded stall, and nothing that is answered is old. */
+/** A lost host causes cache misses and a limited stall, but no stale reads. */
 export const memcachedLosses = chaos('memcached-losses', {
-  title: 'One of three memcached is killed; then the machine of another loses its power',
+  title: 'One of three memcached servers is killed, then another loses power',
   topology: memcached(),
   workloads: load,
   schedule: [
@@ -47,7 +53,7 @@ export const memcachedLosses = chaos('memcached-losses', {
   expect: [
     ofBlow(1, rto.all.atMost(refused.maxMs)),
     ofBlow(2, rto.all.atMost(silent.maxMs)),
-    // Whatever a host had is missed once; the second one has what the first one had as well.
+    // Each entry of a lost host is missed once. The second host also has the entries of the first.
     cacheMisses.atMost(2 * KEYS),
     noStaleReads,
     noPhantoms,
@@ -55,9 +61,9 @@ export const memcachedLosses = chaos('memcached-losses', {
   timing,
 });
 
-/** A client that asks a dead host again and again stalls for as long as that is away. */
+/** Expected to fail: a client that keeps using a dead host stalls for as long as it is down. */
 export const memcachedKeepsDeadHosts = chaos('memcached-keeps-dead-hosts', {
-  title: 'One of three memcached machines loses its power; clients go on asking it',
+  title: 'One of three memcached machines loses power, and clients keep sending requests to it',
   topology: memcached({ client: { ...memcachePool, hashing: 'keeps-dead-hosts' } }),
   workloads: load,
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(5) }), machine(1))],
@@ -65,23 +71,25 @@ export const memcachedKeepsDeadHosts = chaos('memcached-keeps-dead-hosts', {
   timing,
 });
 
-/** Ground truth: a host that was cut off still has what was updated elsewhere meanwhile. */
+/**
+ * Expected to fail: a partitioned host keeps old versions of entries that were updated elsewhere.
+ */
 export const memcachedReturns = chaos('memcached-returns', {
-  title: 'One of three memcached is cut off from everybody for 3 s, and taken back by its clients',
+  title: 'One of three memcached servers is isolated for 3 s, and its clients then use it again',
   topology: memcached({ client: { ...memcachePool, deadTimeoutMs: seconds(4) } }),
   workloads: load,
   schedule: [
     at(seconds(1), partition({ lasts: seconds(3), clients: 'with-others' }), machine(1)),
-    // By then every client has taken it back: after 4 to 8 s.
+    // By then every client uses it again, which takes 4 to 8 s.
     at(seconds(11), none({ lasts: seconds(1) }), machine(1)),
   ],
   expect: [ofBlow(1, rto.all.atMost(silentToPool.maxMs)), noStaleReads, noPhantoms],
   timing,
 });
 
-/** The control: where nothing is broken, nothing is away, missed or old. */
+/** The control: without a fault, there is no downtime, cache miss or stale read. */
 export const memcachedNone = chaos('memcached-none', {
-  title: 'Nothing happens to three memcached for 3 s',
+  title: 'Three memcached servers run without a fault for 3 s',
   topology: memcached(),
   workloads: load,
   schedule: [at(seconds(1), none({ lasts: seconds(3) }), machine(1))],

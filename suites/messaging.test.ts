@@ -9,34 +9,34 @@ import {
 } from './messaging.ts';
 import { fails, passes, test } from './support/claims.ts';
 
-/** When the first server was deaf, and what ended that, in the words of the measure. */
+/** The measure's note on when the first server was unresponsive, and what ended that. */
 const deafnessIn = ({ measurements }: Report): string | undefined =>
   measurements
     .find(({ measure }) => measure.name === 'deaf')
     ?.findings.find(({ subject }) => subject.machine === 'rpc-1')?.note;
 
 test(
-  'a server that is silently cut off from one node of the broker stays deaf until it is restarted',
+  'a server that is silently partitioned from its broker node stays unresponsive until it is restarted',
   fails(messagingDeaf, ['deaf']),
-  (report) => expect(deafnessIn(report)).toContain('its restart ended that'),
+  (report) => expect(deafnessIn(report)).toContain('the server recovered when it was restarted'),
 );
 
 test(
-  'one whose kernel gives attempts to connect up after 3 s goes on to another node',
+  'a server whose kernel abandons a connection attempt after 3 s moves to another node',
   passes(messagingSynRetries),
 );
 
 test(
-  'with RabbitMQ’s own net_ticktime it then waits there until the node without power is missed',
+  'with the default net_ticktime, the server then waits until the cluster detects the powered-off node',
   fails(messagingNotMissed, ['rto.servers']),
 );
 
 test(
-  'a server whose durable queue is on one node is away for as long as that',
+  'a server whose durable queue is on one node is unavailable while that node is down',
   fails(messagingDurable, ['rto.servers']),
 );
 
 test(
-  'one whose queue is mirrored is back within seconds, after a kill and after a reset',
+  'a server with a mirrored queue recovers within seconds, after a kill and after a reset',
   passes(messagingMirrored),
 );

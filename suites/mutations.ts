@@ -47,14 +47,15 @@ import {
 } from '../lib/index.ts';
 import { load, messages, soundData as soundMessages } from './support/rabbitmq.ts';
 
-// What fixtures/mutations are held against: one blow each, so that a gate has its runs soon, and what
-// the configuration promises of it. `blackstart gate --mutations` runs these; no test suite does.
+// The scenarios that fixtures/mutations are tested with. Each has one fault, so that a gate
+// finishes quickly, and asserts what the configuration predicts. `blackstart gate --mutations` runs
+// them; no test suite does.
 
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
 const soundData = [nothingLost, noPhantoms, nothingDiverged];
 
 const failover = predictRedisLoss();
-/** Longer than Sentinel may take: who waits for the return of the primary is too late. */
+/** Longer than Sentinel may take, so a group that waits for the primary to return fails. */
 const replaced = { downFor: failover.maxMs + seconds(2) };
 const inRedis = [set({ on: 'redis' })];
 
@@ -67,7 +68,7 @@ export const redisPrimaryKilled = chaos('redis-primary-killed', {
   timing,
 });
 
-/** With its machine a sentinel goes, too: those that are left must be enough. */
+/** A sentinel dies with the machine, so the remaining sentinels must be enough. */
 export const redisMachineKilled = chaos('redis-machine-killed', {
   ...redisPrimaryKilled,
   title: 'The primary of a Redis group is killed together with its sentinel',
@@ -78,7 +79,7 @@ const hardened = { overlays: [fixtureFolder('profiles/hardened/redis')] };
 const lossWindow = predictRedisLossWindow(hardened);
 
 export const redisCutOff = chaos('redis-cut-off', {
-  title: 'A primary that must have a replica is cut off together with all clients',
+  title: 'A Redis primary that requires a replica is partitioned together with all clients',
   topology: redisSentinel(hardened),
   workloads: inRedis,
   schedule: [
@@ -93,7 +94,7 @@ export const redisCutOff = chaos('redis-cut-off', {
 });
 
 export const redisAllPower = chaos('redis-all-power', {
-  title: 'All machines of a Redis group that flushes first lose power at once',
+  title: 'All machines of a Redis group that flushes every write lose power at once',
   topology: redisSentinel({ ...hardened, clients: 'direct' }),
   workloads: [set({ on: 'redis', ratePerSecond: 300 })],
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(2) }), all())],
@@ -101,35 +102,35 @@ export const redisAllPower = chaos('redis-all-power', {
   timing,
 });
 
-/** Every lane is back within what the configuration predicts for this kind of loss. */
+/** Asserts that every client recovers within the time predicted for this kind of loss. */
 const within = (loss: EdgeLoss) => rto.all.atMost(predictEdgeLoss(loss).maxMs);
 const throughEdge = { topology: edge({ preempt: false }), workloads: [requests()], timing };
 
 export const edgeNginxKilled = chaos('edge-nginx-killed', {
   ...throughEdge,
-  title: 'A backend of an edge is killed for 6 s',
+  title: 'A backend of a load balancer is killed for 6 s',
   schedule: [at(0, kill({ downFor: seconds(6) }), service('nginx', machine(3)))],
   expect: [within('backend-killed'), twoPrimaries.never],
 });
 
-/** Who is refused by one server is passed on to another at once: only a server that hangs needs checks. */
+/** A refused request is redispatched at once, so only a hung server depends on health checks. */
 export const edgeNginxHangs = chaos('edge-nginx-hangs', {
   ...throughEdge,
-  title: 'A backend of an edge hangs for 9 s',
+  title: 'A backend of a load balancer hangs for 9 s',
   schedule: [at(0, pause({ lasts: seconds(9) }), service('nginx', machine(3)))],
   expect: [within('backend-hangs'), twoPrimaries.never],
 });
 
 export const edgeHaproxyKilled = chaos('edge-haproxy-killed', {
   ...throughEdge,
-  title: 'The HAProxy of the machine that holds the address is killed for 6 s',
+  title: 'HAProxy on the VRRP master is killed for 6 s',
   schedule: [at(0, kill({ downFor: seconds(6) }), service('haproxy', role('primary')))],
   expect: [within('haproxy-killed'), twoPrimaries.never],
 });
 
 export const edgeHolderPower = chaos('edge-holder-power', {
   ...throughEdge,
-  title: 'The machine that holds the address loses power for 8 s',
+  title: 'The VRRP master loses power for 8 s',
   schedule: [at(0, powerCycle({ offFor: seconds(8) }), role('primary'))],
   expect: [within('holder-silent'), twoPrimaries.never],
 });
@@ -147,7 +148,7 @@ export const galeraNodePower = chaos('galera-node-power', {
 });
 
 export const galeraCutOff = chaos('galera-cut-off', {
-  title: 'A Galera node is cut off from the others, and not from clients, for 12 s',
+  title: 'A Galera node is partitioned from its peers, but not from clients, for 12 s',
   topology: galera({ nodes: 3 }),
   workloads: inGalera,
   schedule: [at(seconds(1), partition({ lasts: seconds(12) }), machine(1))],
@@ -155,9 +156,9 @@ export const galeraCutOff = chaos('galera-cut-off', {
   timing,
 });
 
-/** Often enough that something has been acknowledged since the last flush, whenever that was. */
+/** A high rate, so that some write has always been acknowledged since the last flush. */
 export const galeraAllPower = chaos('galera-all-power', {
-  title: 'All Galera machines lose power at once, under many writes',
+  title: 'All Galera machines lose power at once, under a high write load',
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 300 })],
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(5) }), all())],
@@ -165,9 +166,12 @@ export const galeraAllPower = chaos('galera-all-power', {
   timing,
 });
 
-/** Clients that meet on few accounts, and think between reading and writing; no more than locks let through. */
+/**
+ * Clients contend for a few accounts, and pause between reading and writing. The rate is what the
+ * locks allow.
+ */
 export const galeraTransfers = chaos('galera-transfers', {
-  title: 'Nothing happens to a Galera cluster while money is moved between few accounts',
+  title: 'A Galera cluster runs bank transfers between a few accounts, without a fault',
   topology: galera({ nodes: 3 }),
   workloads: [bank({ ratePerSecond: 40, lanes: 12, accounts: 4, thinkMs: 20 })],
   schedule: [at(seconds(1), none({ lasts: seconds(5) }), machine(1))],
@@ -187,14 +191,18 @@ export const rabbitmqLeaderPower = chaos('rabbitmq-leader-power', {
   timing,
 });
 
-/** Publishers that wait for their confirmation stay on their side of a partition: suites/rabbitmq-cuts.ts. */
+/**
+ * Publishers that wait for a confirm stay on their side of a partition. See
+ * suites/rabbitmq-cuts.ts.
+ */
 export const rabbitmqCutOff = chaos('rabbitmq-cut-off', {
-  title: 'The leader of a mirrored queue is cut off for 18 s',
+  title: 'The leader of a mirrored queue is partitioned for 18 s',
   topology: rabbitmq(),
   workloads: [queue({ ...load, receiveEvery: 1_000, timeoutMs: seconds(14) })],
   schedule: [at(seconds(1), partition({ lasts: seconds(18) }), role('primary'))],
   expect: soundMessages,
-  // A cluster that is split stays so: long enough to see it, and for one that is healed to be back.
+  // A split cluster stays split. This is long enough to see that, and for a healed cluster to
+  // recover.
   timing: { ...timing, recoverWithinMs: seconds(30) },
 });
 
@@ -225,12 +233,15 @@ export const cephLeaderKilled = chaos('ceph-leader-killed', {
 });
 
 const KEYS = 25;
-/** A client asks every 60 ms, and never more than seven times in a row past any of three hosts. */
+/**
+ * A client sends a request every 60 ms, and never skips one of three hosts more than seven times in
+ * a row.
+ */
 const pace = { askedEveryMs: milliseconds(500) };
 const silentHost = predictMemcachedLoss(hashClient, { host: 'silent', ...pace });
 
 export const memcachedHostPower = chaos('memcached-host-power', {
-  title: 'One of three memcached machines loses its power until no client asks it any more',
+  title: 'One of three memcached machines loses power until every client has marked it dead',
   topology: memcached(),
   workloads: [cache({ keys: KEYS })],
   schedule: [at(seconds(1), powerCycle({ offFor: silentHost.maxMs + seconds(4) }), machine(1))],
@@ -238,9 +249,12 @@ export const memcachedHostPower = chaos('memcached-host-power', {
   timing,
 });
 
-/** Long enough for a client that takes hosts back soon to meet what it updated elsewhere meanwhile. */
+/**
+ * Long enough for a client that restores hosts quickly to read entries that it has since updated
+ * elsewhere.
+ */
 export const memcachedHostCutOff = chaos('memcached-host-cut-off', {
-  title: 'One of three memcached is cut off from everybody for 8 s, and is back for 12 s',
+  title: 'One of three memcached servers is isolated for 8 s, and is back for 12 s',
   topology: memcached(),
   workloads: [cache({ keys: KEYS })],
   schedule: [

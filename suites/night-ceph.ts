@@ -50,11 +50,14 @@ export const cephHalfIll = chaos('ceph-half-ill', {
   ...cluster,
   ...ills,
   title:
-    'One Ceph machine has a short stall, a lossy link, a wrong clock, a slow disk, and no processor',
+    'One Ceph machine has a short disk stall, a lossy link, a wrong clock, a slow disk and CPU starvation',
   expect: [...ills.expect, ...soundData],
 });
 
-/** Ground truth: an OSD answers heartbeats until its own threads have waited for long. It must be red. */
+/**
+ * Expected to fail: an OSD keeps responding to heartbeats until its own threads have been blocked
+ * for a long time.
+ */
 export const cephLongStall = chaos('ceph-long-stall', {
   ...cluster,
   title: 'The disk of one Ceph machine stalls for 60 s',

@@ -8,20 +8,20 @@ import {
 } from './night-edge.ts';
 import { fails, passes, test } from './support/claims.ts';
 
-test('no grey failure moves the address twice, or costs more than it lasts', passes(edgeHalfIll));
+test('no grey failure causes split brain, or more downtime than it lasts', passes(edgeHalfIll));
 
-test('500 clients connect again within what the loss of the holder costs', passes(edgeStorm));
+test('500 clients reconnect within the predicted failover time', passes(edgeStorm));
 
 test(
-  'a connection from the virtual address hangs when that leaves',
+  'a connection from the virtual IP hangs when the virtual IP moves',
   fails(edgeVirtualSource, ['rto.all']),
 );
 
-test('tcp_retries2 bounds that', passes(edgeFewRetries));
+test('a low tcp_retries2 limits the hang', passes(edgeFewRetries));
 
-test('a source address of its own prevents it', passes(edgeOwnSource));
+test('connecting from the machine’s own address prevents the hang', passes(edgeOwnSource));
 
 test(
-  'an idle connection fails once, long after the address has moved',
+  'an idle connection fails once, long after the virtual IP has moved',
   fails(edgeIdlePool, ['rto.all']),
 );

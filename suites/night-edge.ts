@@ -33,18 +33,18 @@ const ills = eachForItsTime([
 export const edgeHalfIll = chaos('edge-half-ill', {
   ...ills,
   title:
-    'The holder has a lossy link and a wrong clock; a backend and a proxy lack processor and memory',
+    'The VRRP master has a lossy link and a wrong clock; nginx and HAProxy are starved of CPU, and HAProxy of memory',
   topology: edge({ preempt: false }),
   workloads: [requests({ ratePerSecond: 50 })],
   expect: [...ills.expect, ofBlow(2, rto.all.atMost(0)), noMisrouted, twoPrimaries.never],
 });
 
 export const edgeStorm = chaos('edge-storm', {
-  title: 'The holder loses its power under 500 clients',
+  title: 'The VRRP master loses power with 500 clients connected',
   topology: edge({ preempt: false }),
   workloads: [requests({ ratePerSecond: 500, lanes: 500 })],
   schedule: [at(0, powerCycle({ offFor: seconds(8) }), holder)],
-  // Each client asks once a second, and finds out only then that it must connect again.
+  // Each client sends one request per second, and only then notices that it must reconnect.
   expect: [rto.all.atMost(predictEdgeLoss('holder-silent').maxMs + seconds(1))],
   timing,
 });
@@ -66,31 +66,35 @@ const pool = (name: string) => ({
   overlays: [fixtureFolder(`variants/edge-${name}`)],
 });
 
-/** Ground truth: no packet of a connection from an address that has gone is ever answered. It must be red. */
+/** Expected to fail: a connection whose source address has been removed never gets a reply. */
 export const edgeVirtualSource = chaos('edge-virtual-source', {
   ...addressLeaves,
-  title: 'The address leaves a machine whose own client is connected to it, and from it',
+  title:
+    'The virtual IP leaves a machine whose local client uses it as both source and destination',
   topology: edge(pool('pool')),
 });
 
 export const edgeFewRetries = chaos('edge-few-retries', {
   ...addressLeaves,
   title:
-    'The address leaves a machine whose own client is connected from it, with tcp_retries2 = 3',
+    'The virtual IP leaves a machine whose local client uses it as the source, with tcp_retries2 = 3',
   topology: edge({ ...pool('pool'), tcpRetries2: 3 }),
 });
 
 export const edgeOwnSource = chaos('edge-own-source', {
   ...addressLeaves,
-  title: 'The address leaves a machine whose own client connects from the machine’s address',
+  title:
+    'The virtual IP leaves a machine whose local client connects from the machine’s own address',
   topology: edge(pool('pool-own-source')),
   expect: [rto.all.atMost(predictEdgeLoss('holder-stopped').maxMs)],
 });
 
-/** Ground truth: a connection that was idle while the address moved fails when it is next used. It must be red. */
+/**
+ * Expected to fail: a connection that was idle while the virtual IP moved fails at its next use.
+ */
 export const edgeIdlePool = chaos('edge-idle-pool', {
   ...edgeOwnSource,
-  title: 'The address moves while clients keep connections that they use every 9 s',
+  title: 'The virtual IP moves while clients keep connections that they use every 9 s',
   workloads: [requests({ ...pooled, ratePerSecond: 1 / 3 })],
   schedule: [...addressLeaves.schedule, at(seconds(12), none({ lasts: 0 }), holder)],
 });

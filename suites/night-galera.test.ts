@@ -12,19 +12,19 @@ import { fails, passes, test } from './support/claims.ts';
 import { foundAfter } from './support/half-ill.ts';
 
 test(
-  'a stalled disk of one node holds up every writer, for as long as it lasts',
+  'a stalled disk on one node blocks every writer for as long as it lasts',
   passes(galeraStall),
   (report) => expect(foundAfter(report, 'rto.any', 1)).toBeGreaterThan(8_000),
 );
 
 test(
-  'so does a node without processor time; no grey failure costs a row',
+  'a CPU-starved node blocks every writer, and no grey failure loses a row',
   passes(galeraHalfIll),
   (report) => expect(foundAfter(report, 'rto.any', 4)).toBeGreaterThan(8_000),
 );
 
 test(
-  'nobody evicts a node whose disk stalls: that costs more than its death',
+  'a node with a stalled disk is not evicted, and causes more downtime than a dead one',
   fails(galeraLongStall, ['rto.any']),
 );
 
@@ -35,6 +35,9 @@ test(
 
 test('a node whose disk or memory fails comes back with every row', passes(galeraDiskFails));
 
-test('500 clients connect again within what the loss of a node costs', passes(galeraStorm));
+test('500 clients reconnect within the predicted recovery time', passes(galeraStorm));
 
-test('unless max_connections is too low for two nodes', fails(galeraStormRefused, ['rto.all']));
+test(
+  '500 clients cannot reconnect if max_connections is too low for two nodes',
+  fails(galeraStormRefused, ['rto.all']),
+);

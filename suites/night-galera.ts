@@ -57,11 +57,14 @@ export const galeraHalfIll = chaos('galera-half-ill', {
   ...cluster,
   ...ills,
   title:
-    'One Galera node has a short stall, a lossy link, a wrong clock, no processor, and a slow disk',
+    'One Galera node has a short disk stall, a lossy link, a wrong clock, CPU starvation and a slow disk',
   expect: [...ills.expect, ...soundData],
 });
 
-/** Ground truth: it answers keepalives, so nobody evicts it, and flow control stops all writers. It must be red. */
+/**
+ * Expected to fail. The node responds to keepalives, so it is not evicted, and flow control blocks
+ * all writers.
+ */
 export const galeraLongStall = chaos('galera-long-stall', {
   ...cluster,
   title: 'The disk of one Galera node stalls for 60 s',
@@ -69,10 +72,13 @@ export const galeraLongStall = chaos('galera-long-stall', {
   expect: [rto.any.atMost(predictGaleraSilence().maxMs), ...soundData],
 });
 
-/** Ground truth: a node that can't apply a row is voted out as inconsistent, and waits for a restart. It must be red. */
+/**
+ * Expected to fail. A node that cannot apply a row is voted out as inconsistent, and stays out
+ * until it is restarted.
+ */
 export const galeraDiskFull = chaos('galera-disk-full', {
   ...cluster,
-  title: 'The disk of one Galera node is full for 10 s; 20 s later somebody restarts it',
+  title: 'The disk of one Galera node is full for 10 s, and the node is restarted 20 s later',
   schedule: [at(0, diskFull({ lasts: seconds(10) }), node), at(seconds(30), restart(), node)],
   expect: [ofBlow(1, rto.redundancy.atMost(seconds(20))), ...soundData],
 });
@@ -91,20 +97,21 @@ export const galeraDiskFails = chaos('galera-disk-fails', {
 const storm = {
   workloads: [set({ ratePerSecond: 250, lanes: 500, readEvery: 0 })],
   schedule: [at(0, kill({ downFor: seconds(25) }), machine(1))],
-  // Each client asks every 2 s, and finds out only then that it must connect again.
+  // Each client sends a request every 2 s, and only then notices that it must reconnect.
   expect: [rto.all.atMost(predictGaleraLoss().maxMs + seconds(2)), nothingLost],
   timing: { ...timing, steadyMs: seconds(3), stabilityMs: seconds(3) },
 };
 
 export const galeraStorm = chaos('galera-storm', {
   ...storm,
-  title: 'A Galera node is killed under 500 clients',
+  title: 'A Galera node is killed with 500 clients connected',
   topology: galera({ nodes: 3 }),
 });
 
-/** Ground truth: it must be red. */
+/** Expected to fail: the two remaining nodes do not have enough connections. */
 export const galeraStormRefused = chaos('galera-storm-refused', {
   ...storm,
-  title: 'A Galera node is killed under 500 clients, and the other two take 200 each',
+  title:
+    'A Galera node is killed with 500 clients connected, and the other two accept only 200 each',
   topology: galera({ nodes: 3, overlays: [fixtureFolder('variants/galera-few-connections')] }),
 });

@@ -1,11 +1,14 @@
 import { keystoneClockAhead, keystoneClockFarAhead, keystoneHalfIll } from './night-keystone.ts';
 import { fails, passes, test } from './support/claims.ts';
 
-test('no grey failure of a controller costs a project', passes(keystoneHalfIll));
-
-test('a clock that is seconds ahead refuses no token', passes(keystoneClockAhead));
+test('no grey failure of a controller loses a project', passes(keystoneHalfIll));
 
 test(
-  'one that is further ahead than tokens live refuses them',
+  'a clock that is a few seconds ahead causes no token to be rejected',
+  passes(keystoneClockAhead),
+);
+
+test(
+  'a clock that is ahead by more than the token lifetime causes tokens to be rejected',
   fails(keystoneClockFarAhead, ['refused-tokens']),
 );

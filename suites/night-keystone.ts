@@ -33,7 +33,7 @@ const ills = eachForItsTime([
 export const keystoneHalfIll = chaos('keystone-half-ill', {
   ...ills,
   ...plane,
-  title: 'One controller has a stalled disk and a lossy link, and its Keystone no processor',
+  title: 'One controller has a stalled disk and a lossy link, and its Keystone is starved of CPU',
   workloads: [projects({ ratePerSecond: 1, lanes: 1 }), tokens({ ratePerSecond: 2, lanes: 2 })],
   expect: [nothingLost, noPhantoms, nothingDiverged],
 });
@@ -50,7 +50,9 @@ export const keystoneClockAhead = chaos('keystone-clock-ahead', {
   title: 'The clock of one controller is 30 s ahead',
 });
 
-/** Ground truth: for its Keystone every token of a day has expired. It must be red. */
+/**
+ * Expected to fail: to this controller's Keystone, every token with a one-day lifetime has expired.
+ */
 export const keystoneClockFarAhead = chaos('keystone-clock-far-ahead', {
   ...clockAhead(2 * 86_400),
   title: 'The clock of one controller is two days ahead',

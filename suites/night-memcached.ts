@@ -17,7 +17,7 @@ const ills = eachForItsTime(
 
 export const memcachedHalfIll = chaos('memcached-half-ill', {
   ...ills,
-  title: 'One memcached has a lossy link, a wrong clock, no processor, and little memory',
+  title: 'One memcached has a lossy link, a wrong clock, CPU starvation and too little memory',
   topology: memcached(),
   workloads: [cache({ keys: 25 })],
   expect: [...ills.expect, noPhantoms],

@@ -11,20 +11,26 @@ import {
 import { fails, passes, test } from './support/claims.ts';
 import { foundAfter } from './support/half-ill.ts';
 
-test('a stalled disk of one mirror holds up publishers', passes(rabbitmqStall), (report) =>
+test('a stalled disk on one mirror blocks publishers', passes(rabbitmqStall), (report) =>
   expect(foundAfter(report, 'rto.all', 1)).toBeGreaterThan(5_000),
 );
 
-test('no grey failure costs a message, or more than it lasts', passes(rabbitmqHalfIll));
-
-test('a mirror whose disk stalls costs more than its death', fails(rabbitmqLongStall, ['rto.all']));
-
-test('a quorum queue goes on without that follower', passes(rabbitmqQuorumStall));
-
-test('a mirror whose disk is full or fails costs no message', passes(rabbitmqDiskFails));
+test(
+  'no grey failure loses a message, or causes more downtime than it lasts',
+  passes(rabbitmqHalfIll),
+);
 
 test(
-  'a broker at its memory mark blocks publishers',
+  'a mirror with a stalled disk causes more downtime than a dead one',
+  fails(rabbitmqLongStall, ['rto.all']),
+);
+
+test('a quorum queue keeps serving while one follower’s disk stalls', passes(rabbitmqQuorumStall));
+
+test('a mirror whose disk is full or fails loses no message', passes(rabbitmqDiskFails));
+
+test(
+  'a broker at its memory high watermark blocks publishers',
   fails(rabbitmqMemoryMark, ['unavailability']),
   ({ history }) =>
     expect(history.events.of('log').map(({ line }) => line)).toContainEqual(
@@ -32,4 +38,4 @@ test(
     ),
 );
 
-test('a smaller write-ahead log keeps it below that', passes(rabbitmqSmallLog));
+test('a smaller write-ahead log keeps the broker below the watermark', passes(rabbitmqSmallLog));

@@ -48,7 +48,7 @@ export const rabbitmqHalfIll = chaos('rabbitmq-half-ill', {
   ...mirrored,
   ...ills,
   title:
-    'Nodes of a mirrored queue have a short stall, a lossy link, a wrong clock, and no processor',
+    'Nodes of a mirrored queue have a short disk stall, a lossy link, a wrong clock and CPU starvation',
   expect: [...ills.expect, ...soundData],
 });
 
@@ -59,7 +59,7 @@ const longStall = {
   timing,
 };
 
-/** Ground truth: a message is confirmed when every mirror has it on its disk. It must be red. */
+/** Expected to fail: a message is confirmed only when every mirror has it on disk. */
 export const rabbitmqLongStall = chaos('rabbitmq-long-stall', {
   ...longStall,
   title: 'The disk of one mirror of a queue stalls for 60 s',
@@ -90,16 +90,21 @@ const largeMessages = {
   timing: { ...timing, recoverWithinMs: seconds(5) },
 };
 
-/** Ground truth: what was consumed stays in memory with the log, and each alarm blocks all publishers. It must be red. */
+/**
+ * Expected to fail. Consumed messages stay in memory with the log, and each memory alarm blocks all
+ * publishers.
+ */
 export const rabbitmqMemoryMark = chaos('rabbitmq-memory-mark', {
   ...largeMessages,
-  title: 'Large messages pass a quorum queue whose log may grow beyond the memory mark',
+  title:
+    'Large messages pass through a quorum queue whose log may exceed the memory high watermark',
   topology: rabbitmq({ queue: 'quorum', overlays: [littleMemory] }),
 });
 
 export const rabbitmqSmallLog = chaos('rabbitmq-small-log', {
   ...largeMessages,
-  title: 'Large messages pass a quorum queue whose log stays far below the memory mark',
+  title:
+    'Large messages pass through a quorum queue whose log stays far below the memory high watermark',
   topology: rabbitmq({
     queue: 'quorum',
     overlays: [littleMemory, fixtureFolder('variants/rabbitmq-small-wal')],

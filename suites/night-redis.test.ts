@@ -3,21 +3,27 @@ import type { Report } from '../lib/index.ts';
 import { redisDiskFull, redisDiskReadOnly, redisHalfIll, redisLongStall } from './night-redis.ts';
 import { fails, passes, test } from './support/claims.ts';
 
-test('a stalled replica costs nothing, and no grey failure an element', passes(redisHalfIll));
+test(
+  'a stalled replica causes no downtime, and no grey failure loses an element',
+  passes(redisHalfIll),
+);
 
 test(
-  'a primary whose disk stalls is replaced late, and wakes up as a second one',
+  'a primary with a stalled disk is replaced late, and resumes as a second primary',
   fails(redisLongStall, ['two-primaries']),
 );
 
 test('a primary whose disk is full is replaced like a dead one', passes(redisDiskFull));
 
 test(
-  'and so is one whose disk goes read-only',
+  'a primary whose disk becomes read-only is replaced like a dead one',
   passes(redisDiskReadOnly, { unless: refusedItsFile }),
 );
 
-/** A Redis that refuses its append-only file stays down. That fails the run, and its data is unknown. */
+/**
+ * A Redis that rejects its append-only file stays down. That fails the run, and its data is
+ * unknown.
+ */
 function refusedItsFile({ history, verdict }: Report): boolean {
   const refusal = history.events.of('log').find(({ line }) => line.includes('Bad file format'));
   if (refusal === undefined) return false;

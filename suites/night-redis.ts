@@ -37,14 +37,18 @@ const ills = eachForItsTime([
 export const redisHalfIll = chaos('redis-half-ill', {
   ...group,
   ...ills,
-  title: 'Disks of a Redis group stall, the primary has a lossy link, and a replica no processor',
+  title:
+    'Disks of a Redis group stall, the primary has a lossy link, and a replica is starved of CPU',
   expect: [...ills.expect, ofBlow(2, rto.all.atMost(0)), ...soundData],
 });
 
-/** Ground truth: it is replaced once a write blocks it, and wakes up as a second primary. It must be red. */
+/**
+ * Expected to fail. The primary is replaced when a write blocks it, and resumes as a second
+ * primary.
+ */
 export const redisLongStall = chaos('redis-long-stall', {
   ...group,
-  title: 'The disk of the primary stalls for 60 s',
+  title: 'The disk of the Redis primary stalls for 60 s',
   schedule: [at(0, stall(60), primary)],
   expect: [
     rto.all.atMost(seconds(15) + predictRedisLoss().maxMs),
@@ -55,15 +59,15 @@ export const redisLongStall = chaos('redis-long-stall', {
 
 export const redisDiskFull = chaos('redis-disk-full', {
   ...group,
-  title: 'The disk of the primary is full',
+  title: 'The disk of the Redis primary is full',
   schedule: [at(0, diskFull({ lasts: seconds(12) }), primary)],
   expect: [rto.all.atMost(predictRedisLoss().maxMs), nothingLost],
 });
 
-/** It may not start again with its append-only file. Then the run fails by nodes-down. */
+/** Redis may fail to restart with its append-only file. The run then fails on nodes-down. */
 export const redisDiskReadOnly = chaos('redis-disk-read-only', {
   ...group,
-  title: 'The disk of the primary goes read-only',
+  title: 'The disk of the Redis primary becomes read-only',
   schedule: [at(0, diskReadOnly({ lasts: seconds(12) }), primary)],
   expect: [rto.all.atMost(predictRedisLoss().maxMs), nothingLost],
 });

@@ -3,12 +3,12 @@ import { openstackFenced, openstackMasakari } from './openstack-hosts.ts';
 import { fails, passes, test } from './support/claims.ts';
 
 test(
-  'servers of a host that is fenced run once, elsewhere, and keep their volume',
+  'the servers of a fenced host run exactly once on another host, and keep their volume',
   passes(openstackFenced),
 );
 
 test(
-  'Masakari starts them elsewhere in time, and one without a volume gets a new disk',
+  'Masakari evacuates the servers in time, and a server without a volume gets a new disk',
   fails(openstackMasakari, ['lost-disks']),
   ({ verdict }) => {
     const failed = verdict.judgements.filter((one) => one.verdict === 'fail');

@@ -14,7 +14,7 @@ import {
 } from '../lib/index.ts';
 import { openstackUnfenced } from './compute-host.ts';
 
-/** The monitor waits 5 s; no setting says how long Nova then works. */
+/** The host monitor waits 5 s. No setting determines how long Nova then takes. */
 const EVACUATED_MS = seconds(30);
 
 /** `rpc_response_timeout` and `wait_period_after_service_update` of the variant. */
@@ -22,10 +22,10 @@ const MASAKARI_WAITS_MS = seconds(15 + 5);
 
 const host = named('compute-1');
 
-/** The fence is a blow of the schedule: it falls before the monitor has waited its 5 s. */
+/** The schedule does the fencing: the power cut comes before the monitor's 5 s are over. */
 export const openstackFenced = chaos('openstack-fenced', {
   ...openstackUnfenced,
-  title: 'A compute host is cut off, loses its power 2 s later, and is evacuated',
+  title: 'A compute host is partitioned, loses power 2 s later, and is evacuated',
   schedule: [
     at(0, partition({ lasts: seconds(25) }), host),
     at(seconds(2), powerCycle({ offFor: seconds(20) }), host),
@@ -33,7 +33,10 @@ export const openstackFenced = chaos('openstack-fenced', {
   expect: [twoCopies.never, rto.all.atMost(EVACUATED_MS), ofWorkload('volume', noLostDisks)],
 });
 
-/** Ground truth: without shared storage an evacuated server is built anew from its image. It must be red by that alone. */
+/**
+ * Expected to fail, by lost disks only. Without shared storage, an evacuated server is rebuilt from
+ * its image.
+ */
 export const openstackMasakari = chaos('openstack-masakari', {
   ...openstackUnfenced,
   title: 'A compute host loses power for 40 s, and Masakari starts its servers elsewhere',

@@ -2,16 +2,16 @@ import { keystoneKeysDiffer, keystoneKeysEnough, keystoneKeysTooFew } from './op
 import { fails, passes, test } from './support/claims.ts';
 
 test(
-  'Keystones with keys of their own refuse each other’s tokens',
+  'Keystones with different keys reject each other’s tokens',
   fails(keystoneKeysDiffer, ['refused-tokens']),
 );
 
 test(
-  'so do those whose keys are gone before their tokens',
+  'Keystones reject tokens whose key has been rotated out',
   fails(keystoneKeysTooFew, ['refused-tokens']),
 );
 
 test(
-  'with enough keys no token is refused, however often they are rotated',
+  'with enough keys, no token is rejected despite frequent rotation',
   passes(keystoneKeysEnough),
 );

@@ -29,7 +29,10 @@ import {
   volumes,
 } from '../lib/index.ts';
 
-/** What users do all day. A recovery must last longer than an order may take: a backlog is worked off at once. */
+/**
+ * The everyday user load. The stability window must be longer than an order may take, because a
+ * backlog completes all at once.
+ */
 const users = {
   workloads: [
     servers(),
@@ -49,18 +52,30 @@ const users = {
 
 const cloud = { services: 'all', profile: 'hardened' } as const;
 
-/** With kernels that give a silent peer up: a new connection after 3 s, an open one after 13 s. */
+/**
+ * With kernels that time out a silent peer quickly: a new connection after 3 s, an open one after
+ * 13 s.
+ */
 const prompt = controlPlane({ ...cloud, synRetries: 1, tcpRetries2: 5 });
 
-/** A silent connection is given up after 10 to 25 s, and the next node of the broker reached some seconds later. */
+/**
+ * A silent connection is closed after 10 to 25 s, and the next broker node is reached a few seconds
+ * later.
+ */
 const DEAF_MS = seconds(45);
 
-/** Then a call that was lost waits for its answer for 60 s (rpc_response_timeout), and holds up whoever waits for it. */
+/**
+ * After that, a lost call waits 60 s for its reply (rpc_response_timeout), and blocks the request
+ * that made it.
+ */
 const AWAY_MS = DEAF_MS + seconds(60);
 
 const nothingStrange = [noPhantoms, noDuplicates];
 
-/** What a cloud owes its users. OpenStack does not keep it for orders whose messages are lost with a node. */
+/**
+ * What users expect of a cloud. OpenStack does not meet this for orders whose messages are lost
+ * with a node.
+ */
 const owed = [
   rto.all.atMost(AWAY_MS),
   longestOutage.atMost(AWAY_MS),
@@ -74,7 +89,7 @@ const holder = role('primary', { of: 'edge' });
 /** `control-plane-power` with all services. */
 export const controlPlanePowerServices = chaos('control-plane-power-services', {
   ...users,
-  title: 'The controller that holds the addresses of a whole OpenStack loses power for 20 s',
+  title: 'The controller that owns the virtual IPs of a full OpenStack loses power for 20 s',
   topology: prompt,
   schedule: [at(0, powerCycle({ offFor: seconds(20) }), holder)],
   expect: owed,
@@ -84,7 +99,7 @@ const itsBroker = named('compute-1.broker');
 
 export const openstackBrokerSilent = chaos('openstack-broker-silent', {
   ...users,
-  title: 'The node of the broker that a compute host listens to hangs for 30 s',
+  title: 'The broker node that a compute host uses hangs for 30 s',
   topology: prompt,
   schedule: [at(0, pause({ lasts: seconds(30) }), service('rabbitmq', itsBroker))],
   expect: owed,
@@ -92,17 +107,20 @@ export const openstackBrokerSilent = chaos('openstack-broker-silent', {
 
 export const openstackBrokerRestart = chaos('openstack-broker-restart', {
   ...users,
-  title: 'All nodes of the broker are restarted at once',
+  title: 'All broker nodes are restarted at once',
   topology: prompt,
   schedule: [at(0, restart(), service('rabbitmq', all({ of: 'rabbitmq' })))],
   expect: owed,
 });
 
-/** A deployment tool that goes on when a container runs, and not when its service answers. */
+/**
+ * Imitates a deployment tool that continues when a container runs, without waiting for its service
+ * to respond.
+ */
 export const openstackHastyRestart = chaos('openstack-hasty-restart', {
   ...users,
   title:
-    'The broker, and then Nova, are restarted machine by machine, without waiting for the one before',
+    'The broker and then Nova are restarted machine by machine, without waiting for each to be ready',
   topology: prompt,
   schedule: ['rabbitmq', 'nova-conductor', 'nova-scheduler', 'nova-api'].map((name, turn) =>
     at(seconds(6 * turn), restart(), staggered(service(name, all({ of: name })), seconds(2))),
@@ -110,10 +128,10 @@ export const openstackHastyRestart = chaos('openstack-hasty-restart', {
   expect: owed,
 });
 
-/** Ground truth: `messaging-deaf` with nova-compute. It must be red. */
+/** Expected to fail: `messaging-deaf` with nova-compute. */
 export const openstackDeaf = chaos('openstack-deaf', {
   ...users,
-  title: 'A compute host is silently cut off from its node of the broker for 70 s',
+  title: 'A compute host is silently partitioned from its broker node for 70 s',
   topology: controlPlane(cloud),
   workloads: [servers()],
   schedule: [
@@ -137,12 +155,13 @@ const withOldConnections = {
 } satisfies ControlPlaneOptions;
 
 /**
- * Ground truth: a connection that was made on the holder of an address has that address as its source. Once it has
- * moved, nobody can even reset the connection, and its next query waits for tcp_retries2: 15 minutes. It must be red.
+ * Expected to fail. A connection opened on the VRRP master has the virtual IP as its source. After
+ * the virtual IP has moved, the connection cannot even be reset, and its next query waits for
+ * tcp_retries2: 15 minutes.
  */
 export const openstackIdlePools = chaos('openstack-idle-pools', {
   ...users,
-  title: 'The database address moves away from services that have idle connections to it',
+  title: 'The database virtual IP moves while services have idle connections to it',
   topology: controlPlane(withOldConnections),
   timing: { ...users.timing, recoverWithinMs: seconds(90) },
   schedule: [at(0, stop({ downFor: seconds(5) }), service('keepalived', holder))],
@@ -152,6 +171,6 @@ export const openstackIdlePools = chaos('openstack-idle-pools', {
 export const openstackIdlePoolsBounded = chaos('openstack-idle-pools-bounded', {
   ...openstackIdlePools,
   title:
-    'The database address moves away from idle connections, and kernels give those up after 3 s',
+    'The database virtual IP moves while services have idle connections, which the kernel times out after 3 s',
   topology: controlPlane({ ...withOldConnections, tcpRetries2: 3 }),
 });

@@ -3,10 +3,11 @@ import { pacemakerBroker } from './pacemaker-broker.ts';
 import { fails, test } from './support/claims.ts';
 
 test(
-  'the agent rabbitmq-cluster loses every confirmed message when all nodes were off',
+  'the rabbitmq-cluster agent loses every confirmed message after all nodes were off',
   fails(pacemakerBroker, ['lost-writes']),
   ({ history: { events } }) => {
-    // The restart at the end of a run wipes it once more: the reads before that tell of the power cut.
+    // The restart at the end of the run wipes the queue again, so only the reads before it show the
+    // power cut.
     const cutAt = events.of('injected')[0]?.t ?? 0;
     const before = [...events.operations('set')].filter(
       ({ outcome, settledAt }) => outcome === 'ok' && settledAt < cutAt,

@@ -4,7 +4,7 @@ import { rows, timing } from './support/pacemaker.ts';
 export const pacemakerBroker = chaos('pacemaker-broker', {
   ...rows,
   title:
-    'All nodes lose their power, with confirmed messages in a RabbitMQ that the agent rabbitmq-cluster starts',
+    'All nodes lose power while a RabbitMQ managed by the rabbitmq-cluster agent has confirmed messages',
   topology: pacemaker({ service: 'broker' }),
   schedule: [at(0, powerCycle({ offFor: seconds(1) }), all())],
   expect: [nothingLost],

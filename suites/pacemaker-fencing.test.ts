@@ -4,7 +4,7 @@ import { fails, firstValue, test } from './support/claims.ts';
 import { holders, shot } from './support/pacemaker.ts';
 
 test(
-  'without a delay both nodes are shot, and their data is sound',
+  'without a delay both nodes are fenced, and no data is lost',
   fails(pacemakerFenceRace, ['fenced']),
   (report) => {
     expect(shot(report).toSorted()).toEqual(['node-1', 'node-2']);
@@ -13,7 +13,7 @@ test(
 );
 
 test(
-  'who can’t reach the power switch takes nothing over, and the data is sound',
+  'a node that cannot reach the power switch does not take over, and no data is lost',
   fails(pacemakerNoSwitch, ['rto.all']),
   (report) => {
     expect(holders(report, 1)).toEqual([]);

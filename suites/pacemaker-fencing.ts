@@ -14,7 +14,7 @@ import { active, rows, soundDisk, takeoverMs, variants } from './support/pacemak
 
 export const pacemakerFenceRace = chaos('pacemaker-fence-race', {
   ...rows,
-  title: 'Two nodes that fence without a delay lose each other for 8 s',
+  title: 'Two nodes without a fencing delay are partitioned for 8 s',
   topology: pacemaker({ service: 'database', switchTakes: seconds(4), ...variants('no-delay') }),
   schedule: [at(0, partition({ lasts: seconds(8) }), active)],
   expect: [fenced.atMost(1), twoPrimaries.never, nothingLost],
@@ -24,7 +24,7 @@ const database = { service: 'database', ...variants('no-delay') } as const;
 
 export const pacemakerNoSwitch = chaos('pacemaker-no-switch', {
   ...rows,
-  title: 'The active node is cut off from everybody, and the other one from the power switch',
+  title: 'The active node is isolated, and the other node cannot reach the power switch',
   topology: pacemaker(database),
   schedule: [
     at(

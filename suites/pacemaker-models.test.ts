@@ -11,11 +11,13 @@ import {
 import { fails, passes, test } from './support/claims.ts';
 import { holders } from './support/pacemaker.ts';
 
-/** Where each service ran while node-1 and node-2 were away. */
+/** Where each service ran while node-1 and node-2 were down. */
 const withoutTwo = (report: Report) =>
   report.history.header.workloads.map((_, index) => holders(report, 2, index + 1).join());
 
-/** The first loss is survived, and the second one costs this service. */
+/**
+ * Asserts that the cluster survives the first loss, and that the second takes this service down.
+ */
 const expectSecondCosts = ({ verdict }: Report, workload: string) =>
   expect(
     verdict.judgements
@@ -29,12 +31,12 @@ test(
   (report) => expectSecondCosts(report, 'service-1'),
 );
 
-test('active/active survives two', passes(pacemakerActiveActive), (report) =>
+test('active/active survives two losses', passes(pacemakerActiveActive), (report) =>
   expect(withoutTwo(report)).toEqual(['node-3', 'node-3', 'node-3']),
 );
 
 test(
-  'N+1 has no place for a second service, and keeps the first one on the spare',
+  'N+1 has no spare for a second service, and keeps the first one on the spare',
   fails(pacemakerNPlus1, ['longest-outage']),
   (report) => {
     expectSecondCosts(report, 'service-2');
@@ -42,11 +44,11 @@ test(
   },
 );
 
-test('N+M has a spare for each', passes(pacemakerNPlusM), (report) =>
+test('N+M has a spare for each service', passes(pacemakerNPlusM), (report) =>
   expect(withoutTwo(report).toSorted()).toEqual(['node-3', 'node-4']),
 );
 
-test('N-to-1 is N+1 with a way back', fails(pacemakerNTo1, ['longest-outage']), (report) => {
+test('N-to-1 is N+1 with failback', fails(pacemakerNTo1, ['longest-outage']), (report) => {
   expectSecondCosts(report, 'service-2');
   expect(holders(report, 'in the end')).toEqual(['node-1']);
 });

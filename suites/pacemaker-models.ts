@@ -18,8 +18,9 @@ interface Model {
 }
 
 /**
- * node-1 loses its power, then node-2 as well, and both return together. Every service must be back while they are still
- * away. A quorum device lets the last node go on: what a loss costs is then the model's doing, and not that of the votes.
+ * node-1 loses power, then node-2, and both return together. Every service must recover while they
+ * are still down. A quorum device lets the last node continue, so the result depends on the
+ * redundancy model and not on quorum.
  */
 function twoLosses({ nodes, services, files }: Model): Omit<Scenario, 'name' | 'title'> {
   const options = { nodes, switchTakes: 0, ...variants('last-node', ...files) };
@@ -41,31 +42,32 @@ function twoLosses({ nodes, services, files }: Model): Omit<Scenario, 'name' | '
 }
 
 export const pacemakerActivePassive = chaos('pacemaker-active-passive', {
-  title: 'Active/passive: one service on two nodes, and the loss of one node and of two',
+  title: 'Active/passive: one service on two nodes loses one node, then both',
   ...twoLosses({ nodes: 2, services: 1, files: ['no-delay'] }),
 });
 
 export const pacemakerActiveActive = chaos('pacemaker-active-active', {
-  title: 'Active/active: three nodes that all serve, and the loss of one node and of two',
+  title: 'Active/active: a cluster of three active nodes loses one node, then a second',
   ...twoLosses({ nodes: 3, services: 3, files: ['active-active'] }),
 });
 
 export const pacemakerNPlus1 = chaos('pacemaker-n-plus-1', {
-  title: 'N+1: two services and one spare, and the loss of one node and of two',
+  title: 'N+1: a cluster with two services and one spare loses one node, then a second',
   ...twoLosses({ nodes: 3, services: 2, files: ['spares'] }),
 });
 
 export const pacemakerNPlusM = chaos('pacemaker-n-plus-m', {
-  title: 'N+M: two services and two spares, and the loss of one node and of two',
+  title: 'N+M: a cluster with two services and two spares loses one node, then a second',
   ...twoLosses({ nodes: 4, services: 2, files: ['spares'] }),
 });
 
 export const pacemakerNTo1 = chaos('pacemaker-n-to-1', {
-  title: 'N-to-1: two services and a spare that gives back, and the loss of one node and of two',
+  title:
+    'N-to-1: a cluster with two services, one spare and failback loses one node, then a second',
   ...twoLosses({ nodes: 3, services: 2, files: ['spares', 'fail-back'] }),
 });
 
 export const pacemakerNToN = chaos('pacemaker-n-to-n', {
-  title: 'N-to-N: three services on three nodes, and the loss of one node and of two',
+  title: 'N-to-N: a cluster with three services on three nodes loses one node, then a second',
   ...twoLosses({ nodes: 3, services: 3, files: ['n-to-n'] }),
 });

@@ -6,13 +6,13 @@ import { fails, firstValue, passes, test } from './support/claims.ts';
 import { holders, shot } from './support/pacemaker.ts';
 
 test(
-  'with nothing to break the tie both stop, and nobody is shot',
+  'without a tie-breaker both nodes stop, and neither is fenced',
   fails(pacemakerPlainPair, ['longest-outage']),
   (report) => expect(holders(report, 1)).toEqual([]),
 );
 
 test(
-  'a ping target moves the service to who reaches the router, and breaks no tie',
+  'a ping target moves the service to the node that reaches the router, but is no tie-breaker',
   fails(pacemakerPingTarget, ['two-primaries']),
   (report) => {
     expect(holders(report, 1)).toEqual(['node-2']);
@@ -21,7 +21,7 @@ test(
 );
 
 test(
-  'with a delay the active node shoots first, and clients notice nothing',
+  'with a delay the active node wins the fence race, and clients see no downtime',
   passes(pacemakerCut),
   (report) => {
     expect(shot(report)).toEqual(['node-2']);
@@ -30,7 +30,7 @@ test(
 );
 
 test(
-  'with a quorum device the node that hears it serves, and the other one is shot',
+  'with a quorum device the node that reaches it serves, and the other one is fenced',
   passes(pacemakerDevice2),
   (report) => expect(shot(report)).toEqual(['node-1', 'node-2']),
 );

@@ -16,7 +16,7 @@ import { active, pages, variants } from './support/pacemaker.ts';
 
 export const pacemakerPlainPair = chaos('pacemaker-plain-pair', {
   ...pages,
-  title: 'Two nodes with nothing to break a tie lose each other for 8 s',
+  title: 'Two nodes without a tie-breaker are partitioned for 8 s',
   topology: pacemaker(variants('plain-votes')),
   schedule: [at(0, partition({ lasts: seconds(8) }), active)],
   expect: [longestOutage.atMost(seconds(2)), twoPrimaries.never, fenced.atMost(0)],
@@ -25,7 +25,7 @@ export const pacemakerPlainPair = chaos('pacemaker-plain-pair', {
 export const pacemakerPingTarget = chaos('pacemaker-ping-target', {
   ...pages,
   title:
-    'Two nodes with a ping target and no fencing: the active one loses the router, and later the other node',
+    'With a ping target and no fencing, the active node of two is partitioned from the router, and later from its peer',
   topology: pacemaker(variants('unfenced', 'ping-target')),
   schedule: [
     at(

@@ -4,7 +4,7 @@ import { fails, passes, test } from './support/claims.ts';
 import { holders, shot } from './support/pacemaker.ts';
 
 test(
-  'of seven nodes four shoot three and serve; three that are left alone stop',
+  'four of seven nodes fence the other three and serve; three nodes alone stop',
   passes(pacemakerSeven),
   (report) => {
     expect(shot(report).slice(0, 3).toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
@@ -14,7 +14,7 @@ test(
 );
 
 test(
-  'without fencing a minority is active until its stop is done',
+  'without fencing, a minority stays active until its stop completes',
   fails(pacemakerSlowStop, ['two-primaries']),
   (report) => expect(holders(report, 1)).toEqual([expect.stringMatching(/[23]/)]),
 );

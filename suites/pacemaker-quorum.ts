@@ -18,7 +18,7 @@ const oneActive = twoPrimaries.never;
 export const pacemakerSlowStop = chaos('pacemaker-slow-stop', {
   ...pages,
   title:
-    'The active one of three nodes without fencing is cut off, and needs 4 s to stop its service',
+    'The active node of three without fencing is partitioned, and needs 4 s to stop its service',
   topology: pacemaker({ nodes: 3, ...variants('unfenced', 'slow-stop') }),
   schedule: [at(0, partition({ lasts: seconds(12) }), active)],
   expect: [oneActive],
@@ -26,7 +26,7 @@ export const pacemakerSlowStop = chaos('pacemaker-slow-stop', {
 
 export const pacemakerIgnoresQuorum = chaos('pacemaker-ignores-quorum', {
   ...pacemakerSlowStop,
-  title: 'The active one of three nodes without fencing is cut off, and ignores quorum',
+  title: 'The active node of three without fencing is partitioned, and ignores quorum',
   topology: pacemaker({ nodes: 3, ...variants('unfenced', 'ignore-quorum') }),
   schedule: [at(0, partition({ lasts: seconds(8) }), active)],
 });
@@ -35,7 +35,8 @@ const seven = { nodes: 7, ...variants('parallel-fencing', 'all-busy') };
 
 export const pacemakerSeven = chaos('pacemaker-seven', {
   ...pages,
-  title: 'Seven nodes are split, three with the service and four; later four lose their power',
+  title:
+    'Seven nodes are split into three with the service and four without; later four lose power',
   topology: pacemaker(seven),
   schedule: [
     at(0, partition({ lasts: takeoverMs(seven) }), named('node-1', 'node-2', 'node-3')),

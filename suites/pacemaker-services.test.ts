@@ -2,10 +2,13 @@ import { pacemakerIscsi, pacemakerReplicated, pacemakerWeb } from './pacemaker-s
 import { passes, test } from './support/claims.ts';
 
 test(
-  'an address with nginx is back in the foretold time, however its node goes',
+  'a virtual IP with nginx recovers in the predicted time, however its node fails',
   passes(pacemakerWeb),
 );
 
-test('so is a replicated MariaDB, and it loses nothing', passes(pacemakerReplicated));
+test(
+  'a replicated MariaDB recovers in the predicted time, and loses nothing',
+  passes(pacemakerReplicated),
+);
 
-test('so is a MariaDB on an iSCSI disk', passes(pacemakerIscsi));
+test('a MariaDB on an iSCSI disk recovers in the predicted time', passes(pacemakerIscsi));

@@ -21,7 +21,7 @@ import {
 
 export const pacemakerWeb = chaos('pacemaker-web', {
   ...pages,
-  title: 'The node with an nginx is cut off, frozen, killed, and loses its power',
+  title: 'The active nginx node is partitioned, paused, killed and powered off',
   topology: pacemaker(),
   schedule: fourLosses,
   expect: [rto.all.atMost(takeoverMs()), twoPrimaries.never, fenced.atMost(4)],
@@ -32,7 +32,7 @@ const replicated = { service: 'replicated-database' } as const;
 export const pacemakerReplicated = chaos('pacemaker-replicated', {
   ...rows,
   title:
-    'The promoted one of two replicating MariaDB is cut off, frozen, killed, and loses its power',
+    'The primary of two replicating MariaDB nodes is partitioned, paused, killed and powered off',
   topology: pacemaker(replicated),
   schedule: fourLosses,
   expect: [rto.all.atMost(takeoverMs(replicated)), ...sound, nothingDiverged],
@@ -42,7 +42,7 @@ const iscsi = { service: 'database', storage: 'iscsi' } as const;
 
 export const pacemakerIscsi = chaos('pacemaker-iscsi', {
   ...rows,
-  title: 'The node with a MariaDB on an iSCSI disk loses its power',
+  title: 'The node that runs MariaDB on an iSCSI disk loses power',
   topology: pacemaker(iscsi),
   schedule: [at(0, powerCycle({ offFor: seconds(12) }), active)],
   expect: [rto.all.atMost(takeoverMs(iscsi)), ...soundDisk],

@@ -4,7 +4,7 @@ import { passes, test } from './support/claims.ts';
 import { shot } from './support/pacemaker.ts';
 
 test(
-  'three nodes lose one, or its nginx, in the time that their files foretell',
+  'three nodes recover from the loss of a node or its nginx in the predicted time',
   passes(pacemakerOf3),
   (report) => expect(shot(report)).toHaveLength(2),
 );

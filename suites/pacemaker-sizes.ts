@@ -14,12 +14,12 @@ import {
 } from '../lib/index.ts';
 import { active, pages, takeoverMs } from './support/pacemaker.ts';
 
-// What the gate runs for a site of each size but a plain pair.
+// The gate's scenarios for every cluster size except a plain pair.
 
-/** The node with the service loses its power, is cut off from all other machines, and loses its nginx. */
+/** The active node loses power, is partitioned from all other machines, and its nginx crashes. */
 const losses = (options: PacemakerOptions): Omit<Scenario, 'name'> => ({
   ...pages,
-  title: `The active one of ${options.nodes} nodes${options.quorumDevice ? ' with a quorum device' : ''} loses its power, is cut off, and loses its nginx`,
+  title: `The active node in a cluster of ${options.nodes}${options.quorumDevice ? ' with a quorum device' : ''} loses power, is partitioned, and its nginx crashes`,
   topology: pacemaker(options),
   schedule: [
     at(0, powerCycle({ offFor: takeoverMs(options) }), active),

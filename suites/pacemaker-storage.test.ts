@@ -9,6 +9,8 @@ test(
   (report) => expect(shot(report)).toEqual(['node-2', 'node-1', 'node-2', 'node-1']),
 );
 
-test('the same with fencing and a quorum device, over NFS', passes(pacemakerNfs), (report) =>
-  expect(shot(report)).toEqual(['node-2', 'node-1']),
+test(
+  'with fencing and a quorum device, an NFS disk is mounted once and nothing is lost',
+  passes(pacemakerNfs),
+  (report) => expect(shot(report)).toEqual(['node-2', 'node-1']),
 );

@@ -14,12 +14,13 @@ import { active, fourLosses, rows, soundDisk, takeoverMs, variants } from './sup
 
 const database = { service: 'database' } as const;
 const inTime = rto.all.atMost(takeoverMs(database));
-/** Longer than it takes until the node is fenced. */
+/** Longer than it takes to fence the node. */
 const lasts = seconds(9);
 
 export const pacemakerDatabase = chaos('pacemaker-database', {
   ...rows,
-  title: 'The node with a MariaDB on a shared disk is cut off, frozen, killed, and loses its power',
+  title:
+    'The node that runs MariaDB on a shared disk is partitioned, paused, killed and powered off',
   topology: pacemaker(database),
   schedule: fourLosses,
   expect: [inTime, ...soundDisk, fenced.atMost(4)],
@@ -30,7 +31,7 @@ const withDevice = { ...database, quorumDevice: true, ...variants('no-delay') };
 export const pacemakerNfs = chaos('pacemaker-nfs', {
   ...rows,
   title:
-    'Two nodes with a quorum device and a MariaDB on a disk over NFS lose each other; then the active one is frozen',
+    'Two nodes with a quorum device and MariaDB on an NFS disk are partitioned; then the active one is paused',
   topology: pacemaker({ ...withDevice, storage: 'nfs' }),
   schedule: [
     at(0, partition({ lasts, shape: 'apart' }), all({ of: 'pacemaker' })),

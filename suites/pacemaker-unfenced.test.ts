@@ -7,17 +7,20 @@ const failed = ({ verdict }: Report) => verdict.judgements.filter((one) => one.v
 
 const expectMountedTwice = (report: Report) =>
   expect(failed(report).map(({ finding }) => finding.note)).toContainEqual(
-    expect.stringMatching(/held twice: .*the shared disk/),
+    expect.stringMatching(/active on two machines: .*the shared disk/),
   );
 
-/** Who writes last decides whether rows are gone, the disk is found damaged, or both. One of them must be seen. */
+/**
+ * The order of the last writes decides whether rows are lost, the disk is damaged, or both. One of
+ * them is enough.
+ */
 function showsOneHarm(report: Report): boolean {
   expect(report.verdict.doubts).toEqual([]);
   return ['lost-writes', 'damaged-disks'].filter((name) => firstValue(report, name)).length === 1;
 }
 
 test(
-  'without fencing a partition mounts the disk twice, and destroys what is on it',
+  'without fencing, a partition mounts the disk twice and destroys its data',
   fails(pacemakerMountedTwice, ['two-primaries', 'lost-writes', 'damaged-disks'], {
     unless: showsOneHarm,
   }),
@@ -25,7 +28,7 @@ test(
 );
 
 test(
-  'a frozen node that was not fenced wakes up with a disk that another one has mounted',
+  'a paused node that was not fenced resumes with a disk that another node has mounted',
   fails(pacemakerThaws, ['two-primaries']),
   expectMountedTwice,
 );

@@ -3,7 +3,7 @@ import { active, rows, soundDisk, timing, variants } from './support/pacemaker.t
 
 export const pacemakerMountedTwice = chaos('pacemaker-mounted-twice', {
   ...rows,
-  title: 'Two nodes with a shared disk and no fencing lose each other for 14 s',
+  title: 'Two nodes with a shared disk and no fencing are partitioned for 14 s',
   topology: pacemaker({ service: 'database', ...variants('unfenced') }),
   schedule: [at(0, partition({ lasts: seconds(14) }), active)],
   expect: soundDisk,
@@ -12,8 +12,9 @@ export const pacemakerMountedTwice = chaos('pacemaker-mounted-twice', {
 
 export const pacemakerThaws = chaos('pacemaker-thaws', {
   ...pacemakerMountedTwice,
-  title: 'The active one of two nodes with a shared disk and no fencing is frozen for 14 s',
+  title: 'The active node of two with a shared disk and no fencing is paused for 14 s',
   schedule: [at(0, pause({ lasts: seconds(14) }), active)],
-  // Whether the disk is damaged depends on what it writes before it is stopped: the report says so.
+  // Whether the disk is damaged depends on what the node writes before it is stopped. The report
+  // shows it.
   expect: [twoPrimaries.never],
 });

@@ -9,7 +9,10 @@ import {
 import { fails, passes, test } from './support/claims.ts';
 import { holders } from './support/pacemaker.ts';
 
-test('without a monitor a dead service stays dead', fails(pacemakerUnmonitored, ['rto.all']));
+test(
+  'without a monitor, a crashed service is not restarted',
+  fails(pacemakerUnmonitored, ['rto.all']),
+);
 
 test(
   'a monitor that is too strict moves a service that was only slow',
@@ -18,13 +21,13 @@ test(
 );
 
 test(
-  'what Corosync leaves behind runs on, and without fencing it is started a second time',
+  'resources keep running after Corosync crashes, and without fencing they are started a second time',
   fails(pacemakerCorosyncDies, ['two-primaries']),
   (report) => expect(holders(report, 'in the end')).toEqual(['node-1', 'node-2']),
 );
 
 test(
-  'without wait_for_all a node that was shot comes back and shoots',
+  'without wait_for_all, a fenced node reboots and fences its peer',
   fails(pacemakerFenceLoop, ['fenced']),
   ({ history: { events } }) => {
     const fences = events.of('fence');
@@ -35,7 +38,7 @@ test(
 );
 
 test(
-  'of two nodes, one that returns alone starts nothing until it has seen the other',
+  'in a two-node cluster, a node that returns alone starts nothing until it has seen the other',
   passes(pacemakerOneReturns),
   ({ history: { events } }) => {
     const alone = events.of('observation').filter(({ state: { sees } }) => sees === 1);

@@ -23,7 +23,7 @@ const cut = (lasts: number) => [at(0, partition({ lasts }), active)];
 
 export const pacemakerPower = chaos('pacemaker-power', {
   ...pages,
-  title: 'The active one of two nodes loses its power until the other one serves',
+  title: 'The active node of a two-node cluster loses power until the other one takes over',
   topology: pacemaker(),
   schedule: [at(0, powerCycle({ offFor: takeoverMs() }), active)],
   expect: [inTime, twoPrimaries.never, fenced.atMost(1)],
@@ -31,7 +31,7 @@ export const pacemakerPower = chaos('pacemaker-power', {
 
 export const pacemakerCut = chaos('pacemaker-cut', {
   ...pages,
-  title: 'Two nodes that fence with a delay lose each other for 9 s',
+  title: 'Two nodes with a fencing delay are partitioned for 9 s',
   topology: pacemaker({ switchTakes: seconds(2) }),
   schedule: cut(seconds(9)),
   expect: [inTime, twoPrimaries.never, fenced.atMost(1)],
@@ -39,7 +39,7 @@ export const pacemakerCut = chaos('pacemaker-cut', {
 
 export const pacemakerCrash = chaos('pacemaker-crash', {
   ...pages,
-  title: 'nginx dies on the active one of two nodes',
+  title: 'nginx crashes on the active node of a two-node cluster',
   topology: pacemaker(),
   schedule: [at(0, crash({ program: 'nginx' }), active)],
   expect: [rto.all.atMost(restartMs), twoPrimaries.never, fenced.atMost(0)],
@@ -47,7 +47,7 @@ export const pacemakerCrash = chaos('pacemaker-crash', {
 
 export const pacemakerUnmonitored = chaos('pacemaker-unmonitored', {
   ...pacemakerCrash,
-  title: 'nginx dies and has no monitor; 12 s later somebody restarts its node',
+  title: 'nginx crashes and has no monitor, and its node is restarted 12 s later',
   topology: pacemaker(variants('unmonitored')),
   schedule: [...pacemakerCrash.schedule, at(seconds(12), restart(), active)],
   expect: [ofBlow(1, rto.all.atMost(restartMs))],
@@ -55,7 +55,7 @@ export const pacemakerUnmonitored = chaos('pacemaker-unmonitored', {
 
 export const pacemakerStrictMonitor = chaos('pacemaker-strict-monitor', {
   ...pages,
-  title: 'The active node is short of processor time for 8 s, and the monitor of its nginx has 1 s',
+  title: 'The active node is starved of CPU for 8 s, and its nginx monitor has a timeout of 1 s',
   topology: pacemaker(variants('strict-monitor')),
   schedule: [at(0, cpuStarve({ lasts: seconds(8), cpus: 0.05 }), active)],
   expect: [rto.all.atMost(seconds(1)), twoPrimaries.never, fenced.atMost(0)],
@@ -64,7 +64,7 @@ export const pacemakerStrictMonitor = chaos('pacemaker-strict-monitor', {
 export const pacemakerCorosyncDies = chaos('pacemaker-corosync-dies', {
   ...pages,
   ...noReturn,
-  title: 'Corosync alone dies on the active one of two nodes without fencing',
+  title: 'Corosync crashes on the active node of a two-node cluster without fencing',
   topology: pacemaker(variants('unfenced')),
   schedule: [at(0, crash({ program: 'corosync', lasts: seconds(6) }), active)],
   expect: [twoPrimaries.never],
@@ -72,7 +72,7 @@ export const pacemakerCorosyncDies = chaos('pacemaker-corosync-dies', {
 
 export const pacemakerFenceLoop = chaos('pacemaker-fence-loop', {
   ...pages,
-  title: 'Two nodes that don’t wait for each other at a boot lose each other for 20 s',
+  title: 'Two nodes without wait_for_all are partitioned for 20 s',
   topology: pacemaker({
     switchTakes: 0,
     rebootTakes: seconds(1),
@@ -84,7 +84,7 @@ export const pacemakerFenceLoop = chaos('pacemaker-fence-loop', {
 
 export const pacemakerOneReturns = chaos('pacemaker-one-returns', {
   ...pages,
-  title: 'Two nodes lose their power, and one is back 8 s before the other',
+  title: 'Two nodes lose power, and one is back 8 s before the other',
   topology: pacemaker(),
   schedule: [at(0, powerCycle({ offFor: seconds(1), backEveryMs: seconds(8) }), all())],
   expect: [twoPrimaries.never, fenced.atMost(0), rto.all.atMost(seconds(25))],

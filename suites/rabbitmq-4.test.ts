@@ -2,11 +2,11 @@ import { rabbitmq4KeptPolicy, rabbitmq4Quorum } from './rabbitmq-4.ts';
 import { fails, passes, test } from './support/claims.ts';
 
 test(
-  'however its leader goes away, a quorum queue of 4 costs at most what is predicted, and no message',
+  'every way of losing its leader causes a RabbitMQ 4 quorum queue at most the predicted downtime, and loses no message',
   passes(rabbitmq4Quorum),
 );
 
 test(
-  'a policy that an upgrade to 4 has kept mirrors nothing: the queue is away with its node',
+  'a mirroring policy has no effect after an upgrade to 4: the queue is down with its node',
   fails(rabbitmq4KeptPolicy, ['rto.any']),
 );

@@ -20,13 +20,14 @@ const killed = predictRabbitmqKill();
 const silent = predictRabbitmqQuorumSilence();
 
 /**
- * Every way in which the leader of a quorum queue goes away: a majority has every message. In 4.0 an acknowledgement
- * just before a connection ends may be for nothing, so that the message comes again (rabbitmq-server#6126), and one
- * that was handed out 20 times without any is dropped (delivery-limit).
+ * Every way to lose the leader of a quorum queue. A majority has every message. In 4.0, an
+ * acknowledgement just before a connection ends may be lost, so the message is redelivered
+ * (rabbitmq-server#6126). A message that is delivered 20 times without an acknowledgement is
+ * dropped (delivery-limit).
  */
 export const rabbitmq4Quorum = chaos('rabbitmq-4-quorum', {
   title:
-    'Nothing happens to a RabbitMQ 4 quorum queue; its leader is killed, loses power and is cut off',
+    'After a no-fault control, the leader of a RabbitMQ 4 quorum queue is killed, loses power and is partitioned',
   topology: rabbitmq({ version: '4' }),
   workloads: [messages],
   schedule: [
@@ -48,11 +49,11 @@ export const rabbitmq4Quorum = chaos('rabbitmq-4-quorum', {
 });
 
 /**
- * Ground truth: a queue that was mirrored before an upgrade to 4 keeps its policy, and has no mirror any
- * more. It is away with its node for as long as that is; it must be red. Kept on disk, nothing is lost.
+ * Expected to fail. A queue that was mirrored before an upgrade to 4 keeps its policy, but has no
+ * mirrors. It is down for as long as its node. Its messages are on disk, so nothing is lost.
  */
 export const rabbitmq4KeptPolicy = chaos('rabbitmq-4-kept-policy', {
-  title: 'An upgrade to RabbitMQ 4 has kept the policy of a mirrored queue, and its node is killed',
+  title: 'The node of a RabbitMQ 4 queue that kept its mirroring policy from an upgrade is killed',
   topology: rabbitmq({
     version: '4',
     queue: 'plain',

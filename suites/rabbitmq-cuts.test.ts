@@ -12,7 +12,7 @@ import {
 import { fails, passes, test } from './support/claims.ts';
 import { aNodeStayedAway } from './support/rabbitmq-defects.ts';
 
-/** How long after a blow, counted from 1, all clients were served again. */
+/** The time until all clients were served again after a fault, which is numbered from 1. */
 function allServed({ measurements }: Report, blow: number): number | undefined {
   const found = measurements
     .find(({ measure }) => measure.name === 'rto.all')
@@ -20,7 +20,10 @@ function allServed({ measurements }: Report, blow: number): number | undefined {
   return found?.status === 'known' ? found.value : undefined;
 }
 
-/** How much was sent in the last seconds of the bridge, and answered well while it stood. */
+/**
+ * The number of operations that were sent and succeeded in the last seconds of the bridge
+ * partition.
+ */
 function servedByBridge({ history }: Report): number {
   const isBridge = ({ index }: { readonly index: number }) => index === 3;
   const from = history.events.of('injected').find(isBridge)?.t ?? Number.NaN;
@@ -32,17 +35,17 @@ function servedByBridge({ history }: Report): number {
 }
 
 test(
-  'however nodes are cut from each other, a mirrored queue loses no message',
+  'a mirrored queue loses no message in any partition',
   passes(rabbitmqMirroredCuts, { unless: aNodeStayedAway }),
   (report) => {
-    // The leader has paused, and its clients hear nobody else.
+    // The leader has paused, and its clients reach no other node.
     expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
     expect(servedByBridge(report)).toBeGreaterThan(0);
   },
 );
 
 test(
-  'a quorum queue neither, but a bridge, in which each node hears a majority, takes it away',
+  'a quorum queue loses no message in any partition, but is unavailable during a bridge',
   passes(rabbitmqQuorumCuts, { unless: aNodeStayedAway }),
   (report) => {
     expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
@@ -51,23 +54,27 @@ test(
 );
 
 test(
-  'with ignore both sides of a partition go on, and one side’s messages are lost',
+  'with ignore, both sides of a partition keep serving and one side’s messages are lost',
   fails(rabbitmqIgnore, ['two-primaries', 'lost-writes']),
 );
 
 test(
-  'with autoheal both sides of a partition go on, and one side’s messages are thrown away',
+  'with autoheal, both sides of a partition keep serving and one side’s messages are discarded',
   fails(rabbitmqAutoheal, ['two-primaries', 'lost-writes']),
 );
 
-/** By which RabbitMQ says that it pauses: it has found that peers had parted from it, or that it sees too few. */
+/**
+ * The log lines with which RabbitMQ pauses: its peers had disconnected from it, or it sees too few
+ * of them.
+ */
 const PAUSES =
   /We will therefore pause until the \*entire\* cluster recovers|Cluster minority\/secondary status detected/;
 
 /**
- * A node that goes on finds its peers gone, asks who is there, and pauses or not by which of them answers first
- * (docs/systems/rabbitmq.md). Where it did pause there are no two leaders to be seen; the test is skipped with that
- * reason. Nothing else that is known may be wrong then but what it confirmed, and lost, before it had paused.
+ * Skips the test if the frozen node paused itself, because there is then no split brain to see. A
+ * resumed node finds its peers gone and pings them. Whether it pauses depends on which replies
+ * first (docs/systems/rabbitmq.md). The only failure allowed in such a run is the loss of messages
+ * that it confirmed before it paused.
  */
 function theFrozenNodePaused(report: Report, { skip }: TestContext): boolean {
   const { doubts, judgements } = report.verdict;
@@ -82,10 +89,10 @@ function theFrozenNodePaused(report: Report, { skip }: TestContext): boolean {
   ).toEqual([]);
   expect(report.verdict.kind, words).not.toBe('error');
   expect(doubts, words).toEqual([]);
-  return skip('the frozen node paused, for once: docs/systems/rabbitmq.md');
+  return skip('the frozen node paused itself in this run: docs/systems/rabbitmq.md');
 }
 
 test(
-  'with pause_minority a node that was frozen goes on beside the others, and messages are lost',
+  'with pause_minority, a node that was frozen resumes as a second leader, and messages are lost',
   fails(rabbitmqFrozen, ['two-primaries', 'lost-writes'], { unless: theFrozenNodePaused }),
 );

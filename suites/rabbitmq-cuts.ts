@@ -24,18 +24,21 @@ const killed = predictRabbitmqKill();
 const silent = predictRabbitmqSilence();
 const elected = predictRabbitmqQuorumSilence(fixtureFolder('rabbitmq'));
 
-/** Longer than it may take to replace the leader: who waits for the end of a cut is too late. */
+/**
+ * Longer than a leader failover may take, so a cluster that waits for the partition to end fails.
+ */
 const cutFor = (replacedMs: number): number => replacedMs + seconds(1);
 export const CUT_MS = cutFor(silent.maxMs);
-/** By then a node that can not be sure of a majority has stopped to take part. */
+/** By then, a node that cannot be sure of a majority has paused itself. */
 export const PAUSED_MS = predictRabbitmqPause().maxMs;
-/** Some seconds longer, to see who serves then. */
+/** A few seconds longer, to see which nodes serve after that. */
 const BRIDGE_MS = PAUSED_MS + seconds(4);
 const returned = predictRabbitmqReturn({ cutMs: BRIDGE_MS });
 
 /**
- * Of three nodes one half is one: at first that is the leader, where the queue was declared. A cut in one
- * direction is one in both, as TCP needs answers. In a bridge every node hears a majority.
+ * With three nodes, the smaller half is one node: at first the leader, on which the queue was
+ * declared. A one-way partition acts like a two-way one, because TCP needs replies. In a bridge,
+ * every node reaches a majority.
  */
 const cuts = (replacedMs: number) => ({
   workloads: [messages],
@@ -51,7 +54,10 @@ const cuts = (replacedMs: number) => ({
   timing,
 });
 
-/** With pause_minority one side serves, and clients that hear only the other wait for the end of the cut. */
+/**
+ * With pause_minority one side serves. Clients that reach only the other side wait for the
+ * partition to end.
+ */
 const oneSideServes = (replacedMs: number) => [
   ofBlow(1, rto.all.atMost(replacedMs)),
   ofBlow(2, rto.all.atMost(replacedMs)),
@@ -60,61 +66,77 @@ const oneSideServes = (replacedMs: number) => [
   ...soundData,
 ];
 
-/** The node in the middle of a bridge goes on alone: that is enough for a mirrored queue. */
+/** The middle node of a bridge continues alone, which is enough for a mirrored queue. */
 export const rabbitmqMirroredCuts = chaos('rabbitmq-mirrored-cuts', {
   ...cuts(silent.maxMs),
-  title: 'Nodes with a mirrored queue are halved, cut one way, cut off with clients, and bridged',
+  title:
+    'The nodes of a mirrored queue are partitioned into halves, in one direction, together with clients, and as a bridge',
   topology: rabbitmq(),
   expect: [...oneSideServes(silent.maxMs), ofBlow(4, rto.all.atMost(silent.maxMs))],
 });
 
-/** A quorum queue needs one of the two that pause: it is away when they have, and until they are back. */
+/**
+ * A quorum queue needs one of the two nodes that pause, so it is down from their pause until they
+ * return.
+ */
 export const rabbitmqQuorumCuts = chaos('rabbitmq-quorum-cuts', {
   ...cuts(elected.maxMs),
-  title: 'Nodes with a quorum queue are halved, cut one way, cut off with clients, and bridged',
+  title:
+    'The nodes of a quorum queue are partitioned into halves, in one direction, together with clients, and as a bridge',
   topology: rabbitmq({ queue: 'quorum' }),
   expect: oneSideServes(elected.maxMs),
 });
 
-/** Longer than a silent leader is missed and replaced. */
+/** Longer than it takes to detect and replace a silent leader. */
 const FROZEN_MS = seconds(12);
 
-/** Its own side then waits for a connection to the other (net_setuptime, 7 s); after that both are written to. */
+/**
+ * The leader's side first waits for a connection to the other (net_setuptime, 7 s). After that,
+ * both sides accept writes.
+ */
 const SPLIT_MS = seconds(18);
 
 /**
- * Publishers that wait for their confirmation until then, as oslo.messaging's do until a heartbeat is
- * missed: they stay on their side of a partition.
+ * Publishers that keep waiting for their confirm, as oslo.messaging does until it misses a
+ * heartbeat. They stay on their side of a partition.
  */
 const patient = queue({ ...load, receiveEvery: 1_000, timeoutMs: FROZEN_MS + seconds(2) });
 
 const isCutOff = {
   workloads: [patient],
   schedule: [at(seconds(1), partition({ lasts: SPLIT_MS }), role('primary'))],
-  // A cluster that is split stays so: long enough to see it.
+  // A split cluster stays split. This is long enough to see that.
   timing: { ...timing, recoverWithinMs: seconds(5) },
   expect: soundData,
 };
 
-/** Ground truth: both sides go on, and what one of them took is gone in the end. It must be red. */
+/** Expected to fail: both sides keep serving, and the messages of one side are lost in the end. */
 export const rabbitmqIgnore = chaos('rabbitmq-ignore', {
   ...isCutOff,
-  title: 'The leader of a mirrored queue is cut off for 18 s, and both sides go on',
+  title:
+    'The leader of a mirrored queue is partitioned for 18 s, with cluster_partition_handling = ignore',
   topology: rabbitmq({ partitionHandling: 'ignore' }),
 });
 
-/** Ground truth: both sides go on until they meet, and then one is thrown away. It must be red. */
+/**
+ * Expected to fail: both sides keep serving until the partition ends, and then one side is
+ * discarded.
+ */
 export const rabbitmqAutoheal = chaos('rabbitmq-autoheal', {
   ...isCutOff,
-  title: 'The leader of a mirrored queue is cut off for 18 s; then one side is thrown away',
+  title:
+    'The leader of a mirrored queue is partitioned for 18 s, with cluster_partition_handling = autoheal',
   topology: rabbitmq({ partitionHandling: 'autoheal' }),
   timing: { ...timing, recoverWithinMs: seconds(15) },
 });
 
-/** A leader that is frozen for longer than net_ticktime: pause_minority does not see that. */
+/**
+ * Expected to fail: pause_minority does not detect that a leader was frozen for longer than
+ * net_ticktime.
+ */
 export const rabbitmqFrozen = chaos('rabbitmq-frozen', {
   ...isCutOff,
-  title: 'The leader of a mirrored queue is frozen for longer than its peers wait for it',
+  title: 'The leader of a mirrored queue is frozen for longer than net_ticktime',
   topology: rabbitmq(),
   schedule: [at(seconds(1), pause({ lasts: FROZEN_MS }), role('primary'))],
 });

@@ -15,13 +15,13 @@ const killed = predictRabbitmqKill();
 const BLACKOUT = rabbitmqMirrored.schedule.length - 1;
 
 test(
-  'however its nodes go away, a mirrored queue costs at most what is predicted, and no message',
+  'every way of losing nodes causes a mirrored queue at most the predicted downtime, and loses no message',
   passes(rabbitmqMirrored, { unless: startsSlowlyHere }),
   (report) => expect(returnOf(report).clientsMs).toBeLessThanOrEqual(killed.maxMs),
 );
 
 test(
-  'however its leader goes away, a quorum queue costs at most what is predicted, and no message',
+  'every way of losing its leader causes a quorum queue at most the predicted downtime, and loses no message',
   passes(rabbitmqQuorum),
 );
 
@@ -31,8 +31,9 @@ test(
 );
 
 /**
- * The bound has the start of three nodes in it, which is this host's doing. Where they took no longer for it than for the
- * clean restart of all at the end of the same run, clients were back with them, and all else holds, nothing is shown.
+ * Skips the test if only a slow host broke the limit, which includes the start of three nodes. That
+ * is the case if the start was no slower than the clean restart at the end of the same run, clients
+ * recovered with the nodes, and every other assertion passed.
  */
 function startsSlowlyHere(report: Report, { skip }: TestContext): boolean {
   const { doubts, judgements } = report.verdict;
@@ -44,7 +45,10 @@ function startsSlowlyHere(report: Report, { skip }: TestContext): boolean {
   return skip(`not shown: rabbitmq-mirrored: ${late.because}, and three nodes start slowly here`);
 }
 
-/** How long nodes took from power to one cluster, clients beyond that, and a clean restart of all. */
+/**
+ * The time from power-on to a full cluster, the extra time until clients recovered, and the time of
+ * a clean restart.
+ */
 function returnOf({ history: { events }, measurements }: Report) {
   const timeOf = (type: 'injected' | 'healed') =>
     events.of(type).find(({ index }) => index === BLACKOUT)?.t ?? Number.NaN;
@@ -68,7 +72,7 @@ function returnOf({ history: { events }, measurements }: Report) {
 test('a synchronised mirror takes over with every message', passes(rabbitmqSynchronised));
 
 test(
-  'a queue on one node is away for as long as its node, and is back with every message',
+  'a queue on one node is down for as long as that node, and returns with every message',
   fails(rabbitmqPlain, ['rto.all']),
 );
 

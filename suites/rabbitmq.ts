@@ -27,22 +27,33 @@ import { load, messages, SHORT_PAUSE_MS, soundData, timing } from './support/rab
 const killed = predictRabbitmqKill();
 const silent = predictRabbitmqSilence();
 
-/** Slow consumers: messages are in the queue for longer than anything here takes. */
+/** Slow consumers, so that messages stay in the queue for the whole scenario. */
 const backlog = queue({ ...load, receiveEvery: 1_000 });
 
-/** Longer than it may take to replace the leader: who waits for its return is too late. */
+/**
+ * Longer than a leader failover may take, so a cluster that waits for the leader to return fails.
+ */
 const AWAY_MS = silent.maxMs + seconds(1);
 const BLINK_MS = seconds(2);
-/** Longer than its peers take to miss a machine: a node that is back before that may hang as it starts. */
+/**
+ * Longer than its peers take to detect a lost machine. A node that returns earlier may hang at its
+ * start.
+ */
 const MISSED_MS = seconds(8);
-/** From power until all nodes accept clients: three that start at once on two quiet cores take 9 to 12 s. */
+/**
+ * From power-on until all nodes accept clients. Three nodes that start at once on two idle cores
+ * take 9 to 12 s.
+ */
 const BOOT_MS = seconds(15);
 const returned = predictRabbitmqReturn({ cutMs: MISSED_MS + BOOT_MS });
 
-/** The control, then every way in which nodes with a mirrored queue go away: one, two, all, in turn. */
+/**
+ * A no-fault control, then every way to lose nodes of a mirrored queue: one, each in turn, two, and
+ * all.
+ */
 export const rabbitmqMirrored = chaos('rabbitmq-mirrored', {
   title:
-    'Nothing happens to a mirrored queue; its leader is frozen, killed and without power; then all in turn, two, and all at once are',
+    'After a no-fault control, the leader of a mirrored queue is paused, killed and powered off; all nodes restart in turn; two and then all lose power',
   topology: rabbitmq(),
   workloads: [messages],
   schedule: [
@@ -61,7 +72,8 @@ export const rabbitmqMirrored = chaos('rabbitmq-mirrored', {
     ofBlow(2, rto.all.atMost(SHORT_PAUSE_MS + killed.maxMs)),
     ofBlow(3, rto.all.atMost(killed.maxMs)),
     ofBlow(4, rto.all.atMost(silent.maxMs)),
-    // The one that is left may have paused, and the two wait for it; of all, nobody has.
+    // The surviving node may have paused itself, and the other two wait for it. After a full power
+    // cut, no node has paused.
     ofBlow(6, rto.all.atMost(MISSED_MS + BOOT_MS + returned.maxMs)),
     ofBlow(7, rto.all.atMost(BLINK_MS + BOOT_MS + killed.maxMs)),
     ...soundData,
@@ -71,9 +83,9 @@ export const rabbitmqMirrored = chaos('rabbitmq-mirrored', {
 
 const elected = predictRabbitmqQuorumSilence(fixtureFolder('rabbitmq'));
 
-/** Every way in which the leader of a quorum queue goes away. */
+/** Every way to lose the leader of a quorum queue. */
 export const rabbitmqQuorum = chaos('rabbitmq-quorum', {
-  title: 'The leader of a quorum queue is frozen for 3 s, killed, and loses power',
+  title: 'The leader of a quorum queue is paused for 3 s, killed and powered off',
   topology: rabbitmq({ queue: 'quorum' }),
   workloads: [messages],
   schedule: [
@@ -99,16 +111,16 @@ const losesItsMirror = {
   expect: soundData,
 };
 
-/** Ground truth: a mirror that never got the messages takes over, and they are gone. It must be red. */
+/** Expected to fail: a mirror that never got the messages is promoted, and they are lost. */
 export const rabbitmqUnsynchronised = chaos('rabbitmq-unsynchronised', {
   ...losesItsMirror,
   title: 'A mirror is killed, another joins without the messages, and the leader is killed',
   topology: rabbitmq({ policy: { haMode: { exactly: 2 }, haSyncMode: 'manual' } }),
-  // Nobody synchronises it: it is not whole again, however long one waits.
+  // The mirror is never synchronised, so full redundancy never returns.
   timing: { ...timing, recoverWithinMs: seconds(3) },
 });
 
-/** The same with a mirror that copies what is there as it joins. */
+/** The same with a mirror that synchronises when it joins. */
 export const rabbitmqSynchronised = chaos('rabbitmq-synchronised', {
   ...losesItsMirror,
   title: 'A mirror is killed, another joins and copies the messages, and the leader is killed',
@@ -116,7 +128,10 @@ export const rabbitmqSynchronised = chaos('rabbitmq-synchronised', {
   timing,
 });
 
-/** A queue on one node is away with it, and has every message when it is back. */
+/**
+ * Expected to fail: a queue on one node is down with that node. It has every message when the node
+ * returns.
+ */
 export const rabbitmqPlain = chaos('rabbitmq-plain', {
   title: 'The only node that has a queue loses power for 8 s',
   topology: rabbitmq({ queue: 'plain' }),

@@ -13,7 +13,7 @@ import {
 import { fails, firstValue, passes, test } from './support/claims.ts';
 import { lostAnElection } from './support/redis-elections.ts';
 
-/** Whom sentinels have named as primary in the course of a run. */
+/** Every primary that the sentinels reported during a run. */
 const named = ({ history }: Report): ReadonlySet<unknown> =>
   new Set(history.events.of('observation').map(({ state }) => state['sentinel']));
 
@@ -21,13 +21,13 @@ test(
   'a primary that is killed, stopped or hangs is replaced in time, and no element is lost',
   passes(redisProcess, { unless: lostAnElection }),
   (report) => {
-    // A frozen primary wakes up as one, and is told otherwise only 8 s later.
+    // A frozen primary resumes as a primary, and is reconfigured only 8 s later.
     expect(firstValue(report, 'two-primaries')).toBeGreaterThan(1_000);
   },
 );
 
 test(
-  'machines that flush first lose nothing with their power, not even all of them',
+  'machines that flush every write lose nothing, even in a full power cut',
   passes(redisPower, { unless: lostAnElection }),
 );
 
@@ -37,7 +37,7 @@ test(
 );
 
 test(
-  'a primary that is cut off with its clients loses all that it acknowledges',
+  'a primary that is partitioned with its clients loses every write that it acknowledges meanwhile',
   fails(redisIsolated, ['rpo', 'linearizability', 'two-primaries']),
   (report) => {
     expect(firstValue(report, 'rpo')).toBeGreaterThan(13_000);
@@ -47,13 +47,13 @@ test(
 );
 
 test(
-  'one that must have a replica loses what it acknowledges within the predicted window',
+  'a primary that requires a replica loses only the writes within the predicted window',
   passes(redisMinReplicas),
   (report) => expect(firstValue(report, 'lost-writes')).toBeGreaterThan(0),
 );
 
 test(
-  'of two sentinels, the one that is left replaces nobody',
+  'the survivor of two sentinels cannot fail over',
   fails(redisTwoSentinels, ['rto.any']),
   (report) => {
     expect(firstValue(report, 'rto.any')).toBeGreaterThan(14_000);
@@ -61,7 +61,7 @@ test(
   },
 );
 
-test('where nothing is broken, nothing is away and nothing is lost', passes(redisNone));
+test('without a fault, there is no downtime and nothing is lost', passes(redisNone));
 
 test(
   'a sentinel whose clock jumps stops acting, and nothing is lost',

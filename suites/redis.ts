@@ -44,19 +44,23 @@ const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
 const soundData = [nothingLost, noPhantoms, nothingDiverged];
 const primary = service('redis', role('primary'));
 
-/** Longer than it may take to replace the primary: who waits for its return is too late. */
+/** Longer than a failover may take, so a group that waits for the primary to return fails. */
 const AWAY_MS = predicted.maxMs + seconds(2);
-/** Sentinel misses a server after 5 s: what is shorter, clients wait for. */
+/** Sentinel marks a server down after 5 s. Clients wait out a shorter pause. */
 const SHORT_PAUSE_MS = seconds(3);
-/** A restart and the reconnect of its clients; steps follow each other within a second or two. */
+/**
+ * A restart, and the reconnect of its clients. The steps follow each other within a second or two.
+ */
 const ROLLING_RESTART_MS = seconds(3);
 
-/** From power to the first answer: disks, containers, Redis and its file, reconnect. */
+/**
+ * From power-on to the first response: disks, containers, loading the Redis file, and reconnecting.
+ */
 const BOOT_MS = seconds(8);
 
-/** However the primary's process goes away, Sentinel needs the same time to replace it. */
+/** Sentinel needs the same time to replace the primary, however its process fails. */
 export const redisProcess = chaos('redis-process', {
-  title: 'The primary is killed, stopped, hangs for 3 s, and hangs for 12 s',
+  title: 'The Redis primary is killed, is stopped, hangs for 3 s, and hangs for 12 s',
   topology: redisSentinel({ rejoin: 'ask-sentinels' }),
   workloads: load,
   schedule: [
@@ -75,9 +79,10 @@ export const redisProcess = chaos('redis-process', {
   timing,
 });
 
-/** With appendfsync always no power cut takes anything, and all come back by themselves. */
+/** With appendfsync always, no power cut loses data, and the group recovers by itself. */
 export const redisPower = chaos('redis-power', {
-  title: 'The primary, two, all, and a replica lose power; then each server is restarted',
+  title:
+    'The Redis primary, two machines, all machines and a replica lose power; then each server is restarted',
   topology: redisSentinel({ rejoin: 'ask-sentinels', overlays: [variant('fsync-always')] }),
   workloads: load,
   schedule: [
@@ -97,7 +102,10 @@ export const redisPower = chaos('redis-power', {
   timing,
 });
 
-/** Ground truth: a file that is flushed once a second lacks what was acknowledged since. */
+/**
+ * Expected to fail: a file that is flushed once a second lacks the writes acknowledged since the
+ * last flush.
+ */
 export const redisBlackStart = chaos('redis-black-start', {
   title: 'All Redis machines lose power at once, with appendfsync everysec',
   topology: redisSentinel({ clients: 'direct' }),
@@ -107,9 +115,12 @@ export const redisBlackStart = chaos('redis-black-start', {
   timing,
 });
 
-/** Ground truth: a primary that is cut off with its clients acknowledges what is thrown away later. */
+/**
+ * Expected to fail: a primary that is partitioned with its clients acknowledges writes that are
+ * later discarded.
+ */
 export const redisIsolated = chaos('redis-isolated', {
-  title: 'The primary is cut off from its peers together with all clients, for 13 s',
+  title: 'The Redis primary is partitioned from its peers together with all clients, for 13 s',
   topology: redisSentinel(),
   workloads: twoLoads,
   schedule: [
@@ -119,9 +130,13 @@ export const redisIsolated = chaos('redis-isolated', {
   timing,
 });
 
-/** With min-replicas-to-write the same primary stops in time, and lesser cuts cost nothing. */
+/**
+ * With min-replicas-to-write the isolated primary stops accepting writes in time, and milder
+ * partitions lose nothing.
+ */
 export const redisMinReplicas = chaos('redis-min-replicas', {
-  title: 'Cuts that leave the primary a majority, and then that of redis-isolated',
+  title:
+    'With min-replicas-to-write, two partitions leave the Redis primary a majority, and a third isolates it with all clients',
   topology: redisSentinel(boundedLoss),
   workloads: load,
   schedule: [
@@ -138,9 +153,9 @@ export const redisMinReplicas = chaos('redis-min-replicas', {
   timing,
 });
 
-/** Ground truth: of two sentinels one is no majority, whatever the quorum says. */
+/** Expected to fail: one of two sentinels is not a majority, whatever the quorum setting. */
 export const redisTwoSentinels = chaos('redis-two-sentinels', {
-  title: 'Of two sentinels with quorum 1, one is lost with the primary for 14 s',
+  title: 'One of two sentinels with quorum 1 is killed together with the primary, for 14 s',
   topology: redisSentinel({ sentinels: 2, quorum: 1 }),
   workloads: load,
   schedule: [at(seconds(1), kill({ downFor: seconds(14) }), machine(1))],
@@ -148,9 +163,9 @@ export const redisTwoSentinels = chaos('redis-two-sentinels', {
   timing,
 });
 
-/** The control: where nothing is broken, nothing is away and nothing is lost. */
+/** The control: without a fault, there is no downtime and nothing is lost. */
 export const redisNone = chaos('redis-none', {
-  title: 'Nothing happens to a Redis group for 3 s',
+  title: 'A Redis group runs without a fault for 3 s',
   topology: redisSentinel(),
   workloads: twoLoads,
   schedule: [at(seconds(1), none({ lasts: seconds(3) }), role('primary'))],
@@ -164,7 +179,7 @@ export const redisNone = chaos('redis-none', {
 });
 
 export const redisClockJumps = chaos('redis-clock-jumps', {
-  title: 'The clock of the primary’s machine, with its sentinel, is 30 s ahead for 3 s',
+  title: 'The clock of the machine with the Redis primary and a sentinel is 30 s ahead for 3 s',
   topology: redisSentinel(),
   workloads: load,
   schedule: [at(0, clockSkew({ lasts: seconds(3), jumpMs: seconds(30) }), machine(1))],

@@ -12,7 +12,7 @@ import {
 const CLIENTS = 2379;
 const PEERS = 2380;
 
-/** etcd: keys and values that a majority agrees on, asked as its JSON gateway has it. */
+/** etcd, a Raft key-value store, accessed through its JSON gateway. */
 export const etcd = defineProduct({
   name: 'etcd',
   image: new URL('image', import.meta.url),
@@ -30,8 +30,9 @@ export const etcd = defineProduct({
   ],
   look,
   vocabularies: { register: { execute } },
-  // Whoever misses the leader stands for election after once to twice the timeout, each at a time of its own.
-  // One whose log lags can't win. Without a vote before the vote it makes the others start again, each time anew.
+  // A follower that misses the leader starts an election after a random 1 to 2 election timeouts. A
+  // follower whose log lags cannot win. Without pre-vote, each of its attempts restarts the
+  // election timers of the others.
   failover: (setting) => {
     const timeout = Number(setting('ETCD_ELECTION_TIMEOUT') ?? 1000);
     const rounds = setting('ETCD_PRE_VOTE') === 'true' ? 1 : 4;
@@ -43,7 +44,7 @@ export const etcd = defineProduct({
   },
 });
 
-/** What of an answer is read here; numbers come as text. */
+/** The response fields that are used here. Numbers arrive as strings. */
 interface Told {
   readonly error?: string;
   readonly header: { readonly member_id: string };
@@ -62,7 +63,10 @@ async function ask(node: Host, path: string, question: object, signal: AbortSign
   return answer;
 }
 
-/** Who leads, as this node sees it: a leader that is cut off believes in itself until its timeout. */
+/**
+ * The role that this node reports. A partitioned leader still reports itself as leader until its
+ * timeout.
+ */
 async function look(node: Host, all: readonly Host[], signal: AbortSignal): Promise<Said> {
   const { header, leader, raftTerm, raftIndex } = await ask(node, 'maintenance/status', {}, signal);
   if (leader === undefined) return { role: 'replica', state: { leader: 'none' } };
@@ -76,7 +80,10 @@ async function look(node: Host, all: readonly Host[], signal: AbortSignal): Prom
 const encoded = (number: unknown): string => Buffer.from(`${number}`).toString('base64');
 const decoded = (text: string): number => Number(Buffer.from(text, 'base64').toString());
 
-/** `read` [key], `write` [key, value], and `cas` [key, expected, value], where null is a key that nobody has written. */
+/**
+ * Runs `read` [key], `write` [key, value] or `cas` [key, expected, value]. An unwritten key has the
+ * value null.
+ */
 async function execute({ f, value }: Operation, node: Host, signal: AbortSignal): Promise<Answer> {
   const [register, second, third] = value as readonly (number | null)[];
   const key = encoded(`register/${register}`);

@@ -1,14 +1,14 @@
-"""Loads the application, and prints a module that imports all that this has loaded of Keystone."""
+"""Loads the application, and prints a module that imports every Keystone module that was loaded."""
 import runpy
 import sys
 
-# Its drivers of the database and the cache are loaded later still.
+# The database and cache drivers are only loaded later.
 import oslo_cache.backends.memcache_pool
 import pymysql
 
 runpy.run_path("/usr/bin/keystone-wsgi-public", run_name="wsgi")
 own = sorted(name for name in sys.modules if name.split(".")[0] == "keystone")
-# Nothing of it is garbage: a process that looks through it for some also copies its master's memory.
+# None of this is garbage. A worker whose garbage collector scans it would copy its master's memory.
 print("import gc; gc.disable()")
 print("import oslo_cache.backends.memcache_pool, pymysql")
 print("\n".join(f"import {name}" for name in own))

@@ -1,11 +1,11 @@
-# memcached 1.6, started from its file as Debian's own unit starts it.
+# memcached 1.6, started from its configuration file in the same way as by Debian's unit.
 #
-# By hand:
+# To run it by hand:
 #   docker build --build-arg BASE=debian:12-slim -t memcached images/memcached
 #   docker run --rm -v $PWD/fixtures/memcached:/etc/memcached memcached memcached-node
 #
-# Configuration: /etc/memcached/memcached.conf, and then memcached-*.conf: of an option that comes
-# twice, the last one wins. Log: standard error, with -v. Ready: answers `stats` on port 11211.
+# Configuration: /etc/memcached/memcached.conf, then memcached-*.conf. If an option is
+# repeated, the last one wins. Log: standard error, with -v. Ready: responds to `stats` on port 11211.
 ARG BASE
 FROM ${BASE}
 

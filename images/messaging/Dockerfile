@@ -1,12 +1,12 @@
-# oslo.messaging 14.0 (Zed): a server of remote procedure calls as OpenStack's services have one, and the gateway
-# of its callers.
+# oslo.messaging 14.0 (Zed): an RPC server like those of the OpenStack services, and a gateway for its
+# RPC clients.
 #
-# By hand, beside a RabbitMQ that is known as in the transport_url of fixtures/messaging:
+# To run it by hand, you need a RabbitMQ that matches the transport_url in fixtures/messaging:
 #   docker build --build-arg BASE=debian:12-slim -t messaging images/messaging
 #   docker run --rm --network host -v $PWD/fixtures/messaging:/etc/messaging -e MESSAGING_NAME=rpc-1 messaging rpc-server.py
 #
-# Configuration: every *.conf in /etc/messaging, in the order of their names. Log: standard error. Ready: see
-# rpc-server.py and rpc-callers.py, which answer JSON lines on port 7200.
+# Configuration: every *.conf in /etc/messaging, sorted by name. Log: standard error. Ready: see
+# rpc-server.py and rpc-callers.py, which serve JSON lines on port 7200.
 ARG BASE
 FROM ${BASE}
 
@@ -16,7 +16,7 @@ RUN apt-get update \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt
 
 COPY *.py /usr/local/bin/
-# Python keeps what it compiles here: each start computes for a second less.
+# Caches Python's bytecode, which saves a second of CPU time at each start.
 RUN cd /usr/local/bin && for file in rpc-server rpc-callers; do \
       python3 -c "import runpy, oslo_messaging._drivers.impl_rabbit, kombu.transport.pyamqp; runpy.run_path('$file.py')"; \
     done

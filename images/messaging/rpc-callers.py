@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
-"""Callers of remote procedures behind a TCP port: JSON lines to oslo.messaging and back.
+"""RPC clients behind a TCP port: translates JSON lines to oslo.messaging calls and back.
 
-Each caller is a service of its own, with its own connections and its own queue of replies. MESSAGING_SERVERS names
-those that can be called, with commas.
+Each caller acts as a separate service, with its own connections and reply queue. MESSAGING_SERVERS is a
+comma-separated list of the servers that can be called.
 
 {"do": "call", "caller": 0, "server": "rpc-1", "number": 3, "seconds": 1}   ->  {"server": "rpc-1"}
 {"do": "cast", "caller": 0, "number": 4}      ->  {}: the broker has it, for one of the servers
 {"do": "fanout", "caller": 0, "number": 5}    ->  {}: the broker has it, for every server
-{"do": "pongs"}   ->  {"servers": {"rpc-1": 0.2}, "echo": 0.1}: how many seconds ago each was asked what it has
-                      answered, null for nothing yet; echo: this process itself, which shows that the broker
-                      carries questions and answers
+{"do": "pongs"}   ->  {"servers": {"rpc-1": 0.2}, "echo": 0.1}: the age in seconds of the last ping that each server
+                      replied to, or null. echo is a ping to this process itself, which shows that the broker
+                      delivers requests and replies
 """
 
 import os
@@ -53,7 +53,7 @@ class Callers:
 
 
 class Pings:
-    """Asks everybody by name, all the time, whether he is there."""
+    """Pings every server by name, continuously."""
 
     def __init__(self, conf, servers: list[str]) -> None:
         self.transport = oslo_messaging.get_rpc_transport(conf)

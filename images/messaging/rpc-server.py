@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""A server of remote procedure calls, with green threads as OpenStack's services have them.
+"""An RPC server that uses green threads, like the OpenStack services.
 
-Whatever it is asked to carry out is a number. It writes that on its disk, and then answers. MESSAGING_NAME is the
-name by which it is called.
+Each request is a number. The server writes it to disk and then replies. MESSAGING_NAME is the
+server's name.
 
-{"do": "state"}   ->  {"broker": "rabbitmq-2"}: whom it listens to, or tries to; null before it listens
-{"do": "done"}    ->  {"done": [3, 1]}: all that it has carried out, in that order
+{"do": "state"}   ->  {"broker": "rabbitmq-2"}: the broker node that it uses or is connecting to; null before it listens
+{"do": "done"}    ->  {"done": [3, 1]}: every request that it has executed, in order
 """
 
 import eventlet
@@ -27,12 +27,12 @@ STOPS_WITHIN_SECONDS = 5
 
 
 class Record:
-    """Numbers on the disk, one a line."""
+    """The executed numbers on disk, one per line."""
 
     def __init__(self, path: str) -> None:
         self.path = path
         self.file = open(path, 'ab+')
-        # Power may have gone in the middle of the last line.
+        # A power cut may have truncated the last line.
         self.file.truncate(self.read().rfind(b'\n') + 1)
 
     def read(self) -> bytes:
@@ -42,12 +42,12 @@ class Record:
     def add(self, number: int) -> None:
         self.file.write(b'%d\n' % number)
         self.file.flush()
-        # In a thread of its own, as others must not wait for the disk.
+        # In a separate thread, so that other requests do not wait for the disk.
         tpool.execute(os.fdatasync, self.file.fileno())
 
 
 class Work:
-    """What callers may ask for."""
+    """The RPC methods."""
 
     def __init__(self, name: str, record: Record) -> None:
         self.name = name
@@ -66,7 +66,7 @@ def main() -> None:
     server = oslo_messaging.get_rpc_server(transport, target, [Work(name, record)], executor='eventlet')
 
     def broker() -> str | None:
-        # oslo.messaging tells nobody, and a server has further connections, on which it answers.
+        # oslo.messaging does not expose this, and a server has further connections for its replies.
         listener = server.listener and server.listener._poll_style_listener
         return listener and listener.conn.connection.connection.hostname
 

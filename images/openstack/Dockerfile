@@ -1,12 +1,12 @@
-# OpenStack Zed beside Keystone: Placement, Nova, Glance, Neutron's API, Cinder and Masakari, one service a container, and
-# the deployer that prepares databases and catalog for them.
+# OpenStack Zed except Keystone: Placement, Nova, Glance, Neutron's API, Cinder and Masakari, one service per container.
+# It also has the deployer, which prepares their databases and the catalog.
 #
 #   docker build --build-arg BASE=debian:12-slim -t openstack images/openstack
 #   docker run --rm --network host -v $PWD/fixtures/openstack:/etc/openstack -e OPENSTACK_PORT=8778 \
 #     -e OS_PLACEMENT_DATABASE__CONNECTION=mysql+pymysql://... openstack placement-api
 #
-# Configuration: see openstack-service; what differs from run to run comes as oslo.config's own environment
-# variables (OS_<GROUP>__<OPTION>). Log: standard error. Ready: port OPENSTACK_PORT answers.
+# Configuration: see openstack-service. Per-run settings are passed as oslo.config environment
+# variables (OS_<GROUP>__<OPTION>). Log: standard error. Ready: port OPENSTACK_PORT responds.
 ARG BASE
 FROM ${BASE}
 
@@ -23,15 +23,17 @@ RUN for project in placement nova glance neutron cinder masakari; do \
  && : > /etc/glance/glance-api.conf \
  && : > /etc/neutron/plugins/ml2/ml2_conf.ini
 
-# Twenty processes start at once, so each start is made cheaper: Python keeps what it compiles here, and looks
-# for garbage less often, which eventlet would do for every lock that it patches. All names are in /etc/hosts.
+# Twenty processes start at once, so each start is made cheaper. Python caches its bytecode here and
+# collects garbage less often; eventlet would collect for every lock that it patches. All names are
+# in /etc/hosts.
 ENV SETUPTOOLS_USE_DISTUTILS=stdlib EVENTLET_NO_GREENDNS=yes
 RUN echo 'import gc; gc.set_threshold(50_000)' > /etc/python3.11/sitecustomize.py \
  && sed -i '/^    gc.collect()$/d' /usr/lib/python3/dist-packages/eventlet/patcher.py \
  && python3 -m compileall -qq -j 0 /usr/lib/python3.11 /usr/lib/python3/dist-packages
 
-# Zed's Neutron reads every port with a model that its WSGI application does not load. Its Masakari can't make
-# the context that oslo.messaging 14.0.3 strips for a notification, and answers every change with 500.
+# Works around two bugs in Zed. Neutron reads every port with a model that its WSGI application does
+# not load. Masakari cannot build the context that oslo.messaging 14.0.3 strips for a notification,
+# so every change returns 500.
 RUN echo 'import neutron.db.models.port_forwarding, sqlalchemy.orm; sqlalchemy.orm.configure_mappers()' >> /usr/bin/neutron-api \
  && sed -i "s/self.read_deleted = read_deleted/& or 'no'/" /usr/lib/python3/dist-packages/masakari/context.py
 

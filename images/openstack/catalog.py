@@ -1,4 +1,4 @@
-"""Tells Keystone where the services are: they find each other, and Keystone itself, by its catalog."""
+"""Registers the services in Keystone's catalog, where they look up each other and Keystone itself."""
 
 from keystoneauth1.session import Session
 
@@ -26,5 +26,5 @@ def register(administrator: Session, address: str) -> None:
                 'url': f'http://{address}:{rest}',
             }
             administrator.post(f'{keystone}/endpoints', json={'endpoint': endpoint})
-    # Its token came with the catalog as it was.
+    # The current token still has the old catalog.
     administrator.invalidate()

@@ -1,4 +1,4 @@
-"""Makes the services' databases of what make-seed has printed: their migrations would take minutes."""
+"""Creates the services' databases from the dumps of make-seed. Their migrations would take minutes."""
 
 import sys
 import time
@@ -9,7 +9,7 @@ import pymysql
 
 SEED = Path('/usr/share/openstack-seed')
 
-# The cell of servers that found no host has the tables of any other.
+# cell0, for servers that could not be scheduled, has the same tables as any other cell.
 DATABASES = {
     **{name: name for name in ('placement', 'nova_api', 'nova', 'glance', 'neutron', 'cinder', 'masakari')},
     'nova_cell0': 'nova',
@@ -23,7 +23,7 @@ def fill(url: str) -> None:
         for database, seed in DATABASES.items():
             cursor.execute(f'CREATE DATABASE {database} CHARACTER SET utf8')
             cursor.execute(f'USE {database}')
-            # make-seed writes a line's end within a value as \n.
+            # make-seed escapes a newline within a value as \n.
             for statement in (SEED / f'{seed}.sql').read_text('utf-8').rstrip(';\n').split(';\n'):
                 cursor.execute(statement)
     print(f'deployer: databases filled in {time.monotonic() - began:.1f} s', file=sys.stderr, flush=True)

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Does what a deployment tool does before the services start, once; then asks them from outside whether they hear.
+"""Prepares the services once, like a deployment tool. Then it checks from outside that they respond to RPC.
 
-It listens on OPENSTACK_PORT only when databases and catalog are there, and answers JSON lines:
+It listens on OPENSTACK_PORT only after the databases and the catalog exist, and serves JSON lines:
 
 {"do": "state"}  ->  {}
-{"do": "pong", "service": "nova-compute", "process": ..., "target": ...}, as rpc-service.py tells them
+{"do": "pong", "service": "nova-compute", "process": ..., "target": ...}, as reported by rpc-service.py
                  ->  {"answers": false, "listed": "up"}: see pings.py and service_lists.py
 
 OPENSTACK_API  the address of all APIs. OPENSTACK_DATABASE  mysql+pymysql://user:password@host

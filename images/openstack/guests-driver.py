@@ -1,4 +1,4 @@
-"""nova.virt.guests: Nova's fake driver, whose guests are in hypervisor.py and so outlive this process."""
+"""nova.virt.guests: Nova's fake driver. Its guests are kept in hypervisor.py, so they outlive this process."""
 
 import json
 import socket

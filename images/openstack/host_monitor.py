@@ -1,6 +1,6 @@
-"""Stands for a site's monitor of compute hosts: the servers of one that is silent are to run elsewhere.
+"""Replaces the compute host monitor of a real deployment: it evacuates the servers of an unresponsive host.
 
-It fences nobody, and takes no host back.
+It does not fence a host, and does not re-enable one.
 """
 
 import socket
@@ -42,7 +42,7 @@ def watch(administrator: Session, host: str, recover) -> None:
 
 
 def is_there(host: str) -> bool:
-    """A refusal is an answer of the host as well."""
+    """A refused connection also shows that the host is up."""
     try:
         socket.create_connection((host, HYPERVISOR_PORT), ASK_EVERY_SECONDS).close()
     except OSError as error:
@@ -64,7 +64,7 @@ def evacuate(administrator: Session, host: str) -> None:
 
 
 def notify_masakari(administrator: Session, host: str) -> None:
-    """Masakari takes a host only when Nova knows it, so it is entered here: into a segment of its own."""
+    """Masakari only accepts a host that Nova knows, so the host is registered here, in its own segment."""
     masakari = Adapter(administrator, service_type='instance-ha')
     segments = [one for one in masakari.get('/segments').json()['segments'] if one['name'] == host]
     wanted = {'name': host, 'service_type': 'COMPUTE', 'recovery_method': 'auto'}

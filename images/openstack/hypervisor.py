@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Stands for libvirt and QEMU: guests outlive nova-compute, and not the power of their host.
+"""Replaces libvirt and QEMU: guests survive a restart of nova-compute, but not a power cut of their host.
 
-Answers JSON lines on OPENSTACK_PORT:
+Serves JSON lines on OPENSTACK_PORT:
 
 {"do": "start", "uuid": ..., "name": ..., "disk": ...}, {"do": "destroy", "uuid": ...}  ->  {}
 {"do": "state"}  ->  {"guests": [{"uuid": ..., "name": ..., "disk": ...}]}

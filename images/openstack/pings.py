@@ -1,4 +1,4 @@
-"""Asks services by name whether they are there, for as long as somebody wants to know."""
+"""Pings services by name over RPC, for as long as their status is being polled."""
 
 import threading
 import time
@@ -7,23 +7,24 @@ import oslo_messaging
 from proven_line import ProvenLine
 
 PING_EVERY_SECONDS = 2
-# An answer says that a service hears until two more pings could have gone without one.
+# A reply counts as current until two more pings could have timed out.
 ANSWER_COUNTS_SECONDS = 12
 MISSES_OF_THE_DEAF = 2
 
 
 class Ping:
-    """The questions to one process."""
+    """The pings to one process."""
 
     def __init__(self, target: dict) -> None:
         self.target = oslo_messaging.Target(**target)
         self.asked_at = self.answered_at = float('-inf')
         self.is_asking = False
-        # Pings in a row that nobody answered, on a line that carried an echo before and after each.
+        # Consecutive pings without a reply, on a connection that delivered an echo before and after
+        # each.
         self.misses = 0
 
     def verdict(self) -> bool | None:
-        """None where nobody can tell: the broker takes no ping, or carries nobody's answer."""
+        """None if the state is unknown: the broker accepts no ping, or delivers no replies at all."""
         was_answered = time.monotonic() - self.answered_at < ANSWER_COUNTS_SECONDS
         if was_answered:
             return self.misses < MISSES_OF_THE_DEAF
@@ -37,7 +38,7 @@ class Pings:
         self.proven = ProvenLine(conf)
 
     def of(self, process: str, target: dict) -> Ping:
-        """What is known so far; asks again where that is due."""
+        """Returns the last known state, and sends another ping if one is due."""
         with self.lock:
             ping = self.pings.setdefault(process, Ping(target))
             if self.proven.line is None:

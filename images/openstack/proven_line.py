@@ -1,4 +1,4 @@
-"""A way through the broker that proves itself: who asks may be the deaf one."""
+"""A broker connection that tests itself, because a missing reply may be the fault of the sender's connection."""
 
 import random
 import socket
@@ -12,14 +12,14 @@ from typing import Callable
 import oslo_messaging
 
 ANSWER_WITHIN_SECONDS = 3
-# With connections that don't answer, oslo.messaging may wait for much longer than it was told.
+# On unresponsive connections, oslo.messaging may wait much longer than its timeout.
 GIVE_UP_AFTER_SECONDS = ANSWER_WITHIN_SECONDS + 1
 ECHO_EVERY_SECONDS = 1
 KNOCK_SECONDS = 0.25
 
 
 class Line:
-    """Connections to one node of the broker, with a server of their own that answers through it."""
+    """Connections to one broker node, with their own echo server that replies through that node."""
 
     def __init__(self, conf, url: oslo_messaging.TransportURL) -> None:
         self.transport = oslo_messaging.get_rpc_transport(conf, url)
@@ -27,7 +27,7 @@ class Line:
         self.server = oslo_messaging.get_rpc_server(self.transport, self.own, [Echo()], executor='threading')
 
     def ask(self, target: oslo_messaging.Target, method: str) -> bool | None:
-        """Whether it was answered; None where the broker did not take the question."""
+        """Whether a reply arrived. None if the broker did not accept the request."""
         client = oslo_messaging.get_rpc_client(self.transport, target, timeout=ANSWER_WITHIN_SECONDS, retry=0)
         return outcome_of(lambda: client.call({'is_admin': False, 'read_deleted': 'no'}, method), f'asking {target}')
 
@@ -46,7 +46,7 @@ class Echo:
 
 
 class ProvenLine:
-    """Makes a new line whenever the last one fails, without the growing pauses of oslo.messaging."""
+    """Reconnects whenever the last connection fails, without the growing back-off of oslo.messaging."""
 
     def __init__(self, conf) -> None:
         self.conf = conf
@@ -93,7 +93,7 @@ def listens(host: oslo_messaging.TransportHost) -> bool:
 
 
 def outcome_of(act: Callable[[], object], what: str) -> bool | None:
-    """True if it was done, False if its answer did not come, None if it failed or hangs."""
+    """True on success, False if no reply arrived, None if the call failed or hangs."""
     done: Future = Future()
 
     def attempt() -> None:

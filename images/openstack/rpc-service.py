@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
 """Runs a service that has no port of its own, given as the module of its command: nova.cmd.conductor.
 
-From the moment at which it listens to the broker, and not before, its process also answers JSON lines on OPENSTACK_PORT:
+As soon as it listens to the broker, and not before, the process also serves JSON lines on OPENSTACK_PORT:
 
 {"do": "state"}  ->  {"broker": "rabbitmq-2", "process": "9f0c...", "target": {"exchange": ..., "topic": ..., "server": ...}}
 
-`broker` is the node that it listens to, or tries to; `target` is its own queue; `process` is new with each start.
+`broker` is the node that it uses or is connecting to. `target` is its own queue. `process` changes with each start.
 """
 
 import importlib
 import sys
 
-# First: it turns threads into green ones, which must happen before anything else is imported.
+# Must be the first import: it patches threads into green threads.
 command = importlib.import_module(sys.argv.pop(1))
 
 import functools
@@ -40,7 +40,7 @@ def start_and_tell(server: RPCServer, *arguments, **options) -> None:
 
 
 def state() -> dict:
-    # cinder-volume has two servers: work comes to the second.
+    # cinder-volume has two RPC servers. Requests go to the second.
     server = started[-1]
     target = server._target
     return {
@@ -61,6 +61,6 @@ try:
 except Exception:
     if not HAS_LISTENED.exists():
         raise
-    # As systemd's Restart=on-failure: Nova ends where Placement or Keystone is away at its start.
+    # Like systemd's Restart=on-failure: Nova exits if Placement or Keystone is down when it starts.
     traceback.print_exc()
     os.execv(sys.executable, sys.orig_argv)

@@ -1,4 +1,4 @@
-"""What `openstack compute service list` and `openstack volume service list` say of a service."""
+"""The state of a service according to `openstack compute service list` and `openstack volume service list`."""
 
 import threading
 import time
@@ -16,7 +16,7 @@ class ServiceLists:
         self.lists = {project: ServiceList(administrator, api) for project, api in API_OF.items()}
 
     def state_of(self, service: str, host: str) -> str | None:
-        """`up` or `down`; None where the list has not been read of late. It is read again meanwhile."""
+        """`up` or `down`. None if the list has not been read recently. It is refreshed in the background."""
         own = self.lists.get(service.split('-')[0])
         return own and own.states().get((service, host))
 

@@ -1,16 +1,16 @@
-# Pacemaker 2.1 on Corosync 3.1, with what its resource agents move: addresses, nginx, MariaDB, RabbitMQ, a shared disk.
-# One container is a whole node, as agents start services as their children. The first word says what it is:
+# Pacemaker 2.1 on Corosync 3.1, with the resources that it manages: virtual IPs, nginx, MariaDB, RabbitMQ, a shared disk.
+# One container is a whole node, because agents start services as their children. The first argument selects the role:
 # node, power-switch, quorum-device or storage.
 #
-# By hand: blackstart up pacemaker; without the harness nobody works the power switch.
-# Never privileged: a node that panics would reboot the host.
+# To run it by hand: blackstart up pacemaker. The power switch only works with the harness.
+# Never run it privileged: a node that panics would reboot the host.
 #
 # Configuration: corosync.conf, and cib.xml or *.crm, in /etc/cluster. Log: standard output. Ready: see node/node.py,
-# which answers JSON lines on port 7400.
+# which serves JSON lines on port 7400.
 ARG BASE
 FROM ${BASE}
 
-# The cluster stack; what the resource agents call; the services that they move; shared storage.
+# The cluster stack; tools that the resource agents call; the managed services; shared storage.
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       pacemaker pacemaker-cli-utils corosync corosync-qdevice corosync-qnetd crmsh \
@@ -25,7 +25,7 @@ RUN /usr/local/share/set-up
 
 COPY bin /usr/sbin/
 COPY node /usr/local/lib/node/
-# Python keeps what it compiles here.
+# Caches Python's bytecode.
 RUN cd /usr/local/lib/node && python3 -c 'import node, power_switch, storage, site_cib'
 
 ENTRYPOINT ["tini", "--", "cluster-service"]

@@ -4,13 +4,18 @@ import { eventually } from '../core/eventually.ts';
 import { demultiplex } from '../engine/demultiplex.ts';
 import type { Ready } from '../engine/set-up.ts';
 
-/** Tells the wall time about every 2 ms, as long as there is a network: without a process a beat. */
+/**
+ * Prints the wall time about every 2 ms while the container has a network. It starts no process per
+ * heartbeat.
+ */
 const BEAT =
   'exec 9<> <(:); while compgen -G "/sys/class/net/eth*" > /dev/null; do echo $EPOCHREALTIME; read -t 0.002 -u 9; done';
 
 const BEGINS_WITHIN_MS = 5_000;
 
-/** What a process in a container tells until it is ended, frozen or cut off. */
+/**
+ * The heartbeats that a process in a container prints until it is killed, paused or disconnected.
+ */
 export interface Beats extends Disposable {
   /** Wall time of the last beat, ms. */
   last(): number;
@@ -39,7 +44,7 @@ export async function watchBeats(docker: Ready['docker'], container: string): Pr
   return { last: () => last, [Symbol.dispose]: () => stream.destroy() };
 }
 
-/** Of the last $EPOCHREALTIME in what a program wrote, ms since the epoch. */
+/** The last $EPOCHREALTIME in a program's output, in ms since the epoch. */
 export function wallTimeOf(output: string): number {
   const [seconds] = output.match(/\d{9,}\.\d{6}(?!.*\d{9,}\.\d{6})/s) ?? [];
   if (seconds === undefined) throw new Error(`expected a time, found: ${output.trim()}`);

@@ -5,7 +5,7 @@ import { silent } from '../core/progress.ts';
 import { helperRun } from '../engine/labels.ts';
 import { ledger } from '../systems/ledger/index.ts';
 
-/** Three machines with a ledger on each, built for every fault that this kernel can do. */
+/** Three machines with a ledger each, provisioned for every fault that this kernel supports. */
 export async function benchCluster(
   platform: Platform,
   needs: ReadonlySet<Capability>,
@@ -26,7 +26,7 @@ export async function benchCluster(
     );
     await system.form(machines, { clock: monotonicClock, progress: silent });
   }
-  // As on machines that have been up for a while: what was made when they were built is on the platter.
+  // Flushes the files written during provisioning, as on machines that have been up for a while.
   await Promise.all(cluster.machines.map((machine) => machine.sync()));
   const built = unfinished.move();
   return { ...cluster, [Symbol.asyncDispose]: () => built.disposeAsync() };

@@ -6,7 +6,7 @@ import { helperRun } from '../engine/labels.ts';
 import { atOnce } from '../faults/blow-time.ts';
 import { repeated, type Timing, timingOf } from './median.ts';
 
-/** How far apart a network rule comes into force on several machines that are met at once. */
+/** The skew between machines when a network rule is applied to all of them at once. */
 export async function ruleSkew(machines: readonly Machine[], repeats: number): Promise<Timing> {
   const spreads = await repeated(repeats, async () => {
     const name = helperRun('bench').run;
@@ -19,7 +19,7 @@ export async function ruleSkew(machines: readonly Machine[], repeats: number): P
   return timingOf(spreads);
 }
 
-/** How far apart several machines that lose power at once fall silent. */
+/** The skew between machines going silent when all of them lose power at once. */
 export async function powerSkew(machines: readonly Machine[], repeats: number): Promise<Timing> {
   const spreads = await repeated(repeats, async () => {
     await using cure = new AsyncDisposableStack();
@@ -36,7 +36,7 @@ async function each(
   await Promise.all(machines.map(act));
 }
 
-/** From the earliest that the first may have been until the latest that the last may have been. */
+/** From the earliest possible time of the first effect to the latest possible time of the last. */
 async function spreadOf(
   machines: readonly Machine[],
   act: (machine: Machine, when: ImposeOptions) => Promise<Instant>,

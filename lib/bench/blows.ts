@@ -25,7 +25,7 @@ import type { Comparison } from './tables.ts';
 export interface BlowsOptions {
   readonly ready: Ready;
   readonly platform: Platform;
-  /** What this kernel does not offer: the reason by capability. */
+  /** The capabilities that this kernel lacks, each with the reason. */
   readonly lacking: ReadonlyMap<Capability, string>;
   readonly note: Progress;
 }
@@ -34,7 +34,9 @@ export interface Blows extends Ours {
   readonly comparisons: readonly Comparison[];
 }
 
-/** Everything about harm: how soon, how far apart, and beside what the engine alone can do. */
+/**
+ * Measures the latency and skew of fault injection, and compares them with plain Docker commands.
+ */
 export async function measureBlows(options: BlowsOptions): Promise<Blows> {
   const ours = await measureOurs(options);
   return { ...ours, comparisons: await compare(ours, options) };
@@ -45,7 +47,7 @@ interface Ours {
   readonly ruleSkew: Timing;
   readonly powerSkew: Timing;
   readonly faults: readonly FaultLatency[];
-  /** What was not measured, or not proven, and why. */
+  /** What was not measured or not verified, and why. */
   readonly remarks: readonly string[];
 }
 
@@ -62,12 +64,12 @@ async function measureOurs({ platform, lacking, note }: BlowsOptions): Promise<O
     note('a rule on three machines at once');
     const together = await ruleSkew(machines, 20);
     const measured = await measureFaults(plain, cluster, note);
-    // Last: whoever comes next would meet machines that are still starting.
+    // Runs last: a later measurement would find machines that are still starting.
     note('a power cut of three machines at once');
     const cut = await powerSkew(machines, 5);
     return { rule, ruleSkew: together, powerSkew: cut, measured };
   });
-  note('three machines whose disks have dials');
+  note('three machines with fault-injecting disks');
   const second = await withCluster(platform, dialled, (cluster) =>
     measureFaults(dialled, cluster, note),
   );
@@ -80,7 +82,7 @@ async function measureOurs({ platform, lacking, note }: BlowsOptions): Promise<O
   };
 }
 
-/** Dials make a disk slower: only what turns them is measured on such a disk. */
+/** Fault-injecting disks are slower, so only the faults that need them are measured on them. */
 function byDisks(
   possible: readonly AnyFault[],
 ): readonly [readonly AnyFault[], readonly AnyFault[]] {
@@ -115,9 +117,10 @@ async function measureFaults(
 
 function remarksOn(possible: readonly AnyFault[]): readonly string[] {
   return faults.flatMap((fault) => {
-    if (!possible.includes(fault)) return [`${fault.kind}: not measured, this kernel can't do it`];
+    if (!possible.includes(fault))
+      return [`${fault.kind}: not measured, this kernel does not support it`];
     if (fault.kind in faultTrials || fault.kind === 'none') return [];
-    return [`${fault.kind}: not measured, bench/fault-trials.ts has no settings for it`];
+    return [`${fault.kind}: not measured, fault-trials.ts has no settings for it`];
   });
 }
 
@@ -127,7 +130,7 @@ function doubtsAbout({ kind, fromOrder, unproven, failed }: FaultLatency): reado
     first === undefined
       ? []
       : [
-          `${kind}: ${unproven.length} proofs of ${fromOrder.repeats} rounds did not hold, the first: ${first.claim}; observed: ${first.observed}`,
+          `${kind}: ${unproven.length} checks failed in ${fromOrder.repeats} rounds, the first: ${first.claim}; observed: ${first.observed}`,
         ];
   const [reason] = failed;
   return reason === undefined
@@ -148,7 +151,7 @@ async function compare(ours: Ours, { ready, note }: BlowsOptions): Promise<reado
     const mine = { effect, ours: fromOrder, uncertaintyMs: uncertainty.medianMs };
     for (const way of ways) {
       note(`${effect}: ${way.name}`);
-      // New ones each: a container that was disconnected and connected has another interface.
+      // New containers each time: a container gets a different interface after it is reconnected.
       await using plain = await plainContainers(ready);
       comparisons.push({ ...mine, way: way.name, plain: await measure(way, plain) });
     }
@@ -158,9 +161,9 @@ async function compare(ours: Ours, { ready, note }: BlowsOptions): Promise<reado
   const of = (kind: string) => ours.faults.find((one) => one.kind === kind);
   const sure = (timing: Timing) => ({ fromOrder: timing, uncertainty: timingOf([0]) });
   const cuts = [dockerExec, sidecar, networkDisconnect];
-  await beside('silence of a machine', sure(ours.rule), cuts, soon);
-  await beside('silence of three: first to last', sure(ours.ruleSkew), cuts, apart);
-  await beside('three lose power: first to last', sure(ours.powerSkew), [dockerKill], apart);
+  await beside('isolate one machine', sure(ours.rule), cuts, soon);
+  await beside('isolate three: first to last', sure(ours.ruleSkew), cuts, apart);
+  await beside('power cut of three: first to last', sure(ours.powerSkew), [dockerKill], apart);
   await beside('kill', of('kill'), [dockerKill], soon);
   await beside('pause', of('pause'), [dockerPause], soon);
   return comparisons;

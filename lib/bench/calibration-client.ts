@@ -8,13 +8,13 @@ import { within } from '../core/within.ts';
 import { METRONOME_PORT } from './calibration-servers.ts';
 
 export interface BeatsOptions {
-  /** Pause of a lane after a connection failed: up to this much of an RTO is the client's own. */
+  /** A client's pause after a failed connection. It can add up to this much to an RTO. */
   readonly backOffMs: number;
-  /** Told the clock time of every connection that was made. */
+  /** Called with the clock time of every new connection. */
   readonly onConnected: (at: number) => void;
 }
 
-/** Clients of a metronome, over the lanes that every system's clients use. */
+/** Clients of a metronome, with the same connection handling as the clients of every system. */
 export function beats({ backOffMs, onConnected }: BeatsOptions): Vocabulary {
   return {
     prepare: async () => undefined,
@@ -36,7 +36,7 @@ export function beats({ backOffMs, onConnected }: BeatsOptions): Vocabulary {
 
 async function openSession(host: Host, clock: Clock, withinMs: number): Promise<Session> {
   const socket = connect({ host: host.address, port: METRONOME_PORT, noDelay: true });
-  // A connection that fails is closed then: that is what counts.
+  // A failed connection is also closed, and the close handler reports it.
   socket.on('error', () => undefined);
   let settle: (answer: string | undefined) => void = () => undefined;
   socket.once('close', () => settle(undefined));
@@ -50,7 +50,7 @@ async function openSession(host: Host, clock: Clock, withinMs: number): Promise<
   const opened = await within(clock, withinMs, once(socket, 'connect')).catch(() => 'late');
   if (opened === 'late') {
     socket.destroy();
-    throw new Error(`${host.name} does not let a client in`);
+    throw new Error(`${host.name} does not accept connections`);
   }
   return {
     get broken() {

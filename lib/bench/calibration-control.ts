@@ -8,19 +8,21 @@ import { CONTROL_PORT } from './calibration-servers.ts';
 
 const ANSWERS_WITHIN_MS = 5_000;
 
-/** Hands a metronome its script; `startAt` on the monotonic clock, ms, that both have. */
+/**
+ * Sends a metronome its script. `startAt` is in ms on the monotonic clock, which both sides share.
+ */
 export async function arm(host: Host, script: Script, startAt: number): Promise<void> {
   const steps = script.map(
     ({ atMs, mode, delayMs = 0 }) => `${inNs(startAt + atMs)} ${mode} ${inNs(delayMs)}`,
   );
   const answer = await order(host, `script ${steps.join(' ')}`);
-  if (answer !== 'armed') throw new Error(`${host.name} did not take its script: ${answer}`);
+  if (answer !== 'armed') throw new Error(`${host.name} did not accept its script: ${answer}`);
 }
 
-/** When each step that has begun was in force, by the metronome's own word: clock times, ms. */
+/** The clock times (ms) at which the steps so far took effect, as reported by the metronome. */
 export async function keptBy(host: Host): Promise<readonly number[]> {
   const [word, ...instants] = (await order(host, 'kept')).split(' ');
-  if (word !== 'kept') throw new Error(`${host.name} does not tell what it kept`);
+  if (word !== 'kept') throw new Error(`${host.name} did not report the times of its steps`);
   return instants.map((ns) => Number(BigInt(ns) / 1_000n) / 1_000);
 }
 

@@ -11,10 +11,10 @@ import { rtoAll } from '../measures/rto.ts';
 import type { Script } from './calibration-script.ts';
 import { METRONOME } from './calibration-servers.ts';
 
-/** A phase as it was reported, beside its script. */
+/** A reported recovery phase, compared with its script. */
 export interface PhaseReading {
   readonly phase: OutagePhase;
-  /** Infinity where it was not seen. */
+  /** Infinity if the phase was not observed. */
   readonly errorMs: number;
   readonly resolutionMs: number;
 }
@@ -24,12 +24,12 @@ export const metronomeWay: RecoveryWay = {
   ...{ noticed: /3 before the end/, decided: /2 before the end/, moved: /1 before the end/ },
 };
 
-/** Shorter outages have no room for phases that log lines can tell apart. */
+/** In shorter outages, log lines cannot separate the phases. */
 const SPLIT_FROM_MS = 500;
 /** How much of the outage is left at each line. */
 const LEFT = [0.6, 0.35, 0.2];
 
-/** The script with three log lines in its last outage, which is so long. */
+/** Adds three log lines to the script's last outage, which lasts `lengthMs`. */
 export function withPhases(script: Script, lengthMs: number): Script {
   const [away, back] = script.slice(-2);
   if (away === undefined || back === undefined || lengthMs < SPLIT_FROM_MS) return script;
@@ -40,7 +40,10 @@ export function withPhases(script: Script, lengthMs: number): Script {
   );
 }
 
-/** None of a script without such lines. The server serves all at once: `clients back` takes no time. */
+/**
+ * Empty for a script without log lines. The server resumes for all clients at once, so full
+ * recovery takes no time.
+ */
 export function phaseReadings(
   history: History,
   script: Script,
@@ -50,7 +53,8 @@ export function phaseReadings(
   const ends = script.slice(-1 - LEFT.length).map(({ atMs }) => atMs);
   const truths = ends.map((end, index) => end - (ends[index - 1] ?? 0));
   const [outage] = outagePhases(reportOf(history, [rtoAll], []));
-  // A server that answers late serves all along: no step of its script ends that phase.
+  // A server that responds late never stops serving, so no step of its script ends the
+  // first-success phase.
   const scripted = script.at(-2)?.mode === 'late' ? LOGGED_PHASES : OUTAGE_PHASES;
   return scripted.map((phase, index) => {
     const found = outage?.phases[index];

@@ -5,25 +5,25 @@ import { rtoAll, rtoAny } from '../measures/rto.ts';
 import { type PhaseReading, phaseReadings } from './calibration-phases.ts';
 import type { Recording, Trial } from './calibration-trial.ts';
 
-/** A probe's start is around the return if it was due within this of it. */
+/** A probe counts as near the recovery if it was due within this time of it. */
 const AROUND_MS = 50;
 
-/** What the real measures say of a trial, beside the truth. */
+/** The results of the real measures for a trial, and the true value. */
 export interface Reading {
   readonly trial: Trial;
   readonly truthMs: number;
   readonly all: Finding;
   readonly any: Finding;
   readonly phases: readonly PhaseReading[];
-  /** From the truth to the first connection made after it; undefined where none was needed. */
+  /** From the true recovery to the next new connection. Undefined if none was needed. */
   readonly reconnectedMs: number | undefined;
-  /** How late a probe was started at most, in all of the trial. */
+  /** The longest start delay of a probe in the whole trial. */
   readonly operatorLateMs: number;
-  /** The same, of those that were due around the return: when an RTO is made. */
+  /** The longest start delay of the probes near the recovery, which determine the RTO. */
   readonly lateAtReturnMs: number;
-  /** How late the server itself was back, by its own word. */
+  /** How late the server itself recovered, by its own report. */
   readonly serverLateMs: number;
-  /** Probes by what came of them; `late` are those that were ok after their deadline. */
+  /** Probe counts by outcome. `late` probes succeeded after their deadline. */
   readonly answers: Readonly<Record<'good' | 'late' | 'fail' | 'info' | 'open', number>>;
 }
 
@@ -46,7 +46,8 @@ export function readingOf(recording: Recording): Reading {
 
 function only(findings: readonly Finding[]): Finding {
   const [finding] = findings;
-  if (finding === undefined) throw new RangeError('a blow and a workload have one finding');
+  if (finding === undefined)
+    throw new RangeError('expected one finding for one fault and one workload');
   return finding;
 }
 

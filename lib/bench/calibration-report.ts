@@ -6,33 +6,33 @@ import type { Reading } from './calibration-reading.ts';
 import { kinds } from './calibration-script.ts';
 import { INTERVAL_MS } from './calibration-trial.ts';
 
-/** What a reported RTO may be off by: one probe interval, and 5 ms for everything else. */
+/** The allowed error of a reported RTO: one probe interval, plus 5 ms for everything else. */
 const BOUND_MS = INTERVAL_MS + 5;
 
-/** The error's distribution, how many trials are within the bound, and why the others are not. */
+/** The error distribution, how many trials are within the limit, and why the others are not. */
 export function calibrationReport({ readings, vitals }: Calibration): string {
   const backOffs = [...new Set(readings.map(({ trial }) => trial.backOffMs))].join(', ');
   return [
-    `Reported RTO less the truth, when the script's outage is over for good (${readings.length} outages):`,
+    `Reported RTO minus true RTO, measured to the end of the last scripted outage (${readings.length} outages):`,
     errorTable(readings),
-    `Probes every ${INTERVAL_MS} ms; lanes connect again every ${backOffs} ms: both are in the error.`,
-    'How late the harness and its servers were themselves, in the worst case of each outage:',
-    `  a probe after it was due: ${spread(readings, ({ operatorLateMs }) => operatorLateMs)}`,
-    `  the same around the return: ${spread(readings, ({ lateAtReturnMs }) => lateAtReturnMs)}`,
-    `  the server with its return: ${spread(readings, ({ serverLateMs }) => serverLateMs)}`,
-    `  this process: event loop ${formatMs(vitals.loopDelayMaxMs)} at most; processors: ${vitals.cpuPressurePercent ?? '?'} % of the last 10 s somebody waited for one; a hypervisor took ${vitals.cpuStealPercent ?? '?'} % of all`,
+    `Probes run every ${INTERVAL_MS} ms and clients reconnect every ${backOffs} ms. The error includes both.`,
+    'Delays of the harness and its servers, worst case of each outage:',
+    `  probe start: ${spread(readings, ({ operatorLateMs }) => operatorLateMs)}`,
+    `  probe start near the recovery: ${spread(readings, ({ lateAtReturnMs }) => lateAtReturnMs)}`,
+    `  server recovery: ${spread(readings, ({ serverLateMs }) => serverLateMs)}`,
+    `  this process: event loop delay ${formatMs(vitals.loopDelayMaxMs)} at most; CPU pressure: ${vitals.cpuPressurePercent ?? '?'} % of the last 10 s; CPU steal: ${vitals.cpuStealPercent ?? '?'} %`,
     `An RTO is within one probe interval + 5 ms of the truth (${BOUND_MS} ms): ${held(readings.filter(isWithin).length, readings.length)}`,
     ...readings.filter((reading) => !isWithin(reading)).map(story),
     phaseVerdict(readings),
   ].join('\n');
 }
 
-/** Where every RTO of it is as near the truth as the bound wants. */
+/** Whether both RTOs of a reading are within the allowed error. */
 function isWithin({ all, any, truthMs }: Reading): boolean {
   return [all, any].every((finding) => Math.abs(errorOf(finding, truthMs)) <= BOUND_MS);
 }
 
-/** What a measure is off by, ms; Infinity where it has no number. */
+/** The error of a measure in ms. Infinity if it has no value. */
 function errorOf(finding: Finding, truthMs: number): number {
   return finding.status === 'known' ? finding.value - truthMs : Number.POSITIVE_INFINITY;
 }
@@ -41,7 +41,7 @@ const allError = ({ all, truthMs }: Reading): number => errorOf(all, truthMs);
 const anyError = ({ any, truthMs }: Reading): number => errorOf(any, truthMs);
 
 const held = (within: number, all: number): string =>
-  `${within} of ${all} ${within === all ? 'hold' : 'HOLD, NOT ALL'}`;
+  `${within} of ${all}${within === all ? '' : ', NOT ALL'}`;
 
 function phaseVerdict(readings: readonly Reading[]): string {
   const phases = readings.flatMap((reading) => reading.phases);
@@ -59,7 +59,7 @@ function errorTable(readings: readonly Reading[]): string {
   table.push(['rto.all', ...distribution(readings.map(allError))]);
   table.push(['rto.any', ...distribution(readings.map(anyError))]);
   const served = readings.map((reading) => allError(reading) - reading.serverLateMs);
-  table.push(['rto.all, less the server’s own', ...distribution(served)]);
+  table.push(['rto.all, minus server delay', ...distribution(served)]);
   const phases = Map.groupBy(
     readings.flatMap((reading) => reading.phases),
     ({ phase }) => phase,
@@ -93,7 +93,7 @@ function story(reading: Reading): string {
   return [
     `  #${trial.index} ${trial.kind}, ${formatMs(trial.lengthMs)}: truth ${truthMs.toFixed(1)} ms;`,
     `all ${told(reading.all, truthMs)}, any ${told(reading.any, truthMs)};`,
-    `server back ${formatMs(serverLateMs)} late, operator then up to ${formatMs(lateAtReturnMs)};`,
+    `server back ${formatMs(serverLateMs)} late, probes then late by up to ${formatMs(lateAtReturnMs)};`,
     ...(reconnectedMs === undefined ? [] : [`connected again after ${formatMs(reconnectedMs)};`]),
     `probes: ${counts.join(', ')}`,
   ].join(' ');

@@ -1,16 +1,21 @@
 import type { Random } from '../core/random.ts';
 
-/** How a metronome treats its clients: images/metronome/metronome.c says what each means. */
+/** How a metronome treats its clients. See images/metronome/metronome.c for each mode. */
 export type Mode = 'serve' | 'late' | 'silent' | 'refuse';
 
-/** From `atMs` after the script's start in this mode; `delayMs` is how late `late` answers. */
+/**
+ * The mode from `atMs` after the start of the script. `delayMs` is the response delay in mode
+ * `late`.
+ */
 export interface Step {
   readonly atMs: number;
   readonly mode: Mode;
   readonly delayMs?: number;
 }
 
-/** Steps in order of time. It serves before the first, and the last one lasts. */
+/**
+ * Steps in time order. The server serves normally before the first step, and stays in the last one.
+ */
 export type Script = readonly Step[];
 
 export const kinds = ['refused', 'silent', 'flapping', 'slow start', 'late answers'] as const;
@@ -18,16 +23,18 @@ export type Kind = (typeof kinds)[number];
 
 export interface Shape {
   readonly kind: Kind;
-  /** Of the outage; of the last one where the server flaps. */
+  /** The length of the outage, or of the last one if the server flaps. */
   readonly lengthMs: number;
-  /** After how long `late answers` come: beyond the deadline of the probes. */
+  /** The response delay for `late answers`. It exceeds the deadline of the probes. */
   readonly lateByMs: number;
 }
 
-/** Of each outage before the last, and of each pause between two, where the server flaps. */
+/**
+ * For a flapping server: the length of each outage before the last, and of each gap between two.
+ */
 const FLAP_MS = { shortest: 50, longest: 150 };
 
-/** A server that is away from 0 on, and back for good at the script's last step. */
+/** A script in which the server is down from 0, and recovers permanently at the last step. */
 export function scriptOf({ kind, lengthMs, lateByMs }: Shape, random: Random): Script {
   switch (kind) {
     case 'refused':

@@ -8,14 +8,14 @@ import type { Topology } from '../core/topology.ts';
 import { helperRun } from '../engine/labels.ts';
 
 export const METRONOME = 'metronome';
-/** For its clients, TCP. */
+/** The TCP port for clients. */
 export const METRONOME_PORT = 7_000;
-/** For its script, UDP. */
+/** The UDP port for the script. */
 export const CONTROL_PORT = 7_001;
 
 const STARTS_WITHIN_MS = 10_000;
 
-/** Machines that each run a metronome, none of which knows of the others. */
+/** Machines that each run an independent metronome. */
 export function metronomes(count: number): Topology {
   return {
     name: METRONOME,
@@ -39,7 +39,7 @@ export function metronomes(count: number): Topology {
   };
 }
 
-/** Metronomes that accept. */
+/** Starts the metronomes and waits until they accept connections. */
 export async function startMetronomes(
   platform: Platform,
   topology: Topology,

@@ -19,16 +19,19 @@ import type { Kind, Script } from './calibration-script.ts';
 import { METRONOME } from './calibration-servers.ts';
 import { expectedRto } from './calibration-truth.ts';
 
-/** Probe interval d over both lanes. */
+/** Probe interval d across both clients. */
 export const INTERVAL_MS = 10;
 
 /** Stability window W. */
 const STABILITY_MS = 1_000;
 const LANES = 2;
 const STEADY_MS = 200;
-/** From the order for a script to its start. */
+/** The time between sending a script and its start. */
 const AHEAD_MS = 50;
-/** For what the stretch wants beyond its window: a probe at each end, and its answers. */
+/**
+ * Extra time that a stable period needs beyond its window: a probe at each end, and their
+ * responses.
+ */
 const MARGIN_MS = 50;
 const RETURNS_WITHIN_MS = 10_000;
 
@@ -36,42 +39,42 @@ const RETURNS_WITHIN_MS = 10_000;
 export interface Trial {
   readonly index: number;
   readonly kind: Kind;
-  /** Of the outage, or of the last one where the server flaps. */
+  /** The length of the outage, or of the last one if the server flaps. */
   readonly lengthMs: number;
   readonly script: Script;
-  /** Where between two probes the script begins, of an interval, in [0, 1). */
+  /** When the script starts between two probes, as a fraction of the interval in [0, 1). */
   readonly phase: number;
-  /** Deadline D of the probes: shorter than the outage, or no probe need notice it. */
+  /** Deadline D of the probes. It must be shorter than the outage, or every probe could succeed. */
   readonly deadlineMs: number;
-  /** Of a client: for its turn and a connection, and for the answer. */
+  /** The client timeout: for queueing and connecting, and for the response. */
   readonly timeoutMs: number;
-  /** The lanes' pause after a connection failed. */
+  /** The clients' pause after a failed connection. */
   readonly backOffMs: number;
 }
 
-/** What was recorded of a trial; times are ms on the history's own axis. */
+/** The recording of a trial. Times are ms on the history's time axis. */
 export interface Recording {
   readonly trial: Trial;
-  /** What the operator recorded, and the script's start as a blow. */
+  /** The recorded operations, with the start of the script as a fault. */
   readonly history: History;
   readonly truthMs: number;
-  /** When the server was to be back, and when it was by its own word. */
+  /** When the server was scheduled to recover, and when it reports that it did. */
   readonly backAt: number;
   readonly servedAt: number;
-  /** Of every connection that a lane made. */
+  /** The time of every connection that a client made. */
   readonly connectedAt: readonly number[];
-  /** The latest start of a probe after it was due. */
+  /** The longest start delay of a probe. */
   readonly operatorLateMs: number;
 }
 
-/** By machine, who is given its log lines now. */
+/** The current receiver of each machine's log lines. */
 export type LogReaders = Map<string, (line: LogLine) => void>;
 
-/** The RTO that the script of a trial has by definition. */
+/** The true RTO of a trial, computed from its script. */
 export const truthOf = ({ script, deadlineMs }: Trial): number =>
   expectedRto(script, { intervalMs: INTERVAL_MS, deadlineMs, stabilityMs: STABILITY_MS });
 
-/** Lets the real operator probe one server while that follows a script, and until it is stable. */
+/** Probes one scripted server with the real operator until the server is stable. */
 export async function recordTrial(
   trial: Trial,
   machine: Machine,
@@ -121,7 +124,7 @@ export async function recordTrial(
   };
 }
 
-/** An event that does not fit is a defect of the bench, and no reading. */
+/** A rejected event is a bug in the benchmark, so it throws instead of becoming a reading. */
 function keep(events: EventLog, event: HistoryEvent): void {
   const complaint = events.push(event);
   if (complaint !== undefined) throw new Error(complaint);
@@ -140,7 +143,7 @@ async function goodFor(ms: number, operator: Operator): Promise<void> {
   });
 }
 
-/** What is not stable in the end is a reading as well. */
+/** A server that never becomes stable is also a valid reading. */
 function unlessTimeout(error: unknown): void {
   if (!(error instanceof HarnessError && error.code === 'TIMEOUT')) throw error;
 }
@@ -156,7 +159,7 @@ const workloadOf = ({ deadlineMs, timeoutMs }: Trial): Workload => ({
   operation: (id) => ({ f: 'beat', value: id }),
 });
 
-/** The script's clock is the harness's: the instant is known. */
+/** The script uses the harness's clock, so the injection time is exact. */
 const injectedAt = (t: number): HistoryEvent => ({
   t,
   type: 'injected',
@@ -179,7 +182,7 @@ function headerFor({ kind, index }: Trial, topology: Topology, workload: Workloa
   return headerOf(scenario, { run: `calibration-${index}`, seed: index, startedAt, versions: {} });
 }
 
-/** Clock time at which it was in its script's last mode. */
+/** The clock time at which the server entered the last mode of its script. */
 async function returnOf(machine: Machine, script: Script): Promise<number> {
   const kept = await keptBy(machine);
   const last = kept[script.length - 1];

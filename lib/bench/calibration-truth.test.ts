@@ -9,7 +9,7 @@ import { expectedRto, type Terms } from './calibration-truth.ts';
 
 const terms: Terms = { intervalMs: 10, deadlineMs: 100, stabilityMs: 1_000 };
 
-/** Between a question and its answer, where the server serves. */
+/** The response time of a healthy server. */
 const RTT_MS = 0.3;
 
 const away = (from: number, until: number): Script => [
@@ -17,15 +17,15 @@ const away = (from: number, until: number): Script => [
   { atMs: until, mode: 'serve' },
 ];
 
-test('a script without an outage has nothing to recover from', () => {
+test('a script without an outage has an RTO of 0', () => {
   expect(expectedRto([], terms)).toBe(0);
 });
 
-test('one outage is over when it ends', () => {
+test('the RTO of a single outage is its end', () => {
   expect(expectedRto(away(0, 700), terms)).toBe(700);
 });
 
-test('accepting without an answer is still the outage', () => {
+test('accepting connections without responding is part of the outage', () => {
   const script: Script = [
     { atMs: 0, mode: 'refuse' },
     { atMs: 300, mode: 'silent' },
@@ -34,27 +34,27 @@ test('accepting without an answer is still the outage', () => {
   expect(expectedRto(script, terms)).toBe(900);
 });
 
-test('outages that follow within the window are one', () => {
+test('outages within the stability window count as one', () => {
   expect(expectedRto([...away(0, 200), ...away(400, 600), ...away(700, 3_000)], terms)).toBe(3_000);
 });
 
-test('an outage after the window is another', () => {
+test('an outage after the stability window is a separate outage', () => {
   expect(expectedRto([...away(0, 200), ...away(1_210, 1_500)], terms)).toBe(200);
 });
 
-test('an outage without end has no recovery', () => {
+test('an outage that never ends has no recovery', () => {
   expect(expectedRto([{ atMs: 0, mode: 'silent' }], terms)).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('an outage that no probe need notice is refused', () => {
+test('an outage too short to fail a probe is rejected', () => {
   expect(() => expectedRto(away(0, 110), terms)).toThrow(RangeError);
 });
 
-test('a pause that is nearly the window is refused', () => {
+test('a gap almost as long as the stability window is rejected', () => {
   expect(() => expectedRto([...away(0, 200), ...away(1_150, 1_500)], terms)).toThrow(RangeError);
 });
 
-/** A probe every interval from a second before the script, asked of a server that follows it. */
+/** One probe per interval against a scripted server, starting a second before the script. */
 function idealHistory(script: Script, phaseMs: number, rttMs: number) {
   const start = 1_000;
   const end = start + (script.at(-1)?.atMs ?? 0) + 2 * terms.stabilityMs;
@@ -73,14 +73,14 @@ function idealHistory(script: Script, phaseMs: number, rttMs: number) {
   });
 }
 
-/** The first instant from `at` on at which the server serves. */
+/** The first time at or after `at` when the server is serving. */
 function servesFrom(script: Script, at: number): number {
   const modeAt = script.findLast(({ atMs }) => atMs <= at)?.mode ?? 'serve';
   if (modeAt === 'serve') return at;
   return script.find(({ atMs, mode }) => atMs > at && mode === 'serve')?.atMs ?? Infinity;
 }
 
-test('the measures find the truth of every kind, whenever the probes are due', () => {
+test('the measures find the true RTO of every kind of outage, whenever the probes are due', () => {
   const shape = fc.record({
     kind: fc.constantFrom(...kinds),
     lengthMs: fc.double({ min: 120, max: 30_000, noNaN: true }),

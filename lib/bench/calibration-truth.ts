@@ -1,6 +1,6 @@
 import type { Script } from './calibration-script.ts';
 
-/** What decides when a service has recovered, all in ms. */
+/** The parameters that define recovery, all in ms. */
 export interface Terms {
   /** Probe interval d. */
   readonly intervalMs: number;
@@ -11,13 +11,13 @@ export interface Terms {
 }
 
 /**
- * The RTO that a script has, ms from its start: when the first probe of the stretch that stays good
- * can at the earliest complete. That is the end of the outage that no other follows within W:
- * what was asked up to D before it is answered then, in time.
+ * The true RTO of a script, in ms from its start: the earliest time at which the first probe of the
+ * stable period can complete. That is the end of the first outage that no other follows within W.
+ * Requests sent up to D before that time get their response then, within the deadline.
  *
- * It is the server's alone: a client that is still waiting to connect again recovers later by that.
+ * It describes only the server. A client that is still waiting to reconnect recovers that much later.
  *
- * @throws RangeError for a script whose RTO is not its own: it would hang on when probes are due
+ * @throws RangeError if the RTO would depend on when the probes are due
  */
 export function expectedRto(
   script: Script,
@@ -31,10 +31,10 @@ export function expectedRto(
     last = next;
   }
   if (last.until - last.from <= deadlineMs + intervalMs) {
-    throw new RangeError('an outage shorter than D + d may have no probe that is not good');
+    throw new RangeError('an outage shorter than D + d may not fail any probe');
   }
   if (last.from - first.until >= stabilityMs - deadlineMs - intervalMs) {
-    throw new RangeError('between its outages a stretch could be good for W');
+    throw new RangeError('the service could be stable for W between the outages');
   }
   return last.until;
 }
@@ -44,7 +44,7 @@ interface Away {
   readonly until: number;
 }
 
-/** When nothing is answered in time; Infinity where that never ends. */
+/** The periods without a timely response. `until` is Infinity if one never ends. */
 function outagesOf(script: Script): readonly Away[] {
   const ends = script.filter(({ mode }) => mode === 'serve').map(({ atMs }) => atMs);
   const begins = script.filter(

@@ -16,29 +16,34 @@ import {
 } from './calibration-trial.ts';
 
 export interface CalibrationOptions {
-  /** With the images machine and metronome. */
+  /** Must have the images `machine` and `metronome`. */
   readonly platform: Platform;
   readonly seed: number;
   readonly trials: number;
-  /** How many are probed at one time: few, or the harness measures its own lateness. */
+  /**
+   * How many servers are probed at once. Keep it low, or the harness measures its own scheduling
+   * delay.
+   */
   readonly servers: number;
-  /** Of the lanes, after a connection failed. Below the probe interval it is covered by that. */
+  /** The clients' back-off after a failed connection. The probe interval hides a shorter one. */
   readonly backOffMs: number;
   readonly note: Progress;
 }
 
 export interface Calibration {
   readonly readings: readonly Reading[];
-  /** Of this machine meanwhile: what else it had to do is in every reading. */
+  /** The load on this host during the calibration, which affects every reading. */
   readonly vitals: Vitals;
 }
 
 const LENGTH_MS = { shortest: 50, longest: 30_000 };
 const LONGEST_DEADLINE_MS = 200;
-/** Late answers come so much after the deadline; the client gives up as much later. */
+/**
+ * Late responses arrive this long after the deadline. The client times out this long after that.
+ */
 const TOO_LATE_MS = 10;
 
-/** Compares recovery times, as the harness reports them, to those of servers that follow scripts. */
+/** Compares the recovery times that the harness reports with the true times of scripted servers. */
 export async function calibrate(options: CalibrationOptions): Promise<Calibration> {
   const { platform, servers, note } = options;
   const planned = plan(options);
@@ -47,7 +52,7 @@ export async function calibrate(options: CalibrationOptions): Promise<Calibratio
   await using cluster = await startMetronomes(platform, topology, (log) =>
     readers.get(log.machine)?.(log),
   );
-  // The longest first: otherwise all wait for one in the end.
+  // Longest first, so that the workers do not all wait for one long trial at the end.
   const waiting = planned.toSorted((one, other) => truthOf(other) - truthOf(one));
   const recordings: Recording[] = [];
   platform.vitals();
@@ -82,7 +87,8 @@ function trialOf(index: number, backOffMs: number, random: Random): Trial {
     script: withPhases(scriptOf({ kind, lengthMs, lateByMs }, random), lengthMs),
     phase: random.next(),
     deadlineMs,
-    // As workloads have it by default; but who gives up at the deadline hears no late answer.
+    // Workloads time out at the deadline by default, but then a client would never see a late
+    // response.
     timeoutMs: kind === 'late answers' ? lateByMs + TOO_LATE_MS : deadlineMs,
     backOffMs,
   };

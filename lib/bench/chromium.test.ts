@@ -5,12 +5,12 @@ import { findChromium } from './chromium.ts';
 const program = process.execPath;
 const PATH = dirname(program);
 
-test.each([program, basename(program)])('a browser is named by its path or its name', (named) => {
+test.each([program, basename(program)])('a browser can be given by path or by name', (named) => {
   expect(findChromium({ BLACKSTART_CHROMIUM: named, PATH })).toBe(program);
 });
 
 test.each(['/nonexistent', 'nonexistent', PATH])(
-  'what is no program is refused by name',
+  'a value that is not a program is rejected, and the error names it',
   (named) => {
     expect(() => findChromium({ BLACKSTART_CHROMIUM: named, PATH })).toThrow(
       `BLACKSTART_CHROMIUM is ${named};`,
@@ -18,6 +18,6 @@ test.each(['/nonexistent', 'nonexistent', PATH])(
   },
 );
 
-test('an empty name does without a browser', () => {
+test('an empty value disables the browser', () => {
   expect(findChromium({ BLACKSTART_CHROMIUM: '', PATH: '/usr/bin' })).toBeUndefined();
 });

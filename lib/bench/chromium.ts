@@ -3,21 +3,24 @@ import { delimiter, join, sep } from 'node:path';
 import { type Browser, chromium } from 'playwright-core';
 import { UsageError } from '../core/errors.ts';
 
-/** Debian's Chromium without windows: it opens a page in less than half of the processor time. */
+/** Debian's headless Chromium. It opens a page in less than half the CPU time. */
 export const HEADLESS = 'chromium-headless-shell';
 
-/** What a Chromium is called where it is installed. */
+/** The program names that Chromium is installed under. */
 const names = [HEADLESS, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
-/** Why a test of the report page was skipped, and the cure. */
-export const NO_CHROMIUM = `no Chromium here; install one, or name it in BLACKSTART_CHROMIUM`;
+/** Why a test of the report page was skipped, and how to fix that. */
+export const NO_CHROMIUM = `Chromium was not found; install it, or set BLACKSTART_CHROMIUM`;
 
-/** Where a Chromium is on this host; undefined where there is none. One that is named must be there. */
+/**
+ * The path of Chromium on this host, or undefined. Throws if BLACKSTART_CHROMIUM names a missing
+ * program.
+ */
 export function findChromium({
   BLACKSTART_CHROMIUM: named,
   PATH = '',
 }: NodeJS.ProcessEnv): string | undefined {
-  // Empty: does without one, as on a host that has none.
+  // An empty value disables Chromium, as on a host that has none.
   if (named === '') return undefined;
   const folders = PATH.split(delimiter).filter((folder) => folder !== '');
   const inPath = (all: readonly string[]) =>
@@ -26,8 +29,8 @@ export function findChromium({
   const found = (named.includes(sep) ? [named] : inPath([named])).find(isProgram);
   if (found !== undefined) return found;
   throw new UsageError(
-    `BLACKSTART_CHROMIUM is ${named}; expected the path or name of a program that is here`,
-    { hint: 'Unset it: then a Chromium is looked for, or installed.' },
+    `BLACKSTART_CHROMIUM is ${named}; expected the path or name of an installed program`,
+    { hint: 'Unset it to search for Chromium or install it automatically.' },
   );
 }
 
@@ -40,7 +43,7 @@ function isProgram(path: string): boolean {
   }
 }
 
-/** Starts it for pages of our own; root may not use its sandbox. */
+/** Starts Chromium for our own pages. Its sandbox is not available to root. */
 export function launchChromium(executablePath: string): Promise<Browser> {
   return chromium.launch({ executablePath, chromiumSandbox: process.getuid?.() !== 0 });
 }

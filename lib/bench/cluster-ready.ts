@@ -8,7 +8,7 @@ import { products } from '../systems/index.ts';
 import { formedAtOnce } from './formed-at-once.ts';
 import { elapsed, type Timing, timed } from './median.ts';
 
-/** What starting a cluster takes, ours and the plain way. */
+/** The start time of a cluster, with our start sequence and with the standard one. */
 export interface Start extends Pick<PlainStart, 'what' | 'way' | 'prepared' | 'boundMs'> {
   readonly ours: Timing;
   readonly plain: Timing;
@@ -17,11 +17,14 @@ export interface Start extends Pick<PlainStart, 'what' | 'way' | 'prepared' | 'b
 export interface ClustersReadyOptions {
   readonly platform: Platform;
   readonly note: (what: string) => void;
-  /** How often each is started: ours, and the plain way. */
+  /** How often each cluster is started, with our sequence and with the standard one. */
   readonly rounds: { readonly ours: number; readonly plain: number };
 }
 
-/** From nothing to full redundancy, as in a run, on disks that can lose power: one after another. */
+/**
+ * Times each cluster in turn from provisioning to full redundancy, on disks that support power
+ * cuts.
+ */
 export async function clustersReady({
   platform,
   note,
@@ -34,7 +37,7 @@ export async function clustersReady({
     const { make } = topology.recipe;
     note(told.what);
     const ours = await timed(rounds.ours, () => ready(platform, make({})));
-    note(`${told.what}, the plain way`);
+    note(`${told.what}, baseline`);
     const plain = atOnce === true ? formedAtOnce(plainly()) : plainly();
     starts.push({
       ...told,

@@ -5,12 +5,13 @@ import { installerFacts } from '../engine/ensure-engine.ts';
 import { findChromium, HEADLESS } from './chromium.ts';
 
 /**
- * For vitest's `globalSetup`: a Chromium for tests of the report page, installed where an engine would be without
- * asking. Where there is none after that, it says why, and those tests are skipped.
+ * Vitest `globalSetup` that provides Chromium for the report page tests. It installs Chromium on
+ * hosts where Docker would be installed without a prompt. If that is not possible, it prints the
+ * reason and those tests are skipped.
  */
 export async function setup(): Promise<void> {
   const { env } = process;
-  // An empty name is somebody's decision.
+  // An empty value means that the user disabled Chromium.
   if (findChromium(env) !== undefined || env['BLACKSTART_CHROMIUM'] === '') return;
   const plan = planEngine({
     ...installerFacts(env),

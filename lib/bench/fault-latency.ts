@@ -12,19 +12,19 @@ import { watchOrders } from './order-watch.ts';
 
 export interface FaultLatency {
   readonly kind: string;
-  /** From the fault's first order to a machine until the instant that it reports. */
+  /** From the fault's first command to a machine until the injection time that it reports. */
   readonly fromOrder: Timing;
-  /** How far off that instant may be, by the fault's own word. */
+  /** The uncertainty that the fault reports for that time. */
   readonly uncertainty: Timing;
-  /** From the call of the fault: with what it looks at before it does harm. */
+  /** From the call of the fault, including its checks before the injection. */
   readonly fromCall: Timing;
-  /** What could not be proven, of any round. */
+  /** The failed verifications of all rounds. */
   readonly unproven: readonly Proof[];
-  /** Why rounds came to nothing: they are in no time above. */
+  /** The errors of failed rounds. These rounds are not in the timings. */
   readonly failed: readonly string[];
 }
 
-/** Does a fault to the second machine, as the saboteur does, until it is proven to be over. */
+/** Injects a fault into the second machine as a run does, heals it and verifies both steps. */
 export async function faultLatency(
   fault: AnyFault,
   { settings, repeats }: FaultTrial,
@@ -50,7 +50,7 @@ interface Round {
   readonly unproven: readonly Proof[];
 }
 
-/** One harm and its cure; the reason where the harm could not be done. */
+/** Injects and heals the fault once. Returns the error message if the injection fails. */
 async function once(fault: BoundFault, cluster: Cluster): Promise<Round | string> {
   const orders = watchOrders(cluster.machines, monotonicClock);
   const context = contextOf(orders.machines, cluster);
@@ -60,7 +60,7 @@ async function once(fault: BoundFault, cluster: Cluster): Promise<Round | string
   const harm = await fault.inject(context).catch(messageOf);
   if (typeof harm === 'string') return harm;
   const orderedAt = orders.orderedAt();
-  if (orderedAt === undefined) throw new RangeError(`${fault.kind} gave no order to any machine`);
+  if (orderedAt === undefined) throw new RangeError(`${fault.kind} sent no command to any machine`);
   const proofs = [...(await harm.prove())];
   await cure.disposeAsync();
   proofs.push(...(await harm.proveHealed()));

@@ -6,7 +6,9 @@ export interface FaultTrial {
   readonly repeats: number;
 }
 
-/** Small harms: what is measured is how soon they are there. `none` has no effect to wait for. */
+/**
+ * Mild settings, because only the injection latency is measured. `none` has no effect to wait for.
+ */
 export const faultTrials: Readonly<Record<string, FaultTrial>> = {
   kill: { settings: {}, repeats: 20 },
   crash: { settings: { program: 'ledger' }, repeats: 10 },

@@ -9,7 +9,9 @@ import { elapsed, type Timing, timed } from './median.ts';
 const FLUSHES = 1_000;
 const write = ['dd', 'if=/dev/zero', 'of=/disk/flushed', 'bs=4K', `count=${FLUSHES}`, 'oflag=sync'];
 
-/** How long a write of 4 KiB and its flush take on a machine's disk: with a drive's cache (`faulty`), or without. */
+/**
+ * The time to write and flush 4 KiB on a machine's disk, with a drive cache (`faulty`) or without.
+ */
 export async function flushTime(
   { docker, images }: Ready,
   disks: RackOptions['disks'],
@@ -25,6 +27,6 @@ export async function flushTime(
     const { exitCode, output } = await exec(docker, docker.getContainer(`${name}-keeper`), write);
     if (exitCode !== 0) throw new Error(`${write.join(' ')}: ${output.trim()}`);
   };
-  // Without `await`, what is `using` would end here.
+  // Without `await`, the resources would be disposed of too early.
   return await timed(5, async () => (await elapsed(flushAll)) / FLUSHES);
 }

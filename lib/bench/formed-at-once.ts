@@ -6,7 +6,7 @@ import type { Topology } from '../core/topology.ts';
 
 const FORM_WITHIN_MS = 120_000;
 
-/** Instead of what a system does to form fast: everything is started, and waited for. */
+/** Replaces a system's optimised start sequence: starts every service at once and waits. */
 export function formedAtOnce(topology: Topology): Topology {
   const systems = topology.systems.map((system) => ({
     ...system,

@@ -9,12 +9,12 @@ import { formatMs, seconds } from '../core/duration.ts';
 import { UsageError } from '../core/errors.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
 
-/** A change, the verdict that it deserves, and the time that this may take. */
+/** A change, its correct verdict and the time limit for reaching it. */
 const rowSchema = z.object({
   name: z.string(),
   verdict: z.enum(['pass', 'fail']),
   minutes: z.number(),
-  /** Below fixtures/; or else one file of fixtures/ with a replacement. */
+  /** A folder in fixtures/, or one file of fixtures/ with a text replacement. */
   candidate: z.union([
     z.string(),
     z.object({ file: z.string(), from: z.string(), to: z.string() }),
@@ -35,7 +35,7 @@ const resultSchema = z.object({
 /**
  * Runs real gates as a user would, one after another, and compares the time to each verdict with its target.
  *
- * @param chosen beginnings of names of fixtures/gate-bench.json; all of them if there is none
+ * @param chosen prefixes of names in fixtures/gate-bench.json; empty selects all
  */
 export async function gateTimes(
   chosen: readonly string[],
@@ -49,7 +49,7 @@ export async function gateTimes(
   );
   if (rows.length === 0) {
     throw new UsageError(`expected the name of a change, found '${chosen.join(' ')}'`, {
-      hint: `There are: ${all.map(({ name }) => name).join(', ')}.`,
+      hint: `Available: ${all.map(({ name }) => name).join(', ')}.`,
     });
   }
   const table = new Table({
@@ -83,7 +83,7 @@ async function gateOf({ candidate, options }: Row): Promise<z.infer<typeof resul
       typeof candidate === 'string' ? fixtureFolder(candidate) : edited(candidate, scratch);
     const command = [join(packageFolder, 'bin', 'blackstart.js'), 'gate', '--json'];
     const json = await new Promise<string>((resolve, reject) => {
-      // A verdict other than a pass is an exit code other than 0.
+      // Every verdict except a pass has a non-zero exit code.
       execFile(
         process.execPath,
         [...command, '--candidate', folder, ...options],

@@ -13,7 +13,7 @@ export interface HistorySpeed {
 
 const OPERATIONS_A_WRITE = 5_000;
 
-/** Reads a history file of this size that was never in memory as a whole. */
+/** Times the reading of a history file of this size. The file is generated in chunks. */
 export async function historySpeed(megabytes: number): Promise<HistorySpeed> {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-bench-'));
   try {
@@ -22,7 +22,7 @@ export async function historySpeed(megabytes: number): Promise<HistorySpeed> {
     const startedAt = monotonicClock.now();
     const { events, damage } = await readHistoryFile(path);
     const ms = monotonicClock.now() - startedAt;
-    if (damage !== undefined) throw new Error(`the history that was to be read: ${damage}`);
+    if (damage !== undefined) throw new Error(`the generated history is damaged: ${damage}`);
     return { megabytes, events: events.length, ms };
   } finally {
     rmSync(folder, { recursive: true });

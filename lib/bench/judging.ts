@@ -7,7 +7,7 @@ import type { Claim } from './tables.ts';
 
 const MIB_ALLOWED = 2_048;
 
-/** How long it takes to judge histories of the sizes that are promised; single thread. */
+/** Times the checkers on histories of the documented sizes, on a single thread. */
 export async function judgingClaims(note: Progress): Promise<readonly Claim[]> {
   note('a set of 1,000,000 elements, read 200 times');
   const set = setSpeed({ elements: 1_000_000, reads: 200 });
@@ -35,7 +35,7 @@ export async function judgingClaims(note: Progress): Promise<readonly Claim[]> {
     },
     { what: '1,000,000 list-append transactions', foundMs: all.ms, atMostMs: 6_000 },
     {
-      what: 'the same, as against 250,000 doubled twice (2.2 times each)',
+      what: 'the same, compared with 250,000 (2.2 times per doubling)',
       foundMs: all.ms,
       atMostMs: 2.2 ** 2 * quarter.ms,
     },

@@ -18,18 +18,18 @@ const CHECKS = 5;
 
 export interface ListAppendSpeed {
   readonly transactions: number;
-  /** Of the check alone: the median of five. */
+  /** The time of the check alone, as the median of five. */
   readonly ms: number;
-  /** Heap and typed arrays in use right after a check, the history included: the most there was. */
+  /** The peak size of the heap and typed arrays right after a check, including the history. */
   readonly heapMiB: number;
 }
 
 /**
- * Checks serial histories of so many transactions; by default for serializability.
+ * Checks serial histories with this many transactions, by default for serializability.
  *
- * Each is a new one, since how a history happens to lie in memory is a tenth of the time. The
- * first warms up and does not count. Each starts on a heap with the history alone, so that none
- * pays for what others left; what garbage it collects on its way is its own, and counts.
+ * Each check gets a new history, because memory layout changes the time by a tenth. The first check
+ * is a warm-up and is not counted. Garbage is collected before each check, so a check only pays for
+ * its own garbage.
  */
 export function listAppendSpeed(
   transactions: number,

@@ -7,7 +7,7 @@ import { type Timing, timingOf } from './median.ts';
 const EVERY_MS = 200;
 const PLACE = { scenario: 1, scenarios: 1, trial: 1, trials: 1 };
 
-/** What it takes to say anew how a run is going: of a control plane under load, with all that is to be seen. */
+/** The time to redraw the live view of a control plane under load, with every section shown. */
 export function liveCost(seconds: number): Timing {
   const run = liveRun(header);
   const times: number[] = [];
@@ -33,7 +33,7 @@ const header: Header = {
   version: 1,
   run: 'bench',
   scenario: 'control-plane-power',
-  title: 'The controller that holds the addresses of a control plane loses power for 20 s',
+  title: 'The controller that owns the virtual IPs of a control plane loses power for 20 s',
   seed: 1,
   startedAt: '1970-01-01T00:00:00.000Z',
   topology: { name: 'six-systems', settings: {}, machines },
@@ -63,7 +63,10 @@ const heading = {
   notice: undefined,
 };
 
-/** 100 operations a second on each of six systems, each machine of each observed ten times a second. */
+/**
+ * 100 operations per second on each of six systems. Each machine of each system is polled ten times
+ * per second.
+ */
 function* events(seconds: number): Generator<HistoryEvent> {
   const phases = ['form', 'steady', 'chaos'] as const;
   for (const phase of phases) yield { t: 0, type: 'phase', phase };

@@ -34,13 +34,13 @@ import {
 } from './tables.ts';
 import { trendSpeed } from './trend-speed.ts';
 
-const USAGE = `npm run bench                 what takes how long here, beside the plain way to do the same
-npm run bench -- calibration  how far reported times are from the truth
-npm run bench -- flush        what a drive's cache costs
+const USAGE = `npm run bench                 timings on this host, compared with plain Docker baselines
+npm run bench -- calibration  the error of reported recovery times
+npm run bench -- flush        the cost of the simulated drive cache
 npm run bench -- gate [change...]
-                              the time to a verdict of real gates; all of them take 100 min
+                              the time that real gates need for a verdict (100 min for all)
 npm run bench -- processors [topology...] [setting=value...]
-                              what formed clusters take of the processors`;
+                              the CPU usage of formed clusters`;
 
 const warm = () =>
   setUp({
@@ -80,7 +80,7 @@ if (part !== undefined && !['calibration', 'flush'].includes(part)) {
   process.exit(64);
 }
 
-note('setting up; then some minutes of measuring');
+note('setting up; the measurements take a few minutes');
 const ready = await warm();
 const image = ready.images.get('machine') ?? '';
 const { degrader, lacking } = await probeCapabilities(ready.docker, image);
@@ -106,20 +106,20 @@ const snapshot = await snapshotTimes(ready);
 const flush = await flushes();
 const blows = await measureBlows({ ready, platform, lacking, note });
 const calibration = await calibrated();
-// Last: what it leaves on the heap would make the probes of others late.
+// Runs last: its garbage on the heap would delay the probes of other measurements.
 const judging = await judgingClaims(note);
-note('a store of 1,000 runs, and the page over them');
+note('a store of 1,000 runs, and its trend page');
 const trend = await trendSpeed(1_000);
 const page = await openedReport();
 note('done');
 
 function calibrated() {
-  note('a hundred outages by a script, and what is reported of them');
+  note('calibration with 100 scripted outages');
   return calibrate({ platform, seed: 1, trials: 100, servers: 4, backOffMs: 5, note });
 }
 
 async function flushes() {
-  note('a flush, with and without the cache of a drive');
+  note('a flush, with and without a drive cache');
   const [cached, plain] = [await flushTime(ready, 'faulty'), await flushTime(ready, 'plain')];
   const foundMs = Math.max(0, cached.medianMs - plain.medianMs);
   return {
@@ -127,18 +127,18 @@ async function flushes() {
       { what: '4 KiB written and flushed, on a drive with a cache', timing: cached },
       { what: 'the same on a disk without one', timing: plain },
     ],
-    claim: { what: 'What the cache of a drive adds to a flush (medians)', foundMs, atMostMs: 0.2 },
+    claim: { what: 'Time that the drive cache adds to a flush (medians)', foundMs, atMostMs: 0.2 },
   };
 }
 
-/** Wrong usage, and what this host can't do, in words. */
+/** Prints a usage error or a harness error with its hint. */
 function tell(error: unknown): void {
   if (!(error instanceof HarnessError)) throw error;
   process.exitCode = error instanceof UsageError ? 64 : 3;
   console.error(`bench: ${error.message}\n  next: ${error.hint}`);
 }
 
-/** The page of a long run in a browser; nothing is claimed where there is none. */
+/** Times the report page of a long run in a browser. Returns no target if there is no browser. */
 async function openedReport() {
   const chromium = findChromium(process.env);
   if (chromium === undefined) {
@@ -158,21 +158,23 @@ console.log(
     { what: 'set-up of a warm machine', timing: setUpTime },
     { what: 'a whole run on the toy cluster', timing: toyRun },
     { what: 'the live view of a control plane, drawn once', timing: live },
-    { what: 'a network rule in force, from the order', timing: rule },
+    { what: 'a network rule, from command to effect', timing: rule },
     { what: 'a rule on three machines: first to last', timing: ruleSkew },
     { what: 'a power cut of three machines: first to last', timing: powerSkew },
     { what: `snapshot of a live disk, ${FILLED_MIB} MiB of 2 GiB in use`, timing: snapshot.ours },
     ...flush.timings,
   ]),
 );
-console.log('\nFrom nothing to full redundancy, on disks that can lose power:');
+console.log('\nFrom provisioning to full redundancy, on disks that support power cuts:');
 console.log(startTable(starts));
 console.log(`\n${processors}`);
-console.log('\nFrom the order of a fault to its effect, and how much it looked at before that:');
+console.log('\nFault latency from command to effect, and including the checks before the command:');
 console.log(faultTable(blows.faults));
-console.log('partition meets every machine at one agreed time, a little ahead of its order.');
+console.log(
+  'partition takes effect on all machines at one scheduled time, shortly after its command.',
+);
 for (const remark of blows.remarks) console.log(remark);
-console.log('\nBeside the plain way (medians):');
+console.log('\nCompared with plain Docker baselines (medians):');
 console.log(
   comparisonTable([
     ...blows.comparisons,
@@ -180,18 +182,18 @@ console.log(
       effect: 'snapshot of a disk',
       ours: snapshot.ours,
       uncertaintyMs: 0,
-      way: 'cp in full',
+      way: 'full copy with cp',
       plain: snapshot.plain,
     },
   ]),
 );
 const claims = [
   ...startClaims(starts),
-  { what: 'A network rule is in force (p95)', foundMs: rule.p95Ms, atMostMs: 5 },
+  { what: 'A network rule takes effect (p95)', foundMs: rule.p95Ms, atMostMs: 5 },
   ...blows.faults
     .filter(({ kind }) => ['unplug', 'reset'].includes(kind))
     .map(({ kind, fromOrder: { p95Ms } }) => ({
-      what: `The rule of ${kind} is in force (p95)`,
+      what: `The rule of ${kind} takes effect (p95)`,
       foundMs: p95Ms,
       atMostMs: 5,
     })),
@@ -200,7 +202,7 @@ const claims = [
   { what: 'A snapshot of a live disk (p95)', foundMs: snapshot.ours.p95Ms, atMostMs: 20 },
   flush.claim,
   { what: 'The live view, drawn once (p95)', foundMs: live.p95Ms, atMostMs: 1 },
-  { what: 'The page over 1,000 runs, from their store', foundMs: trend.ms, atMostMs: 2_000 },
+  { what: 'The trend page of 1,000 stored runs', foundMs: trend.ms, atMostMs: 2_000 },
 ];
 console.log('');
 for (const claim of [...claims, ...judging, ...page]) console.log(claimLine(claim));
@@ -209,5 +211,5 @@ console.log(
   `1,000 runs: a store of ${megabytes(trend.storeBytes)}, a page of ${megabytes(trend.pageBytes)}`,
 );
 console.log(`\n${calibrationReport(calibration)}\n`);
-console.log(`All of it took ${Math.round((monotonicClock.now() - startedAt) / 1_000)} s.`);
+console.log(`Total time: ${Math.round((monotonicClock.now() - startedAt) / 1_000)} s.`);
 process.exit(0);

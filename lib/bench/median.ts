@@ -2,26 +2,26 @@ import { monotonicClock } from '../core/clock.ts';
 
 export interface Timing {
   readonly medianMs: number;
-  /** Nearest rank: of fewer than twenty it is the largest. */
+  /** By nearest rank: with fewer than twenty samples it is the maximum. */
   readonly p95Ms: number;
   readonly minMs: number;
   readonly maxMs: number;
   readonly repeats: number;
 }
 
-/** Does some work a number of times, one after another, and says how long it took. */
+/** Runs `work` several times in sequence, and summarises the times that it returns. */
 export async function timed(repeats: number, work: () => Promise<number>): Promise<Timing> {
   return timingOf(await repeated(repeats, work));
 }
 
-/** Does some work a number of times, one after another: what came of each. */
+/** Runs `work` several times in sequence, and returns each result. */
 export async function repeated<T>(repeats: number, work: () => Promise<T>): Promise<readonly T[]> {
   const found: T[] = [];
   for (let round = 0; round < repeats; round += 1) found.push(await work());
   return found;
 }
 
-/** What measured times, ms, amount to. */
+/** Summarises times in ms. */
 export function timingOf(times: readonly number[]): Timing {
   const sorted = times.toSorted((one, other) => one - other);
   return {

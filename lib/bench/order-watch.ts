@@ -4,10 +4,13 @@ import type { Machine } from '../core/machine.ts';
 import type { MachineNetwork } from '../core/network.ts';
 import type { Service } from '../core/service.ts';
 
-/** Machines whose first harmful order is noted: a fault looks around before it gives one. */
+/**
+ * Machines that record the time of the first disruptive command. A fault runs checks before it
+ * sends one.
+ */
 export interface OrderWatch {
   readonly machines: readonly Machine[];
-  /** Clock time of the first order to any of them; undefined if there was none. */
+  /** The clock time of the first command to any machine. Undefined if there was none. */
   orderedAt(): number | undefined;
 }
 
@@ -32,11 +35,11 @@ export function watchOrders(machines: readonly Machine[], clock: Clock): OrderWa
   };
 }
 
-/** The same, but some of its verbs are noted when they are called. */
+/** A copy of `target` that calls `note` before each of the given methods. */
 function noting<T extends object>(target: T, verbs: readonly (keyof T)[], note: () => void): T {
   const noted = verbs.map((verb) => {
     const act: unknown = target[verb];
-    if (typeof act !== 'function') throw new RangeError(`${String(verb)} is no verb`);
+    if (typeof act !== 'function') throw new RangeError(`${String(verb)} is not a method`);
     return [
       verb,
       (...words: readonly unknown[]) => {

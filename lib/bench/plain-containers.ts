@@ -3,17 +3,17 @@ import { createNetwork } from '../engine/network.ts';
 import type { Ready } from '../engine/set-up.ts';
 import { removeRun } from '../engine/sweep.ts';
 
-/** Containers as `docker run` makes them, on a network of their own. */
+/** Containers as `docker run` creates them, on their own network. */
 export interface PlainContainers extends AsyncDisposable {
   readonly docker: Ready['docker'];
   readonly image: string;
-  /** For what else a plain way makes. */
+  /** Labels for any other resources that a baseline creates. */
   readonly labels: Readonly<Record<string, string>>;
   readonly network: string;
   readonly names: readonly string[];
 }
 
-/** Three of them, with NET_ADMIN: the plain ways to harm them need it. */
+/** Starts three containers. They have NET_ADMIN, which the baseline faults need. */
 export async function plainContainers({ docker, images }: Ready): Promise<PlainContainers> {
   const { run, labels } = helperRun('bench');
   const image = images.get('machine') ?? '';

@@ -4,10 +4,10 @@ import { repeated, type Timing, timingOf } from './median.ts';
 import type { PlainContainers } from './plain-containers.ts';
 import type { PlainWay } from './plain-ways.ts';
 
-/** The last beat has come through the engine by then. */
+/** The last heartbeat has arrived through Docker after this time. */
 const HEARD_AFTER_MS = 100;
 
-/** From the order, the plain way, until its effect in the container, at one container. */
+/** The latency of a baseline fault on one container, from command to effect. */
 export async function plainLatency(
   way: PlainWay,
   plain: PlainContainers,
@@ -20,7 +20,7 @@ export async function plainLatency(
   return timingOf(times);
 }
 
-/** How far apart the effects are where the plain way meets all containers side by side. */
+/** The skew between containers when a baseline fault is applied to all of them concurrently. */
 export async function plainSkew(
   way: PlainWay,
   plain: PlainContainers,

@@ -4,7 +4,7 @@ import { nftCommands, tableOf } from '../engine/nft-rules.ts';
 import { wallTimeOf } from './beats.ts';
 import type { PlainContainers } from './plain-containers.ts';
 
-/** A way to harm a container with the engine alone. */
+/** A baseline: a way to inject a fault into a container with Docker alone. */
 export type PlainWay = TellingWay | SilentWay;
 
 interface Way {
@@ -12,13 +12,13 @@ interface Way {
   heal(plain: PlainContainers, container: string): Promise<void>;
 }
 
-/** What does the harm tells when it was done: wall time, ms. */
+/** The injection returns the wall time (ms) at which it took effect. */
 export interface TellingWay extends Way {
   readonly tells: 'itself';
   harm(plain: PlainContainers, container: string): Promise<number>;
 }
 
-/** The harm is seen by what runs in the container: its last beat. */
+/** The time of the effect is the last heartbeat from the container. */
 export interface SilentWay extends Way {
   readonly tells: 'last beat';
   harm(plain: PlainContainers, container: string): Promise<unknown>;
@@ -27,13 +27,13 @@ export interface SilentWay extends Way {
 const rule = { kind: 'silence' } as const;
 const table = tableOf('plain', rule);
 const target = `${table.family} ${table.name}`;
-/** The rule that our machines get, and when it was in force. */
+/** Applies the same rule as on our machines, and prints when it took effect. */
 const APPLY = ['bash', '-c', `nft '${nftCommands(table, rule, new Map())}' && echo $EPOCHREALTIME`];
 
 async function liftRule({ docker }: PlainContainers, container: string): Promise<void> {
   const lift = ['nft', `delete table ${target}`];
   const { exitCode, output } = await exec(docker, docker.getContainer(container), lift);
-  if (exitCode !== 0) throw new Error(`the rule could not be lifted: ${output.trim()}`);
+  if (exitCode !== 0) throw new Error(`the rule could not be removed: ${output.trim()}`);
 }
 
 export const dockerExec: PlainWay = {
@@ -89,7 +89,7 @@ const FREEZES = 5;
 export const dockerPause: PlainWay = {
   name: 'docker pause',
   tells: 'last beat',
-  // The kernel may refuse to freeze processes that are being made; whoever does it tries again.
+  // The kernel may refuse to freeze processes that are just starting, so this retries.
   harm: async ({ docker }, container) => {
     for (let left = FREEZES; left > 0; left -= 1) {
       const failure = await docker

@@ -15,15 +15,15 @@ import { MEASURING_MS, type ProcessorTime, processorTime } from './processor-tim
 const every = (): readonly string[] =>
   products.flatMap(({ name, standsIn }) => (standsIn === undefined ? name : []));
 
-/** Of topologies that a name alone does not make. */
+/** Settings for topologies that have required options. */
 const settings: Readonly<Record<string, object>> = { [LEDGER]: { flush: 'before' } };
 
-/** In the words of files of scenarios; a topology may be called as its product is, too. */
+/** A topology as a scenario file would name it. The product's name is accepted too. */
 function inWords(name: string, told: object): Named {
   const product = productNamed(name);
   if (product?.standsIn !== undefined) {
-    throw new UsageError(`${name} does not stand by itself`, {
-      hint: `It is measured as a part of another: npm run bench -- processors ${product.standsIn}`,
+    throw new UsageError(`${name} cannot run on its own`, {
+      hint: `It is measured as part of another topology: npm run bench -- processors ${product.standsIn}`,
     });
   }
   const word = product?.topology.recipe.word ?? name;
@@ -31,12 +31,12 @@ function inWords(name: string, told: object): Named {
 }
 
 export interface ProcessorReportOptions {
-  /** Topologies by the names that files of scenarios have for them; none are all. `setting=value` is for each. */
+  /** Topology names as in scenario files; empty selects all. A `setting=value` applies to each. */
   readonly chosen: readonly string[];
   readonly note: Progress;
 }
 
-/** Forms one cluster after another, and says which services take how much of the processors. */
+/** Forms each cluster in turn, and reports the CPU usage of its services. */
 export async function processorReport({ chosen, note }: ProcessorReportOptions): Promise<string> {
   const names = chosen.filter((word) => !word.includes('='));
   const told = settingsIn(chosen.filter((word) => word.includes('=')));
@@ -58,7 +58,7 @@ export async function processorReport({ chosen, note }: ProcessorReportOptions):
     measured.push(await processorTime({ docker: ready.docker, platform, topology, note }));
   }
   return [
-    'What formed clusters take of the processors, in percent of one core:',
+    'CPU usage of formed clusters, in percent of one core:',
     processorTable(measured),
     ...processorClaims(measured),
   ].join('\n');

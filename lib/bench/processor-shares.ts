@@ -2,15 +2,15 @@ import { monotonicClock } from '../core/clock.ts';
 import { labels } from '../engine/labels.ts';
 import type { Ready } from '../engine/set-up.ts';
 
-/** Percent of one core by service, all machines together; the harness is one of them. */
+/** Percent of one core per service, summed over all machines. The harness counts as a service. */
 export type Shares = ReadonlyMap<string, number>;
 
-/** What this process takes: watching, asking, recording. */
+/** This process, which polls, generates load and records. */
 export const HARNESS = 'the harness';
-/** What machines are made of, beside their services. */
+/** The containers of a machine that are not services. */
 const MACHINES = 'machines';
 
-/** What everything of a run takes of the processors during some time. */
+/** The CPU usage of everything in a run over `forMs`. */
 export async function processorShares(
   docker: Ready['docker'],
   run: string,
@@ -39,7 +39,7 @@ export async function processorShares(
   return shares;
 }
 
-/** The counter of its control group, of either version, as the engine reads it. */
+/** The CPU counter of the container's cgroup (v1 or v2), as Docker reports it. */
 async function usedMs(container: ReturnType<Ready['docker']['getContainer']>): Promise<number> {
   const { cpu_stats: cpu } = await container.stats({ stream: false, 'one-shot': true });
   return cpu.cpu_usage.total_usage / 1e6;

@@ -15,7 +15,7 @@ const measured = (topology: string, dearest: number) => ({
   ]),
 });
 
-test('the dearest service of an idle cluster stands first, below the sum of all', () => {
+test('the service with the highest idle usage comes first, below the total', () => {
   const rows = processorTable([measured('control-plane', 20)])
     .split('\n')
     .filter((line) => line.includes('%'))
@@ -28,12 +28,12 @@ test('the dearest service of an idle cluster stands first, below the sum of all'
   ]);
 });
 
-test('an idle control plane that takes more than its bound is told; others have none', () => {
+test('an idle control plane over its limit is reported, and clusters without a limit are skipped', () => {
   const [holds, broken, ...more] = processorClaims(
     [20, 40].map((dearest) => measured('control-plane', dearest)),
   );
-  expect(holds).toBe('An idle control-plane: 26 % of a core (claimed: at most 40 %) holds');
-  expect(broken).toMatch(/^An idle control-plane: 46 % .* DOES NOT HOLD$/);
+  expect(holds).toBe('An idle control-plane: 26 % of a core (target: at most 40 %) met');
+  expect(broken).toMatch(/^An idle control-plane: 46 % .* NOT MET$/);
   expect(more).toEqual([]);
   expect(processorClaims([measured('galera', 90)])).toEqual([]);
 });

@@ -3,7 +3,7 @@ import type { Shares } from './processor-shares.ts';
 import type { ProcessorTime } from './processor-time.ts';
 import { table } from './tables.ts';
 
-/** A row for each cluster, and below it one for each service, the dearest first. */
+/** A row for each cluster, followed by one for each service, highest usage first. */
 export function processorTable(measured: readonly ProcessorTime[]): string {
   return table(
     ['cluster', 'service', 'idle', 'under load'],
@@ -19,15 +19,17 @@ export function processorTable(measured: readonly ProcessorTime[]): string {
   );
 }
 
-/** Whether an idle cluster leaves enough to others; nothing of those that have no bound. */
+/**
+ * Checks the CPU usage of idle clusters against their limits. Clusters without a limit are skipped.
+ */
 export function processorClaims(measured: readonly ProcessorTime[]): readonly string[] {
   return measured.flatMap(({ topology, idle }) => {
     const atMost = processorNeeds().get(topology)?.idleAtMostPercent;
     if (atMost === undefined) return [];
     const found = sumOf(idle);
-    const verdict = found <= atMost ? 'holds' : 'DOES NOT HOLD';
+    const verdict = found <= atMost ? 'met' : 'NOT MET';
     return [
-      `An idle ${topology}: ${inPercent(found)} of a core (claimed: at most ${inPercent(atMost)}) ${verdict}`,
+      `An idle ${topology}: ${inPercent(found)} of a core (target: at most ${inPercent(atMost)}) ${verdict}`,
     ];
   });
 }

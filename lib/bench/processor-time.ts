@@ -12,10 +12,10 @@ import { scenarioInWords, topologyInWords } from '../scenarios/in-words.ts';
 import type { Named } from '../scenarios/named.ts';
 import { processorShares, type Shares } from './processor-shares.ts';
 
-/** What a formed cluster takes of the processors, by service, and the harness beside it. */
+/** The CPU usage of a formed cluster by service, and of the harness. */
 export interface ProcessorTime {
   readonly topology: string;
-  /** Nothing is asked of it, but what it is: it is watched as in a run. */
+  /** Without load, but polled as in a run. */
   readonly idle: Shares;
   readonly underLoad: Shares;
 }
@@ -27,14 +27,17 @@ export interface ProcessorTimeOptions {
   readonly note: Progress;
 }
 
-/** As in suites of a control plane, for all: what watches cost depends on how often they ask. */
+/**
+ * The poll interval of the control plane suites, used for all topologies. The cost of polling
+ * depends on it.
+ */
 const OBSERVE_EVERY_MS = 250;
 const MEASURED_MS = 15_000;
-/** After the load has ended, until what it left to do is done. */
+/** The wait after the load has ended, so that background work can finish. */
 const QUIET_AFTER_MS = 10_000;
 export const MEASURING_MS = MEASURED_MS + QUIET_AFTER_MS + MEASURED_MS;
 
-/** Forms a cluster, asks of it what is usually asked, and then nothing. */
+/** Forms a cluster, and measures it under its usual load and then idle. */
 export async function processorTime(options: ProcessorTimeOptions): Promise<ProcessorTime> {
   const { docker, platform, topology, note } = options;
   const { name } = topologyInWords(topology);
@@ -42,14 +45,14 @@ export async function processorTime(options: ProcessorTimeOptions): Promise<Proc
   const measured = Promise.withResolvers<ProcessorTime>();
   const enough = new AbortController();
   const act: Act = async ({ steady, loading }) => {
-    // Most of all then one wants to know what takes the processors.
+    // Continues anyway: the CPU usage is most interesting in this case.
     if (!steady.steady) note(`${name} is not steady: ${steady.detail}`);
     const underLoad = await processorShares(docker, run, MEASURED_MS);
     for (const { workload } of [...loading.operators]) await loading.end(workload);
     await monotonicClock.sleep(QUIET_AFTER_MS);
     const idle = await processorShares(docker, run, MEASURED_MS);
     measured.resolve({ topology: name, idle, underLoad });
-    // Nobody wants to know what the cluster has kept.
+    // The final data checks are not needed.
     enough.abort();
     return 0;
   };
@@ -66,7 +69,7 @@ export async function processorTime(options: ProcessorTimeOptions): Promise<Proc
 
 function underUsualLoad(topology: Named): Scenario {
   const { scenario } = scenarioInWords({
-    ...{ name: 'bench', title: 'Nothing happens', topology },
+    ...{ name: 'bench', title: 'No fault is injected', topology },
     ...{ workloads: usualLoad(topologyInWords(topology)), schedule: [], expect: [] },
   });
   const timing = { ...scenario.timing, observeEveryMs: OBSERVE_EVERY_MS, steadyWithinMs: 120_000 };

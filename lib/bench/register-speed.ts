@@ -12,7 +12,7 @@ export interface RegisterLoad {
 
 export interface RegisterSpeed {
   readonly operations: number;
-  /** Of the check alone. */
+  /** The time of the check alone. */
   readonly ms: number;
 }
 
@@ -29,7 +29,7 @@ export function registerSpeed(load: RegisterLoad): RegisterSpeed {
   return { operations: operations.length, ms };
 }
 
-/** What lanes see of correct registers: reads, writes and cas, a third each; values 0 to 4. */
+/** A history of correct registers: one third each of reads, writes and cas, with values 0 to 4. */
 function generate({ operations, keys, concurrency, seed }: RegisterLoad): RegisterOperation[] {
   const random = seededRandom(seed, 'register-speed');
   const held = new Map<number, number>();

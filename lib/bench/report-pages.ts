@@ -11,17 +11,17 @@ import { type MemoryRunOptions, runInMemory } from '../memory/run-in-memory.ts';
 import { htmlReport } from '../reporters/html/index.ts';
 import { launchChromium } from './chromium.ts';
 
-/** Pages of reports in a browser, which keeps count of whatever they complain of. */
+/** Opens report pages in a browser, and collects their errors. */
 export interface ReportPages extends AsyncDisposable {
   readonly browser: Browser;
-  /** Errors and warnings of all pages so far, and whatever they asked the network for. */
+  /** The errors, warnings and network requests of all pages so far. */
   readonly complaints: readonly string[];
-  /** Opens a page from disk, as a person does. */
+  /** Opens a page from disk, as a user does. */
   open(html: string, options?: OpenOptions): Promise<Page>;
 }
 
 export interface OpenOptions extends BrowserContextOptions {
-  /** As in an address: `#service=web`. */
+  /** The URL fragment, such as `#service=web`. */
   readonly hash?: string;
 }
 
@@ -44,7 +44,7 @@ export async function reportPages(executable: string): Promise<ReportPages> {
         if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
       });
       page.on('request', (request) => {
-        if (!request.url().startsWith('file:')) complaints.push(`asked for ${request.url()}`);
+        if (!request.url().startsWith('file:')) complaints.push(`requested ${request.url()}`);
       });
       await page.goto(`${pathToFileURL(path)}${hash}`);
       return page;
@@ -61,7 +61,7 @@ export async function toyPage(options?: MemoryRunOptions): Promise<string> {
   return htmlReport(reportOf((await runInMemory(options)).history, measures));
 }
 
-/** The same run, told once more as that of a second service, `web`. */
+/** The same run, with its workload duplicated as a second service, `web`. */
 export async function twoServicesPage(options?: MemoryRunOptions): Promise<string> {
   return htmlReport(await twoServices(options));
 }

@@ -9,11 +9,11 @@ import type { ReportPages } from './report-pages.ts';
 
 export interface ReportSpeed {
   readonly megabytes: number;
-  /** From a new window to the timeline on the screen, and the window closed again. */
+  /** The time to open a window, draw the timeline and close the window. */
   readonly opened: Timing;
 }
 
-/** How large the page of a run of so many operations is, and how soon it can be read. */
+/** The size and load time of the report page for a run with this many operations. */
 export async function reportSpeed(
   pages: ReportPages,
   { operations, minutes }: { readonly operations: number; readonly minutes: number },
@@ -32,7 +32,7 @@ export async function reportSpeed(
   return { megabytes: html.length / 1e6, opened };
 }
 
-/** A run on the toy cluster whose load is replaced by one of so many operations. */
+/** A run on the toy cluster, with its load replaced by this many operations. */
 async function busyReport(operations: number, lengthMs: number): Promise<Report> {
   const { header, events } = (await runInMemory()).history;
   const others = [...events].filter((event) => !('workload' in event) && event.type !== 'end');
@@ -46,7 +46,7 @@ async function busyReport(operations: number, lengthMs: number): Promise<Report>
   );
 }
 
-/** Every 50th operation fails or is slow, each in its own way: no two alike. */
+/** Every 50th operation fails or is slow. No two of these are identical. */
 function* load(operations: number, lengthMs: number): Generator<HistoryEvent> {
   const workload = 'set';
   for (let id = 0; id < operations; id += 1) {

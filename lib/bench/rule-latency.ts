@@ -3,7 +3,9 @@ import type { Machine } from '../core/machine.ts';
 import { helperRun } from '../engine/labels.ts';
 import { repeated, type Timing, timingOf } from './median.ts';
 
-/** From the order for a network rule until it is in force for certain, at one machine. */
+/**
+ * The time from the command for a network rule until it is certain to be in effect on one machine.
+ */
 export async function ruleLatency(machine: Machine, repeats: number): Promise<Timing> {
   const { network } = machine;
   const times = await repeated(repeats, async () => {

@@ -3,21 +3,21 @@ import type { Add, Read, SetHistory } from '../checkers/set/types.ts';
 import { monotonicClock } from '../core/clock.ts';
 import { seededRandom } from '../core/random.ts';
 
-/** How a history of a grow-only set for the measurement is made. */
+/** The size of the generated history of a grow-only set. */
 export interface SetSize {
   readonly elements: number;
-  /** Reads during the run, each of everything there is by then, evenly spread. */
+  /** Reads during the run, evenly spaced. Each returns all elements added so far. */
   readonly reads: number;
 }
 
 export interface SetSpeed extends SetSize {
-  /** How many elements all reads held together. */
+  /** The total number of elements that all reads returned. */
   readonly sightings: number;
-  /** Of the check alone. */
+  /** The time of the check alone. */
   readonly ms: number;
 }
 
-/** Generates a correct history of some size, checks it, and says how long the check took. */
+/** Generates a correct history, and times its check. */
 export function setSpeed(size: SetSize): SetSpeed {
   const history = correctHistory(size);
   const startedAt = monotonicClock.now();
@@ -28,7 +28,7 @@ export function setSpeed(size: SetSize): SetSpeed {
   return { ...size, sightings, ms };
 }
 
-/** One add a millisecond, each acknowledged within 20 ms; no read lacks an acknowledged one. */
+/** One add per millisecond, each acknowledged within 20 ms. No read misses an acknowledged add. */
 function correctHistory({ elements, reads }: SetSize): SetHistory {
   const { next } = seededRandom(1, 'set-speed');
   const adds = Array.from({ length: elements }, (_, value): Add => {

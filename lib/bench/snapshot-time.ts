@@ -8,21 +8,21 @@ import { removeRun } from '../engine/sweep.ts';
 import { elapsed, repeated, type Timing, timed, timingOf } from './median.ts';
 
 export interface SnapshotTimes {
-  /** From the order until the snapshot is complete, of a disk that is being written to. */
+  /** From the command until the snapshot is complete, while the disk is being written to. */
   readonly ours: Timing;
-  /** `cp` of the same image, that lets holes be holes; nothing is written meanwhile. */
+  /** A sparse `cp` of the same image, without concurrent writes. */
   readonly plain: Timing;
 }
 
 const MACHINE = 'bench';
-/** What lies on a 2 GiB disk that is snapshot. */
+/** The amount of data on the 2 GiB disk. */
 export const FILLED_MIB = 256;
 const WRITING = '/disk/writing';
 
 const fillDisk = `head -c ${FILLED_MIB}M /dev/urandom > /disk/filled && sync`;
 const keepWriting = `touch ${WRITING}; while [ -e ${WRITING} ]; do dd if=/dev/urandom of=/disk/live bs=64K count=16 conv=fsync; done`;
 
-/** How long it takes to keep the state of a disk of a machine, and to copy it in full. */
+/** Times a snapshot of a machine's disk, and a full copy of it. */
 export async function snapshotTimes({ docker, images }: Ready): Promise<SnapshotTimes> {
   const { run, labels } = helperRun('bench');
   const image = images.get('machine') ?? '';

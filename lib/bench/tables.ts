@@ -3,23 +3,23 @@ import type { Start } from './cluster-ready.ts';
 import type { FaultLatency } from './fault-latency.ts';
 import type { Timing } from './median.ts';
 
-/** What was measured, one a row. */
+/** One row of the timing table. */
 export interface Measured {
   readonly what: string;
   readonly timing: Timing;
 }
 
-/** The same effect by Blackstart and by a plain way. */
+/** The same effect, produced by Blackstart and by a baseline. */
 export interface Comparison {
   readonly effect: string;
   readonly ours: Timing;
-  /** How far off our own instant may be: where that is more than the time itself, no ratio is told. */
+  /** The uncertainty of our own time. No ratio is shown if it exceeds the time itself. */
   readonly uncertaintyMs: number;
   readonly way: string;
   readonly plain: Timing;
 }
 
-/** A value that the design promises, ms. */
+/** A performance target, in ms. */
 export interface Claim {
   readonly what: string;
   readonly foundMs: number;
@@ -40,11 +40,11 @@ export function startTable(starts: readonly Start[]): string {
       'Blackstart',
       'from',
       'to',
-      'plain way',
+      'baseline',
       'median',
       'from',
       'to',
-      'plain / Blackstart',
+      'baseline / Blackstart',
     ],
     starts.map(({ what, ours, way, plain }) => [
       what,
@@ -56,7 +56,10 @@ export function startTable(starts: readonly Start[]): string {
   );
 }
 
-/** What is ready fast because the image has it prepared may take three times that without. */
+/**
+ * The start time targets. A cluster whose image has prepared data may take three times as long
+ * without it.
+ */
 export const startClaims = (starts: readonly Start[]): readonly Claim[] => [
   ...starts.map(({ what, ours, boundMs }) => ({
     what: `${what} ready (median)`,
@@ -74,7 +77,7 @@ export const startClaims = (starts: readonly Start[]): readonly Claim[] => [
 
 export function faultTable(rows: readonly FaultLatency[]): string {
   return table(
-    ['fault', 'median', 'p95', 'from', 'to', 'repeats', '±', 'looks first'],
+    ['fault', 'median', 'p95', 'from', 'to', 'repeats', '±', 'checks first'],
     rows.map(({ kind, fromOrder, uncertainty, fromCall }) => [
       kind,
       ...cells(fromOrder),
@@ -86,7 +89,7 @@ export function faultTable(rows: readonly FaultLatency[]): string {
 
 export function comparisonTable(rows: readonly Comparison[]): string {
   return table(
-    ['effect', 'Blackstart', 'p95', 'plain way', 'median', 'p95', 'plain / Blackstart'],
+    ['effect', 'Blackstart', 'p95', 'baseline', 'median', 'p95', 'baseline / Blackstart'],
     rows.map(({ effect, ours, uncertaintyMs, way, plain }) => [
       effect,
       inMs(ours.medianMs),
@@ -102,7 +105,7 @@ export function comparisonTable(rows: readonly Comparison[]): string {
 }
 
 export const claimLine = ({ what, foundMs, atMostMs }: Claim): string =>
-  `${what}: ${inMs(foundMs)} (claimed: at most ${inMs(atMostMs)}) ${foundMs <= atMostMs ? 'holds' : 'DOES NOT HOLD'}`;
+  `${what}: ${inMs(foundMs)} (target: at most ${inMs(atMostMs)}) ${foundMs <= atMostMs ? 'met' : 'NOT MET'}`;
 
 const cells = ({ medianMs, p95Ms, minMs, maxMs, repeats }: Timing): readonly string[] => [
   ...[medianMs, p95Ms, minMs, maxMs].map(inMs),

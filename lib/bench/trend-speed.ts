@@ -15,17 +15,17 @@ export interface TrendSpeed {
   readonly runs: number;
   readonly storeBytes: number;
   readonly pageBytes: number;
-  /** To read the store and write the page, as `blackstart trend` does. */
+  /** The time to read the store and write the page, as `blackstart trend` does. */
   readonly ms: number;
-  /** What the end of a run takes longer with so many before it. */
+  /** The time that this adds to the end of one more run. */
   readonly addMs: number;
 }
 
-/** Scenarios of `npm test`, about, each with as many blows as a rolling restart has. */
+/** About as many scenarios as `npm test` has, each with as many faults as a rolling restart. */
 const SCENARIOS = 60;
 const BLOWS = 3;
 
-/** What a store of so many runs costs, on results as a real run leaves them. */
+/** The size and speed of a store with this many runs, using realistic results. */
 export async function trendSpeed(runs: number): Promise<TrendSpeed> {
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-bench-'));
   try {
@@ -57,7 +57,7 @@ function write(reports: string, results: Results): void {
   appendFileSync(storePath(reports), `${line}\n`);
 }
 
-/** Another run of the same: its own time, and recovery times of its own. */
+/** A copy of a run with a different start time and slightly different recovery times. */
 function varied(results: Results, index: number): Results {
   const random = seededRandom(index, 'trend');
   const startedAt = new Date(Date.UTC(2026, 0, 1) + index * 600_000).toISOString();

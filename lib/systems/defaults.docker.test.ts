@@ -11,9 +11,9 @@ import { type Ready, setUp } from '../engine/set-up.ts';
 import { productNamed } from './index.ts';
 
 /**
- * What each server takes where no file says anything: lib/systems/<product>/defaults, in files of its own kind. The
- * next patch of a product may know more settings, and less; what it knows still must have the same value.
- * `BLACKSTART_WRITE_DEFAULTS=1 vitest run --project engine <this file>` writes the files anew.
+ * Checks lib/systems/<product>/defaults against the defaults of each real server. A patch release may add or
+ * remove settings, but the remaining ones must keep their values.
+ * `BLACKSTART_WRITE_DEFAULTS=1 vitest run --project engine <this file>` regenerates the files.
  */
 
 let ready: Ready;
@@ -28,7 +28,7 @@ beforeAll(async () => {
 
 const HOST = 'somebodys-machine';
 
-/** What a program prints in an image, on no network. */
+/** The output of a script in an image, without a network. */
 async function printed(image: string, script: string): Promise<string> {
   const output = new PassThrough();
   const read = text(output);
@@ -61,14 +61,14 @@ async function hold(system: string, name: string, lines: readonly string[]): Pro
   expect(found.filter(([key, value]) => known.get(key) !== value)).toEqual([]);
 }
 
-/** As the product reads them. */
+/** The values as the product reads them. */
 function valuesIn(system: string, name: string, text: string): ReadonlyMap<string, string> {
   const kind = productNamed(system)?.files?.find(({ inFolder }) => inFolder.test(name));
   const { settings = [] } = kind?.read(new Map([[name, text]])) ?? {};
   return new Map(settings.map((one) => [`${one.section}: ${one.name}`, one.value]));
 }
 
-/** Of this machine, or nothing. */
+/** Whether a value is empty or host-specific. */
 const isOfHost = (value: string): boolean =>
   value === '' || value.startsWith('/') || value.includes('/tmp/') || value.includes(HOST);
 
@@ -81,10 +81,10 @@ mariadbd --no-defaults --user=mysql --datadir=/tmp/data --socket=/tmp/data/socke
   --wsrep-new-cluster --wsrep-node-address=127.0.0.1 > /dev/null 2>&1 &
 until mariadb -S /tmp/data/socket -N -e 'SELECT @@wsrep_provider_options' 2> /dev/null; do sleep 0.1; done`;
 
-test('of MariaDB and Galera', async () => {
+test('the defaults of MariaDB and Galera match the server', async () => {
   const [help = '', provider = ''] = (await printed('galera', MARIADB)).split(/\n(?=base_dir = )/);
   const [, table = ''] = help.split(/\n-{20,} -+\n/);
-  // Of the machine, or of --help itself: defaults/untold.cnf.
+  // These depend on the host or on --help itself: see defaults/untold.cnf.
   const others =
     /^(thread-pool-size|open-files-limit|wsrep-node|back-log|host-cache-size|aria-checkpoint-interval)/;
   const variables = [...table.matchAll(/^([a-z][\w-]+) +(\S.*)$/gm)]
@@ -121,7 +121,7 @@ async function redisLines(): Promise<readonly string[]> {
     );
 }
 
-test('of Redis', async () => {
+test('the defaults of Redis match the server', async () => {
   await hold('redis', 'redis.conf', await redisLines());
 });
 
@@ -131,7 +131,10 @@ redis-sentinel /tmp/sentinel.conf --daemonize yes --logfile /dev/null > /dev/nul
 until redis-cli -p 26379 ping 2> /dev/null | grep -q PONG; do sleep 0.1; done
 redis-cli -p 26379 --json SENTINEL MASTER mymaster`;
 
-/** What it can't be asked for: SENTINEL_DEFAULT_* and createSentinelRedisInstance, src/sentinel.c. */
+/**
+ * Defaults that cannot be queried: SENTINEL_DEFAULT_* and createSentinelRedisInstance in
+ * src/sentinel.c.
+ */
 const OF_SOURCE = [
   'sentinel deny-scripts-reconfig yes',
   'sentinel resolve-hostnames no',
@@ -139,8 +142,11 @@ const OF_SOURCE = [
   'sentinel master-reboot-down-after-period mymaster 0',
 ];
 
-/** A server but for what it does, which writes down some of a server's defaults by itself. */
-test('of Sentinel', async () => {
+/**
+ * A Sentinel is a Redis server in another mode, and it writes some server defaults into its own
+ * file.
+ */
+test('the defaults of Sentinel match the server', async () => {
   const found: Record<string, string> = JSON.parse(await printed('redis', SENTINEL));
   const names = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
   const lines = names.map((name) => `sentinel ${name} mymaster ${found[name]}`);
@@ -151,7 +157,7 @@ test('of Sentinel', async () => {
   await hold('redis', 'sentinel.conf', [...server, ...lines, ...OF_SOURCE]);
 });
 
-/** Daemons have other defaults than clients, and monitors than the rest: each is asked. */
+/** OSDs, monitors and clients have different defaults, so each is queried. */
 const CEPH = `
 ceph-osd --no-config-file -i 0 --show-config
 echo '[mon]'
@@ -159,11 +165,11 @@ ceph-mon --no-config-file -i a --show-config
 echo '[client]'
 ceph-conf --no-config-file --show-config`;
 
-test('of Ceph', async () => {
+test('the defaults of Ceph match the daemons', async () => {
   const [all = [], ...kinds] = (await printed('ceph', CEPH))
     .split(/^(?=\[)/m)
     .map((told) => told.split('\n').flatMap(cephLine));
-  // Every name: what is not among them is no setting of this version.
+  // Keeps every name: a name that is not listed is not a setting in this version.
   const others = kinds.map((lines) => lines.filter((line) => !all.includes(line)));
   await hold('ceph', 'ceph.conf', ['[global]', ...all, ...others.flat()]);
 });
@@ -176,7 +182,7 @@ function cephLine(line: string): readonly string[] {
   return [isOwn ? `${name} =` : `${name} = ${value}`];
 }
 
-test('of Keystone', async () => {
+test('the defaults of Keystone match the server', async () => {
   const libraries = ['cache', 'db', 'log', 'messaging', 'middleware', 'policy'];
   const spaces = ['keystone', ...libraries.map((name) => `oslo.${name}`)];
   const words = spaces.map((name) => `--namespace ${name}`).join(' ');
@@ -197,7 +203,7 @@ test('of Keystone', async () => {
   await hold('keystone', 'keystone.conf', lines);
 });
 
-test('of memcached', async () => {
+test('the defaults of memcached match the server', async () => {
   const help = await printed('memcached', 'memcached -h');
   const found = [...help.matchAll(/^-(\w), (?:(?!\n-)[^(])*\(default: (\d[\w.]*)/gm)];
   const lines = found.map(([, letter, value]) => `-${letter} ${value}`);
@@ -212,7 +218,7 @@ erl -noshell -name defaults@127.0.0.1 -pa /usr/lib/rabbitmq/lib/rabbitmq_server-
   io:format("~p.~n", [[{kernel, [{net_ticktime, net_kernel:get_net_ticktime()}]}, {rabbit, lists:sort(Plain)}]]),
   halt().'`;
 
-test('of RabbitMQ', async () => {
+test('the defaults of RabbitMQ match the server', async () => {
   const found = await printed('rabbitmq', RABBITMQ);
   await hold('rabbitmq', 'advanced.config', [found.trimEnd()]);
 });

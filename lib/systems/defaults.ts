@@ -4,8 +4,9 @@ import { configTexts } from '../core/config-texts.ts';
 import type { Texts } from '../core/found-setting.ts';
 
 /**
- * What a product takes where no file says anything, as files of its own: the servers of our images were asked
- * (defaults.docker.test.ts), unless a file names a manual. Nothing where none was.
+ * A product's default settings, as configuration files in its own format. They were read from the
+ * servers in our images (defaults.docker.test.ts), unless a file cites a manual. Empty if the
+ * product has none.
  */
 export function defaultsOf(system: string): Texts {
   const folder = join(import.meta.dirname, system, 'defaults');

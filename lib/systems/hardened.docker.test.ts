@@ -59,7 +59,7 @@ describe('HAProxy', () => {
     await cluster.expectServed(requests());
   });
 
-  test('and nginx, with other ports and users', async () => {
+  test('HAProxy and nginx work with other ports and users', async () => {
     const files = folderWith({
       'haproxy.cfg': own('edge/haproxy.cfg')
         .replace('global\n', 'global\n    user lb\n    group lb\n    chroot /var/empty/lb\n')
@@ -325,7 +325,9 @@ async function formed(plain: Topology, configs: Configs) {
     expect(await client.invoke(workload.operation(0))).toMatchObject({ type: 'ok' });
   }
 
-  /** Adds so many elements to a set, and reads them from every machine, as the end of a run does. */
+  /**
+   * Adds `count` elements to a set, and reads them from every machine, as the end of a run does.
+   */
   async function expectKept(count: number): Promise<void> {
     const elements = Array.from({ length: count }, (_, value) => value);
     await using client = await open(set());

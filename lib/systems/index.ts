@@ -17,7 +17,7 @@ import { redisProduct } from './redis/product.ts';
 
 export { defaultsOf } from './defaults.ts';
 
-/** Every product: whatever else knows of products reads it here. `defineProduct` adds others. */
+/** The registry of all products. `defineProduct` adds to it. */
 export let products: readonly Product[] = [
   cephProduct,
   controlPlaneProduct,
@@ -32,11 +32,17 @@ export let products: readonly Product[] = [
   redisProduct,
 ];
 
-/** The product whose system is called so; undefined of a system that belongs to another one, or to nobody. */
+/**
+ * The product with this system name. Undefined if the system is part of another product, or
+ * unknown.
+ */
 export const productNamed = (system: string): Product | undefined =>
   products.find(({ name }) => name === system);
 
-/** What topologies need of the processors, by what they call themselves; of others nobody has measured it. */
+/**
+ * The CPU needs of topologies, by topology name. Topologies that are not listed have not been
+ * measured.
+ */
 export const processorNeeds = (): ReadonlyMap<string, ProcessorNeeds> =>
   new Map(
     products.flatMap(({ name, processor, processorOfLarger }) =>
@@ -47,15 +53,16 @@ export const processorNeeds = (): ReadonlyMap<string, ProcessorNeeds> =>
 const recipesOf = (all: readonly Product[]): readonly Recipe<Topology>[] =>
   all.map(({ topology }) => topology.recipe);
 
-/** Every topology that a file of scenarios can name. */
+/** Every topology that a scenario file can name. */
 export let topologies: readonly Recipe<Topology>[] = recipesOf(products);
 
 const ours = new Set(products);
 
 /**
- * One more product. A module may be loaded twice, by a suite and by a test: what is defined at one place is one product.
+ * Registers a product. A module may be loaded twice, by a suite and by a test, so a second definition from the
+ * same source location replaces the first.
  *
- * @throws UsageError where the name is that of a product that comes with Blackstart, or of one from another place
+ * @throws UsageError if the name is taken by a built-in product, or by one defined elsewhere
  */
 export function addProduct(product: Product): void {
   const { word } = product.topology.recipe;
@@ -63,24 +70,25 @@ export function addProduct(product: Product): void {
     ({ name, topology }) => name === product.name || topology.recipe.word === word,
   );
   if (namesakes.some((one) => ours.has(one))) {
-    throw new UsageError(`expected a product with a name of its own, found '${product.name}'`, {
-      hint: `These are taken: ${[...ours].map(({ name }) => name).join(', ')}.`,
+    throw new UsageError(`expected a unique product name, found '${product.name}'`, {
+      hint: `These names are taken: ${[...ours].map(({ name }) => name).join(', ')}.`,
     });
   }
   const [other] = namesakes.filter(({ definedAt }) => definedAt !== product.definedAt);
   if (other !== undefined) {
     throw new UsageError(
-      `expected a product with a name of its own, found '${product.name}' at ${product.definedAt}: the name is taken by the one at ${other.definedAt}`,
-      { hint: 'Give one of them another name, or import the one from the other file.' },
+      `expected a unique product name, found '${product.name}' at ${product.definedAt}: the name is taken by the product at ${other.definedAt}`,
+      { hint: 'Rename one of them, or import the existing product instead of defining it again.' },
     );
   }
-  // Its author says what it survives, one machine at a time: that may be the loss of one of two.
+  // The author declares which faults it survives, one machine at a time. That may be one of only
+  // two machines.
   const { promise } = product;
   const added = promise && { promise: { atOnce: () => 1, ...promise } };
   know([...products.filter((one) => !namesakes.includes(one)), { ...product, ...added }]);
 }
 
-/** For tests, which put back what they change. */
+/** Removes user-defined products. For tests that register some. */
 export const forgetOwnProducts = (): void => know([...ours]);
 
 function know(all: readonly Product[]): void {
@@ -88,5 +96,5 @@ function know(all: readonly Product[]): void {
   topologies = recipesOf(all);
 }
 
-/** What a person begins with: it asks least of a host. */
+/** The default topology for new users. It needs the fewest host resources. */
 export const beginnersTopology = (): Topology => galera();

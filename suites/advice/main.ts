@@ -1,4 +1,5 @@
-// `npm run bench:advice [-- begin of a name...]`: runs each mutation that costs time, and keeps its outages for score.test.ts.
+// `npm run bench:advice [-- name prefix...]`: runs each mutation that slows recovery, and stores
+// its outages for score.test.ts.
 import { foundOutages } from '../../lib/advice/found-outages.ts';
 import { runScenario } from '../../lib/harness/run-scenario.ts';
 import { keepMeasured } from './measured.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { FoundOutage } from '../../lib/advice/found-outages.ts';
 import { fixtureFolder } from '../../lib/core/package-folder.ts';
 
-/** What a real run of a mutation has found: all that advice takes from a run. */
+/** The stored result of a real run of a mutation: everything that advice needs from a run. */
 export interface Measured {
   readonly run: string;
   readonly verdict: string;

@@ -6,10 +6,10 @@ import { chooseScenarios, loadScenarios } from '../../lib/harness/scenarios.ts';
 import type { Asked } from '../../lib/replay/parse-replay.ts';
 import { withTopologyOptions } from '../../lib/scenarios/changed-scenario.ts';
 
-/** A harmful mutation that costs time, as `blackstart run` is asked for it. */
+/** A harmful mutation that slows recovery, with its options for `blackstart run`. */
 export interface SlowMutation {
   readonly name: string;
-  /** What it has changed. */
+  /** The setting that it changes. */
   readonly setting: string | undefined;
   readonly scenario: Scenario;
   readonly asked: Asked;

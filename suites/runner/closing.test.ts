@@ -10,7 +10,7 @@ const result = (test: string, more: Partial<TestResult> = {}): TestResult => ({
 const outcome = (...tests: readonly TestResult[]) => ({ step: 'suites', broken: undefined, tests });
 const passing = (count: number) => Array.from({ length: count }, (_, index) => result(`${index}`));
 
-test('steps without tests count as one, and all is well where nothing failed', () => {
+test('a step without tests counts as one test, and the run succeeds if nothing failed', () => {
   const types = { step: 'types', broken: undefined, tests: undefined };
   expect(closing([types, outcome(...passing(3))])).toEqual({
     paragraphs: ['4 passed, 0 failed'],
@@ -18,7 +18,7 @@ test('steps without tests count as one, and all is well where nothing failed', (
   });
 });
 
-test('a failed test is told with its words, and its step does not count once more', () => {
+test('a failed test is reported with its error, and its step is not counted again', () => {
   const failed = result('loses nothing', { state: 'failed', errors: ['lost 3'] });
   expect(closing([{ ...outcome(failed, result('a')), broken: 'ended with 1' }])).toEqual({
     paragraphs: [
@@ -29,7 +29,7 @@ test('a failed test is told with its words, and its step does not count once mor
   });
 });
 
-test('a step that broke without a failed test counts as one', () => {
+test('a step that failed without a failed test counts as one failure', () => {
   const { paragraphs, succeeded } = closing([
     { ...outcome(result('a')), broken: 'ended with 137' },
   ]);
@@ -53,8 +53,8 @@ test('the smoke suite fails if the host could not show one of its seven tests', 
   expect(paragraphs[0]).toContain('this host could not show 1 of 7 scenarios');
 });
 
-test('one scenario in ten may be not shown; with more, the whole fails', () => {
-  const note = 'not shown: processors were busy for 94 % of the time';
+test('one scenario in ten may be not shown; with more, the run fails', () => {
+  const note = 'not shown: CPUs were busy for 94 % of the time';
   const doubtful = result('b', { state: 'skipped', note });
   expect(closing([outcome(...passing(9), doubtful)])).toEqual({
     paragraphs: [`${note}\n  suites/galera.test.ts: b`, '9 passed, 0 failed, 1 skipped'],
@@ -66,7 +66,7 @@ test('one scenario in ten may be not shown; with more, the whole fails', () => {
   expect(succeeded).toBe(false);
 });
 
-test('a reason to skip is told once, whether a name has it or a note', () => {
+test('a skip reason is reported once, whether it is in a name or a note', () => {
   const named = result('in Chromium (skipped: no Chromium) > a', { state: 'skipped' });
   const noted = result('b', { state: 'skipped', note: 'no netem' });
   expect(closing([outcome(result('a'), named, named, noted)]).paragraphs).toEqual([
@@ -76,7 +76,7 @@ test('a reason to skip is told once, whether a name has it or a note', () => {
   ]);
 });
 
-test('what had not finished when its step was stopped is named, and the step has failed', () => {
+test('tests that had not finished when their step was stopped are listed, and the step fails', () => {
   const stopped = outcome(result('a'), result('b', { state: 'unfinished' }));
   expect(closing([{ ...stopped, broken: 'stopped after 65 min' }])).toEqual({
     paragraphs: [

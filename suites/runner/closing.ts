@@ -1,6 +1,6 @@
 import { NOT_SHOWN, type TestResult } from './test-result.ts';
 
-/** What a step of `npm test` has come to. */
+/** The result of a step of `npm test`. */
 export interface Outcome {
   readonly step: string;
   /** Why it failed; undefined if it succeeded. */
@@ -14,12 +14,17 @@ export interface Closing {
   readonly succeeded: boolean;
 }
 
-/** Share of the scenario tests that ran. If the host could not show more of them, the run fails. */
+/**
+ * The largest share of the scenario tests that may be skipped because of the host. Above it, the
+ * run fails.
+ */
 const NOT_SHOWN_AT_MOST = 0.1;
 
 const SCENARIO_TESTS = /^suites\/(smoke\/)?[^/]+$/;
 
-/** What `npm test` says at its end: what failed, was skipped or not shown, and the count. */
+/**
+ * The summary of `npm test`: the tests that failed, were skipped or were not shown, and the counts.
+ */
 export function closing(outcomes: readonly Outcome[]): Closing {
   const tests = outcomes.flatMap((outcome) => outcome.tests ?? []);
   const skipped = tests.filter(({ state }) => state === 'skipped');
@@ -45,7 +50,10 @@ export function closing(outcomes: readonly Outcome[]): Closing {
   };
 }
 
-/** Each failed test with the first lines of what it says; a step that broke without one counts as one. */
+/**
+ * Each failed test with the start of its error. A step that failed without a failed test counts as
+ * one.
+ */
 function failuresOf({ step, broken, tests = [] }: Outcome): readonly string[] {
   const failed = tests.filter(({ state }) => state === 'failed');
   if (failed.length === 0) return broken === undefined ? [] : [`${step}: ${broken}`];
@@ -70,7 +78,9 @@ function tooManyNotShown(
   ];
 }
 
-/** Why a test was skipped: its note, or its name where that was known before it ran. */
+/**
+ * Why a test was skipped: from its note, or from its name if the reason was known before it ran.
+ */
 function reasonOf({ test, note }: TestResult): readonly string[] {
   if (note?.startsWith(NOT_SHOWN)) return [];
   const reason = note ?? /\(skipped: ([^)]*)\)/.exec(test)?.[1];

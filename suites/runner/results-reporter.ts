@@ -2,8 +2,8 @@ import { appendFileSync } from 'node:fs';
 import type { Reporter, SerializedError, TestCase, TestModule } from 'vitest/node';
 import { RESULTS_FILE, type TestResult } from './test-result.ts';
 
-/** For `npm test`: keeps how each test ended, as soon as it has. */
-// biome-ignore lint/style/noDefaultExport: where vitest looks for a reporter
+/** For `npm test`: writes the result of each test to a file as soon as it ends. */
+// biome-ignore lint/style/noDefaultExport: vitest loads a reporter from the default export
 export default class ResultsReporter implements Reporter {
   onTestModuleCollected(module: TestModule): void {
     for (const test of module.children.allTests()) {

@@ -1,4 +1,4 @@
 import { configureGlobal } from 'fast-check';
 
-// A change is held against the same cases as the one before it: what fails then is its doing.
+// A fixed seed gives every commit the same test cases, so a new failure is caused by the change.
 configureGlobal({ seed: 21 });

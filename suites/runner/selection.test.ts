@@ -17,7 +17,7 @@ test('no argument selects the quick tests; --all or a shard selects all', () => 
   expect(selectionFrom(['--shard=2/6'])).toEqual(second);
 });
 
-test('the name of a system selects its unit tests, engine tests and suites', () => {
+test('the name of a system selects its unit tests, Docker tests and suites', () => {
   expect(filesOf('galera')).toEqual(
     expect.arrayContaining([
       'lib/systems/galera/prediction.test.ts',
@@ -57,6 +57,6 @@ test.for([
   [['--shard', '0/6'], 'found 0/6'],
   [['--shard', 'two'], 'found two'],
   [['--everything'], "Unknown option '--everything'"],
-] as const)('%s is refused', ([args, message]) => {
+] as const)('%s is rejected', ([args, message]) => {
   expect(() => selectionFrom(args)).toThrow(message);
 });

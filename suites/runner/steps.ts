@@ -3,7 +3,7 @@ import type { Selection } from './selection.ts';
 /** One command that `npm test` runs. */
 export interface Step {
   readonly name: string;
-  /** After this time the command is taken to hang, and is stopped. */
+  /** After this time the command counts as hung, and is stopped. */
   readonly minutes: number;
   readonly command: readonly [program: string, ...words: string[]];
   /** The name of its results file, if it runs tests. */
@@ -26,7 +26,7 @@ const ALL_IMAGES: Step = {
   command: ['node', 'bin/blackstart.js', 'prepare'],
 };
 
-/** The steps for a selection, the cheapest first. Of several shards, the first one runs lint and types. */
+/** The steps for a selection, cheapest first. Only the first shard runs lint and types. */
 export function stepsFor(selection: Selection): readonly Step[] {
   if (selection.kind === 'quick') return [...CHECKS, unitTests([]), smokeSuite()];
   const { shard } = selection;

@@ -9,8 +9,8 @@ export interface TestResult {
   readonly errors: readonly string[];
 }
 
-/** Names the file for the reporter. */
+/** The environment variable that gives the reporter its file. */
 export const RESULTS_FILE = 'BLACKSTART_TEST_RESULTS';
 
-/** Begins the note of a test that this host could not show. */
+/** The prefix of the note of a test that this host could not show. */
 export const NOT_SHOWN = 'not shown: ';

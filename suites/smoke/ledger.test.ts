@@ -2,6 +2,6 @@ import { fails, test } from '../support/claims.ts';
 import { ledgerPowerCut } from './scenarios.ts';
 
 test(
-  'the harness sees the writes that a power cut takes from a server that does not flush',
+  'the harness detects the writes that a server without flushing loses in a power cut',
   fails(ledgerPowerCut, ['lost-writes']),
 );

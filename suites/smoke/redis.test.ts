@@ -9,7 +9,7 @@ test(
 );
 
 test(
-  'the harness sees the writes that a Redis primary loses when it is cut off with its clients',
+  'the harness detects the writes that a Redis primary loses when it is partitioned with its clients',
   fails(smokeRedisCutOff, ['rpo', 'lost-writes']),
   (report) => expect(firstValue(report, 'rpo')).toBeGreaterThan(12_000),
 );

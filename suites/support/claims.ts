@@ -10,24 +10,29 @@ import {
 } from '../../lib/index.ts';
 import { meanwhile } from './meanwhile.ts';
 
-/** What a test demands of a scenario, as data: the control matrix is made of it, too (suites/controls.ts). */
+/**
+ * The expected result of a scenario, as data. The control matrix uses it too (suites/controls.ts).
+ */
 export interface Claim {
   readonly scenario: Scenario;
-  /** By these measures it must fail, and by no others. None: all that it expects must hold. */
+  /** The exact set of measures that must fail. If it is empty, every assertion must pass. */
   readonly failsBy: readonly string[];
   readonly unless?: Exception;
 }
 
-/** Whether a run is one that chance made different. It is judged, or skipped, here and not by the claim. */
+/**
+ * Handles a run with a known random variation. Returns true if it has judged or skipped the run
+ * itself.
+ */
 type Exception = (report: Report, context: TestContext) => boolean;
 
-/** Every expectation holds, beyond doubt. */
+/** Expects every assertion to pass, with a conclusive run. */
 export const passes = (scenario: Scenario, more: Pick<Claim, 'unless'> = {}): Claim => ({
   ...{ scenario, failsBy: [] },
   ...more,
 });
 
-/** The configuration is known to be bad: each of these measures sees it, no other, and without a doubt. */
+/** Expects a known bad configuration to fail on exactly these measures, with a conclusive run. */
 export const fails = (
   scenario: Scenario,
   failsBy: readonly [string, ...string[]],
@@ -38,8 +43,8 @@ const claims: Claim[] = [];
 let registersTests = true;
 
 /**
- * Loads test files of suites without running them, and returns what all files loaded so far demand.
- * From then on, no suite that this process loads registers a test.
+ * Loads suite test files without running them, and returns the expected results of all files loaded
+ * so far. Afterwards, no suite that this process loads registers a test.
  */
 export async function readClaims(files: readonly string[]): Promise<readonly Claim[]> {
   registersTests = false;
@@ -47,7 +52,9 @@ export async function readClaims(files: readonly string[]): Promise<readonly Cla
   return claims;
 }
 
-/** A test of a suite: a sentence, what it demands, and what else must be seen in the run. */
+/**
+ * Registers a suite test: its name, the expected result, and optional further checks on the report.
+ */
 export function test(sentence: string, claim: Claim, look?: (report: Report) => void): void {
   claims.push(claim);
   if (!registersTests) return;
@@ -59,8 +66,8 @@ export function test(sentence: string, claim: Claim, look?: (report: Report) => 
 }
 
 /**
- * Runs a scenario that a claim is made of: that it passes, or fails by these measures. Where this host
- * alone keeps it from showing either, the test is skipped, with a note that `npm test` counts.
+ * Runs the scenario of a test. If only the load on this host prevents the expected result, the test
+ * is skipped, with a note that `npm test` counts.
  */
 async function runClaim({ scenario, failsBy }: Claim, context: TestContext): Promise<Report> {
   // The command that repeats the run must name a subfolder, as `blackstart run` does not search them.
@@ -83,7 +90,7 @@ function expectVerdict(report: Report, failsBy: readonly string[]): void {
   expect(new Set(failed.map(({ measure }) => measure.name)), words).toEqual(new Set(failsBy));
 }
 
-/** What a measure found first; undefined where it found nothing for certain. */
+/** The first value of a measure. Undefined if it is not known. */
 export function firstValue({ measurements }: Report, name: string): number | undefined {
   const found = measurements.find(({ measure }) => measure.name === name)?.findings[0];
   return found?.status === 'known' ? found.value : undefined;

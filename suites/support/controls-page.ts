@@ -1,7 +1,7 @@
 import type { Cell, Control } from '../controls.ts';
 import type { Claim } from './claims.ts';
 
-/** The control matrix as a page, with what the suites claim, by the names of scenarios. */
+/** Renders the control matrix as Markdown. The map has the expected results by scenario name. */
 export function controlsPage(
   controls: readonly Control[],
   claims: ReadonlyMap<string, Claim>,
@@ -10,7 +10,7 @@ export function controlsPage(
     cells.map((cell) => wordsOf(cell, claims)).join('<br>') || '–';
   return [
     HEAD,
-    '| known, and by whom | must be red | must be green |',
+    '| known behaviour (source) | must fail | must pass |',
     '| --- | --- | --- |',
     ...controls.map(
       ({ truth, source, red, green, open }) =>
@@ -22,11 +22,11 @@ export function controlsPage(
 
 const HEAD = `# The control matrix
 
-What is known to go wrong, and what is known not to, by other evidence than this harness. A harness that does not see the first, or sees the second, is broken. Each cell is a test:
+These failures, and their absence, are known from sources other than this harness. A harness that does not reproduce them is broken. Each cell is a test:
 \`npm test -- --all\` runs them all, and \`npm test -- suites/<name>\` runs the suite in brackets.
 
-*n of m red* counts the judged runs on the machine that this was developed on, until 2026-11-22, all versions together; cells without it had none. No red in m runs proves little: with 95 % confidence less than 3 / m.
-This page is made from [suites/controls.ts](../suites/controls.ts), and a test sees that every cell claims what stands here.
+*n of m failed* counts the judged runs on the development machine up to 2026-11-22, across all versions. Cells without it had no such runs. No failure in m runs proves little: with 95 % confidence, the failure rate is below 3 / m.
+This page is generated from [suites/controls.ts](../suites/controls.ts). A test checks that every cell matches its suite.
 `;
 
 function wordsOf(cell: Cell, claims: ReadonlyMap<string, Claim>): string {
@@ -34,6 +34,6 @@ function wordsOf(cell: Cell, claims: ReadonlyMap<string, Claim>): string {
   const { suite, scenario, seen } = cell;
   const { failsBy = [] } = claims.get(scenario) ?? {};
   const measures = failsBy.length === 0 ? '' : `: ${failsBy.join(', ')}`;
-  const count = seen === undefined ? '' : `; ${seen.red} of ${seen.of} red`;
+  const count = seen === undefined ? '' : `; ${seen.red} of ${seen.of} failed`;
   return `\`${scenario}\`${measures} (${suite}${count})`;
 }

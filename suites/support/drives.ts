@@ -11,7 +11,7 @@ import {
 
 type Cut = Omit<Parameters<typeof powerCycle>[0], 'offFor'>;
 
-/** A ledger that loses its power so often, each time when it is back. */
+/** A ledger that loses power `count` times, each time after it has recovered. */
 export const cuts = (options: Parameters<typeof ledger>[0], count: number, cut: Cut = {}) => ({
   topology: ledger(options),
   workloads: [set({ on: 'ledger', ratePerSecond: 100, readEvery: 0 })],

@@ -11,7 +11,9 @@ import {
   seconds,
 } from '../../lib/index.ts';
 
-/** What an outage may last beyond the harm itself: what has queued up is worked off, and clients connect again. */
+/**
+ * How long an outage may outlast its fault, while the backlog is processed and clients reconnect.
+ */
 export const AFTERMATH_MS = seconds(4);
 
 export const timing = {
@@ -22,7 +24,7 @@ export const timing = {
 
 export const stall = (lastsSeconds: number) => diskStall({ lasts: seconds(lastsSeconds) });
 export const slowDisk = diskSlow({ lasts: seconds(8), delayMs: 50 });
-/** A tenth of what a node takes under these loads, or less. */
+/** At most a tenth of the CPU that a node needs under these loads. */
 export const starved = cpuStarve({ lasts: seconds(14), cpus: 0.01 });
 export const lossyLink = degrade({ lasts: seconds(8), loss: 0.05 });
 export const wrongClock = clockSkew({ lasts: seconds(5), jumpMs: seconds(30) });
@@ -30,7 +32,10 @@ export const wrongClock = clockSkew({ lasts: seconds(5), jumpMs: seconds(30) });
 type Fault = Parameters<typeof afterRecovery>[0];
 type Target = Parameters<typeof afterRecovery>[1];
 
-/** Blows on one cluster, each when it has recovered; none may cost more than it lasts. */
+/**
+ * A schedule that injects each fault after recovery from the previous one. No outage may last much
+ * longer than its fault.
+ */
 export const eachForItsTime = (blows: readonly (readonly [Fault, Target])[]) => ({
   schedule: blows.map(([fault, target]) => afterRecovery(fault, target)),
   expect: blows.map(([{ lastsMs }], index) =>
@@ -39,7 +44,10 @@ export const eachForItsTime = (blows: readonly (readonly [Fault, Target])[]) => 
   timing,
 });
 
-/** What a measure found of a blow, counted from 1; NaN, which no bound holds for, where it has no value. */
+/**
+ * A measure's value for a fault, which is numbered from 1. NaN, which fails every comparison, if
+ * there is none.
+ */
 export function foundAfter({ measurements }: Report, name: string, blow: number): number {
   const found = measurements
     .find(({ measure }) => measure.name === name)

@@ -3,8 +3,8 @@ import type { Report } from '../../lib/index.ts';
 const LINES = 40;
 
 /**
- * What services wrote, and how this host did, during the first time that broke its bound; empty where none did. Of a
- * claim that fails in CI only the test's message is left.
+ * The service logs and host CPU pressure during the first outage that exceeded its limit. Empty if
+ * there was none. It goes into the failure message, which is all that CI keeps of a failed test.
  */
 export function meanwhile({ history: { events }, verdict }: Report): string {
   const finding = verdict.judgements.find(
@@ -23,10 +23,10 @@ export function meanwhile({ history: { events }, verdict }: Report): string {
   const lines = [...alike.values()]
     .flatMap((same) =>
       same.slice(0, 1).map(({ t, machine, service, line }) => {
-        const often = same.length === 1 ? '' : ` (${same.length} such)`;
+        const often = same.length === 1 ? '' : ` (${same.length} similar)`;
         return `${(t / 1e3).toFixed(1)} s ${machine}/${service}${often}: ${line}`;
       }),
     )
     .slice(-LINES);
-  return ['', `pressure on processors meanwhile, %: ${pressures.join(' ')}`, ...lines].join('\n');
+  return ['', `CPU pressure during the outage, %: ${pressures.join(' ')}`, ...lines].join('\n');
 }

@@ -2,8 +2,9 @@ import { expect } from 'vitest';
 import { consoleReport, type Report } from '../../lib/index.ts';
 
 /**
- * A service acknowledges a message before it works on it, so chance decides whether a blow meets an order that is on its
- * way. Servers and volumes may then never get done. Their rows must be there, and all else that is expected must hold.
+ * Judges a run in which a fault hit an order in flight, which is random. A service acknowledges a
+ * message before it processes it, so such servers and volumes may never complete. Their rows must
+ * exist, and every other assertion must pass.
  */
 export function ordersWereOnTheirWay(report: Report): boolean {
   const words = consoleReport(report, { colour: 'no' });

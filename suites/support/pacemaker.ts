@@ -24,11 +24,14 @@ export const variants = (...names: readonly string[]): PacemakerOptions => ({
   overlays: names.map((name) => fixtureFolder(`variants/pacemaker-${name}`)),
 });
 
-/** Within which another node serves, by the files. */
+/** The predicted maximum time until another node serves. */
 export const takeoverMs = (options: PacemakerOptions = {}): number =>
   predictPacemakerLoss('node', options).maxMs;
 
-/** Recoveries take seconds: 50 ms are fine enough, and leave the processors to several clusters. */
+/**
+ * Recoveries take seconds, so a 50 ms probe interval is enough. It leaves CPU time for several
+ * clusters.
+ */
 export const pace = { on: 'pacemaker', ratePerSecond: 20, lanes: 2 };
 
 export const timing = { steadyMs: seconds(1), stabilityMs: seconds(1), observeEveryMs: 200 };
@@ -36,14 +39,14 @@ export const timing = { steadyMs: seconds(1), stabilityMs: seconds(1), observeEv
 export const pages = { workloads: [requests(pace)], timing };
 export const rows = { workloads: [set({ ...pace, readEvery: 0 })], timing };
 
-/** Of a scenario after which nothing brings the cluster back. */
+/** The timing for a scenario from which the cluster never recovers. */
 export const noReturn = { timing: { ...timing, recoverWithinMs: seconds(2) } };
 
 export const active = role('primary');
 export const sound = [nothingLost, noPhantoms, twoPrimaries.never];
 export const soundDisk = [...sound, noDamagedDisks];
 
-/** Longer than it takes until the active one of two nodes is fenced. */
+/** Longer than it takes to fence the active node of two. */
 const lasts = seconds(13);
 
 export const fourLosses = [
@@ -53,11 +56,14 @@ export const fourLosses = [
   afterRecovery(powerCycle({ offFor: lasts }), active),
 ];
 
-/** The machines that were fenced, in that order. */
+/** The machines that were fenced, in order. */
 export const shot = ({ history }: Report): readonly string[] =>
   history.events.of('fence').flatMap(({ power, machine }) => (power === 'off' ? machine : []));
 
-/** The nodes that had an address when a blow, counted from 1, was about to be healed; or when the load ended. */
+/**
+ * The nodes that owned a virtual IP just before a fault (numbered from 1) was healed, or when the
+ * load ended.
+ */
 export function holders(
   { history: { header, events } }: Report,
   when: number | 'in the end',

@@ -2,7 +2,7 @@ import { expect, type TestContext } from 'vitest';
 import { consoleReport, type Report } from '../../lib/index.ts';
 
 /**
- * Log lines of defects in RabbitMQ 3.10.8 on Erlang 25. They occur by chance, and keep a node that
+ * Log lines of defects in RabbitMQ 3.10.8 on Erlang 25. They occur at random, and keep a node that
  * paused down until it is restarted (docs/systems/rabbitmq.md).
  */
 const defects = {
@@ -16,7 +16,7 @@ const defectIn = ({ history }: Report): string | undefined =>
   )?.[1];
 
 /** The next fault is not injected while a node is still down. */
-const ITS_ABSENCE = /\bblow \d+ did not fall, as not all was well again/;
+const ITS_ABSENCE = /\bfault \d+ was not injected, because the cluster had not recovered/;
 
 /**
  * Skips the test, with the reason, if one of these defects kept a node down after a partition.
@@ -37,5 +37,5 @@ export function aNodeStayedAway(report: Report, { skip }: TestContext): boolean 
     ({ measure }) => !['rto.redundancy', 'nodes-down'].includes(measure.name),
   );
   expect(elsewhere, words).toEqual([]);
-  return skip(`a node of RabbitMQ 3.10 stayed away (${defect}): docs/systems/rabbitmq.md`);
+  return skip(`a node of RabbitMQ 3.10 stayed down (${defect}): docs/systems/rabbitmq.md`);
 }

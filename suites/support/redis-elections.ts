@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { consoleReport, predictRedisLoss, type Report } from '../../lib/index.ts';
 
-/** How often sentinels asked for votes at one time, so that none was elected. */
+/** How often sentinels split their votes, so that none was elected. */
 const lostElections = ({ history }: Report): number =>
   history.events.of('log').filter(({ line }) => line.includes('-failover-abort-not-elected'))
     .length;

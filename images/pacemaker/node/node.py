@@ -1,9 +1,9 @@
-"""One node: starts Corosync and Pacemaker, stops them in the other order, and tells how it is.
+"""One node: starts Corosync and Pacemaker, stops them in reverse order, and reports its state.
 
-  {"do": "state"}     ->  members and quorum; what the kernel says that it holds; `view`: see view.py
-  {"do": "together"}  ->  {}: at its next start it waits for all others, as at its first
+  {"do": "state"}     ->  members and quorum; what the node holds according to the kernel; `view`: see view.py
+  {"do": "together"}  ->  {}: at its next start it waits for all other nodes, as at its first start
 
-A daemon that dies is not started again: what it had started runs on, as under systemd.
+A daemon that dies is not restarted. The processes that it started keep running, as under systemd.
 """
 
 import os
@@ -52,7 +52,8 @@ class Node:
         if not CIB.exists():
             self.install()
         self.daemons.append(subprocess.Popen(['corosync', '-f']))
-        # A part that has quorum fences whom it has not seen: a cluster that forms waits for its slowest machine.
+        # A partition with quorum fences nodes that it has not seen, so a forming cluster waits for
+        # its slowest machine.
         self.wait_for_members(1 if JOINED.exists() else len(NODES))
         JOINED.touch()
         if site_corosync.has_device(self.site):

@@ -1,4 +1,4 @@
-"""The configurations of nginx: one for each address that moves, and number 0 for all of them."""
+"""The nginx configurations: one for each virtual IP, and number 0 for all addresses."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""What the harness has decided: names, addresses and folders."""
+"""Names, addresses and folders that the harness has assigned."""
 
 import os
 import socket
@@ -18,12 +18,12 @@ def in_network(last_byte: int) -> str:
 
 
 def address(number: int) -> str:
-    """Of those that move, counted from 1."""
+    """A virtual IP, numbered from 1."""
     return in_network(200 + number)
 
 
 def passed_over(what: str) -> None:
-    """The report says of it that it is passed over."""
+    """The report lists it as ignored."""
     print(f'not as in its files: {what}')
 
 

@@ -1,7 +1,7 @@
-"""The power switch as nodes see it. It holds their orders until the harness has carried them out.
+"""The power switch as the nodes see it. It queues their requests until the harness has executed them.
 
-  {"do": "order", "action": "reboot", "machine": "node-1", "by": "node-2"}  ->  {}, when it is proven done
-  {"do": "orders", "known": [1]}  ->  {"orders": [...]}: the other ones that wait, as soon as there are some
+  {"do": "order", "action": "reboot", "machine": "node-1", "by": "node-2"}  ->  {}, when the action is verified
+  {"do": "orders", "known": [1]}  ->  {"orders": [...]}: the other pending requests, as soon as there are any
   {"do": "done", "id": 2, "isProven": true}
 """
 
@@ -22,7 +22,7 @@ proven: dict[int, bool] = {}
 def order(action: str, machine: str, by: str) -> dict:
     with changed:
         print(f'{by} orders: {action} {machine}')
-        # No number comes twice, also after a restart of the switch.
+        # IDs are never reused, even after a restart of the switch.
         number = time.monotonic_ns() // 1_000
         waiting[number] = {'id': number, 'action': action, 'machine': machine, 'by': by}
         changed.notify_all()

@@ -1,4 +1,4 @@
-"""Members and quorum, as Corosync's own library tells them: votequorum_getinfo(3)."""
+"""Members and quorum, as reported by Corosync's library: votequorum_getinfo(3)."""
 
 import ctypes
 import threading
@@ -22,7 +22,7 @@ class Quorum:
         self.lock = threading.Lock()
 
     def now(self) -> dict:
-        """Nobody is a member where Corosync does not answer, as while it forms a new ring."""
+        """Reports no members if Corosync does not respond, for example while it forms a new ring."""
         with self.lock:
             self.is_open = self.is_open or self.library.votequorum_initialize(ctypes.byref(self.handle), None) == CS_OK
             own = self.ask(0)

@@ -1,4 +1,4 @@
-"""A site's CIB for the machines of a run: cib.xml or cib.crm, and every other *.crm on top of it, by their names."""
+"""Adapts your CIB to the machines of a run: cib.xml or cib.crm, then every other *.crm, sorted by name."""
 
 import os
 import re
@@ -26,7 +26,7 @@ def empty(properties: str = '') -> str:
 
 
 def for_run(listed: list[dict]) -> str:
-    """`listed` are the nodes of the site's corosync.conf."""
+    """`listed` are the nodes in your corosync.conf."""
     cib = read()
     rename_nodes(cib, listed)
     replace_agents(cib)
@@ -34,7 +34,7 @@ def for_run(listed: list[dict]) -> str:
         for child in [one for one in parent if is_left_out(one)]:
             parent.remove(child)
     cib.find('configuration/crm_config').insert(0, ElementTree.fromstring(FORMING))
-    # The other nodes begin with an empty one, and take the newest.
+    # The other nodes start with an empty CIB, and adopt the newest one.
     cib.set('admin_epoch', '1')
     DRAFT.write_bytes(ElementTree.tostring(cib))
     # Warnings have the same exit code as errors.
@@ -60,7 +60,7 @@ def read() -> Element:
 
 
 def from_xml(path: Path) -> str:
-    """Its configuration alone: `cibadmin --query` also has the state of the site."""
+    """Only the configuration section: the output of `cibadmin --query` also has the status of your cluster."""
     try:
         site = ElementTree.fromstring(text_of(path).strip())
     except ElementTree.ParseError as error:
@@ -103,6 +103,6 @@ def run(*command: str, given: str = '') -> subprocess.CompletedProcess:
 
 
 def complaints(output: str, sign: str) -> str:
-    """Without the values that they quote: a fence device has a password."""
+    """Removes quoted values, because a fence device has a password."""
     lines = dict.fromkeys(line.strip() for line in re.sub(r'\x1b\[[\d;]*m', '', output).split('\n') if re.search(sign, line))
     return '; '.join(re.sub(r'=.*', '=…', line) for line in lines)

@@ -1,4 +1,4 @@
-"""A site's corosync.conf for the machines of a run: their names and addresses, one link, and the log on standard error."""
+"""Adapts your corosync.conf to the machines of a run: their names and addresses, one link, logging to standard error."""
 
 import os
 import socket
@@ -6,14 +6,14 @@ import sys
 
 from places import FILES, NODES, passed_over, text_of
 
-# Names with a value, or with a block of their own.
+# Keys with a value, or with a nested block.
 Block = list[tuple[str, 'str | Block']]
 
 OF_SITE = {'key', 'keyfile', 'ip_version', 'nodeid', 'bindnetaddr', 'mcastaddr', 'mcastport', 'broadcast', 'member', 'rrp_mode'}
 ENCRYPTION = {'secauth', 'crypto_cipher', 'crypto_hash'}
 OURS: Block = [
     ('logging', [('to_stderr', 'yes'), ('to_syslog', 'no'), ('timestamp', 'off'), ('blackbox', 'off')]),
-    # Outside its control group it would not be frozen with its node.
+    # Outside its cgroup, Corosync would not be paused with its node.
     ('system', [('sched_rr', 'no'), ('move_to_root_cgroup', 'no')]),
 ]
 

@@ -1,4 +1,4 @@
-"""What runs in place of a site's resources. Their operations, meta attributes and constraints stay as they are."""
+"""Substitutes for the resources of your deployment. Operations, meta attributes and constraints are not changed."""
 
 import re
 import sys
@@ -26,7 +26,7 @@ def replace_agents(cib: Element) -> None:
     disks = of_kind({'Filesystem'})[:1] if STORAGE else []
     servers = of_kind(WEB_SERVERS)
     asked = servers if SERVICE == 'web' else of_kind(DATABASES)
-    # Clients ask at the first address, unless they are told another one.
+    # Clients use the first virtual IP, unless another one is configured.
     served = {address_beside(one, addresses, cib) for one in asked}
     addresses = [one for _, one in sorted(enumerate(addresses, 1), key=lambda numbered: numbered[0] not in served)]
     if SERVICE == 'web' and not servers:
@@ -59,7 +59,7 @@ def replace_agents(cib: Element) -> None:
         elif one in of_kind(DATABASES)[:1]:
             become(one, *(replicated() if one in promotable else single(disks)))
         elif type_of(one) == 'ping':
-            # As many targets as the site has: its rules count them.
+            # As many targets as in your deployment, because its rules count them.
             become(one, 'ocf:pacemaker:ping', said | {'host_list': re.sub(r'\S+', in_network(1), said.get('host_list', ''))})
         else:
             become(one, f"ocf:pacemaker:{'Stateful' if one in promotable else 'Dummy'}", {})
@@ -71,15 +71,16 @@ def single(disks: list[Element]) -> tuple[str, dict]:
 
 
 def replicated() -> tuple[str, dict]:
-    # The agent promotes nobody before there has been a first transaction.
+    # The agent promotes no node before the first transaction.
     more = '--log-bin=binlog --log-slave-updates --relay-log=relay --read-only --init-file=/var/lib/mysql/first.sql'
-    # One that crashed while promoted drops what no replica had confirmed: with that it could not follow the new one.
+    # A node that crashed while promoted drops the transactions that no replica confirmed. Otherwise
+    # it could not follow the new primary.
     more += ' --init-rpl-role=SLAVE --rpl-semi-sync-slave-enabled=ON'
     return 'ocf:heartbeat:mariadb', single([])[1] | {'node_list': ' '.join(NODES), 'additional_parameters': more}
 
 
 def fencing(said: dict) -> dict:
-    """Whom a device can fence, and after which delay."""
+    """The nodes that a device can fence, and its delay."""
     kept = {name: value for name, value in said.items() if re.fullmatch(r'delay|pcmk_(?!host_).*', name)}
     mapped = ' '.join(re.findall(r'([^\s;:=]+)[:=]', said.get('pcmk_host_map', '')))
     named = [said.get('pcmk_host_list'), mapped, said.get('hostlist'), said.get('hostname')]
@@ -87,7 +88,7 @@ def fencing(said: dict) -> dict:
 
 
 def address_beside(server: Element, addresses: list[Element], cib: Element) -> int:
-    """The number of the address in its group, or that it is colocated with; 0 without one."""
+    """The number of the virtual IP in its group or colocated with it. 0 if there is none."""
     together = [{one.get('id') for one in group} for group in cib.iter('group')]
     together += [{one.get('rsc'), one.get('with-rsc')} for one in cib.iter('rsc_colocation') if not one.get('score', '').startswith('-')]
     near = set().union(*(ids for ids in together if server.get('id') in ids))

@@ -14,7 +14,7 @@ DISK = Path('/var/lib/node/disk')
 
 
 def make_disk(path: Path) -> None:
-    """An ext4 with the first data of a MariaDB."""
+    """An ext4 file system with the initial data of MariaDB."""
     if not path.exists():
         features = '^has_journal,^metadata_csum'
         run('mkfs.ext4', '-q', '-b', '4096', '-O', features, '-d', '/usr/share/seed', str(path), '192M')

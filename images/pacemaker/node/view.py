@@ -1,4 +1,4 @@
-"""What Pacemaker believes. It is asked only after its log has told of a change: a look starts no process."""
+"""Pacemaker's view of the cluster. It is only queried after its log shows a change, so a poll starts no process."""
 
 import re
 import subprocess
@@ -29,7 +29,7 @@ class View:
             self.changed.set()
 
     def now(self) -> dict | None:
-        """Of the node that coordinates alone: the others log nothing of what happens elsewhere."""
+        """Only valid on the DC: the other nodes do not log what happens elsewhere."""
         seen = self.seen
         if seen is None or self.controller not in COORDINATING:
             return None

@@ -3,10 +3,10 @@ import { API_PORT } from '../keystone/names.ts';
 import { issueToken } from '../keystone/token.ts';
 import type { Ground } from '../openstack/ground.ts';
 
-/** The account of images/galera/accounts.sql that may do everything. */
+/** The account in images/galera/accounts.sql that has all privileges. */
 const ACCOUNT = 'blackstart:blackstart';
 
-/** What the control plane is to OpenStack's other services. */
+/** The infrastructure that the control plane provides to the other OpenStack services. */
 export const ground: Ground = {
   systems: ['galera', 'rabbitmq', 'memcached', 'keystone', 'edge'],
   broker: 'rabbitmq',

@@ -23,9 +23,10 @@ import { type ControlPlaneOptions, optionsSchema } from './options.ts';
 export type { ControlPlaneOptions };
 
 /**
- * The control plane of a cloud: machines that each run MariaDB with Galera, RabbitMQ, Redis with
- * Sentinel, memcached, Keystone, HAProxy and keepalived. Users come in at the business address, at layer 7; services reach
- * the database at the database address, where one node at a time takes everything.
+ * The control plane of a cloud: controllers that each run MariaDB with Galera, RabbitMQ, Redis with
+ * Sentinel, memcached, Keystone, HAProxy and keepalived. Users connect to the `business` virtual
+ * IP, at layer 7. Services connect to the `database` virtual IP, which sends all traffic to one
+ * Galera node at a time.
  */
 export const controlPlane = recipe({
   word: 'control-plane',
@@ -49,7 +50,7 @@ function controllersTogether({
   assertControllers(controllers);
   if (instanceHa !== 'none' && services !== 'all') {
     throw new UsageError(
-      `controlPlane instanceHa: ${instanceHa} needs Nova, and there is Keystone alone`,
+      `controlPlane instanceHa: ${instanceHa} needs Nova, but only Keystone is enabled`,
       {
         hint: "Add services: 'all'.",
       },
@@ -86,8 +87,9 @@ function controllersTogether({
         endpoints: (machines) => machines.slice(0, 1).map(identityAt),
       }),
     ),
-    // Beside Keystone, whose nodes it checks, and which reaches the database through it. Not earlier: an
-    // HAProxy that sees nodes of the database come up one by one cuts sessions when the first one does.
+    // Starts together with Keystone: HAProxy checks Keystone's nodes, and Keystone reaches the
+    // database through HAProxy. It must start after Galera. If HAProxy sees the database nodes come
+    // up one by one, it cuts sessions when the first node comes up.
     after(
       ['galera'],
       edge({
@@ -119,7 +121,7 @@ function controllersTogether({
 /** Where users log in. */
 const identityAt = (machine: Host): string => `${virtualAddress(machine)}:${API_PORT}`;
 
-/** Every HAProxy listens there; the one that keepalived has given the address gets the connections. */
+/** Every HAProxy listens on this virtual IP. The one on the VRRP master gets the connections. */
 const databaseAddress = {
   name: 'database address',
   address: ([first]: readonly Host[]) => {
@@ -131,6 +133,6 @@ const databaseAddress = {
 function assertControllers(controllers: number): void {
   if (controllers === 3) return;
   throw new UsageError(`controlPlane controllers: expected 3, found ${controllers}`, {
-    hint: 'The images of RabbitMQ and the files of the edge are for three.',
+    hint: 'The RabbitMQ images and the load balancer configuration are built for three controllers.',
   });
 }

@@ -8,34 +8,34 @@ export const optionsSchema = z.strictObject({
     .literal(3)
     .exactOptional()
     .describe(
-      'Machines, each with every service of the control plane. The images hold clusters of three.',
+      'The number of controllers. Each runs every control plane service. The images support only three.',
     ),
   storage: z
     .enum(['ceph', 'none'])
     .exactOptional()
-    .describe('Three machines beside them that keep objects and blocks, and one of their clients.'),
+    .describe('ceph adds three machines for object and block storage, and one client machine.'),
   services: z
     .enum(['keystone', 'all'])
     .exactOptional()
     .describe(
-      'Of OpenStack: Keystone alone if it is not given, or with Placement, Nova, Glance, Neutron and Cinder, and two compute hosts.',
+      'The OpenStack services. keystone (the default) runs only Keystone. all adds Placement, Nova, Glance, Neutron, Cinder and two compute hosts.',
     ),
   instanceHa: z
     .enum(['none', 'evacuate', 'masakari'])
     .exactOptional()
     .describe(
-      'With all services: how the servers of a compute host that is silent for 5 s come to run elsewhere.',
+      'How the servers of a compute host are evacuated after it has been unresponsive for 5 s. Needs all services.',
     ),
   ...retriesOptions.shape,
   ...keyRotationOptions.shape,
   profile: z
     .string()
     .optional()
-    .describe('A folder of fixtures/profiles whose files come on top: kolla, hardened.'),
+    .describe('A folder in fixtures/profiles whose files override the defaults: kolla, hardened.'),
   overlays: z
     .record(z.string(), folders)
     .exactOptional()
-    .describe('Folders whose files come on top of those, by system.'),
+    .describe('Further folders by system, whose files override the profile and the defaults.'),
   database: z
     .enum(['virtual-address', 'each-node'])
     .exactOptional()
@@ -43,12 +43,12 @@ export const optionsSchema = z.strictObject({
   preempt: z
     .boolean()
     .exactOptional()
-    .describe('Whether the first controller takes the addresses back when it returns.'),
+    .describe('Whether the first controller takes the virtual IPs back when it returns.'),
 });
 
 /**
- * `preempt` is no by default: an address that goes back is a second outage, at the worst of times, as the
- * services of the first controller are just starting; and whoever on the machine that gives them up has a
- * connection to such an address waits on it for ever.
+ * `preempt` is off by default. Moving a virtual IP back causes a second outage, just when the
+ * services of the first controller are starting. Also, a process on the machine that releases the
+ * virtual IP hangs forever on its open connections to it.
  */
 export type ControlPlaneOptions = z.output<typeof optionsSchema>;

@@ -17,12 +17,12 @@ const overlaysOf = ({ topology }: Scenario, name: string) =>
     .find((service) => service.name === name)
     ?.config?.overlays?.map((folder) => folder.replace(/.*\/fixtures\//, ''));
 
-test('a profile lies on top of the files of each system that it has a folder for', () => {
+test('a profile overrides the files of each system that it has a folder for', () => {
   expect(overlaysOf(scenario, 'redis')).toEqual(['profiles/hardened/redis', '/mine']);
   expect(overlaysOf(scenario, 'haproxy')).toEqual(['control-plane']);
 });
 
-test('another one takes its place, and leaves everything else', () => {
+test('another profile replaces it, and changes nothing else', () => {
   const other = withProfile(scenario, 'kolla');
   expect(overlaysOf(other, 'redis')).toEqual(['/mine', 'profiles/kolla/redis']);
   expect(overlaysOf(other, 'mariadb')).toEqual(['profiles/kolla/galera']);
@@ -30,6 +30,6 @@ test('another one takes its place, and leaves everything else', () => {
   expect(other.topology.settings['profile']).toBe('kolla');
 });
 
-test('one that there is not is refused, with those that there are', () => {
+test('an unknown profile is rejected, and the error lists the available ones', () => {
   expect(() => profileLayers('colla', 'redis')).toThrow(/hardened or kolla, found 'colla'/);
 });

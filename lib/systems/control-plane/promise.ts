@@ -24,7 +24,7 @@ import { set } from '../../workloads/set.ts';
 import { tokens } from '../../workloads/tokens.ts';
 import { controlPlane } from './index.ts';
 
-/** What its suites show to hold, and no more. */
+/** The guarantees that its suites verify, and no others. */
 export const controlPlanePromise: Promised = {
   usual: () => ({ topology: controlPlane({}), workloads: cloud }),
   moves: [
@@ -39,13 +39,16 @@ export const controlPlanePromise: Promised = {
   expect: [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never],
   timing: { steadyMs: seconds(2), recoverWithinMs: seconds(120), observeEveryMs: 250 },
   without: [
-    'partitions of controllers: VRRP knows no majority, and each side has a holder',
-    'kills and pauses of keepalived: it leaves the address where it was',
-    'the cache: clients that have met no live host try none for a minute',
+    'partitions of controllers: VRRP has no quorum, so each side elects a VRRP master',
+    'kills and pauses of keepalived: the virtual IP stays configured on its machine',
+    'the cache: a client that found no live host does not retry for a minute',
   ],
 };
 
-/** Often enough in the database that something was acknowledged since the last flush of any node. */
+/**
+ * The database rate is high enough that some write was acknowledged since the last flush of any
+ * node.
+ */
 const cloud = [
   set({ name: 'database', ratePerSecond: 200 }),
   queue({ name: 'messages', ratePerSecond: 50, deadlineMs: seconds(2) }),

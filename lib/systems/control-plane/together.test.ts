@@ -11,7 +11,7 @@ const hosts = [1, 2, 3, 4].map((number) => ({
   address: `198.18.7.${10 + number}`,
 }));
 
-test('the services of each first machine are on the first machine, and so on', () => {
+test('the services of the nth machine of each topology run on the nth machine', () => {
   const { machines, systems } = together(named, galera(), redisSentinel());
   expect(machines.map(({ name, services }) => [name, ...services.map((one) => one.name)])).toEqual([
     ['controller-1', 'mariadb', 'redis', 'sentinel'],
@@ -21,19 +21,19 @@ test('the services of each first machine are on the first machine, and so on', (
   expect(systems.map(({ name }) => name)).toEqual(['galera', 'redis']);
 });
 
-test('a machine goes by its name in each of the topologies, too', () => {
+test('a machine can also be addressed by its name in each topology', () => {
   const [first] = together(named, rabbitmq(), edge()).machines;
   expect(first?.aliases).toEqual(['rabbitmq-1', 'edge-1']);
 });
 
-test('services beside one that looks for processes are in the same table', () => {
+test('services next to one that checks processes share its process table', () => {
   const seen = ({ machines }: ReturnType<typeof together>) =>
     new Set(machines.flatMap(({ services }) => services.map((one) => one.seesProcesses)));
   expect(seen(together(named, galera(), edge()))).toEqual(new Set([true]));
   expect(seen(together(named, galera(), rabbitmq()))).toEqual(new Set([undefined]));
 });
 
-test('a service knows of the machines of its own topology alone', () => {
+test('a service sees only the machines of its own topology', () => {
   const plane = together(named, galera(), redisSentinel());
   const topology = beside('all', plane, redisSentinelElsewhere());
   const self = hosts[0];
@@ -44,7 +44,7 @@ test('a service knows of the machines of its own topology alone', () => {
   );
 });
 
-/** Another system, on a machine of its own. */
+/** Another system, on a separate machine. */
 function redisSentinelElsewhere() {
   const { machines, systems, ...rest } = redisSentinel();
   return {
@@ -54,7 +54,7 @@ function redisSentinelElsewhere() {
   };
 }
 
-test('one after another unless they say what they are after', () => {
+test('systems start in sequence unless they declare their dependencies', () => {
   const { systems } = together(named, after([], galera()), after(['galera'], edge()));
   expect(systems.map((system) => system.after)).toEqual([[], ['galera']]);
 });
@@ -63,7 +63,7 @@ test.each([
   ['unequal numbers of machines', () => together(named, galera({ nodes: 5 }), redisSentinel())],
   ['the same system twice', () => together(named, galera(), galera())],
   ['two services at one port', () => together(named, redisSentinel(), renamed(redisSentinel()))],
-])('%s are refused', (_, build) => {
+])('%s are rejected', (_, build) => {
   expect(build).toThrow(/expected/);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { endpointAt } from './address.ts';
 
-test('an address has the usual port, or its own', () => {
+test('an address without a port gets the default port', () => {
   expect(endpointAt('198.18.7.11', 5_000)).toEqual({
     name: '198.18.7.11',
     address: '198.18.7.11',

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../core/http-connection.ts';
 
-/** A host, or `host:port`, as a place to connect to. */
+/** Parses `host` or `host:port` into an endpoint. */
 export function endpointAt(address: string, port: number, name = address): Endpoint {
   const [host = '', own] = address.split(':');
   return { name, address: host, port: own === undefined ? port : Number(own) };

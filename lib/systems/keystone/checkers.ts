@@ -73,6 +73,6 @@ export const uwsgiChecker: SyntaxChecker = {
   errors: (output) => errorsIn(output, /^(?!\[uWSGI\] getting)(.+)$/gm).slice(-1),
   isLimitOfImage: (error, files) =>
     /No such file|Permission denied|not permitted|no app loaded|No module named/.test(error) ||
-    // Each plugin brings options of its own, and the image has only that for Python.
+    // Each plugin adds its own options, and the image has only the Python plugin.
     wordsIn(files, /^[ \t]*plugins?[ \t]*=(.+)/gm).some((list) => list.trim() !== 'python3'),
 };

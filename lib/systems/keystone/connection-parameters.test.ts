@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { keepParameters } from './connection-parameters.ts';
 
-test('how long a query is waited for stays, where the database is goes', () => {
+test('the query timeout is kept, and the database address is dropped', () => {
   const text = `[database]
 connection = mysql+pymysql://k:geheim@db.example.org/keystone?charset=utf8&read_timeout=15&ssl_ca=/x.pem
 `;
@@ -18,7 +18,7 @@ test.each([
   expect(keepParameters(text)).toEqual({ text, changed: [], missing: [] });
 });
 
-test('what is said of parameters elsewhere stays beside them', () => {
+test('an existing connection_parameters setting is merged with them', () => {
   const text = '[database]\nconnection = mysql://u:p@db/x?a=1\nconnection_parameters = b=2\n';
   expect(keepParameters(text).text).toBe('[database]\nconnection_parameters = a=1&b=2\n\n');
 });

@@ -2,8 +2,9 @@ import type { ForAll } from '../../core/file-kind.ts';
 import { readOsloFiles } from './read-oslo.ts';
 
 /**
- * Where a site has its database is left to the harness. What follows the address, such as how long a query is waited for,
- * is the operator's: oslo.db takes it by itself, too.
+ * Moves the parameters of the database URL into `connection_parameters`, which oslo.db also
+ * accepts. The harness replaces the URL, but parameters such as the query timeout must stay as the
+ * operator set them.
  */
 export function keepParameters(text: string): ForAll {
   const { settings } = readOsloFiles(new Map([['keystone.conf', text]]));
@@ -13,7 +14,7 @@ export function keepParameters(text: string): ForAll {
   const changed = ofDatabase.flatMap(({ line, name, value }) => {
     const parameters = /^[^?]*$|@[^@?]*\?(.+)$/.exec(value)?.[1]?.split('&') ?? [];
     if (name !== 'connection' || parameters.length === 0) return [];
-    // Certificates lie on the machines that they were made for.
+    // The certificates exist only on the machines of the real deployment.
     const others = parameters.filter((one) => !one.startsWith('ssl'));
     const becomes = `connection_parameters = ${[...others, ...(said === undefined ? [] : [said])].join('&')}`;
     const before = ofDatabase.find((one) => one.name === 'connection_parameters');

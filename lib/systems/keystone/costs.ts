@@ -1,7 +1,10 @@
 import { type Costs, costOfLeader } from '../../core/loss.ts';
 import { predictKeystoneSilence } from './prediction.ts';
 
-/** It waits for what it stands on: the database, and the address at which it reaches that. */
+/**
+ * Keystone's downtime follows from its dependencies: the database, and the virtual IP that leads to
+ * it.
+ */
 export const keystoneCosts: Costs = {
   of: (loss, { layers, costOf }) => {
     if (loss.how !== 'silent' || loss.service !== undefined) return undefined;
@@ -10,6 +13,6 @@ export const keystoneCosts: Costs = {
     if (database === undefined || address === undefined) return undefined;
     const below = { databaseMs: database.maxMs, addressMs: address.maxMs };
     const prediction = predictKeystoneSilence(below, layers());
-    return costOfLeader('a machine with what it stands on', loss, prediction);
+    return costOfLeader('a machine with its dependencies', loss, prediction);
   },
 };

@@ -1,7 +1,7 @@
 import { addressOf, type Door } from '../../core/door.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 
-/** uWSGI listens where these say, and nowhere else. */
+/** The listeners of uWSGI. It listens only on these sockets. */
 export const uwsgiDoors = (settings: readonly FoundSetting[]): readonly Door[] => [
   {
     at: settings

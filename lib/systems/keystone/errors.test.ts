@@ -3,35 +3,38 @@ import { classifyAnswer, classifyError, notSent } from './errors.ts';
 
 const keystones = { 'x-openstack-request-id': 'req-1' };
 
-test.each([400, 401, 403])('%i of Keystone: nothing was written', (status) => {
+test.each([400, 401, 403])('%i from Keystone means that nothing was written', (status) => {
   expect(classifyAnswer({ status, headers: keystones })).toMatchObject({
     type: 'fail',
     error: { code: `HTTP_${status}` },
   });
 });
 
-test.each([500, 409, 404, 503])('%i of Keystone: it may have been', (status) => {
-  expect(classifyAnswer({ status, headers: keystones })).toEqual({
-    type: 'info',
-    error: { code: `HTTP_${status}`, message: 'said by Keystone' },
-  });
-});
+test.each([500, 409, 404, 503])(
+  '%i from Keystone means that the write may have happened',
+  (status) => {
+    expect(classifyAnswer({ status, headers: keystones })).toEqual({
+      type: 'info',
+      error: { code: `HTTP_${status}`, message: 'returned by Keystone' },
+    });
+  },
+);
 
-test('503 of a proxy: no Keystone has had the request', () => {
+test('503 from a proxy means that no Keystone received the request', () => {
   expect(classifyAnswer({ status: 503, headers: {} })).toMatchObject({
     type: 'fail',
     error: { code: 'HTTP_503', message: expect.stringMatching(/^HAProxy/) },
   });
 });
 
-test.each([401, 500, 502, 504])('%i of a proxy proves nothing', (status) => {
+test.each([401, 500, 502, 504])('%i from a proxy proves nothing', (status) => {
   expect(classifyAnswer({ status, headers: {} })).toEqual({
     type: 'info',
-    error: { code: `HTTP_${status}`, message: 'said by who is in front of it' },
+    error: { code: `HTTP_${status}`, message: 'returned by a proxy in front of Keystone' },
   });
 });
 
-test('an error tells whether there was a connection', () => {
+test('an error is classified by whether a connection was open', () => {
   const reset = Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
   expect(classifyError(reset)).toEqual({
     type: 'info',

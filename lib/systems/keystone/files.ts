@@ -30,7 +30,7 @@ const keystone: FileKind = {
       one.name === 'key_repository' ? inMemoryOnly('keystone', one) : [],
     ),
   ],
-  // oslo.config ends with ConfigFileParseError (cfg.py).
+  // oslo.config exits with ConfigFileParseError (cfg.py).
   endsAtBadLine: true,
   inFolder: /^keystone\.conf(\.d\/[^/]+\.conf)?$/,
   alone: /^keystone\.conf(\.d\/[^/]+\.conf)?$/,
@@ -41,7 +41,7 @@ const keystone: FileKind = {
   settingsAreLines: true,
   settingsAreAll: true,
   owned: (setting) =>
-    // Nobody listens for notifications, and no broker of a site is here.
+    // A run has no consumer for notifications, and cannot reach your deployment's broker.
     setting.section === 'oslo_messaging_notifications'
       ? { key: setting.name, value: setting.value }
       : ofSite(setting),

@@ -17,18 +17,18 @@ import { warmUp } from './warm.ts';
 import { watchKeystone } from './watch.ts';
 
 const FORM_WITHIN_MS = 90_000;
-/** Six processes load at once, on two processors. */
+/** Six processes load at once, on two CPUs. */
 const WARM_WITHIN_MS = 30_000;
 const STOP_WITHIN_MS = 30_000;
 
-/** uWSGI goes on without an application that it can not load. */
+/** uWSGI keeps running if it cannot load the application. */
 const WITHOUT = /no app loaded/;
 
-/** With `need-app`, it starts the process again and again instead. */
+/** With `need-app`, it restarts the worker in a loop instead. */
 const DEATH = /worker \d+ \(pid: \d+\) died/;
 const DEATHS = 2;
 
-/** Starts what is not running, all at once; the first one fills an empty database by itself. */
+/** Starts all stopped nodes at once. The first node seeds the database if it is empty. */
 export async function formKeystone(
   machines: readonly Machine[],
   options: FormOptions,
@@ -38,12 +38,12 @@ export async function formKeystone(
   await allEnded(services.map(startUnlessRunning));
   options.progress(`waiting for ${machines.length} Keystones, and their database`);
   await untilRedundant(
-    `${machines.length} Keystones answer and reach their database`,
+    `${machines.length} Keystones respond and reach their database`,
     machines,
     { watch: watchKeystone, redundancy: inDetail },
     { ...options, services, assertAlive: assertLoads, withinMs: FORM_WITHIN_MS },
   );
-  // No load follows the restart at the end of a run.
+  // Skips the warm-up for the restart at the end of a run, because no load follows.
   if (before.every(({ exitCode }) => exitCode !== undefined)) return;
   options.progress(`warming ${machines.length} Keystones up`);
   await allEnded(machines.map(warm));
@@ -54,7 +54,7 @@ async function warm(machine: Machine): Promise<void> {
     const within = `${WARM_WITHIN_MS / 1_000} s`;
     throw new HarnessError(
       'TIMEOUT',
-      `${machine.name}: expected Keystone to answer what clients ask within ${within}: ${messageOf(cause)}`,
+      `${machine.name}: expected Keystone to serve client requests within ${within}: ${messageOf(cause)}`,
       {
         hint: `See ${logName({ machine: machine.name, name: KEYSTONE })} in the folder of this run.`,
         cause,
@@ -63,7 +63,7 @@ async function warm(machine: Machine): Promise<void> {
   });
 }
 
-/** Rejects where it has ended, or where its processes can't load the application. */
+/** Throws if the service has exited, or if its workers cannot load the application. */
 async function assertLoads(service: Service): Promise<void> {
   await assertRunning(service);
   const lines = await service.lastLines();

@@ -21,7 +21,10 @@ interface Held {
   readonly validForMs: number;
 }
 
-/** The vocabulary `held-tokens`. Requests go to the endpoints in turn, so that a token meets other nodes than its own. */
+/**
+ * The data model `held-tokens`. Requests rotate over the endpoints, so a token is validated by
+ * nodes that did not issue it.
+ */
 export const keystoneHeldTokens = (
   endpoints: (machines: readonly Host[]) => readonly string[],
 ): Vocabulary => ({
@@ -38,7 +41,10 @@ function holder(addresses: readonly string[], { clock, timeoutMs, settings }: La
     const endpoint = endpointAt(addresses[turn % addresses.length] ?? '', API_PORT);
     return askHttp({ ...endpoint, ...request }, { agent, withinMs: timeoutMs });
   };
-  /** Once for each of three nodes behind an address, until one refuses it. */
+  /**
+   * Validates a token once for each of three nodes behind an address, and stops at the first
+   * rejection.
+   */
   const show = async (
     { token, since, validForMs }: Held,
     times = Math.max(3, addresses.length),

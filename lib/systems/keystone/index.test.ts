@@ -7,7 +7,7 @@ const hosts = [1, 2].map((number) => ({
   address: `198.18.7.${10 + number}`,
 }));
 
-/** What the services of both machines are told. */
+/** The environment of the services on both machines. */
 const environments = (options: KeystoneOptions) =>
   keystone({ nodes: 2, ...options }).machines.map(({ services: [plan] }, index) => {
     const self = hosts[index];
@@ -15,7 +15,7 @@ const environments = (options: KeystoneOptions) =>
     return plan.environment(self, hosts);
   });
 
-test('its database is beside it, there is no cache, and the first node fills the database', () => {
+test('by default the database is local, there is no cache, and the first node seeds the database', () => {
   expect(environments({})).toEqual([
     {
       KEYSTONE_ADDRESS: '198.18.7.11',
@@ -32,7 +32,7 @@ test('its database is beside it, there is no cache, and the first node fills the
   ]);
 });
 
-test('database and memcacheds are where they are said to be', () => {
+test('the addresses of the database and memcached can be configured', () => {
   const [, second] = environments({
     database: () => '198.18.7.201:3307',
     memcached: (_, all) => all.map(({ address }) => `${address}:11211`),
@@ -44,7 +44,7 @@ test('database and memcacheds are where they are said to be', () => {
   expect(second).not.toHaveProperty('OS_CACHE__ENABLED');
 });
 
-test('the operator’s own files come on top', () => {
+test('the operator’s files override the defaults', () => {
   const [first] = keystone({ overlays: ['/mine'] }).machines;
   expect(first?.services[0]?.config).toEqual({
     folder: fixtureFolder('keystone'),
@@ -57,6 +57,6 @@ test.each([
   [{ nodes: 0 }, 'keystone nodes: expected 1 to 7, found 0'],
   [{ config: '/nowhere' }, 'keystone config: expected a folder of files'],
   [{ config: fixtureFolder('galera') }, 'missing: keystone.conf, uwsgi.ini'],
-])('%o is refused', (options, why) => {
+])('%o is rejected', (options, why) => {
   expect(() => keystone(options)).toThrow(why);
 });

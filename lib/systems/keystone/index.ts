@@ -17,29 +17,32 @@ import { keystoneTokens } from './tokens.ts';
 import { watchKeystone } from './watch.ts';
 
 const optionsSchema = z.strictObject({
-  nodes: z.int().exactOptional().describe('How many machines run one.'),
+  nodes: z.int().exactOptional().describe('The number of machines that run Keystone.'),
   config: folder.optional().describe('Folder with keystone.conf and uwsgi.ini.'),
-  overlays: folders.exactOptional().describe('Folders whose files come on top of those.'),
+  overlays: folders.exactOptional().describe('Folders whose files override those in config.'),
   ...keyRotationOptions.shape,
 });
 
-/** What no file can say. */
+/** Options that a scenario file cannot express. */
 interface Further {
-  /** Where a machine's Keystone finds its database, as `host` or `host:port`; by default beside it. */
+  /**
+   * The database address for a machine's Keystone, as `host` or `host:port`. Default: the same
+   * machine.
+   */
   readonly database: (self: Host, all: readonly Host[]) => string;
-  /** Which memcacheds it caches in, as `host:port`; none by default: no cache. */
+  /** The memcached servers, as `host:port`. Default: none, which disables the cache. */
   readonly memcached: (self: Host, all: readonly Host[]) => readonly string[];
-  /** Where clients go, as `host` or `host:port`, one after another; by default to every machine. */
+  /** The endpoints that clients try in order, as `host` or `host:port`. Default: every machine. */
   readonly endpoints: (machines: readonly Host[]) => readonly string[];
-  /** The copy of the database that is read in the end for a machine; by default the one on it. */
+  /** The database replica for a machine's final read. Default: the one on that machine. */
   readonly copy: (self: Host) => string;
 }
 
 export type KeystoneOptions = z.output<typeof optionsSchema> & Partial<Further>;
 
 /**
- * OpenStack's identity service: any number of equal nodes that keep everything in one database,
- * which is another system's: put on the same machines, or elsewhere.
+ * OpenStack's identity service: any number of identical nodes that keep all state in one database.
+ * The database is a separate system, on the same machines or on others.
  */
 export const keystone = recipe({ word: 'keystone', options: optionsSchema, make: keystones });
 
@@ -82,12 +85,12 @@ function keystones({
   };
 }
 
-/** As a person in the project's folder would write it. */
+/** The path relative to the project folder. */
 const fromHere = (path: string): string => relative(packageFolder, path);
 
 function assertNodes(nodes: number): void {
   if (Number.isInteger(nodes) && nodes >= 1 && nodes <= 7) return;
   throw new UsageError(`keystone nodes: expected 1 to 7, found ${nodes}`, {
-    hint: 'They know nothing of each other: two are as good as three, as long as one can be lost.',
+    hint: 'Keystone nodes are independent, so two are enough to survive the loss of one.',
   });
 }

@@ -3,25 +3,29 @@ import { duration } from '../../core/duration-schema.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { Host } from '../../core/machine.ts';
 
-/** Options of every topology that has Keystones. */
+/** Options for every topology that includes Keystone. */
 export const keyRotationOptions = z.strictObject({
   rotateKeysEvery: duration
     .exactOptional()
     .describe(
-      'How often Keystone’s Fernet keys are rotated; never within a run if it is not given.',
+      'How often Keystone’s Fernet keys are rotated. By default they are not rotated during a run.',
     ),
   keys: z
     .enum(['shared', 'per-node'])
     .exactOptional()
-    .describe('per-node: each Keystone has made Fernet keys of its own, and nobody copies them.'),
+    .describe(
+      'With per-node, each Keystone generates its own Fernet keys, and they are not distributed.',
+    ),
 });
 
 export type KeyRotation = z.output<typeof keyRotationOptions>;
 
-/** Since 1970 there has been one such time, and the next ends in 2070. */
+/** A 50-year period: the first one since 1970 has ended, and the next ends in 2070. */
 const NEVER_MS = 50 * 365 * 86_400_000;
 
-/** What images/keystone/rotate-keys is told on a machine; nothing where the keys of the image stay. */
+/**
+ * The environment for images/keystone/rotate-keys on a machine. Empty if the image's keys are kept.
+ */
 export function keyEnvironment({
   rotateKeysEvery = NEVER_MS,
   keys = 'shared',

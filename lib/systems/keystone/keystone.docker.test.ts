@@ -28,7 +28,7 @@ const forming = { clock: monotonicClock, progress: silent };
 const kept = new AsyncDisposableStack();
 const databases = galera();
 const caches = memcached();
-/** With caches, as in a control plane: without them, each answer takes ten times the processor time. */
+/** With caches, as in a control plane. Without them each response takes ten times the CPU time. */
 const services = keystone({
   memcached: (_, all) => all.map(({ address }) => `${address}:${MEMCACHED_PORT}`),
 });
@@ -41,7 +41,7 @@ beforeAll(async () => {
 });
 afterAll(() => kept.disposeAsync());
 
-/** The services of both on the same machines. */
+/** Puts the services of both topologies on the same machines. */
 const machineByMachine = (below: Topology, above: Topology): Topology => ({
   ...below,
   machines: below.machines.map((machine, index) => ({
@@ -100,7 +100,7 @@ const held = async (machine: Machine): Promise<readonly unknown[]> => {
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, id) => id);
 
-/** Looks until what a machine says of itself is as expected. */
+/** Polls until a machine reports the expected state. */
 async function untilSeen(
   what: string,
   watcher: Watcher,
@@ -113,7 +113,7 @@ async function untilSeen(
   await eventually(what, look, { clock: monotonicClock, withinMs: WITHIN_MS, everyMs: 100 });
 }
 
-/** Asks one Keystone, without a client's manners. */
+/** Sends one raw request to one Keystone, without retries or failover. */
 const ask = ({ address }: Machine, request: HttpRequest) =>
   askHttp(
     { address, port: API_PORT, ...request },
@@ -138,7 +138,7 @@ async function run(machine: Machine, of: string, command: readonly string[]): Pr
   return output;
 }
 
-/** Its columns and indexes, and how many rows its tables have. */
+/** The columns, indexes and row counts of a schema. */
 async function contents(machine: Machine, schema: string): Promise<readonly string[]> {
   const ask = (sql: string) => run(machine, 'galera', inSql(sql));
   const from = (what: string) => `FROM information_schema.${what} WHERE table_schema = '${schema}'`;
@@ -148,24 +148,24 @@ async function contents(machine: Machine, schema: string): Promise<readonly stri
   const counts = tables
     .trim()
     .split('\n')
-    // Keystones that are warm have made some already.
+    // The warm-up has already created some projects.
     .filter((table) => table !== 'project')
     .map((table) => `SELECT '${table}', COUNT(*) FROM \`${schema}\`.\`${table}\``);
   return [await ask(columns), await ask(indexes), await ask(counts.join(' UNION ALL '))];
 }
 
-test('the database that is loaded from seed.sql is what `keystone-manage db_sync` and `bootstrap` make', async () => {
+test('the database loaded from seed.sql equals the result of `keystone-manage db_sync` and `bootstrap`', async () => {
   const machine = numbered(1);
   const prepare = "CREATE DATABASE made; GRANT ALL PRIVILEGES ON made.* TO 'keystone'@'%'";
   await run(machine, 'galera', inSql(prepare));
-  // What it makes there must not get into the caches of those that serve.
+  // Its data must not get into the caches of the running nodes.
   const make =
     'OS_CACHE__ENABLED=false OS_DATABASE__CONNECTION=$(dirname "$OS_DATABASE__CONNECTION")/made make-seed';
   expect(await run(machine, KEYSTONE, ['bash', '-c', make])).toContain('CREATE TABLE `local_user`');
   expect(await contents(machine, 'keystone')).toEqual(await contents(machine, 'made'));
 });
 
-test('what one Keystone acknowledges, all list, also while one is dead and after it is back', async () => {
+test('every Keystone lists what one has acknowledged, also while one is down and after it returns', async () => {
   const clients = [0, 1, 2].map((lane) => kept.use(open('set', lane)));
   const add = async (id: number) => clients[id % 3]?.invoke({ f: 'add', value: id });
   const outcomes = await allEnded(upTo(OPERATIONS).map(add));
@@ -179,7 +179,8 @@ test('what one Keystone acknowledges, all list, also while one is dead and after
   await untilSeen('it is gone', watcher, ({ reachable }) => !reachable);
   expect(await held(numbered(2))).toEqual(upTo(OPERATIONS));
   await expect(held(numbered(1))).rejects.toThrow(/ECONNREFUSED/);
-  // The client that preferred it goes to the next one; what it could not send, it says so.
+  // The client of that node fails over to the next. A request that it could not send is reported as
+  // not sent.
   const after = await clients[0]?.invoke({ f: 'add', value: OPERATIONS });
   if (after?.type === 'ok') expect(after.machine).not.toBe('galera-1');
   else expect(after).toMatchObject({ type: 'fail', error: { code: 'NOT_SENT' } });
@@ -217,7 +218,7 @@ test('tokens are valid at every Keystone, and passwords are accepted', async () 
   }
 });
 
-test('a token that is refused: nothing was done, and the client gets itself another', async () => {
+test('a request with a rejected token has no effect, and the client gets a new token', async () => {
   const token = await tokenOf(numbered(1));
   const before = await held(numbered(1));
   const answer = await ask(numbered(2), create('gAAAAAnonsense', { name: 'project-90000' }));
@@ -227,7 +228,7 @@ test('a token that is refused: nothing was done, and the client gets itself anot
 
   await using client = open('set', 2);
   expect(await client.invoke({ f: 'add', value: 80_000 })).toMatchObject({ type: 'ok' });
-  // Who changes a password takes all tokens away that it gave.
+  // A password change revokes all tokens issued with that password.
   await changePassword(token, { from: 'blackstart', to: 'another' });
   await changePassword(await tokenThatIsValid('another'), { from: 'another', to: 'blackstart' });
   expect(await ask(numbered(1), create(token, { name: 'project-90001' }))).toMatchObject({
@@ -259,7 +260,7 @@ async function changePassword(token: string, { from, to }: Change): Promise<void
   expect(status, body).toBe(204);
 }
 
-/** Those of the second in which all before were taken away are not. */
+/** Tokens issued in the same second as a revocation are also invalid. */
 const tokenThatIsValid = (password: string): Promise<string> =>
   eventually(
     'a new token is valid',
@@ -284,7 +285,7 @@ async function tokenFor(password: string): Promise<string> {
   return String(headers['x-subject-token']);
 }
 
-test('what is not understood or not allowed is not done', async () => {
+test('a malformed or forbidden request has no effect', async () => {
   const before = await held(numbered(1));
   const misunderstood = await ask(numbered(1), create(await tokenOf(numbered(1)), { name: 7 }));
   expect(classifyAnswer(misunderstood)).toMatchObject({
@@ -304,7 +305,7 @@ test('what is not understood or not allowed is not done', async () => {
   expect(await held(numbered(1))).toEqual(before);
 });
 
-test('a name that is taken proves nothing of the request that took it', async () => {
+test('a duplicate name leaves the outcome of the request unknown', async () => {
   await using client = open('set', 0);
   expect(await client.invoke({ f: 'add', value: 0 })).toMatchObject({
     type: 'info',
@@ -312,7 +313,7 @@ test('a name that is taken proves nothing of the request that took it', async ()
   });
 });
 
-test('a project that one copy of the database lacks is missed there, and there alone', async () => {
+test('a project missing from one database replica is reported missing only there', async () => {
   const before = await held(numbered(3));
   const statement = "SET wsrep_on = OFF; DELETE FROM keystone.project WHERE name = 'project-1'";
   const { exitCode, output } = await serviceOf(numbered(3), 'galera').exec([
@@ -325,7 +326,7 @@ test('a project that one copy of the database lacks is missed there, and there a
   expect(await held(numbered(1))).toEqual(before);
 });
 
-test('a database that hangs or is gone is told from a Keystone that is gone', async () => {
+test('a hung or dead database is distinguished from a dead Keystone', async () => {
   const database = serviceOf(numbered(3), 'galera');
   await using watcher = system.watch(numbered(3), machines);
   const isBack = ({ state }: Observation) => state['database'] === 'reached';
@@ -343,7 +344,7 @@ test('a database that hangs or is gone is told from a Keystone that is gone', as
   );
   const answer = await ask(numbered(3), create(token, { name: 'project-90003' }));
   expect(classifyAnswer(answer)).toMatchObject({ type: 'info', error: { code: 'HTTP_500' } });
-  // It gives out no tokens, so that a client goes elsewhere.
+  // It issues no tokens, so a client fails over to another node.
   await using client = open('set', 2);
   const outcome = await client.invoke({ f: 'add', value: 70_000 });
   expect(outcome).toMatchObject({ type: 'ok', machine: 'galera-1' });
@@ -351,7 +352,7 @@ test('a database that hangs or is gone is told from a Keystone that is gone', as
   await untilSeen('it reaches its database again', watcher, isBack);
 });
 
-/** Throws Keystone's connections out as soon as half of its tables are there. */
+/** Kills Keystone's connections as soon as half of its tables exist. */
 const throwOut = `
   count="select count(*) from information_schema.tables where table_schema = 'keystone'"
   half=$(($(mariadb -Ne "$count") / 2))
@@ -360,7 +361,7 @@ const throwOut = `
   until [ "$(mariadb -Ne "$count")" -ge "$half" ]; do :; done
   mariadb -e 'KILL USER keystone'`;
 
-test('a database that is lost while it is being filled is filled anew, and completely', async () => {
+test('seeding starts again and completes if the database connection is lost half-way', async () => {
   const database = serviceOf(numbered(1), 'galera');
   const rows = 'SELECT COUNT(*) FROM keystone.implied_role, keystone.local_user';
   const before = await database.exec(inSql(rows));
@@ -378,7 +379,7 @@ test('a database that is lost while it is being filled is filled anew, and compl
 test.each([
   ['uwsgi.ini', 'processes =', 'proceses =', /unknown config directive: proceses/],
   ['keystone.conf', '[database]', '[database', /keystone\.conf:\d+/],
-])('a typo in %s ends the forming in the product’s words', async (...mistake) => {
+])('a typo in %s fails the start with the product’s own error', async (...mistake) => {
   const [file, right, wrong, complaint] = mistake;
   await using stack = new AsyncDisposableStack();
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-keystone-'));

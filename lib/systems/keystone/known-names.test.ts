@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 import { keystoneNames } from './known-names.ts';
 import { readOsloFiles } from './read-oslo.ts';
 
-/** What is told of a line: nothing of one that Keystone looks for. */
+/** The findings for a line. A valid option has none. */
 const unknown = (section: string, line: string) =>
   readOsloFiles(new Map([['keystone.conf', `[${section}]\n${line}`]]))
     .settings.filter((one) => !keystoneNames.has(one, new Set()))
     .map(({ written }) => written);
 
-test('a misspelt option is none', () => {
+test('a misspelt option is unknown', () => {
   expect(unknown('cache', 'memcache_dead_retry = 5')).toEqual([]);
   expect(unknown('cache', 'memcache_dead_retri = 5')).toEqual(['memcache_dead_retri']);
 });
 
-test('an option in another section is none, and is told with its own', () => {
+test('an option in the wrong section is unknown, and is reported with its correct section', () => {
   expect(unknown('DEFAULT', 'retry_interval = 600')).toEqual([
     'retry_interval outside of [database]',
   ]);
@@ -22,7 +22,7 @@ test('an option in another section is none, and is told with its own', () => {
   ]);
 });
 
-test('old names, those of libraries, and those of plugins are options', () => {
+test('deprecated names, library options and plugin options are known', () => {
   const lines = [
     ['DEFAULT', 'sql_retry_interval = 5'],
     ['oslo_messaging_rabbit', 'heartbeat-rate = 3'],
@@ -34,7 +34,7 @@ test('old names, those of libraries, and those of plugins are options', () => {
   expect(lines.flatMap(([section, line]) => unknown(section, line))).toEqual([]);
 });
 
-test('of a line without its sign the first word alone is told', () => {
+test('for a line without =, only the first word is reported', () => {
   expect(unknown('database', 'connection mysql+pymysql://k:geheim@db/keystone')).toEqual([
     'connection without =',
   ]);

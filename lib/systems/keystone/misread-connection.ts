@@ -1,7 +1,9 @@
 import type { Caveat } from '../../core/caveat.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 
-/** SQLAlchemy 1.4 ends a password at the first @ (engine/url.py), and takes the rest for the host. */
+/**
+ * SQLAlchemy 1.4 ends a password at the first @ (engine/url.py), and reads the rest as the host.
+ */
 export const misreadConnection = (settings: readonly FoundSetting[]): readonly Caveat[] =>
   settings
     .filter(({ section, name }) => section === 'database' && name === 'connection')
@@ -10,6 +12,6 @@ export const misreadConnection = (settings: readonly FoundSetting[]): readonly C
     .map((setting) => ({
       setting,
       words:
-        'keystone reaches no database: an @ within the login of connection must be written %40',
+        'keystone cannot reach its database: an @ in the credentials of connection must be written as %40',
       stops: true,
     }));

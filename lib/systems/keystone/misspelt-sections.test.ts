@@ -8,10 +8,10 @@ const said = (section: string) => {
   return misspeltSections(settings).map(({ words }) => words);
 };
 
-test('a section that is nearly called like one of Keystone’s is told once', () => {
+test('a section with a name close to one of Keystone’s is reported once', () => {
   expect(said('databse')).toEqual([expect.stringMatching(/did you mean \[database\]\?$/)]);
 });
 
-test.each(['database', 'DEFAULT', 'my_plugin'])('nothing is said of [%s]', (section) => {
+test.each(['database', 'DEFAULT', 'my_plugin'])('[%s] is not reported', (section) => {
   expect(said(section)).toEqual([]);
 });

@@ -3,10 +3,13 @@ import type { FoundSetting } from '../../core/found-setting.ts';
 import { nearest } from '../../core/nearest.ts';
 import { SECTIONS } from './known-names.ts';
 
-/** Sections that are nearly called like one of Keystone's: others may be those of a plugin. */
+/**
+ * Warns about sections with a name close to one of Keystone's. Other unknown sections may belong to
+ * a plugin.
+ */
 export const misspeltSections = (settings: readonly FoundSetting[]): readonly Caveat[] =>
   [...Map.groupBy(settings, ({ section }) => section)].flatMap(([section, [setting]]) => {
     const meant = SECTIONS.includes(section) ? undefined : nearest(section, SECTIONS);
     if (setting === undefined || meant === undefined) return [];
-    return [{ setting, words: `keystone reads nothing in [${section}]; did you mean [${meant}]?` }];
+    return [{ setting, words: `keystone ignores [${section}]; did you mean [${meant}]?` }];
   });

@@ -4,7 +4,7 @@ export const KEYSTONE = 'keystone';
 /** Where Keystone's clients connect. */
 export const API_PORT = 5_000;
 
-/** Whom the seed of images/keystone knows: may do everything. */
+/** The administrator that images/keystone seeds. */
 export const administrator = {
   name: 'admin',
   password: 'blackstart',
@@ -13,8 +13,9 @@ export const administrator = {
 } as const;
 
 /**
- * Whom watches and clients log in as to get their token: the administrator's equal, with a password that is checked in a
- * millisecond. A dozen logins of the administrator at the start of a load hold up all processes of Keystone for seconds.
+ * The user for status checks and clients: an administrator whose password is checked in a
+ * millisecond. A dozen logins as `admin` at the start of a load would block all Keystone workers
+ * for seconds.
  */
 export const HARNESS_USER = 'blackstart';
 
@@ -25,5 +26,5 @@ export const databaseAccount = {
   database: 'keystone',
 } as const;
 
-/** Where a database is, unless its address says otherwise. */
+/** The default database port. */
 export const SQL_PORT = 3_306;

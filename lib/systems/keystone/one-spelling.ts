@@ -1,6 +1,6 @@
 const names = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
-/** BoolOpt of Keystone 22 and the oslo libraries that it reads its files with. */
+/** The BoolOpt options of Keystone 22 and its oslo libraries. */
 const BOOLEANS = names(`
   allow_credentials allow_insecure_admin_trust_cross_project_credentials_access
   allow_insecure_application_credential_trust_escalation allow_redelegation
@@ -20,13 +20,16 @@ const BOOLEANS = names(`
   user_enabled_emulation_use_group_config user_enabled_invert watch_log_file
 `);
 
-/** FloatOpt of the same. */
+/** Their FloatOpt options. */
 const FLOATS = names(`
   dead_timeout hashclient_retry_delay kombu_reconnect_delay memcache_socket_timeout
   pool_retry_delay retry_delay
 `);
 
-/** A value as oslo_config/types.py takes it: `True`, `on`, `yes` and `1` are true where a boolean is expected. */
+/**
+ * Normalises a value as oslo_config/types.py does: for a boolean, `True`, `on`, `yes` and `1` are
+ * all true.
+ */
 export function inOneSpelling(name: string, value: string): string {
   if (BOOLEANS.has(name)) {
     if (/^(true|1|on|yes)$/i.test(value)) return 'true';

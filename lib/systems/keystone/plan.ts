@@ -8,20 +8,23 @@ import { API_PORT, databaseAccount, KEYSTONE } from './names.ts';
 export interface KeystonePlanOptions {
   /** Folder with the operator's keystone.conf and uwsgi.ini. */
   readonly config: string;
-  /** Folders whose files come on top. */
+  /** Folders whose files override those in `config`. */
   readonly overlays: readonly string[];
   /** Where its database is, as `host` or `host:port`. */
   readonly database: (self: Host, all: readonly Host[]) => string;
-  /** Its memcacheds, as `host:port`; none turns the cache off. */
+  /** Its memcached servers, as `host:port`. An empty list disables the cache. */
   readonly memcached: (self: Host, all: readonly Host[]) => readonly string[];
-  /** Which node this is, counted from 1: the first fills an empty database. */
+  /** The node number, from 1. The first node seeds an empty database. */
   readonly number: number;
   readonly rotation: KeyRotation;
 }
 
 const FILES = ['keystone.conf', 'uwsgi.ini'];
 
-/** Keystone as a service; what its files can not know it takes from oslo.config's environment. */
+/**
+ * The service plan for Keystone. Run-specific settings are passed as oslo.config environment
+ * variables.
+ */
 export function keystonePlan({
   config,
   overlays,
@@ -71,9 +74,12 @@ function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch (cause) {
-    throw new UsageError(`keystone config: expected a folder of files, ${folder} is none`, {
-      hint: 'fixtures/keystone is an example.',
-      cause,
-    });
+    throw new UsageError(
+      `keystone config: expected a folder of files, but ${folder} is not a folder`,
+      {
+        hint: 'fixtures/keystone is an example.',
+        cause,
+      },
+    );
   }
 }

@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const below = { databaseMs: 13_000, addressMs: 4_000 };
 const hardened = [fixtureFolder('keystone'), ...profileLayers('hardened', 'keystone')];
 
-/** The fixtures with a file of their own in keystone.conf.d. */
+/** The fixtures, with an extra file in keystone.conf.d. */
 function withLines(name: string, ...lines: readonly string[]): readonly string[] {
   const layer = join(folder, name);
   mkdirSync(join(layer, 'keystone.conf.d'), { recursive: true });
@@ -20,23 +20,23 @@ function withLines(name: string, ...lines: readonly string[]): readonly string[]
   return [...hardened, layer];
 }
 
-test('nothing ends the wait for an answer that can not come', () => {
+test('without read_timeout, the wait for a lost response never ends', () => {
   expect(predictKeystoneSilence(below).maxMs).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('a query that was sent as the address moved is waited for after the database is back', () => {
+test('a query sent during the failover is still waited for after the database is back', () => {
   const { maxMs, parts } = predictKeystoneSilence(below, hardened);
   expect(parts.map(({ knob, maxMs: ms }) => [knob, ms])).toEqual([
-    ['database and addresses', 13_000],
+    ['database and virtual IPs', 13_000],
     ['read_timeout', 1_000],
     ['memcache_socket_timeout', 1_000],
     ['rise', 3_000],
-    ['patience of a client', 5_000],
+    ['client timeout', 5_000],
   ]);
   expect(maxMs).toBe(23_000);
 });
 
-test('the later of database and addresses counts, and what waits no longer than that costs nothing', () => {
+test('the slower of database and virtual IPs counts, and a shorter timeout adds nothing', () => {
   const slow = { ...below, databaseMs: 60_000 };
   expect(predictKeystoneSilence(slow, hardened).maxMs).toBe(69_000);
   const edge = { ...below, addressMs: 20_000 };
@@ -57,13 +57,13 @@ test('the last file wins', () => {
 test.each([
   ['[database]', 'connection_parameters = read_timeout=soon'],
   ['[cache]', 'memcache_socket_timeout = 1s'],
-])('with a time that is none nobody is answered: %s %s', (...lines) => {
+])('with an invalid timeout, no request is served: %s %s', (...lines) => {
   expect(predictKeystoneSilence(below, withLines('typo', ...lines))).toMatchObject({
     ...{ maxMs: Number.POSITIVE_INFINITY, ends: 'by hand' },
   });
 });
 
-test('what it stands on may have no end, and that is no number', () => {
+test('if a dependency never recovers, the prediction is infinite', () => {
   const below = { databaseMs: 5_000, addressMs: Number.POSITIVE_INFINITY };
   expect(predictKeystoneSilence(below).maxMs).toBe(Number.POSITIVE_INFINITY);
 });

@@ -3,7 +3,7 @@ import { numberedFrom, type ProjectList, projectsIn } from './project-list.ts';
 
 const NAMES = ['admin', ...Array.from({ length: 300 }, (_, number) => `project-${number}`)];
 
-/** As Keystone answers with this `list_limit`. */
+/** Responds like a Keystone with this `list_limit`. */
 const limitedTo =
   (limit: number) =>
   async (filter: string): Promise<ProjectList> => {
@@ -16,7 +16,7 @@ const limitedTo =
   };
 
 test.each([1, 7, 100, 300])(
-  'every project is found where Keystone lists %i at most',
+  'every project is found if Keystone lists at most %i',
   async (limit) => {
     const found = await numberedFrom('project-', limitedTo(limit));
     expect(found.toSorted()).toEqual(NAMES.slice(1).toSorted());

@@ -8,22 +8,25 @@ const schema = z.object({
 /** Names of projects as Keystone lists them. */
 export interface ProjectList {
   readonly names: readonly string[];
-  /** Not where `list_limit` has ended it: Keystone has no further pages. */
+  /** False if `list_limit` truncated the list. Keystone has no pagination. */
   readonly isWhole: boolean;
 }
 
-/** The answer to GET /v3/projects. */
+/** Parses the response to GET /v3/projects. */
 export function projectsIn(body: string): ProjectList {
   const { projects, truncated = false } = schema.parse(JSON.parse(body));
   return { names: projects.map(({ name }) => name), isWhole: !truncated };
 }
 
-/** Asks for the projects that a filter of the identity API lets through. */
+/** Requests the projects that match a filter of the identity API. */
 type AskForProjects = (filter: string) => Promise<ProjectList>;
 
 const DIGITS = '0123456789';
 
-/** The names that are this beginning and a number, or itself: digit by digit where a list is not whole. */
+/**
+ * Lists the names that consist of this prefix and optional digits. A truncated list is split by the
+ * next digit.
+ */
 export async function numberedFrom(
   beginning: string,
   ask: AskForProjects,

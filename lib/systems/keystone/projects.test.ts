@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { monotonicClock } from '../../core/clock.ts';
 import { keystoneProjects } from './projects.ts';
 
-/** Gives out a token, and a list of one project that it ends there or not. */
+/** Issues a token, and returns a list of one project that may be truncated. */
 async function keystoneThat(truncated: boolean) {
   const body = JSON.stringify({
     projects: [{ name: 'project-7' }],
@@ -21,7 +21,7 @@ async function keystoneThat(truncated: boolean) {
 test.each([
   [false, { type: 'ok', value: [7] }],
   [true, { type: 'info', error: { message: expect.stringContaining('list_limit') } }],
-])('a read is an answer where its list is whole (truncated: %s)', async (truncated, outcome) => {
+])('a read succeeds only if its list is complete (truncated: %s)', async (truncated, outcome) => {
   const { server, endpoint } = await keystoneThat(truncated);
   const { open } = keystoneProjects({ endpoints: () => [endpoint], copy: () => '' });
   const options = { clock: monotonicClock, lane: 0, timeoutMs: 5_000, settings: {} };

@@ -9,7 +9,7 @@ import { numberedFrom, projectsIn } from './project-list.ts';
 import { openClient, type Words } from './session.ts';
 import { issueToken } from './token.ts';
 
-/** A list is as long as there are projects. */
+/** Long, because the list grows with the number of projects. */
 const READ_WITHIN_MS = 30_000;
 
 /** Waits until everything that the cluster has committed so far is applied on this node, too. */
@@ -24,7 +24,10 @@ export interface ProjectsOptions {
   readonly copy: (self: Host) => string;
 }
 
-/** A set as projects of one domain: adding 7 creates `project-7`, 201 acknowledges it. */
+/**
+ * A set stored as the projects of one domain. Adding 7 creates `project-7`, and status 201
+ * acknowledges it.
+ */
 export const keystoneProjects = ({ endpoints, copy }: ProjectsOptions): Vocabulary => ({
   notApplicable: { duplicates: 'the name of a project is unique in its domain' },
   prepare: async () => undefined,
@@ -50,19 +53,19 @@ const words: Words = {
     f === 'read' && answered?.status === 200 ? [...listed(answered.body)] : undefined,
 };
 
-/** Refuses a list that is not whole: nothing can be said of what it lacks. */
+/** Throws for a truncated list, which cannot show whether an element is missing. */
 function listed(body: string): readonly number[] {
   const { names, isWhole } = projectsIn(body);
   if (isWhole) return numbersIn(names);
-  throw new Error('Keystone ended its list of projects early: list_limit');
+  throw new Error('Keystone truncated its list of projects: list_limit');
 }
 
 const numbersIn = (names: readonly string[]): readonly number[] =>
   names.filter((name) => name.startsWith(PREFIX)).map((name) => Number(name.slice(PREFIX.length)));
 
 /**
- * What this machine's Keystone lists, as far as its copy of the database has it, too: what either
- * lacks is lost there. The copy is made to catch up first.
+ * The projects that both this machine's Keystone and its database replica have. A project missing
+ * from either counts as lost there. The replica catches up first.
  */
 async function heldBy(machine: Host, copy: (self: Host) => string): Promise<readonly number[]> {
   const kept = new Set(await namesInDatabase(copy(machine)));
@@ -100,7 +103,7 @@ async function listProjects({ name, address }: Host): Promise<readonly number[]>
   const names = await numberedFrom(PREFIX, async (filter) => {
     const { status, body } = await askHttp({ ...question, path: `${LIST}&${filter}` }, how);
     if (status === 200) return projectsIn(body);
-    throw new Error(`${name}: its projects can't be listed: answered ${status}`);
+    throw new Error(`${name}: its projects can't be listed: status ${status}`);
   });
   return numbersIn(names);
 }

@@ -12,7 +12,7 @@ const said = (text: string) =>
     value,
   ]);
 
-test('a # within a line is part of its value, and a line with a blank before it goes on', () => {
+test('a # within a line is part of the value, and an indented line continues it', () => {
   expect(
     said('[DataBase]\nconnection-parameters: "a=1&b=#2"\n; no\nlist = one,\n  two # three\n\n#x'),
   ).toEqual([
@@ -21,7 +21,7 @@ test('a # within a line is part of its value, and a line with a blank before it 
   ]);
 });
 
-test('a value is what its option takes it for', () => {
+test('a value is normalised by the type of its option', () => {
   const of = (name: string, values: readonly string[]) =>
     said(['[cache]', ...values.map((value) => `${name} = ${value}`)].join('\n')).map(
       (one) => one[2],
@@ -33,7 +33,7 @@ test('a value is what its option takes it for', () => {
   expect(of('region_name', ['On', '1.0'])).toEqual(['On', '1.0']);
 });
 
-test('lines of an option that may have several values add to each other', () => {
+test('the lines of a multi-valued option add up', () => {
   const text =
     '[federation]\ntrusted_dashboard = https://a\ntrusted_dashboard = https://b\ndriver = sql';
   const { settings } = read({ 'keystone.conf': text });
@@ -50,20 +50,20 @@ test('keystone.conf.d comes after keystone.conf, by name', () => {
   expect(settings.map(({ value }) => value)).toEqual(['1', '2', '3']);
 });
 
-test('what oslo.config refuses is named by its place alone', () => {
+test('a line that oslo.config rejects is reported only by its location', () => {
   expect(read({ 'keystone.conf': 'geheim = 1\n[a\n b = 2\ngeheim' }).notUnderstood).toEqual([
     { file: 'keystone.conf', line: 1, why: 'a setting before any [section]' },
     { file: 'keystone.conf', line: 2, why: 'expected [section]' },
     {
       file: 'keystone.conf',
       line: 3,
-      why: 'a line that begins with a blank, and no value above it',
+      why: 'an indented line with no value above it to continue',
     },
     { file: 'keystone.conf', line: 4, why: 'expected a line like name = value' },
   ]);
 });
 
-test('one configuration is the same in every spelling', () => {
+test('equivalent spellings of a configuration give the same settings', () => {
   const blanks = fc.stringMatching(/^[ \t]{0,3}$/);
   const setting = fc.tuple(
     fc.constantFrom('config_prefix', 'memcache_username', 'backend'),

@@ -3,9 +3,9 @@ import { rightPlace } from './known-names.ts';
 import { inOneSpelling } from './one-spelling.ts';
 
 /**
- * keystone.conf and then keystone.conf.d, as oslo.config reads them (oslo_config/iniparser.py): a comment is a whole
- * line, a line that begins with a blank goes on with the value above it, and sections are the same in any letter
- * case, but for [DEFAULT].
+ * Parses keystone.conf and then keystone.conf.d as oslo.config does (oslo_config/iniparser.py).
+ * Only a whole line can be a comment. An indented line continues the value above it. Section names
+ * are case-insensitive, except [DEFAULT].
  */
 export function readOsloFiles(texts: Texts): Reading {
   const notUnderstood: NotUnderstood[] = [];
@@ -26,14 +26,14 @@ function readFile(
 ): readonly FoundSetting[] {
   const found: Assignment[] = [];
   let section: string | undefined;
-  /** What a line that begins with a blank goes on with. */
+  /** The assignment that an indented line continues. */
   let open: Assignment | undefined;
   for (const [index, whole] of text.split('\n').entries()) {
     const line = whole.trimEnd();
     const place = { file, line: index + 1 };
     const refuse = (why: string) => notUnderstood.push({ ...place, why });
     if (/^[ \t]/.test(line)) {
-      if (open === undefined) refuse('a line that begins with a blank, and no value above it');
+      if (open === undefined) refuse('an indented line with no value above it to continue');
       else open.values.push(line.trimStart());
       continue;
     }
@@ -49,7 +49,7 @@ function readFile(
     else if (section === undefined) refuse('a setting before any [section]');
     else {
       const name = written.trim().replaceAll('-', '_');
-      // _normalize_group_name, oslo_config/cfg.py: [default] is another one.
+      // _normalize_group_name in oslo_config/cfg.py: [default] is a different section.
       const group = section === 'DEFAULT' ? section : section.toLowerCase();
       const away = awayFrom(group, name);
       open = {
@@ -66,13 +66,16 @@ function readFile(
   }));
 }
 
-/** MultiStrOpt: each line says one more. */
+/** MultiStrOpt options: each line adds a value. */
 const SEVERAL =
   /^(backend_argument|notification_opt_out|policy_dirs|trusted_dashboard|trusted_issuer)$/;
 
-/** What is no option where it stands has another name, so that nobody takes it for one. */
+/**
+ * A distinct name for a malformed or misplaced option, so that it is not mistaken for the real one.
+ */
 function awayFrom(section: string, name: string): string | undefined {
-  // What follows the first word may be a secret: `connection mysql+pymysql://...`, without the sign between them.
+  // The text after the first word may be a secret, as in `connection mysql+pymysql://...` with the
+  // = missing.
   const [word = '', ...more] = name.split(/\s+/);
   if (more.length > 0) return `${word} without =`;
   const place = rightPlace(section, name);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readUwsgi } from './read-uwsgi.ts';
 
-test('uwsgi.ini has its options in one section, and those without a value are on', () => {
+test('uwsgi.ini has its options in one section, and an option without a value is on', () => {
   const text = '[other]\na = 1\n[uwsgi]\n; no\n  processes=2 \nmaster\nadd-header = A: b # c\n= 1';
   const { settings, notUnderstood } = readUwsgi(new Map([['uwsgi.ini', text]]));
   expect(settings.map(({ line, name, value }) => `${line} ${name} ${value}`)).toEqual([
@@ -13,7 +13,7 @@ test('uwsgi.ini has its options in one section, and those without a value are on
   ]);
 });
 
-test('one configuration is the same in every spelling', () => {
+test('equivalent spellings of a configuration give the same settings', () => {
   const blanks = fc.stringMatching(/^[ \t]{0,3}$/);
   const setting = fc.tuple(
     fc.constantFrom('processes', 'http-socket', 'master', 'harakiri'),

@@ -4,7 +4,10 @@ import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/fou
 const LISTS =
   /^(env|plugins?|need-plugins?|add-header|import|shared-import|route.*|exec-.*|hook-.*)$/;
 
-/** uwsgi.ini, as core/ini.c reads it: a comment is a whole line, an option without a value is on. */
+/**
+ * Parses uwsgi.ini as core/ini.c does. Only a whole line can be a comment. An option without a
+ * value is on.
+ */
 export function readUwsgi(texts: Texts, file = 'uwsgi.ini'): Reading {
   const notUnderstood: NotUnderstood[] = [];
   let section = '';
@@ -16,7 +19,7 @@ export function readUwsgi(texts: Texts, file = 'uwsgi.ini'): Reading {
       section = /^\[([^\]]*)\]/.exec(line)?.[1] ?? '';
       return [];
     }
-    // Other sections are other programs' or other set-ups'.
+    // Other sections belong to other programs or other set-ups.
     if (section !== 'uwsgi') return [];
     const [, written = '', value = 'true'] = /^([^=]*?)\s*(?:=\s*(.*))?$/s.exec(line) ?? [];
     if (written === '') {

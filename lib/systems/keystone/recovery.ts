@@ -2,7 +2,10 @@ import type { Recovery } from '../../core/recovery.ts';
 
 const OSLO_CACHE = 'https://docs.openstack.org/oslo.cache/latest/configuration/index.html';
 
-/** It has no recovery of its own: it waits for its database and its proxy, and then for its timeouts. */
+/**
+ * Keystone has no failover of its own. It waits for its database and its proxy, and then for its
+ * timeouts.
+ */
 export const keystoneRecovery: Recovery = {
   ways: [],
   timers: [
@@ -12,7 +15,7 @@ export const keystoneRecovery: Recovery = {
       name: 'memcache_socket_timeout',
       advice: {
         values: ['1'],
-        risk: 'A memcached that answers later counts as dead, and the database is asked instead.',
+        risk: 'A memcached that responds more slowly counts as dead, and Keystone queries the database instead.',
         source: OSLO_CACHE,
       },
     },

@@ -12,7 +12,7 @@ const seen = (reachable: boolean, database: string): Observation => ({
 const of = (...observations: readonly Observation[]) =>
   keystoneRedundancy(new Map(observations.map((one, index) => [`keystone-${index + 1}`, one])));
 
-test('all answer and reach their database: full', () => {
+test('redundancy is full if all nodes respond and reach their database', () => {
   expect(of(seen(true, 'reached'), seen(true, 'reached'))).toEqual({
     full: true,
     detail: '2 of 2 answer, 2 with a database',
@@ -20,13 +20,13 @@ test('all answer and reach their database: full', () => {
 });
 
 test.each([
-  ['one that does not answer', seen(false, 'not known'), '1 of 2 answer, 1 with a database'],
+  ['an unresponsive node', seen(false, 'not known'), '1 of 2 answer, 1 with a database'],
   [
-    'one whose database is gone',
+    'a node whose database is down',
     seen(true, 'not reached: 500'),
     '2 of 2 answer, 1 with a database',
   ],
-  ['one whose database hangs', seen(true, 'no answer'), '2 of 2 answer, 1 with a database'],
-])('%s is not full', (_, other, detail) => {
+  ['a node whose database hangs', seen(true, 'no answer'), '2 of 2 answer, 1 with a database'],
+])('redundancy is not full with %s', (_, other, detail) => {
   expect(of(seen(true, 'reached'), other)).toEqual({ full: false, detail });
 });

@@ -1,6 +1,6 @@
 import type { Observation, Redundancy } from '../../core/system.ts';
 
-/** Full: every node answers, and reaches its database. */
+/** Redundancy is full if every node responds and reaches its database. */
 export function keystoneRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const seen = [...observations.values()];
   const answering = seen.filter(({ reachable }) => reachable);

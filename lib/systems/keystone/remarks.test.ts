@@ -5,7 +5,7 @@ import { remarkCaveats } from './remarks.ts';
 const found = (line: string) =>
   remarkCaveats(readOsloFiles(new Map([['keystone.conf', `[token]\n${line}\n`]])).settings);
 
-test('a remark behind a value is told, and a # within one is not', () => {
+test('a comment after a value is reported, but a # within a value is not', () => {
   expect(found('provider = fernet # since 2021')).toMatchObject([
     { setting: { line: 2 }, words: expect.stringContaining('provider') },
   ]);

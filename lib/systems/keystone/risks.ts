@@ -1,10 +1,13 @@
 import type { Risks } from '../../core/file-kind.ts';
 import { lastOf } from '../../core/found-setting.ts';
 
-/** Backends in the memory of a process, or in a file of its machine. */
+/** Cache backends in process memory or in a local file. */
 const UNSHARED = /\.(memory|memory_pickle|dict|dbm)$/;
 
-/** A cache that is not shared keeps what other nodes have revoked, and no run revokes anything. */
+/**
+ * An unshared cache keeps tokens that other nodes have revoked. No run tests this, because no run
+ * revokes a token.
+ */
 export const keystoneRisks: Risks = (settings) => {
   const backend =
     settings.findLast(({ section, name }) => section === 'cache' && name === 'backend')?.value ??

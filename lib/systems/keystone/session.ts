@@ -11,29 +11,32 @@ import { issueToken } from './token.ts';
 
 const BACK_OFF_MS = 100;
 
-/** A client repeats a connection that nobody accepts, instead of waiting for the kernel's SYN. */
+/**
+ * After this time the client retries the connection, instead of waiting for the kernel to resend
+ * the SYN.
+ */
 const CONNECT_WITHIN_MS = 500;
 
-/** Long enough for the lane to give up first. */
+/** Long enough for the client's own timeout to expire first. */
 const ANSWER_WITHIN_MS = 60_000;
 
-/** Beyond that a login is tried elsewhere. */
+/** After this time the login is tried on another node. */
 const LOG_IN_WITHIN_MS = 10_000;
 
-/** How a vocabulary's operations are asked of Keystone, and what its answers say. */
+/** Maps the operations of a data model to Keystone requests, and its responses to results. */
 export interface Words {
-  /** Whether a token has to be shown. */
+  /** Whether the operation needs a token. */
   readonly needsToken: (operation: Operation) => boolean;
   readonly request: (operation: Operation, token: string) => HttpRequest;
-  /** The status of an answer that is `ok`. */
+  /** The HTTP status that means `ok`. */
   readonly good: (operation: Operation) => number;
-  /** The value of an outcome; of an operation that nobody answered, too. */
+  /** The value of an outcome. Also called for an operation without a response. */
   readonly value?: (operation: Operation, answer: Answered | undefined) => Json | undefined;
 }
 
-/** An answer, and who gave it. */
+/** A response, and the node that sent it. */
 export interface Answered extends HttpAnswer {
-  /** Undefined behind an address that several share, unless the proxy says so: `x-backend`. */
+  /** Undefined behind a shared address, unless the proxy sets `x-backend`. */
   readonly backend: string | undefined;
 }
 
@@ -42,7 +45,7 @@ export interface ClientOptions {
   readonly words: Words;
 }
 
-/** A client of one lane: it logs in once, and again when its token is refused. */
+/** Opens one client. It logs in once, and again if its token is rejected. */
 export function openClient(
   machines: readonly Host[],
   { clock, lane, timeoutMs }: LaneOptions,
@@ -59,7 +62,7 @@ export function openClient(
   });
 }
 
-/** What a client keeps over its connections. */
+/** The state that a client keeps across connections. */
 interface Purse {
   token: string | undefined;
 }
@@ -76,8 +79,8 @@ function destinationAt(address: string, machines: readonly Host[]): Destination 
 }
 
 /**
- * Stays with a Keystone as long as that accepts connections: it closes each after one answer, so
- * that the next request opens another.
+ * A session stays with one Keystone while that accepts connections. Keystone closes the connection
+ * after each response, so every request opens a new one.
  */
 async function openSession(destination: Destination, words: Words, purse: Purse): Promise<Session> {
   let connection = await connectHttp(destination, CONNECT_WITHIN_MS);
@@ -111,7 +114,7 @@ async function openSession(destination: Destination, words: Words, purse: Purse)
   const askWithToken = async (operation: Operation): Promise<Answered | Classified> => {
     const first = await ask(operation, purse.token ?? '');
     if ('type' in first || !words.needsToken(operation) || !isRefused(first)) return first;
-    // Certainly not carried out, so that it may be asked for again.
+    // The request had no effect, so it is safe to retry.
     const token = await renew().catch(() => undefined);
     return token === undefined ? first : ask(operation, token);
   };
@@ -155,7 +158,7 @@ function outcomeOf(
     const classified = 'type' in answer ? answer : classifyAnswer(answer);
     return { ...classified, machine, ...value };
   } catch (thrown) {
-    // An answer that can't be understood.
+    // The response could not be parsed.
     return { ...classifyError(thrown), machine };
   }
 }

@@ -3,10 +3,13 @@ import { askHttp, type HttpRequest } from '../../core/http.ts';
 import type { Endpoint } from '../../core/http-connection.ts';
 import { administrator, HARNESS_USER } from './names.ts';
 
-/** What a token is for: `none` tells who one is, and no more; it costs Keystone the least. */
+/**
+ * The scope of a token. An unscoped one (`none`) only proves identity, and is the cheapest to
+ * issue.
+ */
 export type Scope = 'project' | 'none';
 
-/** Asks for a token by password. The administrator's costs Keystone 0.2 s of bcrypt. */
+/** The request for a token by password. For the administrator it costs Keystone 0.2 s of bcrypt. */
 export const logIn = (scope: Scope, user: string = administrator.name): HttpRequest => ({
   path: '/v3/auth/tokens',
   method: 'POST',
@@ -32,7 +35,7 @@ export interface TokenOptions {
   readonly agent?: Agent;
 }
 
-/** A token from this Keystone, that is as good at every other. Rejects where it gives none. */
+/** Gets a token from this Keystone, which is valid on every node. Throws if none is issued. */
 export async function issueToken(
   { address, port, name: whose }: Endpoint,
   { scope, withinMs, agent = new Agent() }: TokenOptions,
@@ -41,5 +44,5 @@ export async function issueToken(
   const { status, headers } = await askHttp(question, { agent, withinMs });
   const token = headers['x-subject-token'];
   if (status === 201 && typeof token === 'string') return token;
-  throw new Error(`${whose}: no token: answered ${status}`);
+  throw new Error(`${whose}: no token: status ${status}`);
 }

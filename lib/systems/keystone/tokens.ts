@@ -4,10 +4,10 @@ import type { Operation, Vocabulary } from '../../core/system.ts';
 import { type Answered, openClient, type Words } from './session.ts';
 import { logIn } from './token.ts';
 
-/** The value of an operation that logs in, instead of showing a token. */
+/** The value of an operation that logs in instead of validating a token. */
 export const LOG_IN = '/v3/auth/tokens';
 
-/** Both ways through the door: is this token valid (the read path), and a login by password. */
+/** Two kinds of request: token validation (the read path), and a login by password. */
 const words: Words = {
   needsToken: (operation) => !isLogin(operation),
   request: (operation, token) =>
@@ -28,14 +28,14 @@ const whoAndHow = (answered: Answered | undefined): Json => ({
   status: answered?.status ?? null,
 });
 
-/** Nothing is kept, so nothing is read in the end. */
+/** Token requests. They store nothing, so there is no final read. */
 export const keystoneTokens = ({
   endpoints,
 }: {
   readonly endpoints: (machines: readonly Host[]) => readonly string[];
 }): Vocabulary => ({
   refuses: ({ url }) =>
-    url === undefined ? undefined : 'expected no url: that is for attached projects',
+    url === undefined ? undefined : 'expected no url: url is only for attached projects',
   prepare: async () => undefined,
   open: (machines, options) => openClient(machines, options, { endpoints, words }),
 });

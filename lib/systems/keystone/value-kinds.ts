@@ -1,16 +1,17 @@
 import type { FoundSetting } from '../../core/found-setting.ts';
 import type { Outcome, ValueKind } from '../../core/value-kind.ts';
 
-/** Of [DEFAULT], what is asked for before anybody is served. */
+/** The [DEFAULT] options that Keystone reads at start-up. */
 const AT_START =
   /^(debug|insecure_debug|publish_errors|rate_limit_burst|use_(eventlog|journal|json|stderr|syslog)|watch_log_file)$/;
 
-/** Of [cache], what is asked for only if another option is on. */
+/** The [cache] options that are read only if another option is on. */
 const MAYBE_LATER = /^(socket_keepalive_|retry_|hashclient_|dead_timeout)/;
 
 /**
- * oslo.config complains when somebody asks for the value: Keystone 22 was started with each such option of these
- * sections, with its cache on, as it is by default. What stands in [database] it is asked for with the first request.
+ * oslo.config rejects a bad value only when it is read. This was tested by starting Keystone 22
+ * with each such option of these sections, with the cache on (the default). Options in [database]
+ * are read at the first request.
  */
 const whenAsked = ({ section, name }: FoundSetting): Outcome =>
   (section === 'DEFAULT' && AT_START.test(name)) || (section === 'cache' && !MAYBE_LATER.test(name))
@@ -40,7 +41,8 @@ export const keystoneValues: readonly ValueKind[] = [
     expected: 'a backend of oslo.cache, such as oslo_cache.memcache_pool',
   },
   {
-    // Entry points of keystone.token.provider and its neighbours, in setup.cfg; a site may have its own.
+    // Entry points of keystone.token.provider and related groups, in setup.cfg. A deployment may
+    // add its own.
     ...{ isOf: (name) => name === 'provider', takes: /^(fernet|jws|.*\..*)$/ },
     ...{ expected: 'fernet or jws', otherwise: () => 'unknown' },
   },

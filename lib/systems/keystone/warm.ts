@@ -4,15 +4,17 @@ import type { Machine } from '../../core/machine.ts';
 import { API_PORT, administrator } from './names.ts';
 import { issueToken } from './token.ts';
 
-/** Twice as many as it has processes (fixtures/keystone/uwsgi.ini): none of them is left out. */
+/**
+ * Twice the number of workers (fixtures/keystone/uwsgi.ini), so that every worker gets a request.
+ */
 const AT_A_TIME = 4;
 
 /**
- * Asks a Keystone what clients will ask it, so that each of its processes has loaded what that takes: the
- * first answers cost a process seconds, later ones some ten milliseconds. A load that meets three cold
- * Keystones on two processors piles up faster than they warm.
+ * Sends a Keystone the requests that clients will send, so that every worker has loaded the code for them.
+ * A worker's first responses take seconds, later ones tens of milliseconds. With three cold Keystones on
+ * two CPUs, a load would queue up faster than they warm up.
  *
- * @param withinMs for each answer; rejects where one takes longer
+ * @param withinMs the limit for each response; throws if one takes longer
  */
 export async function warmUp({ name, address }: Machine, withinMs: number): Promise<void> {
   const agent = new Agent();
@@ -30,7 +32,10 @@ export async function warmUp({ name, address }: Machine, withinMs: number): Prom
   }
 }
 
-/** In this order; projects that are there already are refused late enough. */
+/**
+ * The warm-up requests, in order. A duplicate project is rejected late enough to warm up the same
+ * code.
+ */
 function questions(name: string, token: string): readonly ((number: number) => HttpRequest)[] {
   const headers = { 'x-auth-token': token, 'x-subject-token': token };
   const domain = administrator.domain;

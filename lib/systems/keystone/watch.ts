@@ -7,28 +7,28 @@ import { within } from '../../core/within.ts';
 import { API_PORT } from './names.ts';
 import { issueToken } from './token.ts';
 
-/** What has not answered within this does not answer at the moment. */
+/** A node that has not responded within this time counts as unresponsive in this poll. */
 const ANSWER_WITHIN_MS = 500;
 
 /**
- * An answer is waited for this long all the same, and not asked for anew meanwhile: who hangs would
- * have to answer all those questions when it is back.
+ * A request stays pending for this long, and no new one is sent meanwhile. Otherwise a hung node
+ * would have to process all of them when it recovers.
  */
 const GIVE_UP_AFTER_MS = 2_000;
 
 /**
- * Whether the database is reached costs Keystone half as much to tell as whether a token is valid, and more without a
- * cache. Its return ends a recovery time, so that is looked for more often than its loss.
+ * The database check costs Keystone half as much as a token validation, and more without a cache.
+ * The database's return ends a recovery time, so it is polled more often while it is down.
  */
 const ASK_DATABASE_EVERY_MS = { whileReached: 1_000, else: 500 };
 
-/** Logging in takes more than other questions, and is done once. */
+/** A login is slower than other requests, and is done once. */
 const LOG_IN_WITHIN_MS = 10_000;
 
 /**
- * Watches one Keystone by two questions: its version, which it answers out of itself, and its regions. Those are
- * never cached, and take one small query: it is answered with 500 where the database is not there, and not at all
- * where it hangs. Nodes are equal: none has a role.
+ * Polls one Keystone with two requests. The version needs no database. The list of regions is never
+ * cached and takes one small query, so it returns 500 if the database is down and hangs if the
+ * database hangs. All nodes are equal and have no role.
  */
 export function watchKeystone(machine: Machine): Watcher {
   const agent = new Agent();
@@ -66,7 +66,10 @@ function observationOf(name: string, status: number | undefined, database: strin
   };
 }
 
-/** Undefined while there is no answer; the question stands until there is, or it is given up. */
+/**
+ * Returns undefined while there is no response. The request stays pending until it completes or
+ * times out.
+ */
 function patiently(ask: () => Promise<number>): () => Promise<number | undefined> {
   let standing: Promise<number | undefined> | undefined;
   return async () => {
@@ -85,7 +88,7 @@ interface DatabaseQuestions {
   readonly ask: (token: string) => Promise<number>;
 }
 
-/** Asks now and then, one question at a time. */
+/** Checks the database periodically, one request at a time. */
 function watchDatabase({ logIn, ask }: DatabaseQuestions): {
   look(): Promise<void>;
   readonly state: string;

@@ -16,31 +16,33 @@ const PORT = 7_000;
 const READ_WITHIN_MS = 10_000;
 const STARTS_WITHIN_MS = 10_000;
 const BACK_OFF_MS = 50;
-/** In the words of images/ledger/ledger.c. */
+/** The values of --flush in images/ledger/ledger.c. */
 const FLUSH = { before: 'yes', never: 'no', direct: 'direct' } as const;
 
 const optionsSchema = z.strictObject({
   flush: z
     .enum(['before', 'never', 'direct'])
     .describe(
-      'before flushes what it acknowledges to the disk first; never leaves that to the kernel; direct writes with O_DIRECT and never flushes.',
+      'before flushes each write to disk before acknowledging it; never leaves flushing to the kernel; direct writes with O_DIRECT and never flushes.',
     ),
   barriers: z
     .boolean()
     .exactOptional()
-    .describe('false mounts its ext4 with nobarrier: no flush reaches the drive.'),
+    .describe('false mounts ext4 with nobarrier, so no flush reaches the drive.'),
   machines: z
     .int()
     .min(1)
     .exactOptional()
-    .describe('The first keeps the set; the others run the same and are there to be harmed.'),
+    .describe(
+      'The number of machines. The first stores the set. The others run the same service, only as targets for faults.',
+    ),
 });
 
 export type LedgerOptions = z.output<typeof optionsSchema>;
 
 /**
- * The smallest service that keeps what it acknowledges: the harness proves itself on it. There is
- * no replication: what its one machine loses is lost.
+ * A minimal service that stores what it acknowledges, used to test the harness itself. It has no
+ * replication: data that its one machine loses is lost.
  */
 export const ledger = recipe({ word: 'ledger', options: optionsSchema, make: ledgers });
 
@@ -173,7 +175,7 @@ async function readElements(conversation: Conversation): Promise<readonly number
   });
   const found = await within(monotonicClock, READ_WITHIN_MS, all);
   if (found !== 'late') return found.value;
-  throw new Error(`the ledger did not tell all its elements within ${READ_WITHIN_MS} ms`);
+  throw new Error(`the ledger did not return all its elements within ${READ_WITHIN_MS} ms`);
 }
 
 const firstLine = (line: string): string => line;

@@ -14,7 +14,7 @@ import { noPhantoms, nothingLost } from '../../measures/expectations.ts';
 import { set } from '../../workloads/set.ts';
 import { ledger } from './index.ts';
 
-/** What its suites show to hold, and no more. */
+/** The guarantees that its suites verify, and no others. */
 export const ledgerPromise: Promised = {
   usual: () => ({
     topology: ledger({ flush: 'before' }),
@@ -32,5 +32,5 @@ export const ledgerPromise: Promised = {
   expect: [nothingLost, noPhantoms],
   timing: { steadyMs: seconds(1), stabilityMs: seconds(1), recoverWithinMs: seconds(30) },
   atOnce: () => 1,
-  without: ['that it goes on meanwhile: there is one machine'],
+  without: ['availability during a fault: there is only one machine'],
 };

@@ -1,13 +1,13 @@
 import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
 
-/** `memcached -h` */
+/** Settings whose effect no run tests. Source: `memcached -h`. */
 export const beyondMemcachedRuns = whyBeyondRuns([
   {
     names: /^-M$/,
-    why: 'no run fills a cache: a full one stores nothing new with -M, and without it drops what was not asked for',
+    why: 'no run fills the cache: with -M a full cache rejects new items, without it the least recently used are evicted',
   },
   {
     ...{ names: /^-m$/, isRisky: isLess },
-    why: 'no run fills a cache: a smaller one drops entries sooner',
+    why: 'no run fills the cache: a smaller one evicts entries sooner',
   },
 ]);

@@ -11,7 +11,7 @@ import type { MemcachedClient } from './settings.ts';
 
 const PREPARE_WITHIN_MS = 2_000;
 
-/** What the entries look like: settings of a workload. */
+/** The workload settings that describe the entries. */
 interface Entries {
   readonly keys: number;
   readonly keyPrefix: string;
@@ -19,9 +19,9 @@ interface Entries {
 }
 
 /**
- * Entries of a cache. `update` stores one; `fetch` gets one, and where it finds none, makes it anew
- * and stores it, as an application does. An entry says which operation made it. These are no registers: a
- * cache may forget, and only an old entry is wrong.
+ * The data model `cache`. `update` stores an entry. `fetch` gets one, and on a miss creates and
+ * stores it, as an application does. Each entry identifies the operation that wrote it. Entries are
+ * not registers: a cache may lose an entry, and only a stale one is wrong.
  */
 export const memcachedCache = (client: MemcachedClient): Vocabulary => ({
   prepare: async (machines, settings) => {
@@ -63,11 +63,11 @@ function entriesOf({ keys, keyPrefix, valueBytes }: WorkloadSettings): Entries {
 
 const keyOf = ({ keyPrefix }: Entries, key: number): string => `${keyPrefix}${key}`;
 
-/** The version, and what fills an entry up. */
+/** The version, padded to the size of an entry. */
 const entryOf = ({ valueBytes }: Entries, version: number): string =>
   `${version} `.padEnd(valueBytes, 'x');
 
-/** -1 is no value of ours. */
+/** Returns -1 for a value that this workload did not write. */
 const versionOf = (value: string): number => Number(value.match(/^(\d+) x*$/)?.[1] ?? -1);
 
 function taskOf({ f, value }: Operation, entries: Entries): Task {
@@ -96,7 +96,7 @@ function taskOf({ f, value }: Operation, entries: Entries): Task {
         },
       };
     default:
-      throw new RangeError(`a cache knows fetch and update, not ${f}`);
+      throw new RangeError(`a cache supports fetch and update, not ${f}`);
   }
 }
 

@@ -15,7 +15,10 @@ import {
 } from '../../core/syntax-checker.ts';
 import { SYSCONFIG_LINE } from './read-options.ts';
 
-/** memcached has no checker. It is started alone, and is valid once it listens: it has checked all options by then. */
+/**
+ * memcached has no syntax checker, so it is started in isolation. The file is valid once it
+ * listens, because it has checked all options by then.
+ */
 export const memcachedChecker: SyntaxChecker = {
   name: 'memcached',
   image: 'memcached',
@@ -43,7 +46,7 @@ export const memcachedChecker: SyntaxChecker = {
 
 const LISTENS = "grep -qsE ' 0A | 00010000 0001 ' /proc/net/tcp /proc/net/tcp6 /proc/net/unix";
 
-/** As the unit of Debian or of Red Hat starts it. */
+/** The start command that Debian's or Red Hat's unit would use. */
 function start({ texts, mains }: FilesToCheck): string {
   const lines = mains
     .toSorted((one, other) => Number(one.includes('-')) - Number(other.includes('-')))
@@ -59,7 +62,7 @@ function start({ texts, mains }: FilesToCheck): string {
       'exec memcached -p $PORT -u $USER -m $CACHESIZE -c $MAXCONN $OPTIONS',
     ].join('\n');
   }
-  // A file that comes on top of another one may name no user, and memcached does not run as root.
+  // An overlay file may name no user, and memcached does not run as root.
   const options = writeFile('/tmp/options', ['-u memcache', ...lines, ''].join('\n'));
   return `${options}; exec /usr/share/memcached/scripts/systemd-memcached-wrapper /tmp/options`;
 }

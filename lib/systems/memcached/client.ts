@@ -9,10 +9,10 @@ import { hostsFor } from './hosts.ts';
 import { Refused } from './protocol.ts';
 import type { MemcachedClient } from './settings.ts';
 
-/** One operation: where it belongs, and what is said to whoever has that key. */
+/** One operation: its key, and the commands for the host that owns the key. */
 export interface Task {
   readonly key: string;
-  /** Calls `sends` before a value goes out: from then on it may be stored. */
+  /** Calls `sends` before it sends a value. From then on, the value may have been stored. */
   execute(connection: Conversation, sends: () => void): Promise<Json | undefined>;
 }
 
@@ -22,10 +22,12 @@ export interface CacheClientOptions {
 }
 
 /**
- * A client as one thread of a service has it: a connection to each host, one operation at a time,
- * and the host is chosen by the key among those that it holds for alive. Nothing is asked twice: who
- * asked a host that fails is told so, as pymemcache tells its caller. It is our own, as that is what is
- * measured: libraries for Node give up hosts by other rules, or ask again by themselves.
+ * A client like one thread of a service: one connection to each host and one operation at a time.
+ * The key selects the host among those that the client considers alive. Nothing is retried: a host
+ * failure is returned to the caller, as in pymemcache.
+ *
+ * It is implemented here because this behaviour is what is measured. The Node libraries mark hosts
+ * dead by other rules, or retry by themselves.
  */
 export function openCacheClient(
   machines: readonly Machine[],
@@ -43,7 +45,7 @@ export function openCacheClient(
     if (host === undefined) return notAsked('NO_HOST', 'every host is dead');
     const { name: machine } = host;
     if (!hosts.asks(machine, clock.now())) {
-      return notAsked('HOST_FAILING', `${machine} has failed, and is left alone for a moment`);
+      return notAsked('HOST_FAILING', `${machine} has failed, and is skipped until the next retry`);
     }
     const sent = { value: false };
     try {
@@ -64,7 +66,10 @@ export function openCacheClient(
   return {
     invoke: async (operation) => {
       if (!(await turns.take(clock, timeoutMs))) {
-        return notAsked('NOT_SENT', 'given up before it was sent: those before it took too long');
+        return notAsked(
+          'NOT_SENT',
+          'timed out before it was sent: earlier operations took too long',
+        );
       }
       try {
         return await perform(taskOf(operation));

@@ -4,11 +4,11 @@ import type { Host } from '../../core/machine.ts';
 import { within } from '../../core/within.ts';
 import { MEMCACHED_PORT } from './port.ts';
 
-/** A client's connections, one to each host, made when they are needed. */
+/** A client's connections, one to each host, opened on demand. */
 export interface Connections {
   /**
-   * Does something over the connection to a host. Rejects where it can't be made, or the whole does
-   * not come to an end, each within the socket timeout; what was said then is no longer heard.
+   * Runs `talk` on the connection to a host. Throws if connecting or `talk` exceeds the socket
+   * timeout. The connection is then closed, so a late response is discarded.
    */
   use<T>(host: Host, talk: (connection: Conversation) => Promise<T>): Promise<T>;
   close(): void;
@@ -35,7 +35,7 @@ export function openConnections(socketTimeoutMs: number): Connections {
         const connection = await connectionTo(host);
         const answer = await within(monotonicClock, socketTimeoutMs, talk(connection));
         if (answer !== 'late') return answer.value;
-        throw new Error(`${host.name}: no answer within ${socketTimeoutMs} ms`);
+        throw new Error(`${host.name}: no response within ${socketTimeoutMs} ms`);
       } catch (thrown) {
         drop(host);
         throw thrown;

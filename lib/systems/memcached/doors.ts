@@ -3,7 +3,10 @@ import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
 
 const PORT = '11211';
 
-/** With -s there is no TCP; -l may come again, or have several addresses (memcached.c, main). */
+/**
+ * The listeners of memcached. -s disables TCP. -l may be repeated, or list several addresses (main
+ * in memcached.c).
+ */
 export function memcachedDoors(settings: readonly FoundSetting[]): readonly Door[] {
   const socket = lastOf(settings, '-s');
   if (socket !== undefined) return [{ at: [addressOf(socket, socket.value)] }];

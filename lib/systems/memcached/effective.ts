@@ -5,10 +5,10 @@ import type { Texts } from '../../core/found-setting.ts';
 import { MEMCACHED_PORT } from './port.ts';
 import { stats } from './protocol.ts';
 
-/** Every server has the same files: the first one is asked. */
+/** Every server has the same files, so only the first is queried. */
 export const memcachedEffective: Effective = {
   ask: async ([server], { withinMs }) => {
-    if (server === undefined) throw new RangeError('no server to ask');
+    if (server === undefined) throw new RangeError('no server to query');
     const connection = await converse(server, MEMCACHED_PORT, withinMs);
     try {
       return optionLines(await answered(server.name, withinMs, stats(connection, ' settings')));
@@ -18,7 +18,7 @@ export const memcachedEffective: Effective = {
   },
 };
 
-/** Options by what the server calls their values. */
+/** Command-line options by their names in `stats settings`. */
 const OPTIONS: Readonly<Record<string, string>> = {
   ...{ maxconns: '-c', num_threads: '-t', reqs_per_event: '-R', tcp_backlog: '-b' },
   ...{ item_size_max: '-I', chunk_size: '-n' },
@@ -26,7 +26,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
 
 const MEGABYTE = 1024 ** 2;
 
-/** The answer to `stats settings` as a memcached.conf. */
+/** Converts the response to `stats settings` to a memcached.conf. */
 export function optionLines(settings: ReadonlyMap<string, string>): Texts {
   const bytes = settings.get('maxbytes');
   const lines = [

@@ -54,7 +54,7 @@ function server(number: 1 | 2): Machine {
   return found;
 }
 
-/** Something said to the first server itself. */
+/** Talks to the first server directly. */
 async function directly<T>(talk: (connection: Conversation) => Promise<T>): Promise<T> {
   const connection = await converse(server(1), MEMCACHED_PORT, WITHIN_MS);
   try {
@@ -64,7 +64,7 @@ async function directly<T>(talk: (connection: Conversation) => Promise<T>): Prom
   }
 }
 
-/** What storing this at the first server came to, and what is there afterwards. */
+/** The error from storing this on the first server, and the key's value afterwards. */
 async function refusal(key: string, value: string) {
   const thrown = await directly((connection) =>
     set(connection, key, value).catch((error: unknown) => error),
@@ -73,7 +73,7 @@ async function refusal(key: string, value: string) {
   return { ...classify(thrown, 'sent'), left };
 }
 
-test('what is not there is made and stored, and then found; an update replaces it', async () => {
+test('a missing entry is created, stored and then found, and an update replaces it', async () => {
   await using client = clientOf();
   expect(await client.invoke({ f: 'fetch', value: [1, 10] })).toMatchObject({
     type: 'ok',
@@ -88,13 +88,13 @@ test('what is not there is made and stored, and then found; an update replaces i
   });
 });
 
-test('TOO_LARGE: a value over the limit is refused, and what the key held is gone', async () => {
+test('TOO_LARGE: a value over the limit is rejected, and the old value is removed', async () => {
   await directly((connection) => set(connection, 'large', 'small'));
   const refused = await refusal('large', 'x'.repeat(LARGEST));
   expect(refused).toMatchObject({ type: 'fail', error: { code: 'TOO_LARGE' }, left: undefined });
 });
 
-test('BAD_COMMAND: a key over 250 bytes is refused, and nothing is stored', async () => {
+test('BAD_COMMAND: a key over 250 bytes is rejected, and nothing is stored', async () => {
   const refused = await refusal('k'.repeat(251), 'value');
   expect(refused).toMatchObject({ type: 'fail', error: { code: 'BAD_COMMAND' }, left: undefined });
 });
@@ -103,25 +103,28 @@ test.each([
   [
     { ...entries, valueBytes: LARGEST },
     /expected less than 1048576 bytes with its key \(item_size_max of memcached-\d\), found 1048576/,
-    'Give a smaller `valueBytes`, or raise -I in memcached.conf.',
+    'Use a smaller `valueBytes`, or raise -I in memcached.conf.',
   ],
   [
     { ...entries, keyPrefix: 'k'.repeat(260) },
     /expected 1 to 250 bytes, found 262/,
-    'Give a shorter `keyPrefix`; services put a hash in place of longer keys.',
+    'Use a shorter `keyPrefix`. Services replace longer keys with a hash.',
   ],
-])('a workload beyond a limit is refused before it begins: %#', async (settings, message, hint) => {
-  const thrown = await vocabulary.prepare(servers, settings).catch((error: unknown) => error);
-  expect(thrown).toBeInstanceOf(HarnessError);
-  expect(thrown).toMatchObject({ message: expect.stringMatching(message), hint });
-});
+])(
+  'a workload that exceeds a limit is rejected before it starts: %#',
+  async (settings, message, hint) => {
+    const thrown = await vocabulary.prepare(servers, settings).catch((error: unknown) => error);
+    expect(thrown).toBeInstanceOf(HarnessError);
+    expect(thrown).toMatchObject({ message: expect.stringMatching(message), hint });
+  },
+);
 
-test('a workload within the limits leaves nothing behind of what it was tried with', async () => {
+test('the limit check of a valid workload leaves no entry behind', async () => {
   await vocabulary.prepare(servers, { ...entries, keyPrefix: 'tried/', valueBytes: 1_000_000 });
   expect(await directly((connection) => get(connection, 'tried/24'))).toBeUndefined();
 });
 
-test('a host that is dead fails once; its keys then go to the other, and are stored again', async () => {
+test('a dead host fails once, then its keys move to the other host and are stored again', async () => {
   await using client = clientOf({ ...entries, keyPrefix: 'dead/' });
   const askAll = (from: number) =>
     Promise.all(

@@ -3,8 +3,8 @@ import type { OperationError } from '../../core/history.ts';
 import { Refused } from './protocol.ts';
 
 /**
- * Refusals after which nothing was stored; errors.docker.test.ts provokes each. Whatever else a
- * server says, or does not say, it may have stored.
+ * Errors that guarantee that nothing was stored; errors.docker.test.ts provokes each. After any
+ * other response, or none, the value may have been stored.
  */
 const definite: readonly (readonly [line: string, code: string])[] = [
   ['SERVER_ERROR object too large for cache', 'TOO_LARGE'],
@@ -16,10 +16,7 @@ export interface Classified {
   readonly error: OperationError;
 }
 
-/**
- * What an error means for an operation that had a value on its way to the server, or had not: where
- * none was on its way, nothing can have been stored.
- */
+/** Classifies an error. If no value was sent to the server, the operation definitely failed. */
 export function classify(thrown: unknown, sentValue: 'sent' | 'not sent'): Classified {
   const message = messageOf(thrown);
   const known = definite.find(([line]) => message === line);

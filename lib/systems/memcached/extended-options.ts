@@ -1,6 +1,6 @@
 import { refused, type ValueKind } from '../../core/value-kind.ts';
 
-/** What -o may be followed by: each was tried with 1.6. */
+/** The suboptions of -o. Each was tested with 1.6. */
 const NAMES = `
   drop_privileges ext_compact_under ext_drop_under ext_drop_unread ext_io_depth ext_item_age
   ext_item_size ext_low_ttl ext_max_frag ext_max_sleep ext_page_size ext_path ext_recache_rate
@@ -18,10 +18,10 @@ const NAMES = `
   .split(/\s+/)
   .join('|');
 
-/** memcached ends with "Illegal suboption" at any other. */
+/** memcached exits with "Illegal suboption" for any other. */
 export const extendedOptions: ValueKind = {
   isOf: (name) => name === '-o',
   takes: new RegExp(`^(?:(?:${NAMES})(?:=[^,]*)?(?:,|$))+$`),
-  expected: 'extended options that memcached -h names',
+  expected: 'extended options that memcached -h lists',
   otherwise: refused,
 };

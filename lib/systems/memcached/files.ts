@@ -14,7 +14,7 @@ import { memcachedValues } from './value-kinds.ts';
 
 const byName = ownedNames(
   ...['-l', '-p', '-U', '-s', '-a', '-u', '-d', '-P', 'logfile', '-v'],
-  // Clients come from another machine, know no password, and ask without TLS.
+  // The clients of a run connect from another machine, without a password or TLS.
   ...['-S', '-Y', '-Z'],
 );
 
@@ -40,13 +40,13 @@ const memcached: FileKind = {
     ...lostLines(settings),
     ...strayWords(settings, texts),
   ],
-  // One that takes no value has its own letter for one.
+  // An option without a value is stored with its own letter as the value.
   inWords: ({ name, value }) => (name === `-${value}` ? 'on' : undefined),
   doors: memcachedDoors,
   port: (settings) => lastOf(settings, '-p')?.value ?? '11211',
   inFolder: /^memcached(-[^/]+)?\.conf$/,
   alone: /^memcached(-[^/]+)?\.conf$/,
-  // Red Hat's, which its unit makes a command line of.
+  // Red Hat's file, which its unit turns into a command line.
   deployed: (path) => (/^(sysconfig\/)?memcached$/.test(path) ? 'memcached.conf' : undefined),
   telltale: /^(-[a-zA-Z]\b|(CACHESIZE|MAXCONN)\s*=)/m,
   settingsAreLines: true,

@@ -14,16 +14,16 @@ import { watchMemcached } from './watch.ts';
 const FORM_WITHIN_MS = 20_000;
 const STOP_WITHIN_MS = 10_000;
 
-/** Starts what is not running, all at once: servers have nothing to agree upon. */
+/** Starts all stopped servers at once. They are independent of each other. */
 export async function formMemcached(
   machines: readonly Machine[],
   options: FormOptions,
 ): Promise<void> {
   const services = servicesOf(machines, MEMCACHED, [MEMCACHED]);
   await allEnded(services.map(startUnlessRunning));
-  options.progress(`waiting for ${machines.length} memcached to answer`);
+  options.progress(`waiting for ${machines.length} memcached servers to respond`);
   await untilRedundant(
-    'every memcached answers',
+    'every memcached responds',
     machines,
     { watch: watchMemcached, redundancy: memcachedRedundancy },
     { ...options, services, everyMs: 20, withinMs: FORM_WITHIN_MS },

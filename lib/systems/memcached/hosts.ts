@@ -1,17 +1,17 @@
 import { hostOf } from './ring.ts';
 import type { MemcachedClient } from './settings.ts';
 
-/** What one client believes of the hosts; another one may believe otherwise at the same time. */
+/** One client's view of the hosts. Another client may have a different view at the same time. */
 export interface Hosts {
-  /** Where a key belongs now; undefined where every host is dead. */
+  /** The host that currently owns a key. Undefined if every host is dead. */
   hostFor(key: string, now: number): string | undefined;
-  /** Whether that host is asked, or left alone until it is tried again. */
+  /** Whether to send a request to this host, or skip it until its next retry. */
   asks(host: string, now: number): boolean;
   served(host: string): void;
   failed(host: string, now: number): void;
 }
 
-/** Keeps to the hosts that there are, whatever they do. */
+/** Never removes a host, even if it fails. */
 export const keepDeadHosts = (all: readonly string[]): Hosts => ({
   hostFor: (key) => hostOf(key, all),
   asks: () => true,
@@ -20,18 +20,18 @@ export const keepDeadHosts = (all: readonly string[]): Hosts => ({
 });
 
 interface Failing {
-  /** Beside the first failure. */
+  /** Retries after the first failure. */
   attempts: number;
   failedAt: number;
 }
 
 /**
- * Takes dead hosts out, step by step as pymemcache's HashClient does (client/hash.py of 3.5):
+ * Removes dead hosts in the same steps as pymemcache's HashClient (client/hash.py of 3.5):
  *
- * - a host that failed is left alone for `retryTimeoutMs`, then tried again, `retryAttempts` times;
- * - whoever asks it after that takes it out of the ring, and asks it one last time all the same;
- * - once in `deadTimeoutMs` the client looks whether a host has been dead for that long: so it is
- *   back after at least that, and at most twice that. What it failed before is not forgotten.
+ * - A failed host is skipped for `retryTimeoutMs` and then retried, `retryAttempts` times.
+ * - The next request removes it from the ring, but is still sent to it.
+ * - Once per `deadTimeoutMs`, the client restores hosts that have been dead for that long. So a host
+ *   returns after one to two times that period. Its earlier failures are still counted.
  */
 export function removeDeadHosts(
   all: readonly string[],

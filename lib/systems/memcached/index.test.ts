@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { memcached } from './index.ts';
 import { assertKey } from './limits.ts';
 
-test('each machine has one service, which assumes nothing about it', () => {
+test('each machine has one service, which does not depend on the machine', () => {
   const { machines } = memcached({ nodes: 2 });
   expect(machines.map(({ name }) => name)).toEqual(['memcached-1', 'memcached-2']);
   for (const { services } of machines) {
@@ -20,12 +20,12 @@ test('the settings of its clients are in the report', () => {
 
 test.each([
   [{ nodes: 0 }, 'memcached nodes: expected a whole number from 1 to 7, found 0'],
-  [{ config: '/nowhere' }, '/nowhere is none'],
+  [{ config: '/nowhere' }, '/nowhere is not a folder'],
   [
     { client: { deadTimeoutMs: -1 } },
-    'memcached client: expected deadTimeoutMs from 0 on, found -1',
+    'memcached client: expected deadTimeoutMs to be 0 or more, found -1',
   ],
-])('%j is refused', (options, message) => {
+])('%j is rejected', (options, message) => {
   expect(() => memcached(options)).toThrow(message);
 });
 
@@ -34,10 +34,10 @@ test.each([
   ['ü'.repeat(126), 'found 252'],
   ['', 'memcached key: expected 1 to 250 bytes, found 0'],
   ['a key', "memcached key: expected no spaces and control characters, found some ('a key')"],
-])('the key %s is refused', (key, message) => {
+])('the key %s is rejected', (key, message) => {
   expect(() => assertKey(key)).toThrow(message);
 });
 
-test('a key of 250 bytes is none too long', () => {
+test('a key of 250 bytes is accepted', () => {
   expect(() => assertKey('k'.repeat(250))).not.toThrow();
 });

@@ -14,17 +14,17 @@ import { differences, hashClient, type MemcachedClient } from './settings.ts';
 import { watchMemcached } from './watch.ts';
 
 const optionsSchema = z.strictObject({
-  nodes: z.int().exactOptional().describe('Servers, each on a machine of its own.'),
+  nodes: z.int().exactOptional().describe('The number of servers, each on its own machine.'),
   config: folder.optional().describe("Folder with the operator's memcached.conf."),
-  overlays: folders.exactOptional().describe('Folders whose files come on top of that.'),
+  overlays: folders.exactOptional().describe('Folders whose files override those in config.'),
   client: differences
     .exactOptional()
-    .describe("What differs from pymemcache's HashClient by its defaults."),
+    .describe("Client settings that differ from the defaults of pymemcache's HashClient."),
 });
 
 export type MemcachedOptions = z.output<typeof optionsSchema>;
 
-/** memcached: servers that know nothing of each other, and clients that choose by the key. */
+/** memcached: independent servers, and clients that choose a server by key. */
 export const memcached = recipe({ word: 'memcached', options: optionsSchema, make: servers });
 
 function servers({ nodes = 3, config, overlays = [], client }: MemcachedOptions): Topology {
@@ -61,14 +61,14 @@ const fromHere = (path: string): string => relative(packageFolder, path);
 function assertNodes(nodes: number): void {
   if (Number.isInteger(nodes) && nodes >= 1 && nodes <= 7) return;
   throw new UsageError(`memcached nodes: expected a whole number from 1 to 7, found ${nodes}`, {
-    hint: 'Three are what a control plane has: one on each controller.',
+    hint: 'A control plane has three: one on each controller.',
   });
 }
 
 function assertClient({ hashing, allDead, ...numbers }: MemcachedClient): void {
   for (const [name, value] of Object.entries(numbers)) {
     if (Number.isFinite(value) && value >= 0) continue;
-    throw new UsageError(`memcached client: expected ${name} from 0 on, found ${value}`, {
+    throw new UsageError(`memcached client: expected ${name} to be 0 or more, found ${value}`, {
       hint: 'All but retryAttempts are milliseconds.',
     });
   }

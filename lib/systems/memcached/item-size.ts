@@ -4,14 +4,16 @@ import { leadingNumber } from '../../core/value-kind.ts';
 
 const MIB = 1_048_576;
 
-/** What -m is where no file says it, in MiB. */
+/** The default of -m, in MiB. */
 const DEFAULT_MEMORY = 64;
 
-/** memcached ends with "Cannot set item size limit higher than 1/2 of memory max". */
+/**
+ * Warns if memcached would exit with "Cannot set item size limit higher than 1/2 of memory max".
+ */
 export function itemSizeCaveats(settings: readonly FoundSetting[]): readonly Caveat[] {
   const size = lastOf(settings, '-I');
   const memory = lastOf(settings, '-m');
-  // Another file may say how much memory there is.
+  // Another file may set the memory limit.
   if (size === undefined || (memory === undefined && size.file !== 'memcached.conf')) return [];
   const most = (memory === undefined ? DEFAULT_MEMORY : leadingNumber(memory)) / 2;
   if (leadingNumber(size) <= most * MIB) return [];

@@ -8,12 +8,12 @@ const unknownIn = (text: string) =>
     .settings.filter((setting) => !memcachedNames.has(setting, new Set()))
     .map(({ name }) => name);
 
-test('options are known by their letters, long names, and what begins only one of these', () => {
+test('an option is known by its letter, its long name or a unique prefix of that', () => {
   expect(unknownIn('-m 64\n--max-item-size=2m\n--thread 4\n-vv\nlogfile /var/log/a')).toEqual([]);
   expect(unknownIn('OPTIONS="-l 10.0.0.1 -o modern"')).toEqual([]);
 });
 
-test('memcached does not start with any other', () => {
+test('memcached does not start with an unknown option', () => {
   expect(unknownIn('--max-itm-size=2m\n-q\n--memory=64')).toEqual([
     ...['--max-itm-size', '-q', '--memory'],
   ]);

@@ -2,10 +2,10 @@ import type { Conversation } from '../../core/conversation.ts';
 import { messageOf, UsageError } from '../../core/errors.ts';
 import { remove, set, stats } from './protocol.ts';
 
-/** The protocol's own, which no configuration changes: KEY_MAX_LENGTH. */
+/** The protocol's KEY_MAX_LENGTH, which is not configurable. */
 export const KEY_BYTES = 250;
 
-/** Rejects a key that no memcached takes. */
+/** Throws for a key that memcached does not accept. */
 export function assertKey(key: string): void {
   const bytes = Buffer.byteLength(key);
   if (bytes <= KEY_BYTES && bytes > 0 && !/[\s\p{Cc}]/u.test(key)) return;
@@ -16,12 +16,15 @@ export function assertKey(key: string): void {
   throw new UsageError(
     `memcached key: ${limit} ('${key.slice(0, 40)}${key.length > 40 ? '…' : ''}')`,
     {
-      hint: 'Give a shorter `keyPrefix`; services put a hash in place of longer keys.',
+      hint: 'Use a shorter `keyPrefix`. Services replace longer keys with a hash.',
     },
   );
 }
 
-/** Rejects a value that this server does not take: it stores one, under that key, and removes it. */
+/**
+ * Throws if this server does not accept the value. It stores the value under the key as a test, and
+ * removes it.
+ */
 export async function assertValueFits(
   connection: Conversation,
   { name, key, value }: { readonly name: string; readonly key: string; readonly value: string },
@@ -33,7 +36,7 @@ export async function assertValueFits(
     const bytes = Buffer.byteLength(value);
     throw new UsageError(
       `memcached value: expected less than ${most} bytes with its key (item_size_max of ${name}), found ${bytes}: ${messageOf(cause)}`,
-      { hint: 'Give a smaller `valueBytes`, or raise -I in memcached.conf.', cause },
+      { hint: 'Use a smaller `valueBytes`, or raise -I in memcached.conf.', cause },
     );
   }
   await remove(connection, key);

@@ -2,10 +2,13 @@ import type { Caveat } from '../../core/caveat.ts';
 import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
 import { readMemcachedFiles } from './read-options.ts';
 
-/** What each demands of every client, and a server without it does not speak: `memcached -h`. */
-const LOCKS = { '-S': 'log in by SASL', '-Y': 'log in', '-Z': 'speak TLS' };
+/**
+ * What each option requires of every client (`memcached -h`). A server without the option does not
+ * support it.
+ */
+const LOCKS = { '-S': 'log in by SASL', '-Y': 'log in', '-Z': 'use TLS' };
 
-/** A lock that a site has is its own; one that is new keeps out all who come today. */
+/** Warns about newly added authentication or TLS, which locks out all existing clients. */
 export function newLocks(
   settings: readonly FoundSetting[],
   before: Texts = new Map(),
@@ -16,7 +19,7 @@ export function newLocks(
   return Object.entries(LOCKS).flatMap(([name, demand]): readonly Caveat[] => {
     const setting = lastOf(settings, name);
     if (setting === undefined || lastOf(today, name) || (name === '-Z' && hasPlainDoor)) return [];
-    const words = `memcached serves none of today’s clients with ${name}: each must be changed to ${demand} at the same moment`;
+    const words = `memcached rejects all existing clients with ${name}: each must be changed to ${demand} at the same time`;
     return [{ setting, words, stops: true }];
   });
 }

@@ -6,11 +6,16 @@ import { MEMCACHED, MEMCACHED_PORT } from './port.ts';
 export interface MemcachedPlanOptions {
   /** Folder with the operator's memcached.conf. */
   readonly config: string;
-  /** Folders whose files come on top: memcached-*.conf are read as well, and win. */
+  /**
+   * Folders whose files override those in `config`. memcached-*.conf files are read too, and take
+   * precedence.
+   */
   readonly overlays: readonly string[];
 }
 
-/** A server: it keeps everything in memory, and knows of no other. */
+/**
+ * The service plan for one server. It keeps everything in memory, and is independent of the others.
+ */
 export function memcachedPlan({ config, overlays }: MemcachedPlanOptions): ServicePlan {
   assertFile(config);
   return {
@@ -40,7 +45,7 @@ function listFolder(folder: string): readonly string[] {
     return readdirSync(folder);
   } catch (cause) {
     throw new UsageError(
-      `memcached config: expected a folder with memcached.conf, ${folder} is none`,
+      `memcached config: expected a folder with memcached.conf, but ${folder} is not a folder`,
       { hint: 'fixtures/memcached is an example.', cause },
     );
   }

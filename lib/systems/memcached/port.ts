@@ -1,4 +1,4 @@
-/** The system's name, in topologies, workloads and reports; and that of its service. */
+/** The name of the system (in topologies, workloads and reports) and of its service. */
 export const MEMCACHED = 'memcached';
 
 /** Where clients connect. */

@@ -1,6 +1,6 @@
 import type { PredictedPart, Prediction } from '../../core/prediction.ts';
 
-/** How a client goes on when a host does not answer: lib/systems/memcached/settings.ts. */
+/** How a client handles an unresponsive host. See lib/systems/memcached/settings.ts. */
 export interface MemcachedClientFacts {
   readonly retryAttempts: number;
   readonly retryTimeoutMs: number;
@@ -9,24 +9,31 @@ export interface MemcachedClientFacts {
 
 export interface MemcachedLoss {
   /**
-   * `refuses`: the process is dead, its kernel is not. `silent`: the machine has no power, no link, or
-   * the process hangs.
+   * `refuses`: the process is dead, but its kernel is running. `silent`: the machine has no power
+   * or no link, or the process hangs.
    */
   readonly host: 'refuses' | 'silent';
-  /** At most so long after one need for the lost host a client needs it again: its pace, and its keys. */
+  /**
+   * The longest time between two requests of a client to the lost host. It depends on the rate and
+   * the keys.
+   */
   readonly askedEveryMs: number;
 }
 
-/** A stall, and what comes back. */
+/** The predicted outage, and the cost of later retries. */
 export interface MemcachedPrediction extends Prediction {
-  /** What each later try of a host that is still away adds, once in `deadTimeoutMs` or up to twice that. */
+  /**
+   * The extra outage from each later retry of a host that is still down. That happens every one to
+   * two times `deadTimeoutMs`.
+   */
   readonly againMs: number;
 }
 
 /**
- * For how long keys of a lost host have no cache: until every client has taken it out. A client
- * fails once, and once more after each `retryTimeoutMs`; where it retries at all, then one last time
- * (lib/systems/memcached/hosts.ts). A client that keeps dead hosts has no such bound.
+ * Predicts how long the keys of a lost host have no cache: until every client has removed the host.
+ * A client fails once, and again after each `retryTimeoutMs`. If it retries at all, it then fails
+ * one last time (lib/systems/memcached/hosts.ts). There is no limit for a client that keeps dead
+ * hosts.
  */
 export function predictMemcachedLoss(
   { retryAttempts, retryTimeoutMs, socketTimeoutMs }: MemcachedClientFacts,
@@ -50,7 +57,7 @@ export function predictMemcachedLoss(
     },
     {
       part: 'decided',
-      knob: `pace of a client: ${failures} requests that meet the host`,
+      knob: `request rate of a client: ${failures} requests to the host`,
       minMs: 0,
       maxMs: failures * askedEveryMs,
     },
@@ -64,6 +71,6 @@ export function predictMemcachedLoss(
   };
 }
 
-/** What failed before is not forgotten: one wait less. */
+/** Earlier failures are still counted, which saves one wait. */
 const againMs = (retryAttempts: number, retryTimeoutMs: number, failureMs: number): number =>
   (retryAttempts + 1) * failureMs + Math.max(0, retryAttempts - 1) * retryTimeoutMs;

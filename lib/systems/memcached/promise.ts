@@ -5,7 +5,7 @@ import { noPhantoms, noStaleReads } from '../../measures/expectations.ts';
 import { cache } from '../../workloads/cache.ts';
 import { memcached } from './index.ts';
 
-/** What its suites show to hold, and no more. */
+/** The guarantees that its suites verify, and no others. */
 export const memcachedPromise: Promised = {
   usual: () => ({ topology: memcached(), workloads: [cache({ keys: 25 })] }),
   moves: [killing(only('memcached'), between(10, 15)), cuttingPower(oneMachine, between(10, 15))],
@@ -13,6 +13,6 @@ export const memcachedPromise: Promised = {
   timing: { steadyMs: seconds(2), stabilityMs: seconds(2) },
   atOnce: () => 1,
   without: [
-    'losses that are shorter than clients need to notice, and partitions: clients then disagree on who has an entry',
+    'partitions, and outages too short for every client to detect: clients then disagree on which host owns an entry',
   ],
 };

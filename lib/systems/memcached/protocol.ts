@@ -1,6 +1,6 @@
 import type { Conversation } from '../../core/conversation.ts';
 
-/** The server's own words in place of an answer: the connection is of no further use. */
+/** An error line from the server. The connection is unusable afterwards. */
 export class Refused extends Error {
   constructor(line: string) {
     super(line);
@@ -8,7 +8,7 @@ export class Refused extends Error {
   }
 }
 
-/** What a key holds; undefined where it is not there. Text without line breaks. */
+/** The value of a key, or undefined if it is missing. Values must not contain line breaks. */
 export async function get(connection: Conversation, key: string): Promise<string | undefined> {
   let found: string | undefined;
   let awaitsValue = false;
@@ -26,7 +26,7 @@ export async function get(connection: Conversation, key: string): Promise<string
   return answer.found;
 }
 
-/** Stores text without line breaks, for good: no time of expiry. */
+/** Stores a value without expiry. It must not contain line breaks. */
 export const set = (connection: Conversation, key: string, value: string): Promise<true> =>
   connection.ask(`set ${key} 0 0 ${Buffer.byteLength(value)}\r\n${value}\r`, (line) => {
     if (line === 'STORED') return true;
@@ -41,7 +41,7 @@ export const remove = (connection: Conversation, key: string): Promise<boolean> 
     throw new Refused(line);
   });
 
-/** What a server says of itself, or of its settings. */
+/** A server's statistics or settings. */
 export async function stats(
   connection: Conversation,
   about: '' | ' settings' = '',

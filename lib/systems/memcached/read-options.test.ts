@@ -8,20 +8,20 @@ const said = (text: string) =>
     value,
   ]);
 
-describe('one option, as people write it', () => {
+describe('the spellings of one option', () => {
   test.each([
-    ['as Debian has it', '-m 64 # megabytes'],
-    ['without a blank', '  -m64'],
+    ['in Debian’s format', '-m 64 # megabytes'],
+    ['without a space', '  -m64'],
     ['by its long name', '--memory-limit=64'],
-    ['by its long name and a blank', '--memory-limit 64'],
-    ['as Red Hat has it', 'CACHESIZE="64"'],
+    ['by its long name and a space', '--memory-limit 64'],
+    ['in Red Hat’s format', 'CACHESIZE="64"'],
     ['among Red Hat’s others', `OPTIONS="-m '64'"`],
   ])('%s', (_, line) => {
     expect(said(line)).toEqual([['-m', '64']]);
   });
 });
 
-test('Debian’s own file: -P is the file with the process number, and -p the port', () => {
+test('in Debian’s file, -P is the PID file and -p is the port', () => {
   const text =
     '# memcached default config file\n-d\nlogfile /var/log/memcached.log\n# -vv\n-v\n-m 64\n-p 11211\n-u memcache\n-l 127.0.0.1\n-P /var/run/memcached/memcached.pid\n-I 6m';
   expect(said(text)).toEqual([
@@ -37,7 +37,7 @@ test('Debian’s own file: -P is the file with the process number, and -p the po
   ]);
 });
 
-test('Red Hat’s unit gives OPTIONS last, and what is no option in it is passed over', () => {
+test('Red Hat’s OPTIONS is applied last, and words in it that are not options are ignored', () => {
   const text = 'OPTIONS="-m 512 -X >> /var/log/memcached.log 2>&1"\nCACHESIZE="64"\nMAXCONN="16"';
   expect(said(text)).toEqual([
     ['-m', '512'],
@@ -46,18 +46,18 @@ test('Red Hat’s unit gives OPTIONS last, and what is no option in it is passed
   ]);
 });
 
-test('what -o has is the same in one and in several', () => {
+test('suboptions are the same in one -o and in several', () => {
   expect(said('-o modern,no_lru_crawler')).toEqual(said('-o modern\n--extended=no_lru_crawler'));
 });
 
-test('every -o counts, and of -m the last one', () => {
+test('every -o counts, but only the last -m', () => {
   const texts = new Map([['memcached.conf', '-o modern\n-o no_lru_crawler\n-m 64\n-m 32']]);
   expect(readMemcachedFiles(texts).settings.map(({ adds }) => adds === true)).toEqual([
     ...[true, true, false, false],
   ]);
 });
 
-test('one configuration is the same in every spelling', () => {
+test('equivalent spellings of a configuration give the same settings', () => {
   const setting = fc.constantFrom(
     ...([
       ['-m', 'memory-limit', 'CACHESIZE'],

@@ -1,6 +1,6 @@
 import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
 
-/** memcached 1.6's long options, and the letters that they stand for. */
+/** The long options of memcached 1.6, and their short forms. */
 export const LONG: Readonly<Record<string, string>> = {
   ...{ port: '-p', 'udp-port': '-U', 'unix-socket': '-s', 'unix-mask': '-a', listen: '-l' },
   ...{ user: '-u', 'memory-limit': '-m', 'conn-limit': '-c', 'max-item-size': '-I' },
@@ -16,24 +16,26 @@ export const LONG: Readonly<Record<string, string>> = {
 /** Letters that have no value. */
 const FLAGS = /^[hivkMCLSFXWdrAVZ]/;
 
-/** What /etc/sysconfig/memcached calls them: Red Hat's form. */
+/** The variable names in Red Hat's /etc/sysconfig/memcached. */
 const SYSCONFIG: Readonly<Record<string, string>> = {
   ...{ PORT: '-p', USER: '-u', MAXCONN: '-c', CACHESIZE: '-m' },
 };
 
-/** A line in that form. */
+/** A line in Red Hat's format. */
 export const SYSCONFIG_LINE: RegExp = /^\s*(PORT|USER|MAXCONN|CACHESIZE|OPTIONS)\s*=\s*(.*)$/;
 
 /**
- * memcached.conf and memcached-*.conf: Debian's form, one option a line, as its start script reads it, and Red Hat's,
- * NAME="value". Of most options that come again the last one counts.
+ * Parses memcached.conf and memcached-*.conf. It accepts Debian's format (one option per line, as
+ * its start script reads it) and Red Hat's (NAME="value"). For most repeated options, the last one
+ * wins.
  */
 export function readMemcachedFiles(texts: Texts): Reading {
   const further = [...texts.keys()].filter((name) => /^memcached-[^/]*\.conf$/.test(name));
   const files = ['memcached.conf', ...further.toSorted()];
   const settings = files.flatMap((file) => {
     const lines = (texts.get(file) ?? '').split('\n').map((line) => line.replace(/#.*/, '').trim());
-    // Red Hat's unit gives OPTIONS last, wherever it stands: what it says counts.
+    // Red Hat's unit passes OPTIONS last, wherever it is in the file, so it overrides the other
+    // variables.
     const last = lines.findLastIndex((line) => SYSCONFIG_LINE.exec(line)?.[1] === 'OPTIONS');
     const counting = saidIn(lines[last] ?? '').map(({ name }) => name);
     return lines.flatMap((line, index) => {
@@ -57,12 +59,15 @@ function saidIn(line: string): readonly Option[] {
   if (name !== undefined) return [found(variable, name, value)];
   if (variable !== '') return optionsIn(wordsOf(value));
   if (line === '' || line.startsWith('-')) return optionsIn(wordsOf(line));
-  // `logfile` is the start script's own.
+  // `logfile` is a directive of the start script.
   const [directive = '', ...rest] = wordsOf(line);
   return [found(directive, directive, rest.join(' '))];
 }
 
-/** As getopt_long has them: `-m 64`, `-m64`, `-vv`, `--memory-limit=64`. What is no option, such as `2>&1`, it passes over. */
+/**
+ * Parses options as getopt_long does: `-m 64`, `-m64`, `-vv`, `--memory-limit=64`. Other words,
+ * such as `2>&1`, are ignored.
+ */
 function optionsIn(words: readonly string[]): readonly Option[] {
   const options: Option[] = [];
   for (let index = 0; index < words.length; index += 1) {
@@ -81,7 +86,7 @@ function optionsIn(words: readonly string[]): readonly Option[] {
       const inWord = long === '' ? word.slice(2) : value;
       const written = long === '' ? letter : `--${long}`;
       const whole = inWord === undefined || inWord === '' ? next() : inWord;
-      // -o has options of its own: one by one, they are the same in one -o and in several.
+      // -o has suboptions. Splitting them makes one -o equivalent to several.
       const values = letter === '-o' ? whole.split(',') : [whole];
       options.push(...values.map((one) => found(written, letter, one)));
     }
@@ -89,20 +94,20 @@ function optionsIn(words: readonly string[]): readonly Option[] {
   return options;
 }
 
-/** getopt_long takes as much of a name as no other one begins with. */
+/** getopt_long accepts any unique prefix of a name. */
 function letterOf(long: string): string | undefined {
   const [only, ...others] = Object.keys(LONG).filter((name) => name.startsWith(long));
   return LONG[long] ?? (others.length === 0 && only !== undefined ? LONG[only] : undefined);
 }
 
-/** An option as a command line has it. */
+/** Formats an option for a command line. */
 export const optionWords = ({ name, value }: Option): string =>
   FLAGS.test(name.slice(1)) ? `-${value}` : `${name} ${value}`.trim();
 
 const found = (written: string, name: string, value: string): Option => ({
   ...{ written, name },
   value: name === '-I' ? bytesOf(value) : value,
-  // Each -o has options of its own, and each -v makes it say more.
+  // Each -o adds suboptions, and each -v adds verbosity.
   ...(/^-[ov]$/.test(name) && { adds: true as const }),
 });
 

@@ -12,17 +12,19 @@ const removing = z.object({
   socketTimeoutMs: z.number(),
 });
 
-/** A client seldom asks so often in a row past one of three hosts. */
+/**
+ * With three hosts, a client rarely sends this many requests in a row without using a given one.
+ */
 const REQUESTS_APART = 8;
 
-/** Servers know nothing of each other: each client gives a host up by itself, and logs nothing. */
+/** Servers are independent. Each client marks a host dead by itself, and logs nothing. */
 export const memcachedRecovery: Recovery = {
   ways: [],
   obstacles: [
     {
       setting: 'client.hashing',
       what: 'removes-dead-hosts',
-      risk: 'A host that was only cut off answers old entries when clients take it back: flush it first.',
+      risk: 'A host that was only partitioned serves stale entries when clients use it again. Flush it first.',
       source: 'https://pymemcache.readthedocs.io/en/latest/getting_started.html',
       holdsUp: () => true,
       cure: (_, { settings: { hashing } }) =>

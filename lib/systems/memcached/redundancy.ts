@@ -1,6 +1,6 @@
 import type { Observation, Redundancy } from '../../core/system.ts';
 
-/** Full: every server answers. None has what another one has, so there is nothing else to be full. */
+/** Redundancy is full if every server responds. There is no replication to check. */
 export function memcachedRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const seen = [...observations];
   const silent = seen.filter(([, { reachable }]) => !reachable).map(([name]) => name);

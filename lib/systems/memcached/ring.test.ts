@@ -5,7 +5,7 @@ import { hostOf } from './ring.ts';
 const hosts = ['memcached-1', 'memcached-2', 'memcached-3'];
 const keys = Array.from({ length: 3_000 }, (_, key) => `token/${key}`);
 
-test('every host has about as many keys', () => {
+test('every host owns about the same number of keys', () => {
   const ofEach = Map.groupBy(keys, (key) => hostOf(key, hosts));
   for (const host of hosts) {
     expect(ofEach.get(host)?.length).toBeGreaterThan(900);
@@ -13,7 +13,7 @@ test('every host has about as many keys', () => {
   }
 });
 
-test('where a host goes, only its own keys go elsewhere', () => {
+test('if a host is removed, only its own keys move', () => {
   const [, ...left] = hosts;
   for (const key of keys) {
     const before = hostOf(key, hosts);
@@ -27,12 +27,12 @@ test('the order of the hosts does not matter', () => {
   for (const key of keys) expect(hostOf(key, hosts.toReversed())).toBe(hostOf(key, hosts));
 });
 
-test('where there is no host, there is none for a key', () => {
+test('without hosts, a key has no host', () => {
   expect(hostOf('token/1', [])).toBeUndefined();
 });
 
-/** What the suite's prediction rests on: suites/memcached.ts, `pace`. */
-test('no client of the workload passes a host of three more than seven times in a row', () => {
+/** The prediction in suites/memcached.ts depends on this. */
+test('no client of the workload skips one of three hosts more than seven times in a row', () => {
   const { lanes, operation } = cache();
   const missed = (host: string, lane: number): number => {
     let longest = 0;

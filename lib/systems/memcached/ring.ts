@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 
 /**
- * The host that a key belongs to, among those given: the one with the highest score for it
- * (rendezvous hashing, as pymemcache's RendezvousHash does it). When a host goes, only its own keys
- * go elsewhere, and when it comes back, only they come back. Undefined where there is no host.
+ * The host that owns a key: the one with the highest score for it (rendezvous hashing, like
+ * pymemcache's RendezvousHash). When a host leaves or returns, only its own keys move. Undefined if
+ * there is no host.
  */
 export function hostOf(key: string, hosts: readonly string[]): string | undefined {
   let best: { readonly host: string; readonly score: number } | undefined;

@@ -5,32 +5,32 @@ const shape = {
   hashing: z
     .enum(['removes-dead-hosts', 'keeps-dead-hosts'])
     .describe(
-      'removes-dead-hosts: a host that failed too often is dead, its keys go to the others, and after a while it is tried again. keeps-dead-hosts: it is asked again and again, for as long as it is away.',
+      'removes-dead-hosts: a host that fails too often is marked dead, its keys move to the others, and it is retried later. keeps-dead-hosts: requests keep going to it while it is down.',
     ),
   retryAttempts: z
     .number()
     .describe(
-      'How often a host that failed is tried again before it is dead; 0: the first failure is enough.',
+      'How often a failed host is retried before it is marked dead. With 0, the first failure is enough.',
     ),
   retryTimeoutMs: duration.describe(
-    'Between those; meanwhile it is not asked, and its keys have no cache.',
+    'The time between retries. Meanwhile the host is skipped, and its keys have no cache.',
   ),
-  deadTimeoutMs: duration.describe('After that, a dead host gets its keys back.'),
-  socketTimeoutMs: duration.describe('How long a connection, or an answer, is waited for.'),
+  deadTimeoutMs: duration.describe('After this time, a dead host gets its keys back.'),
+  socketTimeoutMs: duration.describe('The timeout for connecting and for a response.'),
   allDead: z
     .enum(['asks-none', 'asks-all-again'])
     .exactOptional()
     .describe(
-      'When every host is dead: asks-none, until one has been dead for deadTimeoutMs, if it is not given; asks-all-again takes all for alive at once.',
+      'What happens if every host is dead. asks-none (the default) contacts no host until one has been dead for deadTimeoutMs. asks-all-again marks all hosts alive at once.',
     ),
 };
 
 const clientSchema = z.strictObject(shape);
 
-/** How a client goes on when a host does not answer. */
+/** How a client handles an unresponsive host. */
 export type MemcachedClient = Readonly<z.output<typeof clientSchema>>;
 
-/** What of it differs from a client that is known. */
+/** The settings that differ from a known client. */
 export const differences = z.strictObject({
   hashing: shape.hashing.exactOptional(),
   retryAttempts: shape.retryAttempts.exactOptional(),
@@ -40,14 +40,14 @@ export const differences = z.strictObject({
   allDead: shape.allDead,
 });
 
-/** As oslo.cache 3.x has it for every client: `memcache_socket_timeout` 1.0. */
+/** oslo.cache 3.x sets `memcache_socket_timeout` to 1.0 for every client. */
 const SOCKET_TIMEOUT_MS = 1_000;
 
 /**
- * pymemcache's HashClient by its own defaults, which are oslo.cache's as well
- * (`hashclient_retry_attempts`, `hashclient_retry_delay`, `dead_timeout`). By its own default it has
- * no socket timeout, and dogpile.cache.pymemcache sets none: a silent host would then block it until
- * the kernel gives up.
+ * pymemcache's HashClient with its defaults, which are also oslo.cache's
+ * (`hashclient_retry_attempts`, `hashclient_retry_delay`, `dead_timeout`). HashClient itself has no
+ * default socket timeout, and dogpile.cache.pymemcache sets none. A silent host would then block it
+ * until the kernel gives up.
  */
 export const hashClient: MemcachedClient = {
   hashing: 'removes-dead-hosts',
@@ -58,8 +58,9 @@ export const hashClient: MemcachedClient = {
 };
 
 /**
- * python-memcached as oslo_cache.memcache_pool sets it up: the first failure is the last, for
- * `memcache_dead_retry` 300 s. Where all hosts are dead it forgets that they are (oslo_cache/_memcache_pool.py).
+ * python-memcached as oslo_cache.memcache_pool configures it. The first failure marks a host dead
+ * for `memcache_dead_retry` (300 s). If all hosts are dead, it marks them all alive again
+ * (oslo_cache/_memcache_pool.py).
  */
 export const memcachePool: MemcachedClient = {
   hashing: 'removes-dead-hosts',

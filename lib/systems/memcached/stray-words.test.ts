@@ -10,10 +10,10 @@ const said = (line: string) => {
 };
 
 test.each([
-  ['-C 8192', 'behind -C, which takes no value; did you mean -c?'],
-  ['OPTIONS="-t 4 -M 64"', 'behind -M, which takes no value; did you mean -m?'],
-  ['-k yes', 'behind -k, which takes no value'],
-])('%s: a word that memcached passes over', (line, words) => {
+  ['-C 8192', 'after -C, which takes no value; did you mean -c?'],
+  ['OPTIONS="-t 4 -M 64"', 'after -M, which takes no value; did you mean -m?'],
+  ['-k yes', 'after -k, which takes no value'],
+])('%s has a word that memcached ignores', (line, words) => {
   expect(said(line)).toEqual([expect.stringMatching(new RegExp(`${words.replace('?', '\\?')}$`))]);
 });
 
@@ -23,7 +23,7 @@ test.each([
   '-C -m 64',
   '-vv # 8192',
   'OPTIONS="-v >> /var/log/memcached.log 2>&1"',
-])('%s: nothing is passed over', (line) => {
+])('%s has no ignored word', (line) => {
   expect(said(line)).toEqual([]);
 });
 

@@ -5,7 +5,7 @@ const [kind] = memcachedFiles;
 const own = new Map([['memcached.conf', '-u memcache\n-l 0.0.0.0\n']]);
 const translated = (text: string) => kind?.translate?.(text, own, new Map());
 
-test('Red Hat’s form becomes the one that machines of a run read, without what is of a site', () => {
+test('Red Hat’s format is converted to Debian’s, without host-specific options', () => {
   expect(kind?.deployed?.('sysconfig/memcached', [])).toBe('memcached.conf');
   const text = 'USER="memcached"\n# 16 is few\nMAXCONN="16"\nOPTIONS="-l 172.17.1.21 -X -t 8"\n';
   expect(translated(text)).toEqual({
@@ -18,12 +18,12 @@ test('Red Hat’s form becomes the one that machines of a run read, without what
   });
 });
 
-test('options beside one of a site stay', () => {
+test('options on the same line as a host-specific one are kept', () => {
   expect(translated('-s /run/memcached.sock -m 2048\n')?.text).toBe('-m 2048\n');
 });
 
 test.each(['-l 10.0.0.1', '-l10.0.0.1', '--listen=10.0.0.1', '--listen 10.0.0.1'])(
-  'an address is a site’s in any spelling: %s',
+  'an address is host-specific in any spelling: %s',
   (line) => {
     expect(translated(`${line}\n-m 64\n`)).toEqual({
       text: '-l 0.0.0.0\n-m 64\n',
@@ -33,7 +33,7 @@ test.each(['-l 10.0.0.1', '-l10.0.0.1', '--listen=10.0.0.1', '--listen 10.0.0.1'
   },
 );
 
-test('certificates are a site’s, and what else -o has is not', () => {
+test('certificates are host-specific, but other suboptions of -o are not', () => {
   const options = '-Z -o ssl_key=/etc/k.pem,no_lru_crawler,ssl_chain_cert=/etc/c.pem';
   expect(translated(options)).toEqual({
     text: '-o no_lru_crawler',

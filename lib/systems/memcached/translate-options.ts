@@ -3,8 +3,9 @@ import type { FoundSetting, Texts } from '../../core/found-setting.ts';
 import { optionWords, readMemcachedFiles, SYSCONFIG_LINE } from './read-options.ts';
 
 /**
- * The start script of a run's machines reads Debian's form: what is in Red Hat's gets that. Options of a site are taken out
- * of a line, however they are spelt (`-p 11212`, `-p11212`, `--port=11212`), and the others in it stay.
+ * Converts Red Hat's format to Debian's, which the machines of a run read. Host-specific options
+ * are taken out of a line in any spelling (`-p 11212`, `-p11212`, `--port=11212`). The other
+ * options in the line stay.
  */
 export function translateOptions(text: string, own: Texts, ofSite: FileKind['owned']): ForAll {
   const { settings } = readMemcachedFiles(new Map([['memcached.conf', text]]));

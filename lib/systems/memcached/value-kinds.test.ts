@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { memcachedValues } from './value-kinds.ts';
 
-test('it wants room for one connection at least', () => {
+test('the connection limit must be at least 1', () => {
   const kind = memcachedValues.find(({ isOf }) => isOf('-c', '1024'));
   expect([kind?.takes.test('0'), kind?.takes.test('10')]).toEqual([false, true]);
 });
@@ -10,7 +10,7 @@ test.each([
   ['1.25', true],
   ['0.5', false],
   ['1', false],
-])('a growth factor of %s is taken: %s', (value, isTaken) => {
+])('a growth factor of %s is accepted: %s', (value, isTaken) => {
   const kind = memcachedValues.find(({ isOf }) => isOf('-f', '1.25'));
   expect(kind?.takes.test(value)).toBe(isTaken);
 });

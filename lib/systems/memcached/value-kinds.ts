@@ -1,7 +1,7 @@
 import { leadingNumber, refused, type ValueKind } from '../../core/value-kind.ts';
 import { extendedOptions } from './extended-options.ts';
 
-/** Options that memcached must have a number above 0 for: its main() says so, and ends. */
+/** Options that must be above 0. Otherwise memcached's main() prints an error and exits. */
 const ABOVE_ZERO = /^-[cRnt]$/;
 
 /** memcached reads numbers with atoi. */

@@ -15,7 +15,7 @@ const answering = observationOf(
 );
 const silent: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
-test('a server has no role, and says how much it has', () => {
+test('a server has no role, and reports its item count', () => {
   expect(answering).toEqual({
     reachable: true,
     role: 'none',
@@ -24,7 +24,7 @@ test('a server has no role, and says how much it has', () => {
   });
 });
 
-test('redundancy is full when every server answers', () => {
+test('redundancy is full when every server responds', () => {
   const group = (third: Observation) =>
     memcachedRedundancy(
       new Map([

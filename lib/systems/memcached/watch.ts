@@ -6,12 +6,12 @@ import { within } from '../../core/within.ts';
 import { MEMCACHED_PORT } from './port.ts';
 import { stats } from './protocol.ts';
 
-/** A server that has not answered within this counts as unreachable. */
+/** A server that has not responded within this time counts as unreachable. */
 const ANSWER_WITHIN_MS = 500;
-/** Less, so that no connection is still being made when an answer is given up. */
+/** Shorter, so that no connection attempt is pending when the poll times out. */
 const CONNECT_WITHIN_MS = 400;
 
-/** Watches one server, by its `stats`. No role: each is the only one that has what it has. */
+/** Polls one server with `stats`. Servers have no role, because nothing is replicated. */
 export function watchMemcached(machine: Machine): Watcher {
   let connection: Conversation | undefined;
   const drop = () => {
@@ -37,7 +37,7 @@ export function watchMemcached(machine: Machine): Watcher {
   };
 }
 
-/** Of a server that has answered. */
+/** The observation of a server that has responded. */
 export const observationOf = (name: string, facts: ReadonlyMap<string, string>): Observation => ({
   reachable: true,
   role: 'none',

@@ -3,9 +3,9 @@ import { GatewayError } from '../../core/gateway.ts';
 import type { OperationError } from '../../core/history.ts';
 
 /**
- * What an error means for the operation. None is certain: a server acknowledges a message before it
- * works, so that a call that timed out may have been carried out; and oslo.messaging sends a message
- * again when it has lost the connection, so that one that failed in the end may have arrived before.
+ * Classifies an error. The outcome is always unknown. A server acknowledges a message before it
+ * processes it, so a call that timed out may have been executed. oslo.messaging also resends a
+ * message after a lost connection, so a message that finally failed may have arrived earlier.
  */
 export function classify(thrown: unknown): {
   readonly type: 'info';

@@ -11,26 +11,26 @@ import { MESSAGING } from './names.ts';
 import { messagingRedundancy, watchMessaging } from './watch.ts';
 
 const FORM_WITHIN_MS = 60_000;
-/** A server that can't reach its broker is ended by images/messaging after 5 s. */
+/** images/messaging kills a stopping server after 5 s if it cannot reach its broker. */
 const STOP_WITHIN_MS = 10_000;
 
-/** Starts what is not running, all at once, and waits until every server answers who calls it by name. */
+/** Starts all stopped services at once, and waits until every server replies to a ping. */
 export async function formMessaging(
   machines: readonly Machine[],
   options: FormOptions,
 ): Promise<void> {
   const services = servicesOf(machines, MESSAGING, ['server', 'callers']);
   await allEnded(services.map(startUnlessRunning));
-  options.progress('waiting for servers of remote procedure calls');
+  options.progress('waiting for the RPC servers');
   await untilRedundant(
-    'every server answers who calls it by name',
+    'every RPC server replies to a ping',
     machines,
     { watch: watchMessaging, redundancy: messagingRedundancy },
     { ...options, services, withinMs: FORM_WITHIN_MS },
   );
 }
 
-/** Callers first: servers then have nothing left to do. */
+/** Stops the callers first, so that the servers have no work left. */
 export async function stopMessaging(
   machines: readonly Machine[],
   { progress }: FormOptions,

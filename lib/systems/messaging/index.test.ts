@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { messaging } from './index.ts';
 
-test('servers and callers have machines of their own, beside the broker', () => {
+test('servers and callers run on their own machines, separate from the broker', () => {
   const { machines, systems } = messaging({ servers: 3 });
   expect(machines.map(({ name }) => name)).toEqual([
     ...['rabbitmq-1', 'rabbitmq-2', 'rabbitmq-3'],
@@ -13,7 +13,7 @@ test('servers and callers have machines of their own, beside the broker', () => 
   ]);
 });
 
-test('callers know the names of servers, and each server its own', () => {
+test('callers know all server names, and each server knows its own', () => {
   const { machines } = messaging();
   const all = machines.map(({ name }) => ({ name, address: '198.18.0.1' }));
   const environmentOf = (name: string) => {
@@ -25,7 +25,7 @@ test('callers know the names of servers, and each server its own', () => {
   expect(environmentOf('rpc-2')).toEqual({ MESSAGING_NAME: 'rpc-2' });
 });
 
-test('how often a connection is tried is a matter of the kernels of servers and callers', () => {
+test('synRetries is set in the kernels of servers and callers', () => {
   const sysctlsOf = ({ machines }: ReturnType<typeof messaging>) =>
     machines
       .filter(({ name }) => name.startsWith('rpc'))
@@ -38,7 +38,7 @@ test('how often a connection is tried is a matter of the kernels of servers and 
 test.each([
   [{ servers: 0 }, 'messaging servers: expected a whole number from 1 to 7, found 0'],
   [{ config: 'fixtures/galera' }, 'messaging config: expected a folder with *.conf files'],
-  [{ config: 'nowhere' }, 'messaging config: expected a folder, nowhere is none'],
-])('%j is refused', (options, message) => {
+  [{ config: 'nowhere' }, 'messaging config: expected a folder, but nowhere is not a folder'],
+])('%j is rejected', (options, message) => {
   expect(() => messaging(options)).toThrow(message);
 });

@@ -16,31 +16,31 @@ import { messagingProcedures } from './procedures.ts';
 import { messagingRedundancy, watchMessaging } from './watch.ts';
 
 const optionsSchema = z.strictObject({
-  servers: z.int().exactOptional().describe('Machines with a server each, beside the broker.'),
-  config: folder.optional().describe("Folder with the operator's *.conf files of oslo.messaging."),
+  servers: z.int().exactOptional().describe('The number of RPC servers, each on its own machine.'),
+  config: folder.optional().describe("Folder with the operator's *.conf files for oslo.messaging."),
   overlays: z
     .record(z.string(), folders)
     .exactOptional()
-    .describe('Folders whose files come on top, by system: messaging, rabbitmq.'),
+    .describe('Folders whose files override the defaults, by system: messaging, rabbitmq.'),
   synRetries: z
     .int()
     .exactOptional()
     .describe(
-      'net.ipv4.tcp_syn_retries of servers and callers: how often a connection is tried that nobody answers; 6 if it is not given.',
+      'net.ipv4.tcp_syn_retries on servers and callers: how often an unanswered SYN is resent. The default is 6.',
     ),
 });
 
 export type MessagingOptions = z.output<typeof optionsSchema>;
 
 /**
- * OpenStack's remote procedure calls: servers and callers with oslo.messaging, and the RabbitMQ cluster
- * through which they reach each other.
+ * OpenStack RPC: servers and callers that use oslo.messaging, and the RabbitMQ cluster between
+ * them.
  */
 export const messaging = recipe({ word: MESSAGING, options: optionsSchema, make: overRabbitmq });
 
 function overRabbitmq({ overlays = {}, ...options }: MessagingOptions): Topology {
   const broker = rabbitmq({ overlays: overlays[RABBITMQ] ?? [] });
-  // Nobody needs the queue of RabbitMQ's own workloads here.
+  // The queue of RabbitMQ's own workloads is not used here.
   const systems = broker.systems.map((system) => ({ ...system, redundancy: areOneCluster }));
   return beside(
     MESSAGING,
@@ -87,6 +87,6 @@ function serversAndCallers({ servers = 2, config, layers, synRetries }: ServersO
 function assertServers(servers: number): void {
   if (Number.isInteger(servers) && servers >= 1 && servers <= 7) return;
   throw new UsageError(`messaging servers: expected a whole number from 1 to 7, found ${servers}`, {
-    hint: 'They are equal: with two it is seen that one of them is deaf alone.',
+    hint: 'The servers are identical. Two are enough to show that only one has stopped responding.',
   });
 }

@@ -6,13 +6,13 @@ import { CALLERS, LINES_PORT, MESSAGING } from './names.ts';
 export interface MessagingPlanOptions {
   /** Folder with the operator's *.conf files. */
   readonly config: string;
-  /** Folders whose files come on top. */
+  /** Folders whose files override those in `config`. */
   readonly overlays: readonly string[];
-  /** How often its machine tries a connection that nobody answers; as its kernel has it if not given. */
+  /** How often the machine resends an unanswered SYN. Undefined keeps the kernel's default. */
   readonly synRetries: number | undefined;
 }
 
-/** A server: it is called by the name of its machine, and writes down what it carries out. */
+/** An RPC server. It is named after its machine, and records the requests that it executes. */
 export function serverPlan(options: MessagingPlanOptions): ServicePlan {
   return {
     ...planOf('server', options),
@@ -65,7 +65,7 @@ function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch (cause) {
-    throw new UsageError(`messaging config: expected a folder, ${folder} is none`, {
+    throw new UsageError(`messaging config: expected a folder, but ${folder} is not a folder`, {
       hint: 'fixtures/messaging is an example.',
       cause,
     });

@@ -13,8 +13,9 @@ const sentSchema = z.object({});
 const doneSchema = z.object({ done: z.array(z.int()) });
 
 /**
- * Numbers that servers are asked to carry out: `call` waits for the answer of one server, `cast` gives
- * it to any of them, `fanout` to all. Each lane is a caller that has one server to call, by name.
+ * The data model `rpc`, in which each request is a number. `call` waits for the reply of one
+ * server, `cast` sends to any server and `fanout` to all. Each client always calls the same server,
+ * by name.
  */
 export function messagingProcedures(): Vocabulary {
   return {
@@ -44,7 +45,7 @@ export function messagingProcedures(): Vocabulary {
   };
 }
 
-/** Callers are shared out evenly among servers: the measure `rto.servers` counts on it. */
+/** Callers are distributed evenly over the servers. The measure `rto.servers` relies on that. */
 function serverOf(machines: readonly Machine[], caller: number): string {
   const servers = machines.filter(({ name }) => name !== CALLERS);
   const server = servers[caller % servers.length];

@@ -3,20 +3,25 @@ import type { Observation } from '../../core/system.ts';
 import { answersOf, messagingRedundancy } from './watch.ts';
 
 test.each([
-  ['a server that was answered a moment ago', { 'rpc-1': 0.4 }, 0.2, true],
-  ['one that was, whoever asks hears himself or not', { 'rpc-1': 0.4 }, 30, true],
-  ['one that has been silent, and nobody else', { 'rpc-1': 9 }, 0.2, false],
-  ['one that never answered', { 'rpc-1': null }, 0.2, false],
-  ['silence of all: nobody can tell', { 'rpc-1': 9 }, 9, null],
+  ['a server that replied recently is responsive', { 'rpc-1': 0.4 }, 0.2, true],
+  [
+    'a server that replied recently is responsive, even without an echo',
+    { 'rpc-1': 0.4 },
+    30,
+    true,
+  ],
+  ['a silent server is unresponsive if the echo works', { 'rpc-1': 9 }, 0.2, false],
+  ['a server that never replied is unresponsive', { 'rpc-1': null }, 0.2, false],
+  ['the state is unknown if the echo is silent too', { 'rpc-1': 9 }, 9, null],
 ])('%s', (_, servers, echo, answers) => {
   expect(answersOf('rpc-1', { servers, echo })).toBe(answers);
 });
 
-test('without callers nobody can tell', () => {
+test('without callers, the state of a server is unknown', () => {
   expect(answersOf('rpc-1', undefined)).toBeNull();
 });
 
-test('redundancy is full when all servers answer, and callers hear', () => {
+test('redundancy is full when all servers reply and the callers receive their echo', () => {
   const base = { role: 'none', members: [], state: {} } as const;
   const seen = (changes: Partial<Observation>, callers: boolean) =>
     messagingRedundancy(
@@ -28,13 +33,13 @@ test('redundancy is full when all servers answer, and callers hear', () => {
     );
   expect(seen({ answers: true }, true)).toEqual({
     full: true,
-    detail: '3 of 3 answer who calls them by name',
+    detail: '3 of 3 reply to pings',
   });
   expect(seen({ answers: false }, true)).toEqual({
     full: false,
-    detail: '2 of 3 answer who calls them by name; not: rpc-2',
+    detail: '2 of 3 reply to pings; not: rpc-2',
   });
   expect(seen({ reachable: false }, false).detail).toBe(
-    '1 of 3 answer who calls them by name; not: rpc-2 (gone), rpc-callers',
+    '1 of 3 reply to pings; not: rpc-2 (gone), rpc-callers',
   );
 });

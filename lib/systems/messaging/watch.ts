@@ -4,10 +4,10 @@ import type { Host, Machine } from '../../core/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
 import { CALLERS, LINES_PORT } from './names.ts';
 
-/** Who has not said what he is within this counts as unreachable. */
+/** A process that has not reported its state within this time counts as unreachable. */
 const ANSWER_WITHIN_MS = 500;
 
-/** Twice the time from one ping to the next where none is answered: images/messaging/rpc-callers.py. */
+/** Twice the interval between pings that time out. See images/messaging/rpc-callers.py. */
 const SILENT_AFTER_S = 3;
 
 const stateSchema = z.object({ broker: z.string().nullable() });
@@ -19,8 +19,9 @@ const pongsSchema = z.object({
 export type Pongs = z.infer<typeof pongsSchema>;
 
 /**
- * Watches one machine by two questions: its own process says whether it lives, and with which broker
- * it is connected; the callers say whether it answers who calls it by name. No role: servers are equal.
+ * Polls one machine with two requests. Its own process reports that it is alive, and which broker
+ * node it uses. The callers report whether it replies to pings. All servers are equal and have no
+ * role.
  */
 export function watchMessaging(machine: Machine, all: readonly Machine[]): Watcher {
   const callers = all.find(({ name }) => name === CALLERS);
@@ -54,10 +55,13 @@ const reachable = ({ name }: Host): Observation => ({
   ...{ reachable: true, role: 'none', members: [name], state: {} },
 });
 
-/** Whether the callers are answered at all: by themselves, through the broker. */
+/** Whether the callers receive their own echo through the broker. */
 const hears = ({ echo }: Pongs): boolean => isFresh(echo);
 
-/** Whether a server answers; null where nobody can tell, as who asks hears nobody, himself included. */
+/**
+ * Whether a server replies to pings. Null (unknown) if the callers do not even receive their own
+ * echo.
+ */
 export function answersOf(server: string, pongs: Pongs | undefined): boolean | null {
   if (pongs === undefined) return null;
   const answers = isFresh(pongs.servers[server] ?? null);
@@ -69,7 +73,7 @@ const isFresh = (secondsAgo: number | null): boolean =>
 
 const openLine = (host: Host): GatewayLine => openGatewayLine(host, LINES_PORT, ANSWER_WITHIN_MS);
 
-/** Full: whoever is called by name answers, and the callers are there to tell. */
+/** Redundancy is full if every server replies to pings, and the callers receive their echo. */
 export function messagingRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const silent = [...observations].filter(
     ([, { answers, state }]) => (answers ?? state['answered']) !== true,
@@ -78,6 +82,6 @@ export function messagingRedundancy(observations: ReadonlyMap<string, Observatio
   const names = silent.map(([name, { reachable: lives }]) => `${name}${lives ? '' : ' (gone)'}`);
   return {
     full: silent.length === 0,
-    detail: `${size - silent.length} of ${size} answer who calls them by name${names.length === 0 ? '' : `; not: ${names.join(', ')}`}`,
+    detail: `${size - silent.length} of ${size} reply to pings${names.length === 0 ? '' : `; not: ${names.join(', ')}`}`,
   };
 }

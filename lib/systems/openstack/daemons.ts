@@ -1,22 +1,25 @@
-/** One program of OpenStack: a system of its own, so that targets and findings name it. */
+/** One OpenStack service. Each is a separate system, so that targets and findings can name it. */
 export interface Daemon {
   readonly name: string;
-  /** An API answers its users at the port; any other listens to the broker, and has the port for its watch. */
+  /**
+   * An API serves its users on the port. An RPC service listens to the broker, and uses the port
+   * for status checks.
+   */
   readonly speaks: 'http' | 'rpc';
   readonly port: number;
   /** The controllers that run it, counted from 1, or every compute host. */
   readonly on: readonly number[] | 'computes';
-  /** Those that must answer before it starts. */
+  /** The services that must respond before it starts. */
   readonly after?: readonly string[];
   /** Folders on its machine's disk. */
   readonly data?: readonly string[];
 }
 
-/** On each compute host: it has the guests that nova-compute starts. */
+/** Runs on each compute host, and hosts the guests that nova-compute starts. */
 export const HYPERVISOR = 'hypervisor';
 export const HYPERVISOR_PORT = 7_206;
 
-/** Two can lose one; a third would cost every start half as much again. */
+/** Two instances survive the loss of one. A third would make every start 50 % more expensive. */
 const twice = [1, 2];
 
 export const placementApi: Daemon = {
@@ -29,13 +32,13 @@ export const neutronApi: Daemon = { name: 'neutron-api', speaks: 'http', port: 9
 export const novaApi: Daemon = { name: 'nova-api', speaks: 'http', port: 8_774, on: twice };
 export const cinderApi: Daemon = { name: 'cinder-api', speaks: 'http', port: 8_776, on: twice };
 
-/** Once: its images are files on its own machine. */
+/** A single instance, because its images are local files. */
 export const glanceApi: Daemon = {
   ...{ name: 'glance-api', speaks: 'http', port: 9_292, on: [3] },
   data: ['/var/lib/glance'],
 };
 
-/** In the order of their start. fixtures/control-plane-services has the APIs in the same places. */
+/** In start order. fixtures/control-plane-services expects the APIs on the same machines. */
 export const daemons: readonly Daemon[] = [
   placementApi,
   glanceApi,
@@ -49,19 +52,23 @@ export const daemons: readonly Daemon[] = [
     after: ['nova-conductor', placementApi.name, HYPERVISOR],
   },
   { name: 'cinder-volume', speaks: 'rpc', port: 7_205, on: twice },
-  // It asks the backends once, at its start, and then waits a minute for one that did not hear that.
+  // It queries the backends once at its start, and waits a minute for a backend that missed the
+  // query.
   { name: 'cinder-scheduler', speaks: 'rpc', port: 7_204, on: twice, after: ['cinder-volume'] },
 ];
 
-/** Where Masakari recovers compute hosts. */
+/** The extra services if Masakari recovers compute hosts. */
 export const masakari: readonly Daemon[] = [
   { name: 'masakari-api', speaks: 'http', port: 15_868, on: [3] },
   { name: 'masakari-engine', speaks: 'rpc', port: 7_207, on: [3] },
 ];
 
-/** images/openstack/make-seed has made them known to Nova. */
+/** images/openstack/make-seed registers these hosts in Nova. */
 export const COMPUTES = ['compute-1', 'compute-2'];
 
-/** A machine, its service and its system: it fills databases and catalog, and pings the others from outside. */
+/**
+ * The name of a machine, its service and its system. It seeds the databases and the catalog, and
+ * pings the other services.
+ */
 export const DEPLOYER = 'deployer';
 export const DEPLOYER_PORT = 7_200;

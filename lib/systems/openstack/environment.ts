@@ -3,7 +3,7 @@ import type { Ground } from './ground.ts';
 
 const KEYSTONE_PORT = 5_000;
 
-/** What no file can know of a run, as oslo.config takes it from its environment. */
+/** The run-specific settings, as oslo.config environment variables. */
 export function environmentOf(
   { name, port }: { readonly name: string; readonly port: number },
   self: Host,

@@ -4,12 +4,12 @@ import { finalLists } from './final-lists.ts';
 import { servers } from './kinds/servers.ts';
 import { openUser } from './user.ts';
 
-const nobody = openUser({ address: '', withinMs: 0, logIn: async () => '' });
+const unusedUser = openUser({ address: '', withinMs: 0, logIn: async () => '' });
 
 test.each([
   ['is stuck is waited for once before the restart, and once after it', Infinity, [10, 10, 20, 20]],
-  ['gets done is waited for until then', 3_000, [4, 4, 4, 4]],
-])('what %s', async (_, doneAfterMs, expected) => {
+  ['completes is waited for until then', 3_000, [4, 4, 4, 4]],
+])('a resource that %s', async (_, doneAfterMs, expected) => {
   const clock = virtualClock();
   const began = clock.now();
   const list = async () => [
@@ -19,7 +19,7 @@ test.each([
   const seconds: number[] = [];
   await clock.run(async () => {
     for (const machine of ['a', 'b', 'a', 'b']) {
-      await finalList(machine, nobody);
+      await finalList(machine, unusedUser);
       seconds.push((clock.now() - began) / 1_000);
     }
   });

@@ -7,8 +7,9 @@ const LOOK_EVERY_MS = 2_000;
 const SETTLE_WITHIN_MS = 120_000;
 
 /**
- * Lists all there is through a machine, once nothing is under way any more, or the same things have been for 10 s.
- * That time counts for all machines together, and begins anew when one is asked again: after the restart.
+ * Lists all resources through a machine, once none is in progress or the same ones have been in
+ * progress for 10 s. All machines share that wait. It starts again when a machine is read a second
+ * time, after the restart.
  */
 export function finalLists(
   kind: Kind,
@@ -32,7 +33,7 @@ export function finalLists(
       await clock.sleep(LOOK_EVERY_MS);
     }
     throw new Error(
-      `orders of ${kind.api.name} were still being worked on after ${SETTLE_WITHIN_MS / 1_000} s`,
+      `requests to ${kind.api.name} were still in progress after ${SETTLE_WITHIN_MS / 1_000} s`,
     );
   };
 }

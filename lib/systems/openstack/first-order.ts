@@ -6,16 +6,19 @@ import type { Ground } from './ground.ts';
 import { DONE, type Kind, type Thing } from './kinds/kind.ts';
 import { openUser, type User } from './user.ts';
 
-/** The first work of a process takes seconds. */
+/** The first request to a process takes seconds. */
 const withinMs = 60_000;
 
-const hint = 'See the logs of its project in the folder of this run.';
+const hint = 'See the logs of that OpenStack project in the folder of this run.';
 
-/** A patient user at the address of all APIs. */
+/** A user with a long timeout, at the virtual IP of the APIs. */
 export const firstUser = (machine: Host, { api, logIn }: Ground): User =>
   openUser({ address: api(machine), withinMs, logIn: () => logIn(api(machine), withinMs) });
 
-/** Makes a thing before the load begins, with what it refers to. Rejects where it does not get done. */
+/**
+ * Creates a resource and its prerequisites before the load starts. Throws if that does not
+ * complete.
+ */
 export async function firstOrder(name: string, kind: Kind, user: User): Promise<Thing> {
   try {
     await kind.prepare?.(user);
@@ -34,7 +37,7 @@ export async function firstOrder(name: string, kind: Kind, user: User): Promise<
     throw new Error(state);
   } catch (cause) {
     if (cause instanceof HarnessError) throw cause;
-    const words = `${kind.api.name} did not make ${name}, before any blow: ${messageOf(cause)}`;
+    const words = `${kind.api.name} failed to create ${name} before any fault was injected: ${messageOf(cause)}`;
     throw new HarnessError('NOT_SERVED', words, { hint, cause });
   }
 }

@@ -14,7 +14,7 @@ import { listsVersions } from './watch-api.ts';
 const FORM_WITHIN_MS = 240_000;
 const STOP_WITHIN_MS = 45_000;
 
-/** Starts what is not running, and waits until each has opened its port. */
+/** Starts the stopped instances, and waits until each has opened its port. */
 export async function formDaemon(
   name: string,
   machines: readonly Machine[],
@@ -33,7 +33,10 @@ export async function formDaemon(
   await whileRunning(`${name} accepts`, look, { ...patience(options), services });
 }
 
-/** uWSGI opens its port before it loads: waits until an API answers on each machine, and at the address of all. */
+/**
+ * Waits until an API responds on each machine and at the virtual IP. An open port is not enough:
+ * uWSGI opens it before it loads.
+ */
 export async function untilServedAt(
   addressOfAll: (machine: Host) => string,
   daemon: Daemon,
@@ -45,7 +48,7 @@ export async function untilServedAt(
   for (const address of new Set([...own, ...machines.map(addressOfAll)])) {
     const look = async (): Promise<Look<true>> =>
       (await listsVersions(address, daemon)) ? { done: true } : { state: 'no list of versions' };
-    const what = `${daemon.name} answers at ${address}`;
+    const what = `${daemon.name} responds at ${address}`;
     await whileRunning(what, look, { ...patience(options), services });
   }
 }
@@ -55,7 +58,7 @@ const patience = (options: FormOptions) => ({
   ...{ withinMs: FORM_WITHIN_MS, everyMs: 500, assertAlive },
 });
 
-/** Rejects for one that has ended; Python names the cause last. */
+/** Throws if the service has exited. Python prints the cause last. */
 async function assertAlive(service: Service): Promise<void> {
   const { running, exitCode } = await service.state();
   if (running) return;

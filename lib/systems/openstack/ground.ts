@@ -1,15 +1,15 @@
 import type { Host } from '../../core/machine.ts';
 
-/** What OpenStack's services stand on, all of it other systems'; as it is seen from a machine. */
+/** The other systems that the OpenStack services depend on, as seen from a machine. */
 export interface Ground {
-  /** Those that must be formed first. */
+  /** The systems that must be formed first. */
   readonly systems: readonly string[];
-  /** The one of them that carries remote procedure calls. */
+  /** The system that carries RPC messages. */
   readonly broker: string;
-  /** The address of all APIs, Keystone's included. */
+  /** The virtual IP of all APIs, including Keystone. */
   readonly api: (machine: Host) => string;
-  /** An account that may make databases: `mysql+pymysql://user:password@host`. */
+  /** An account that may create databases: `mysql+pymysql://user:password@host`. */
   readonly database: (machine: Host) => string;
-  /** A token of an administrator, from Keystone at an address; rejects where it gives none. */
+  /** Gets an administrator token from Keystone at an address. Throws if none is issued. */
   readonly logIn: (address: string, withinMs: number) => Promise<string>;
 }

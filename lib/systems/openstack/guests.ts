@@ -13,8 +13,9 @@ import type { User } from './user.ts';
 const stateSchema = z.object({ guests: z.array(z.object({ name: z.string(), disk: z.string() })) });
 
 /**
- * The vocabulary `guests`: a server on each compute host, and visits that ask every hypervisor which of them it runs.
- * Nova is not asked: it calls a server on a host without power ACTIVE.
+ * The data model `guests`: one server on each compute host, and probes that ask every hypervisor
+ * which of them it runs. Nova is not used for this, because it reports a server on a powered-off
+ * host as ACTIVE.
  */
 export const openstackGuests = (ground: Ground): Vocabulary => ({
   prepare: async (hosts, { disk }) => {
@@ -27,7 +28,7 @@ export const openstackGuests = (ground: Ground): Vocabulary => ({
     }
   },
   open: (hosts, { timeoutMs, settings: { disk } }) => ({
-    // A silent host must not make the visit late.
+    // A silent host must not make the probe miss its deadline.
     invoke: () =>
       visit(
         hosts,
@@ -38,7 +39,7 @@ export const openstackGuests = (ground: Ground): Vocabulary => ({
   }),
 });
 
-/** `volume-guest-1` begins on `compute-1`. */
+/** `volume-guest-1` starts on `compute-1`. */
 const guestOf = ({ name }: Host, disk: string): string => name.replace('compute', `${disk}-guest`);
 
 async function rootVolume(user: User, name: string) {
@@ -63,11 +64,14 @@ async function visit(
   const value = { running, silent };
   const away = names.filter((name) => !running.some((guest) => guest.name === name));
   if (away.length === 0) return { type: 'ok', machine: HYPERVISOR, value };
-  const message = `no host that answers runs ${away.join(', ')}`;
+  const message = `no responding host runs ${away.join(', ')}`;
   return { type: 'fail', value, error: { code: 'NOT_RUNNING', message } };
 }
 
-/** Undefined of a host that is silent. One without its hypervisor has no guests. */
+/**
+ * The guests on a host. Undefined if the host is silent, and empty if its hypervisor is not
+ * running.
+ */
 const guestsOn = (host: Host, withinMs: number) =>
   askOnce(host, { do: 'state' }, stateSchema, { port: HYPERVISOR_PORT, withinMs }).then(
     ({ guests }) => guests.map((guest) => ({ ...guest, host: host.name })),

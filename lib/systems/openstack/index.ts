@@ -19,24 +19,27 @@ export const OPENSTACK = 'openstack';
 
 export interface OpenstackOptions {
   readonly controllers: number;
-  /** Folders whose files come on top of fixtures/openstack. */
+  /** Folders whose files override fixtures/openstack. */
   readonly overlays: readonly string[];
   readonly ground: Ground;
-  /** Who starts the servers of a silent compute host elsewhere. */
+  /** What evacuates the servers of an unresponsive compute host. */
   readonly instanceHa: 'none' | 'evacuate' | 'masakari';
 }
 
-/** One part goes `together` with the controllers, the other one `beside` them; that has the systems of both. */
+/**
+ * `onControllers` is merged into the controllers with `together`. `elsewhere` is added with
+ * `beside`, and has the systems of both.
+ */
 export interface OpenstackParts {
   readonly onControllers: Topology;
   readonly elsewhere: Topology;
-  /** HAProxy's backends for its APIs, and the folders that have them. */
+  /** HAProxy's backends for the APIs, and the folders that define them. */
   readonly proxies: { readonly names: readonly string[]; readonly folders: readonly string[] };
 }
 
 const PROJECT = '(placement|nova|glance|neutron|cinder|masakari)';
 
-/** As images/openstack/openstack-service finds them. */
+/** The configuration files that images/openstack/openstack-service reads. */
 const reads = {
   paths: new RegExp(
     String.raw`^(?:uwsgi\.ini|(?:common|${PROJECT}(?:/\1)?(?:-api)?)\.conf(?:\.d/[^/.][^/]*\.conf)?)$`,
@@ -77,7 +80,7 @@ export function openstack({
   ].map(planOf);
   const deployer = {
     ...planOf({ name: DEPLOYER, port: DEPLOYER_PORT }),
-    // Who looks for the deaf must leave a silent node of the broker soon.
+    // The deployer pings the services, so it must leave a silent broker node quickly.
     sysctls: { 'net.ipv4.tcp_syn_retries': '1' },
   };
   return {

@@ -11,19 +11,21 @@ import { openUser, type User } from './user.ts';
 const PREFIX = 'order-';
 const ANSWER_WITHIN_MS = 20_000;
 
-/** The vocabulary `orders`, for things of one kind: ordering 7 makes one that is called `order-7`. */
+/**
+ * The data model `orders`, for one kind of resource. Order 7 creates a resource named `order-7`.
+ */
 export function openstackOrders(kind: Kind, ground: Ground): Vocabulary {
   const { api, logIn } = ground;
   const userAt = (address: string, machine: Host, withinMs: number): User =>
     openUser({ address, withinMs, logIn: () => logIn(api(machine), withinMs) });
   const userOf = ([first]: readonly Host[], withinMs: number): User => {
-    if (first === undefined) throw new RangeError(`${kind.api.name} runs nowhere`);
+    if (first === undefined) throw new RangeError(`${kind.api.name} runs on no machine`);
     return userAt(api(first), first, withinMs);
   };
   const finalList = finalLists(kind, monotonicClock);
   return {
     prepare: async (machines) => {
-      // Orders that nobody counts, one for each process of the API.
+      // Warm-up orders, one for each API process. They are not counted.
       for (const machine of machines)
         await firstOrder(`warm-${machine.name}`, kind, firstUser(machine, ground));
     },

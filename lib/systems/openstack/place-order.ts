@@ -5,20 +5,20 @@ import { DONE, type Kind, type Thing } from './kinds/kind.ts';
 import { Refusal } from './refusal.ts';
 import type { User } from './user.ts';
 
-/** How often a user looks whether it is done: each look costs an API a tenth of a second. */
+/** How often a user polls for completion. Each poll costs an API a tenth of a second. */
 const LOOK_EVERY_MS = 1_000;
 
 export interface OrderOptions {
   readonly kind: Kind;
   readonly user: User;
   readonly clock: Clock;
-  /** No further look is begun after this. */
+  /** No poll starts after this time. */
   readonly timeoutMs: number;
 }
 
 /**
- * Orders one thing, and waits until it is done; never rejects. An order that was accepted says when, whatever
- * becomes of it: from then on it is owed.
+ * Creates one resource and waits until it is ready. Never throws. An accepted order records when it
+ * was accepted, whatever its outcome, because from then on the cloud must complete it.
  */
 export async function placeOrder(name: string, options: OrderOptions): Promise<Outcome> {
   const { kind, user, clock, timeoutMs } = options;
@@ -38,7 +38,7 @@ export async function placeOrder(name: string, options: OrderOptions): Promise<O
   return { type: 'info', machine, value, error: { code: 'NOT_DONE', message } };
 }
 
-/** Its last state, and why the last look failed if it did. */
+/** The last state of the resource, and the error of the last poll if it failed. */
 async function endOf(
   thing: Thing,
   giveUpAt: number,

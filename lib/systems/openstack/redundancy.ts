@@ -1,10 +1,10 @@
 import type { Observation, Redundancy } from '../../core/system.ts';
 
-/** Full: each is there, and answers who calls it by name if that is how it is asked. */
+/** Redundancy is full if every instance is reachable, and every RPC service replies to pings. */
 export function allAnswer(observations: ReadonlyMap<string, Observation>): Redundancy {
   const silent = [...observations].flatMap(([name, { reachable, answers = true }]) => {
     if (!reachable) return [`${name} (gone)`];
-    return answers === true ? [] : [`${name} (${answers === null ? 'not known' : 'lives'})`];
+    return answers === true ? [] : [`${name} (${answers === null ? 'not known' : 'running'})`];
   });
   const { size } = observations;
   const others = silent.length === 0 ? '' : `; not: ${silent.join(', ')}`;

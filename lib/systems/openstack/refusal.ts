@@ -1,7 +1,7 @@
 import type { HttpAnswer } from '../../core/http.ts';
 import { shortLine } from '../../core/short-line.ts';
 
-/** A request without success: `fail` where it certainly was not carried out. */
+/** An unsuccessful request. Its type is `fail` if it definitely had no effect. */
 export class Refusal extends Error {
   readonly type: 'fail' | 'info';
   readonly code: string;
@@ -13,10 +13,12 @@ export class Refusal extends Error {
   }
 }
 
-/** The request, its token and its policy are looked at before anything is made. */
+/** The request, its token and the policy are checked before anything is created. */
 const DEFINITE = [400, 401, 403];
 
-/** A 500 may come after the row was written. A 503 without the number of a request never reached the service. */
+/**
+ * A 500 may come after the row was written. A 503 without a request ID never reached the service.
+ */
 export function refusalOf(api: string, { status, headers, body }: HttpAnswer): Refusal {
   const wasNotPassedOn = status === 503 && headers['x-openstack-request-id'] === undefined;
   const type = wasNotPassedOn || DEFINITE.includes(status) ? 'fail' : 'info';
@@ -26,5 +28,5 @@ export function refusalOf(api: string, { status, headers, body }: HttpAnswer): R
       .replaceAll(/ +/g, ' ')
       .trim(),
   );
-  return new Refusal(type, `HTTP_${status}`, `${api} answered ${status}: ${words}`);
+  return new Refusal(type, `HTTP_${status}`, `${api} returned ${status}: ${words}`);
 }

@@ -10,7 +10,7 @@ import { watchApi } from './watch-api.ts';
 import { watchLife } from './watch-life.ts';
 import { watchRpc } from './watch-rpc.ts';
 
-/** None has a role, and each look costs a process of Python milliseconds. */
+/** These services have no role to track, and each poll costs a Python process some milliseconds. */
 const LOOKS_APART_MS = 1_000;
 
 /** The deployer, the hypervisors, and a system for each daemon. */

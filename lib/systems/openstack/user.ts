@@ -11,7 +11,7 @@ const CONNECT_WITHIN_MS = 1_000;
 /** The first version of Nova's API in which a server may have no network. */
 const NOVA_VERSION = { 'x-openstack-nova-api-version': '2.37' };
 
-/** Somebody who asks the APIs. Whatever is not answered with a success rejects, with a `Refusal`. */
+/** A client of the APIs. Every unsuccessful request throws a `Refusal`. */
 export interface User {
   get<T>(api: Daemon, path: string, answer: z.ZodType<T>): Promise<T>;
   post<T>(api: Daemon, path: string, body: Json, answer: z.ZodType<T>): Promise<T>;
@@ -21,11 +21,14 @@ export interface User {
 export interface UserOptions {
   readonly address: string;
   readonly logIn: () => Promise<string>;
-  /** For each answer. */
+  /** The timeout for each response. */
   readonly withinMs: number;
 }
 
-/** Logs in with the first request, and again when the token was refused. Each request has a connection of its own. */
+/**
+ * Logs in at the first request, and again after its token was rejected. Each request uses a new
+ * connection.
+ */
 export function openUser({ address, logIn, withinMs }: UserOptions): User {
   let token: string | undefined;
   const ask: User['ask'] = async (api, request) => {

@@ -5,7 +5,7 @@ import type { Watcher } from '../../core/system.ts';
 
 const ANSWER_WITHIN_MS = 3_000;
 
-/** Watches a program of our own, of which it only matters that it answers. */
+/** A liveness check for one of our own helper programs. */
 export function watchLife(machine: Machine, port: number): Watcher {
   const line = openGatewayLine(machine, port, ANSWER_WITHIN_MS);
   return {

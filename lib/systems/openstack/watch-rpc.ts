@@ -4,10 +4,13 @@ import type { Host, Machine } from '../../core/machine.ts';
 import type { Observation, Watcher } from '../../core/system.ts';
 import { type Daemon, DEPLOYER, DEPLOYER_PORT } from './daemons.ts';
 
-/** A process with green threads answers between two pieces of its work. */
+/** Long, because a process with green threads responds only between two pieces of work. */
 const ANSWER_WITHIN_MS = 3_000;
 
-/** Of a service that does not answer: a ping waits 3 s, and the next one goes with the next look. */
+/**
+ * The ping interval for an unresponsive service: a ping waits 3 s, and the next is sent with the
+ * next poll.
+ */
 const PINGED_EVERY_MS = 4_000;
 
 const stateSchema = z.object({
@@ -22,15 +25,16 @@ const gone: Observation = { reachable: false, role: 'none', members: [], state: 
 
 interface RpcOptions {
   readonly daemon: Daemon;
-  /** The system through which it is asked. */
+  /** The system that carries the pings. */
   readonly broker: string;
-  /** The deployer is among them. */
+  /** All machines, including the deployer. */
   readonly everybody: readonly Host[];
 }
 
 /**
- * Watches one service by two questions: its own process says that it lives, and to which node of the broker it listens;
- * the deployer says whether it answers who calls it by name and, where it does not, what its project's list says of it.
+ * Polls one service with two requests. Its own process reports that it is alive, and which broker
+ * node it uses. The deployer reports whether it replies to pings and, if not, its state in the
+ * project's service list.
  */
 export function watchRpc(machine: Machine, { daemon, broker, everybody }: RpcOptions): Watcher {
   const deployer = everybody.find(({ name }) => name === DEPLOYER);

@@ -10,7 +10,7 @@ import type { System } from '../../core/system.ts';
 
 const WITHIN_MS = 20_000;
 
-/** One machine beside the nodes, of which nothing is asked but whether it accepts connections. */
+/** A helper machine next to the nodes. It is only checked for whether it accepts connections. */
 export function appliance(name: string): System {
   const watch: System['watch'] = (machine) => ({
     observe: async () => {

@@ -2,14 +2,17 @@ import type { Caveat } from '../../core/caveat.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 import { FALSE } from './values.ts';
 
-/** What gives up safety in a failure that the runs of a gate may not have (pacemaker-schedulerd(7)). */
+/**
+ * Settings that are unsafe in a failure that the gate's runs may not include
+ * (pacemaker-schedulerd(7)).
+ */
 const UNSAFE: readonly (readonly [name: string, value: RegExp, words: string])[] = [
   [
     'startup-fencing',
     FALSE,
     'a node that was never seen counts as stopped, and may still run the service',
   ],
-  ['no-quorum-policy', /^ignore$/, 'a minority goes on, and may fence the majority'],
+  ['no-quorum-policy', /^ignore$/, 'a minority keeps running, and may fence the majority'],
   [
     'requires',
     /^(nothing|quorum)$/,

@@ -25,7 +25,8 @@ export const corosyncChecker: SyntaxChecker = {
     const keys = ['/etc/corosync/authkey', ...wordsIn(files, /\skeyfile:[ \t]*(\S+)/g)];
     return [
       ...standInHosts([...new Set(hosts)]),
-      // Corosync must find this machine in its list of nodes: it plays the first one.
+      // Corosync must find this machine in its node list, so the machine takes the first node's
+      // address.
       `ip address add ${isIP(first) ? first : FIRST_HOST} dev lo`,
       ...standInFiles(keys, 'A'.repeat(256)),
       ...standInFolders(files),
@@ -49,7 +50,7 @@ const NODE_LIST = `\nnodelist {\nnode {\nring0_addr: ${FIRST_HOST}\nnodeid: 1\n}
 
 const CIB = '/tmp/cib.xml';
 
-/** crm turns its own syntax into XML, and crm_verify checks the whole. */
+/** crm converts its own syntax to XML, and crm_verify checks the complete CIB. */
 export const cibChecker: SyntaxChecker = {
   name: 'crm_verify',
   image: 'pacemaker',
@@ -76,7 +77,7 @@ export const cibChecker: SyntaxChecker = {
     )
       .filter((error) => !/Errors found during check|^NOTE:|^Either configure/.test(error))
       .map((error) => error.replace(/^(\d+): /, 'line $1: '));
-    // Files that come on top of the scenario's own CIB refer to what only that has.
+    // Overlay files refer to objects that only the scenario's own CIB has.
     const hasWhole = files.mains.some((path) => isWhole(path, files));
     return all.filter((error) => (hasWhole ? !OF_AGENTS.test(error) : /\bsyntax\b/.test(error)));
   },
@@ -87,6 +88,9 @@ export const cibChecker: SyntaxChecker = {
 const isWhole = (path: string, { texts }: FilesToCheck): boolean =>
   /\/cib\.\w+$/.test(path) || nameOfWhole(texts.get(path) ?? '') !== undefined;
 
-/** The user's resource agents and fence agents are not in the image. Pacemaker itself asks for none of them here. */
+/**
+ * The user's resource and fence agents are not in the image. Pacemaker itself needs none of them
+ * for this check.
+ */
 const OF_AGENTS =
   /meta-?data|no such resource agent|does this RA exist|parameter .* (is not known|does not exist|not defined)/i;

@@ -4,7 +4,7 @@ import { hasDevice, listedNodes } from './read-corosync.ts';
 
 const NOT_BESIDE_DEVICE = ['two_node', 'last_man_standing', 'auto_tie_breaker', 'allow_downscale'];
 
-/** Options of the quorum that exclude each other: votequorum_readconfig in exec/votequorum.c of Corosync. */
+/** Quorum options that conflict. See votequorum_readconfig in Corosync's exec/votequorum.c. */
 export function clashingVotes(settings: readonly FoundSetting[]): readonly Caveat[] {
   const quorum = settings.filter(({ section }) => section === 'quorum');
   const on = (name: string): readonly FoundSetting[] =>
@@ -14,21 +14,21 @@ export function clashingVotes(settings: readonly FoundSetting[]): readonly Cavea
     (beside: string) =>
     (setting: FoundSetting): Caveat => ({
       setting,
-      words: `Corosync does not start with ${setting.name} beside ${beside}: take one of them out`,
+      words: `Corosync does not start with both ${setting.name} and ${beside}: remove one of them`,
       stops: true,
     });
   const switchedOff =
     (why: string) =>
     (setting: FoundSetting): Caveat => ({
       setting,
-      words: `Corosync switches ${setting.name} off ${why}`,
+      words: `Corosync disables ${setting.name} ${why}`,
     });
   if (hasDevice(settings)) return NOT_BESIDE_DEVICE.flatMap(on).map(stops('a quorum device'));
   if (!isOn('auto_tie_breaker')) return [];
-  if (isOn('two_node')) return on('two_node').map(switchedOff('beside auto_tie_breaker'));
+  if (isOn('two_node')) return on('two_node').map(switchedOff('if auto_tie_breaker is set'));
   const hasOwnVotes = settings.some(({ name, value }) => name === 'quorum_votes' && value !== '1');
   if (hasOwnVotes || listedNodes(settings) % 2 === 0 || isOn('wait_for_all')) return [];
-  const odd = 'where an odd number of nodes has no wait_for_all';
+  const odd = 'if an odd number of nodes has no wait_for_all';
   return on('auto_tie_breaker').map(
     isOn('last_man_standing') ? stops(`last_man_standing, ${odd}`) : switchedOff(odd),
   );

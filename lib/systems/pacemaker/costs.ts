@@ -28,10 +28,10 @@ export const pacemakerCosts: Costs = {
 function ofNode(loss: Loss, { topology, layers }: LossAt): FoundCost | undefined {
   if (loss.role === 'replica' || loss.how === 'leaves') return undefined;
   const prediction = predictFrom('node', layers(), built.parse(topology.settings));
-  // One that is only cut off serves until it is fenced, and may shoot first.
+  // A partitioned node serves until it is fenced, and may win the fence race.
   if (loss.returns === 'as it was')
     return { of: 'the active node, if it loses the service', prediction, sure: false };
-  // One that begins anew has forgotten its service, however soon it is back.
+  // A restarted node has lost its service, however quickly it returns.
   return {
     ...costOfLeader('the active node', loss, prediction),
     ...(Number.isFinite(prediction.maxMs) ? { outlasts: true } : {}),

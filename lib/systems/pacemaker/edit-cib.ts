@@ -1,6 +1,6 @@
 import type { FoundSetting, Texts } from '../../core/found-setting.ts';
 
-/** The CIB without the constraint that this setting is of; all else stays as it was written. */
+/** Removes the constraint that this setting belongs to. The rest of the CIB text is unchanged. */
 export const withoutConstraint = (texts: Texts, constraint: FoundSetting): Texts =>
   withObject(texts, constraint, {
     tag: 'rsc_location',
@@ -8,7 +8,7 @@ export const withoutConstraint = (texts: Texts, constraint: FoundSetting): Texts
     crm: (text) => text.replaceAll(/^/gm, '# '),
   });
 
-/** The CIB with a monitor for the primitive that this setting is of. */
+/** Adds a monitor to the primitive that this setting belongs to. */
 export function withMonitor(texts: Texts, primitive: FoundSetting): Texts {
   const op = `<op id="${idOf(primitive)}-monitor-10s" name="monitor" interval="10s"/>`;
   return withObject(texts, primitive, {
@@ -26,7 +26,7 @@ export function withMonitor(texts: Texts, primitive: FoundSetting): Texts {
 
 interface Edit {
   readonly tag: string;
-  /** What becomes of the element, or of the statement. */
+  /** Rewrites the XML element, or the crm statement. */
   readonly xml: (text: string) => string;
   readonly crm: (text: string) => string;
 }

@@ -9,7 +9,10 @@ import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
 import { FALSE, TRUE } from './values.ts';
 
-/** A node takes a site's files as they are, and puts the run's names, addresses and agents in itself: images/pacemaker/node. */
+/**
+ * A node gets your files unchanged, and inserts the run's names, addresses and agents itself: see
+ * images/pacemaker/node.
+ */
 const asTheyAre = { owned: () => undefined, endsAtBadLine: true } as const;
 
 const corosync: FileKind = {
@@ -26,7 +29,7 @@ const corosync: FileKind = {
   whenEmpty: 'Corosync does not start',
   settingsAreAll: true,
   caveats: clashingVotes,
-  // By its name alone it would be taken for a secret.
+  // Without this, the name `token` would be treated as a secret.
   inWords: ({ name, value }) =>
     name === 'token' && /^\d+$/.test(value) ? `${value} ms` : undefined,
   values: [
@@ -44,23 +47,23 @@ const corosync: FileKind = {
     {
       names:
         /^(ring\d_addr|name|bindnetaddr|mcast\w+|broadcast|ip_version|transport|link_mode|rrp_mode|knet_link_priority|key|keyfile|host|port|tls)$/,
-      why: 'machines of a run have their own names, addresses and keys, and one link',
+      why: 'the machines of a run use their own names, addresses and keys, and one link',
     },
     {
       names: /./,
       sections: /^(system|resources|nozzle)|heuristics/,
-      why: 'machines of a run are not told this block',
+      why: 'this block is not passed to the machines of a run',
     },
     {
       names: /^(token|consensus)$/,
       isRisky: (after, before) => after < Math.min(before || 3_000, 1_000),
-      why: 'a node that stalls for so short a time is fenced, and no run has the stalls of a site',
+      why: 'even a short stall then gets a node fenced, and a run does not have the stalls of your deployment',
     },
   ]),
 };
 
 const FIRST_ALONE =
-  'runs harm and ask the service at the first address alone, and stand-ins need nothing of each other';
+  'runs inject faults into and probe only the service at the first virtual IP, and the substitute resources do not depend on each other';
 
 const cib: FileKind = {
   ...asTheyAre,
@@ -88,12 +91,12 @@ const cib: FileKind = {
     {
       names: /^(?!pcmk_(?!host_(map|check|argument))|delay$|arp_|dampen$|multiplier$|attempts$)/,
       sections: /^primitive \S+ params/,
-      why: 'agents of a run have its addresses, paths, accounts and power switch, and not those of a site',
+      why: 'the agents in a run use its addresses, paths, accounts and power switch, not those of your deployment',
     },
     {
       names: /^timeout$/,
       isRisky: (after, before) => !(after > before),
-      why: 'agents of a run start, check and stop sooner than those of a site',
+      why: 'the agents in a run start, monitor and stop faster than those of your deployment',
     },
     {
       names: /^interval$/,
@@ -110,7 +113,7 @@ const cib: FileKind = {
       sections: /^(group|clone|ms|master|location|coll?ocation|order|node|monitor|xml) /,
       why: FIRST_ALONE,
     },
-    { names: /^agent$/, why: 'most agents of a site have a stand-in in a run' },
+    { names: /^agent$/, why: 'a run replaces most of your agents with substitutes' },
     { names: /^stonith-watchdog-timeout$/, why: 'no machine of a run has a watchdog' },
     { names: /./, sections: /^alerts?\b/, why: 'no machine of a run sends alerts' },
   ]),

@@ -37,7 +37,10 @@ interface Patience {
   readonly withinMs: number;
 }
 
-/** From here on elections wait as the operator's CIB says: images/pacemaker/node/site_cib.py. */
+/**
+ * Removes the short dc-deadtime used for forming, so that later elections follow the operator's
+ * CIB. See images/pacemaker/node/site_cib.py.
+ */
 async function endHaste(service: Service): Promise<void> {
   const set = '<cluster_property_set id="blackstart-forming"/>';
   const { exitCode, output } = await service.exec(['cibadmin', '--delete', '--xml-text', set]);

@@ -18,7 +18,10 @@ import { watchNode } from './watch.ts';
 
 export type { PacemakerOptions } from './options.ts';
 
-/** Pacemaker on Corosync: nodes that move a service with its address, and fence each other at a power switch. */
+/**
+ * Pacemaker on Corosync: nodes that fail a service over with its virtual IP, and fence each other
+ * through a power switch.
+ */
 export const pacemaker = recipe({ word: PACEMAKER, options: pacemakerOptions, make: cluster });
 
 const vocabularies: Readonly<Record<Stack['service'], System['vocabularies']>> = {
@@ -47,7 +50,7 @@ function cluster(options: PacemakerOptions): Topology {
       ),
     },
     machines,
-    // A fence is a power cut.
+    // Fencing is a power cut.
     needs: ['network-rules', 'disks'],
     systems: [
       powerSwitch(stack),

@@ -11,6 +11,6 @@ export function pacemakerLosses(texts: Texts): readonly DurabilitySetting[] {
   const fences = !FALSE.test(lastOf(readCib(texts).settings, knob)?.value ?? '');
   const loses = fences
     ? NOTHING_LOST
-    : 'what two nodes write while both run the service in a partition';
+    : 'writes made while two nodes both run the service during a partition';
   return [{ system: PACEMAKER, knob, value: `${fences}`, loses }];
 }

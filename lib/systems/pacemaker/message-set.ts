@@ -11,7 +11,10 @@ import { BACK_OFF_MS } from './requests.ts';
 const QUEUE = 'elements';
 const WORK_WITHIN_MS = 30_000;
 
-/** The set as persistent messages in a durable queue at the first address: confirmed, and never consumed. */
+/**
+ * A set stored as persistent messages in a durable queue at the first virtual IP. They are
+ * confirmed, and never consumed.
+ */
 export const messageSet: Vocabulary = {
   notApplicable: { divergence: 'every final read goes to the one active broker' },
   prepare: async (machines) => {
@@ -58,7 +61,7 @@ async function elementsAt(host: Host): Promise<number[]> {
   );
 }
 
-/** Every client declares its queue, as services do: one that is gone is there again, and empty. */
+/** Every client declares its queue, as services do. A lost queue is therefore recreated empty. */
 async function openChannel(
   { address }: Host,
   ending: AbortController,
@@ -80,7 +83,7 @@ async function openChannel(
   });
 }
 
-/** Takes every message, and puts all of them back. */
+/** Gets every message, and then requeues all of them. */
 async function peek(channel: ConfirmChannel): Promise<number[]> {
   const elements: number[] = [];
   for (

@@ -1,9 +1,12 @@
 import type { Caveat } from '../../core/caveat.ts';
 import type { FoundSetting } from '../../core/found-setting.ts';
 
-/** Constraints, groups and clones of a whole CIB that name a resource which it does not have: such a CIB is refused. */
+/**
+ * Finds constraints, groups and clones that refer to a missing resource. Pacemaker rejects such a
+ * CIB.
+ */
 export function missingResources(settings: readonly FoundSetting[]): readonly Caveat[] {
-  // Tags and templates can be named, too; XML has its tags within one setting.
+  // Tags and templates can be referred to as well. In XML, all tags are within one setting.
   const known = new Set(settings.map(({ section }) => section.split(' ')[1]?.replace(/:$/, '')));
   if (settings.some(({ section, value }) => /^(tags|xml)\b/.test(section) && value !== ''))
     return [];
@@ -15,7 +18,7 @@ export function missingResources(settings: readonly FoundSetting[]): readonly Ca
         .map(
           (id): Caveat => ({
             setting,
-            words: `${setting.section} names ${id}, which is no resource: Pacemaker refuses the CIB`,
+            words: `${setting.section} names ${id}, which is not a resource: Pacemaker rejects the CIB`,
             stops: true,
           }),
         ),
@@ -30,7 +33,7 @@ function namedIn({ file, section, name, value }: FoundSetting): readonly string[
   return idsAmong(value.split(' ', section.startsWith('location') ? 1 : undefined));
 }
 
-/** `web` and `servers:Promoted`, but no score (`inf:`), option or bracket. */
+/** Matches `web` and `servers:Promoted`, but not a score (`inf:`), an option or a bracket. */
 const idsAmong = (words: readonly string[]): readonly string[] =>
   words
     .flatMap((word) => /^([a-z_][\w.-]*)(?::\w+)?$/i.exec(word)?.[1] ?? [])

@@ -33,7 +33,7 @@ location cli-ban-web-on-b web \\
 location meant ip -inf: a
 `;
 
-/** Which settings a cure takes away, and which it brings. */
+/** The settings that a remedy removes and adds. */
 function cured(setting: string, texts: ReadonlyMap<string, string>) {
   const said = (files = texts) => {
     const { settings, notUnderstood } = readCib(files);
@@ -55,7 +55,7 @@ function cured(setting: string, texts: ReadonlyMap<string, string>) {
 test.each([
   ['cib.xml', XML],
   ['cib.crm', CRM],
-])('each cure changes in a %s what it names, and nothing else', (file, text) => {
+])('in a %s, each remedy changes only the setting that it names', (file, text) => {
   const texts = new Map([[file, text]]);
   expect(cured('location', texts)).toEqual([['location cli-ban-web-on-b'], []]);
   expect(cured('pcmk_host_list', texts)).toEqual([

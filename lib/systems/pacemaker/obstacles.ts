@@ -10,16 +10,16 @@ import { timersIn } from './timers.ts';
 export const pacemakerObstacles: readonly Obstacle[] = [
   {
     setting: 'location',
-    what: 'clear what is called cli-ban-…',
-    risk: 'The service may run on that node again: ask who banned it, and why.',
+    what: 'remove the constraints named cli-ban-…',
+    risk: 'The service may run on that node again. Find out who banned it, and why.',
     source: 'crm_resource(8), --ban and --clear',
     holdsUp: ({ role }) => role !== 'replica',
     cure: clearBans,
   },
   {
     setting: 'pcmk_host_list',
-    what: 'all nodes, where there is one device',
-    risk: 'The device must really switch every node that it lists.',
+    what: 'all nodes, if there is one device',
+    risk: 'The device must really control the power of every node that it lists.',
     source: 'pacemaker-fenced(7)',
     holdsUp: ({ how }) => how !== 'leaves',
     cure: listAllNodes,
@@ -27,7 +27,7 @@ export const pacemakerObstacles: readonly Obstacle[] = [
   {
     setting: 'priority-fencing-delay',
     what: '5s or more, for two nodes without any delay',
-    risk: 'Where the active node really dies, the other one takes over later by this delay.',
+    risk: 'If the active node really dies, the failover takes longer by this delay.',
     source: 'pacemaker-schedulerd(7)',
     holdsUp: ({ returns }) => returns === 'as it was',
     cure: delayFence,
@@ -35,20 +35,22 @@ export const pacemakerObstacles: readonly Obstacle[] = [
   {
     setting: 'two_node',
     what: '1, only with fencing',
-    risk: 'Fencing alone keeps the halves apart, and after both were off neither serves until it has seen the other.',
+    risk: 'Only fencing then prevents split brain. After both nodes were off, neither serves until it has seen the other.',
     source: 'votequorum(5)',
     cure: letOneGoOn,
   },
   {
     setting: 'op monitor',
     what: 'enabled, or every 10s',
-    risk: 'A service that answers its agent too late is restarted.',
+    risk: 'A service that responds too slowly to its agent is restarted.',
     source: 'Pacemaker Explained, Resource Operations',
     cure: monitorAll,
   },
 ];
 
-/** Only what a command has left behind: a constraint that somebody wrote is meant. */
+/**
+ * Removes only the bans that a CLI command left behind. A hand-written constraint is intentional.
+ */
 function clearBans(texts: Texts): Cure | undefined {
   const bans = readCib(texts).settings.filter(({ section }) =>
     section.startsWith('location cli-ban-'),
@@ -58,7 +60,7 @@ function clearBans(texts: Texts): Cure | undefined {
   return { from, to: 'none', texts: bans.reduceRight(withoutConstraint, texts) };
 }
 
-/** Of several devices nobody can tell which one has the cord of a node. */
+/** Only for a single device. With several, it is unknown which one controls a node. */
 function listAllNodes(texts: Texts, topology: Topology): Cure | undefined {
   const cib = readCib(texts).settings;
   const devices = cib.filter(({ name, value }) => name === 'agent' && value.startsWith('stonith:'));
@@ -83,7 +85,10 @@ function nodeNames(texts: Texts, topology: Topology): readonly string[] {
   return named.length > 0 ? [...new Set(named)] : ours;
 }
 
-/** The delay is for the node whose resources have the greater priority; it must outlast the power switch. */
+/**
+ * The delay protects the node whose resources have the higher priority. It must be longer than the
+ * power switch takes.
+ */
 function delayFence(texts: Texts, topology: Topology): Cure | undefined {
   const { fenceDelay, voteMs, survivesOne } = timersIn(texts, nodesOf(topology));
   if (nodesOf(topology) !== 2 || voteMs > 0 || !survivesOne || fenceDelay?.maxMs !== 0)
@@ -96,7 +101,7 @@ function delayFence(texts: Texts, topology: Topology): Cure | undefined {
   return { from: '0', to, texts: new Map(texts).set('zz-fencing-delay.crm', text) };
 }
 
-/** Never without fencing: both halves would go on. */
+/** Enables two_node, but never without fencing: both halves would keep running. */
 function letOneGoOn(texts: Texts, topology: Topology): Cure | undefined {
   const { survivesOne, fenceDelay } = timersIn(texts, nodesOf(topology));
   if (survivesOne || fenceDelay === undefined) return undefined;

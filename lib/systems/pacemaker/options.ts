@@ -3,49 +3,58 @@ import { duration } from '../../core/duration-schema.ts';
 import { folder, folders } from '../../core/folder-schema.ts';
 
 export const pacemakerOptions = z.strictObject({
-  nodes: z.int().exactOptional().describe('2 to 7; as many as corosync.conf lists, or else 2.'),
+  nodes: z
+    .int()
+    .exactOptional()
+    .describe(
+      'The number of nodes, 2 to 7. The default is the number in corosync.conf, or else 2.',
+    ),
   service: z
     .enum(['web', 'database', 'replicated-database', 'broker'])
     .exactOptional()
     .describe(
-      'What moves with the address: nginx, MariaDB on a shared disk, MariaDB with a replica, or RabbitMQ; web if not given.',
+      'The service that fails over with the virtual IP: nginx (web, the default), MariaDB on a shared disk, MariaDB with a replica, or RabbitMQ.',
     ),
   storage: z
     .enum(['disk', 'iscsi', 'nfs'])
     .exactOptional()
     .describe(
-      'How nodes reach the shared disk: directly, or at the machine `storage`; disk for a database, else there is none.',
+      'How nodes reach the shared disk: directly (disk), or on the machine `storage`. The default is disk for a database, and no shared disk otherwise.',
     ),
   quorumDevice: z
     .boolean()
     .exactOptional()
     .describe(
-      'Whether corosync-qnetd votes from a machine of its own; as corosync.conf says if not given.',
+      'Whether corosync-qnetd runs on a separate machine. By default corosync.conf decides.',
     ),
   switchTakes: duration
     .exactOptional()
-    .describe('From an order at the power switch to the cut; 1 s if not given.'),
+    .describe(
+      'The time from a request to the power switch until the power is off. The default is 1 s.',
+    ),
   rebootTakes: duration
     .exactOptional()
-    .describe('For how long a fenced machine stays off; 3 s if not given.'),
+    .describe('How long a fenced machine stays off. The default is 3 s.'),
   config: folder
     .optional()
     .describe(
-      "Folder with the operator's corosync.conf, and cib.xml or cib.crm; ours for what it lacks.",
+      "Folder with the operator's corosync.conf, and cib.xml or cib.crm. Built-in files are used for any that are missing.",
     ),
   overlays: folders
     .exactOptional()
-    .describe('Folders whose files come on top; a further *.crm changes the CIB.'),
+    .describe(
+      'Folders whose files override those in config. An additional *.crm file modifies the CIB.',
+    ),
 });
 
 export type PacemakerOptions = z.output<typeof pacemakerOptions>;
 
-/** The options, with what the files and the defaults say. */
+/** The options, completed from the files and the defaults. */
 export interface Stack
   extends Required<
     Pick<PacemakerOptions, 'nodes' | 'service' | 'quorumDevice' | 'switchTakes' | 'rebootTakes'>
   > {
   readonly storage: PacemakerOptions['storage'];
-  /** The folders on top of fixtures/pacemaker. */
+  /** The folders that override fixtures/pacemaker. */
   readonly overlays: readonly string[];
 }

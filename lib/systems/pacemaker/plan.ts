@@ -45,7 +45,7 @@ const nodePlan = (
   }),
   config: { folder: fixtureFolder(PACEMAKER), overlays, target: '/etc/cluster' },
   capabilities: ['NET_ADMIN', 'NET_RAW'],
-  // A web server that a CIB starts before its address listens all the same.
+  // Lets a web server listen even if the CIB starts it before its virtual IP.
   sysctls: { 'net.ipv4.ip_nonlocal_bind': '1' },
   ...(storage === undefined ? {} : { mountsFuse: true }),
   ...(storage === 'disk' ? { sharedFolder: '/var/lib/shared' } : {}),
@@ -62,7 +62,7 @@ const storageMachine = (by: 'iscsi' | 'nfs'): MachinePlan => ({
     {
       ...plan(STORAGE, STORAGE_PORT),
       environment: () => ({ CLUSTER_STORAGE: by }),
-      // Ganesha opens files by their handles, and Docker 20 lets only SYS_ADMIN ask for one.
+      // Ganesha opens files by handle, and Docker 20 allows only SYS_ADMIN to get one.
       capabilities: by === 'nfs' ? ['DAC_READ_SEARCH', 'SYS_ADMIN'] : [],
       data: [DISK],
       memoryMiB: 128,

@@ -9,7 +9,9 @@ import { appliance } from './appliance.ts';
 import { SWITCH, SWITCH_PORT } from './names.ts';
 import type { Stack } from './options.ts';
 
-/** The machine at which fence agents leave their orders, and from which the harness fetches them. */
+/**
+ * The machine on which fence agents queue their requests, and from which the harness fetches them.
+ */
 export const powerSwitch = ({ switchTakes, rebootTakes }: Stack): System => ({
   ...appliance(POWER_SWITCH),
   fencing: (context) =>
@@ -20,7 +22,7 @@ export const powerSwitch = ({ switchTakes, rebootTakes }: Stack): System => ({
     }),
 });
 
-/** The switch holds a question for a second, until there is an order. */
+/** The switch holds a poll open for up to a second, until a request arrives. */
 const ANSWER_WITHIN_MS = 3_000;
 const ASK_AGAIN_AFTER_MS = 200;
 
@@ -50,7 +52,7 @@ async function* ordersAt(
     const how = { port: SWITCH_PORT, withinMs: ANSWER_WITHIN_MS };
     await askOnce(host, { do: 'done', id, isProven }, z.object({}), how).catch(
       () =>
-        'a blow has met the switch: the agent waits in vain, and the cluster takes the fence for failed',
+        'a fault has hit the switch: the agent times out, and the cluster treats the fencing as failed',
     );
   };
   while (!signal.aborted) {

@@ -7,10 +7,13 @@ import { clusterTexts } from './site-folders.ts';
 import { stackOf } from './stack.ts';
 import { type Timers, timersIn } from './timers.ts';
 
-/** `node`: the one that runs the service is gone without a goodbye. `program`: the service alone has died. */
+/**
+ * `node`: the active node disappears without leaving the cluster. `program`: only the service has
+ * died.
+ */
 export type PacemakerLoss = 'node' | 'program';
 
-/** For how long clients are without the service, by the files and options of `pacemaker(options)`. */
+/** Predicts the downtime for clients from the files and options of `pacemaker(options)`. */
 export function predictPacemakerLoss(
   loss: PacemakerLoss,
   options: PacemakerOptions = {},
@@ -21,7 +24,10 @@ export function predictPacemakerLoss(
 
 export type Built = Pick<Stack, 'nodes' | 'service' | 'switchTakes'>;
 
-/** No setting owns these: the agents' own work and sleeps, as seen on two processors, with room to spare. */
+/**
+ * Start times that no setting controls: the agents' own work and sleeps, measured on two CPUs, plus
+ * a margin.
+ */
 const SERVICES: Readonly<
   Record<Stack['service'], { readonly agent: RegExp; readonly startMs: number }>
 > = {
@@ -31,10 +37,10 @@ const SERVICES: Readonly<
   broker: { agent: /:rabbitmq-cluster/, startMs: 90_000 },
 };
 const PROOF_MS = 1_500;
-/** The coordinator was seen to wait for 0, 1 or 2 s before it plans. */
+/** The DC waits for 0, 1 or 2 s before it schedules. */
 const ELECTION_MS = 2_500;
 const CLIENT_MS = 1_000;
-/** The agent lets a promoted MariaDB wait for a replica, also where none is left. */
+/** The agent makes a promoted MariaDB wait for a replica, even if none is left. */
 const SEMI_SYNC_MS = 10_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -48,9 +54,9 @@ export function predictFrom(loss: PacemakerLoss, layers: Layers, built: Built): 
     ...(loss === 'node'
       ? takeover(timers, built)
       : [part('detected', 'op monitor interval', isUnwatched ? NEVER : 0, monitorMs)]),
-    part('clients back', 'the agents start it', 0, startMs),
+    part('clients back', 'the agents start the service', 0, startMs),
     ...(isLastCopy ? [part('clients back', 'rpl_semi_sync_master_timeout', 0, SEMI_SYNC_MS)] : []),
-    part('clients back', 'a client connects again', 0, CLIENT_MS),
+    part('clients back', 'a client reconnects', 0, CLIENT_MS),
   ];
   const sum = (end: 'minMs' | 'maxMs') => parts.reduce((ms, one) => ms + one[end], 0);
   return {
@@ -65,12 +71,15 @@ const takeover = (
   { tokenMs, consensusMs, voteMs, survivesOne, fenceDelay }: Timers,
   { switchTakes }: Built,
 ): readonly PredictedPart[] => [
-  // An idle ring holds its token for a fifth of that time: so long ago it may have been seen last.
+  // An idle ring holds its token for a fifth of the timeout, so the token may have been last seen
+  // that long ago.
   part('detected', 'token + token_coefficient x (nodes - 2)', Math.round(0.75 * tokenMs), tokenMs),
   part('decided', 'consensus', consensusMs, consensusMs),
   ...(voteMs > 0 ? [part('decided', 'sync_timeout of the quorum device', 0, voteMs)] : []),
-  ...(survivesOne ? [] : [part('decided', 'two_node: one vote of two is no quorum', NEVER, NEVER)]),
-  part('decided', 'a coordinator is elected, and plans', 0, ELECTION_MS),
+  ...(survivesOne
+    ? []
+    : [part('decided', 'two_node: one vote of two is not a quorum', NEVER, NEVER)]),
+  part('decided', 'DC election and scheduling', 0, ELECTION_MS),
   ...(fenceDelay === undefined
     ? []
     : [

@@ -15,7 +15,9 @@ import { set } from '../../workloads/set.ts';
 import { pacemaker } from './index.ts';
 import { PACEMAKER } from './names.ts';
 
-/** With fencing one node may go in any way: the disk is never mounted twice, and nothing is lost. */
+/**
+ * With fencing, one node may fail in any way: the disk is never mounted twice, and nothing is lost.
+ */
 export const pacemakerPromise: Promised = {
   usual: () => ({
     topology: pacemaker({ service: 'database' }),
@@ -30,5 +32,5 @@ export const pacemakerPromise: Promised = {
   expect: [nothingLost, noPhantoms, twoPrimaries.never],
   hosts: PACEMAKER,
   atOnce: (nodes) => Math.max(1, Math.ceil(nodes / 2) - 1),
-  without: ['harm to the power switch and the storage: nothing stands in for either'],
+  without: ['faults on the power switch and the storage: neither is redundant'],
 };

@@ -3,7 +3,7 @@ import type { FoundSetting, Reading } from '../../core/found-setting.ts';
 
 type Said = Omit<FoundSetting, 'file' | 'written'>;
 
-/** What `cibadmin --query` prints, in the words of crm. The state of the site is passed over. */
+/** Parses the output of `cibadmin --query` into crm's terms. The status section is ignored. */
 export function readCibXml(file: string, text: string): Reading {
   const refuse = (line: number, why: string): Reading => ({
     settings: [],
@@ -13,12 +13,12 @@ export function readCibXml(file: string, text: string): Reading {
     const document = new DOMParser({ onError: stop }).parseFromString(text, 'text/xml');
     const [configuration] = document.getElementsByTagName('configuration');
     if (configuration === undefined)
-      return refuse(1, 'expected what `cibadmin --query` prints, with its <configuration>');
+      return refuse(1, 'expected the output of `cibadmin --query`, with its <configuration>');
     const settings = saidIn(configuration, '').map((one) => ({ ...one, file, written: one.name }));
     return { settings, notUnderstood: [] };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    return refuse(Math.max(1, error.locator?.lineNumber ?? 1), 'it is no well-formed XML');
+    return refuse(Math.max(1, error.locator?.lineNumber ?? 1), 'it is not well-formed XML');
   }
 }
 
@@ -89,7 +89,7 @@ function saidIn(element: Element, around: string): readonly Said[] {
 const childrenOf = ({ childNodes }: Element): readonly Element[] =>
   [...childNodes].filter((node): node is Element => node.nodeType === node.ELEMENT_NODE);
 
-/** An id names a resource in a reference; elsewhere it says nothing. */
+/** An id matters only in a reference, where it names a resource. */
 const attributesOf = ({ attributes, tagName }: Element) =>
   [...attributes].filter(({ name }) => name !== 'id' || tagName.endsWith('_ref'));
 

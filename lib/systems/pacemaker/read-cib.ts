@@ -5,12 +5,13 @@ import { oneSpelling } from './values.ts';
 
 export const CIB_FILE = /^(cib\.xml|[^/]+\.crm)$/;
 
-/** What Pacemaker writes there itself. */
+/** Properties that Pacemaker writes itself. */
 const NO_SETTING = /^(dc-version|cluster-infrastructure|have-watchdog|last-lrm-refresh)$/;
 
 /**
- * The CIB as a node puts it together: cib.xml, or else cib.crm, and every other *.crm on top, as by `crm configure load
- * update`. Sections are as crm has them: `property`, `primitive web`, `primitive web params`, `primitive web op monitor`.
+ * Parses the CIB as a node assembles it: cib.xml, or else cib.crm, and then every other *.crm as
+ * with `crm configure load update`. Sections use crm's names: `property`, `primitive web`,
+ * `primitive web params`, `primitive web op monitor`.
  */
 export function readCib(texts: Texts): Reading {
   const whole = texts.has('cib.xml') ? 'cib.xml' : 'cib.crm';
@@ -37,20 +38,26 @@ export function readCib(texts: Texts): Reading {
   };
 }
 
-/** Our own cib.crm gives way to a cib.xml. An operator's would be passed over in silence, with whatever it changes. */
+/**
+ * A cib.xml replaces our own cib.crm. An operator's cib.crm would be silently ignored too, so that
+ * is reported.
+ */
 function secondWhole(texts: Texts): Reading['notUnderstood'] {
   const isTheirs = texts.get('cib.crm')?.includes('stonith:fence_blackstart') === false;
   const why =
-    'there is a cib.xml as well: give the CIB in one form, the same in both configurations';
+    'there is also a cib.xml: provide the CIB in one format, the same in both configurations';
   return isTheirs && texts.has('cib.xml') ? [{ file: 'cib.crm', line: 1, why }] : [];
 }
 
-/** What a file must be called that holds a whole CIB; undefined of any other, such as a change on top of one. */
+/**
+ * The required name of a file that holds a complete CIB. Undefined for any other file, such as an
+ * overlay.
+ */
 export function nameOfWhole(text: string): string | undefined {
   if (text.includes('<crm_config')) return 'cib.xml';
   return /^node /m.test(text) && /^primitive /m.test(text) ? 'cib.crm' : undefined;
 }
 
-/** `primitive web`. */
+/** The object that a setting belongs to, such as `primitive web`. */
 export const objectOf = ({ section }: Pick<FoundSetting, 'section'>): string =>
   section.split(' ', 2).join(' ');

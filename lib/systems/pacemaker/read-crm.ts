@@ -25,7 +25,9 @@ const OTHERS = [
 ];
 const PARTS = ['params', 'meta', 'utilization', 'attributes', 'operations'];
 
-/** What `crm configure show` prints: a statement a line, which a backslash continues. */
+/**
+ * Parses the output of `crm configure show`: one statement per line, continued with a backslash.
+ */
 export function readCrm(file: string, text: string): Reading {
   const settings: FoundSetting[] = [];
   const notUnderstood: NotUnderstood[] = [];

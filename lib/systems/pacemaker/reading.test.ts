@@ -34,7 +34,7 @@ const xml = `<cib><configuration>
 test.each([
   { 'cib.crm': crm },
   { 'cib.xml': xml, 'cib.crm': 'primitive switch stonith:fence_blackstart' },
-])('XML and the text of crm say the same', (texts) => {
+])('XML and crm syntax give the same settings', (texts) => {
   expect(said(texts)).toEqual([
     'group site: has=web',
     'node alice: uname=alice',
@@ -45,7 +45,7 @@ test.each([
   ]);
 });
 
-test('a further file replaces a resource as a whole, and adds to the properties', () => {
+test('an overlay replaces a resource as a whole, and adds to the properties', () => {
   const texts = { 'cib.xml': xml, 'a.crm': 'primitive web nginx\nproperty batch-limit=3' };
   expect(said(texts).filter((line) => line.startsWith('pr'))).toEqual([
     'primitive web: agent=ocf:heartbeat:nginx',
@@ -54,7 +54,7 @@ test('a further file replaces a resource as a whole, and adds to the properties'
   ]);
 });
 
-test('every line that is not understood is named', () => {
+test('every line that cannot be parsed is reported', () => {
   const lines = (texts: Record<string, string>) =>
     [readCib, readCorosync].flatMap((read) =>
       read(files(texts)).notUnderstood.map(({ line }) => line),
@@ -69,7 +69,7 @@ test.each([
   [2, 6_600],
   [3, 8_030],
   [7, 13_750],
-])('by the defaults %i nodes agree on a loss after %i ms', (nodes, ms) => {
+])('with the defaults, %i nodes agree on a node loss after %i ms', (nodes, ms) => {
   const { tokenMs, consensusMs } = timersIn(files(), nodes);
   expect(tokenMs + consensusMs).toBe(ms);
 });
@@ -96,7 +96,7 @@ test('a time without a unit is in seconds', () => {
   ]);
 });
 
-test('a site is run with as many nodes as it lists, the same in both configurations', () => {
+test('a deployment is run with as many nodes as it lists, which must be the same in both configurations', () => {
   const site = (nodes: number) =>
     files({ 'corosync.conf': `nodelist {\n${'node {\nname: a\n}\n'.repeat(nodes)}}` });
   expect([2, 3, 4].map((nodes) => fitsSite(pacemaker({ nodes }), [site(3), files()]))).toEqual([
@@ -118,7 +118,7 @@ test.each([
       '</resources><constraints><rsc_order id="after" first="old" then="web"/></constraints>',
     ),
   },
-])('a constraint on a resource that is not there is told', (texts) => {
+])('a constraint on a missing resource is reported', (texts) => {
   const found = missingResources(readCib(files(texts)).settings);
   expect(found.map(({ words }) => words)).toEqual([
     expect.stringContaining('order after names old,'),
@@ -135,7 +135,7 @@ test.each([
   ['primitive ipmi params', 'ip', ['a', 'b'], true],
   ['primitive ipmi params', 'pcmk_delay_base', ['5', '8'], false],
 ])(
-  '%s: that %s goes %j is beyond what runs with stand-ins show: %s',
+  '%s: changing %s by %j cannot be tested with substitute resources: %s',
   (section, name, values, isBeyond) => {
     expect(pacemakerFiles[1]?.beyondRuns?.(name, values, section) !== undefined).toBe(isBeyond);
   },

@@ -6,7 +6,10 @@ import { readCorosync } from './read-corosync.ts';
 
 const COROSYNC = 'corosync.conf(5)';
 
-/** A token or a monitor fails, the node is fenced, and the first resource starts elsewhere. */
+/**
+ * The token times out or a monitor fails, the node is fenced, and the first resource starts on
+ * another node.
+ */
 export const pacemakerRecovery: Recovery = {
   ways: [
     {
@@ -31,7 +34,7 @@ export const pacemakerRecovery: Recovery = {
             readCorosync(texts).settings.findLast(({ section }) => section === 'totem'),
             `token: ${value}`,
           ),
-        risk: 'A node that stalls for so long is fenced.',
+        risk: 'A node that stalls for this long is fenced.',
         source: COROSYNC,
       },
     },
@@ -54,7 +57,7 @@ export const pacemakerRecovery: Recovery = {
       name: 'pcmk_delay_base',
       advice: {
         values: ['5s'],
-        risk: 'Two nodes shoot each other where the power switch takes longer than the delay.',
+        risk: 'Two nodes fence each other if the power switch takes longer than the delay.',
         source: 'pacemaker-fenced(7)',
       },
     },
@@ -66,7 +69,7 @@ export const pacemakerRecovery: Recovery = {
       section: /op monitor/,
       advice: {
         values: ['10s', '5s'],
-        risk: 'The agent runs more often, and so meets more slow moments.',
+        risk: 'The agent runs more often, so it is more likely to hit a slow period.',
         source: 'Pacemaker Explained, Resource Operations',
       },
     },

@@ -31,7 +31,7 @@ const redundancy = (believed = {}, other = {}) =>
     ]),
   );
 
-test('a clone without some of its instances, and what is meant to be stopped, lack nothing', () => {
+test('missing clone instances and intentionally stopped resources do not reduce redundancy', () => {
   const resources = [web, { ...web, on: [] }, { ...web, id: 'old', on: [], isWanted: false }];
   expect(redundancy({ resources })).toEqual({ full: true, detail: '2 of 2 online; web on a' });
 });
@@ -46,6 +46,6 @@ test.each([
   ['failed: web; blocked: web', { resources: [{ ...web, isFailed: true, isBlocked: true }] }, {}],
   ['banned: web on b', { failedStarts: ['web on b'] }, {}],
   ['a change is under way', { isSettled: false }, {}],
-])('it is not full where %s', (detail, believed, other) => {
+])('redundancy is not full if %s', (detail, believed, other) => {
   expect(redundancy(believed, other)).toEqual({ full: false, detail });
 });

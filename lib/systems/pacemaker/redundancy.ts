@@ -1,6 +1,9 @@
 import type { Observation, Redundancy } from '../../core/system.ts';
 
-/** Full: all nodes see each other with all votes, every resource runs, nothing is held twice, and nothing is under way. */
+/**
+ * Redundancy is full if all nodes see each other with all votes, every resource runs, nothing is
+ * held twice, and no transition is pending.
+ */
 export function pacemakerRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const { size } = observations;
   const seen = [...observations.values()];
@@ -15,7 +18,7 @@ export function pacemakerRedundancy(observations: ReadonlyMap<string, Observatio
     ...[...twice].map((thing) => `${thing} is held twice`),
     ...(coordinators.length === 1 ? [] : [`${coordinators.length} nodes coordinate`]),
     ...coordinators.flatMap((state) => lacksBy(state, size)),
-    ...(seen.some(({ role }) => role === 'primary') ? [] : ['nobody has address 1']),
+    ...(seen.some(({ role }) => role === 'primary') ? [] : ['no node has address 1']),
   ]);
   const damages = new Set(
     seen.flatMap(({ state: { damage } }) =>

@@ -5,13 +5,16 @@ import type { Host } from '../../core/machine.ts';
 import type { Vocabulary } from '../../core/system.ts';
 import { movingAddress } from './names.ts';
 
-/** A client repeats a connection that nobody accepts, instead of waiting for the kernel's next SYN. */
+/**
+ * After this time the client retries the connection, instead of waiting for the kernel to resend
+ * the SYN.
+ */
 export const CONNECT_WITHIN_MS = 500;
 export const BACK_OFF_MS = 50;
-/** Long enough for the lane to give up first. */
+/** Long enough for the client's own timeout to expire first. */
 const ANSWER_WITHIN_MS = 60_000;
 
-/** GET requests at an address that moves, over a connection that each lane keeps. */
+/** GET requests to a virtual IP. Each client keeps its connection open. */
 export const pageRequests: Vocabulary = {
   refuses: ({ url, to }) =>
     (url ?? to) === undefined
@@ -50,7 +53,7 @@ async function openSession(host: Host, expected: string[]): Promise<Session> {
           type: 'info',
           machine,
           value,
-          error: { code: `HTTP_${status}`, message: `said by ${machine}` },
+          error: { code: `HTTP_${status}`, message: `returned by ${machine}` },
         };
       } catch (thrown) {
         connection.destroy();

@@ -4,7 +4,7 @@ import type { Topology } from '../../core/topology.ts';
 import { built } from './costs.ts';
 import { predictFrom } from './prediction.ts';
 
-/** A monitor that finds all well logs nothing. */
+/** The monitor interval. A successful monitor logs nothing. */
 export const pacemakerRhythms = (layers: Layers, { settings }: Topology): readonly Rhythm[] =>
   predictFrom('program', layers, built.parse(settings))
     .parts.filter(({ part, maxMs }) => part === 'detected' && Number.isFinite(maxMs))

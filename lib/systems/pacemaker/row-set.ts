@@ -8,11 +8,14 @@ import { classify } from '../clients/mariadb-errors.ts';
 import { movingAddress } from './names.ts';
 import { BACK_OFF_MS, CONNECT_WITHIN_MS } from './requests.ts';
 
-const UNIQUE = 'the primary key refuses a second copy of an element';
+const UNIQUE = 'the primary key rejects a second copy of an element';
 const CATCH_UP_SECONDS = 10;
 const WORK_WITHIN_MS = 20_000;
 
-/** The set as a table of the MariaDB at the first address. There is one copy: every node is read there. */
+/**
+ * A set stored in a table of the MariaDB at the first virtual IP. There is one copy, which serves
+ * the final read of every node.
+ */
 export const sharedSet: Vocabulary = {
   notApplicable: { duplicates: UNIQUE, divergence: 'all nodes share one database' },
   prepare: async (machines) => {
@@ -31,7 +34,9 @@ export const sharedSet: Vocabulary = {
   readAll: (machine) => on(movingAddress([machine]), elementsIn),
 };
 
-/** The same with a copy on each node, which is read there when it has had time to catch up. */
+/**
+ * The same set with a replica on each node. Each replica is read after it has had time to catch up.
+ */
 export const replicatedSet: Vocabulary = {
   ...sharedSet,
   notApplicable: { duplicates: UNIQUE },

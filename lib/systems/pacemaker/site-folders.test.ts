@@ -16,13 +16,13 @@ function built(files: Record<string, string>) {
   return pacemaker({ config: folder.path });
 }
 
-test('the files say how many nodes there are, and the switch is met only by its name', () => {
+test('the files set the number of nodes, and the switch is targeted only by name', () => {
   const { machines } = built({ 'etc/cib.crm': three, 'old.txt': three, 'etc/authkey': '\0\x01' });
   expect(machinesFor(all(), machines)).toEqual(['node-1', 'node-2', 'node-3']);
   expect(machinesFor(named('switch'), machines)).toContain('switch');
 });
 
-test('all that no node would read is told at once', () => {
+test('all files that a node would ignore are reported at once', () => {
   expect(() => built({ 'site.crm': three, 'corosync.conf': 'totem {\ntoken = 1\n}' })).toThrow(
     /site.crm must be called cib.crm; corosync.conf: .*line 2/,
   );
@@ -32,12 +32,12 @@ test('all that no node would read is told at once', () => {
   expect(() => built({ 'ha.cf': 'deadtime 30' })).toThrow('found ha.cf');
 });
 
-test('so is what a node would read and refuse', () => {
+test('files that a node would reject are reported too', () => {
   const files = {
     'cib.crm': `${three}order first Mandatory: gone ip\n`,
     'corosync.conf': 'quorum {\ntwo_node: 1\ndevice {\nmodel: net\n}\n',
   };
   expect(() => built(files)).toThrow(
-    /not closed.*two_node beside a quorum device.*\(line 2\).*names gone.*\(line 5\)/,
+    /not closed.*two_node and a quorum device.*\(line 2\).*names gone.*\(line 5\)/,
   );
 });

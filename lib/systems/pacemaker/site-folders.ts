@@ -11,13 +11,13 @@ import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
 import { COROSYNC_FILE, readCorosync } from './read-corosync.ts';
 
 /**
- * The folders in and below one that hold files for a node, such as etc/corosync.
+ * The folders at or below `folder` that hold files for a node, such as etc/corosync.
  *
- * @throws UsageError with all that a node would not read as its author means it: ours would be tested in its place
+ * @throws UsageError listing every file that a node would ignore or misread
  */
 export function siteFolders(folder: string): readonly string[] {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
-    refuse(folder, ['it is no folder']);
+    refuse(folder, ['it is not a folder']);
   const all = readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
   const meant = all.filter(
     (path) => MAY_BE_MEANT.test(basename(path)) && statSync(join(folder, path)).isFile(),
@@ -42,7 +42,7 @@ export function siteFolders(folder: string): readonly string[] {
   return folders;
 }
 
-/** What a node reads of these folders. A key that lies beside it is no text. */
+/** The files in these folders that a node reads. Other files, such as a binary key, are skipped. */
 export const clusterTexts = (layers: Layers): Texts =>
   new Map(
     [...layeredFiles(layers)]
@@ -57,7 +57,7 @@ const isRead = (name: string): boolean => name === COROSYNC_FILE || CIB_FILE.tes
 function whyUnread(path: string, text: string, texts: Texts): readonly string[] {
   const name = basename(path);
   if (isRead(name) && texts.get(name) !== text)
-    return [`${path} differs from another file of its name`];
+    return [`${path} differs from another file with the same name`];
   const wanted = (/^\s*totem\s*\{/m.test(text) ? COROSYNC_FILE : nameOfWhole(text)) ?? name;
   const isOldCopy = texts.has(wanted) && !isRead(name);
   return wanted === name || isOldCopy ? [] : [`${path} must be called ${wanted}`];
@@ -81,6 +81,6 @@ const refused = (texts: Texts): readonly string[] =>
 
 function refuse(folder: string, problems: readonly string[]): never {
   throw new UsageError(`pacemaker config ${folder}: ${problems.join('; ')}`, {
-    hint: 'Give corosync.conf, and what `cibadmin --query > cib.xml` or `crm configure show > cib.crm` makes.',
+    hint: 'Provide corosync.conf, and the output of `cibadmin --query > cib.xml` or `crm configure show > cib.crm`.',
   });
 }

@@ -4,7 +4,10 @@ import type { PacemakerOptions, Stack } from './options.ts';
 import { assertNodes, siteIn } from './site.ts';
 import { clusterTexts, siteFolders } from './site-folders.ts';
 
-/** What is to be built. An operator's files say how many nodes there are, and whether a quorum device is. */
+/**
+ * Resolves the options. The operator's files determine the number of nodes, and whether there is a
+ * quorum device.
+ */
 export function stackOf({ config, overlays = [], ...options }: PacemakerOptions): Stack {
   const given = [...(config === undefined ? [] : [config]), ...overlays].flatMap(siteFolders);
   const site = siteIn(clusterTexts(given));

@@ -4,17 +4,23 @@ import { objectOf, readCib } from './read-cib.ts';
 import { hasDevice, readCorosync } from './read-corosync.ts';
 import { durationMs, FALSE } from './values.ts';
 
-/** What the files say of a recovery, with the defaults of corosync.conf(5), corosync-qdevice(8) and pacemaker-fenced(7). */
+/**
+ * The recovery timers in the files, with the defaults of corosync.conf(5), corosync-qdevice(8) and
+ * pacemaker-fenced(7).
+ */
 export interface Timers {
   readonly tokenMs: number;
   readonly consensusMs: number;
-  /** For how long a new ring may wait for the vote of the quorum device; 0 without one. */
+  /** How long a new ring may wait for the vote of the quorum device. 0 without one. */
   readonly voteMs: number;
-  /** Whether the rest goes on without one node. */
+  /** Whether the cluster keeps running without one node. */
   readonly survivesOne: boolean;
-  /** Before the node with the service is fenced; undefined where nobody is. */
+  /** The delay before the active node is fenced. Undefined if fencing is off. */
   readonly fenceDelay: Extent | undefined;
-  /** From one check of the first resource with such an agent to the next; infinite where it has none. */
+  /**
+   * The monitor interval of the first resource with a matching agent. Infinite if it has no
+   * monitor.
+   */
   monitorMs(agent: RegExp): number;
 }
 
@@ -56,11 +62,14 @@ export function timersIn(texts: Texts, nodes: number): Timers {
   };
 }
 
-/** Which device fences that node is not known before: from the least delay of any to the greatest. */
+/**
+ * The range of delays over all devices, because it is not known in advance which one fences the
+ * node.
+ */
 function fenceDelay(cib: readonly FoundSetting[], priorityMs: number): Extent {
   const delays = withAgent(cib, /^stonith:/).flatMap((device) => {
     const said = (name: string) => lastOf(within(cib, `${device} params`), name)?.value ?? '';
-    // `a:0s;b:5s` has none for a node that it does not name.
+    // `a:0s;b:5s` has no delay for a node that it does not name.
     const base = said('pcmk_delay_base');
     const bases = base.includes(':') ? ['0', ...(base.match(/(?<=:)\w+/g) ?? [])] : [base];
     const own = [...bases, said('pcmk_delay_max') || bases[0]].map((one) => durationMs(one) ?? 0);

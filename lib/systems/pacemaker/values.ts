@@ -1,11 +1,17 @@
-/** Switches and times as Pacemaker reads them: crm_str_to_boolean and crm_get_msec, lib/common/strings.c. */
+/**
+ * Booleans and times as Pacemaker parses them: crm_str_to_boolean and crm_get_msec in
+ * lib/common/strings.c.
+ */
 export const TRUE = /^(true|on|yes|y|1)$/i;
 export const FALSE = /^(false|off|no|n|0)$/i;
 
-/** By how the unit begins; the first one that fits counts. */
+/** Units by prefix. The first match wins. */
 const UNITS_MS = Object.entries({ ms: 1, us: 0.001, s: 1_000, m: 60_000, h: 3_600_000 });
 
-/** Of `20`, `20s`, `500ms`, `2min` or `PT1M30S`; a fraction is dropped. Undefined of anything else. */
+/**
+ * Parses `20`, `20s`, `500ms`, `2min` or `PT1M30S`, dropping any fraction. Undefined for anything
+ * else.
+ */
 export function durationMs(text: string | undefined): number | undefined {
   const iso = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?$/.exec(text ?? '');
   if (iso !== null)
@@ -19,7 +25,7 @@ const SWITCHES =
   /(^|-)enabled$|^(\w+-fencing|maintenance(-mode)?|symmetric-cluster|is-managed|promotable|interleave|notify|ordered|standby)$/;
 const TIMES = /(interval|timeout|delay|delay_base|delay_max|deadtime|escalation|dampen)$/;
 
-/** Switches as true or false, and times of whole seconds as their number. */
+/** Normalises booleans to true or false, and times in whole seconds to a plain number. */
 export function oneSpelling(name: string, value: string): string {
   if (SWITCHES.test(name) && (TRUE.test(value) || FALSE.test(value))) return `${TRUE.test(value)}`;
   const ms = TIMES.test(name) ? durationMs(value) : undefined;

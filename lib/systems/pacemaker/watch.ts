@@ -30,7 +30,7 @@ const stateSchema = z.object({
 
 type Resource = z.infer<typeof resourceSchema>;
 
-/** Watches one node over a connection to its resident process: images/pacemaker/node/node.py. */
+/** Polls one node through its resident process, images/pacemaker/node/node.py. */
 export function watchNode(machine: Host): Watcher {
   const line = openGatewayLine(machine, NODE_PORT, ANSWER_WITHIN_MS);
   return {
@@ -39,7 +39,7 @@ export function watchNode(machine: Host): Watcher {
   };
 }
 
-/** The primary is who has the first address by its kernel's word, whatever the cluster believes. */
+/** The primary is the node whose kernel has the first virtual IP, whatever Pacemaker reports. */
 export function observationOf(
   name: string,
   told: z.infer<typeof stateSchema> | undefined,
@@ -67,7 +67,7 @@ function coordinatorsWord({
   resources,
   isSettled,
 }: z.infer<typeof viewSchema>): Observation['state'] {
-  // The instances of a clone have one id. Constraints may keep some of them from running.
+  // The instances of a clone share one id. Constraints may keep some of them from running.
   const byId = [...Map.groupBy(resources, ({ id }) => id.replace(/:\d+$/, ''))];
   const those = (are: (instances: readonly Resource[]) => boolean): string =>
     byId

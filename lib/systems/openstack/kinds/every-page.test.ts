@@ -3,7 +3,7 @@ import { everyPage } from './every-page.ts';
 
 const all = Array.from({ length: 45 }, (_, index) => ({ id: `id-${index}` }));
 
-test('a list is followed to its end, also where a service gives less than it was asked for', async () => {
+test('a list is read to its end, even if a service returns fewer entries than requested', async () => {
   const page = async (query: string) => {
     const from = all.findIndex(({ id }) => id === new URLSearchParams(query).get('marker')) + 1;
     return all.slice(from, from + 7);
@@ -11,6 +11,6 @@ test('a list is followed to its end, also where a service gives less than it was
   expect(await everyPage(page)).toEqual(all);
 });
 
-test('one that ignores the marker is not read for ever', async () => {
-  await expect(everyPage(async () => all)).rejects.toThrow('does not follow its marker');
+test('a list that ignores the marker is not read forever', async () => {
+  await expect(everyPage(async () => all)).rejects.toThrow('ignores the pagination marker');
 });

@@ -1,9 +1,9 @@
-/** So small that the lists of an ordinary run have several pages. */
+/** Small, so that the lists of an ordinary run have several pages. */
 const PAGE_SIZE = 20;
 
 /**
- * A list of any of OpenStack's APIs: each page begins after the last entry of the one before. Only an empty page
- * ends it, as a service may give fewer than it was asked for.
+ * Reads a paginated OpenStack list. Each page starts after the last entry of the previous one. Only
+ * an empty page ends the list, because a service may return fewer entries than requested.
  */
 export async function everyPage<T extends { readonly id: string }>(
   page: (query: string) => Promise<readonly T[]>,
@@ -16,7 +16,7 @@ export async function everyPage<T extends { readonly id: string }>(
     );
     if (found.length === 0) return all;
     if (found.some(({ id }) => id === marker))
-      throw new Error('the list does not follow its marker');
+      throw new Error('the API ignores the pagination marker');
     all.push(...found);
   }
 }

@@ -15,7 +15,10 @@ const image = z
 
 const page = z.object({ images: z.array(image) });
 
-/** Images: 204 for its bytes accepts one, and it is done when it gives the same bytes back. */
+/**
+ * Images. An image is accepted when its upload returns 204, and done when a download returns the
+ * same bytes.
+ */
 export const images: Kind = {
   api,
   underWay: [NOT_READ],
@@ -34,7 +37,7 @@ export const images: Kind = {
   },
 };
 
-/** Makes an image, with the bytes that its name stands for. */
+/** Creates an image whose content is derived from its name. */
 export async function imageCalled(
   user: User,
   called: { readonly name: string; readonly id?: string },
@@ -52,7 +55,7 @@ async function readBack(user: User, thing: Thing): Promise<string> {
   return body === '' ? 'active, without its bytes' : 'active, with other bytes';
 }
 
-/** Glance says how long an image should be, and ends the connection where its file is shorter. */
+/** Glance announces the expected size, and closes the connection if its file is shorter. */
 function brokenOff(thrown: unknown): string {
   if (thrown instanceof Refusal && thrown.code === 'ECONNRESET')
     return 'active, with too few bytes';

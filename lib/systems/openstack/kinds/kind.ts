@@ -1,7 +1,7 @@
 import type { Daemon } from '../daemons.ts';
 import type { User } from '../user.ts';
 
-/** The state of a thing that is as it was ordered; any other is in the product's own word. */
+/** The state of a completed resource. All other states use the product's own names. */
 export const DONE = 'done';
 
 export interface Thing {
@@ -10,16 +10,16 @@ export interface Thing {
   readonly state: string;
 }
 
-/** What users order of one API. */
+/** A kind of resource that users create through one API. */
 export interface Kind {
   readonly api: Daemon;
-  /** The states in which a thing may still get done. */
+  /** The states from which a resource may still complete. */
   readonly underWay: readonly string[];
-  /** Makes what orders refer to, unless it is there. */
+  /** Creates the prerequisites of orders, unless they exist. */
   readonly prepare?: (user: User) => Promise<void>;
   /** Resolves when the order is accepted. */
   order(user: User, name: string): Promise<Thing>;
   stateOf(user: User, thing: Thing): Promise<string>;
-  /** Of every page. */
+  /** Lists all resources, from every page. */
   list(user: User): Promise<readonly Thing[]>;
 }

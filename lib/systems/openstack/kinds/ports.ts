@@ -14,7 +14,7 @@ const one = z.object({ port });
 const page = z.object({ ports: z.array(port) });
 const networks = z.object({ networks: z.array(z.object({ id: z.string() })) });
 
-/** Ports of one network that are bound to no host: 201 accepts one, and with that it is done. */
+/** Unbound ports on one network. A port is accepted and done with status 201. */
 export const ports: Kind = {
   api,
   underWay: [],
@@ -31,6 +31,6 @@ export const ports: Kind = {
     everyPage(async (query) => (await user.get(api, `/v2.0/ports?${query}`, page)).ports),
 };
 
-/** Neutron chooses the id, so a user looks it up by the name, as the command line does. */
+/** Neutron assigns the ID, so a user looks it up by name, as the CLI does. */
 const networkOf = async (user: User): Promise<string | undefined> =>
   (await user.get(api, `/v2.0/networks?name=${NETWORK}&fields=id`, networks)).networks[0]?.id;
