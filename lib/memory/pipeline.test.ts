@@ -107,7 +107,7 @@ test('a fault on a service that is not running has no effect, and is not proven'
     ],
   });
   expect(verdict.kind).toBe('unknown');
-  expect(verdict.because).toContain('toy-2/toyd ran, so that there was something to harm');
+  expect(verdict.because).toContain('toy-2/toyd was running when the fault was due');
 });
 
 test.each([
@@ -157,8 +157,8 @@ test('faults after a recovery that never happens are not injected, and each is r
   });
   expect(history.events.of('blow')).toHaveLength(1);
   expect(verdict.kind).not.toBe('pass');
-  const withheld = verdict.doubts.filter((doubt) => doubt.includes('did not fall'));
-  expect(withheld.map((doubt) => doubt.slice(0, 6))).toEqual(['blow 2', 'blow 3']);
+  const withheld = verdict.doubts.filter((doubt) => doubt.includes('not injected'));
+  expect(withheld.map((doubt) => doubt.slice(0, 7))).toEqual(['fault 2', 'fault 3']);
   expect(verdict.doubts).toHaveLength(2);
 });
 
@@ -171,11 +171,13 @@ test('a cluster that never becomes steady is given up without a restart or a fin
   expect(verdict.kind).toBe('unknown');
   expect(verdict.doubts).toEqual([
     expect.stringMatching(
-      /^the cluster was not steady before the blow: not all was well for 3.00 s within 30 s; last/,
+      /^the cluster was not in a steady state before the fault: not healthy for 3.00 s within 30 s; last/,
     ),
   ]);
   const unread = verdict.judgements.find(({ measure }) => measure.name === 'lost-writes');
-  expect(unread?.because).toContain('nothing was read in the end, as the cluster was never steady');
+  expect(unread?.because).toContain(
+    'no final reads were made, because the cluster never became steady',
+  );
 });
 
 test('a cluster that keeps improving gets more time, and then a verdict', async () => {
@@ -381,7 +383,7 @@ test('a staggered fault hits the next machine after the pause, healed or not', a
 test('a service that no machine has is rejected before anything is started', async () => {
   const blow = at(seconds(1), kill({ downFor: seconds(1) }), service('mariadb', all()));
   await expect(runInMemory({ schedule: [blow] })).rejects.toThrow(
-    "blow 1: expected a service of the topology (toyd), found 'mariadb'",
+    "fault 1: expected a service of the topology (toyd), found 'mariadb'",
   );
 });
 
@@ -417,7 +419,7 @@ test('a schedule with an invalid setting is rejected before anything starts, and
   const wrong = { ...degrade({ ...ms, loss: 0.5 }), settings: { loss: 7 } };
   await expect(
     runInMemory({ schedule: [at(0, { ...degrade(ms), ...wrong }, one())] }),
-  ).rejects.toThrow(/blow 1, degrade:.*loss: .*found 7/);
+  ).rejects.toThrow(/fault 1, degrade:.*loss: .*found 7/);
   const unheard = { kind: 'meteor', settings: {}, lastsMs: 1 };
   await expect(runInMemory({ schedule: [at(0, unheard, one())] })).rejects.toThrow(
     "no fault named 'meteor'",

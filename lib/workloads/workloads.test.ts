@@ -166,8 +166,8 @@ test('a url gets a low default rate, and targets the attached system instead of 
   expect(asked).toMatchObject({ system: 'project', settings: { url }, ratePerSecond: 20 });
   expect(asked.operation(3)).toEqual({ f: 'get', value: url });
   expect(requests({ url, ratePerSecond: 100 })).toMatchObject({ ratePerSecond: 100 });
-  expect(() => requests({ url, path: '/' })).toThrow('expected none beside a url');
-  expect(() => requests({ url: 'http://me:secret@web/' })).toThrow('no name and no password');
+  expect(() => requests({ url, path: '/' })).toThrow('expected no path together with a url');
+  expect(() => requests({ url: 'http://me:secret@web/' })).toThrow('no user name or password');
 });
 
 test('requests use the configured path', () => {

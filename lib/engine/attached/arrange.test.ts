@@ -61,7 +61,7 @@ describe('containers that share a network', () => {
     const gone = found('web', { state: 'exited' });
     expect(arrange('shop', [side, gone])).toMatchObject({
       machines: [{ name: 'side', network: 'foreign', networks: [] }],
-      leftAlone: [{ name: 'shop-web-1', because: 'it does not run (exited)' }],
+      leftAlone: [{ name: 'shop-web-1', because: 'it is not running (exited)' }],
     });
   });
 });
@@ -75,9 +75,9 @@ test.each([
 });
 
 test.each([
-  ['what is paused', { state: 'paused' }, 'it does not run (paused)'],
-  ['what is being restarted', { state: 'restarting' }, 'it does not run (restarting)'],
-  ['what was made for one command', { oneOff: true }, 'it was made for one command'],
+  ['a paused container', { state: 'paused' }, 'it is not running (paused)'],
+  ['a restarting container', { state: 'restarting' }, 'it is not running (restarting)'],
+  ['a one-off container', { oneOff: true }, 'it is a one-off container of docker compose run'],
 ])('%s is left alone, with the reason', (_, more, because) => {
   expect(arrange('shop', [found('web', more)])).toEqual({
     project: 'shop',
