@@ -361,14 +361,14 @@ test('a partition survives a restart of the partitioned container', async ({ ski
   expect(await hears('web', 'db', 7000)).toBe(true);
   // A container that exits while the project is attached is also started again.
   await (await containerOf('side')).kill();
-  expect(await done('down')).toContain('side: it had ended with code 137: it was started again');
+  expect(await done('down')).toContain('side: it had exited with code 137: it was started again');
   expect(await Promise.all(SERVICES.map(statusOf))).toEqual(SERVICES.map(() => 'running'));
   expect(await rulesAt('db')).toBe('');
   expect(await hears('worker', 'db', 7000)).toBe(true);
   const notes = (await lastReport()).history.events
     .of('log')
     .filter(({ service }) => service === 'blackstart');
-  expect(notes.map(({ line }) => line).join('\n')).toContain('imposed again');
+  expect(notes.map(({ line }) => line).join('\n')).toContain('applied again');
 });
 
 test('network rules disappear when the daemon is killed, without any further command', async ({
@@ -407,7 +407,7 @@ test('the next command heals the faults that a killed daemon left active', async
   ]);
   const cleaned = await done('clean');
   expect(cleaned).toContain('pause at web/web, web/side');
-  expect(cleaned).toContain('worker/worker: it had ended');
+  expect(cleaned).toContain('worker/worker: it had exited');
   expect(await Promise.all(SERVICES.map(statusOf))).toEqual(SERVICES.map(() => 'running'));
   for (const service of ['web', 'db', 'worker']) expect(await rulesAt(service), service).toBe('');
   expect(await hears('worker', 'db', 7000)).toBe(true);

@@ -89,5 +89,5 @@ test('after the daemon is killed, down writes a report and removes everything el
   expect(clusters(env())).toEqual([]);
   expect(await leftBehind(connectDocker(resolveEndpoint(process.env)))).toEqual([]);
   const { verdict } = await historyOf('killed');
-  expect(verdict).toMatchObject({ kind: 'unknown', because: expect.stringContaining('cut off') });
+  expect(verdict).toMatchObject({ kind: 'unknown', because: expect.stringContaining('truncated') });
 });

@@ -183,7 +183,7 @@ test('the gate prints the differences and the predictions before it needs Docker
   const dry = await blackstart([...args, '--dry-run'], noEngine);
   expect(dry.stdout).toBe(stdout);
   expect(dry.stderr).toMatch(
-    /^fail: the files alone tell .*\n {2}innodb_flush_log_at_trx_commit 1 -> 0/,
+    /^fail: the files alone show .*\n {2}innodb_flush_log_at_trx_commit 1 -> 0/,
   );
   expect(dry.status).toBe(1);
 });
@@ -445,7 +445,7 @@ export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
 `,
     );
     const args = ['run', 'unasked', '--suites', suites];
-    const refusal = 'workload queue: expected one for ledger, found one for rabbitmq';
+    const refusal = 'workload queue: expected a system of the topology (ledger), found rabbitmq';
     const { status, stderr } = await blackstart(args, noEngine);
     expect(status).toBe(64);
     expect(stderr).toContain(refusal);
@@ -512,6 +512,6 @@ export const own = chaos('own', { title: 'x', topology, workloads, schedule: [],
     expect(stderr).toContain(
       'topology galera: galera has options that a scenario file cannot express',
     );
-    expect(stderr).toContain('workload set: it was put together, or changed, in TypeScript');
+    expect(stderr).toContain('workload set: it was built or modified in TypeScript');
   });
 });

@@ -106,7 +106,7 @@ test('a run is not affected when other runs are killed and cleaned up', async ()
   const unharmed = run('calm');
   await unharmed.says('waiting for the cluster to be steady');
   const victim = run('havoc');
-  await victim.says('breaking it');
+  await victim.says('injecting faults');
   victim.child.kill('SIGKILL');
   await victim.ended;
   await clean();

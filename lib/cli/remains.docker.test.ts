@@ -56,7 +56,7 @@ test('the history of a killed run can be judged, as unknown', async () => {
     join(reports, folders[0] ?? '', 'history.jsonl'),
   ]).ended;
   expect(code, output).toBe(2);
-  expect(output).toContain('cut off');
+  expect(output).toContain('truncated');
 });
 
 test('an interrupted run undoes its faults, reports an error and leaves nothing', async () => {

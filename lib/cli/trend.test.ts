@@ -55,7 +55,7 @@ test('writes the page and the store, and summarises the nightly run', async () =
   expect(status).toBe(0);
   expect(stdout).toContain('1 scenario in the nightly run up to 2026-01-03 00:00 UTC: ✕ 1 fail');
   expect(stdout).toContain('✕ toy-kill: fail, was pass: it broke');
-  expect(stdout).toContain('⇄ toy-kill: flaky: with one set-up it failed in 1 of 2 trials');
+  expect(stdout).toContain('⇄ toy-kill: flaky: with the same setup it failed in 1 of 2 trials');
   expect(stdout).toContain('page: reports/index.html');
   const page = readFileSync(join(home, 'reports', 'index.html'), 'utf8');
   for (const folder of folders) expect(page).toContain(`href="./${folder}/report.html"`);

@@ -51,4 +51,4 @@ function byWhoever(index: number, whom: Foreseen, fell: Fallen): readonly string
 }
 
 const endWords = (end: EventOf<'end'> | undefined): string =>
-  end === undefined ? 'its history was cut off' : (end.error?.message ?? end.outcome);
+  end === undefined ? 'its history is truncated' : (end.error?.message ?? end.outcome);
