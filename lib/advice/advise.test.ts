@@ -20,7 +20,7 @@ function named(name: string): Scenario {
   return scenario;
 }
 
-/** For an outage of so many seconds of every workload after the first blow. */
+/** The advice for an outage of this many seconds, of every workload, after the first fault. */
 function adviceFor(scenario: Scenario, seconds: number) {
   const { workloads } = scenario;
   const outages = workloads.map(({ name }) => ({ blow: 0, workload: name, ms: seconds * 1_000 }));
@@ -53,13 +53,13 @@ test.each([
   ['redis-never-promoted', 'redis-primary-killed', 12, 'replica-priority'],
   ['redis-quorum-3', 'redis-machine-killed', 12, 'sentinel monitor'],
 ])(
-  '%s: the setting that was changed is the first advice',
+  '%s: the first advice names the setting that was changed',
   (mutation, scenario, seconds, setting) => {
     expect(adviceFor(mutated(mutation, scenario), seconds)[0]?.setting).toBe(setting);
   },
 );
 
-test('one word of a file changes, and every comment stays', () => {
+test('only the value changes in a file, and all comments are kept', () => {
   const [advice] = adviceFor(named('galera-kill'), 6.1);
   const before = readFileSync(fixtureFolder('galera/galera.cnf'), 'utf8');
   expect(advice?.after).toEqual(
@@ -68,17 +68,17 @@ test('one word of a file changes, and every comment stays', () => {
   expect(advice?.savings[0]?.savesMs).toBeCloseTo(2_000, -3);
 });
 
-test('what took longer than the files allow is not put down to a timer', () => {
+test('downtime beyond the predicted range is not attributed to a timer', () => {
   const savings = adviceFor(named('galera-kill'), 30).map(({ savings }) => savings[0]?.savesMs);
   expect(savings).toEqual([4_000]);
 });
 
-test('no value is raised where one line has less than is advised, and another one more', () => {
+test('a line that is already below the advised value is not raised when another line is lowered', () => {
   const [advice] = adviceFor(mutated('pacemaker-monitor-30s', 'pacemaker-crash'), 20);
   expect([...(advice?.after.keys() ?? [])]).toHaveLength(1);
 });
 
-test('nothing is advised where no setting shortens it, or nothing was away', () => {
+test('there is no advice if no setting shortens the outage, or if there was no outage', () => {
   expect(adviceFor(named('redis-process'), 6.3)).toEqual([]);
   expect(advise({ scenario: named('galera-kill'), configured: (one) => one, outages: [] })).toEqual(
     [],
@@ -94,7 +94,7 @@ function adviceWith(scenario: string, seconds: number, files: Record<string, str
   return adviceFor(withOperatorsFiles(named(scenario), { [system]: folder.path }), seconds);
 }
 
-test('two settings of which neither helps alone are one change', () => {
+test('two settings that help only together are one piece of advice', () => {
   const slow = own('edge/haproxy.cfg')
     .replace('inter 1s', 'inter 30s')
     .replace('fall 3', 'fall 30');
@@ -106,7 +106,7 @@ test('two settings of which neither helps alone are one change', () => {
   ]);
 });
 
-test('timers on the lines of servers are changed on each that is slow', () => {
+test('a timer that is set per server is changed on every slow server', () => {
   const slow = own('edge/haproxy.cfg')
     .replace('8080 check', '8080 inter 500 check')
     .replaceAll('8080 check', '8080 check inter 30000 # calm');
@@ -132,25 +132,25 @@ test.each([
   expect(found.map((one) => [one.setting, one.from])).toContainEqual([setting, undefined]);
 });
 
-test('a check is added before the comment of its line', () => {
+test('a check option is added before the comment at the end of the line', () => {
   const unchecked = own('edge/haproxy.cfg').replaceAll('8080 check', '8080 # rack 7');
   const [advice] = adviceWith('edge-nginx-hangs', 9, { 'haproxy.cfg': unchecked });
   expect(advice?.after.get('haproxy.cfg')).toBe(unchecked.replaceAll('# rack', 'check # rack'));
 });
 
-test('checks that only connect are told to ask, where a backend has hung', () => {
+test('if a backend hung, connect-only health checks are changed to send a request', () => {
   const files = { 'haproxy.cfg': own('edge/haproxy.cfg').replace(/.*httpchk.*\n/, '') };
   expect(adviceWith('edge-nginx-hangs', 9, files)[0]?.setting).toBe('option httpchk');
   expect(adviceWith('edge-haproxy-killed', 2, files)).toEqual([]);
 });
 
-test('a ban is blamed only where nobody took over, and then no timer is', () => {
+test('a ban is named as the cause only if no failover happened, and then no timer is', () => {
   const banned = mutated('pacemaker-ban-left', 'pacemaker-power');
   expect(adviceFor(banned, 25).map(({ setting }) => setting)).toEqual(['location']);
   expect(adviceFor(banned, 10).map(({ setting }) => setting)).not.toContain('location');
 });
 
-test('two nodes without fencing are never told to go on alone', () => {
+test('two nodes without fencing are never advised to continue without quorum', () => {
   const files = {
     'corosync.conf': own('pacemaker/corosync.conf').replace('two_node: 1', 'two_node: 0'),
   };
@@ -160,7 +160,7 @@ test('two nodes without fencing are never told to go on alone', () => {
   ).toEqual([]);
 });
 
-test('an option of the topology comes as a file of the scenario that can be run', () => {
+test('a changed topology option is written as a scenario file that can be run', () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-advice-'));
   const scenario = named('redis-two-sentinels');
   const [advice] = writeAdvice(adviceFor(scenario, 20), scenario, folder.path);

@@ -13,20 +13,20 @@ export type OtherValue = Pick<Change, 'setting' | 'from' | 'to'>;
 
 export interface Advice extends OtherValue, Pick<Change, 'risk' | 'source' | 'options'> {
   readonly system: string;
-  /** A second setting, where neither helps alone. */
+  /** A second setting to change, if neither helps alone. */
   readonly together?: OtherValue;
-  /** The files of its system that differ: as they are, and with the change. */
+  /** The system's files that change: their current text (`before`) and their new text (`after`). */
   readonly before: Texts;
   readonly after: Texts;
-  /** The greatest first. */
+  /** Largest saving first. */
   readonly savings: readonly Saving[];
 }
 
-/** A run, as far as advice goes by it. */
+/** The parts of a run that advice is based on. */
 export interface Advised {
-  /** As it was asked for. */
+  /** The scenario as the user gave it, before the run's profile and files are applied. */
   readonly scenario: Scenario;
-  /** Puts the run's profile and files on top of a scenario. */
+  /** Applies the run's profile and configuration files to a scenario. */
   readonly configured: (scenario: Scenario) => Scenario;
   readonly outages: readonly FoundOutage[];
 }
@@ -39,8 +39,9 @@ interface Helpful extends Changed {
 const AT_MOST = 3;
 
 /**
- * Changes that should shorten the outages of a run. The smallest is first: a return to a usual value comes before a
- * step beyond it, and of those the one that saves most.
+ * Configuration changes that should shorten the outages of a run. The most conservative change
+ * comes first: returning to a usual value ranks before going beyond it. Ties are ordered by the
+ * time saved.
  */
 export function advise(run: Advised): readonly Advice[] {
   const scenario = run.configured(run.scenario);
@@ -64,7 +65,7 @@ function helpfulFor(system: string, scenario: Scenario, run: Advised): readonly 
   const before = configTexts(ownLayers(scenario.topology, system));
   const singles = oneMore({ system, changes: [], texts: before, scenario }, run);
   const helpful = (changed: Changed): readonly Helpful[] => {
-    // While something is in the way, no timer shortens anything.
+    // While a setting blocks the failover, a shorter timer does not help.
     const isInTheWay = (outage: FoundOutage) =>
       !wasHeldUp(outage, changed, scenario) &&
       singles.some((one) => wasHeldUp(outage, one, scenario));
@@ -93,7 +94,10 @@ function oneMore(changed: Changed, run: Advised): readonly Changed[] {
   });
 }
 
-/** Undefined where they do not fit the others, or no file can hold the scenario. */
+/**
+ * The scenario with these topology options. Undefined if they conflict with its other options, or
+ * if the scenario cannot be written as a file.
+ */
 function withOptions(
   { scenario, configured }: Advised,
   options: NonNullable<Change['options']>,

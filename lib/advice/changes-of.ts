@@ -6,13 +6,16 @@ import { timersIn } from '../predictions/timers-in.ts';
 import { productNamed } from '../systems/index.ts';
 import { withValue } from './with-value.ts';
 
-/** One setting of a system with another value. */
+/** A new value for one setting of a system. */
 export interface Change extends Cure, Omit<Obstacle, 'cure' | 'what'> {
-  /** How many more cautious values there are. */
+  /** The number of more conservative values for this setting; 0 for the most conservative one. */
   readonly step: number;
 }
 
-/** Every change that is known to make some recovery of a system shorter, the most cautious one of each setting first. */
+/**
+ * Every known change that shortens some recovery of a system. For each setting, the most
+ * conservative value comes first.
+ */
 export const changesOf = (system: string, texts: Texts, topology: Topology): readonly Change[] => [
   ...(productNamed(system)?.recovery?.obstacles ?? []).flatMap(({ cure, ...obstacle }) => {
     const cured = cure(texts, topology);
@@ -42,7 +45,7 @@ function otherValues(system: string, texts: Texts): readonly Change[] {
   });
 }
 
-/** In every place that sets it: all servers of a proxy, all instances of VRRP. */
+/** Sets the timer everywhere it appears: on all servers of a proxy, in all VRRP instances. */
 function set(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
   const read = timer.read ?? kindOf(system, timer)?.read;
   return timersIn(system, texts)
@@ -53,7 +56,10 @@ function set(system: string, texts: Texts, timer: Timer, value: string): Texts |
     );
 }
 
-/** Of two times with units; a bare number beside one is seconds. What is no time is set whatever it is. */
+/**
+ * Whether the current time is already at most the advised one. A number without a unit counts as
+ * seconds. False if the advised value is not a time, so that it is always set.
+ */
 function isShorter(said: string, advised: string): boolean {
   const msOf = (text: string) => {
     const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(text) ?? [];
@@ -62,7 +68,10 @@ function isShorter(said: string, advised: string): boolean {
   return advised.endsWith('s') && msOf(said) <= msOf(advised);
 }
 
-/** Where its product puts it, or at the end of the file that is read last. */
+/**
+ * Adds a setting that the files lack: at the place that the product defines, or else at the end of
+ * the last file that is read.
+ */
 function added(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
   if (timer.advice?.add !== undefined) return timer.advice.add(texts, value);
   const line = timer.advice?.line?.(value);

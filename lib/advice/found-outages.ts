@@ -1,13 +1,18 @@
 import type { Report } from '../core/report.ts';
 
-/** How long one workload was away after one blow, at least. */
+/**
+ * The downtime of one workload after one fault. It is a lower bound if the outage had not ended.
+ */
 export interface FoundOutage {
   readonly blow: number;
   readonly workload: string;
   readonly ms: number;
 }
 
-/** The outages of a run, also those that had not ended. Of a blow in steps no formula is known. */
+/**
+ * The outages of a run, including those that had not ended. Faults that are injected in steps are
+ * left out, because there is no prediction for them.
+ */
 export const foundOutages = ({ measurements }: Report): readonly FoundOutage[] =>
   (measurements.find(({ measure }) => measure.name === 'rto.all')?.findings ?? []).flatMap(
     (finding) => {
@@ -20,6 +25,9 @@ export const foundOutages = ({ measurements }: Report): readonly FoundOutage[] =
     },
   );
 
-/** What speaks against going by them. A run that fails may have doubts, too. */
+/**
+ * Why the outages of this run may be unreliable; undefined if they are reliable. Even a failed run
+ * can have such a reason.
+ */
 export const doubtOf = ({ verdict: { kind, because, doubts } }: Report): string | undefined =>
   kind === 'pass' || kind === 'fail' ? doubts[0] : because;

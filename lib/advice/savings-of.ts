@@ -11,13 +11,13 @@ import type { Change } from './changes-of.ts';
 import type { FoundOutage } from './found-outages.ts';
 import { writeFiles } from './write-files.ts';
 
-/** What a change should do for one outage. */
+/** The predicted effect of a change on one outage. */
 export interface Saving extends FoundOutage {
   readonly foretold: Extent;
   readonly savesMs: number;
 }
 
-/** A system as it is after some changes. */
+/** A system's configuration after some changes. */
 export interface Changed {
   readonly system: string;
   readonly changes: readonly Change[];
@@ -25,14 +25,20 @@ export interface Changed {
   readonly scenario: Scenario;
 }
 
-/** What is worth a change: as much as the gate takes for a difference. */
+/** The smallest saving that is worth a change, in ms and as a share of the outage. */
 const WORTH = { ms: 500, share: 0.1 };
 
-/** An outage of this share of its blow was ended by the blow's end, and by no failover. */
+/**
+ * An outage that lasts this share of its fault's duration ended because the fault was healed, not
+ * because of a failover.
+ */
 const AS_LONG = { from: 0.9, to: 1.5 };
 const NEVER: Extent = { minMs: Infinity, maxMs: Infinity };
 
-/** The greatest first; none where it would make any outage longer. Formulas read folders: there is one for a moment. */
+/**
+ * The predicted savings of a change, largest first. Empty if the change would make any outage
+ * longer. Predictions read folders, so the changed files are written to a temporary one.
+ */
 export function savingsOf(
   changed: Changed,
   scenario: Scenario,
@@ -58,7 +64,11 @@ export function savingsOf(
     .toSorted((one, other) => other.savesMs - one.savesMs);
 }
 
-/** An outage keeps its place within the range. One that had none, as the blow was over first, is put in the middle at least. */
+/**
+ * The likely outage after a change: it keeps its relative position within the predicted range. An
+ * outage that ended because the fault was healed has no such position, and is placed in the middle
+ * or higher.
+ */
 function likelyMs(
   { blow, ms: foundMs }: FoundOutage,
   {
@@ -69,7 +79,7 @@ function likelyMs(
 ): number {
   if (!(after.maxMs < before.maxMs)) return foundMs;
   const place = (foundMs - before.minMs) / (before.maxMs - before.minMs);
-  // What it took beyond the range has another cause, and stays.
+  // Time beyond the predicted range has another cause, so the change does not remove it.
   if (foundMs > before.maxMs) return after.maxMs + foundMs - before.maxMs;
   const ofBlow = foundMs / (scenario.schedule[blow]?.fault.lastsMs ?? 0);
   const isCutShort = !(place > 0) || (ofBlow >= AS_LONG.from && ofBlow <= AS_LONG.to);
@@ -85,7 +95,10 @@ function timeOf(outage: FoundOutage, scenario: Scenario, layersOf: LayersOf): Ex
   return found !== undefined && 'why' in found ? found.else : found;
 }
 
-/** Whether nobody took over, after a loss at which one of these changes clears the way. */
+/**
+ * Whether no failover happened, after a kind of failure for which one of these changes removes the
+ * failover blocker.
+ */
 export function wasHeldUp(
   outage: FoundOutage,
   { system, changes }: Pick<Changed, 'system' | 'changes'>,

@@ -1,16 +1,16 @@
 import type { FileKind } from '../core/file-kind.ts';
 import type { FoundSetting, Texts } from '../core/found-setting.ts';
 
-/** A statement of crm goes on over some lines, and has the number of its first. */
+/** A crm statement can span several lines, and is reported with the number of its first line. */
 const LINES_OF_STATEMENT = 6;
 
 /** A word with a digit in it: `5`, `PT30S`, `0.5`, `-10`. */
 const VALUE = /[^\s=:;,"'<>/\\]*\d[^\s=:;,"'<>/\\]*/g;
 
 /**
- * The files with another value for one setting, and everything else as it was written; undefined where that can't be
- * done. No grammar is known here: words of its line are tried until the product's reader finds this setting changed,
- * and no other.
+ * Returns the files with a new value for one setting and all other text unchanged; undefined if
+ * that is not possible. This function knows no file syntax. It replaces one word of the line after
+ * another, until the product's parser reports that this setting, and no other, has changed.
  */
 export function withValue(
   texts: Texts,

@@ -7,24 +7,24 @@ import { changedScenario } from '../scenarios/changed-scenario.ts';
 import type { Advice } from './advise.ts';
 import { writeFiles } from './write-files.ts';
 
-/** What a gate made of a piece of advice. */
+/** The result of testing one piece of advice with the gate. */
 export interface Proven {
-  /** Whether it passed, and an outage is shown to be shorter. */
+  /** Whether the gate passed and showed that an outage is shorter. */
   readonly holds: boolean;
   readonly because: string;
-  /** The gate's own page. */
+  /** The path of the gate's HTML report. */
   readonly page: string;
 }
 
 export interface WrittenAdvice extends Advice {
-  /** With the files that change, whole: a candidate for the gate. */
+  /** Contains the complete changed files, so it can be used as the gate's candidate. */
   readonly folder: string;
   /** The lines that change, without secrets. */
   readonly patch: string;
   readonly proven?: Proven;
 }
 
-/** Writes each change into a folder of its own, in place of earlier advice. */
+/** Writes each change to its own folder, and deletes earlier advice. */
 export function writeAdvice(
   all: readonly Advice[],
   scenario: Scenario,
@@ -41,7 +41,10 @@ export function writeAdvice(
 
 type Files = Pick<Advice, 'before' | 'after'>;
 
-/** By their paths in the folder. An option of the topology is a line of the scenario's file. */
+/**
+ * The changed files, by their paths in the folder. A topology option is written as a change to the
+ * scenario file.
+ */
 function filesOf(advice: Advice, scenario: Scenario, folder: string): Files {
   const { system, options } = advice;
   const written = options && changedScenario(scenario, { topology: options }, folder);

@@ -2,7 +2,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Texts } from '../core/found-setting.ts';
 
-/** Writes texts below a folder that only its owner may enter: files of configuration have passwords in them. */
+/**
+ * Writes files into a folder that only its owner can enter, because configuration files contain
+ * passwords.
+ */
 export function writeFiles(folder: string, texts: Texts): void {
   for (const [name, text] of texts) {
     mkdirSync(dirname(join(folder, name)), { recursive: true, mode: 0o700 });

@@ -24,7 +24,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** The arms of a scenario on this topology, where the candidate has this one file. */
+/** The arms of a scenario on this topology, for a candidate with this one file. */
 function change(topology: Topology, path: string, text: string, baseline?: string) {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
   writeFileSync(join(folder, path), text);
@@ -70,7 +70,7 @@ test('a change is shown as a unified diff, file by file', () => {
   ]);
 });
 
-test('a file takes the place of the one of its name', () => {
+test('a candidate file replaces the file of the same name', () => {
   const [arms] = change(redisSentinel(), 'redis.conf', 'appendonly yes\nappendfsync always\n');
   expect(arms?.files.candidate.get('redis/redis.conf')).toBe(
     'appendonly yes\nappendfsync always\n',
@@ -79,7 +79,7 @@ test('a file takes the place of the one of its name', () => {
   expect(arms?.changes[0]?.patch).toContain('-appendfsync everysec\n');
 });
 
-test('two servers of one name have one in a run as well, where HAProxy does not start with them', () => {
+test('a duplicate server name, which stops HAProxy from starting, is kept in the files of a run', () => {
   const proxy = (second: string) => ({
     'haproxy.cfg': `listen web\n  mode http\n  bind 10.0.0.1:80\n  server a 10.0.0.2:80\n  server ${second} 10.0.0.3:80\n`,
   });
@@ -87,14 +87,14 @@ test('two servers of one name have one in a run as well, where HAProxy does not 
   expect(arms?.files.candidate.get('edge/haproxy.cfg')?.match(/server edge-1 /g)).toHaveLength(2);
 });
 
-test('a profile as the baseline takes the place of the scenario’s own', () => {
+test('a baseline profile replaces the scenario’s own profile', () => {
   const hardened = controlPlane({ profile: 'hardened' });
   const [arms] = change(hardened, 'zz-more.cnf', '[mariadbd]\nmax_connections = 9\n', 'kolla');
   expect(arms?.files.baseline.has('galera/zz-kolla.cnf')).toBe(true);
   expect(arms?.files.baseline.has('redis/before-start')).toBe(false);
 });
 
-test('a folder as the baseline lies on top of what the scenario names', () => {
+test('a baseline folder is applied on top of the scenario’s files', () => {
   const [arms] = armsIn(
     galera({ nodes: 3 }),
     fixtureFolder('profiles/hardened/galera'),
@@ -106,7 +106,7 @@ test('a folder as the baseline lies on top of what the scenario names', () => {
   ]);
 });
 
-/** Matches a verdict `unknown` in which one difference has these words. */
+/** Matches an `unknown` verdict in which one difference contains this text. */
 const notJudgedWith = (words: string) =>
   expect.objectContaining({
     verdict: 'unknown',
@@ -115,7 +115,7 @@ const notJudgedWith = (words: string) =>
     ]),
   });
 
-describe('what no run has is not judged, and named with what it was and is', () => {
+describe('a change that no run uses is not judged, and is listed with its old and new value', () => {
   const instance = (priority: number) =>
     `vrrp_instance a {\n  priority ${priority}\n  virtual_ipaddress {\n    10.0.0.9\n  }\n}\n`;
   const site = (location: string) =>
@@ -136,7 +136,7 @@ describe('what no run has is not judged, and named with what it was and is', () 
   });
 });
 
-describe('it is none of the difference in which file a setting stands', () => {
+describe('moving a setting to another file is not a difference', () => {
   const server = '[mysqld]\nmax_connections = 2000\n';
   const large = 'innodb_buffer_pool_size = 4G\n';
   const own = '[mariadb]\ninnodb-buffer-pool-size = 4096M\n';
@@ -158,7 +158,7 @@ describe('it is none of the difference in which file a setting stands', () => {
       { 'galera/50.cnf': '[mysqld]\ninnodb_buffer_pool_size = 9G\n', 'galera/60.cnf': own },
     ],
     [
-      'what starts the server',
+      'the command that starts the server',
       galera({ nodes: 3 }),
       { 'galera/60.cnf': server + nice, 'galera/50.cnf': '# none\n' },
       { 'galera/60.cnf': server, 'galera/50.cnf': nice },
@@ -176,7 +176,7 @@ describe('it is none of the difference in which file a setting stands', () => {
   });
 });
 
-test('the priority of any machine is a difference where files of several are given', () => {
+test('with files of several machines, a changed priority on any of them is a difference', () => {
   const machines = (second: number) =>
     Object.fromEntries(
       [150, second].map((priority, index) => [
@@ -191,7 +191,7 @@ test('the priority of any machine is a difference where files of several are giv
   );
 });
 
-test('machines that are heard at other intervals are told of, and not refused', () => {
+test('machines with different advertisement intervals get a warning, and are not rejected', () => {
   const machines = (second: number) =>
     Object.fromEntries(
       [1, second].map((seconds, index) => [
@@ -200,18 +200,18 @@ test('machines that are heard at other intervals are told of, and not refused', 
       ]),
     );
   expect(() => between(edge(), machines(1), machines(3))).toThrow(
-    'several machines hold the addresses of vrrp_instance a at once: advert_int is 1, 3',
+    'several machines own the virtual IPs of vrrp_instance a at once: advert_int is 1, 3',
   );
 });
 
-test('so it is where the baseline is the scenario’s own', () => {
+test('the same is true if the baseline is the scenario’s own files', () => {
   const text = '[mysqld]\ninnodb_buffer_pool_size = 8G\n';
   expect(() => change(galera({ nodes: 3 }), 'zz.cnf', text)).toThrow(
     /innodb_buffer_pool_size: .* -> 8589934592/,
   );
 });
 
-test('lines for the harness are none of the difference', () => {
+test('lines that are added for the harness are not a difference', () => {
   const site = 'vrrp_instance a {\n  interface e\n  advert_int 1\n}\n';
   const cut = { 'keepalived.conf': site.replace('\n}\n', '') };
   const [arms] = between(edge(), { 'keepalived.conf': site }, cut);
@@ -219,7 +219,7 @@ test('lines for the harness are none of the difference', () => {
 });
 
 describe('there is nothing to compare', () => {
-  test('where the candidate says the same', () => {
+  test('if the candidate is identical', () => {
     expect(() => armsIn(galera({ nodes: 3 }), fixtureFolder('galera'))).toThrow('is the same as');
     expect(() =>
       armsIn(
@@ -230,7 +230,7 @@ describe('there is nothing to compare', () => {
     ).toThrow('is the same as');
   });
 
-  test('where the candidate says the same in other words', () => {
+  test('if the candidate has the same settings in another spelling', () => {
     const word = 'client-output-buffer-limit';
     mkdirSync(join(folder, 'today'));
     writeFileSync(join(folder, 'today/redis.conf'), `${word} slave 256mb 64mb 60\nhz 10\n`);
@@ -243,18 +243,18 @@ describe('there is nothing to compare', () => {
     );
   });
 
-  test('where no scenario has the system', () => {
+  test('if no scenario has the system', () => {
     expect(() => change(galera({ nodes: 3 }), 'redis.conf', '')).toThrow(
-      'redis/redis.conf is for redis, and the scenarios have galera',
+      'redis/redis.conf is for redis, but the scenarios have galera',
     );
   });
 
-  test('where the baseline is none', () => {
+  test('if the baseline is neither a folder nor a profile', () => {
     expect(() => readBaseline('no-such-profile')).toThrow('(hardened, kolla)');
   });
 });
 
-describe('what belongs to a site becomes what the machines of a run have', () => {
+describe('host-specific settings are translated for the machines of a run', () => {
   test.each<[string, Topology, string, string, string, string]>([
     [
       'an address',
@@ -281,7 +281,7 @@ describe('what belongs to a site becomes what the machines of a run have', () =>
       "rabbitmq/rabbitmq.conf line 1 cluster_formation.classic_config.nodes.1 'rabbit@mq1' rabbit@rabbitmq-1",
     ],
     [
-      'a port, which the scenario’s own files say',
+      'a port that the scenario’s own files set',
       redisSentinel(),
       'redis.conf',
       '  PORT   7000\nappendonly no\n',
@@ -297,7 +297,7 @@ describe('what belongs to a site becomes what the machines of a run have', () =>
       "ceph/ceph.conf line 2 mon_host '10.0.0.1' undefined",
     ],
     [
-      'where it listens',
+      'a listen address',
       memcached(),
       'memcached-x.conf',
       '-l 127.0.0.1\n-m 32\n',
@@ -314,25 +314,25 @@ describe('what belongs to a site becomes what the machines of a run have', () =>
     expect(arms?.files.candidate.get(`${system}/${path}`)).toBe(becomes);
   });
 
-  test('without a password', () => {
+  test('passwords are not shown', () => {
     const [arms] = change(redisSentinel(), 'redis.conf', 'requirepass  geheim\nsave ""\n');
     expect(JSON.stringify(arms)).not.toContain('geheim');
   });
 
-  test('logs that are part of the data lie beside it', () => {
+  test('logs that are part of the data are stored next to it', () => {
     const text = '[mysqld]\nlog-bin = /data/binlog/db1-bin\n';
     const [arms] = change(galera({ nodes: 3 }), 'my.cnf', text);
     expect(arms?.files.candidate.get('galera/my.cnf')).toBe('[mysqld]\nlog-bin = db1-bin\n');
   });
 
-  test('a setting that this version has no more is left out, and told', () => {
+  test('a setting that this version has removed is left out and reported', () => {
     const text = '[mysqld]\nwsrep-replicate-myisam = ON\nmax_connections = 7\n';
     const [arms] = change(galera({ nodes: 3 }), 'my.cnf', text);
     expect(arms?.translations).toMatchObject([{ becomes: expect.stringContaining('has no such') }]);
     expect(arms?.files.candidate.get('galera/my.cnf')).toBe('[mysqld]\n\nmax_connections = 7\n');
   });
 
-  test('also what programs beside the server are told', () => {
+  test('settings of the server’s companion programs are translated too', () => {
     const text =
       '[mariabackup]\npassword = geheim\n!includedir /etc/x\n[mysqld]\nmax_connections = 7\n';
     const [arms] = change(galera({ nodes: 3 }), 'my.cnf', text);
@@ -350,13 +350,13 @@ describe('what belongs to a site becomes what the machines of a run have', () =>
 describe('a change is compared', () => {
   const site = 'bind 10.0.0.1\n';
 
-  test('where the scenario itself says what it changes', () => {
+  test('if the scenario itself overrides the changed setting', () => {
     const topology = redisSentinel({ overlays: [fixtureFolder('variants/redis-fsync-always')] });
     const [arms] = change(topology, 'redis.conf', `${site}appendfsync no\n`);
     expect(arms?.files.candidate.get('redis/redis-durability.conf') || '').toBe('');
   });
 
-  test('where only the order of rules differs', () => {
+  test('if only the order of rules differs', () => {
     const rules = (...lines: readonly string[]) =>
       writeFileSync(
         join(folder, 'haproxy.cfg'),
@@ -376,7 +376,7 @@ describe('a change is compared', () => {
   });
 });
 
-describe('a whole folder against a whole folder', () => {
+describe('comparing two complete folders', () => {
   const includes = (...folders: readonly string[]) =>
     folders.map((one) => `!includedir /etc/mysql/${one}/\n`).join('');
   const flush = (value: number) => `[mysqld]\ninnodb_flush_log_at_trx_commit = ${value}\n`;
@@ -393,7 +393,7 @@ describe('a whole folder against a whole folder', () => {
       { ...debian, ...galeraCnf, ...fast },
     ],
     [
-      'the same where it is all that is given',
+      'the same, if it is the only file given',
       galera({ nodes: 3 }),
       { ...debian, ...galeraCnf },
       fast,
@@ -413,7 +413,7 @@ describe('a whole folder against a whole folder', () => {
       { 'my.cnf': '[mysqld]\nbinlog_format = ROW\n' },
       { 'my.cnf': '[mariadb]\nbinlog-format = row\n' },
     ],
-  ])('nothing differs by %s', (_, topology, before, after) => {
+  ])('no difference results from %s', (_, topology, before, after) => {
     expect(() => between(topology, before, after)).toThrow('no difference needs a run');
   });
 
@@ -425,19 +425,19 @@ describe('a whole folder against a whole folder', () => {
       '1 -> 0',
     ],
     [
-      'which may be what changes',
+      'the order of includes may be the change',
       { ...debian, ...galeraCnf, ...fast },
       { ...image, ...galeraCnf, ...fast },
       '1 -> 0',
     ],
     [
-      'a file that is gone says nothing',
+      'a removed file sets nothing',
       { 'my.cnf': `${flush(2)}${includes('conf.d')}`, 'conf.d/99-durable.cnf': flush(1) },
       { 'my.cnf': `${flush(2)}${includes('conf.d')}` },
       '1 -> 2',
     ],
     [
-      'what a transfer of data is told counts, too',
+      'the settings of a state transfer count too',
       { 'my.cnf': '[sst]\ncompressor = gzip\n' },
       { 'my.cnf': '[sst]\ncompressor = zstd\n' },
       'gzip -> zstd',
@@ -447,7 +447,7 @@ describe('a whole folder against a whole folder', () => {
     expect(arms?.settings.map((one) => `${one.before} -> ${one.after}`)).toEqual([difference]);
   });
 
-  test('what is gone is told, and what stays where only a few files are given', () => {
+  test('removed files are reported, and so are kept files if the candidate has only a few', () => {
     const main = { 'my.cnf': includes('conf.d') };
     const before = { ...main, 'conf.d/a.cnf': flush(1), 'conf.d/b.cnf': flush(2) };
     const [whole] = between(galera({ nodes: 3 }), before, { ...main, 'conf.d/a.cnf': flush(1) });
@@ -460,15 +460,15 @@ describe('a whole folder against a whole folder', () => {
   });
 });
 
-describe('what can’t be taken out of a file is refused by line', () => {
-  test('a place of nginx, where a file was written for a run', () => {
+describe('a line that cannot be translated is rejected with its line number', () => {
+  test('an nginx path in a file that was written for a run', () => {
     const server = 'listen 81;\n    add_header X-Backend $hostname;';
     expect(() =>
       change(edge(), 'nginx.conf', `http {\n  server {\n    ${server}\n  }\n}\n`),
     ).toThrow("edge/nginx.conf line 3 sets listen to '81'");
   });
 
-  test('of the baseline and of the candidate at once', () => {
+  test('in the baseline and the candidate, in one message', () => {
     const redis = (module: string) => ({ 'redis.conf': `loadmodule /usr/lib/${module}.so\n` });
     const message = expect.stringMatching(/--baseline: .*\n.*one\.so\n--candidate: .*\n.*two\.so/);
     expect(() => between(redisSentinel(), redis('one'), redis('two'))).toThrow(
@@ -476,7 +476,7 @@ describe('what can’t be taken out of a file is refused by line', () => {
     );
   });
 
-  test('a value with which a product does not start, where no machine of a run is told it', () => {
+  test('a value that stops the product from starting, in a setting that runs do not use', () => {
     const proxies = (count: string) => ({
       'haproxy.cfg': `listen web\n  mode http\n  bind 10.0.0.1:80\n  server a 10.0.0.2:80\nlisten page\n  bind :9\n  server a 10.0.0.3:9 fall ${count}\n`,
     });
@@ -485,25 +485,25 @@ describe('what can’t be taken out of a file is refused by line', () => {
     );
   });
 
-  test('a virtual address, with what should stand there', () => {
+  test('a virtual IP, with the expected value', () => {
     const text =
       'include /run/keepalived/machine.conf\nvrrp_instance a {\n  virtual_ipaddress {\n    10.0.0.100/32\n  }\n}\n';
     expect(() => change(edge(), 'keepalived.conf', text)).toThrow(
       expect.objectContaining({
         message: expect.stringContaining("sets virtual_ipaddress to '10.0.0.100/32'"),
-        hint: expect.stringContaining('in fixtures/'),
+        hint: expect.stringContaining('from fixtures/'),
       }),
     );
   });
 
-  test('a file without the line that makes it work', () => {
+  test('a file that lacks a required line', () => {
     expect(() => change(edge(), 'keepalived.conf', 'vrrp_instance a {\n}\n')).toThrow(
       `no line 'notify "/usr/local/bin/edge-state"'`,
     );
   });
 });
 
-describe('our own files pass', () => {
+describe('the bundled files are accepted', () => {
   const topologies: readonly (readonly [string, Topology])[] = [
     ['galera', galera({ nodes: 3 })],
     ['rabbitmq', rabbitmq({ queue: 'quorum' })],
@@ -512,7 +512,10 @@ describe('our own files pass', () => {
     ['keystone', controlPlane()],
     ['pacemaker', pacemaker()],
   ];
-  /** The gate reads no files of oslo.messaging or of OpenStack's other services, and definitions are a site's. */
+  /**
+   * The gate reads no files of oslo.messaging or of other OpenStack services, and RabbitMQ
+   * definitions are host-specific.
+   */
   const variants = readdirSync(fixtureFolder('variants')).filter(
     (name) => !/^messaging|^openstack|scratch|pause-minority|mirror-policy/.test(name),
   );

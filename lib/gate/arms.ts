@@ -31,15 +31,17 @@ export interface Arms {
   readonly scenario: Scenario;
   readonly files: Readonly<Record<Arm, Files>>;
   readonly changes: readonly Change[];
-  /** The same, as the products read it. */
+  /** The changed settings as the products parse them, with secrets masked. */
   readonly settings: readonly ChangedSetting[];
-  /** The same with their secrets: for comparing, never for printing. */
+  /** The changed settings with their secrets. Use them for comparing, and never print them. */
   readonly changed: readonly ChangedSetting[];
-  /** Files of the baseline's folder that the candidate has not, and that stay in force. */
+  /** Baseline files that the candidate lacks and that still apply to it. */
   readonly kept: readonly string[];
-  /** Those that are gone, as the candidate has the file with which their product begins. */
+  /**
+   * Baseline files that count as removed: the candidate has the product's main file, but not these.
+   */
   readonly gone: readonly string[];
-  /** What of the candidate belongs to a site. */
+  /** The candidate's host-specific settings, and what runs use instead. */
   readonly translations: readonly Translation[];
 }
 
@@ -50,16 +52,23 @@ export interface ArmsOptions {
   readonly accept?: readonly string[] | undefined;
 }
 
-/** The scenarios that the candidate changes, and all of its differences, also those that no scenario has. */
+/**
+ * The scenarios that the candidate changes, and all differences, including those that affect no
+ * scenario.
+ */
 export interface Compared {
   readonly arms: readonly Arms[];
   readonly differences: readonly Difference[];
 }
 
-/** Throws NothingToTell if the candidate changes no scenario, and UsageError if there is nothing to compare. */
+/**
+ * Compares the candidate with the baseline. Throws `NothingToTell` if the candidate changes no
+ * scenario, and `UsageError` if there is nothing to compare.
+ */
 export function compareFiles(scenarios: readonly Scenario[], options: ArmsOptions): Compared {
   const present = scenarios.map((scenario) => ownFiles(profiled(scenario, options.baseline)));
-  // Two folders may be whole copies of /etc. What differs there, and is in no scenario, is not judged.
+  // Two folders may be full copies of /etc. A difference that affects no scenario is then reported
+  // as `not judged`, not as a usage error.
   if (options.baseline.kind !== 'folder') assertPresent('--candidate', options.candidate, present);
   const all = underBoth(scenarios, options);
   const differences = differencesOf(all, options);
@@ -87,7 +96,7 @@ export function underBoth(
   );
 }
 
-/** The scenario under the baseline's profile, if that is one. */
+/** The scenario with the baseline's profile, if the baseline is a profile. */
 export const profiled = (scenario: Scenario, baseline: Baseline): Scenario =>
   baseline.kind === 'profile' ? withProfile(scenario, baseline.name) : scenario;
 
@@ -127,8 +136,8 @@ function stacked(
 }
 
 /**
- * Whether a file says all that a machine is told is asked once for both arms: one more line of a site, such as a port,
- * makes no other file of it.
+ * The files that count as a machine's complete configuration. This is decided once for both arms,
+ * so that one more host-specific line, such as a port, does not change how a file is treated.
  */
 const asWholeAs = (
   whole: readonly LayerFile[],
@@ -146,7 +155,10 @@ const translatedFor = (
   other: Pick<Layer, 'files'> | undefined,
 ): Translated => translated(what, ofScenario(own, given), (system) => filesOf(own, system), other);
 
-/** Throws what no machine of these scenarios could have of a folder, whatever that is compared with. */
+/**
+ * Throws if a folder has settings that the machines of these scenarios cannot use, whatever it is
+ * compared with.
+ */
 export function assertUsable(what: string, layer: Layer, scenarios: readonly Scenario[]): void {
   allOrProblems(scenarios.map(ownFiles).map((own) => () => translatedFor(own, what, layer, layer)));
 }
@@ -158,7 +170,10 @@ const put = (
 
 const pathOf = ({ system, name }: LayerFile): string => `${system}/${name}`;
 
-/** A scenario's files without those that make it what it is, of the kinds that a site says everything of. */
+/**
+ * A scenario's files with its own overrides emptied, for each kind of file for which the user gave
+ * a complete configuration.
+ */
 const withoutVariants = (own: Files, whole: readonly LayerFile[]): Files =>
   new Map(
     [...own].map(([path, text]) => {
@@ -172,7 +187,10 @@ const withoutVariants = (own: Files, whole: readonly LayerFile[]): Files =>
     }),
   );
 
-/** A scenario that says itself what the candidate changes would never show it: then it is taken without that. */
+/**
+ * Stacks the files of both arms. If the scenario's own overrides would hide a setting that the
+ * candidate changes, they are left out.
+ */
 function showingChanges(
   own: Files,
   layers: Parameters<typeof stacked>[1],
@@ -191,21 +209,24 @@ const changedBetween = ({ baseline, candidate }: Arms['files']): readonly Change
     (one) => !isLeftToHarness(one),
   );
 
-/** A layer's files for what a scenario has. */
+/** The files of a layer that belong to the scenario's systems. */
 const ofScenario = (own: Files, layer: Layer): Layer => ({
   ...layer,
   files: layer.files.filter(({ system }) => systemsOf(own).includes(system)),
 });
 
-/** Files of a system that is in no scenario would change nothing. */
+/**
+ * Throws if the layer has files for a system that no scenario runs, because they would have no
+ * effect.
+ */
 function assertPresent(what: string, { files }: Layer, owns: readonly Files[]): void {
   const present = new Set(owns.flatMap(systemsOf));
   const absent = files.find(({ system }) => !present.has(system));
   if (absent === undefined) return;
   throw new UsageError(
-    `${what}: ${absent.system}/${absent.name} is for ${absent.system}, and the scenarios have ${[...present].join(', ') || 'no configuration'}`,
+    `${what}: ${absent.system}/${absent.name} is for ${absent.system}, but the scenarios have ${[...present].join(', ') || 'no configuration'}`,
     {
-      hint: 'Choose others with --topology or --scenario; `blackstart list` shows which there are.',
+      hint: 'Choose other scenarios with --topology or --scenario. `blackstart list` shows them.',
     },
   );
 }

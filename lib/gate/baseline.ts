@@ -5,16 +5,16 @@ import { UsageError } from '../core/errors.ts';
 import { fixtureFolder } from '../core/package-folder.ts';
 import { profileNames } from '../core/profile.ts';
 
-/** What a candidate is held against. */
+/** The configuration that a candidate is compared with. */
 export type Baseline =
-  /** What each scenario names itself. */
+  /** Each scenario's own files. */
   | { readonly kind: 'own' }
-  /** A folder of fixtures/profiles in place of the one that a scenario names. */
+  /** A profile from fixtures/profiles, instead of the scenario's own profile. */
   | { readonly kind: 'profile'; readonly name: string }
-  /** An operator's folder on top of what each scenario names. */
+  /** The user's folder, applied on top of each scenario's own files. */
   | { readonly kind: 'folder'; readonly layer: Layer };
 
-/** Reads what `--baseline` was given: the name of a profile, its folder, or any other folder. */
+/** Parses `--baseline`: a profile name, a profile's folder, or any other folder. */
 export function readBaseline(text: string | undefined): Baseline {
   if (text === undefined) return { kind: 'own' };
   const names = profileNames();
@@ -25,11 +25,11 @@ export function readBaseline(text: string | undefined): Baseline {
   if (existsSync(path)) return { kind: 'folder', layer: readLayer('--baseline', text) };
   throw new UsageError(
     `--baseline: expected a folder or a profile (${names.join(', ')}), found '${text}'`,
-    { hint: 'Leave it out to compare with what the scenarios name themselves.' },
+    { hint: 'Omit --baseline to compare with the scenarios’ own files.' },
   );
 }
 
-/** As a person would name it. */
+/** The baseline's name in reports. */
 export function describeBaseline(baseline: Baseline): string {
   switch (baseline.kind) {
     case 'own':

@@ -2,24 +2,29 @@ import { expect, test } from 'vitest';
 import { whyBeyondRuns } from './beyond-runs.ts';
 
 test.each<[where: string, before: string | undefined, after: string, why: string]>([
-  ['keystone: fernet_tokens: max_active_keys', '5', '1', 'no keys of a run rotate'],
-  ['keystone: ldap: url', 'ldap://a', 'ldap://b', 'all users of a run are Keystone’s own'],
-  ['keystone: security_compliance: password_expires_days', undefined, '90', 'an old password'],
-  ['ceph: osd: osd_deep_scrub_interval', '604800', '1209600', 'no disk of a run returns'],
-  ['nginx.conf: http: limit_req', undefined, 'zone=a', 'no run has a site’s traffic'],
-  ['nginx.conf: http: proxy_read_timeout', '1m', '1s', 'nothing is behind the nginx'],
-  ['nginx.conf: http: client_max_body_size', '1g', '10m', 'no request of a run has a body'],
-  ['galera: wait_timeout', '28800', '5', 'no connection of a run is idle'],
-  ['rabbitmq: max_message_size', '134217728', '1024', 'no message of a run is large'],
+  ['keystone: fernet_tokens: max_active_keys', '5', '1', 'a run does not rotate keys'],
+  ['keystone: ldap: url', 'ldap://a', 'ldap://b', 'are local Keystone users'],
+  ['keystone: security_compliance: password_expires_days', undefined, '90', 'expired password'],
+  ['ceph: osd: osd_deep_scrub_interval', '604800', '1209600', 'no disk in a run returns'],
+  ['nginx.conf: http: limit_req', undefined, 'zone=a', 'runs do not have your production traffic'],
+  ['nginx.conf: http: proxy_read_timeout', '1m', '1s', 'nginx has no upstream in a run'],
+  ['nginx.conf: http: client_max_body_size', '1g', '10m', 'requests in a run have no body'],
+  ['galera: wait_timeout', '28800', '5', 'no connection in a run is idle'],
+  ['rabbitmq: max_message_size', '134217728', '1024', 'no run sends a large message'],
   ['keystone: security_compliance: lockout_failure_attempts', undefined, '1', 'a wrong or'],
-  ['memcached: -M', undefined, 'M', 'no run fills a cache'],
+  ['memcached: -M', undefined, 'M', 'no run fills the cache'],
   ['redis: maxmemory-policy', 'noeviction', 'allkeys-lru', 'no run fills a server'],
-  ['rabbitmq: consumer_timeout', '1800000', '60000', 'no consumer of a run keeps a message'],
-  ['galera: gcs.fc_limit', '16', '1', 'no node of a run falls far behind'],
-  ['ceph: mon: mon_osd_down_out_interval', '600', '0', '0 is never'],
-  ['ceph: mon: mon_osd_down_out_interval', '600', '86400', 'no disk of a run is away for so long'],
+  ['rabbitmq: consumer_timeout', '1800000', '60000', 'no consumer in a run keeps a message'],
+  ['galera: gcs.fc_limit', '16', '1', 'no node in a run falls far behind'],
+  ['ceph: mon: mon_osd_down_out_interval', '600', '0', 'with 0 an OSD is never marked out'],
+  [
+    'ceph: mon: mon_osd_down_out_interval',
+    '600',
+    '86400',
+    'no run keeps a disk down for this long',
+  ],
   ['ceph: global: mon_osd_full_ratio', '0.95', '0.99', 'no run fills a disk'],
-])('no run shows %s: %s -> %s', (where, before, after, why) => {
+])('no run can test %s: %s -> %s', (where, before, after, why) => {
   expect(whyBeyondRuns({ where, before, after })).toContain(why);
 });
 
@@ -30,6 +35,6 @@ test.each<[where: string, before: string, after: string]>([
   ['memcached: -m', '64', '128'],
   ['redis: maxmemory', '0', '1073741824'],
   ['ceph: mon: mon_osd_down_out_interval', '600', '900'],
-])('%s: %s -> %s does no harm there either', (where, before, after) => {
+])('%s: %s -> %s is safe, although no run tests it', (where, before, after) => {
   expect(whyBeyondRuns({ where, before, after })).toBeUndefined();
 });

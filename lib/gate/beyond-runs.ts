@@ -1,7 +1,7 @@
 import { fileKinds } from '../configuration/file-kinds.ts';
 import type { ChangedSetting } from '../configuration/settings-in.ts';
 
-/** Whether runs have nothing to show of all that differs. */
+/** Whether every changed setting is one that no run can test. */
 export const areBeyondRuns = (settings: readonly ChangedSetting[]): boolean =>
   settings.length > 0 && settings.every((one) => whyBeyondRuns(one) !== undefined);
 

@@ -9,7 +9,7 @@ import { surprisesIn } from './surprises.ts';
 /** A gate before its first run. */
 export interface ReadyGate {
   readonly outlook: GateOutlook;
-  /** Its own, where its reports go. */
+  /** The gate's own folder, for its reports. */
   readonly folder: string;
   readonly run: RunTrial;
 }

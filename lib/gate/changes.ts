@@ -8,11 +8,11 @@ export interface Change {
   readonly system: string;
   /** `system/name`. */
   readonly path: string;
-  /** As a unified diff, as `patch -p1` takes it. */
+  /** A unified diff that `patch -p1` accepts. */
   readonly patch: string;
 }
 
-/** What differs from the baseline, file by file, in the order of their names. */
+/** The files that differ from the baseline, sorted by path. */
 export function changesBetween(baseline: Files, candidate: Files): readonly Change[] {
   const paths = [...new Set([...baseline.keys(), ...candidate.keys()])].toSorted();
   return paths.flatMap((path) => {
@@ -24,7 +24,7 @@ export function changesBetween(baseline: Files, candidate: Files): readonly Chan
   });
 }
 
-/** Without lines that were put in for the harness. */
+/** A file's text without the lines that were added for the harness. */
 function asTheirs(path: string, text = ''): string {
   const [system = '', ...rest] = path.split('/');
   const name = rest.join('/');
@@ -34,7 +34,7 @@ function asTheirs(path: string, text = ''): string {
 
 export interface PatchOptions {
   readonly path: string;
-  /** What its first line names. */
+  /** The old file's name in the diff header. */
   readonly from: string;
   readonly before: string;
   readonly after: string;

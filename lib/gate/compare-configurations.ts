@@ -14,11 +14,11 @@ export interface CompareOptions
   extends Display,
     Pick<RunOptions, 'suites' | 'confirm'>,
     Pick<CarryOutOptions, 'goesOn'> {
-  /** Ends the runs, which undo what they did. */
+  /** Aborts the runs. Each run cleans up after itself. */
   readonly signal: AbortSignal;
 }
 
-/** Compares two configurations on real containers, and shows how far it is. */
+/** Compares two configurations on real containers, and shows the progress. */
 export async function compareConfigurations(
   prepared: PreparedGate | ReadyGate,
   options: CompareOptions,

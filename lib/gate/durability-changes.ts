@@ -1,9 +1,9 @@
-import type { DurabilitySetting } from '../core/durability.ts';
+import { type DurabilitySetting, NOTHING_LOST, UNKNOWN_LOSS } from '../core/durability.ts';
 import { durabilityOf } from '../predictions/durability.ts';
 import type { FolderOf } from '../predictions/predict-blow.ts';
 import type { Arm } from './arms.ts';
 
-/** A setting that decides what is lost, and that the candidate changes. */
+/** A changed setting that determines which writes can be lost. */
 export interface DurabilityChange {
   readonly system: string;
   readonly knob: string;
@@ -11,7 +11,10 @@ export interface DurabilityChange {
   readonly after: DurabilitySetting;
 }
 
-/** What the candidate changes of durability: no recovery time tells it, and it is what costs most. */
+/**
+ * The durability settings that the candidate changes. Recovery times do not reveal such a change,
+ * and data loss is the most costly regression.
+ */
 export function durabilityChanges(
   systems: readonly string[],
   folders: Readonly<Record<Arm, FolderOf>>,
@@ -26,6 +29,22 @@ export function durabilityChanges(
   });
 }
 
-/** Whether it takes a partition to lose it. */
+/** Whether the data loss needs a network partition. */
 export const isOfPartition = ({ after }: DurabilityChange): boolean =>
   /partition|cut off/.test(after.loses);
+
+/**
+ * Whether the candidate can lose more: from nothing to some, from some to all, or the same plus
+ * more. Other changes cannot be ranked.
+ */
+export function losesMore({ before, after }: DurabilityChange): boolean {
+  if (after.loses.startsWith(`${before.loses}, and `)) return true;
+  const [was, is] = [rankOf(before.loses), rankOf(after.loses)];
+  return was !== undefined && is !== undefined && is > was;
+}
+
+function rankOf(loses: string): number | undefined {
+  if (loses === UNKNOWN_LOSS) return undefined;
+  if (loses.startsWith(NOTHING_LOST)) return 0;
+  return /^all\b/.test(loses) ? 2 : 1;
+}

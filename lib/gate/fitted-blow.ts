@@ -5,23 +5,32 @@ import type { Predicted } from './plan/plan-sampling.ts';
 import { type PredictedTime, timeOf } from './predicted-times.ts';
 import { type Margin, withMargin } from './verdict/margin.ts';
 
-/** Beyond it a pair of runs would take most of a gate's time. */
+/**
+ * The longest time limit for an added fault. With a longer one, a pair of runs would take most of a
+ * gate's time.
+ */
 export const LONGEST_MS = seconds(180);
 
-/** By which a candidate that waits for the end of the blow is clearly late. */
+/**
+ * The fault outlasts the limit by this much, so that a candidate that recovers only when the fault
+ * ends clearly exceeds it.
+ */
 const CLEARLY_MS = seconds(3);
 
-/** One blow of a scenario, by itself. */
+/** One fault of a scenario, as a scenario of its own. */
 export interface FittedBlow {
   readonly scenario: Scenario;
-  /** The name of the scenario that it is from. */
+  /** The name of the original scenario. */
   readonly from: string;
 }
 
 /**
- * The blow that shows soonest that the candidate is slower, made to fit the baseline: it lasts until that has
- * recovered, and what is foretold of that is its bound. A scenario's blows fit its own files. With a site's longer
- * timers they are over before either arm notices, or both break the bound.
+ * Picks the fault that shows a slower candidate soonest, and adapts it to the baseline: it lasts
+ * until the baseline has recovered, and its limit is the baseline's predicted recovery time plus
+ * the margin.
+ *
+ * A scenario's faults are sized for its own files. With a deployment's longer timers, they end
+ * before either arm detects them, or both arms exceed the limit.
  */
 export function fittedBlow(all: readonly Predicted[], margin: Margin): FittedBlow | undefined {
   const [first] = all
@@ -30,16 +39,19 @@ export function fittedBlow(all: readonly Predicted[], margin: Margin): FittedBlo
   return first && { from: first.scenario.name, scenario: aloneOf(first) };
 }
 
-/** No faster at its best, and slower at its worst. */
+/**
+ * Whether the candidate's best case is no faster, and its worst case is slower by more than the
+ * margin.
+ */
 export const isSlower = (before: Prediction, after: Prediction, margin: Margin): boolean =>
   after.minMs >= before.minMs && after.maxMs > withMargin(margin, before.maxMs);
 
 interface Slower {
   readonly scenario: Scenario;
   readonly time: PredictedTime;
-  /** The baseline at its worst, with the margin. */
+  /** The baseline's worst case plus the margin. */
   readonly boundMs: number;
-  /** Whether the candidate should be beyond that at its best. */
+  /** Whether even the candidate's best case is predicted to exceed `boundMs`. */
   readonly isApart: boolean;
 }
 
@@ -59,13 +71,13 @@ const aloneOf = ({ scenario, time: { blow, workload }, boundMs }: Slower): Scena
   expect: [{ measure: 'rto.all', atMost: boundMs, workload }],
 });
 
-/** One blow of a scenario, by its position, for clearly longer than so many ms. */
+/** A scenario with only the fault at this index, which lasts clearly longer than `boundMs`. */
 export function aloneFor(scenario: Scenario, blow: number, boundMs: number): Scenario {
   const lastsMs = seconds(Math.ceil((boundMs + CLEARLY_MS) / 1_000));
   return {
     ...scenario,
     name: `${scenario.name}-blow-${blow + 1}`,
-    title: `Blow ${blow + 1} of ${scenario.name} (${scenario.schedule[blow]?.fault.kind}) alone, for ${formatMs(lastsMs)}: longer than the baseline should need`,
+    title: `Only fault ${blow + 1} of ${scenario.name} (${scenario.schedule[blow]?.fault.kind}), for ${formatMs(lastsMs)}: longer than the baseline should need to recover`,
     schedule: scenario.schedule
       .slice(blow, blow + 1)
       .map((one) => ({ ...one, when: { atMs: 0 }, fault: { ...one.fault, lastsMs } })),

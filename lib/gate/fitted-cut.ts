@@ -4,8 +4,9 @@ import { aloneFor, type FittedBlow, LONGEST_MS } from './fitted-blow.ts';
 import { predictOrWhyNot } from './predicted-times.ts';
 
 /**
- * A partition that lasts until the baseline has found it out, where the scenario's own is over before: only from then
- * on can both sides take writes. The scenario keeps what it expects never to happen.
+ * A partition that lasts until the baseline has detected it, if the scenario's own partition ends
+ * sooner. Only after detection can both sides accept writes. The scenario keeps its run-wide
+ * assertions with a limit of 0.
  */
 export function fittedCut(scenario: Scenario, folderOf: FolderOf): FittedBlow | undefined {
   const index = scenario.schedule.findIndex(({ fault }) => fault.kind === 'partition');

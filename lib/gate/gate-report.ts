@@ -12,47 +12,55 @@ import type { Surprise } from './surprises.ts';
 import type { SyntaxCheck } from './syntax/syntax-check.ts';
 import type { GateJudgement } from './verdict/gate-judgement.ts';
 
-/** What a gate is about to do, and what the files alone say: known before anything is started. */
+/** What is known before the first run: the plan, and the results of comparing the files. */
 export interface GateOutlook {
-  /** Of this gate, as of a run. */
+  /** The gate's ID, in the same format as a run's. */
   readonly id: string;
-  /** ISO 8601, for people. */
+  /** ISO 8601, for display. */
   readonly startedAt: string;
-  /** What it was given, as a person would name it. */
+  /** The names of the two configurations, for display. */
   readonly baseline: string;
   readonly candidate: string;
   readonly plan: GatePlan;
-  /** Undefined without one. */
+  /** Undefined if there is no time budget. */
   readonly budgetMs: number | undefined;
   /** Each difference once, however many scenarios have it. */
   readonly changes: readonly Change[];
-  /** The same, as the products read it. */
+  /** The changed settings, as the products parse them. */
   readonly settings: readonly ChangedSetting[];
   /** Every difference between the user's files, and how it is judged. */
   readonly differences: readonly Difference[];
-  /** What the products' own checkers say of the files that differ. Absent if they were not asked. */
+  /**
+   * The results of the products' own syntax checkers for the changed files. Absent if they were not
+   * run.
+   */
   readonly syntax?: readonly SyntaxCheck[];
-  /** What products make of the candidate's files otherwise than their author would think; not what the baseline's have too. */
+  /**
+   * Warnings about lines that a product reads differently than intended. Warnings that the baseline
+   * has too are left out.
+   */
   readonly caveats: readonly FoundCaveat[];
-  /** What of the candidate's files belongs to a site, and what the machines of a run are told instead. */
+  /** The candidate's host-specific settings, and what runs use instead. */
   readonly translations: readonly Translation[];
-  /** Files that no system here reads, whether or not they differ. */
+  /** Files that Blackstart does not read, whether or not they differ. */
   readonly notRead: readonly string[];
-  /** Files of the baseline's folder that the candidate has not, and that stay in force. */
+  /** Baseline files that the candidate lacks and that still apply to it. */
   readonly kept: readonly string[];
-  /** Those that are gone, as the candidate has the file with which their product begins. */
+  /**
+   * Baseline files that count as removed: the candidate has the product's main file, but not these.
+   */
   readonly gone: readonly string[];
   readonly predictions: readonly PredictedTime[];
-  /** Recovery times of which the files tell nothing, whatever differs in them. */
+  /** Recovery times that cannot be predicted from the files of either arm. */
   readonly notForetold: readonly BlowOf[];
   readonly durability: readonly DurabilityChange[];
-  /** Scenarios that the gate has made itself, each with what happens in it. */
+  /** The scenarios that the gate added, each with its title. */
   readonly added?: readonly string[];
-  /** The command that does it again. */
+  /** The command that repeats this gate. */
   readonly again: string;
 }
 
-/** All that a reporter gets. */
+/** The input of every gate reporter. */
 export interface GateReport extends GateOutlook {
   readonly trials: readonly GateTrial[];
   readonly setAside: GateResult['setAside'];

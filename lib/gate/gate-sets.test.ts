@@ -5,8 +5,8 @@ import { gateSet, loadGateSets } from './gate-sets.ts';
 const sets = await loadGateSets();
 const scenarios = await loadScenarios();
 
-// A whole OpenStack loses orders by chance, and one lost write fails a candidate.
-test('every scenario of a set can be run by its name, and every topology has one but two', () => {
+// A full OpenStack loses orders at random, and one lost write fails a candidate.
+test('every scenario of a set can be run by name, and all but two topologies have a set', () => {
   const names = scenarios.map(({ name }) => name);
   const named = Object.values(sets).flatMap((set) => set.map(({ name }) => name));
   expect(named.filter((name) => !names.includes(name))).toEqual([]);
@@ -17,14 +17,14 @@ test('every scenario of a set can be run by its name, and every topology has one
   ]);
 });
 
-test('a set is of the topology that it is named after', () => {
+test('a set uses the topology that it is named after', () => {
   const strange = Object.entries(sets).filter(
     ([name, set]) => name !== 'keystone' && set.some(({ topology }) => topology.name !== name),
   );
   expect(strange.map(([name]) => name)).toEqual([]);
 });
 
-test('without a set, it is every scenario on that topology', () => {
+test('without a set, every scenario on that topology is used', () => {
   expect(gateSet('galera', {}, scenarios).length).toBeGreaterThan(5);
   expect(() => gateSet('galerra', sets, scenarios)).toThrow("found 'galerra'");
 });

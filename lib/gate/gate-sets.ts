@@ -4,18 +4,21 @@ import type { Scenario } from '../core/scenario.ts';
 import { chooseScenarios, importSuites, loadScenarios, ownSuites } from '../harness/scenarios.ts';
 import { productNamed } from '../systems/index.ts';
 
-/** Scenarios that a change of one topology's configuration is held against, by its name. */
+/** The scenarios on which configuration changes are tested, by topology name. */
 export type GateSets = Readonly<Record<string, readonly Scenario[]>>;
 
 export interface GateScenariosOptions {
   readonly suites?: string;
-  /** Names of scenarios: these and no others. */
+  /** Run exactly the scenarios with these names. */
   readonly scenario?: readonly string[];
   /** The name of a set. */
   readonly topology?: string;
 }
 
-/** The scenarios on which a candidate is compared; those of the systems that it changes if none are named. */
+/**
+ * The scenarios on which a candidate is tested. By default, these are the sets of the systems that
+ * it has files for.
+ */
 export async function gateScenarios(
   candidate: Layer,
   { suites, scenario, topology }: GateScenariosOptions,
@@ -30,7 +33,9 @@ export async function gateScenarios(
   return [...names].flatMap((name) => fitting(name, gateSet(name, sets, scenarios), layers));
 }
 
-/** Of a set with clusters of several sizes, the scenarios with the machines that the files speak of. */
+/**
+ * A set may have clusters of several sizes. Returns its scenarios whose machines match the files.
+ */
 function fitting(
   name: string,
   set: readonly Scenario[],
@@ -45,21 +50,21 @@ function fitting(
   );
   if (fit.length > 0) return fit;
   throw new UsageError(
-    `gate: no scenario of the set ${name} has the machines that these files speak of`,
+    `gate: no scenario in the set ${name} has the machines that these files describe`,
     {
-      hint: 'Write one that has them, and name it with --scenario: docs/scenarios.md.',
+      hint: 'Write a scenario with these machines (see docs/scenarios.md), and select it with --scenario.',
     },
   );
 }
 
-/** What the files of a folder export as `gateSets`. */
+/** Loads the `gateSets` exports of the suite files in a folder. */
 export async function loadGateSets(folder: string = ownSuites): Promise<GateSets> {
   const modules = await importSuites(folder);
   const sets = modules.map((exported) => (exported['gateSets'] ?? {}) as GateSets);
   return Object.assign({}, ...sets);
 }
 
-/** One set; without one of that name, every scenario on that topology. */
+/** The set with this name. If there is none, every scenario on the topology with this name. */
 export function gateSet(
   name: string,
   sets: GateSets,

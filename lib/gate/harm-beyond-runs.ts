@@ -1,7 +1,10 @@
 import type { GateOutlook } from './gate-report.ts';
 import { harmByFiles, type NothingToTell } from './nothing-to-tell.ts';
 
-/** Harm that no run would show, as in lines that its machines are not told, fails a change at once, whatever else differs: no run could undo it. */
+/**
+ * A `fail` verdict for a problem that no run would show, for example in a host-specific line that
+ * runs replace. It applies at once, whatever else differs, because no run could change it.
+ */
 export function harmBeyondRuns({
   caveats,
   translations,

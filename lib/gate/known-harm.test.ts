@@ -12,22 +12,22 @@ const change = (before: string, after: string) => {
 };
 
 test.each([
-  ['some where nothing was', NOTHING_LOST, SOME, 1],
-  ['all where some were', SOME, ALL, 1],
+  ['some writes instead of none', NOTHING_LOST, SOME, 1],
+  ['all writes instead of some', SOME, ALL, 1],
   ['the same and more', SOME, `${SOME}, and half a minute of writes`, 1],
   ['as much as before', SOME, 'half a minute of writes', 0],
   ['less than before', SOME, `${NOTHING_LOST} and on the disk`, 0],
-  ['what nobody can tell', NOTHING_LOST, UNKNOWN_LOSS, 0],
+  ['an unknown amount', NOTHING_LOST, UNKNOWN_LOSS, 0],
 ])('files that lose %s', (_, before, after, count) => {
   expect(knownHarm({ caveats: [], durability: [change(before, after)] })).toHaveLength(count);
 });
 
-test('nothing is lost by a file that its product can’t read, as it says nothing', () => {
+test('no data loss is predicted from a file that its product cannot parse', () => {
   const caveats = [{ where: 'a line 1', words: 'no list', stops: true, unread: 'redis' } as const];
   expect(knownHarm({ caveats, durability: [change(NOTHING_LOST, SOME)] })).toHaveLength(1);
 });
 
-test('a product that does not start is harm, and one that warns is none', () => {
+test('a product that does not start is a regression, and a warning is not', () => {
   const [warned, stopped] = ['it warns', 'it does not start'];
   const where = 'redis/redis.conf line 3';
   const caveats = [{ where, words: warned }, { where, words: stopped, stops: true } as const];

@@ -2,15 +2,14 @@ import { join, relative } from 'node:path';
 import { keepScenario } from '../harness/keep-scenario.ts';
 import type { FolderOf } from '../predictions/predict-blow.ts';
 import type { Arm, Arms } from './arms.ts';
-import { type DurabilityChange, isOfPartition } from './durability-changes.ts';
+import { type DurabilityChange, isOfPartition, losesMore } from './durability-changes.ts';
 import { fittedBlow } from './fitted-blow.ts';
 import { fittedCut } from './fitted-cut.ts';
-import { losesMore } from './known-harm.ts';
 import { type Foretold, foretell } from './predicted-times.ts';
 import type { Margin } from './verdict/margin.ts';
 import { writeArms } from './write-arms.ts';
 
-/** A scenario whose files are on the disk, with what they foretell. */
+/** A scenario whose files are written to disk, with their predictions. */
 export interface LaidOut extends Arms, Foretold {
   readonly folders: Readonly<Record<Arm, FolderOf>>;
 }
@@ -25,7 +24,10 @@ interface Fitting {
   readonly durability: readonly DurabilityChange[];
 }
 
-/** The blow that is fitted to the baseline, as a file that can be run again; none where no file can say it. */
+/**
+ * The fault that the gate adds, written as a scenario file so that it can be run again. Empty if
+ * none is needed, or if it cannot be written as a file.
+ */
 export function layOutFitted(
   all: readonly LaidOut[],
   { margin, durability }: Fitting,

@@ -3,7 +3,10 @@ import type { Layer } from '../configuration/layer.ts';
 import { leftOut } from '../configuration/left-out.ts';
 import { inReadingOrder } from '../configuration/reading-order.ts';
 
-/** What products make of the candidate's files otherwise than their author would think, and not of the baseline's. */
+/**
+ * Warnings about lines of the candidate that a product reads differently than intended, except
+ * those that the baseline has too.
+ */
 export function newCaveats(candidate: Layer, baseline: Layer | undefined): readonly FoundCaveat[] {
   const nameOf = ({ words, value }: FoundCaveat) => `${words} ${value}`;
   const known = new Set(baseline && caveatsIn(baseline).map(nameOf));

@@ -8,7 +8,10 @@ import { acceptedWords, notJudgedWords } from './differences/summary.ts';
 import { newCaveats } from './new-caveats.ts';
 import { type SyntaxCheck, syntaxLines } from './syntax/syntax-check.ts';
 
-/** The answer for a candidate that changes no run: a verdict by the files alone, or wrong usage if no file differs. */
+/**
+ * The result for a candidate that changes no run: a verdict from the files alone, or a usage error
+ * if no file differs.
+ */
 export function whyNothingRuns(
   arms: readonly Arms[],
   differences: readonly Difference[],
@@ -26,42 +29,51 @@ export function whyNothingRuns(
     return new NothingToTell('pass', because, differences);
   }
   const kept = [...new Set(arms.flatMap((one) => one.kept))];
-  const hint = 'There is nothing to compare: the baseline has each of these files, word for word.';
+  const hint = 'There is nothing to compare: each of these files is identical in the baseline.';
   return new UsageError(
     `--candidate: expected files that differ from the baseline, ${candidate.folder} is the same as ${describeBaseline(baseline)}`,
     {
       hint:
         kept.length === 0
           ? hint
-          : `${hint} The baseline’s others stay (${shortList(kept)}): to take one away, give an empty file of its name, or the whole folder without it.`,
+          : `${hint} The baseline’s other files still apply (${shortList(kept)}). To remove one, give an empty file of that name, or give the complete folder without it.`,
     },
   );
 }
 
-/** The verdict on lines that no run has, where a product does not do its work with one of them. */
+/**
+ * A `fail` verdict if one of these warnings means that a product does not work; otherwise
+ * undefined.
+ */
 export function harmByFiles(
   caveats: readonly FoundCaveat[],
   differences: readonly Difference[],
 ): NothingToTell | undefined {
   const stops = caveats.filter((one) => one.stops);
-  const words = `the files alone tell harm that no run would show:${linesOf(stops)}`;
+  const words = `the files have a problem that no run would show:${linesOf(stops)}`;
   return stops.length === 0 ? undefined : new NothingToTell('fail', words, differences);
 }
 
-/** The verdict if a product refuses the candidate's files. No run and no `--accept` could change it. */
+/**
+ * The verdict if a product rejects the candidate's files. Neither a run nor `--accept` can change
+ * it.
+ */
 export function refusedSyntax(
   syntax: readonly SyntaxCheck[],
   differences: readonly Difference[],
 ): NothingToTell | undefined {
   const lines = syntaxLines(syntax.filter(({ status }) => status === 'refused'));
-  const words = ['a product refuses the candidate’s files:', ...lines].join('\n  ');
+  const words = ['a product rejects the candidate’s files:', ...lines].join('\n  ');
   return lines.length === 0 ? undefined : new NothingToTell('fail', words, differences);
 }
 
 const linesOf = (caveats: readonly FoundCaveat[]): string =>
   caveats.map(({ where, words }) => `\n  ${where}: ${words}`).join('');
 
-/** The verdict of a gate that ends without a run. The message is a sentence, and a line for each finding. */
+/**
+ * The verdict of a gate that ends without a run. The message is one sentence, followed by one line
+ * for each finding.
+ */
 export class NothingToTell extends Error {
   readonly verdict: 'pass' | 'fail' | 'unknown';
   readonly differences: readonly Difference[];

@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** What a whole site has, each of its decisions as `<today|tomorrow>`. */
+/** The files of a complete deployment. Each choice is written as `<baseline|candidate>`. */
 const HAPROXY = `global
   maxconn <20000|30000>
   nbthread <4|2>
@@ -208,7 +208,7 @@ const MEMCACHED = `-l 10.0.0.1
 
 const DECISION = /<([^|<>]*)\|([^<>]*)>/g;
 
-/** The site's text, with one of its decisions taken otherwise. */
+/** The deployment's text with one choice changed. */
 function siteWith(text: string, changed?: number): string {
   let index = -1;
   return text.replaceAll(DECISION, (_, today: string, tomorrow: string) => {
@@ -224,7 +224,7 @@ function layer(name: string, path: string, text: string): string {
   return join(folder, name);
 }
 
-/** The verdict without a run, or the settings that runs are to judge. */
+/** The verdict without a run, or else the settings that runs will test. */
 function verdictOn(topology: Topology, baseline: string, candidate: string): string {
   try {
     compareFiles(
@@ -241,7 +241,7 @@ function verdictOn(topology: Topology, baseline: string, candidate: string): str
   }
 }
 
-describe('no decision of a site’s is passed because no run has what it is about', () => {
+describe('no change passes just because runs do not use the setting', () => {
   test.each<[file: string, topology: Topology, text: string]>([
     ['haproxy.cfg', edge(), HAPROXY],
     ['haproxy.cfg', controlPlane(), HAPROXY],

@@ -2,7 +2,7 @@ import { fileKinds, type KnownFile } from '../configuration/file-kinds.ts';
 import { type Files, filesOf } from '../configuration/files.ts';
 import type { Arm } from './arms.ts';
 
-/** Whether files whose settings are the same say something else by the order of their lines, as their products read them. */
+/** Whether the files differ in the order of lines for which the order matters to their product. */
 export const isOrderedOtherwise = ({
   baseline,
   candidate,
@@ -11,7 +11,9 @@ export const isOrderedOtherwise = ({
     .filter(({ settingsAreAll }) => settingsAreAll !== true)
     .some((kind) => orderIn(kind, baseline).join('\n') !== orderIn(kind, candidate).join('\n'));
 
-/** Whether the lines that both configurations have are in another order, whatever else differs. */
+/**
+ * Whether the lines that both configurations share are in a different order, whatever else differs.
+ */
 export function isReordered(kind: KnownFile, before: Files, after: Files): boolean {
   if (kind.settingsAreAll === true) return false;
   const [was, is] = [orderIn(kind, before), orderIn(kind, after)];

@@ -8,7 +8,10 @@ const found = (ms: number): Prediction => ({
   ...{ minMs: ms, maxMs: ms + 500 },
   parts: [{ part: 'detected', knob: 'patience', minMs: ms, maxMs: ms + 500 }],
 });
-const over = (ms: number) => ({ why: 'nobody notices before it is over', else: found(ms) });
+const over = (ms: number) => ({
+  why: 'the fault is healed before it is detected',
+  else: found(ms),
+});
 const times = (baseline: number, candidate: number, lastsMs: number) => [
   {
     ...{ scenario: 'a-freeze', blow: 0, workload: 'set' },
@@ -19,23 +22,23 @@ const times = (baseline: number, candidate: number, lastsMs: number) => [
   },
 ];
 
-test('what both find out after it is over looks the same, and is not', () => {
+test('slower detection is reported if the fault ends before either arm detects it', () => {
   expect(outOfSightOf(times(seconds(45), seconds(90), seconds(12)), defaultMargin)).toEqual([
-    'a-freeze, set, blow 1: should be found out after 90.00 s instead of after 45.00 s, and is over before either: no run can show it',
+    'a-freeze, set, fault 1: the candidate is predicted to detect it after 90.00 s (baseline: after 45.00 s), but the fault ends sooner, so no run can show the difference',
   ]);
 });
 
-test('what is hardly later, or seen in runs, is left to them', () => {
+test('a difference that is within the margin, or that runs can show, is left to the runs', () => {
   expect(outOfSightOf(times(seconds(45), seconds(46), seconds(12)), defaultMargin)).toEqual([]);
   expect(outOfSightOf(times(seconds(5), seconds(90), seconds(12)), defaultMargin)).toEqual([]);
 });
 
-test('a line that ends a start at a site, and not in a run, is no evidence either', () => {
+test('a line that stops the product in a deployment, but not in a run, is reported too', () => {
   const caveat = {
     where: 'redis/redis.conf line 1',
     words: "redis does not start with port '70000'",
   };
   expect(unseenStops([{ ...caveat, stops: true }, caveat])).toEqual([
-    "redis does not start with port '70000' (redis/redis.conf line 1), and no run has shown it",
+    "redis does not start with port '70000' (redis/redis.conf line 1); no run has shown this",
   ]);
 });

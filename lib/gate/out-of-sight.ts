@@ -3,15 +3,15 @@ import type { ChangedSetting } from '../configuration/settings-in.ts';
 import { formatMs } from '../core/duration.ts';
 import { foundOutMs } from '../core/prediction.ts';
 import { areBeyondRuns } from './beyond-runs.ts';
-import type { DurabilityChange } from './durability-changes.ts';
-import { losesMore } from './known-harm.ts';
+import { type DurabilityChange, losesMore } from './durability-changes.ts';
 import type { PredictedTime } from './predicted-times.ts';
 import { durabilityWords } from './report/words.ts';
 import { type Margin, withMargin } from './verdict/margin.ts';
 
 /**
- * What should be found out later under the candidate, and by nobody under either before the blow is over: both cost
- * what it lasts, and look the same. That is no evidence of being no worse.
+ * Faults that the candidate is predicted to detect later, but that end before either arm detects
+ * them. Both arms are then down for the whole fault and measure the same, which does not show that
+ * the candidate is no worse.
  */
 export const outOfSightOf = (times: readonly PredictedTime[], margin: Margin): readonly string[] =>
   times.flatMap(({ scenario, blow, workload, of: { baseline, candidate } }) => {
@@ -20,27 +20,30 @@ export const outOfSightOf = (times: readonly PredictedTime[], margin: Margin): r
     const [before, after] = [foundOutMs(baseline.else), foundOutMs(candidate.else)];
     if (after <= withMargin(margin, before)) return [];
     const later = Number.isFinite(after)
-      ? `be found out after ${formatMs(after)}`
-      : 'never be found out';
+      ? `to detect it after ${formatMs(after)}`
+      : 'never to detect it';
     return [
-      `${scenario}, ${workload}, blow ${blow + 1}: should ${later} instead of after ${formatMs(before)}, and is over before either: no run can show it`,
+      `${scenario}, ${workload}, fault ${blow + 1}: the candidate is predicted ${later} (baseline: after ${formatMs(before)}), but the fault ends sooner, so no run can show the difference`,
     ];
   });
 
 /**
- * With what the candidate’s product does not start at its site. Where runs go well all the same, their machines were told
- * something else there, such as an address of their own.
+ * Settings that stop the candidate's product from starting in the user's deployment. Runs may still
+ * succeed, because their machines use another value, such as their own address.
  */
 export const unseenStops = (caveats: readonly FoundCaveat[]): readonly string[] =>
   caveats
     .filter(({ stops }) => stops)
-    .map(({ where, words }) => `${words} (${where}), and no run has shown it`);
+    .map(({ where, words }) => `${words} (${where}); no run has shown this`);
 
-/** What may be lost from now on, unless it is said already that no run shows it. A few runs that lose nothing do not disprove it. */
+/**
+ * New risks of data loss, unless the settings are already reported as untestable. A few runs
+ * without a loss do not rule the risk out.
+ */
 export const unseenLosses = (
   durability: readonly DurabilityChange[],
   settings: readonly ChangedSetting[],
 ): readonly string[] =>
   areBeyondRuns(settings)
     ? []
-    : durability.filter(losesMore).map((one) => `${durabilityWords(one)}, and no run has shown it`);
+    : durability.filter(losesMore).map((one) => `${durabilityWords(one)}; no run has shown this`);

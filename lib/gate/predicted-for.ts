@@ -1,7 +1,7 @@
 import type { PredictedTime } from './predicted-times.ts';
 import type { Comparison } from './verdict/comparison.ts';
 
-/** What was predicted of the recovery time that is compared; undefined where nothing was. */
+/** The prediction for the recovery time of a comparison; undefined if there is none. */
 export function predictedFor(
   { scenario, measure, subject }: Pick<Comparison, 'scenario' | 'measure' | 'subject'>,
   { predictions }: { readonly predictions: readonly PredictedTime[] },

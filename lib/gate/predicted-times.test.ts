@@ -38,7 +38,7 @@ const killed: Scenario = {
 const own = { baseline: fixtureFolder, candidate: fixtureFolder };
 const predictTimes = (...given: Parameters<typeof foretell>) => foretell(...given).times;
 
-/** What one workload is foretold of one blow, as it is told, before and after a file changes. */
+/** The printed prediction for one workload and one fault, before and after a file changes. */
 function told(
   scenario: Pick<Scenario, 'topology' | 'workloads'>,
   [fault, target]: readonly [FaultSpec, Target],
@@ -56,7 +56,7 @@ function told(
   return time && [predictedWords(time.of.baseline), predictedWords(time.of.candidate)];
 }
 
-test('a knob that is turned moves its part, and nothing else', () => {
+test('a changed setting changes its own phase and no other', () => {
   const options = 'evs.suspect_timeout=PT2S; evs.inactive_check_period=PT0.5S';
   writeFileSync(join(folder, 'galera.cnf'), `[mariadbd]\nwsrep_provider_options = "${options}"\n`);
   const [time] = predictTimes({ scenario: killed }, { ...own, candidate: () => folder });
@@ -73,19 +73,19 @@ test('a knob that is turned moves its part, and nothing else', () => {
     },
     {
       part: 'decided',
-      knob: 'evs.suspect_timeout, where peers disagree',
+      knob: 'evs.suspect_timeout, if peers disagree',
       before: { minMs: 0, maxMs: 4_000 },
       after: { minMs: 0, maxMs: 1_000 },
     },
   ]);
 });
 
-test('files that differ in nothing that a formula reads move nothing', () => {
+test('settings that no formula uses change no prediction', () => {
   const [time] = predictTimes({ scenario: killed }, own);
   expect(time === undefined ? undefined : movedParts(time)).toEqual([]);
 });
 
-test('a value that no formula can read is told, and predicts nothing', () => {
+test('a value that no formula can parse is reported, and gives no prediction', () => {
   writeFileSync(
     join(folder, 'galera.cnf'),
     '[mariadbd]\nwsrep_provider_options = "evs.suspect_timeout=5 s"\n',
@@ -97,7 +97,7 @@ test('a value that no formula can read is told, and predicts nothing', () => {
   expect(time === undefined ? undefined : movedParts(time)).toEqual([]);
 });
 
-test('what is over before it is noticed is predicted only where the files make it noticed', () => {
+test('a fault that ends before detection is listed only if the files change its detection', () => {
   writeFileSync(
     join(folder, 'galera.cnf'),
     '[mariadbd]\nwsrep_provider_options = "evs.suspect_timeout=PT1S"\n',
@@ -107,12 +107,12 @@ test('what is over before it is noticed is predicted only where the files make i
   expect(predictTimes({ scenario }, own)).toEqual([]);
   const [time] = predictTimes({ scenario }, { ...own, candidate: () => folder });
   expect(time?.of).toMatchObject({
-    baseline: { why: 'nobody notices before it is over' },
+    baseline: { why: 'the fault is healed before it is detected' },
     candidate: { minMs: 1_000 },
   });
 });
 
-test('where all go away no formula is known, and that is told', () => {
+test('a fault of all nodes has no formula, and that is reported', () => {
   const schedule = [at(0, powerCycle({ offFor: seconds(5) }), all())];
   expect(foretell({ scenario: { ...killed, schedule } }, own)).toEqual({
     times: [],
@@ -120,7 +120,7 @@ test('where all go away no formula is known, and that is told', () => {
   });
 });
 
-describe('what nobody takes over', () => {
+describe('a fault without a failover', () => {
   const group = { topology: redisSentinel(), workloads: [set({ on: 'redis' })] };
   const hang = (lasts: number) =>
     [pause({ lasts: seconds(lasts) }), service('redis', role('primary'))] as const;
@@ -132,38 +132,38 @@ describe('what nobody takes over', () => {
   test.each([
     ['a command that sentinels need', forbidden],
     ['replicas', ['redis.conf', 'min-replicas-to-write 2\nmin-replicas-max-lag 10\n']],
-  ] as const)('for want of %s is away until it is back, and no longer', (_, file) => {
-    expect(told(group, hang(12), file)).toEqual(['4.00 s to 10.00 s', 'until it is back']);
+  ] as const)('for lack of %s lasts until the node returns, and no longer', (_, file) => {
+    expect(told(group, hang(12), file)).toEqual(['4.00 s to 10.00 s', 'until the node returns']);
   });
 
-  test('costs what it did where it is back before anybody misses it', () => {
+  test('costs the same if the node returns before its loss is detected', () => {
     expect(told(group, hang(3), forbidden)).toBeUndefined();
   });
 
-  test('may be found out later, and costs the same', () => {
+  test('may be detected later, and still costs the same', () => {
     const late = [
       'sentinel.conf',
       'sentinel monitor mymaster redis-1 6379 2\nsentinel down-after-milliseconds mymaster 9000\n',
     ] as const;
     expect(told(group, hang(3), late)).toEqual([
-      'until it is over: found out after 4.00 s to 10.00 s',
-      'until it is over: found out after 8.00 s to 14.00 s',
+      'until the fault ends: detection takes 4.00 s to 10.00 s',
+      'until the fault ends: detection takes 8.00 s to 14.00 s',
     ]);
   });
 });
 
-test('an OSD that nobody finds out costs what it lasts, as one does that is back before', () => {
+test('an OSD whose loss is never detected is down for the whole fault, like one that returns before detection', () => {
   const load = { topology: ceph(), workloads: [objects()] };
   const text = readFileSync(join(fixtureFolder('ceph'), 'ceph.conf'), 'utf8');
   const file = ['ceph.conf', `${text}\n[mon]\nmon_osd_min_down_reporters = 3\n`] as const;
   const hang = pause({ lasts: seconds(3) });
   expect(told(load, [hang, service('osd', one())], file)).toEqual([
-    'until it is over: found out after 6.00 s to 13.80 s',
-    'until it is over',
+    'until the fault ends: detection takes 6.00 s to 13.80 s',
+    'until the fault ends',
   ]);
 });
 
-describe('a holder of the address', () => {
+describe('a VRRP master', () => {
   const patient = [
     'keepalived.conf',
     readFileSync(join(fixtureFolder('edge'), 'keepalived.conf'), 'utf8').replace(
@@ -173,7 +173,7 @@ describe('a holder of the address', () => {
   ] as const;
   const web = { topology: edge(), workloads: [requests()] };
 
-  test('that returns before the others take over waits as long as they do', () => {
+  test('that returns before a backup takes over waits as long as the backups do', () => {
     const off = powerCycle({ offFor: seconds(6) });
     expect(told(web, [off, role('primary')], patient)).toEqual([
       '1.21 s to 4.05 s',
@@ -181,16 +181,16 @@ describe('a holder of the address', () => {
     ]);
   });
 
-  test('that was only silent has never given it up', () => {
+  test('that was only silent keeps the virtual IP', () => {
     const cut = partition({ lasts: seconds(6) });
     expect(told(web, [cut, role('primary')], patient)).toEqual([
       '1.21 s to 4.05 s',
-      'until it is over: found out after 19.71 s to 20.86 s',
+      'until the fault ends: detection takes 19.71 s to 20.86 s',
     ]);
   });
 });
 
-describe('nodes of Galera that do not save who they were', () => {
+describe('Galera nodes that do not save their primary component', () => {
   const unsaved = [
     'galera.cnf',
     '[mariadbd]\nwsrep_provider_options = "pc.recovery=false"\n',
@@ -200,14 +200,14 @@ describe('nodes of Galera that do not save who they were', () => {
   test.each([
     ['all', all()],
     ['most', majority()],
-  ])('do not come back by themselves after %s lost power', (_, target) => {
+  ])('do not recover by themselves after %s lost power', (_, target) => {
     expect(told(killed, [off, target], unsaved)).toEqual([
       'no prediction: no formula is known',
-      'does not come back by itself',
+      'does not recover by itself',
     ]);
   });
 
-  test('and the setting that does it is named', () => {
+  test('and the responsible setting is named', () => {
     const schedule = [at(0, off, all())];
     writeFileSync(join(folder, unsaved[0]), unsaved[1]);
     const [time] = predictTimes(
@@ -217,13 +217,13 @@ describe('nodes of Galera that do not save who they were', () => {
     expect(time === undefined ? [] : movedParts(time)).toMatchObject([{ knob: 'pc.recovery' }]);
   });
 
-  test('do so where they were only cut off or frozen', () => {
+  test('do recover if they were only partitioned or frozen', () => {
     const frozen = pause({ lasts: seconds(5) });
     expect(told(killed, [frozen, all()], unsaved)).toBeUndefined();
   });
 });
 
-test('who may be no primary may also cost nothing', () => {
+test('a fault on a node that may not be the primary may cost nothing', () => {
   const scenario = (target: (typeof killed.schedule)[number]['target']): Scenario => ({
     ...killed,
     topology: redisSentinel(),
@@ -239,7 +239,7 @@ test('who may be no primary may also cost nothing', () => {
   expect(leastOf(service('sentinel', one()))).toBeUndefined();
 });
 
-test('a database behind the edge waits for whichever takes longer', () => {
+test('a database behind the load balancer recovers with the slower of the two', () => {
   const scenario: Scenario = {
     ...killed,
     topology: controlPlane(),

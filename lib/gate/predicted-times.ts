@@ -3,7 +3,7 @@ import type { Extent, Prediction } from '../core/prediction.ts';
 import { type FolderOf, predictBlow, type Unpredicted } from '../predictions/predict-blow.ts';
 import type { Arm, Arms } from './arms.ts';
 
-/** One workload after one blow. */
+/** Identifies one workload after one fault. */
 export interface BlowOf {
   readonly scenario: string;
   /** From 0. */
@@ -11,25 +11,25 @@ export interface BlowOf {
   readonly workload: string;
 }
 
-/** What the files of each arm let expect of one workload after one blow (rto.all). */
+/** The predicted recovery time (rto.all) of one workload after one fault, for each arm. */
 export interface PredictedTime extends BlowOf {
   readonly of: Readonly<Record<Arm, Prediction | Unpredicted>>;
 }
 
-/** A part of a recovery time that the candidate changes. */
+/** A phase of a recovery time that the candidate changes. */
 export interface MovedPart {
   readonly part: string;
   readonly knob: string;
-  /** Undefined where there is no such part. */
+  /** Undefined if this arm has no such phase. */
   readonly before: Extent | undefined;
   readonly after: Extent | undefined;
 }
 
-/** What files tell of a scenario before it is run. */
+/** The predictions for a scenario, from its files alone. */
 export interface Foretold {
-  /** Every recovery time that a formula is known for, under both arms. */
+  /** The recovery times that have a formula under at least one arm. */
   readonly times: readonly PredictedTime[];
-  /** Those that no formula is known for, under either. */
+  /** The recovery times that have no formula under either arm. */
   readonly notForetold: readonly BlowOf[];
 }
 
@@ -42,7 +42,7 @@ export function foretell(
   const times: PredictedTime[] = [];
   const notForetold: BlowOf[] = [];
   for (const [index, blow] of scenario.schedule.entries()) {
-    // The control: nothing is harmed.
+    // A control run injects no fault.
     if (blow.fault.kind === 'none') continue;
     for (const workload of scenario.workloads) {
       const about = { scenario: scenario.name, blow: index, workload: workload.name };
@@ -58,7 +58,10 @@ export function foretell(
   return { times, notForetold };
 }
 
-/** A value that a formula can't read is a reason, and ends nothing. */
+/**
+ * Like `predictBlow`, but a value that the formula cannot parse is returned as a reason instead of
+ * being thrown.
+ */
 export const predictOrWhyNot: typeof predictBlow = (what, folderOf) => {
   try {
     return predictBlow(what, folderOf);
@@ -67,12 +70,12 @@ export const predictOrWhyNot: typeof predictBlow = (what, folderOf) => {
   }
 };
 
-/** It has a formula with the files of the other arm. */
+/** Used if only the other arm has a formula. */
 const NO_FORMULA: Unpredicted = { why: 'no formula is known' };
 
 /**
- * Whether the blow costs what it lasts under both, and is found out after the same time: what would be decided after
- * that does not matter.
+ * Whether the fault ends before recovery in both arms, and both have the same detection time.
+ * Differences in later phases then have no effect.
  */
 function isOverFirstInBoth(one: Found | undefined, other: Found | undefined): boolean {
   const [found, otherwise] = [one, other].map((time) =>
@@ -83,7 +86,7 @@ function isOverFirstInBoth(one: Found | undefined, other: Found | undefined): bo
   return found !== undefined && found === otherwise;
 }
 
-/** Which knob moves which part, and from where to where. */
+/** The phases that change, each with the responsible setting and its old and new duration. */
 export function movedParts({ of }: PredictedTime): readonly MovedPart[] {
   const { baseline, candidate } = {
     baseline: timeOf(of.baseline),
@@ -102,7 +105,7 @@ export function movedParts({ of }: PredictedTime): readonly MovedPart[] {
   });
 }
 
-/** What has no end is a cause also where nothing is known of the other arm. */
+/** Phases that never end. They are reported even if the other arm has no prediction. */
 const endless = (time: Prediction | undefined, arm: 'before' | 'after'): readonly MovedPart[] =>
   (time?.parts ?? [])
     .filter(({ minMs }) => !Number.isFinite(minMs))
@@ -111,11 +114,14 @@ const endless = (time: Prediction | undefined, arm: 'before' | 'after'): readonl
       [arm]: extent,
     }));
 
-/** Also of a blow that is over before anybody finds out. */
+/**
+ * The predicted time. If the fault ends before it is detected, this is the time that a longer fault
+ * would cost.
+ */
 export const timeOf = (found: PredictedTime['of'][Arm]): Prediction | undefined =>
   'why' in found ? found.else : found;
 
-/** Parts of one knob are one. */
+/** The duration of each phase, by phase and setting. Entries with the same key are added up. */
 function partsOf({ parts }: Prediction): ReadonlyMap<string, Extent> {
   const sums = new Map<string, Extent>();
   for (const { part, knob, minMs, maxMs, ends } of parts) {

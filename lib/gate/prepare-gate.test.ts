@@ -57,7 +57,7 @@ const outlookOf = (topologies: readonly Topology[], before: Folder, after: Folde
 test.each([
   ['max_connections = 900', withScatter],
   ['wsrep_provider_options = "evs.suspect_timeout=PT9S"', defaultMargin],
-])('scatter is allowed for unless a time is foretold to be longer: %s', (line, margin) => {
+])('noise is allowed for unless a time is predicted to be longer: %s', (line, margin) => {
   const { outlook } = prepareGate({
     scenarios: [galeraKill],
     baseline: { kind: 'folder', layer: layerOf('baseline', { 'zz.cnf': '[mysqld]\n' }) },
@@ -72,7 +72,7 @@ test.each([
   ['zz.cnf', '[mysqld]\nlog_error_verbosity = 2\n', false],
   ['redis.conf', 'apendonly yes\n', true],
   ['redis.conf', 'set-max-listpack-entries 128\n', false],
-])('%s with %j is misspelt, not of another version: %s', (file, text, isSlip) => {
+])('%s with %j is a misspelling, not a setting of another version: %s', (file, text, isSlip) => {
   const outlook = outlookOf([controlPlane()], { 'memcached.conf': '-m 64\n' }, { [file]: text });
   expect({
     run: outlook.plan.hasSlip === true,
@@ -85,11 +85,11 @@ test('a database that only the harness could write to fails without a run', () =
   const site = (value: string) => ({ 'zz.cnf': `[mysqld]\nread-only = ${value}\n` });
   expect(harmBeyondRuns(outlookOf([galera()], site('OFF'), site('ON')))).toMatchObject({
     verdict: 'fail',
-    message: expect.stringContaining('no write of an ordinary account'),
+    message: expect.stringContaining('rejects writes from ordinary accounts'),
   });
 });
 
-test('a new proxy does not take the place in a run that another one has today', () => {
+test('a new proxy does not replace the existing one in a run', () => {
   const proxy = (name: string, port: number) =>
     `listen ${name}\n  mode http\n  bind :${port}\n  server a 10.0.0.2:${port}\n`;
   const today = proxy('glance', 9292);
@@ -98,7 +98,7 @@ test('a new proxy does not take the place in a run that another one has today', 
   ).toThrow(/differences are not judged.*listen heat/);
 });
 
-test('an invalid address does not pass without the checker, though machines of a run get another one', () => {
+test('an invalid address does not pass without the syntax checker, although runs use another address', () => {
   const outlook = outlookOf(
     [edge()],
     { 'haproxy.cfg': web(':80', 'roundrobin') },
@@ -112,7 +112,7 @@ test('an invalid address does not pass without the checker, though machines of a
 const proxyAt = (port: number, timeout: string) =>
   `${web(':80', 'roundrobin')}listen mq\n  bind :${port}\n  timeout server ${timeout}\n  server a 10.0.0.2:${port}\n`;
 
-test('a change that is not judged does not pass with one that is, of whatever system', () => {
+test('a change that is not judged prevents a pass, even with a judged change of any system', () => {
   const site = (timeout: string, most: number) => ({
     'haproxy.cfg': proxyAt(5672, timeout),
     'my.cnf': `[mysqld]\nmax_connections = ${most}\n`,
@@ -123,7 +123,7 @@ test('a change that is not judged does not pass with one that is, of whatever sy
   ]);
 });
 
-test('nor does one in a file that nothing here reads', () => {
+test('a change in a file that Blackstart does not read prevents a pass too', () => {
   const site = (seconds: number) => ({
     'rabbitmq.conf': `heartbeat = ${seconds}\n`,
     'definitions.json': `{"policies": [{"definition": {"message-ttl": ${seconds}}}]}\n`,
@@ -158,7 +158,7 @@ test.each([
 test.each([
   [3306, ['edge', 'control-plane']],
   [5672, ['edge']],
-])('a change of the proxy at port %i is held against %j', (port, names) => {
+])('a change of the proxy at port %i is tested with %j', (port, names) => {
   const on = (topology: Topology) => [
     chaos(topology.name, { title: '', topology, workloads: [], schedule: [], expect: [] }),
   ];
@@ -173,22 +173,22 @@ test.each([
   expect(chosen.map(({ name }) => name)).toEqual(names);
 });
 
-test('what runs can’t show keeps a gate from passing, and no run is promised for it', () => {
+test('a change that runs cannot test prevents a pass, and the output does not promise a run for it', () => {
   const cache = (waits: boolean) => ({
     'ceph.conf': `[client]\nrbd cache writethrough until flush = ${waits}\n`,
   });
   const outlook = outlookOf([ceph()], cache(true), cache(false));
-  const words = 'no run shows it, as no client of a run dies';
+  const words = 'runs cannot test it, because no client dies during a run';
   expect(outlook.plan.outOfSight).toEqual([
     expect.stringMatching(/not judged.*rbd_cache_writethrough_until_flush/),
   ]);
   expect(outlook.durability).toMatchObject([{ knob: 'rbd_cache_writethrough_until_flush' }]);
   const report = outlookReport(outlook, { colour: 'no' });
   expect(report).toContain(words);
-  expect(report).not.toMatch(/runs (will|can) tell/);
+  expect(report).not.toMatch(/runs will measure/);
 });
 
-test('a site’s way into RabbitMQ’s management API does not lock the watch out', () => {
+test('a deployment’s settings for RabbitMQ’s management API do not lock out the status checks', () => {
   const site = (seconds: number) => ({
     'rabbitmq.conf': `heartbeat = ${seconds}\nmanagement.path_prefix = /mq\nmanagement.disable_basic_auth = true\n`,
   });
@@ -199,13 +199,13 @@ test('a site’s way into RabbitMQ’s management API does not lock the watch ou
   ]);
 });
 
-test('what may lose writes does not pass, whichever scenarios are run', () => {
+test('a change that may lose writes does not pass, whichever scenarios are run', () => {
   const site = (flush: number) => ({
     'my.cnf': `[mysqld]\ninnodb_flush_log_at_trx_commit = ${flush}\n`,
   });
   expect(outlookOf([galera()], site(1), site(2)).plan.outOfSight).toEqual([
     expect.stringMatching(
-      /^innodb_flush_log_at_trx_commit 1 -> 2: may lose .* no run has shown it$/,
+      /^innodb_flush_log_at_trx_commit 1 -> 2: may lose .* no run has shown this$/,
     ),
   ]);
 });
@@ -226,10 +226,10 @@ const withGrace = (before: number, after: number) => {
   });
 };
 
-test('a blow that is over before a site notices it is run first, for longer than that site needs', () => {
+test('a fault that ends before the baseline detects it is made longer and run first', () => {
   const { outlook, arms } = withGrace(20, 90);
   expect(outlook.plan.scenarios).toEqual(['hangs-blow-1', 'hangs']);
-  // 35.4 s are foretold at most, and the margin is a quarter.
+  // The predicted maximum is 35.4 s, and the margin is 25 %.
   expect(readScenario(arms[0]?.scenario.file ?? '')).toMatchObject({
     schedule: [{ fault: { kind: 'pause', lastsMs: 48_000 } }],
     expect: [{ measure: 'rto.all', atMost: 44_250, workload: 'objects' }],
@@ -239,7 +239,7 @@ test('a blow that is over before a site notices it is run first, for longer than
 test.each([
   ['is faster', 90, 20],
   ['would take too long to show', 600, 900],
-])('no blow is added for a candidate that %s', (_, before, after) => {
+])('no fault is added for a candidate that %s', (_, before, after) => {
   expect(withGrace(before, after).outlook.plan.scenarios).toEqual(['hangs']);
 });
 
@@ -256,7 +256,7 @@ test('a log format that the files do not define is not judged', () => {
   ).toThrow(/not judged.*access_log/);
 });
 
-test('a server for nginx’s own counters does not take the place of the one that serves', () => {
+test('a server for nginx’s status page does not replace the main server', () => {
   const status = 'server { listen 127.0.0.1:8081; location /status { stub_status; } }\n';
   const after = { ...nginxSite('server_tokens off;'), 'etc/nginx/conf.d/status.conf': status };
   const { differences } = outlookOf([edge()], nginxSite(), after);
@@ -270,7 +270,7 @@ test('a server for nginx’s own counters does not take the place of the one tha
 test.each([
   ['/dev/shm/mysql', 'fail'],
   ['/runs/mysql', undefined],
-])('data that moves to %s beside another change: %s at once', (datadir, verdict) => {
+])('moving the data to %s, together with another change: %s at once', (datadir, verdict) => {
   const site = (path: string, most: number) => ({
     'my.cnf': `[mysqld]\ndatadir = ${path}\nmax_connections = ${most}\n`,
   });
@@ -278,7 +278,7 @@ test.each([
   expect(harmBeyondRuns(outlook)?.verdict).toBe(verdict);
 });
 
-test('a cache that each Keystone has for itself does not pass', () => {
+test('a separate cache for each Keystone does not pass', () => {
   const site = (backend: string) => ({ 'keystone.conf': `[cache]\nbackend = ${backend}\n` });
   const { plan } = outlookOf(
     [controlPlane()],
@@ -288,7 +288,7 @@ test('a cache that each Keystone has for itself does not pass', () => {
   expect(plan.outOfSight).toContainEqual(expect.stringContaining('other nodes do not share'));
 });
 
-test('what a site’s location / adds to its answers is in the runs', () => {
+test('runs include what a deployment’s location / adds to its responses', () => {
   const site = (line: string) => ({
     'nginx.conf': nginx(`server { listen 80; location / { proxy_pass http://10.0.0.1; ${line} } }`),
   });
@@ -312,11 +312,11 @@ test.each([
   ['comes at a new port', one, withApi('check'), 'unknown'],
   ['goes', withApi('check'), one, 'unknown'],
   ['begins to send its header', withApi('check'), withApi('check send-proxy'), 'fail'],
-])('a proxy that no run has %s', (_, before, after, verdict) => {
+])('a proxy that no run uses %s', (_, before, after, verdict) => {
   expect(() => outlookOf([edge()], before, after)).toThrow(expect.objectContaining({ verdict }));
 });
 
-test('a partition in which the candidate may lose writes lasts until a site’s nodes have found it out', () => {
+test('a partition in which the candidate may lose writes lasts until the baseline has detected it', () => {
   const site = (handling: string) => ({
     'rabbitmq.conf': `net_ticktime = 60\ncluster_partition_handling = ${handling}\n`,
   });

@@ -23,26 +23,26 @@ export interface PrepareGateOptions
   /** The patterns of `--accept`. */
   readonly accept?: readonly string[] | undefined;
   readonly budgetMs: number | undefined;
-  /** Where the gate's own folder is made. */
+  /** The folder in which the gate creates its own folder. */
   readonly reports: string;
-  /** The command that does it again. */
+  /** The command that repeats this gate. */
   readonly again: string;
 }
 
-/** A gate that could begin: all that is known without starting anything. */
+/** A gate that is ready to start, with everything that is known without a run. */
 export interface PreparedGate {
   readonly outlook: GateOutlook;
   readonly arms: readonly Arms[];
-  /** Where the files of each scenario's arms lie, by its name. */
+  /** The folders with each arm's files, by scenario name. */
   readonly folders: ReadonlyMap<string, Readonly<Record<Arm, FolderOf>>>;
-  /** Of the gate. */
+  /** The gate's own folder. */
   readonly folder: string;
   readonly baseline: Baseline;
-  /** Those whose files either arm brings along. */
+  /** The systems for which the baseline or the candidate has files. */
   readonly systems: readonly string[];
 }
 
-/** Holds both configurations against each other, writes their files down, and predicts. */
+/** Compares the two configurations, writes their files to disk, and predicts recovery times. */
 export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const { baseline, candidate, budgetMs, again, reports, pairs, seed, margin } = options;
   const { arms: changed, differences } = compareFiles(options.scenarios, options);
@@ -69,7 +69,8 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   ];
   const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
   const predictions = arms.flatMap(({ times }) => times);
-  // Who has made a timer longer wants to know whether that is within the margin.
+  // A user who has made a timer longer wants to know whether that is within the margin, so noise
+  // gets no extra allowance then.
   const { scatter: _, ...strictly } = margin;
   const outlook: GateOutlook = {
     ...{ id, startedAt: startedAt.toISOString(), budgetMs, again },
@@ -105,7 +106,7 @@ const broughtAlong = (baseline: Baseline, candidate: Layer): readonly string[] =
   return distinct(layers.flatMap(({ files }) => files.map(({ system }) => system)));
 };
 
-/** The same difference in several scenarios is one. */
+/** Removes duplicates: several scenarios may have the same difference. */
 const distinct = <T>(all: readonly T[]): readonly T[] => [
   ...new Map(all.map((one) => [JSON.stringify(one), one])).values(),
 ];

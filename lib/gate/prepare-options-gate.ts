@@ -16,12 +16,15 @@ export interface OptionsGate
   extends Omit<PrepareGateOptions, 'baseline' | 'candidate'>,
     Pick<ArmOfRun, 'profile' | 'config'> {
   readonly settings: OptionChanges;
-  /** What reports call the change. */
+  /** The name of the change in reports. */
   readonly candidate: string;
   readonly run: TrialRunOptions;
 }
 
-/** A gate in which no product's file changes: the candidate is the scenario with other options, in a file of its own. */
+/**
+ * Prepares a gate that changes scenario options instead of product files. The candidate is written
+ * as its own scenario file.
+ */
 export function prepareOptionsGate(options: OptionsGate): ReadyGate {
   const { scenarios, settings, profile, config = {}, candidate } = options;
   const { pairs, seed, margin, budgetMs, again, reports } = options;

@@ -20,11 +20,11 @@ function write(path: string, text: string | Buffer): void {
 const read = () =>
   readFolders({ baseline: join(folder, 'today'), candidate: join(folder, 'change') });
 
-/** No machine of a run has its script. */
+/** The machines of a run do not have its script. */
 const KEEPALIVED =
   'vrrp_script c {\n  script "/check.sh"\n}\nvrrp_instance a {\n  interface e\n}\n';
 
-test('what is wrong with both folders is one message', async () => {
+test('the problems of both folders are reported in one message', async () => {
   write('today/redis.conf', 'appendonly\u00a0yes\n');
   write('change/redis.conf', 'appendonly \u201cyes\u201d\n');
   const message = expect.stringMatching(
@@ -33,14 +33,14 @@ test('what is wrong with both folders is one message', async () => {
   await expect(read()).rejects.toMatchObject({ code: 'USAGE', message });
 });
 
-test('also where one can be read, and no machine of a run could have it', async () => {
+test('that includes a folder that can be read but that runs cannot use', async () => {
   write('today/redis.conf', 'loadmodule /usr/lib/redis/search.so\n');
   write('change/redis.conf', 'appendonly \u201cyes\u201d\n');
   const message = expect.stringMatching(/change\/redis\.conf[\s\S]*--baseline: .*\n.*search\.so/);
   await expect(read()).rejects.toMatchObject({ message });
 });
 
-test('what was never deployed as it is does not hide what else is wrong', async () => {
+test('a file that cannot have been deployed as it is does not hide other problems', async () => {
   write('today/redis.conf', 'appendonly yes\nslave-priorty 5\n');
   const lines = [
     ...['<<<<<<< HEAD', 'appendonly yes', '=======', 'appendonly no', '>>>>>>> mine'],
@@ -48,14 +48,14 @@ test('what was never deployed as it is does not hide what else is wrong', async 
   ];
   write('change/redis.conf', `${lines.join('\n')}\n`);
   const message = await read().catch((error: Error) => error.message);
-  expect(message).toContain('lines 1, 5: a merge conflict was left in');
-  expect(message).toContain('line 6: a template was not filled in');
+  expect(message).toContain('lines 1, 5: unresolved merge conflict');
+  expect(message).toContain('line 6: unrendered template expression');
   expect(message).toContain("appendfsync 'allways'");
-  // Today's files have it as well.
+  // The baseline has it too.
   expect(message).not.toContain('priorty');
 });
 
-test('nor does a template hide that its section is misspelt', async () => {
+test('a template does not hide a misspelt section', async () => {
   write('today/keystone.conf', '[token]\nexpiration = 9\n');
   write('change/keystone.conf', '[tokne]\nexpiration = {{ expiration }}\n');
   const message = expect.stringContaining('did you mean [token]?');
@@ -63,7 +63,7 @@ test('nor does a template hide that its section is misspelt', async () => {
   await expect(read()).rejects.not.toMatchObject({ message: expect.stringContaining('UNFILLED') });
 });
 
-test('a link that leads nowhere does not hide what else is wrong', async () => {
+test('a broken link does not hide other problems', async () => {
   write('today/nginx/nginx.conf', 'events {}\nhttp { server { listen 80; } }\n');
   write(
     'change/nginx/nginx.conf',
@@ -71,24 +71,24 @@ test('a link that leads nowhere does not hide what else is wrong', async () => {
   );
   mkdirSync(join(folder, 'change/nginx/sites-enabled'));
   symlinkSync('/etc/nginx/sites-available/web', join(folder, 'change/nginx/sites-enabled/web'));
-  const message = expect.stringMatching(/a line without a ;.*line 1[\s\S]*the link leads nowhere/);
+  const message = expect.stringMatching(/a line without a ;.*line 1[\s\S]*broken symbolic link/);
   await expect(read()).rejects.toMatchObject({ message });
 });
 
-test('a check that only one of them has is no problem before the other can be read', async () => {
+test('a check that only one folder has is not reported until the other folder can be read', async () => {
   write('today/keepalived.conf', KEEPALIVED);
   write('change/redis.conf', 'appendonly \u201cyes\u201d\n');
   const message = expect.not.stringContaining('--baseline');
   await expect(read()).rejects.toMatchObject({ message });
 });
 
-test('both are read where nothing is wrong', async () => {
+test('both folders are read if nothing is wrong', async () => {
   write('today/redis.conf', 'appendonly yes\n');
   write('change/redis.conf', 'appendonly no\n');
   await expect(read()).resolves.toMatchObject({ baseline: { kind: 'folder' } });
 });
 
-test('a product that the suites define is known by then', async () => {
+test('a product that the suites define is known when the folders are read', async () => {
   const door = join(packageFolder, 'lib', 'index.ts');
   write('image/Dockerfile', 'FROM scratch\n');
   write('config/known-late.conf', 'a = 1\n');

@@ -21,11 +21,12 @@ export interface Folders {
 }
 
 /**
- * Reads both sides of a comparison, or throws all that is wrong with them as one message. Of a folder that can be read
- * that is also what no machine of a run could have: it would come up next.
+ * Reads the baseline and the candidate, or throws one error with all of their problems. If only one
+ * folder can be read, its settings that runs cannot use are included, because they would be the
+ * next error.
  */
 export async function readFolders(options: FoldersOptions): Promise<Folders> {
-  // They may define products, whose files these are.
+  // Suites may define the products that these files belong to.
   if (options.suites !== undefined) await importSuites(options.suites);
   const baseline = readToEnd(() => readBaseline(options.baseline));
   const needs = baseline.value?.kind === 'folder' ? 'any file' : 'configuration';
@@ -57,14 +58,17 @@ const problemOf = async (
   return layer === undefined ? { value: undefined } : await used(what, layer, options);
 };
 
-/** What would be said of the lines of these files next: nobody wants to be told in the next call. */
+/**
+ * The warnings about the candidate's lines. They are reported now, so that the user does not need
+ * another call to see them.
+ */
 const furtherSlips = (candidate: Layer, baseline: Layer | undefined): Tried<void> =>
   tried(() => {
     const files = candidate.files.filter((file) => !isEmpty(file));
     const slips = newCaveats({ ...candidate, files }, baseline);
     if (slips.length === 0) return;
     const lines = slips.map((one) => `\n  ${caveatWords(one)}`).join('');
-    throw new UsageError(`--candidate: known without a run:${lines}`, {
+    throw new UsageError(`--candidate: problems found in the files:${lines}`, {
       hint: 'Correct these lines.',
     });
   });

@@ -1,4 +1,4 @@
-// Lines that no machine of a run is told can do harm all the same.
+// Host-specific lines are not used in runs, but can still break a deployment.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** `@` is where a line comes. */
+/** `@` marks the place where a line is inserted. */
 const SITE = {
   'my.cnf': '[mysqld]\nwsrep_provider = /g.so\nwsrep_cluster_address = gcomm://a,b,c\n@\n',
   'rabbitmq.conf': 'heartbeat = 30\n@\n',
@@ -54,14 +54,14 @@ function between(file: File, was: string, is: string) {
 }
 
 test.each<[File, string, string]>([
-  ['my.cnf', 'innodb_page_size = 32k', 'another innodb_page_size'],
-  ['my.cnf', 'require_secure_transport = ON', 'there is no ssl_cert'],
-  ['my.cnf', 'wsrep_cluster_address = gcomm://', 'joins nobody'],
+  ['my.cnf', 'innodb_page_size = 32k', 'innodb_page_size differs'],
+  ['my.cnf', 'require_secure_transport = ON', 'ssl_cert is not set'],
+  ['my.cnf', 'wsrep_cluster_address = gcomm://', 'joins no cluster'],
   ['rabbitmq-env.conf', 'MNESIA_BASE=/dev/shm/mnesia', '/dev/shm is in memory'],
   ['keystone.conf', '[fernet_tokens]\nkey_repository = /run/keys', '/run is in memory'],
   ['redis.conf', 'tls-port 6380', 'no tls-cert-file'],
   ['memcached.conf', '-S', 'log in by SASL'],
-])('%s: %s is harm', (file, line, words) => {
+])('%s: %s is a regression', (file, line, words) => {
   expect(between(file, '', line).harm).toEqual([expect.stringContaining(words)]);
 });
 
@@ -113,24 +113,27 @@ test.each<[File, string, string]>([
   ['keystone.conf', '', '[fernet_tokens]\nkey_repository = /run/secrets/keys'],
   ['memcached.conf', '-S', '-S\n-c 2048'],
   ['nginx.conf', '', 'deny 192.0.2.7;'],
-])('%s: %j -> %j is no known harm', (file, was, is) => {
+])('%s: %j -> %j is not a known regression', (file, was, is) => {
   expect(between(file, was, is).harm).toEqual([]);
 });
 
 test.each([
-  ['', [expect.stringContaining('take every request for a bad one')]],
+  ['', [expect.stringContaining('reject every request')]],
   ['proxy_protocol_networks = *', []],
-])('a proxy begins to send its header to a database that is told %j', (line, harm) => {
-  const layer = (name: string, option: string, told: string) => {
-    mkdirSync(join(folder, name));
-    writeFileSync(join(folder, name, 'my.cnf'), SITE['my.cnf'].replace('@', told));
-    const proxy = `listen db\n bind 10.0.0.9:3306\n server a 10.0.0.1:3306 ${option}\n`;
-    writeFileSync(join(folder, name, 'haproxy.cfg'), proxy);
-    return readLayer(`--${name}`, join(folder, name));
-  };
-  const caveats = newCaveats(layer('candidate', 'send-proxy', line), layer('baseline', '', ''));
-  expect(caveats.flatMap(({ stops, words }) => (stops ? [words] : []))).toEqual(harm);
-});
+])(
+  'a proxy starts to send the PROXY header to a database that is configured with %j',
+  (line, harm) => {
+    const layer = (name: string, option: string, told: string) => {
+      mkdirSync(join(folder, name));
+      writeFileSync(join(folder, name, 'my.cnf'), SITE['my.cnf'].replace('@', told));
+      const proxy = `listen db\n bind 10.0.0.9:3306\n server a 10.0.0.1:3306 ${option}\n`;
+      writeFileSync(join(folder, name, 'haproxy.cfg'), proxy);
+      return readLayer(`--${name}`, join(folder, name));
+    };
+    const caveats = newCaveats(layer('candidate', 'send-proxy', line), layer('baseline', '', ''));
+    expect(caveats.flatMap(({ stops, words }) => (stops ? [words] : []))).toEqual(harm);
+  },
+);
 
 test('another host for Keystone’s database is not judged', () => {
   const at = (where: string) => `[database]\nconnection = mysql+pymysql://k:p@w@${where}/keystone`;

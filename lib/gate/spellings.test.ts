@@ -27,7 +27,7 @@ function layer(name: string, path: string, text: string) {
   return readLayer(`--${name}`, join(folder, name));
 }
 
-/** Whether a gate would start runs for a file that was this before, and is that now. */
+/** Whether a gate would start runs for this change of one file. */
 function startsRuns(topology: Topology, path: string, before: string, after: string): boolean {
   const scenario = {
     ...{ name: 's', title: 's', topology },
@@ -311,7 +311,7 @@ describe('another spelling starts no runs', () => {
   });
 });
 
-describe('what a product takes anyway starts none', () => {
+describe('setting a product’s default starts no runs', () => {
   test.each<Case>([
     haproxy('settings of all and of servers', [
       '  maxconn 100\n',
@@ -335,12 +335,12 @@ test.each([
   ['rabbitmq/rabbitmq.conf', 'heartbeat = 60\n', 'listeners.tcp.default = 5672\n'],
   ['redis/redis.conf', 'appendonly yes\n', 'unixsocket /run/redis.sock\n'],
   ['keystone/keystone.conf', '[cache]\nexpiration_time = 5\n', 'memcache_servers = db:11211\n'],
-])('one more line of a site makes no other file of %s', (path, said, line) => {
+])('one more host-specific line does not change how %s is treated', (path, said, line) => {
   expect(() => startsRuns(controlPlane(), path, said, said + line)).toThrow('not judged');
   expect(() => startsRuns(controlPlane(), path, said + line, said)).toThrow('not judged');
 });
 
-describe('what means something else does', () => {
+describe('a different meaning starts runs', () => {
   test.each<Case>([
     haproxy('another time', ['client 1m', 'client 1']),
     haproxy('rules in another order', [
@@ -368,7 +368,7 @@ describe('what means something else does', () => {
   });
 });
 
-test('a check is the same in both of HAProxy’s spellings, and another path is not', () => {
+test('a health check is the same in both of HAProxy’s spellings, but not with another path', () => {
   const sending = (uri: string) =>
     HAPROXY.replace('httpchk GET /health', `httpchk\n  http-check send meth GET uri ${uri}`);
   expect(startsRuns(edge(), 'haproxy.cfg', HAPROXY, sending('/health'))).toBe(false);
@@ -383,7 +383,7 @@ test.each([
   expect(startsRuns(galera(), 'zz.cnf', '[mysqld]\nexpire_logs_days = 10\n', after)).toBe(runs);
 });
 
-test('a new password that replicas are not told is a fail, and no wrong usage', () => {
+test('a new password that the replicas do not get is a fail, not a usage error', () => {
   const conf = (password: string) => `appendonly yes\nrequirepass ${password}\nmasterauth old\n`;
   expect(() => startsRuns(redisSentinel(), 'redis.conf', conf('old'), conf('new'))).toThrow(
     expect.objectContaining({ verdict: 'fail', message: expect.stringContaining('masterauth') }),

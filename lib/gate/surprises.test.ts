@@ -5,7 +5,7 @@ import { surprisesIn } from './surprises.ts';
 
 const subject = { blow: 0, workload: 'set' };
 const trial = (arm: Outcome['arm'], pair: number, atLeast: number, atMost: number): Outcome => ({
-  ...{ scenario: 'a-blow', arm, pair, claims: [] },
+  ...{ scenario: 'a-fault', arm, pair, claims: [] },
   findings: [
     {
       measure: { name: 'rto.all', unit: 'ms', kind: 'timing' },
@@ -18,27 +18,27 @@ const trial = (arm: Outcome['arm'], pair: number, atLeast: number, atMost: numbe
 });
 const predicted = (maxMs: number) => ({ minMs: 0, maxMs, parts: [] });
 const time: PredictedTime = {
-  ...{ scenario: 'a-blow', blow: 0, workload: 'set' },
+  ...{ scenario: 'a-fault', blow: 0, workload: 'set' },
   of: { baseline: predicted(8_250), candidate: predicted(5_250) },
 };
 
-test('a run that was surely longer than predicted is a finding, under its own arm', () => {
+test('a run that certainly exceeded its prediction is a finding for its own arm', () => {
   const trials = [
     trial('baseline', 0, 8_000, 8_100),
     trial('candidate', 0, 6_000, 6_100),
     trial('candidate', 1, 7_000, 7_100),
-    // Perhaps within it: a slow machine made it longer, by nobody knows how much.
+    // This one may be within the prediction: a slow host made it longer by an unknown amount.
     trial('candidate', 2, 0, 9_000),
   ];
   expect(surprisesIn([time], trials)).toEqual([
     {
-      ...{ scenario: 'a-blow', arm: 'candidate', blow: 0, workload: 'set' },
+      ...{ scenario: 'a-fault', arm: 'candidate', blow: 0, workload: 'set' },
       ...{ predictedMaxMs: 5_250, measuredMs: 7_000, pairs: [0, 1] },
     },
   ]);
 });
 
-test('what no formula could read surprises nobody', () => {
+test('a time without a prediction gives no finding', () => {
   const unread = { ...time, of: { ...time.of, candidate: { why: 'no duration' } } };
   expect(surprisesIn([unread], [trial('candidate', 0, 60_000, 60_000)])).toEqual([]);
 });

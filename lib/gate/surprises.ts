@@ -2,7 +2,10 @@ import type { Arm } from './arms.ts';
 import type { PredictedTime } from './predicted-times.ts';
 import type { Outcome } from './run/outcome.ts';
 
-/** A recovery time that was longer than its formula allows: the formula or the run missed something. */
+/**
+ * A recovery time that exceeded its predicted maximum. Either the formula or the run has missed
+ * something.
+ */
 export interface Surprise {
   readonly scenario: string;
   readonly arm: Arm;
@@ -10,13 +13,13 @@ export interface Surprise {
   readonly blow: number;
   readonly workload: string;
   readonly predictedMaxMs: number;
-  /** The longest, at least; ms. */
+  /** The lower bound of the longest sample, in ms. */
   readonly measuredMs: number;
-  /** The pairs in which it was so, from 0. */
+  /** The pairs in which it happened, from 0. */
   readonly pairs: readonly number[];
 }
 
-/** Every predicted time that samples were surely longer than, under either arm. */
+/** Every prediction that a sample of either arm certainly exceeded. */
 export function surprisesIn(
   predictions: readonly PredictedTime[],
   samples: readonly Outcome[],

@@ -6,8 +6,9 @@ import { notJudged } from './differences/summary.ts';
 import type { GateSets } from './gate-sets.ts';
 
 /**
- * The scenarios, and each further set that exercises a change which they do not. For example, only the control plane
- * has a proxy for the database. Without a baseline folder no set is added: every host-specific line differs then.
+ * The given scenarios, plus each other set that exercises a change that they do not. For example,
+ * only the control plane has a proxy for the database. Without a baseline folder no set is added,
+ * because every host-specific line differs then.
  */
 export function withWiderSets(
   scenarios: readonly Scenario[],
@@ -25,7 +26,7 @@ export function withWiderSets(
     const others = set
       .filter(({ name }) => !arms.some(({ scenario }) => scenario.name === name))
       .filter(({ topology }) => topology.systems.some(({ name }) => systems.has(name)));
-    // A set that can't have these files is of no help.
+    // Skip a set that cannot use these files.
     const wider = tried(() => underBoth(others, both));
     if (!('value' in wider) || others.length === 0) continue;
     const leftThen = countLeft([...arms, ...wider.value]);

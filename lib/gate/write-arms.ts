@@ -5,8 +5,8 @@ import type { FolderOf } from '../predictions/predict-blow.ts';
 import type { Arm, Arms } from './arms.ts';
 
 /**
- * Writes every file of both arms below a folder, so that all runs have the same, whoever edits the
- * candidate meanwhile, and any of them can be done again later.
+ * Copies the files of both arms into a folder. All runs then use the same files, even if the
+ * candidate is edited meanwhile, and any run can be repeated later.
  */
 export function writeArms(
   { scenario, files }: Arms,

@@ -4,14 +4,14 @@ import { neighboursAlike } from '../statistics/neighbours-alike.ts';
 import type { TrialFinding } from '../statistics/trial-findings.ts';
 import type { SweptRun } from './swept-run.ts';
 
-/** What one run found, at the moment of its blow. */
+/** One run's value, at the offset within the period at which its fault was injected. */
 export interface Point {
   /** From 1. */
   readonly run: number;
   readonly atMs: number;
   readonly value: number;
   readonly resolution: number;
-  /** The recording ended first: it is more than `value`. */
+  /** The recording ended before the outage did, so the real value is larger than `value`. */
   readonly isCensored: boolean;
 }
 
@@ -19,15 +19,18 @@ export interface Point {
 export interface Curve {
   readonly measure: TrialFinding['measure'];
   readonly workload: string;
-  /** By their moments. */
+  /** Sorted by offset. */
   readonly points: readonly Point[];
-  /** Runs without a point: their value or their moment is not known. */
+  /** The number of runs without a point, because their value or their offset is unknown. */
   readonly unknown: number;
-  /** Whether runs at near moments are more alike than chance makes them. */
+  /** Whether runs at nearby offsets are significantly more alike than other runs. */
   readonly dependsOnMoment: boolean;
 }
 
-/** How often any curve of a sweep is said to depend on the moment where none does. */
+/**
+ * The significance level for all curves of a sweep together: how often a dependence on timing is
+ * reported if there is none.
+ */
 const BY_CHANCE = 0.05;
 
 export function curvesOf(runs: readonly SweptRun[]): readonly Curve[] {
@@ -40,7 +43,7 @@ export function curvesOf(runs: readonly SweptRun[]): readonly Curve[] {
     ({ measure, subject }) => `${measure.name} ${subject.workload}`,
   );
   const curves = [...named.values()].flatMap((own) => {
-    // Runs of one moment must not stand in the order in which they were made.
+    // Shuffle, so that runs with the same offset are not in the order in which they ran.
     const points = shuffled(
       own.flatMap((one) => one.points),
       random,
@@ -66,7 +69,7 @@ export function curvesOf(runs: readonly SweptRun[]): readonly Curve[] {
   }));
 }
 
-/** By more than their resolutions. */
+/** Whether the values differ by more than their resolutions. */
 const varies = (points: readonly Point[]): boolean =>
   Math.max(...points.map(({ value, resolution }) => value - resolution)) >
   Math.min(...points.map(({ value, resolution }) => value + resolution));

@@ -24,12 +24,12 @@ test.each([
   ['galera-kill', 'evs.inactive_check_period', 500, false],
   ['redis-primary-killed', 'ping-period', 1_000, false],
   ['pacemaker-crash', 'monitor', 2_000, false],
-])('%s meets %s', (name, ...expected) => {
+])('%s is affected by %s', (name, ...expected) => {
   const { timer } = plan(name, { blow: 1 });
   expect([timer.name, timer.periodMs, timer.tick !== undefined]).toEqual(expected);
 });
 
-test('each round has every moment once, in another order, and each run its own seed', () => {
+test('each round has every offset once, in a new order, and each run has its own seed', () => {
   const { runs } = plan('edge-holder-power', { timer: 'advert_int' });
   const moments = runs.map(({ scenario }) => scenario.schedule[0]?.tick?.afterMs);
   const rounds = [moments.slice(0, 4), moments.slice(4)];
@@ -38,7 +38,7 @@ test('each round has every moment once, in another order, and each run its own s
   expect(new Set(runs.map(({ seed }) => seed)).size).toBe(8);
 });
 
-test('without a tick the time of the blow moves, and chance adds nothing', () => {
+test('without a tick, the fault’s start time is shifted and has no jitter', () => {
   const { runs } = plan('redis-all-power', { period: 2_000, moments: 2, trials: 1 });
   expect(
     runs
@@ -50,7 +50,7 @@ test('without a tick the time of the blow moves, and chance adds nothing', () =>
   ]);
 });
 
-test('the file of a moment waits for the same tick; with files that have no such timer it is refused', () => {
+test('the scenario file of an offset waits for the same tick, and is rejected if the files have no such timer', () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-sweep-'));
   const [run] = plan('redis-black-start').runs;
   const [flushesFirst] = chooseScenarios(scenarios, ['redis-all-power']);
@@ -63,8 +63,8 @@ test('the file of a moment waits for the same tick; with files that have no such
 });
 
 test.each([
-  ['redis-all-power', {}, 'no timer is known'],
-  ['redis-process', {}, 'expected one blow'],
+  ['redis-all-power', {}, 'no known timer'],
+  ['redis-process', {}, 'expected one fault'],
   ['galera-kill', { blow: 2 }, 'expected at most 1'],
   ['galera-kill', { timer: 'advert_int' }, "found 'advert_int'"],
   ['galera-kill', { moments: 1 }, 'at least 2 moments'],

@@ -8,10 +8,10 @@ import { blowsOf, type KeptBlow, withSchedule } from '../core/with-schedule.ts';
 import { rhythmsMetBy, rhythmsOf } from '../predictions/rhythms-of.ts';
 
 export interface SweepOptions {
-  /** From 1; needed where the scenario has several. */
+  /** The fault's number, from 1. Required if the scenario has several faults. */
   readonly blow?: number | undefined;
   readonly timer?: string | undefined;
-  /** In ms, of a timer that no product knows. */
+  /** The period in ms, for a timer that Blackstart does not know. */
   readonly period?: number | undefined;
   readonly moments: number;
   readonly trials: number;
@@ -19,10 +19,13 @@ export interface SweepOptions {
 }
 
 export interface SweptTimer {
-  /** Undefined of a period that was given. */
+  /** Undefined if the user gave the period. */
   readonly name: string | undefined;
   readonly periodMs: number;
-  /** What moments count from; undefined where nothing shows a tick, and they count from the steady cluster. */
+  /**
+   * The event from which offsets are measured. Undefined if no tick can be observed; they are then
+   * measured from when the cluster is steady.
+   */
   readonly tick: string | undefined;
 }
 
@@ -38,7 +41,7 @@ export interface SweepPlan extends Pick<SweepOptions, 'moments' | 'trials' | 'se
   readonly scenario: string;
   readonly blow: string;
   readonly timer: SweptTimer;
-  /** Others that the blow meets. */
+  /** Other timers that affect the fault. */
   readonly otherTimers: readonly string[];
   readonly runs: readonly PlannedRun[];
 }
@@ -46,10 +49,10 @@ export interface SweepPlan extends Pick<SweepOptions, 'moments' | 'trials' | 'se
 const RUNS_AT_MOST = 500;
 
 /**
- * One blow of a scenario at moments spread evenly over a period. Each round has every moment, in an order of its own:
- * a host that gets slower must not look like a timer.
+ * Plans runs that inject one fault of a scenario at offsets spread evenly over a period. Each round has every offset, in a
+ * new random order, so that a host that gets slower is not mistaken for a timer.
  *
- * @param topology the scenario's, with the files that runs will have
+ * @param topology the scenario's topology, with the files that the runs will use
  */
 export function planSweep(
   scenario: Scenario,
@@ -60,7 +63,7 @@ export function planSweep(
   if (moments < 2 || moments * trials > RUNS_AT_MOST) {
     throw new UsageError(
       `sweep: expected at least 2 moments and at most ${RUNS_AT_MOST} runs, found --moments ${moments} --trials ${trials}`,
-      { hint: 'Each moment has --trials runs, on a cluster each.' },
+      { hint: 'The number of runs is --moments times --trials, and each run uses a new cluster.' },
     );
   }
   const { was, blow } = chosenBlow(scenario, options.blow);
@@ -89,18 +92,18 @@ function chosenBlow(scenario: Scenario, number: number | undefined): KeptBlow {
   const blows = blowsOf(scenario);
   const chosen = number === undefined && blows.length > 1 ? undefined : blows[(number ?? 1) - 1];
   if (chosen === undefined) {
-    const listed = blows.map(({ was, blow }) => `--blow ${was + 1}: ${blowWords(blow)}`);
+    const listed = blows.map(({ was, blow }) => `--fault ${was + 1}: ${blowWords(blow)}`);
     throw new UsageError(
       number === undefined
-        ? `${scenario.name}: expected one blow to sweep, found ${blows.length}`
-        : `--blow: expected at most ${blows.length}, found ${number}`,
-      { hint: ['A sweep has one blow, without the others.', ...listed].join('\n    ') },
+        ? `${scenario.name}: expected one fault to sweep, found ${blows.length}`
+        : `--fault: expected at most ${blows.length}, found ${number}`,
+      { hint: ['A sweep injects one fault and leaves out the others.', ...listed].join('\n    ') },
     );
   }
   if (chosen.blow.target.order.order === 'together') return chosen;
   throw new UsageError(
-    `${scenario.name}: expected a blow that falls at one moment, found ${blowWords(chosen.blow)}`,
-    { hint: 'Aim it at one machine, or at several together.' },
+    `${scenario.name}: expected a fault that is injected in one step, found ${blowWords(chosen.blow)}`,
+    { hint: 'Target one machine, or several machines together.' },
   );
 }
 
@@ -117,10 +120,10 @@ function chosenTimer(blow: Blow, topology: Topology, { timer, period }: SweepOpt
   const choices = known.map(({ name }) => `--timer ${name}, or `).join('');
   throw new UsageError(
     wanted === undefined
-      ? `sweep: with these files no timer is known that this blow meets: ${blowWords(blow)}`
-      : `--timer: expected one that ${topology.name} has with these files, found '${wanted}'`,
+      ? `sweep: with these files, no known timer affects this fault: ${blowWords(blow)}`
+      : `--timer: expected a timer that ${topology.name} has with these files, found '${wanted}'`,
     {
-      hint: `Give ${choices}a time to spread it over: --period 1s. docs/sweep.md lists the timers.`,
+      hint: `Give ${choices}a period to sweep over, such as --period 1s. docs/sweep.md lists the timers.`,
     },
   );
 }

@@ -14,8 +14,9 @@ export interface SweepRunOptions
 }
 
 /**
- * Carries a sweep out, one cluster a run; each moment is a scenario's file, so that any run can be done again. It ends
- * early with what it has, where it is interrupted or more runs are in vain.
+ * Runs a sweep, with a new cluster for each run. Each offset is written as a scenario file, so that
+ * any run can be repeated. Returns early with the runs so far if it is interrupted, or if more runs
+ * would be pointless.
  */
 export async function runSweep(
   plan: SweepPlan,
@@ -55,7 +56,10 @@ export async function runSweep(
   return runs;
 }
 
-/** A run could not be carried out, or the first two have no moment. */
+/**
+ * Whether more runs are pointless: a run could not be executed, or the first two have no known
+ * offset.
+ */
 const isInVain = (runs: readonly SweptRun[]): boolean =>
   runs.some(({ verdict }) => verdict === 'error' || verdict === 'skipped') ||
   (runs.length > 1 && runs.every(({ moment }) => moment === undefined));

@@ -30,7 +30,7 @@ const plan: SweepPlan = {
 const depends = (value: (ms: number) => number) =>
   curvesOf(moments.map((ms) => run(ms, value(ms))))[0]?.dependsOnMoment;
 
-test('a sawtooth depends on the moment, wherever its edge is', () => {
+test('a sawtooth depends on timing, wherever its edge is', () => {
   expect([0, 300, 500].map((edge) => depends((ms) => (ms + edge) % 1_000))).toEqual([
     true,
     true,
@@ -38,7 +38,7 @@ test('a sawtooth depends on the moment, wherever its edge is', () => {
   ]);
 });
 
-test('a constant does not, and noise seldom', () => {
+test('a constant does not depend on timing, and noise rarely does', () => {
   const random = seededRandom(1, 'noise');
   expect(depends(() => 7)).toBe(false);
   expect(
@@ -46,7 +46,7 @@ test('a constant does not, and noise seldom', () => {
   ).toBeLessThanOrEqual(4);
 });
 
-test('the one run that lost nothing is told with its moment', () => {
+test('the one run that lost nothing is reported with its offset', () => {
   expect(
     sweepConsole(
       sweepReport(
@@ -55,11 +55,11 @@ test('the one run that lost nothing is told with its moment', () => {
       ),
     ),
   ).toContain(
-    'It depends on the moment: from 0 at 0 ms to 88 at 880 ms after a flush. None in 1 of 12 runs, at 0 ms.',
+    'It depends on timing: from 0 at 0 ms to 88 at 880 ms after a flush. None in 1 of 12 runs, at 0 ms.',
   );
 });
 
-test('a run without a moment, or in doubt, has no point; runs that were not made do not pass', () => {
+test('an inconclusive run, or one without an offset, has no point, and runs that were not executed do not pass', () => {
   const sound = run(100, 0);
   const doubtful = {
     ...sound,
@@ -67,10 +67,10 @@ test('a run without a moment, or in doubt, has no point; runs that were not made
   };
   const text = sweepConsole(sweepReport(plan, [sound, doubtful, { ...sound, moment: undefined }]));
   expect(text).toContain('None in 1 run. Unknown in 2 more.');
-  expect(text).toContain('unknown: of 12 runs 3 pass, 9 not made');
+  expect(text).toContain('unknown: of 12 runs, 3 pass, 9 not run');
 });
 
-test('the page has a dot a run, and names stay text', () => {
+test('the HTML report has one dot for each run, and escapes names', () => {
   const page = sweepHtml(
     sweepReport(
       plan,

@@ -3,12 +3,12 @@ import { type Curve, curvesOf } from './curves.ts';
 import type { SweepPlan } from './plan-sweep.ts';
 import type { SweptRun } from './swept-run.ts';
 
-/** All that a reporter gets. */
+/** The input of every sweep reporter. */
 export interface SweepReport {
   readonly plan: SweepPlan;
   readonly runs: readonly SweptRun[];
   readonly curves: readonly Curve[];
-  /** The worst of its runs; one that was not made is unknown. */
+  /** The worst verdict of its runs. A run that was not executed counts as `unknown`. */
   readonly verdict: VerdictKind;
 }
 

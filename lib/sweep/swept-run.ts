@@ -4,18 +4,21 @@ import { type TrialFinding, trialFindings } from '../statistics/trial-findings.t
 
 /** What a sweep keeps of a run. */
 export interface SweptRun {
-  /** Undefined where it could not begin. */
+  /** Undefined if the run could not start. */
   readonly folder: string | undefined;
   readonly verdict: VerdictKind;
   readonly because: string;
-  /** Where in the period its blow fell; undefined where none fell, or no tick was seen. */
+  /**
+   * The offset within the period at which the fault was injected. Undefined if none was injected,
+   * or no tick was seen.
+   */
   readonly moment: { readonly ms: number; readonly resolutionMs: number } | undefined;
   readonly findings: readonly TrialFinding[];
 }
 
 const DRAWN = ['rto.all', 'lost-writes', 'rpo'];
 
-/** @param afterMs the moment that it was aimed at, which counts where no tick can be seen */
+/** @param afterMs the targeted offset, which is used if no tick can be observed */
 export function sweptRun(report: Report, afterMs: number, folder: string): SweptRun {
   const { history, verdict, measurements } = report;
   const [blow] = history.events.of('blow');

@@ -25,16 +25,16 @@ async function halfway(name: string) {
   return { moment, found };
 }
 
-/** A flush takes its time, and a script its start. */
+/** Allows for the duration of a flush and the start-up time of a script. */
 const NEAR_MS = 250;
 
-test('what Redis loses with its power reaches back to the flush that was seen', async () => {
+test('after a power cut, Redis loses the writes since the last observed flush', async () => {
   const { moment, found } = await halfway('redis-black-start');
   const { value, resolution } = found('rpo');
   expect(Math.abs(value - moment.ms)).toBeLessThan(NEAR_MS + resolution + moment.resolutionMs);
 });
 
-test('the address moves no sooner than two runs of the script after the one that was seen', async () => {
+test('the virtual IP moves no sooner than two runs of the check script after the observed one', async () => {
   const { moment, found } = await halfway('edge-haproxy-killed');
   const { value, resolution } = found('rto.all');
   expect(moment.ms + value).toBeGreaterThan(2_000 - NEAR_MS - resolution - moment.resolutionMs);

@@ -9,24 +9,24 @@ import {
   savingWords,
 } from './words.ts';
 
-/** So many outages of each change; the page has all. */
+/** The number of outages that are shown for each change. The HTML report shows all. */
 const SAVINGS = 3;
 
-/** Advice as a person reads it in a terminal. */
+/** The advice as text for a terminal. */
 export function adviceConsole(report: AdviceReport): string {
   const here = (path: string) => relative(process.cwd(), path);
   const changes = kept(report).flatMap((advice, index) => [
     '',
     `${index + 1}. ${changeWords(advice)}`,
     ...advice.savings.slice(0, SAVINGS).map((saving) => `   saves:  ${savingWords(saving)}`),
-    ...(advice.proven === undefined ? [] : [`   shown:  ${advice.proven.because}`]),
+    ...(advice.proven === undefined ? [] : [`   tested: ${advice.proven.because}`]),
     `   risks:  ${advice.risk}`,
     `   source: ${advice.source}`,
     `   files:  ${here(advice.folder)}`,
     ...advice.patch.split('\n').map((line) => `     ${line}`),
   ]);
   const others = dropped(report).map(
-    (advice) => `\nnot kept: ${changeWords(advice)}: ${advice.proven?.because}`,
+    (advice) => `\nrejected: ${changeWords(advice)}: ${advice.proven?.because}`,
   );
   return [
     `${report.scenario}: ${adviceSentence(report)}`,

@@ -8,7 +8,7 @@ import { adviceConsole } from './console.ts';
 import { adviceHtml } from './html.ts';
 import { adviceJson } from './json.ts';
 
-test('advice on a run that is in doubt says why, in each of its forms', async () => {
+test('advice from an inconclusive run gives the reason in every output format', async () => {
   const { history } = await runInMemory();
   expect(doubtOf(reportOf(history, measures))).toBeUndefined();
   const events = [...history.events].filter(({ type }) => type !== 'end');
@@ -25,6 +25,6 @@ test('advice on a run that is in doubt says why, in each of its forms', async ()
     adviceHtml(report, '.'),
     JSON.stringify(adviceJson(report)),
   ]) {
-    expect(text).toContain('the history was cut off');
+    expect(text).toContain('the history is truncated');
   }
 });

@@ -1,6 +1,6 @@
 import { type AdviceReport, adviceSentence } from './words.ts';
 
-/** Advice for machines; whole files stay in their folders, as they may hold secrets. */
+/** The advice as JSON. File contents are left out, because they may contain secrets. */
 export const adviceJson = (report: AdviceReport): object => ({
   format: 'blackstart-advice',
   version: 1,

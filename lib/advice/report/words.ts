@@ -5,12 +5,12 @@ import type { FoundOutage } from '../found-outages.ts';
 import type { Saving } from '../savings-of.ts';
 import type { WrittenAdvice } from '../write-advice.ts';
 
-/** All that a reporter gets. */
+/** The input of every advice reporter. */
 export interface AdviceReport {
   readonly run: string;
   readonly scenario: string;
   readonly outages: readonly FoundOutage[];
-  /** Why the run that found them is not to be relied on. */
+  /** Why the run that measured the outages is inconclusive. */
   readonly doubt?: string | undefined;
   readonly advice: readonly WrittenAdvice[];
 }
@@ -22,9 +22,9 @@ const valueWords = ({ setting, from = 'its default', to }: OtherValue): string =
   `${setting} from ${from} to ${to}`;
 
 export const savingWords = ({ savesMs, ms, foretold, ...subject }: Saving): string =>
-  `about ${formatMs(savesMs)} of ${formatMs(ms)} (${formatSubject(subject)}); foretold with it: ${formatMs(foretold.minMs)} to ${formatMs(foretold.maxMs)}`;
+  `about ${formatMs(savesMs)} of ${formatMs(ms)} (${formatSubject(subject)}); predicted after the change: ${formatMs(foretold.minMs)} to ${formatMs(foretold.maxMs)}`;
 
-/** What a gate did not bear out is no advice any more. */
+/** The advice that the gate has confirmed, or has not tested. */
 export const kept = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
   advice.filter(({ proven }) => proven?.holds !== false);
 
@@ -32,18 +32,18 @@ export const dropped = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
   advice.filter(({ proven }) => proven?.holds === false);
 
 export const doubtWords = ({ doubt }: AdviceReport): readonly string[] =>
-  doubt === undefined ? [] : [`It goes by a run that is in doubt: ${doubt}`];
+  doubt === undefined ? [] : [`This advice is based on an inconclusive run: ${doubt}`];
 
-/** The answer in a sentence. */
+/** A one-sentence summary. */
 export function adviceSentence(report: AdviceReport): string {
   const { length } = kept(report);
   const changes = length === 1 ? '1 change' : `${length} changes`;
-  if (report.outages.length === 0) return 'Nothing is to be gained: no outage was measured.';
+  if (report.outages.length === 0) return 'There is no advice, because no outage was measured.';
   if (report.advice.length === 0) {
-    return 'Nothing is to be gained by the settings that are known here (docs/advise.md).';
+    return 'None of the settings that Blackstart knows would shorten these outages (see docs/advise.md).';
   }
-  if (length === 0) return 'No change was shown to be faster and to lose nothing.';
+  if (length === 0) return 'The gate did not confirm any change as faster and free of data loss.';
   return report.advice.some(({ proven }) => proven !== undefined)
-    ? `The gate has shown ${changes} to be faster, and lost nothing.`
-    : `${changes} should shorten it, by the files alone; --prove tries that.`;
+    ? `The gate confirmed ${changes} as faster, with no data loss.`
+    : `${changes} should shorten the outages. This is predicted from the configuration files; use --prove to test it.`;
 }

@@ -2,7 +2,10 @@ import { matchesGlob } from 'node:path';
 import { type Difference, matchesPattern } from '../../configuration/difference.ts';
 import { inShell } from '../../core/in-shell.ts';
 
-/** Accepts a difference that is not judged if a pattern of `--accept` names it. Otherwise adds the next step. */
+/**
+ * Accepts a `not judged` difference if an `--accept` pattern matches it. Otherwise adds a hint on
+ * how to accept it.
+ */
 export function withAccepted(difference: Difference, patterns: readonly string[]): Difference {
   if (difference.status !== 'not judged') return difference;
   const { file, setting } = difference;
@@ -15,14 +18,19 @@ export function withAccepted(difference: Difference, patterns: readonly string[]
   return { ...difference, next: `review it yourself, then add ${option}` };
 }
 
-/** By its path, a glob, a folder above it, or the end of its path. */
+/**
+ * Whether a pattern matches a file: by its path, a glob, a parent folder, or the end of its path.
+ */
 function namesFile(pattern: string, file: string): boolean {
   const glob = pattern.replace(/^\.?\/|\/$/g, '');
   const globs = [glob, `**/${glob}`, ...(pattern.includes('/') ? [`**/${glob}/**`] : [])];
   return file === glob || (glob !== '' && globs.some((one) => matchesGlob(file, one)));
 }
 
-/** By its name alone or with its section; dashes and underscores are the same. */
+/**
+ * Whether a pattern matches a setting, with or without its section. Dashes and underscores are
+ * equivalent.
+ */
 function namesSetting(pattern: string, setting: string | undefined): boolean {
   if (setting === undefined) return false;
   const plain = (text: string): string => text.replaceAll('-', '_');

@@ -11,7 +11,9 @@ import { inReadingOrder } from '../../configuration/reading-order.ts';
 /** One configuration as the user wrote it, before any translation for the machines of a run. */
 export interface Written {
   readonly files: Files;
-  /** The user's file and line for a line of `files`. Undefined if the file is one of the scenario's own. */
+  /**
+   * The user's file and line for a line of `files`. Undefined if the file belongs to the scenario.
+   */
   readonly originOf: (path: string, line: number) => Pick<Difference, 'file' | 'line'> | undefined;
 }
 
@@ -20,7 +22,10 @@ export interface WrittenPair {
   readonly after: Written;
 }
 
-/** Two folders of the user's. If they hold the files of several machines, there is a pair for each machine. */
+/**
+ * The user's two folders. If they contain the files of several machines, there is a pair for each
+ * machine.
+ */
 export function writtenInFolders(candidate: Layer, baseline: Layer): readonly WrittenPair[] {
   const { stay } = leftOut(baseline.files, candidate.files);
   const sides = [inReadingOrder(baseline.files), inReadingOrder(candidate.files, stay)] as const;
@@ -46,7 +51,7 @@ export function writtenOnScenario(candidate: Layer, own: Files): WrittenPair {
   };
 }
 
-/** The paths below a folder at which it has a file of this system and name: one for each machine. */
+/** The paths in a folder of the file with this system and name: one for each machine. */
 export const copiesOf = (
   { folder, files }: Layer,
   { system, name }: LayerFile,

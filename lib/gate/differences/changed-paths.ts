@@ -7,10 +7,10 @@ import { codeOf } from '../../core/errors.ts';
 
 /** A file that is not the same, byte for byte, in both folders. */
 export interface ChangedPath {
-  /** The path below the candidate; of a removed file, the path below the baseline. */
+  /** The path in the candidate, or in the baseline if the file was removed. */
   readonly file: string;
   readonly change: 'added' | 'changed' | 'removed' | 'not readable';
-  /** `permissions 644 -> 666`, if they changed, or if everyone may write to a new file. */
+  /** `permissions 644 -> 666`. Set if they changed, or if a new file is world-writable. */
   readonly permissions?: string;
 }
 
@@ -60,7 +60,7 @@ export function changedPaths(
   return [...changed, ...removed.map(([, { file }]): ChangedPath => ({ file, change: 'removed' }))];
 }
 
-/** MariaDB ignores such a file. */
+/** MariaDB ignores world-writable files. */
 const WORLD_WRITABLE = 0o002;
 /** Without the bits that differ between the usual umasks 022 and 002. */
 const COMPARED_BITS = 0o757;
@@ -72,7 +72,7 @@ export const pathKey = (file: string): string => file.replace(/^etc\//, '');
 
 interface FoundFile {
   readonly file: string;
-  /** Undefined if it may not be read. */
+  /** Undefined if the file is not readable. */
   readonly content: string | undefined;
   /** 0 for a link, whose own permissions mean nothing. */
   readonly mode: number;
@@ -90,7 +90,7 @@ function filesIn(what: string, folder: string): ReadonlyMap<string, FoundFile> {
   );
 }
 
-/** The content is a text that differs if the bytes, or the target of a link, differ. */
+/** `content` is a digest of the file's bytes, or the target of a link. */
 function contentOf(path: string): Omit<FoundFile, 'file'> {
   const unreadable = { content: undefined, mode: 0 };
   try {

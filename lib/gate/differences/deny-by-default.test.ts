@@ -138,7 +138,9 @@ const scenarios = [galera(), edge(), redisSentinel()].map((topology) =>
 );
 const today = folderWith(TODAY);
 
-/** Whether the gate passes, or would pass if all of its runs went well; and the differences that it lists. */
+/**
+ * Whether the gate passes, or would pass if all runs succeeded, and the differences that it lists.
+ */
 function gate(candidate: string, accept: readonly string[] = [], baseline = today) {
   try {
     const { outlook } = prepareGate({
@@ -172,7 +174,7 @@ test.for(NOT_JUDGED)('%s is not judged', ([line, edit]) => {
   expect(canPass).toBe(false);
 });
 
-test('adding a change that is not judged to any candidate never leaves a pass', () => {
+test('no candidate passes once a change that is not judged is added to it', () => {
   const unreadFile = fc
     .tuple(
       fc.constantFrom('etc', 'etc/mysql', 'etc/haproxy', 'usr/bin'),
@@ -214,14 +216,14 @@ describe('a file that no run uses differs', () => {
     expect(gate(after, [], before)).toMatchObject({ canPass: false, lines: [expect.any(String)] });
   });
 
-  test('also if it is all that the candidate has', () => {
+  test('also if it is the candidate’s only file', () => {
     expect(gate(folderWith({ 'override.conf': '[Service]\n' })).lines).toEqual([
       'not judged: override.conf: added (no run uses this file). Next: review it yourself, then add --accept override.conf.',
     ]);
   });
 });
 
-test('permissions with which MariaDB ignores a file are not judged', () => {
+test('permissions that make MariaDB ignore a file are not judged', () => {
   const candidate = edited(replace(MY_CNF, '[mysqld]', '# why\n[mysqld]'));
   chmodSync(join(candidate, MY_CNF), 0o666);
   expect(gate(candidate).lines).toEqual([
@@ -231,20 +233,20 @@ test('permissions with which MariaDB ignores a file are not judged', () => {
   ]);
 });
 
-test('the level of a log is no harmless setting', () => {
+test('a log level is not a harmless setting', () => {
   const logging = (line: string) => edited(replace(HAPROXY, 'global\n', `global\n  log ${line}\n`));
   const before = logging('/dev/log local0 notice');
   expect(gate(logging('/dev/log local0 emerg'), [], before).canPass).toBe(false);
   expect(gate(logging('10.0.0.5:514 local0 notice'), [], before).canPass).toBe(true);
 });
 
-test('a default of Sentinel has the same meaning, whatever the primary is called', () => {
+test('a Sentinel default has the same meaning, whatever the primary is called', () => {
   const candidate = edited(replace(SENTINEL, 'sentinel parallel-syncs os 1\n', ''));
   expect(gate(candidate).lines).toEqual([expect.stringMatching(/^same meaning: /)]);
 });
 
 test.for(['../sites-available/web', '/etc/nginx/sites-available/web'])(
-  'a site of nginx that is enabled by a link to %s is read',
+  'an nginx virtual host that is enabled by a link to %s is read',
   (target) => {
     const site = (line: string) => {
       const folder = edited(
@@ -314,7 +316,7 @@ describe('--accept', () => {
     (patterns) => expect(gate(candidate, patterns).canPass).toBe(false),
   );
 
-  test('does not take a change out of the runs', () => {
+  test('does not remove a change from the runs', () => {
     expect(gate(edited(replace(REDIS, 'hz 10', 'hz 20')), ['hz']).lines).toEqual([
       expect.stringMatching(/^exercised: /),
     ]);

@@ -2,7 +2,7 @@ import { fileKinds } from '../../configuration/file-kinds.ts';
 import type { ChangedSetting } from '../../configuration/settings-in.ts';
 
 /**
- * Those of the user's changes that the files of a run have too: the same setting, changed in the same way.
+ * The user's changes that also appear in the files of a run: the same setting, changed in the same way.
  *
  * @param inRun the changes between the two translated configurations of one scenario
  */
@@ -29,7 +29,8 @@ const hasRenamedSections = ({ where }: ChangedSetting): boolean =>
 function keyOf(change: ChangedSetting): string {
   const parts = change.where.split(': ');
   const key = hasRenamedSections(change) ? [parts[0], parts.at(-1)] : parts;
-  // A proxy's servers get the names of a run's machines: `server a backup`, or `server a` with its address.
+  // A proxy's servers are renamed after the machines of a run, so the name is ignored in `server a
+  // backup`, and in `server a` with its address.
   const isAddress = /:\d+$/.test(change.after ?? change.before ?? '');
   return key.join(': ').replace(isAddress ? /: server \S+$/ : /: server \S+ /, ': server ');
 }
@@ -41,7 +42,7 @@ const NO_EDIT = JSON.stringify(['', '']);
 const isSameChange = (one: ChangedSetting, other: ChangedSetting): boolean =>
   one.after === other.after || (editOf(one) === editOf(other) && editOf(one) !== NO_EDIT);
 
-/** What is left of both values without the words with which both begin and end. */
+/** Both values without their common leading and trailing words. */
 function editOf({ before = '', after = '' }: ChangedSetting): string {
   const [was, is] = [before.split(/([^\w.])/), after.split(/([^\w.])/)];
   while (was.length > 0 && was[0] === is[0]) for (const words of [was, is]) words.shift();

@@ -6,7 +6,10 @@ import { leftOut } from '../../configuration/left-out.ts';
 import { copiesOf } from './as-written.ts';
 import { type ChangedPath, changedPaths, pathKey } from './changed-paths.ts';
 
-/** No server reads these. A README further down may be matched by an `include *`. */
+/**
+ * No server reads these files. A README in a subfolder is not included, because an `include *` may
+ * match it.
+ */
 const DOCUMENTATION = /^(etc\/)?README[^/]*$|(^|\/)\.git(ignore|attributes|keep)$/i;
 
 interface Folders {
@@ -18,8 +21,8 @@ interface Folders {
 }
 
 /**
- * Every file that differs, judged as a whole. A file whose settings are compared one by one has the same
- * meaning, unless `inFiles` has a difference for it.
+ * Every file that differs, judged as a whole. A file whose settings are compared one by one gets
+ * the status `same meaning`, unless `inFiles` has a difference for it.
  */
 export function fileDifferences(
   { candidate, baseline, known }: Folders,
@@ -42,11 +45,11 @@ export function fileDifferences(
       return [{ ...path, status: 'harmless', reason: 'no server reads this file' }];
     }
     if (permissions !== undefined) {
-      const reason = 'runs give files permissions of their own';
+      const reason = 'runs set their own file permissions';
       return [{ file: path.file, change: permissions, status: 'not judged', reason }];
     }
     const reason = relocated.includes(path.file)
-      ? 'the file is moved, or a machine is added or removed'
+      ? 'the file was moved, or a machine was added or removed'
       : whyNotJudged(path, candidate, baseline);
     if (reason !== undefined) return [{ ...path, status: 'not judged', reason }];
     if (listed.has(pathKey(path.file))) return [];
@@ -68,24 +71,27 @@ function whyNotJudged(
   candidate: Layer,
   baseline: Layer | undefined,
 ): string | undefined {
-  if (change === 'not readable') return 'it cannot be compared';
+  if (change === 'not readable') return 'the file cannot be compared';
   const layer = change === 'removed' ? baseline : candidate;
   if (layer?.read.includes(file) !== true) return 'no run uses this file';
   if (change === 'removed') {
     const { gone } = leftOut(layer.files, candidate.files);
     const isGone = gone.some((one) => copiesOf(layer, one).includes(file));
-    // A part that another file includes is compared as lines of that file.
+    // An included file is compared as lines of the file that includes it.
     const isPart = !layer.files.some((one) => copiesOf(layer, one).includes(file));
-    return isGone || isPart ? undefined : 'no run is without this file';
+    return isGone || isPart ? undefined : 'no run tests the removal of this file';
   }
   const savedOf = (of: Layer | undefined): string | undefined =>
     of?.files.find(({ path }) => pathKey(relative(of.folder, path)) === pathKey(file))?.saved;
   const isSavedOtherwise =
     savedOf(candidate) !== undefined && savedOf(candidate) !== savedOf(baseline);
-  return isSavedOtherwise ? 'it has a byte order mark, and runs get it without one' : undefined;
+  return isSavedOtherwise ? 'the file has a byte order mark, which is removed for runs' : undefined;
 }
 
-/** Files of one name whose path differs between two whole copies. Whether they are still read is unknown. */
+/**
+ * Files with the same name but a different path in two full copies. It is unknown whether their
+ * product still reads them.
+ */
 function relocatedFiles(
   candidate: Layer,
   baseline: Layer,

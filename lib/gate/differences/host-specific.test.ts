@@ -30,7 +30,7 @@ const SITE = {
 const topology = controlPlane({ storage: 'ceph' });
 const scenario = chaos('all', { title: '', topology, workloads: [], schedule: [], expect: [] });
 
-/** What the gate says at once where these words are replaced in all files. */
+/** The gate's verdict without a run, if this text is replaced in all files. */
 function said(was: string, is: string): string {
   const layer = (name: string, words: string) => {
     mkdirSync(join(folder, name));
@@ -74,6 +74,6 @@ test.each([
   expect(found).not.toMatch(/geheim|anders/);
 });
 
-test('a Redis whose files move into memory fails', () => {
+test('moving Redis’s files to an in-memory file system fails', () => {
   expect(said('masteruser repl', 'dir /run/redis\nmasteruser repl')).toContain('/run is in memory');
 });

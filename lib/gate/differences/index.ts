@@ -9,7 +9,7 @@ import { newRisks } from './new-risks.ts';
 import { orderDifferences, settingDifferences } from './setting-differences.ts';
 import { unreadLines } from './unread-lines.ts';
 
-/** What needs attention comes first. */
+/** Differences that need attention come first. */
 const ORDER: readonly DifferenceStatus[] = [
   'not judged',
   'accepted',

@@ -6,8 +6,8 @@ import { inReadingOrder, textsLike } from '../../configuration/reading-order.ts'
 import type { Risks } from '../../core/file-kind.ts';
 
 /**
- * Risks that a change brings in although the runs have its settings: they depend on logins, clients or data
- * that only the user's deployment has.
+ * New risks that runs cannot show even though they use the changed settings. These depend on
+ * logins, clients or data that only the user's deployment has.
  */
 export function newRisks(candidate: Layer, baseline: Layer | undefined): readonly Difference[] {
   if (baseline === undefined) return [];
@@ -27,7 +27,7 @@ export function newRisks(candidate: Layer, baseline: Layer | undefined): readonl
       .map(
         ([risk]): Difference => ({
           ...{ file: relative(candidate.folder, file.path), change: risk, status: 'not judged' },
-          reason: 'it depends on parts of your deployment that no run has',
+          reason: 'it depends on parts of your deployment that runs do not have',
         }),
       );
   });

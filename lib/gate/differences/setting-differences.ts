@@ -22,12 +22,13 @@ import { exercisedAmong } from './exercised.ts';
 
 type Judged = Pick<Difference, 'status' | 'reason'>;
 
-/** A scenario under both configurations, as far as it tells what the runs exercise. */
+/** The parts of `Arms` that determine which changes the runs exercise. */
 export type Exercising = Pick<Arms, 'scenario' | 'files' | 'changed'>;
 
 /**
- * Every setting whose value differs in the user's own words. It is exercised only if the files of a run change the
- * same setting to the same value, so whatever the translation drops or rewrites is not judged.
+ * Every setting whose value differs in the user's own files. It is exercised only if the files of a
+ * run change the same setting to the same value. A change that the translation drops or rewrites is
+ * therefore not judged.
  */
 export function settingDifferences(
   pair: WrittenPair,
@@ -49,12 +50,14 @@ export function settingDifferences(
     const names = runs.filter(({ exercised }) => exercised.has(setting)).map(({ name }) => name);
     const judged = judge(setting, kind, names);
     if (isNotUnderstood(setting))
-      return { ...place, change: 'a line that is not understood', ...judged };
+      return { ...place, change: 'a line that cannot be parsed', ...judged };
     return { ...place, setting: rest.join(': '), change: changeWords(shown), ...judged };
   });
 }
 
-/** One difference for each program whose rules or servers are the same, but in another order. */
+/**
+ * One difference for each program whose rules or servers are the same, but in a different order.
+ */
 export function orderDifferences(
   { before, after }: WrittenPair,
   arms: readonly Exercising[],
@@ -69,7 +72,7 @@ export function orderDifferences(
         .filter(({ files }) => isReordered(kind, files.baseline, files.candidate))
         .map(({ scenario }) => scenario.name);
       const file = after.originOf(path, 1)?.file ?? path;
-      return { file, change: 'lines in another order', ...exercisedBy(names) };
+      return { file, change: 'lines in a different order', ...exercisedBy(names) };
     });
 }
 
@@ -89,20 +92,24 @@ function judge(
     return { status: 'harmless', reason: HARMLESS };
   }
   const why = whyBeyondRuns(setting);
-  if (why !== undefined) return { status: 'not judged', reason: `no run shows it, as ${why}` };
+  if (why !== undefined)
+    return { status: 'not judged', reason: `runs cannot test it, because ${why}` };
   return exercisedBy(scenarios);
 }
 
 const exercisedBy = (scenarios: readonly string[]): Judged =>
   scenarios.length === 0
-    ? { status: 'not judged', reason: 'no run has this change' }
+    ? { status: 'not judged', reason: 'no run tests this change' }
     : { status: 'exercised', reason: `by the runs of ${shortList([...new Set(scenarios)])}` };
 
 interface Place extends Pick<Difference, 'file' | 'line'> {
   readonly kind?: KnownFile;
 }
 
-/** The baseline, for settings that the candidate lacks: they are named by their file alone. */
+/**
+ * The baseline without line numbers. A setting that the candidate lacks is located by its file
+ * only.
+ */
 const withoutLines = ({ before, after }: WrittenPair): Written => ({
   files: before.files,
   originOf: (path, line) => {
@@ -111,7 +118,10 @@ const withoutLines = ({ before, after }: WrittenPair): Written => ({
   },
 });
 
-/** The lines that set each setting, by `ChangedSetting.where`. Those with a value that `other` lacks come last. */
+/**
+ * The lines that set each setting, by `ChangedSetting.where`. Lines with a value that `other` lacks
+ * come last.
+ */
 function placesIn(
   { files, originOf }: Written,
   other: Files,

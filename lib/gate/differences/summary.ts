@@ -1,11 +1,11 @@
 import { type Difference, differenceWords } from '../../configuration/difference.ts';
 import { shortList } from '../../core/short-list.ts';
 
-/** Those that keep a gate from passing. */
+/** The differences that prevent a pass. */
 export const notJudged = (differences: readonly Difference[]): readonly Difference[] =>
   differences.filter(({ status }) => status === 'not judged');
 
-/** Why these differences allow no pass; undefined if they allow one. */
+/** Why these differences prevent a pass; undefined if they do not. */
 export function notJudgedWords(differences: readonly Difference[]): string | undefined {
   const [first, ...more] = notJudged(differences);
   if (first === undefined) return undefined;
@@ -14,7 +14,7 @@ export function notJudgedWords(differences: readonly Difference[]): string | und
     : `${more.length + 1} differences are not judged; the first is ${differenceWords(first)}`;
 }
 
-/** The end of a verdict that names what the user accepted; empty if there is nothing. */
+/** A suffix for the verdict that lists what the user accepted; empty if nothing was accepted. */
 export function acceptedWords(differences: readonly Difference[]): string {
   const names = differences
     .filter(({ status }) => status === 'accepted')

@@ -16,12 +16,15 @@ const COMMENT = new RegExp(
 );
 const WORD = /\w+/g;
 
-/** Each test reads the whole file again. Words beyond this number in one file are not judged. */
+/**
+ * Each test parses the whole file again. After this many words in one file, the rest are not
+ * judged.
+ */
 const MOST_TESTS = 300;
 
 /**
- * Changed lines with a word that is no comment, and that the reader of their format ignores.
- * Without this, a blind spot of a reader would look like the same meaning in other words.
+ * Changed lines with a word, outside comments, that Blackstart's parser ignores. Without this
+ * check, a change in a parser's blind spot would be reported as `same meaning`.
  */
 export function unreadLines({ before, after }: WrittenPair): readonly Difference[] {
   const files = [...new Set([...before.files.keys(), ...after.files.keys()])].flatMap((path) => {
@@ -38,7 +41,7 @@ export function unreadLines({ before, after }: WrittenPair): readonly Difference
       const unread = (side: Written, words: readonly Word[], change: string): Difference[] =>
         ignoredAmong(words, kind, side, path).map((line) => ({
           ...(side.originOf(path, line) ?? { file: path }),
-          // The line itself is not shown: it may hold a secret.
+          // The line itself is not shown, because it may contain a secret.
           ...{ change, status: 'not judged', reason: 'Blackstart does not know what it does' },
         }));
       const news = unread(after, newWords(added, removedLines), 'a new or changed line');
@@ -48,7 +51,7 @@ export function unreadLines({ before, after }: WrittenPair): readonly Difference
   });
 }
 
-/** Texts without their comments, by the number of their line. */
+/** Lines without their comments, by line number. */
 type Lines = ReadonlyMap<number, string>;
 
 interface Word {
@@ -82,7 +85,10 @@ const byWords = (files: readonly Lines[]): ReadonlyMap<string, string[]> =>
     wordsIn,
   );
 
-/** The words of changed lines, except lines that only moved or got other blanks. Uses up the `others` that it finds. */
+/**
+ * The words of changed lines, except lines that only moved or changed in whitespace. Removes each
+ * line that it matches from `others`.
+ */
 function newWords(own: Lines, others: ReadonlyMap<string, string[]>): readonly Word[] {
   return [...own]
     .filter(([, text]) => others.get(wordsIn(text))?.pop() === undefined)
@@ -91,7 +97,10 @@ function newWords(own: Lines, others: ReadonlyMap<string, string[]>): readonly W
     );
 }
 
-/** The lines on which one of these words is in no setting, and can be changed without any effect on the settings. */
+/**
+ * The lines on which one of these words belongs to no setting, and can be changed without affecting
+ * any setting.
+ */
 function ignoredAmong(
   words: readonly Word[],
   kind: KnownFile,
@@ -128,7 +137,10 @@ function ignoredAmong(
   return [...ignored];
 }
 
-/** Without the names that this version of the product ignores: the user's version may know them. */
+/**
+ * Parses the files, and leaves out settings that this version of the product ignores. The user's
+ * version may know them.
+ */
 function read(kind: KnownFile, texts: Texts): Reading {
   const { settings, notUnderstood } = (kind.readAll ?? kind.read)(texts);
   const isIgnored = kind.names && knownNamesOf(kind, kind.names).isPassedOver;

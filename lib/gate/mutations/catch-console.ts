@@ -2,7 +2,13 @@ import { styleText } from 'node:util';
 import Table from 'cli-table3';
 import type { ConsoleOptions } from '../../reporters/console.ts';
 import type { CatchRow, CatchTable, Outcome } from './catch-table.ts';
-import { effortWords, measureWords, outcomeSymbols, tallyWords } from './catch-words.ts';
+import {
+  effortWords,
+  measureWords,
+  outcomeLabel,
+  outcomeSymbols,
+  tallyWords,
+} from './catch-words.ts';
 
 const colours = {
   caught: 'green',
@@ -13,13 +19,13 @@ const colours = {
   'not run': 'dim',
 } as const;
 
-/** What the gate makes of changes of which it is known what it must say; what was not run is said, too. */
+/** The mutation results as a table for a terminal, including mutations that were not run. */
 export function catchConsole(table: CatchTable, { colour }: ConsoleOptions): string {
   const rows = new Table({
-    head: ['', 'mutation', 'by', 'after', 'foretold'],
+    head: ['', 'mutation', 'caught by', 'effort', 'predicted'],
     style: { head: [], border: [], compact: true },
     wordWrap: true,
-    colWidths: [12, 34, 28, 26, 26],
+    colWidths: [16, 34, 26, 24, 26],
   });
   rows.push(...table.rows.map((row) => cells(row, colour)));
   const open = table.rows.filter(
@@ -28,7 +34,8 @@ export function catchConsole(table: CatchTable, { colour }: ConsoleOptions): str
   return [
     rows.toString(),
     ...open.map(
-      ({ mutation, outcome, result }) => `  ${outcome}: ${mutation.name}: ${result?.because}`,
+      ({ mutation, outcome, result }) =>
+        `  ${outcomeLabel(outcome)}: ${mutation.name}: ${result?.because}`,
     ),
     ...tallyWords(table).map((words) => `  ${words}`),
   ].join('\n');
@@ -43,6 +50,6 @@ const cells = (row: CatchRow, colour: ConsoleOptions['colour']): string[] => [
 ];
 
 function paint(outcome: Outcome, colour: ConsoleOptions['colour']): string {
-  const words = `${outcomeSymbols[outcome]} ${outcome}`;
+  const words = `${outcomeSymbols[outcome]} ${outcomeLabel(outcome)}`;
   return colour === 'yes' ? styleText(colours[outcome], words, { validateStream: false }) : words;
 }

@@ -1,9 +1,11 @@
 import type { CatchTable } from './catch-table.ts';
 
-/** The version of this JSON; a new one where a field goes or means something else. */
+/** The version of this JSON format. Increase it if a field is removed or changes its meaning. */
 export const CATCH_VERSION = 1;
 
-/** A catch table for machines. What was not run has no result: null, never a verdict. */
+/**
+ * The mutation results as JSON. A mutation that was not run has the result null, never a verdict.
+ */
 export const catchJson = ({ rows, harmful, harmless }: CatchTable) => ({
   format: 'blackstart-catch-table',
   version: CATCH_VERSION,
@@ -20,7 +22,10 @@ export const catchJson = ({ rows, harmful, harmless }: CatchTable) => ({
   })),
 });
 
-/** 0 all as it should be, 1 something missed or mistaken, 2 something open or not run, 3 a gate that broke. */
+/**
+ * 0: all verdicts are correct. 1: a mutation is missed or mistaken. 2: one is inconclusive or not
+ * run. 3: a gate ended with an error.
+ */
 export function catchExitCode({ rows, harmful, harmless }: CatchTable): number {
   if (harmful.wrong + harmless.wrong > 0) return 1;
   if (rows.some(({ result }) => result?.verdict === 'error')) return 3;

@@ -1,8 +1,17 @@
 import { escapeMarkdown } from '../../reporters/escape-markdown.ts';
 import type { CatchRow, CatchTable } from './catch-table.ts';
-import { effortWords, measureWords, outcomeSymbols, tallyWords } from './catch-words.ts';
+import {
+  effortWords,
+  measureWords,
+  outcomeLabel,
+  outcomeSymbols,
+  tallyWords,
+} from './catch-words.ts';
 
-/** A catch table as a page: what each change is, what it must cost and why, and what was measured. */
+/**
+ * The mutation results as Markdown: each change, its expected effect with the reason, and what was
+ * measured.
+ */
 export function catchMarkdown(table: CatchTable): string {
   const of = (effect: CatchRow['mutation']['effect']) =>
     table.rows.filter(({ mutation }) => mutation.effect === effect);
@@ -11,15 +20,12 @@ export function catchMarkdown(table: CatchTable): string {
     '',
     '## Harmful',
     '',
-    ...rowsOf(
-      ['', 'mutation', 'what a person did', 'what it must cost', 'by', 'after'],
-      of('harmful'),
-    ),
+    ...rowsOf(['', 'mutation', 'change', 'expected effect', 'caught by', 'effort'], of('harmful')),
     '',
     '## Harmless',
     '',
     ...rowsOf(
-      ['', 'mutation', 'what a person did', 'why it costs nothing', 'by', 'after'],
+      ['', 'mutation', 'change', 'why it is harmless', 'failed by', 'effort'],
       of('harmless'),
     ),
     '',
@@ -37,7 +43,7 @@ const line = (texts: readonly string[]): string => `| ${texts.join(' | ')} |`;
 function cells(row: CatchRow): readonly string[] {
   const { mutation, outcome } = row;
   return [
-    `${outcomeSymbols[outcome]} ${outcome}`,
+    `${outcomeSymbols[outcome]} ${outcomeLabel(outcome)}`,
     `${mutation.name} (${mutation.kind}; ${mutation.scenarios.join(', ')})`,
     mutation.did,
     mutation.costs,

@@ -26,20 +26,20 @@ test.each<[string, Mutation, Partial<MutationResult>, string]>([
   ['failed by its measure among others', harmful, { against: ['rpo', 'lost-writes'] }, 'caught'],
   ['failed for another reason', harmful, { against: ['rto.all'] }, 'mistaken'],
   [
-    'foretold, and passed',
+    'predicted, but passed',
     harmful,
     { verdict: 'pass', against: [], foretold: ['x 1 -> 0'] },
     'missed',
   ],
-  ['not told from chance', harmful, { verdict: 'unknown', against: [] }, 'open'],
-  ['ended by a harness that broke', harmful, { verdict: 'error', against: [] }, 'open'],
+  ['inconclusive', harmful, { verdict: 'unknown', against: [] }, 'open'],
+  ['ended by a harness error', harmful, { verdict: 'error', against: [] }, 'open'],
   ['harmless, and passed', harmless, { verdict: 'pass', against: [] }, 'passed'],
   ['harmless, and failed', harmless, {}, 'mistaken'],
 ])('%s', (_, mutation, result, outcome) => {
   expect(outcomeOf(mutation, measured(result))).toBe(outcome);
 });
 
-test('what was measured of other files or bounds says nothing of these', () => {
+test('a result for other files or limits does not count', () => {
   const held = [{ mutation: harmful, digest: 'two' }];
   expect(catchTable(held, [measured({ digest: 'one' })])).toMatchObject({
     rows: [{ outcome: 'not run', result: undefined }],
@@ -48,7 +48,7 @@ test('what was measured of other files or bounds says nothing of these', () => {
   });
 });
 
-test('a later try that came to no end takes nothing back, and one that did counts', () => {
+test('a later gate that was cut short does not override a result, and a finished one does', () => {
   const held = [{ mutation: harmful, digest: 'one' }];
   const open = measured({ verdict: 'unknown', against: [] });
   const outcome = (...results: readonly MutationResult[]) =>
@@ -62,14 +62,11 @@ test('a later try that came to no end takes nothing back, and one that did count
 test.each<[MutationResult['endedBy'], string, boolean]>([
   ['pairs', 'open', false],
   ['budget', 'passed', true],
-])(
-  'a pass, and then a gate that ends by its %s without a verdict: %s',
-  (endedBy, outcome, kept) => {
-    const held = { mutation: harmless, digest: 'one' };
-    const passed = measured({ mutation: 'good', verdict: 'pass', against: [] });
-    const results = [passed, { ...passed, verdict: 'unknown' as const, endedBy }];
-    expect(catchTable([held], results).rows[0]?.outcome).toBe(outcome);
-    expect(isKept(held, results)).toBe(kept);
-    expect(isKept(held, [...results, passed])).toBe(true);
-  },
-);
+])('a pass, followed by an inconclusive gate that ran out of %s: %s', (endedBy, outcome, kept) => {
+  const held = { mutation: harmless, digest: 'one' };
+  const passed = measured({ mutation: 'good', verdict: 'pass', against: [] });
+  const results = [passed, { ...passed, verdict: 'unknown' as const, endedBy }];
+  expect(catchTable([held], results).rows[0]?.outcome).toBe(outcome);
+  expect(isKept(held, results)).toBe(kept);
+  expect(isKept(held, [...results, passed])).toBe(true);
+});

@@ -2,15 +2,16 @@ import type { Mutation } from './mutation.ts';
 import type { MutationResult } from './mutation-result.ts';
 
 /**
- * `caught` and `passed` are as it should be. `missed`: the gate passed a harmful change; `mistaken`: it
- * failed one for another reason than it must, or failed a harmless one; `open`: it could not tell.
+ * `caught` and `passed` are correct results. `missed`: the gate passed a harmful change.
+ * `mistaken`: it failed a harmless change, or failed a harmful one for the wrong reason. `open`: it
+ * was inconclusive.
  */
 export type Outcome = 'caught' | 'missed' | 'passed' | 'mistaken' | 'open' | 'not run';
 
 export interface CatchRow {
   readonly mutation: Mutation;
   readonly outcome: Outcome;
-  /** Undefined where it was not run, or not as it is now. */
+  /** Undefined if the mutation was not run in its current form. */
   readonly result: MutationResult | undefined;
 }
 
@@ -30,13 +31,13 @@ export interface Tally {
 
 export interface HeldMutation {
   readonly mutation: Mutation;
-  /** Of what its runs are made of now. */
+  /** A digest of the current inputs of its runs. */
   readonly digest: string;
 }
 
 /**
- * Each mutation with what was measured of it last; a pure function of what is kept. What was measured of
- * other files, scenarios or bounds than there are now counts as not run.
+ * Each mutation with its latest result; a pure function of the stored results. A result that was
+ * measured with other files, scenarios or limits counts as not run.
  */
 export function catchTable(
   held: readonly HeldMutation[],
@@ -52,13 +53,16 @@ export function catchTable(
   return { rows, harmful: of('harmful'), harmless: of('harmless') };
 }
 
-/** Whether running it again would be for nothing. */
+/** Whether the mutation has a current `pass` or `fail` result, so that it need not be run again. */
 export function isKept(held: HeldMutation, results: readonly MutationResult[]): boolean {
   const result = standingResult(held, results);
   return result !== undefined && isSettled(result);
 }
 
-/** A gate that had all of its pairs and could not tell takes an earlier verdict back; one that was cut short does not. */
+/**
+ * The result that counts. An inconclusive gate that used all of its pairs overrides an earlier
+ * verdict. A gate that was cut short does not.
+ */
 function standingResult(
   { mutation, digest }: HeldMutation,
   results: readonly MutationResult[],
@@ -70,13 +74,13 @@ function standingResult(
 const isSettled = ({ verdict }: MutationResult): boolean =>
   verdict === 'pass' || verdict === 'fail';
 
-/** By the gate's verdict and what it rests on, never by what was foretold. */
+/** The outcome depends on the gate's verdict and its evidence, never on predictions. */
 export function outcomeOf(mutation: Mutation, result: MutationResult | undefined): Outcome {
   if (result === undefined) return 'not run';
   if (!isSettled(result)) return 'open';
   if (mutation.effect === 'harmless') return result.verdict === 'pass' ? 'passed' : 'mistaken';
   if (result.verdict === 'pass') return 'missed';
-  // A change that the files alone fail has no measure against it.
+  // A change that fails without a run has no measure as evidence.
   const isMeant =
     result.runs === 0 || result.against.some((measure) => mutation.caughtBy.includes(measure));
   return isMeant ? 'caught' : 'mistaken';

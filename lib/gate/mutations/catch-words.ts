@@ -1,7 +1,7 @@
 import { formatMs } from '../../core/duration.ts';
 import type { CatchRow, CatchTable, Outcome, Tally } from './catch-table.ts';
 
-/** The sign beside a word, for who cannot tell the colours apart. */
+/** A symbol for each outcome, so that it can be read without colours. */
 export const outcomeSymbols: Readonly<Record<Outcome, string>> = {
   caught: '✓',
   passed: '✓',
@@ -11,14 +11,18 @@ export const outcomeSymbols: Readonly<Record<Outcome, string>> = {
   'not run': '–',
 };
 
-/** What was to speak against it, and what did. */
+/** The outcome as it is printed. `open` is the key in JSON. */
+export const outcomeLabel = (outcome: Outcome): string =>
+  outcome === 'open' ? 'inconclusive' : outcome;
+
+/** The measures that should catch a mutation, and the measures that did. */
 export function measureWords({ mutation, result, outcome }: CatchRow): string {
   if (mutation.effect === 'harmless') return outcome === 'mistaken' ? found(result?.against) : '';
   const meant = mutation.caughtBy.join(' or ');
   const others = result?.against.filter((one) => !mutation.caughtBy.includes(one)) ?? [];
   const own = result?.against.filter((one) => mutation.caughtBy.includes(one)) ?? [];
   if (own.length === 0)
-    return `${meant} (not found${others.length > 0 ? `; ${others.join(', ')} was` : ''})`;
+    return `${meant} (not found${others.length > 0 ? `; found ${others.join(', ')} instead` : ''})`;
   return others.length === 0 ? own.join(', ') : `${own.join(', ')} (and ${others.join(', ')})`;
 }
 
@@ -31,7 +35,7 @@ export function effortWords({ result }: CatchRow): string {
   return `${runs} runs (${pairs} ${pairs === 1 ? 'pair' : 'pairs'}), ${formatMs(durationMs)}`;
 }
 
-/** `harmless: 5 of 30 passed; 1 failed, 2 open, 22 not run`. */
+/** `harmless: 5 of 30 passed; 1 failed, 2 inconclusive, 22 not run`. */
 export function tallyWords({ harmful, harmless }: CatchTable): readonly string[] {
   return [
     `harmful: ${counted(harmful, 'caught', 'missed, or failed for another reason')}`,
@@ -40,4 +44,4 @@ export function tallyWords({ harmful, harmless }: CatchTable): readonly string[]
 }
 
 const counted = ({ all, right, wrong, open, notRun }: Tally, good: string, bad: string): string =>
-  `${right} of ${all} ${good}; ${wrong} ${bad}, ${open} open, ${notRun} not run`;
+  `${right} of ${all} ${good}; ${wrong} ${bad}, ${open} inconclusive, ${notRun} not run`;

@@ -2,9 +2,12 @@ import { fileKinds } from '../../configuration/file-kinds.ts';
 import type { Files } from '../../configuration/files.ts';
 
 /**
- * What files say as far as a digest needs it: comments, blanks, order, and what a later file overrides are gone.
- * It is no reading of a product's (`FileKind.read` is), and never changes: results that took hours are known by the
- * digest of what they were run with, and a reader that learns a new spelling must not make them strange.
+ * The settings of the files, normalised for a digest: without comments, whitespace, order and
+ * overridden values.
+ *
+ * This is not a product's parser (that is `FileKind.read`), and its output must never change.
+ * Results that took hours to measure are identified by this digest, and an improved parser must not
+ * invalidate them.
  */
 export function fingerprint(files: Files): readonly (readonly [string, string])[] {
   const settings = new Map<string, string>();
@@ -22,7 +25,7 @@ export function fingerprint(files: Files): readonly (readonly [string, string])[
   return [...settings].toSorted();
 }
 
-/** By their names; a product's main file comes before those that it includes. */
+/** Sorts by name, with a product's main file before the files that it includes. */
 function inReadingOrder([one]: readonly [string, string], [other]: readonly [string, string]) {
   const rank = (path: string): string => path.replace(/\/(redis|sentinel|keystone)\.conf$/, '/');
   return rank(one) < rank(other) ? -1 : 1;
@@ -44,11 +47,11 @@ interface Setting {
 /** How a product's files are read. */
 interface SettingsParser {
   readonly parse: (text: string) => readonly Setting[];
-  /** Whether a name that comes again adds to what it said before, instead of replacing it. */
+  /** Whether a repeated name adds to the earlier value instead of replacing it. */
   readonly repeats: boolean;
 }
 
-/** The parser for a file of a system; whatever nobody knows is one setting as a whole. */
+/** The parser for a file of a system. An unknown file counts as a single setting. */
 function parserOf(system: string, name: string): SettingsParser {
   const kind = fileKinds().find((one) => one.system === system && one.inFolder.test(name));
   if (kind === undefined || name === 'before-start') return whole(name);
@@ -86,7 +89,7 @@ const ini: SettingsParser = {
 const inSection = (section: string, key: string): string =>
   section === '' ? key : `[${section}] ${key}`;
 
-/** `name value ...`; what Sentinel is told of a master begins with its own words. */
+/** `name value ...`. In Sentinel's lines about a master, the name has several words. */
 const directives: SettingsParser = {
   repeats: false,
   parse: (text) =>
@@ -101,11 +104,11 @@ const directives: SettingsParser = {
 const sentinelWords = (words: readonly string[]): number => Math.min(3, words.length);
 
 const SECTIONS = ['global', 'defaults', 'frontend', 'backend', 'listen'];
-/** Their second word belongs to their name. */
+/** For these keywords, the second word is part of the name. */
 const TWO_WORDS = ['option', 'timeout', 'no', 'stats', 'http-request', 'http-response', 'log'];
 const FLAGS = ['check', 'backup', 'disabled', 'no-check', 'agent-check', 'send-proxy'];
 
-/** HAProxy: sections that are not indented; a server's words are settings of their own. */
+/** HAProxy: each option of a server counts as a separate setting. */
 const haproxy: SettingsParser = {
   repeats: true,
   parse: (text) => {

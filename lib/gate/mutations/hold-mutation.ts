@@ -11,12 +11,15 @@ import { fingerprint } from './fingerprint.ts';
 import type { Mutation } from './mutation.ts';
 import { filesOf } from './read-mutations.ts';
 
-/** A mutation beside what it is held against; UsageError where it can't be. */
+/** A mutation with its scenarios and its digest. */
 export interface Held extends HeldMutation {
   readonly scenarios: readonly Scenario[];
 }
 
-/** Finds a mutation's scenarios, and sums up all that its runs would be made of. */
+/**
+ * Finds a mutation's scenarios, and computes a digest of all inputs of its runs. Throws
+ * `UsageError` for an unknown scenario.
+ */
 export function holdMutation(mutation: Mutation, known: readonly Scenario[]): Held {
   const scenarios = chooseScenarios(known, mutation.scenarios);
   const made = scenarios.map((scenario) => [
@@ -28,7 +31,7 @@ export function holdMutation(mutation: Mutation, known: readonly Scenario[]): He
   return { mutation, scenarios, digest };
 }
 
-/** What differs between the arms, and what does not: comments aside. */
+/** The configuration of both arms, without comments. */
 function armsIn(mutation: Mutation, scenario: Scenario): readonly unknown[] {
   const { settings, baseline } = mutation;
   if (settings === undefined) {
@@ -43,14 +46,14 @@ function armsIn(mutation: Mutation, scenario: Scenario): readonly unknown[] {
   ];
 }
 
-/** Both arms of a mutation that is one of files, whether or not it changes a run. */
+/** Both arms of a mutation that changes files, whether or not it changes a run. */
 export const mutationArms = (mutation: Mutation, scenarios: readonly Scenario[]): readonly Arms[] =>
   underBoth(scenarios, {
     baseline: { kind: 'profile', name: mutation.baseline },
     candidate: readLayer(mutation.name, filesOf(mutation)),
   });
 
-/** All of a scenario that is data. */
+/** The parts of a scenario that are plain data. */
 const factsOf = ({ topology, workloads, schedule, expect, timing }: Scenario) => ({
   ...{ topology: topology.settings, workloads, schedule, expect, timing },
 });

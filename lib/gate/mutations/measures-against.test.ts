@@ -20,7 +20,7 @@ const fourTimes = (both: readonly GateTrial[]) =>
 const against = (trials: readonly GateTrial[]) =>
   measuresAgainst(judgeGate({ plan, trials }), trials);
 
-test('every expectation that the candidate breaks is named, not only the first', () => {
+test('every assertion that the candidate fails is listed, not only the first', () => {
   const claims = (verdict: 'pass' | 'fail') => [
     claim('two-primaries', 'safety', verdict),
     claim('divergence', 'safety', verdict),
@@ -32,19 +32,19 @@ test('every expectation that the candidate breaks is named, not only the first',
   expect(against(fourTimes(trials))).toEqual(['two-primaries', 'divergence']);
 });
 
-test('a product that refuses its files is named as that', () => {
+test('a product that rejects its files is listed as not starting', () => {
   const error = { code: 'SERVICE_ENDED', message: 'a-1/db ended with code 7' };
   const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error })];
   expect(against(trials)).toEqual(['does not start']);
 });
 
-test('a cluster that did not form in four runs is named as that', () => {
+test('a cluster that did not form in four runs is listed as not forming', () => {
   const error = { code: 'TIMEOUT', message: 'not within 60 s' };
   const late = trial({ arm: 'candidate', verdict: 'error', error });
   expect(against(fourTimes([trial({}), late]))).toEqual(['does not form']);
 });
 
-test('against a candidate that did not fail nothing speaks', () => {
+test('nothing is listed for a candidate that did not fail', () => {
   const trials = [
     trial({}),
     trial({ arm: 'candidate', claims: [claim('rto.all', 'timing', 'fail')] }),

@@ -2,12 +2,12 @@ import type { GateTrial } from '../run/trial.ts';
 import { refusal } from '../verdict/few-runs.ts';
 import type { GateJudgement } from '../verdict/gate-judgement.ts';
 
-/** Beside the names of measures: the product refuses the candidate's files. */
+/** Listed like a measure's name if the product rejects the candidate's files. */
 export const DOES_NOT_START = 'does not start';
 
 /**
- * All that speaks against a candidate that failed, by the names of measures. A gate ends at the first sure reason, and
- * the same samples may show more than one. Nothing if it did not fail.
+ * The names of all measures that are evidence against a failed candidate; empty if it did not fail.
+ * A gate stops at the first certain reason, but the same samples may show several.
  */
 export function measuresAgainst(
   judgement: Pick<GateJudgement, 'kind' | 'comparisons' | 'regressions' | 'rates'>,

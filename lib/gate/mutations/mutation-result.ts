@@ -1,27 +1,27 @@
 import { z } from 'zod';
 
-/** What a gate measured of a mutation: a line of the file that keeps them. Times in ms. */
+/** The gate's result for one mutation: one line of the results file. Times are in ms. */
 export const mutationResultSchema = z.strictObject({
   format: z.literal('blackstart-mutation-result'),
   version: z.literal(1),
   mutation: z.string(),
-  /** Of everything that the runs were made of: a result of other files or bounds says nothing. */
+  /** A digest of all inputs of the runs. A result for other files or limits does not count. */
   digest: z.string(),
   /** ISO 8601. */
   startedAt: z.string(),
   durationMs: z.number(),
-  /** Of the gate. */
+  /** The gate's verdict. */
   verdict: z.enum(['pass', 'fail', 'unknown', 'error']),
   because: z.string(),
-  /** Measures that spoke against it. */
+  /** The measures that showed a regression. */
   against: z.array(z.string()),
-  /** What the files alone told, before anything was started. It decides nothing. */
+  /** What was predicted from the files before any run. It does not affect the outcome. */
   foretold: z.array(z.string()),
   pairs: z.number(),
   runs: z.number(),
   endedBy: z.enum(['sure', 'pairs', 'budget']),
   seed: z.number(),
-  /** Lines that do again the runs that it rests on. */
+  /** The commands that repeat the runs behind the verdict. */
   replay: z.array(z.string()),
   machine: z.string(),
 });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What sort of thing a person changed; those of `harmful` each go wrong in a way of their own. */
+/** The categories of changes. Each harmful category fails in a different way. */
 export const mutationKinds = {
   harmful: [
     'durability off',
@@ -25,68 +25,81 @@ const names = z.array(z.string().min(1)).min(1).readonly();
 const options = z.record(z.string(), z.unknown());
 
 const shared = {
-  $schema: z.string().optional().describe('Where editors find the schema of this file.'),
-  did: sentence.describe('What a person did, in a sentence.'),
-  source: z.string().min(10).describe('What says so: a document of the product, or a page here.'),
+  $schema: z.string().optional().describe('The location of this file’s schema, for editors.'),
+  did: sentence.describe('The change, in one sentence.'),
+  source: z
+    .string()
+    .min(10)
+    .describe(
+      'The source for the expected effect: the product’s documentation, or a page in docs/.',
+    ),
   baseline: z
     .string()
     .default('hardened')
-    .describe('The profile that it is held against: a folder of fixtures/profiles.'),
-  system: z.string().describe('Whose configuration changes, as reports name it.'),
-  scenarios: names.describe('What is run under both: `blackstart list` shows their names.'),
+    .describe('The profile to compare with: a folder in fixtures/profiles.'),
+  system: z.string().describe('The system whose configuration changes, as reports name it.'),
+  scenarios: names.describe(
+    'The scenarios to run under both configurations. `blackstart list` shows their names.',
+  ),
   settings: z
     .strictObject({
-      topology: options.optional().describe('Of the topology.'),
-      workloads: z.record(z.string(), options).optional().describe('Of workloads, by their names.'),
+      topology: options.optional().describe('Options of the topology.'),
+      workloads: z
+        .record(z.string(), options)
+        .optional()
+        .describe('Options of workloads, by workload name.'),
     })
     .optional()
     .describe(
-      'In place of a folder `files`: options of the scenarios that change (docs/scenario-settings.md), where they are no file of a product: policies, clients, how many machines there are.',
+      'Scenario options to change (docs/scenario-settings.md), instead of a `files` folder. Use it for what no product file sets: policies, clients, the number of machines.',
     ),
 };
 
-/** A change of configuration of which it is known what a gate must say. */
+/** A configuration change with a known correct verdict, used to test the gate. */
 export const mutationSchema = z
   .discriminatedUnion('effect', [
     z.strictObject({
       effect: z.literal('harmful').describe('The gate must fail it.'),
-      kind: z.enum(mutationKinds.harmful).describe('What sort of mistake it is.'),
-      costs: sentence.describe('What it must cost, and why.'),
+      kind: z.enum(mutationKinds.harmful).describe('The category of the mistake.'),
+      costs: sentence.describe('The expected effect, and the reason for it.'),
       setting: z
         .string()
         .optional()
-        .describe('Of one that costs time: what was changed, which `advise` should name.'),
+        .describe(
+          'For a change that slows recovery: the changed setting, which `advise` should name.',
+        ),
       caughtBy: names.describe(
-        'Measures of docs/measures.md, any of which must speak against it; or `does not start`, `does not form`.',
+        'Measures from docs/measures.md, or `does not start` or `does not form`. At least one must show the regression.',
       ),
       ...shared,
     }),
     z.strictObject({
       effect: z.literal('harmless').describe('The gate must pass it.'),
-      kind: z.enum(mutationKinds.harmless).describe('What sort of change it is.'),
-      costs: sentence.describe('Why it costs nothing.'),
+      kind: z.enum(mutationKinds.harmless).describe('The category of the change.'),
+      costs: sentence.describe('Why the change is harmless.'),
       ...shared,
     }),
   ])
   .meta({ title: 'Blackstart mutation' });
 
-/** As its file has it. */
+/** The content of a mutation.yaml. */
 export type MutationManifest = z.output<typeof mutationSchema>;
 
-/** One of fixtures/mutations. */
+/** A mutation with its folder, such as one in fixtures/mutations. */
 export type Mutation = MutationManifest & {
-  /** That of its folder. */
+  /** The name of its folder. */
   readonly name: string;
   readonly folder: string;
 };
 
-/** The JSON Schema that editors are given. */
+/** The JSON Schema for editors. */
 export const publishedMutationSchema = (): object =>
   z.toJSONSchema(mutationSchema, {
     io: 'input',
     reused: 'inline',
     override: ({ jsonSchema }) => {
-      // Of a type in TypeScript; to an editor it would mean that nobody may write it.
+      // It comes from TypeScript's `readonly`. To an editor it would mean that the value cannot be
+      // edited.
       delete jsonSchema.readOnly;
     },
   });

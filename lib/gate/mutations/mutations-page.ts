@@ -1,25 +1,31 @@
 import { catchMarkdown } from './catch-markdown.ts';
 import type { CatchTable } from './catch-table.ts';
 
-/** docs/mutations.md: the catch table as it was measured last, with what was not run yet. */
+/**
+ * The text of docs/mutations.md: the latest results, including mutations that have not been run.
+ */
 export const mutationsPage = (table: CatchTable): string => `${HEAD}\n${catchMarkdown(table)}`;
 
 const HEAD = `# What the gate catches
 
-[The gate](gate.md), put to the test: changes of one setting each, held against the profile \`hardened\`, and what it said of them. *Missed* is a harmful change that it passed; *mistaken* a harmless
-one that it failed, or a harmful one that it failed for another reason; *open* one of which it could not tell; *not run* one that was not measured as it is now. What the files foretell decides nothing
-here.
+This page shows how [the gate](gate.md) judges test changes (mutations). Each one changes a single setting and is compared with the profile \`hardened\`. The project wrote these changes itself.
+Predictions from the files do not affect these results.
+
+- *Missed*: the gate passed a harmful change.
+- *Mistaken*: the gate failed a harmless change, or failed a harmful one for the wrong reason.
+- *Inconclusive*: the gate could not decide (\`open\` in JSON).
+- *Not run*: the change has not been measured in its current form.
 
 \`\`\`sh
-npx blackstart gate --mutations --budget 60m            # what is open or not run, for an hour; the next call goes on
-npx blackstart gate --mutations --only galera-flush-0   # this one
-npx blackstart gate --mutations my-changes --suites my-suites   # changes of your own, on scenarios of your own
+npx blackstart gate --mutations --budget 60m            # run those without a verdict for an hour; the next call continues
+npx blackstart gate --mutations --only galera-flush-0   # run one mutation
+npx blackstart gate --mutations my-changes --suites my-suites   # your own changes and scenarios
 \`\`\`
 
-Exit codes: 0 all as they should be, 1 some missed or mistaken, 2 some open or not run, 3 a gate broke. Each change has a manifest in [fixtures/mutations](../fixtures/mutations), which names the
-source of what it costs ([how to add one](../CONTRIBUTING.md#add-a-mutation)); what was measured is in [reports/sample/mutations.jsonl](../reports/sample/mutations.jsonl). A test holds this page equal
-to both.
+Exit codes: 0 all verdicts are correct, 1 some are missed or mistaken, 2 some are inconclusive or not run, 3 a gate ended with an error. Each change has a manifest in
+[fixtures/mutations](../fixtures/mutations), which names the source for its expected effect ([how to add one](../CONTRIBUTING.md#add-a-mutation)). The results are in
+[reports/sample/mutations.jsonl](../reports/sample/mutations.jsonl). A test checks that this page matches both.
 
-A result is kept for as long as its files and scenario are the same, **also when the gate has changed since**: \`startedAt\` in that file says when each was measured. With \`--results\` and a new file
-all are measured anew, which takes hours on two cores. A later gate that had all of its pairs and could not tell makes a change open again.
+A result is kept as long as its files and scenario are unchanged, **even if the gate itself has changed**. \`startedAt\` in the results file shows when it was measured. To measure all of them again,
+give \`--results\` a new file; that takes hours on two cores. If a later gate uses all of its pairs and cannot decide, the change counts as inconclusive again.
 `;

@@ -45,7 +45,7 @@ test('docs/mutation.schema.json is the schema that mutations are read with', asy
   await expect(schema).toMatchFileSnapshot(join(packageFolder, 'docs', 'mutation.schema.json'));
 });
 
-test('docs/mutations.md is what was measured of them', async () => {
+test('docs/mutations.md matches the stored results', async () => {
   const results = readResults(join(packageFolder, 'reports', 'sample', 'mutations.jsonl'));
   const table = catchTable(
     mutations.map((mutation) => holdMutation(mutation, known)),
@@ -55,7 +55,7 @@ test('docs/mutations.md is what was measured of them', async () => {
   await expect(mutationsPage(table)).toMatchFileSnapshot(path);
 });
 
-test('at least thirty are harmful, of every kind, and as many are harmless', () => {
+test('at least thirty mutations are harmful, covering every kind, and as many are harmless', () => {
   expect(harmful.length).toBeGreaterThanOrEqual(30);
   expect(harmless).toHaveLength(harmful.length);
   for (const effect of ['harmful', 'harmless'] as const) {
@@ -64,17 +64,17 @@ test('at least thirty are harmful, of every kind, and as many are harmless', () 
   }
 });
 
-test('every system that a gate knows files of has some of both', () => {
+test('every system whose files the gate reads has harmful and harmless mutations', () => {
   const systems = (of: typeof mutations) => [...new Set(of.map(({ system }) => system))].toSorted();
   const all = ['ceph', 'edge', 'galera', 'keystone', 'memcached', 'pacemaker', 'rabbitmq', 'redis'];
   expect(systems(harmful)).toEqual(all);
   expect(systems(harmless)).toEqual(all);
 });
 
-describe('what is measured can tell', () => {
+describe('each mutation can be measured', () => {
   const names = [...measures.map(({ name }) => name), DOES_NOT_START, DOES_NOT_FORM, NOT_STEADY];
 
-  test.each(mutations)('$name: its scenarios are there, and so are its measures', (mutation) => {
+  test.each(mutations)('$name: its scenarios and its measures exist', (mutation) => {
     const { scenarios, digest } = holdMutation(mutation, known);
     expect(scenarios).toHaveLength(mutation.scenarios.length);
     expect(digest).toMatch(/^[0-9a-f]{12}$/);
@@ -97,7 +97,7 @@ describe('one change each', () => {
   });
 
   test.each(ofFiles)(
-    '$name is of its system alone, and holds nothing that no formula can read',
+    '$name changes only its own system, and has no value that a formula cannot parse',
     (mutation) => {
       for (const arms of mutationArms(mutation, chooseScenarios(known, mutation.scenarios))) {
         expect([...new Set(arms.changes.map(({ system }) => system))]).toEqual([mutation.system]);
@@ -105,13 +105,15 @@ describe('one change each', () => {
         const unread = foretell(arms, folders).times.flatMap(({ of }) =>
           'why' in of.candidate ? [of.candidate.why] : [],
         );
-        expect(unread.filter((why) => why !== 'nobody notices before it is over')).toEqual([]);
+        expect(unread.filter((why) => why !== 'the fault is healed before it is detected')).toEqual(
+          [],
+        );
       }
     },
   );
 
   test.each(ofSettings)(
-    '$name changes one option of its scenarios, and they still fit together',
+    '$name changes one option of its scenarios, and the options are still valid together',
     ({ name, scenarios, settings }) => {
       for (const scenario of chooseScenarios(known, scenarios)) {
         mkdirSync(join(folder, name), { recursive: true });
@@ -125,7 +127,7 @@ describe('one change each', () => {
   );
 });
 
-// A record outlives changes of the gate's rules.
+// A stored result stays valid when the gate's rules change, so check the current rules here.
 test.each(harmless.filter((one) => ofFiles.includes(one)))(
   'nothing in the files of $name keeps it from passing',
   (mutation) => {
@@ -148,7 +150,7 @@ type Options = Readonly<Record<string, unknown>>;
 
 const isOptions = (value: unknown): value is Options => typeof value === 'object' && value !== null;
 
-/** The paths at which two values differ; what is named alone is named without options. */
+/** The paths at which two values differ. A bare name is treated as that name without options. */
 function differences(before: unknown, after: unknown, path = ''): readonly string[] {
   const [was, is] = [optionsOf(before), optionsOf(after)];
   if (!isOptions(after)) return before === after ? [] : [path];

@@ -12,7 +12,10 @@ export interface PrepareMutationOptions
   readonly run: TrialRunOptions;
 }
 
-/** The same gate that an operator's change meets: one of files as any other, one of settings likewise. */
+/**
+ * Prepares the same gate that a user's change would get, for a mutation of files or of scenario
+ * options.
+ */
 export function prepareMutation(held: Held, options: PrepareMutationOptions): ReadyGate {
   const { settings, baseline: profile, folder: candidate } = held.mutation;
   return settings === undefined

@@ -25,7 +25,7 @@ function write(text: string, files: 'files' | 'none'): () => unknown {
   return () => readMutations(folder);
 }
 
-test('a folder of one’s own is read as those that come along', () => {
+test('a user’s folder is read like the bundled one', () => {
   expect(write(MANIFEST, 'files')()).toMatchObject([
     { name: 'mine', effect: 'harmless', baseline: 'hardened', folder: join(folder, 'mine') },
   ]);
@@ -35,14 +35,14 @@ test.each<[string, string, 'files' | 'none', string]>([
   ['neither settings nor files', MANIFEST, 'none', 'found neither'],
   ['both', `${MANIFEST}settings: { topology: { a: 1 } }\n`, 'files', 'found both'],
   ['a harmful one without a measure', MANIFEST.replace('less', 'ful'), 'files', 'caughtBy'],
-  ['a word that nobody knows', `${MANIFEST}cots: much\n`, 'files', '"cots"'],
-  ['no YAML', 'did: [', 'files', 'expected a file that describes a mutation'],
-])('%s is refused, by its file', (_, text, files, words) => {
+  ['an unknown key', `${MANIFEST}cots: much\n`, 'files', '"cots"'],
+  ['invalid YAML', 'did: [', 'files', 'expected a file that describes a mutation'],
+])('%s is rejected, with the name of its file', (_, text, files, words) => {
   const read = write(text, files);
   expect(read).toThrow(words);
   expect(read).toThrow(join(folder, 'mine', 'mutation.yaml'));
 });
 
-test('a folder without any is told so', () => {
+test('a folder without mutations is reported', () => {
   expect(() => readMutations(folder)).toThrow(`found none in ${folder}`);
 });

@@ -7,13 +7,13 @@ import { messageOf, UsageError } from '../../core/errors.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { type Mutation, mutationSchema } from './mutation.ts';
 
-/** Those that come with Blackstart. */
+/** The folder of the bundled mutations. */
 export const ownMutations = fixtureFolder('mutations');
 
-/** What describes a mutation, in its folder. */
+/** The file in a mutation's folder that describes it. */
 export const MANIFEST = 'mutation.yaml';
 
-/** Every mutation of a folder, in the order of their names; each is a folder of its own. */
+/** Reads every mutation in a folder, sorted by name. Each mutation is a subfolder. */
 export function readMutations(folder: string = ownMutations): readonly Mutation[] {
   const folders = existsSync(folder)
     ? readdirSync(folder, { withFileTypes: true })
@@ -31,7 +31,7 @@ export function readMutations(folder: string = ownMutations): readonly Mutation[
 }
 
 const hint =
-  'fixtures/mutations has examples, docs/mutation.schema.json says what may stand in a file.';
+  'See fixtures/mutations for examples, and docs/mutation.schema.json for the allowed keys.';
 
 function readMutation(folder: string): Mutation {
   const path = join(folder, MANIFEST);
@@ -47,7 +47,7 @@ function readMutation(folder: string): Mutation {
   );
 }
 
-/** Where its files lie, in folders named after systems or by themselves: as of a gate's candidate. */
+/** The folder with a mutation's files. It has the same layout as a gate's candidate. */
 export const filesOf = ({ folder }: Pick<Mutation, 'folder'>): string => join(folder, 'files');
 
 function read(path: string): unknown {

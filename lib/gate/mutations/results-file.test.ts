@@ -20,14 +20,14 @@ const result = (mutation: string): MutationResult => ({
   ...{ endedBy: 'sure', seed: 1, replay: [], machine: '2 processors, 8.0 GiB' },
 });
 
-test('what is added is read again, in its order; where there is no file there is nothing', () => {
+test('added results are read back in order, and a missing file has none', () => {
   expect(readResults(path)).toEqual([]);
   addResult(path, result('one'));
   addResult(path, result('two'));
   expect(readResults(path)).toEqual([result('one'), result('two')]);
 });
 
-test('a process that was killed as it wrote costs its last line alone', () => {
+test('a process that is killed while writing loses only its last line', () => {
   addResult(path, result('one'));
   appendFileSync(path, JSON.stringify(result('torn')).slice(0, 40));
   expect(readResults(path)).toEqual([result('one')]);
@@ -35,7 +35,7 @@ test('a process that was killed as it wrote costs its last line alone', () => {
   expect(readResults(path)).toEqual([result('one'), result('two')]);
 });
 
-test('a line that is none is told by its number', () => {
+test('an invalid line is reported with its number', () => {
   addResult(path, result('one'));
   writeFileSync(path, `hello\n${readFileSync(path, 'utf8')}`);
   expect(() => readResults(path)).toThrow(`${path} line 1: expected the result of a mutation`);

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { type MutationResult, mutationResultSchema } from './mutation-result.ts';
 
-/** What was measured so far: a line a gate, in their order. None where there is no such file yet. */
+/** The stored results, one line for each gate, oldest first. Empty if the file does not exist. */
 export function readResults(path: string): readonly MutationResult[] {
   if (!existsSync(path)) return [];
   const lines = readFileSync(path, 'utf8').split('\n');
@@ -11,22 +11,22 @@ export function readResults(path: string): readonly MutationResult[] {
     if (line.trim() === '') return [];
     const checked = mutationResultSchema.safeParse(dataOf(line));
     if (checked.success) return [checked.data];
-    // The last line of a process that was killed.
+    // The last line may be incomplete if a process was killed while writing it.
     if (index === lines.length - 1) return [];
     throw new UsageError(`${path} line ${index + 1}: expected the result of a mutation`, {
-      hint: 'Name another file with --results, or take that line out.',
+      hint: 'Choose another file with --results, or delete that line.',
     });
   });
 }
 
-/** Adds one, so that what follows may be done another day. */
+/** Appends a result at once, so that the remaining mutations can be run later. */
 export function addResult(path: string, result: MutationResult): void {
   mkdirSync(dirname(path), { recursive: true });
   dropTornLine(path);
   appendFileSync(path, `${JSON.stringify(result)}\n`);
 }
 
-/** What comes next would otherwise be part of it. */
+/** Removes an incomplete last line, which would otherwise be joined with the next result. */
 function dropTornLine(path: string): void {
   if (!existsSync(path)) return;
   const text = readFileSync(path, 'utf8');

@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(reports, { recursive: true }));
 
-/** Those that take least time: the others are for `blackstart gate --mutations`. */
+/** The fastest mutations. `blackstart gate --mutations` runs the others. */
 test.for([
   ['redis-fsync-everysec', 'caught', ['lost-writes']],
   ['redis-slowlog-1ms', 'passed', []],
@@ -32,6 +32,6 @@ test.for([
     }),
   );
   expect(outcomeOf(mutation, result), result.because).toBe(outcome);
-  // The time of a black start varies, and may have been longer in most pairs by chance.
+  // The time of a black start varies, and may be longer in most pairs at random.
   expect(result.against.filter((measure) => !measure.startsWith('rto.'))).toEqual(against);
 });

@@ -30,11 +30,14 @@ const harmful = (...caughtBy: readonly string[]): Mutation => ({
 });
 const harmless: Mutation = { ...shared, name: 'a-dial', effect: 'harmless', kind: 'tuning' };
 
-/** Each run is the whole schedule on a cluster of its own. */
+/** Each run executes the whole schedule on its own cluster. */
 const fault = { index: 0, name: 'kill', isCompared: true, sampleMs: 0 };
 const sampling = [{ name: 'toy-kill', repeats: false, clusterMs: 0, faults: [fault] }];
 
-/** A mutation that is a dial of the toy cluster, and what its files would have foretold. */
+/**
+ * A mutation that changes a parameter of the toy cluster, with the predictions that its files would
+ * give.
+ */
 async function toyMutation(mutation: Mutation, dials: Partial<Dials>, loses = 'all of it') {
   const setting = { system: 'toy', knob: 'replication' };
   const outlook: GateOutlook = {
@@ -79,7 +82,7 @@ async function toyMutation(mutation: Mutation, dials: Partial<Dials>, loses = 'a
   return { result, outcome: outcomeOf(mutation, result) };
 }
 
-test('a change that loses writes is caught by that, after four pairs, and its gate has a page', async () => {
+test('a change that loses writes is caught by the loss after four pairs, and its gate has an HTML report', async () => {
   const { result, outcome } = await toyMutation(harmful('lost-writes'), { replication: 'late' });
   expect(outcome).toBe('caught');
   expect(result).toMatchObject({ verdict: 'fail', pairs: 4, runs: 8, endedBy: 'sure' });
@@ -87,18 +90,18 @@ test('a change that loses writes is caught by that, after four pairs, and its ga
   expect(existsSync(join(folder, 'gate.html'))).toBe(true);
 });
 
-test('what files foretell is written down, and catches nothing', async () => {
+test('predictions are recorded, but do not catch a change', async () => {
   const { result, outcome } = await toyMutation(harmful('lost-writes'), {});
   expect(result.foretold).toEqual(['replication early -> late']);
   expect({ verdict: result.verdict, outcome }).toEqual({ verdict: 'pass', outcome: 'missed' });
 });
 
-test('a change that fails for another reason than it must is not caught', async () => {
+test('a change that fails for the wrong reason does not count as caught', async () => {
   const { outcome } = await toyMutation(harmful('stale-reads'), { electionMs: 3_000 });
   expect(outcome).toBe('mistaken');
 });
 
-test('a harmless change passes, and one that turns out not to be is told', async () => {
+test('a harmless change passes, and one that turns out to be harmful is reported', async () => {
   expect((await toyMutation(harmless, {})).outcome).toBe('passed');
   expect((await toyMutation(harmless, { replication: 'late' })).outcome).toBe('mistaken');
 });

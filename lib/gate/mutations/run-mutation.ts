@@ -9,8 +9,9 @@ import { measuresAgainst } from './measures-against.ts';
 import type { MutationResult } from './mutation-result.ts';
 
 /**
- * Holds a mutation against its baseline, and says what was measured; its gate's reports are written. Several
- * mutations share no runs of a baseline: each of those is one of a pair, so that both meet the same host.
+ * Runs the gate for a mutation, writes its reports, and returns the result. Mutations do not share
+ * baseline runs: each baseline run is paired with a candidate run, so that both see the same host
+ * conditions.
  */
 export async function runMutation(
   { mutation, digest }: Held,
@@ -34,7 +35,7 @@ export async function runMutation(
   };
 }
 
-/** The result of a mutation on which the files alone decide. */
+/** The result of a mutation that is decided without a run. */
 export const resultWithoutRuns = (
   { mutation, digest }: Held,
   { verdict, message }: NothingToTell,
@@ -46,10 +47,12 @@ export const resultWithoutRuns = (
   ...{ pairs: 0, runs: 0, endedBy: 'sure', seed, replay: [], machine: thisMachine() },
 });
 
-const thisMachine = (): string =>
-  `${cpus().length} processors, ${(totalmem() / 2 ** 30).toFixed(1)} GiB`;
+const thisMachine = (): string => `${cpus().length} CPUs, ${(totalmem() / 2 ** 30).toFixed(1)} GiB`;
 
-/** Which knobs the files alone say will cost something: for comparison, never for the verdict. */
+/**
+ * The settings that are predicted to have an effect. They are recorded for comparison, and never
+ * affect the verdict.
+ */
 function foretold({ durability, predictions }: GateOutlook): ReadonlySet<string> {
   return new Set([
     ...durability.map(({ knob, before, after }) => `${knob} ${before.value} -> ${after.value}`),

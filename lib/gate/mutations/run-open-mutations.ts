@@ -14,17 +14,20 @@ import { addResult, readResults } from './results-file.ts';
 import { resultWithoutRuns, runMutation } from './run-mutation.ts';
 
 export interface OpenMutationsOptions extends CompareOptions {
-  /** The file of what is known already, and where each result is added. */
+  /** The results file. New results are appended to it. */
   readonly results: string;
   readonly pairs: number;
   readonly margin: Margin;
-  /** Of each gate's first pair; a new one for each if it is not given. */
+  /** The seed of each gate's first pair. By default, each gate gets a new one. */
   readonly seed: number | undefined;
   readonly budgetMs: number | undefined;
   readonly reports: string;
 }
 
-/** Runs what no result is kept of, one gate after another, each kept as soon as it is over. */
+/**
+ * Runs the mutations that have no stored verdict, one gate at a time. Each result is stored as soon
+ * as its gate ends.
+ */
 export async function runOpenMutations(
   held: readonly Held[],
   { results, pairs, margin, seed, budgetMs, reports, ...run }: OpenMutationsOptions,
@@ -44,7 +47,7 @@ export async function runOpenMutations(
       },
       run,
     );
-    // One that was interrupted has measured nothing.
+    // An interrupted gate has no result.
     signal.throwIfAborted();
     addResult(results, result);
     progress(`${name}: ${result.verdict}: ${result.because}`);

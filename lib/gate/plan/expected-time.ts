@@ -6,21 +6,24 @@ import { type PredictedTime, timeOf } from '../predicted-times.ts';
 import { fewestOf, type GatePlan, type PlannedFault, type PlannedScenario } from './plan.ts';
 import { mayHealEarly } from './repetition.ts';
 
-/** For a product that does not state its own. */
+/** Defaults for a product that does not define its own times. */
 const USUAL: UsualTimes = { cluster: 30_000, rejoin: 4_000 };
 
-/** The wait for the phase of a timer. */
+/** The typical wait for the targeted phase of a timer. */
 const AIM_MS = 1_000;
 
 /** The expected time of a pass, in ms, if both arms run side by side on two fast cores. */
 export const expectedMs = ({ sampling }: Pick<GatePlan, 'sampling'>): number =>
   sum(sampling.map((scenario) => scenarioMs(scenario, usualPairs)));
 
-/** Noise often costs a compared time one more pair. */
+/**
+ * The expected number of pairs. Because of noise, a compared time often needs one more than the
+ * minimum.
+ */
 export const usualPairs = (fault: PlannedFault): number =>
   fewestOf(fault) + Number(fault.isCompared);
 
-/** The time that so many pairs of samples of each fault take, with their clusters. */
+/** The time that the given number of pairs of each fault takes, including their clusters. */
 export function scenarioMs(
   { repeats, clusterMs, faults }: PlannedScenario,
   pairsOf: (fault: PlannedFault) => number,

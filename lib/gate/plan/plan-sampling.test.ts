@@ -62,7 +62,7 @@ test('a fault that is predicted to take longer comes first', () => {
 test.each([
   ['a second when all lose power', 'all', [undefined, 'loss']],
   ['what one side of a partition took', 'cut off', ['loss']],
-])('a change that may lose %s has that fault first', (loses, name, risks) => {
+])('for a change that may lose %s, the matching fault comes first', (loses, name, risks) => {
   const [first] = planSampling(predicted(scenarios), losing(loses)).sampling;
   expect([first?.name, first?.faults.map(({ risk }) => risk)]).toEqual([name, risks]);
 });

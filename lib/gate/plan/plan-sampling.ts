@@ -1,8 +1,7 @@
 import type { Scenario } from '../../core/scenario.ts';
 import type { Blow } from '../../core/schedule.ts';
 import { describeTarget } from '../../core/target.ts';
-import { type DurabilityChange, isOfPartition } from '../durability-changes.ts';
-import { losesMore } from '../known-harm.ts';
+import { type DurabilityChange, isOfPartition, losesMore } from '../durability-changes.ts';
 import { type PredictedTime, timeOf } from '../predicted-times.ts';
 import { clusterMsOf, sampleMsOf } from './expected-time.ts';
 import type { GatePlan, PlannedFault, PlannedScenario } from './plan.ts';
@@ -14,7 +13,10 @@ export interface Predicted {
   readonly times: readonly PredictedTime[];
 }
 
-/** How the scenarios are sampled. Those with a fault that the change puts at risk come first, so that a bad change fails soon. */
+/**
+ * Plans how the scenarios are sampled. Scenarios with a fault that the change puts at risk come
+ * first, so that a bad change fails early.
+ */
 export function planSampling(
   all: readonly Predicted[],
   durability: readonly DurabilityChange[],
@@ -50,13 +52,16 @@ function planScenario(
   return { name, repeats: canRepeat(scenario), clusterMs: clusterMsOf(scenario), faults };
 }
 
-/** Whether the files predict that the candidate may take longer, at its best or at its worst. */
+/** Whether the candidate is predicted to take longer, in the best case or in the worst case. */
 export function isLonger({ of }: PredictedTime): boolean {
   const [before, after] = [timeOf(of.baseline), timeOf(of.candidate)];
   return (['minMs', 'maxMs'] as const).some((end) => (after?.[end] ?? 0) > (before?.[end] ?? 0));
 }
 
-/** The other nodes have what one node loses. So a loss takes a fault of all nodes, or a partition in which both sides write. */
+/**
+ * Whether this fault can cause the predicted data loss. Other nodes still have what one node loses,
+ * so a loss needs a fault of all nodes, or a partition in which both sides accept writes.
+ */
 function canShow({ fault, target: { selection, order } }: Blow, change: DurabilityChange): boolean {
   if (isOfPartition(change)) return fault.kind === 'partition';
   const isAll =

@@ -1,19 +1,24 @@
 import type { Arm } from '../arms.ts';
 import type { Margin } from '../verdict/margin.ts';
 
-/** What is settled before the first run. */
+/** Everything that is decided before the first run. */
 export interface GatePlan {
   /** Their names, in the order of `sampling`. */
   readonly scenarios: readonly string[];
   readonly sampling: readonly PlannedScenario[];
-  /** The most samples of a fault, and the most runs of a scenario, for each arm. */
+  /** The maximum number of samples of a fault, and of runs of a scenario, for each arm. */
   readonly pairs: number;
-  /** Of a scenario's first pair of runs; it counts up. */
+  /** The seed of a scenario's first pair of runs. Each further pair adds 1. */
   readonly seed: number;
   readonly margin: Margin;
-  /** What is or may be worse under the candidate, and runs may not show: whatever they say, it does not pass. */
+  /**
+   * Known or possible regressions that runs may not show. If there is one, the gate cannot pass.
+   */
   readonly outOfSight?: readonly string[];
-  /** Whether the candidate has a misspelt name: a product that then does not start is not of another version. */
+  /**
+   * Whether the candidate has a misspelt setting. If its product then fails to start, a version
+   * difference is not the cause.
+   */
   readonly hasSlip?: boolean;
 }
 
@@ -29,11 +34,11 @@ export interface PlannedScenario {
 export interface PlannedFault {
   /** Its position in the schedule, from 0. */
   readonly index: number;
-  /** For people: `kill at role primary`. */
+  /** For display: `kill at role primary`. */
   readonly name: string;
   /** Whether it has a time limit, so that the time must be shown to be no worse. */
   readonly isCompared: boolean;
-  /** What the change is predicted to do to it. Such a fault is sampled first. */
+  /** The predicted effect of the change on this fault. A fault with a risk is sampled first. */
   readonly risk?: 'slower' | 'loss';
   /** The expected time from one injection to the next. */
   readonly sampleMs: number;
@@ -41,16 +46,16 @@ export interface PlannedFault {
 
 export const DEFAULT_PAIRS = 20;
 
-/** An assertion must hold in so many samples of each fault. */
+/** An assertion must hold in this many samples of each fault. */
 export const FEWEST_SAMPLES = 3;
 
-/** The fewest pairs that can show a time to be no worse, or a loss to be no chance. */
+/** The fewest pairs that can show that a time is no worse, or that a loss is not random. */
 export const FEWEST_PAIRS = 4;
 
-/** So many pairs show a time to be no worse although one sample is an outlier. */
+/** This many pairs can show that a time is no worse even if one sample is an outlier. */
 export const SECOND_LOOK = 6;
 
-/** How many samples a fault needs if nothing is in doubt. */
+/** The number of samples that a fault needs if all of them are clear. */
 export const fewestOf = ({ isCompared }: PlannedFault): number =>
   isCompared ? FEWEST_PAIRS : FEWEST_SAMPLES;
 

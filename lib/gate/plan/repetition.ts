@@ -12,8 +12,9 @@ const isPerFault = ({ measure }: Expectation): boolean =>
   recoveryTimes.includes(measure) || measure === 'rpo';
 
 /**
- * Whether each fault can be injected alone and again. Faults at fixed times may overlap, and a limit such as "at most
- * one fencing" or "99 % available" means something else for a longer run.
+ * Whether each fault can be injected on its own and repeated. That is not so for faults at fixed
+ * times, which may overlap, or with a limit that depends on the length of the run, such as "at most
+ * one fencing" or "99 % available".
  */
 export function canRepeat({ schedule, expect }: Scenario): boolean {
   const isOneByOne = schedule.slice(1).every(({ when }) => 'recoveredWithinMs' in when);
@@ -31,8 +32,8 @@ export const runAssertions = ({ expect }: Scenario): readonly Expectation[] =>
   expect.filter((one) => !isPerFault(one));
 
 /**
- * Whether a fault may be healed as soon as service is back and has stayed so: only if the scenario asks how long the
- * failover takes, and asks nothing about the rest of the fault's duration.
+ * Whether a fault may be healed as soon as service is back and stable. This is allowed only if the
+ * scenario limits the failover time and has no assertion about the rest of the fault's duration.
  */
 export function mayHealEarly(scenario: Scenario, index: number): boolean {
   const blow = scenario.schedule[index];

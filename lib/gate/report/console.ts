@@ -26,26 +26,29 @@ import {
 
 const colours = { pass: 'green', fail: 'red', unknown: 'yellow', error: 'magenta' } as const;
 
-/** A gate's verdict as a person reads it in a terminal: what was compared, why, and what to do next. */
+/**
+ * A gate's result as text for a terminal: the comparisons, the verdict with its reason, and the
+ * next step.
+ */
 export function gateConsole(report: GateReport, { colour }: ConsoleOptions): string {
   const { judgement, surprises, trials, again } = report;
   const { kind, because, next, evidence, comparisons, rates, unshown, faults } = judgement;
   const table = new Table({
-    head: ['', 'measure', 'of', 'baseline', 'candidate', 'difference'],
+    head: ['', 'measure', 'subject', 'baseline', 'candidate', 'difference'],
     style: { head: [], border: [], compact: true },
     wordWrap: true,
-    colWidths: [12, 16, 20, 24, 24, 24],
+    colWidths: [16, 16, 20, 24, 24, 24],
   });
   const rows = comparisons.filter(isWorthARow);
   const watched = comparisons.length - rows.length;
   table.push(...rows.map((one) => comparisonRow(one, report)), ...rates.flatMap(rateRow));
   return [
     ...(table.length === 0 ? [] : [table.toString()]),
-    ...(watched === 0 ? [] : [`  watched, and in the report: ${watched} more without a limit`]),
-    ...surprises.map((one) => `  finding: ${surpriseWords(one)}`),
-    ...(kind === 'unknown' ? unshown.map(({ why }) => `  not shown: ${why}`) : []),
-    ...faults.map((words) => `  of the baseline itself: ${words}`),
-    ...report.caveats.map((one) => `  known without a run: ${caveatWords(one)}`),
+    ...(watched === 0 ? [] : [`  without a limit, shown only in the report: ${watched} more`]),
+    ...surprises.map((one) => `  slower than predicted: ${surpriseWords(one)}`),
+    ...(kind === 'unknown' ? unshown.map(({ why }) => `  missing evidence: ${why}`) : []),
+    ...faults.map((words) => `  the baseline itself fails: ${words}`),
+    ...report.caveats.map((one) => `  found in the files: ${caveatWords(one)}`),
     ...report.differences.map((one) => `  ${differenceLine(one)}`),
     ...syntaxLines(report.syntax).map((line) => `  ${line}`),
     `${paint(kind, colour)}: ${because}`,
@@ -53,7 +56,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
       ({ trial }) =>
         `  run:    ${trial.replay}${trial.folder ? `\n          ${trial.folder}` : ''}`,
     ),
-    ...againWords(report.setAside).map((words) => `  done again: ${words}`),
+    ...againWords(report.setAside).map((words) => `  repeated: ${words}`),
     `  next:   ${next}`,
     `  again:  ${again}  (${trials.length} runs, ${formatMs(report.durationMs)})`,
   ].join('\n');
@@ -84,13 +87,13 @@ function comparisonRow(comparison: Comparison, report: GateReport): string[] {
   ];
 }
 
-/** Only where something was found at all. */
+/** No row if neither arm had such an event. */
 function rateRow(rate: Rate): string[][] {
   const { scenario, measure, subject, of, verdict } = rate;
   if (of.baseline.events + of.candidate.events === 0) return [];
   return [
     [
-      verdict === 'more often' ? '✕ more often' : '– watched',
+      verdict === 'more often' ? '✕ more often' : '– info only',
       measure.name,
       `${scenario}\n${aboutWords(subject)}`,
       rateWords(rate, 'baseline'),

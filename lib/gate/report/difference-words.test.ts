@@ -7,7 +7,7 @@ import { differenceWords } from './difference-words.ts';
 const subject = { blow: 0, workload: 'set' };
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
 
-/** A time, more or less 60 ms; on a slow machine it may have been anything below. */
+/** A time, plus or minus 60 ms. On a slow host it may have been any shorter time. */
 const found = (value: number, machine: 'sound' | 'slow' = 'sound'): TrialFinding => ({
   ...{ measure, subject },
   finding: { status: 'known', subject, value, resolution: 60, evidence: [], note: '' },
@@ -28,7 +28,7 @@ const difference = (baseline: readonly TrialFinding[], candidate: readonly Trial
     ),
   );
 
-const few = '(too few to say how surely)';
+const few = '(too few samples for a confidence interval)';
 
 test.each([
   ['two sound runs: the middle', [found(7_490)], [found(7_530)], `+40 ms ${few}`],
@@ -41,6 +41,6 @@ test.each([
     [found(7_540), found(7_540, 'slow')],
     `-3.82 s to +160 ms ${few}`,
   ],
-])('of %s, it says what is known', (_, baseline, candidate, words) => {
+])('for %s, it reports only what is known', (_, baseline, candidate, words) => {
   expect(difference(baseline, candidate)).toBe(words);
 });

@@ -7,10 +7,13 @@ type Unit = Series['measure'];
 
 const UNKNOWN = 'unknown';
 
-/** More than the resolution of two times. */
+/** Wider than the combined resolution of two times. */
 const WIDE_MS = 500;
 
-/** By how much the candidate takes longer: `+120 ms (-300 ms to +540 ms)`. */
+/**
+ * How much longer the candidate takes, with the confidence interval: `+120 ms (-300 ms to +540
+ * ms)`.
+ */
 export function differenceWords(comparison: Comparison): string {
   const { measure, estimate, interval } = comparison;
   if (estimate === undefined) return UNKNOWN;
@@ -18,17 +21,25 @@ export function differenceWords(comparison: Comparison): string {
     ? rangeWords(withoutEmptyEnds(estimate, comparison), measure)
     : middleWords(estimate, measure);
   if (interval === undefined) {
-    return difference === UNKNOWN ? UNKNOWN : `${difference} (too few to say how surely)`;
+    return difference === UNKNOWN
+      ? UNKNOWN
+      : `${difference} (too few samples for a confidence interval)`;
   }
   return `${difference} (${signed(interval.atLeast, measure)} to ${signed(interval.atMost, measure)})`;
 }
 
-/** Whether a time may have been far shorter than it was found, as on a slow machine: a middle means nothing then. */
+/**
+ * Whether a time may have been far shorter than measured, for example on a slow host. The midpoint
+ * is meaningless then.
+ */
 const isWidened = ({ of }: Series, { atLeast, atMost }: Span): boolean =>
   atMost - atLeast > WIDE_MS &&
   [...of.baseline, ...of.candidate].some((one) => one.span !== undefined && one.caution !== '');
 
-/** An end that only says that nothing takes less than no time says nothing of the difference. */
+/**
+ * Drops an end of the range that only follows from times being at least 0, because it carries no
+ * information.
+ */
 function withoutEmptyEnds({ atLeast, atMost }: Span, { spans }: Comparison): Span {
   const shortest = (all: readonly Span[]) => Math.min(...all.map((one) => one.atMost));
   return {
@@ -42,7 +53,7 @@ const rangeWords = (span: Span, unit: Unit): string =>
     ? `${signed(span.atLeast, unit)} to ${signed(span.atMost, unit)}`
     : openWords(span, unit);
 
-/** The middle of what resolution leaves open; an end that is open stays so. */
+/** The midpoint of the range that the resolution allows. An unbounded range is shown as such. */
 const middleWords = (span: Span, unit: Unit): string =>
   isClosed(span) ? signed((span.atLeast + span.atMost) / 2, unit) : openWords(span, unit);
 
@@ -55,6 +66,6 @@ function openWords({ atLeast, atMost }: Span, unit: Unit): string {
 }
 
 function signed(value: number, unit: Unit): string {
-  if (!Number.isFinite(value)) return 'no end';
+  if (!Number.isFinite(value)) return 'unbounded';
   return `${value > 0 ? '+' : ''}${formatValue(unit, value)}`;
 }

@@ -7,8 +7,9 @@ import { type Margin, withMargin } from '../verdict/margin.ts';
 const [WIDTH, LEFT, RIGHT] = [320, 6, 26];
 
 /**
- * Every value of both arms on one axis from 0, and the baseline's median with the margin as a line. What
- * never ended is an arrow; a bar shows between which bounds a value lies.
+ * A dot plot of the values of both arms, on one axis from 0. A line marks the baseline's median
+ * plus the margin. An arrow is an outage that did not end, and a bar is the range of uncertainty of
+ * a value.
  */
 export function dots({ spans, of }: Comparison, margin: Margin): Html {
   const all = [...spans.baseline, ...spans.candidate];

@@ -9,17 +9,20 @@ import { GATE_VERSION, gateExitCodes } from './json.ts';
 import { gateSymbols } from './words.ts';
 import { type GateFiles, gateFiles } from './write-gate-reports.ts';
 
-/** A gate that ended without a run, in each format that a gate has. */
+/** The report of a gate that ended without a run, in every output format. */
 export type FilesVerdict = Readonly<Record<'console' | 'json' | 'markdown' | 'html', string>>;
 
-/** Its message is a sentence, and a line for each thing that it names. */
+/**
+ * Formats a verdict without a run. Its message is one sentence, followed by one line for each
+ * finding.
+ */
 export function filesVerdict(
   { verdict, message, differences }: NothingToTell,
   syntax: readonly SyntaxCheck[] = [],
 ): FilesVerdict {
   const [sentence = '', ...findings] = message.split('\n').map((line) => line.trim());
   const listed = differences.map(differenceLine);
-  // The message has the refusals.
+  // The message already lists the rejected files.
   const checked = syntaxLines(syntax.filter(({ status }) => status !== 'refused'));
   const lines = [...findings, ...listed, ...checked];
   const title = `${gateSymbols[verdict]} ${verdict}`;
@@ -51,9 +54,12 @@ export function filesVerdict(
   };
 }
 
-const BY_FILES = 'by the files alone, without a run';
+const BY_FILES = 'decided from the files, without a run';
 
-/** Where a gate with runs has them, so that a pipeline finds them whichever way it ended. */
+/**
+ * Writes the reports to the same paths as a gate with runs does, so that a pipeline always finds
+ * them.
+ */
 export function writeFilesVerdict(said: FilesVerdict, folder: string): Omit<GateFiles, 'patch'> {
   const files = gateFiles(folder);
   mkdirSync(folder, { recursive: true });

@@ -16,28 +16,28 @@ const cells = (text: string, column: number) =>
     .map((line) => line.split('│')[column + 1]?.trim() ?? '')
     .join(' ');
 
-describe('before anything is started', () => {
-  test('it says what differs, and what that should cost', () => {
+describe('before the first run', () => {
+  test('it lists the differences and their predicted effect', () => {
     const text = outlookReport(literalGate(), plain);
     expect(text).toContain('-a = <1>\n+a = 2');
     expect(text).toContain(
       '  exercised: galera/zz.cnf line 1: a: <1> -> 2 (by the runs of galera-kill).\n',
     );
     expect(unwrapped(text)).toContain(
-      'galera-kill set, blow 1 5.00 s to 8.25 s 2.00 s to 5.25 s evs.suspect_timeout: detected 5.00 s -> 2.00 s',
+      'galera-kill set, fault 1 5.00 s to 8.25 s 2.00 s to 5.25 s evs.suspect_timeout: detection 5.00 s -> 2.00 s',
     );
     expect(text).toContain(
-      'up to 4 samples of each fault of galera-kill; worse is longer by 25 % or 1.00 s',
+      'up to 4 samples of each fault of galera-kill; a regression is a recovery that is slower by more than 25 % or 1.00 s',
     );
   });
 
-  test('it names what the files tell nothing of, beside what they tell', () => {
+  test('it lists the faults without a prediction, next to the predictions', () => {
     expect(outlookReport(literalGate(), plain)).toContain(
-      'only runs can tell, for some loads or all: galera-kill (blows 2, 3)\n',
+      'no prediction for some or all workloads, so runs will measure: galera-kill (faults 2, 3)\n',
     );
   });
 
-  test('of many lines that differ, it says what they mean', () => {
+  test('if many lines differ, it shows the changed settings', () => {
     const long = literalGate().changes.map((change) => ({
       ...change,
       patch: `${change.patch}\n${'+# why\n'.repeat(40)}`,
@@ -47,7 +47,7 @@ describe('before anything is started', () => {
     expect(text).toContain('a: <1> -> 2');
   });
 
-  test('of a line without an end it shows the beginning', () => {
+  test('it shows only the beginning of a very long line', () => {
     const long = 'x'.repeat(1_000_000);
     const changes = literalGate().changes.map((one) => ({ ...one, patch: `+# ${long}` }));
     const settings = [{ where: `galera: ${long}`, before: undefined, after: long }];
@@ -56,27 +56,27 @@ describe('before anything is started', () => {
     expect(gateMarkdown(gate).length).toBeLessThan(10_000);
   });
 
-  test('who gives the lines that change alone is told that all others are gone', () => {
+  test('it warns that all other lines are removed if a file has only the changed lines', () => {
     const gone = ['a', 'b', 'c'].map((name) => ({
       ...{ where: `mine: ${name}`, before: '1', after: undefined },
     }));
     const changed = (from: string, lines: string) => [
       { system: 'mine', path: 'mine/a', patch: `--- ${from}\n+++ candidate/mine/a\n${lines}` },
     ];
-    const said = 'a file takes the place of the whole one of its name';
+    const said = 'a candidate file replaces the whole file of the same name';
     const says = (settings: typeof gone, changes: ReturnType<typeof changed>) =>
       outlookReport(literalGate({ settings, changes }), plain).includes(said);
     const shorter = changed('baseline/mine/a', '-a\n-b\n-c\n+d');
     expect(says(gone, shorter)).toBe(true);
     expect(says(gone.slice(1), shorter)).toBe(false);
-    // Here a new file says a thing again, and takes the place of no other.
+    // Here a new file repeats a setting, and replaces no other file.
     expect(says(gone, changed('/dev/null', '+d'))).toBe(false);
     const caveats = [{ where: 'mine/a line 1', words: 'did you mean a?', meant: 'a' }];
     const misspelt = literalGate({ settings: gone, changes: shorter, caveats });
     expect(outlookReport(misspelt, plain)).not.toContain(said);
   });
 
-  test('nothing is foretold of a file with lines that its product can not read', () => {
+  test('nothing is predicted from a file with lines that its product cannot parse', () => {
     const [time] = literalGate().predictions;
     const same =
       time === undefined ? [] : [{ ...time, of: { ...time.of, candidate: time.of.baseline } }];
@@ -92,14 +92,14 @@ describe('before anything is started', () => {
     });
     const text = outlookReport(gate, plain);
     expect(text).toContain(
-      'known without a run: galera does not understand this line (galera/a.cnf line 1)',
+      'found in the files: galera does not understand this line (galera/a.cnf line 1)',
     );
-    expect(text).not.toContain('the same under both');
+    expect(text).not.toContain('the same for baseline and candidate');
     expect(text).not.toContain('galera: a:');
     expect(text).not.toContain('***');
   });
 
-  test('and what it risks', () => {
+  test('it shows the risk of data loss', () => {
     const setting = { system: 'galera', knob: 'flush' };
     const durability = [
       {
@@ -113,15 +113,15 @@ describe('before anything is started', () => {
     expect(gateHtml(literalGate({ durability }))).toContain('flush 1 -&gt; 0: may lose a second');
   });
 
-  test('and that no formula reads what differs', () => {
+  test('it reports that no formula uses the changed settings', () => {
     const [time] = literalGate().predictions;
     const same =
       time === undefined ? [] : [{ ...time, of: { ...time.of, candidate: time.of.baseline } }];
     expect(outlookReport(literalGate({ predictions: same }), plain)).toContain(
-      'no formula reads what differs; 1 predicted recovery time: the same under both',
+      'no formula uses the changed settings; 1 predicted recovery time: the same for baseline and candidate',
     );
     expect(outlookReport(literalGate({ predictions: [] }), plain)).toContain(
-      'no formula is known for these blows',
+      'no formula is known for these faults',
     );
   });
 });
@@ -129,21 +129,21 @@ describe('before anything is started', () => {
 describe('in a terminal', () => {
   const text = gateConsole(literalGate(), plain);
 
-  test('a time that did not end is no number', () => {
+  test('an outage that did not end is not shown as an exact time', () => {
     expect(cells(text, 4)).toContain('median 8.15 s (8.00 s to > 60.00 s), n = 4');
-    expect(cells(text, 5)).toContain('+2.00 s (+1.68 s to no end)');
+    expect(cells(text, 5)).toContain('+2.00 s (+1.68 s to unbounded)');
   });
 
-  test('measured stands beside predicted, and more than that is a finding', () => {
+  test('measured times are shown next to predicted ones, and exceeding a prediction is reported', () => {
     expect(cells(text, 3)).toContain('predicted 5.00 s to 8.25 s');
     expect(text).toContain(
-      'finding: galera-kill, set, blow 1: 4 samples of the candidate took up to 60.00 s, and 5.25 s is the most that its files predict',
+      'slower than predicted: galera-kill, set, fault 1: 4 samples of the candidate took up to 60.00 s, but the predicted maximum is 5.25 s',
     );
   });
 
   test('it ends with the verdict and what to do', () => {
     expect(text).toContain(
-      '  not judged: galera/<old>.ini: added (no run uses this file). Next: review it yourself.\n✕ fail: rto.all of set, blow 1 takes longer\n  next:   See which knob.',
+      '  not judged: galera/<old>.ini: added (no run uses this file). Next: review it yourself.\n✕ fail: rto.all of set, fault 1 takes longer\n  next:   See which setting.',
     );
     expect(text).toContain(
       'again:  npx blackstart gate --candidate my-change --seed 7  (2 runs, 95.00 s)',
@@ -151,7 +151,7 @@ describe('in a terminal', () => {
   });
 });
 
-test('for machines, an open end is null and no number', () => {
+test('in JSON, an unbounded end is null', () => {
   const value = JSON.parse(JSON.stringify(gateJson(literalGate())));
   expect(value).toMatchObject({
     ...{ format: 'blackstart-gate', version: 1, verdict: 'fail', exitCode: 1 },
@@ -166,15 +166,15 @@ test('for machines, an open end is null and no number', () => {
   });
 });
 
-test('as a comment, nothing in it is markup but its own', () => {
+test('in Markdown, the user’s text is escaped', () => {
   const text = gateMarkdown(literalGate({ candidate: 'my|change @someone <b>' }));
   expect(text).toContain('✕ fail: my\\|change');
   expect(text).not.toContain('<b>');
   expect(text).toContain('```diff\n--- baseline/galera/zz.cnf');
-  expect(text).toContain('| ✕ worse | rto.all of set, blow 1');
+  expect(text).toContain('| ✕ regression | rto.all of set, fault 1');
 });
 
-test('as a page, it holds every part, loads nothing, and escapes what it was given', () => {
+test('the HTML report has every section, loads nothing, and escapes the user’s text', () => {
   const page = gateHtml(literalGate());
   expect(page).toContain('default-src &#39;none&#39;');
   expect(page).not.toMatch(/<script|src=|url\(/);
@@ -184,7 +184,7 @@ test('as a page, it holds every part, loads nothing, and escapes what it was giv
   expect(page.match(/<circle/g)).toHaveLength(7);
 });
 
-test('of a verdict that is open, what was not shown is said', () => {
+test('an inconclusive verdict lists the missing evidence', () => {
   const { judgement } = literalGate();
   const need = { scenario: 'galera-kill', takes: 'sample', isUrgent: false } as const;
   const unshown = [{ ...need, why: 'galera-kill had 1 run of the candidate' }];
@@ -194,14 +194,14 @@ test('of a verdict that is open, what was not shown is said', () => {
   }
 });
 
-test('a pair that did not count side by side is named, with the reason, in every report', () => {
+test('every report names a pair that was discarded after running side by side, with the reason', () => {
   const [run] = literalGate().trials;
   if (run === undefined) throw new RangeError('no run');
   const gate = literalGate({
     setAside: [run, { ...run, arm: 'candidate', heldUp: 'this host was slow' }],
   });
   const words = 'galera-kill, pair 1, side by side: this host was slow';
-  expect(gateConsole(gate, plain)).toContain(`done again: ${words}`);
+  expect(gateConsole(gate, plain)).toContain(`repeated: ${words}`);
   expect(gateMarkdown(gate)).toContain(`- ${words}`);
   expect(gateHtml(gate)).toContain(`<li>${words}</li>`);
   expect(gateJson(gate).doneAgain).toMatchObject([
@@ -210,13 +210,13 @@ test('a pair that did not count side by side is named, with the reason, in every
   ]);
 });
 
-test('a dry run says how long a pass should take, and whether the budget holds that', () => {
+test('a dry run shows how long a pass should take, and whether the budget is enough', () => {
   const expected = 'expected time to a pass: about 2 min on two fast cores';
   expect(outlookReport(literalGate(), plain)).toContain(expected);
   expect(outlookReport(literalGate(), plain)).not.toContain('--budget');
   const plan = { ...literalGate().plan, pairs: 2 };
   expect(outlookReport(literalGate({ plan }), plain)).toMatch(
-    /nothing passes with --trials below 3$/,
+    /the gate cannot pass with --trials below 3$/,
   );
   expect(outlookReport(literalGate({ budgetMs: 60_000 }), plain)).toContain(
     '--budget is too short',

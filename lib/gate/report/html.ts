@@ -25,7 +25,7 @@ import {
   surpriseWords,
 } from './words.ts';
 
-/** A gate as one self-contained page without a script. */
+/** A gate's report as one self-contained HTML page without scripts. */
 export function gateHtml(report: GateReport): string {
   const { judgement, candidate, baseline } = report;
   return documentOf({
@@ -46,13 +46,13 @@ function summary(report: GateReport): Html {
   return html`<header class="${kind}">
 <h1><b>${gateSymbols[kind]} ${kind}</b> ${candidate} against ${baseline}</h1>
 <p>${because}</p>
-${caveats.map((one) => html`<p><b>Known without a run:</b> ${caveatWords(one)}</p>`)}
+${caveats.map((one) => html`<p><b>Found in the files:</b> ${caveatWords(one)}</p>`)}
 <p><b>Next:</b> ${next}</p>
 ${kind === 'unknown' && unshown.length > 0 ? html`<ul>${unshown.map(({ why }) => html`<li>${why}</li>`)}</ul>` : undefined}
-${faults.length > 0 ? html`<p>Of the baseline itself:</p><ul>${faults.map((words) => html`<li>${words}</li>`)}</ul>` : undefined}
+${faults.length > 0 ? html`<p>The baseline itself fails:</p><ul>${faults.map((words) => html`<li>${words}</li>`)}</ul>` : undefined}
 ${evidence.length > 0 ? html`<p class="soft">${evidence.length === 1 ? 'The run that shows it:' : 'The runs that show it:'}</p>` : undefined}
 ${evidence.map(({ trial }) => html`<pre>${trial.replay}</pre>`)}
-<p class="soft">${trials.length} runs from ${startedAt} on. Again:</p>
+<p class="soft">${trials.length} runs, started at ${startedAt}. To rerun the gate:</p>
 <pre>${again}</pre>
 </header>`;
 }
@@ -64,10 +64,10 @@ const differences = ({
   syntax,
   translations,
 }: GateReport): Html => html`<section>
-<h2>What differs</h2>
+<h2>Differences</h2>
 <ul>${all.map((one) => html`<li>${differenceLine(one)}</li>`)}${syntaxLines(syntax).map((line) => html`<li>${line}</li>`)}</ul>
 ${durability.map((one) => html`<p><b>Durability:</b> ${durabilityWords(one)}</p>`)}
-${translations.length === 0 ? undefined : html`<p>Of a site, and no part of the comparison:</p><ul>${translations.map((one) => html`<li>${translationWords(one)}</li>`)}</ul>`}
+${translations.length === 0 ? undefined : html`<p>Host-specific settings, which the runs do not test:</p><ul>${translations.map((one) => html`<li>${translationWords(one)}</li>`)}</ul>`}
 ${changes.map(({ patch }) => html`<pre>${patch.split('\n').map(patchLine)}</pre>`)}
 </section>`;
 
@@ -79,19 +79,19 @@ function patchLine(line: string): Html {
 function predictions(report: GateReport): Html | undefined {
   if (report.predictions.length === 0) return undefined;
   return html`<section>
-<h2>What the files predict</h2>
-<p class="soft">How long operations should stop (rto.all), from the configuration alone.</p>
+<h2>Predicted recovery times</h2>
+<p class="soft">The downtime (rto.all) that is predicted from the configuration files alone.</p>
 <div class="wide"><table>
-<thead><tr><th>Of</th><th>Baseline</th><th>Candidate</th><th>Moved by</th></tr></thead>
+<thead><tr><th>Subject</th><th>Baseline</th><th>Candidate</th><th>Caused by</th></tr></thead>
 <tbody>${report.predictions.map(
     (
       time,
-    ) => html`<tr><td>${time.workload}, blow ${time.blow + 1}<small>${time.scenario}</small></td>
+    ) => html`<tr><td>${time.workload}, fault ${time.blow + 1}<small>${time.scenario}</small></td>
 <td>${predictedWords(time.of.baseline)}</td><td>${predictedWords(time.of.candidate)}</td>
 <td>${movedParts(time).map((part) => html`${movedWords(part)}<br>`)}</td></tr>`,
   )}</tbody>
 </table></div>
-${report.surprises.map((one) => html`<p><b>Finding:</b> ${surpriseWords(one)}</p>`)}
+${report.surprises.map((one) => html`<p><b>Slower than predicted:</b> ${surpriseWords(one)}</p>`)}
 </section>`;
 }
 
@@ -100,9 +100,9 @@ function comparisons(report: GateReport): Html | undefined {
   if (judgement.comparisons.length === 0) return undefined;
   return html`<section>
 <h2>Recovery times</h2>
-<p class="soft"><span class="key-baseline">Baseline</span> above, <span class="key-candidate">candidate</span> below; the dashed line is the baseline’s median with its margin (${describeMargin(plan.margin)}). The interval’s ends are each wrong in 5 of 100 gates at most; its upper end is the smallest regression that the samples could have shown.</p>
+<p class="soft"><span class="key-baseline">Baseline</span> above, <span class="key-candidate">candidate</span> below. The dashed line is the baseline’s median plus the margin (${describeMargin(plan.margin)}). The difference is given with a confidence interval. Each end of it is wrong in at most 5 of 100 gates. Its upper end is the smallest regression that the samples could have detected.</p>
 <div class="wide"><table>
-<thead><tr><th></th><th>Of</th><th>Values</th><th>Baseline</th><th>Candidate</th><th>Difference</th></tr></thead>
+<thead><tr><th></th><th>Measure</th><th>Values</th><th>Baseline</th><th>Candidate</th><th>Difference</th></tr></thead>
 <tbody>${judgement.comparisons.map((one) => {
     const predicted = predictedFor(one, report);
     const cell = (arm: 'baseline' | 'candidate') =>
@@ -120,9 +120,9 @@ function rates({ judgement }: GateReport): Html | undefined {
   const seen = judgement.rates.filter(({ of }) => of.baseline.events + of.candidate.events > 0);
   if (seen.length === 0) return undefined;
   return html`<section>
-<h2>What was found though nobody expects anything of it</h2>
+<h2>Anomalies without an assertion</h2>
 <div class="wide"><table>
-<thead><tr><th>Of</th><th>Baseline</th><th>Candidate</th><th>Chance</th></tr></thead>
+<thead><tr><th>Measure</th><th>Baseline</th><th>Candidate</th><th>p-value</th></tr></thead>
 <tbody>${seen.map(
     (
       rate,
@@ -134,10 +134,10 @@ function rates({ judgement }: GateReport): Html | undefined {
 }
 
 const runs = ({ trials, setAside }: GateReport): Html => html`<section>
-<h2>Runs, in their order</h2>
-${setAside.length === 0 ? undefined : html`<p>Done again, one run after the other:</p><ul>${againWords(setAside).map((words) => html`<li>${words}</li>`)}</ul>`}
+<h2>Runs, in order</h2>
+${setAside.length === 0 ? undefined : html`<p>Repeated with one run at a time:</p><ul>${againWords(setAside).map((words) => html`<li>${words}</li>`)}</ul>`}
 <div class="wide"><table>
-<thead><tr><th>Pair</th><th>Scenario</th><th>Arm</th><th>Samples</th><th>Verdict</th><th>Again</th></tr></thead>
+<thead><tr><th>Pair</th><th>Scenario</th><th>Arm</th><th>Samples</th><th>Verdict</th><th>Rerun</th></tr></thead>
 <tbody>${trials.map(
   ({
     pair,

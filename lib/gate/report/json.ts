@@ -8,10 +8,12 @@ import type { Comparison } from '../verdict/comparison.ts';
 import { smallestVisible } from '../verdict/conclude.ts';
 import type { GateVerdict } from '../verdict/gate-judgement.ts';
 
-/** The version of the JSON that a gate writes; a new one where a field goes or means something else. */
+/**
+ * The version of the gate's JSON format. Increase it if a field is removed or changes its meaning.
+ */
 export const GATE_VERSION = 1;
 
-/** As of a run: 0 pass, 1 fail, 2 unknown, 3 error. */
+/** The same exit codes as for a run. */
 export const gateExitCodes: Readonly<Record<GateVerdict, number>> = {
   pass: 0,
   fail: 1,
@@ -19,7 +21,7 @@ export const gateExitCodes: Readonly<Record<GateVerdict, number>> = {
   error: 3,
 };
 
-/** What a machine wants to know of a gate. Times in ms; an end that is open is null, never a number. */
+/** A gate's report as JSON. Times are in ms. An unbounded end is null, never a number. */
 export function gateJson(report: GateReport) {
   const { judgement, plan, trials } = report;
   return {
@@ -109,7 +111,7 @@ function comparisonValue(comparison: Comparison) {
   };
 }
 
-/** JSON knows no infinity, and would write null for it in silence. */
+/** JSON has no infinity. Convert it to null explicitly, instead of relying on `JSON.stringify`. */
 const spanValue = ({ atLeast, atMost }: Span) => ({
   atLeast: finiteOrNull(atLeast),
   atMost: finiteOrNull(atMost),

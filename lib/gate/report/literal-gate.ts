@@ -9,7 +9,7 @@ const fault = { index: 0, name: 'kill at role primary', isCompared: true, sample
 const sampling = [{ name: 'galera-kill', repeats: true, clusterMs: 30_000, faults: [fault] }];
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
 
-/** One time that was found; `open` where it had not ended when the recording did. */
+/** One measured time. `open` means that the outage had not ended when the recording stopped. */
 function found(value: number, pair: number, end: 'known' | 'open'): Value {
   const base = { subject, evidence: [], note: '', resolution: 10 };
   return {
@@ -27,7 +27,7 @@ function found(value: number, pair: number, end: 'known' | 'open'): Value {
 
 const trial = (arm: GateTrial['arm'], pair: number): GateTrial => ({
   ...{ scenario: 'galera-kill', arm, pair, seed: 7 + pair, verdict: 'pass' },
-  ...{ because: 'all 3 expectations hold', steady: 'yes', error: undefined },
+  ...{ because: 'all 3 assertions hold', steady: 'yes', error: undefined },
   ...{
     claims: [],
     findings: [],
@@ -36,7 +36,10 @@ const trial = (arm: GateTrial['arm'], pair: number): GateTrial => ({
   },
 });
 
-/** A gate written down by hand, for tests: a candidate that is slower, and once did not recover. */
+/**
+ * A hand-written gate report for tests. The candidate is slower, and does not recover in one
+ * sample.
+ */
 export function literalGate(changes: Partial<GateReport> = {}): GateReport {
   const before = [6_000, 6_100, 6_200, 6_300].map((value, pair) => found(value, pair, 'known'));
   const after = [8_000, 8_100, 8_200].map((value, pair) => found(value, pair, 'known'));
@@ -100,7 +103,11 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
     trials: runs,
     setAside: [],
     judgement: {
-      ...{ kind: 'fail', because: 'rto.all of set, blow 1 takes longer', next: 'See which knob.' },
+      ...{
+        kind: 'fail',
+        because: 'rto.all of set, fault 1 takes longer',
+        next: 'See which setting.',
+      },
       ...{
         isSure: true,
         evidence: [],

@@ -24,12 +24,15 @@ import {
   surpriseWords,
 } from './words.ts';
 
-/** A longer difference than this is for the page, or for whoever has both folders. */
+/** A longer diff is cut off. The HTML report has all of it. */
 const PATCH_LINES = 200;
-/** Longer than any sentence of ours. */
+/** Longer than any sentence that Blackstart writes. */
 const LONGEST_ITEM = 1_000;
 
-/** A gate as a comment on a change request: the verdict, what was compared, what differs. */
+/**
+ * A gate's report as a comment for a pull request: the verdict, the comparisons and the
+ * differences.
+ */
 export function gateMarkdown(report: GateReport): string {
   const { judgement, candidate, baseline, startedAt, id, trials } = report;
   const { kind, because, next } = judgement;
@@ -37,23 +40,26 @@ export function gateMarkdown(report: GateReport): string {
     `### ${gateSymbols[kind]} ${kind}: ${escapeMarkdown(candidate)} against ${escapeMarkdown(baseline)}`,
     escapeMarkdown(because),
     ...(kind === 'pass' ? [] : [`**Next:** ${escapeMarkdown(next)}`]),
-    ...listed('Known without a run', report.caveats.map(caveatWords)),
-    ...listed('Of the baseline itself', judgement.faults),
-    ...listed('Not shown', kind === 'unknown' ? judgement.unshown.map(({ why }) => why) : []),
+    ...listed('Found in the files', report.caveats.map(caveatWords)),
+    ...listed('The baseline itself fails', judgement.faults),
+    ...listed(
+      'Missing evidence',
+      kind === 'unknown' ? judgement.unshown.map(({ why }) => why) : [],
+    ),
     ...comparisonTable(report),
     ...rateTable(report),
-    ...listed('Measured against predicted', report.surprises.map(surpriseWords)),
-    ...listed('Done again, one run after the other', againWords(report.setAside)),
-    ...listed('Moved by what differs', movedIn(report)),
+    ...listed('Slower than predicted', report.surprises.map(surpriseWords)),
+    ...listed('Repeated with one run at a time', againWords(report.setAside)),
+    ...listed('Predicted changes in recovery time', movedIn(report)),
     ...listed('Differences', report.differences.map(differenceLine)),
     ...listed('Syntax', syntaxLines(report.syntax)),
     ...listed('Durability', report.durability.map(durabilityWords)),
-    ...listed('Of a site', report.translations.map(translationWords)),
+    ...listed('Host-specific settings, not tested', report.translations.map(translationWords)),
     ...listed('Kept from the baseline', report.kept),
-    ...listed('Gone, as the candidate has its product’s main file and not these', report.gone),
+    ...listed('Removed (the candidate has the product’s main file, but not these)', report.gone),
     ...evidenceOf(report),
-    `<details><summary>The files’ lines that differ</summary>\n\n${fenced(patchOf(report), 'diff')}\n\n</details>`,
-    `Worse is longer by ${escapeMarkdown(describeMargin(report.plan.margin))}. Again:\n\n${fenced(report.again, 'sh')}`,
+    `<details><summary>Changed lines</summary>\n\n${fenced(patchOf(report), 'diff')}\n\n</details>`,
+    `A regression is a recovery that is slower by more than ${escapeMarkdown(describeMargin(report.plan.margin))}. To rerun the gate:\n\n${fenced(report.again, 'sh')}`,
     `Gate ${escapeMarkdown(id)}, ${trials.length} runs, ${escapeMarkdown(startedAt)}\n`,
   ].join('\n\n');
 }
@@ -85,7 +91,7 @@ function cell(one: Comparison, arm: 'baseline' | 'candidate', report: GateReport
 function rateTable({ judgement }: GateReport): readonly string[] {
   const seen = judgement.rates.filter(({ of }) => of.baseline.events + of.candidate.events > 0);
   if (seen.length === 0) return [];
-  const head = ['Found in runs', 'Baseline', 'Candidate', 'Chance'];
+  const head = ['Anomaly', 'Baseline', 'Candidate', 'p-value'];
   const rows = seen.map((rate) => [
     `${rate.measure.name} of ${aboutWords(rate.subject)} (${rate.scenario})`,
     rateWords(rate, 'baseline'),
@@ -98,7 +104,7 @@ function rateTable({ judgement }: GateReport): readonly string[] {
 const movedIn = ({ predictions }: GateReport): readonly string[] =>
   predictions.flatMap((time) =>
     movedParts(time).map(
-      (part) => `${time.scenario}, ${time.workload}, blow ${time.blow + 1}: ${movedWords(part)}`,
+      (part) => `${time.scenario}, ${time.workload}, fault ${time.blow + 1}: ${movedWords(part)}`,
     ),
   );
 
@@ -114,7 +120,7 @@ function patchOf({ changes }: GateReport): string {
   const more = lines.length - PATCH_LINES;
   return [
     ...lines.slice(0, PATCH_LINES).map((one) => shortLine(one)),
-    ...(more > 0 ? [`... and ${more} lines more`] : []),
+    ...(more > 0 ? [`... and ${more} more lines`] : []),
   ].join('\n');
 }
 

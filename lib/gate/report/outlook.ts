@@ -27,13 +27,15 @@ import {
   predictedWords,
 } from './words.ts';
 
-/** Of a longer difference of texts nobody reads the lines: a page and `candidate.diff` have them. */
+/** A longer diff is not printed. The HTML report and `candidate.diff` have it. */
 const PATCH_LINES = 40;
 
-/** Longer than any sentence of ours. */
+/** Longer than any sentence that Blackstart writes. */
 const LONGEST = 1_000;
 
-/** What a gate says before it starts anything: what differs, and what that should cost. */
+/**
+ * What a gate prints before the first run: the differences, their predicted effect, and the plan.
+ */
 export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions): string {
   const { baseline, candidate, changes, settings, caveats, plan, budgetMs } = outlook;
   const patches = changes
@@ -58,43 +60,49 @@ export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions):
     ...(isMostlyDropped(read, caveats) && isInPlace(changes) ? [IN_PLACE] : []),
     ...syntaxLines(outlook.syntax),
     '',
-    ...caveats.map((one) => `known without a run: ${shortLine(caveatWords(one), LONGEST)}`),
+    ...caveats.map((one) => `found in the files: ${shortLine(caveatWords(one), LONGEST)}`),
     ...(caveats.length === 0 ? [] : ['']),
     ...(isForetold(caveats)
       ? [
           predictionTable(outlook.predictions, isBeyond),
           ...(isBeyond || outlook.notForetold.length === 0 || outlook.predictions.length === 0
             ? []
-            : [`only runs can tell, for some loads or all: ${blowsWords(outlook.notForetold)}`]),
+            : [
+                `no prediction for some or all workloads, so runs will measure: ${blowsWords(outlook.notForetold)}`,
+              ]),
           ...outlook.durability.map(lineOfDurability),
         ]
       : []),
-    ...siteLines(outlook.translations).map((line) => `of a site: ${shortLine(line, LONGEST)}`),
-    ...namesIn('kept from the baseline, as the candidate has no such file', outlook.kept),
-    ...namesIn('gone, as the candidate has its product’s main file and not these', outlook.gone),
+    ...siteLines(outlook.translations).map((line) => `host-specific: ${shortLine(line, LONGEST)}`),
+    ...namesIn('kept from the baseline, because the candidate has no such file', outlook.kept),
+    ...namesIn(
+      'removed, because the candidate has the product’s main file but not these',
+      outlook.gone,
+    ),
     ...(isFirstLook ? [NO_BASELINE] : []),
     '',
     ...prospects(outlook).map((line) => shortLine(line, LONGEST)),
-    `up to ${plan.pairs} ${plan.pairs === 1 ? 'sample' : 'samples'} of each fault of ${plan.scenarios.join(', ')}${limit}; worse is longer by ${describeMargin(plan.margin)}`,
+    `up to ${plan.pairs} ${plan.pairs === 1 ? 'sample' : 'samples'} of each fault of ${plan.scenarios.join(', ')}${limit}; a regression is a recovery that is slower by more than ${describeMargin(plan.margin)}`,
     expectedWords(outlook),
   ].join('\n');
 }
 
 function expectedWords({ plan, budgetMs = Number.POSITIVE_INFINITY }: GateOutlook): string {
-  if (plan.pairs < FEWEST_SAMPLES) return `nothing passes with --trials below ${FEWEST_SAMPLES}`;
+  if (plan.pairs < FEWEST_SAMPLES)
+    return `the gate cannot pass with --trials below ${FEWEST_SAMPLES}`;
   const ms = expectedMs(plan);
   const short = ms > budgetMs ? '; --budget is too short for that' : '';
-  return `expected time to a pass: about ${minutesWords(ms)} on two fast cores, and twice that if the host has no room for two clusters${short}`;
+  return `expected time to a pass: about ${minutesWords(ms)} on two fast cores, or twice that if the host cannot run two clusters at once${short}`;
 }
 
 const lineOfDurability = (one: DurabilityChange): string =>
   `durability: ${shortLine(durabilityWords(one), LONGEST)}`;
 
-/** Mostly of whoever gives a file with nothing but the lines that change. */
+/** Usually shown to a user who gives a file with only the changed lines. */
 const IN_PLACE =
-  'most of it is no longer set: a file takes the place of the whole one of its name. Give it with all of its lines.';
+  'most settings are no longer set: a candidate file replaces the whole file of the same name. Give the complete file, not only the changed lines.';
 
-/** Whether one of the files was there before, and has lost more than it has got. */
+/** Whether one of the files existed before and has more lines removed than added. */
 const isInPlace = (changes: readonly Change[]): boolean =>
   changes.some(({ patch }) => {
     const count = (sign: string) =>
@@ -103,7 +111,10 @@ const isInPlace = (changes: readonly Change[]): boolean =>
     return !patch.startsWith('--- /dev/null') && count('-') > count('+');
   });
 
-/** A line or two may be left out on purpose, and what is only misspelt is not left out. */
+/**
+ * Whether most changes are removed settings. One or two may be removed on purpose, and a misspelt
+ * setting does not count as removed.
+ */
 function isMostlyDropped(
   settings: readonly ChangedSetting[],
   caveats: GateOutlook['caveats'],
@@ -116,7 +127,7 @@ function isMostlyDropped(
   return dropped.length > 2 && dropped.length > settings.length / 2;
 }
 
-/** As one says it on the command line. */
+/** Formats a budget in whole minutes if possible, as it was probably typed. */
 const limitWords = (ms: number): string =>
   ms % 60_000 === 0 ? `${ms / 60_000} min` : `${ms / 1_000} s`;
 
@@ -124,7 +135,7 @@ const namesIn = (what: string, names: readonly string[]): readonly string[] =>
   names.length === 0 ? [] : [`${what}: ${shortList(names)}`];
 
 const NO_BASELINE =
-  'These are files of a site, and what they are compared with recovers faster than most: give those of today with --baseline, to see what a change alone does.';
+  'These files seem to come from your deployment, but they are compared with bundled files that recover faster than most. Give your current files with --baseline to see the effect of the change alone.';
 
 const LINES: Readonly<Record<string, 'green' | 'red' | 'cyan'>> = {
   '+': 'green',
@@ -144,23 +155,26 @@ const painted = (patch: string): string =>
 const isMoved = (time: PredictedTime): boolean => {
   const { baseline, candidate } = time.of;
   const isUnknown = (one: typeof baseline) => 'why' in one && one.else === undefined;
-  // Two that are found out after it is over may be the same.
+  // If the fault ends before either arm detects it, the two predictions may be the same.
   const isSame = predictedWords(baseline) === predictedWords(candidate);
   return movedParts(time).length > 0 || !isSame || isUnknown(baseline) || isUnknown(candidate);
 };
 
-/** Only what moves, or can't be read: the rest is one line. */
+/**
+ * A table of the predictions that change or could not be made. The unchanged ones are counted in
+ * one line.
+ */
 function predictionTable(predictions: readonly PredictedTime[], isBeyond: boolean): string {
   const moved = predictions.filter(isMoved);
   const same = predictions.length - moved.length;
-  const rest = `${same} predicted recovery ${same === 1 ? 'time' : 'times'}: the same under both`;
+  const rest = `${same} predicted recovery ${same === 1 ? 'time' : 'times'}: the same for baseline and candidate`;
   if (moved.length === 0) {
     return predictions.length === 0
-      ? 'predicted: no formula is known for these blows'
-      : `${isBeyond ? 'not foretold' : 'not foretold, runs will tell'}: no formula reads what differs; ${rest}`;
+      ? 'predicted: no formula is known for these faults'
+      : `${isBeyond ? 'not predicted' : 'not predicted, runs will measure it'}: no formula uses the changed settings; ${rest}`;
   }
   const table = new Table({
-    head: ['predicted', 'of', 'baseline', 'candidate', 'by'],
+    head: ['predicted', 'subject', 'baseline', 'candidate', 'caused by'],
     style: { head: [], border: [], compact: true },
     wordWrap: true,
     colWidths: [20, 18, 18, 18, 34],
@@ -168,7 +182,7 @@ function predictionTable(predictions: readonly PredictedTime[], isBeyond: boolea
   table.push(
     ...moved.map((time) => [
       time.scenario,
-      `${time.workload}, blow ${time.blow + 1}`,
+      `${time.workload}, fault ${time.blow + 1}`,
       predictedWords(time.of.baseline),
       predictedWords(time.of.candidate),
       movedParts(time).map(movedWords).join('\n'),

@@ -9,10 +9,10 @@ import type { GateJudgement } from '../verdict/gate-judgement.ts';
 import { differenceWords } from './difference-words.ts';
 import { comparisonWords, figureWords, isWorthARow, minutesWords } from './words.ts';
 
-/** Where a running gate shows how far it is. */
+/** Where a running gate shows its progress. */
 export interface Display {
   readonly progress: Progress;
-  /** A line that must stay in sight; `progress` if it is not given. */
+  /** Prints a line that must stay visible. Defaults to `progress`. */
   readonly warn?: (words: string) => void;
   /** Lines that a terminal keeps up to date below the progress. */
   readonly board?: (lines: readonly string[]) => void;
@@ -66,7 +66,7 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
     },
     onInTurn: (scenario) =>
       warn(
-        `${scenario}: this host has no room for two clusters, so the arms take turns, which takes twice as long`,
+        `${scenario}: this host cannot run two clusters at once, so baseline and candidate run one after the other, which takes twice as long`,
       ),
   };
 }
@@ -74,9 +74,12 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
 const differenceOf = (one: Comparison): string => `${figureWords(one)} ${differenceWords(one)}`;
 
 const rowOf = (one: Comparison): string =>
-  `${comparisonWords(one).padEnd(11)}${one.fault?.name ?? one.scenario}: ${differenceOf(one)}`;
+  `${comparisonWords(one).padEnd(15)}${one.fault?.name ?? one.scenario}: ${differenceOf(one)}`;
 
-/** `[########------------] about 4 min left`. An open fault is expected to need at least one more pair. */
+/**
+ * `[########------------] about 4 min left`. An undecided fault is expected to need at least one
+ * more pair.
+ */
 function barOf(
   plan: GatePlan,
   samples: readonly Sample[],

@@ -6,7 +6,7 @@ import { prospects } from './prospects.ts';
 const plan = { scenarios: [], sampling: [], pairs: 1, seed: 1, margin: defaultMargin };
 const time = (minMs: number, maxMs: number) => ({ minMs, maxMs, parts: [] });
 
-test('blows that should cost more than the margin allows are named', () => {
+test('faults that are predicted to be slower by more than the margin are listed', () => {
   const predictions = [time(2_000, 6_500), time(5_000, 12_000), time(Infinity, Infinity)].map(
     (candidate, blow) => ({
       ...{ scenario: 'losses', blow, workload: 'set' },
@@ -14,22 +14,22 @@ test('blows that should cost more than the margin allows are named', () => {
     }),
   );
   expect(prospects({ predictions, caveats: [], plan })).toEqual([
-    'foretold to be slower: losses (blows 2, 3)',
+    'predicted to be slower: losses (faults 2, 3)',
   ]);
 });
 
-test('so is one that should only be later at its best', () => {
+test('a fault that is slower only in the best case is listed too', () => {
   const of = { baseline: time(2_410, 20_550), candidate: time(10_410, 20_550) };
   const predictions = [{ scenario: 'losses', blow: 1, workload: 'requests', of }];
   expect(prospects({ predictions, caveats: [], plan })).toEqual([
-    'foretold to be slower: losses (blow 2)',
+    'predicted to be slower: losses (fault 2)',
   ]);
   expect(predictions.some(isLonger)).toBe(true);
 });
 
-test('that no run can lead to a pass is said before the first one', () => {
+test('if no run can lead to a pass, that is reported before the first run', () => {
   const hidden = { ...plan, outOfSight: ['no run shows a', 'no run shows b'] };
   expect(prospects({ predictions: [], caveats: [], plan: hidden })).toEqual([
-    'runs can fail it, but not pass it: no run shows a (and 1 more)',
+    'this change cannot pass, whatever the runs show: no run shows a (and 1 more)',
   ]);
 });

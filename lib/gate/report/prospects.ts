@@ -5,7 +5,7 @@ import { timeOf } from '../predicted-times.ts';
 import { withMargin } from '../verdict/margin.ts';
 import { blowsWords } from './words.ts';
 
-/** What to expect of the runs, for whoever reads the last lines alone. */
+/** A summary of what to expect from the runs, for users who read only the last lines. */
 export function prospects({
   predictions,
   caveats,
@@ -16,17 +16,17 @@ export function prospects({
   const slower = predictions.filter(({ of }) => {
     const [before, after] = [timeOf(of.baseline), timeOf(of.candidate)];
     if (before === undefined || after === undefined) return false;
-    // Another timer may decide the worst under both.
+    // Another timer may determine the worst case in both arms.
     const isLaterAtBest =
       after.minMs > withMargin(margin, before.minMs) && after.maxMs >= before.maxMs;
     return isLaterAtBest || isSlower(before, after, margin);
   });
   const more = outOfSight.length > 1 ? ` (and ${outOfSight.length - 1} more)` : '';
   return [
-    ...(slower.length === 0 ? [] : [`foretold to be slower: ${blowsWords(slower)}`]),
-    ...added.map((one) => `added to show it: ${one}`),
+    ...(slower.length === 0 ? [] : [`predicted to be slower: ${blowsWords(slower)}`]),
+    ...added.map((one) => `scenario added to test it: ${one}`),
     ...(outOfSight.length === 0
       ? []
-      : [`runs can fail it, but not pass it: ${outOfSight[0]}${more}`]),
+      : [`this change cannot pass, whatever the runs show: ${outOfSight[0]}${more}`]),
   ];
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { siteLines } from './site-lines.ts';
 
-test('what a file leaves to the harness is one line', () => {
+test('the settings that a file leaves to the harness are shown in one line', () => {
   expect(
     siteLines([
       { where: 'a.cnf line 1', setting: 'port', said: '3307' },

@@ -1,6 +1,9 @@
 import { type Translation, translationWords } from '../../configuration/translate.ts';
 
-/** For a terminal: a line for what becomes something else, and one a file for all that is left to the harness. */
+/**
+ * Host-specific settings for a terminal: one line for each translated setting, and one line per
+ * file for the settings that the harness supplies.
+ */
 export function siteLines(translations: readonly Translation[]): readonly string[] {
   const files = Map.groupBy(translations, ({ where }) => where.replace(/ line \d+$/, ''));
   return [...files].flatMap(([file, own]) => {
@@ -12,5 +15,5 @@ export function siteLines(translations: readonly Translation[]): readonly string
   });
 }
 
-/** A secret looks the same before and after. */
+/** A masked secret has the same text before and after. */
 const isLeft = ({ said, becomes = said }: Translation): boolean => becomes === said;

@@ -19,7 +19,7 @@ import type { GateVerdict } from '../verdict/gate-judgement.ts';
 import type { Rate } from '../verdict/rate.ts';
 import type { Series } from '../verdict/series.ts';
 
-/** The sign beside a word, for who cannot tell the colours apart. */
+/** A symbol for each verdict, so that it can be read without colours. */
 export const gateSymbols: Readonly<Record<GateVerdict, string>> = {
   pass: '✓',
   fail: '✕',
@@ -27,7 +27,9 @@ export const gateSymbols: Readonly<Record<GateVerdict, string>> = {
   error: '!',
 };
 
-/** What became of a comparison; one that nobody has claims on is only watched. */
+/**
+ * The result of a comparison. A time without a limit is shown for information, unless it is worse.
+ */
 export function comparisonWords({
   verdict,
   isClaimed,
@@ -36,13 +38,13 @@ export function comparisonWords({
 }: Comparison): string {
   switch (verdict) {
     case 'worse':
-      return '✕ worse';
+      return '✕ regression';
     case 'no worse':
       return '✓ no worse';
     case 'open':
-      if (leansWorse) return '? longer';
-      if (!isClaimed) return '– watched';
-      return withinScatter === undefined ? '? open' : '~ scatter';
+      if (leansWorse) return '? maybe worse';
+      if (!isClaimed) return '– info only';
+      return withinScatter === undefined ? '? inconclusive' : '~ within noise';
   }
 }
 
@@ -58,10 +60,10 @@ export function figureWords({
   return `${measure.name} of ${aboutWords(subject)}`;
 }
 
-/** `set, blow 1`. */
+/** `set, fault 1`. */
 export const aboutWords = (subject: Subject): string => formatSubject(subject) || 'the run';
 
-/** What one arm took, in all its runs: `median 6.20 s (5.31 s to 7.12 s), n = 4`. */
+/** One arm's values over all its runs: `median 6.20 s (5.31 s to 7.12 s), n = 4`. */
 export function armWords({ measure, of }: Series, arm: Arm): string {
   const trials = of[arm].map((one): Trial => {
     if (one.span === undefined) return { kind: 'unknown', reason: one.caution };
@@ -84,7 +86,7 @@ export function armWords({ measure, of }: Series, arm: Arm): string {
   return `${range === '' ? '' : 'median '}${spanWords(median, measure)}${range}, n = ${n}${aside}`;
 }
 
-/** Pairs that did not count as they ran side by side, and why. */
+/** The pairs that were discarded after running side by side, each with the reason. */
 export function againWords(setAside: readonly GateTrial[]): readonly string[] {
   const pairs = Map.groupBy(setAside, ({ scenario, pair }) => `${scenario}, pair ${pair + 1}`);
   return [...pairs].map(([name, runs]) => {
@@ -105,26 +107,32 @@ export function predictedWords(predicted: PredictedTime['of'][Arm]): string {
     const { why, else: later } = predicted;
     if (later === undefined) return `no prediction: ${why}`;
     return Number.isFinite(later.minMs)
-      ? `until it is over: found out after ${extentWords(later)}`
-      : 'until it is over';
+      ? `until the fault ends: detection takes ${extentWords(later)}`
+      : 'until the fault ends';
   }
   return extentWords(predicted);
 }
 
-/** `redis-power (blows 2, 3)`. */
+/** `redis-power (faults 2, 3)`. */
 export function blowsWords(all: readonly BlowOf[]): string {
   const scenarios = Map.groupBy(all, ({ scenario }) => scenario);
   return shortList(
     [...scenarios].map(([scenario, of]) => {
       const blows = [...new Set(of.map(({ blow }) => blow + 1))];
-      return `${scenario} (${blows.length === 1 ? 'blow' : 'blows'} ${blows.join(', ')})`;
+      return `${scenario} (${blows.length === 1 ? 'fault' : 'faults'} ${blows.join(', ')})`;
     }),
   );
 }
 
-/** `evs.suspect_timeout: detected 5.00 s, then 2.00 s`. */
+const PHASE_LABELS: Readonly<Record<string, string>> = {
+  detected: 'detection',
+  decided: 'election',
+  'clients back': 'full recovery',
+};
+
+/** `evs.suspect_timeout: detection 5.00 s -> 2.00 s`. */
 export const movedWords = ({ part, knob, before, after }: MovedPart): string =>
-  `${knob}: ${part} ${extentWords(before)} -> ${extentWords(after)}`;
+  `${knob}: ${PHASE_LABELS[part] ?? part} ${extentWords(before)} -> ${extentWords(after)}`;
 
 /** `innodb_flush_log_at_trx_commit 1 -> 0: may lose a second of writes ...`. */
 export const durabilityWords = ({ knob, before, after }: DurabilityChange): string =>
@@ -133,24 +141,24 @@ export const durabilityWords = ({ knob, before, after }: DurabilityChange): stri
 /** `redis does not start with appendonly 'on': expected yes or no (redis/redis.conf line 3)`. */
 export const caveatWords = ({ where, words }: FoundCaveat): string => `${words} (${where})`;
 
-/** What was measured against what was predicted, where that was too little. */
+/** Describes samples that took longer than predicted. */
 export function surpriseWords(surprise: Surprise): string {
   const { scenario, arm, blow, workload, predictedMaxMs, measuredMs, pairs } = surprise;
   const runs = pairs.length === 1 ? 'a sample' : `${pairs.length} samples`;
-  return `${scenario}, ${workload}, blow ${blow + 1}: ${runs} of the ${arm} took up to ${formatMs(measuredMs)}, and ${formatMs(predictedMaxMs)} is the most that its files predict`;
+  return `${scenario}, ${workload}, fault ${blow + 1}: ${runs} of the ${arm} took up to ${formatMs(measuredMs)}, but the predicted maximum is ${formatMs(predictedMaxMs)}`;
 }
 
 export const isUnpredicted = (predicted: PredictedTime['of'][Arm]): predicted is Unpredicted =>
   'why' in predicted;
 
 function extentWords(extent: Extent | undefined): string {
-  if (extent === undefined) return '(plays no part)';
+  if (extent === undefined) return '(not involved)';
   const { minMs, maxMs, ends } = extent;
   if (minMs === Number.POSITIVE_INFINITY) {
-    return ends === 'by hand' ? 'does not come back by itself' : 'until it is back';
+    return ends === 'by hand' ? 'does not recover by itself' : 'until the node returns';
   }
   if (maxMs === Number.POSITIVE_INFINITY) {
-    const end = ends === 'by hand' ? 'perhaps until somebody starts it' : 'until it is back';
+    const end = ends === 'by hand' ? 'possibly until a manual start' : 'until the node returns';
     return `${formatMs(minMs)} or more, ${end}`;
   }
   return minMs === maxMs ? formatMs(maxMs) : `${formatMs(minMs)} to ${formatMs(maxMs)}`;

@@ -23,7 +23,7 @@ export function writeGateReports(report: GateReport, folder: string): GateFiles 
   return files;
 }
 
-/** What they are called there. */
+/** The paths of the reports in a gate's folder. */
 export const gateFiles = (folder: string): GateFiles => ({
   html: join(folder, 'gate.html'),
   json: join(folder, 'gate.json'),

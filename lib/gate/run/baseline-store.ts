@@ -7,7 +7,9 @@ import type { Header } from '../../core/history.ts';
 import { replaceFile } from '../../harness/replace-file.ts';
 import type { Sample } from './outcome.ts';
 
-/** Samples of earlier baselines, by their set-up. It is a cache: what is old or damaged counts as absent. */
+/**
+ * A cache of baseline samples from earlier gates, by set-up. Old or damaged entries are ignored.
+ */
 export interface BaselineStore {
   read(setUp: string): readonly Sample[];
   write(setUp: string, samples: readonly Sample[]): void;
@@ -34,8 +36,8 @@ export function baselineStore(folder: string): BaselineStore {
 }
 
 /**
- * A digest of all that a sample depends on: the host, the images, the files, the load, and the fault with its limits. The
- * folders of the files are left out, as each gate has its own.
+ * A digest of everything that a sample depends on: the host, the images, the files, the load, and
+ * the fault with its limits. The files' folders are left out, because each gate has its own.
  */
 export function setUpOf(header: Header, fault: unknown): string {
   const { configuration: _withFolders, ...versions } = header.versions;

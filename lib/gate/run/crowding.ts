@@ -1,16 +1,20 @@
-// Two clusters side by side may be too much for a host. Their times then say little, and the arms take turns instead.
+// Two clusters side by side may overload a host. Their times are unreliable then, so the arms run
+// one after the other instead.
 import type { Sample } from './outcome.ts';
 import type { GateTrial } from './trial.ts';
 
 const FEWEST_SPOILT = 4;
 
-/** Whether a slow host has spoilt most samples of a pair of runs. */
+/** Whether a slow host has made most samples of a pair of runs unusable. */
 export function isCrowded(samples: readonly Sample[]): boolean {
   const spoilt = samples.filter(isSpoilt).length;
   return spoilt >= FEWEST_SPOILT && 2 * spoilt > samples.length;
 }
 
-/** The host is slow for a moment during most black starts. That matters only if it hides what the sample is for. */
+/**
+ * Whether a slow host made a sample unusable. The host is briefly slow during most black starts,
+ * which matters only if it hides the sample's result.
+ */
 function isSpoilt({ heldUp, isProven, claims, findings }: Sample): boolean {
   const isLimited = (name: string): boolean => claims.some(({ measure }) => measure.name === name);
   const isBlurred = findings.some(
@@ -24,11 +28,17 @@ function isSpoilt({ heldUp, isProven, claims, findings }: Sample): boolean {
   return heldUp !== undefined && (!isProven || isUnknown || isBlurred);
 }
 
-/** Whether a slow host kept a run from getting to its faults. Such a run says nothing about its arm. */
+/**
+ * Whether a slow host stopped a run before its first fault. Such a run is no evidence about its
+ * arm.
+ */
 export const neverBegan = ({ heldUp, error, steady, samples }: GateTrial): boolean =>
   samples.length === 0 && (steady === 'slow host' || (error !== undefined && heldUp !== undefined));
 
-/** A slow host excuses a time, but never a loss or a product that ended by itself. */
+/**
+ * Whether a run counts as evidence. A slow host can explain a long time, but never data loss or a
+ * product that exited.
+ */
 export const isEvidence = ({ error, heldUp, findings, samples }: GateTrial): boolean =>
   (error !== undefined && heldUp === undefined) ||
   samples.length > 0 ||

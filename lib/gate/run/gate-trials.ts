@@ -3,7 +3,7 @@ import type { PreparedGate } from '../prepare-gate.ts';
 import type { RunTrial } from './guide.ts';
 import { type TrialRunOptions, trialRunner } from './trial-runner.ts';
 
-/** The same scenario in every run, with the files of one arm or the other on top. */
+/** Runs each scenario with the files of the requested arm applied on top. */
 export function gateTrials(
   { arms, folders, baseline, systems, folder }: PreparedGate,
   options: TrialRunOptions,

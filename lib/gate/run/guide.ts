@@ -4,7 +4,7 @@ import type { GateTrial, TrialKey } from './trial.ts';
 /** Runs one scenario under one arm, on a new cluster. */
 export type RunTrial = (key: TrialKey, guide: Guide) => Promise<GateTrial>;
 
-/** How a run and its gate talk while the cluster is running. */
+/** The interface between a run and its gate while the cluster is running. */
 export interface Guide {
   /** Whether the gate chooses the faults. If not, the run follows the schedule of its scenario. */
   readonly repeats: boolean;

@@ -23,7 +23,7 @@ const proof = { claim: 'a lives', vantage: 'b', observed: 'it does' };
 
 interface Run {
   readonly host: readonly HistoryEvent[];
-  /** Nothing is answered for so long after the blow. */
+  /** No request gets a response for this long after the fault. */
   readonly awayMs: number;
   readonly isProven?: boolean;
 }
@@ -39,18 +39,18 @@ function heldUp({ host, awayMs, isProven = true }: Run): string | undefined {
   return heldUpIn(reportOf(history, measures, [rto.all.atMost(2_000)]), ['rto.all']);
 }
 
-test('a host that was slow blurs a time that is within its bound, hides one that is not, and one without an end', () => {
+test('a slow host blurs a time within its limit, and hides one that exceeds the limit or never ends', () => {
   for (const awayMs of [1_000, 3_000, END]) {
     expect(heldUp({ host: slowHost, awayMs })).toContain('this host was slow');
   }
   expect(heldUp({ host: lateHarness, awayMs: 1_000 })).toContain('the harness itself was slow');
 });
 
-test('on a calm host nothing is held up, however long it takes', () => {
+test('on a host that is not overloaded, no time is attributed to the host, however long it is', () => {
   for (const awayMs of [1_000, 3_000]) expect(heldUp({ host: calmHost, awayMs })).toBeUndefined();
 });
 
-test('what a faster host would not have taken away is not its doing', () => {
+test('a problem that a faster host would have too is not attributed to the host', () => {
   expect(heldUp({ host: slowHost, awayMs: 1_000, isProven: false })).toBeUndefined();
 });
 
@@ -58,7 +58,7 @@ test.each([
   ['TIMEOUT', slowHost, 'this host was slow'],
   ['TIMEOUT', calmHost, undefined],
   ['SERVICE_ENDED', slowHost, undefined],
-])('a cluster that did not form, by %s', (code, host, words) => {
+])('a cluster that did not form, with %s', (code, host, words) => {
   const error = { code, message: 'it did not form', hint: '' };
   const history = literalHistory([...host, { t: END, type: 'end', outcome: 'error', error }]);
   const found = heldUpIn(reportOf(history, measures, []), ['rto.all']);

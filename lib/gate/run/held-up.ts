@@ -5,8 +5,8 @@ import type { Finding, Measure } from '../../core/measure.ts';
 import type { Report } from '../../core/report.ts';
 
 /**
- * What this host alone kept from being known of a run, or from being known as exactly, in a sentence: its processors
- * were short, or the harness was late. Undefined where it kept nothing, and where anything else is in doubt.
+ * Describes how a slow host (CPU shortage, or a late harness) made a result unknown or less precise. Undefined if it did
+ * not, or if the run is also inconclusive for another reason.
  *
  * @param times names of the measures whose times are compared
  */
@@ -34,7 +34,7 @@ export function heldUpIn(
   return [...doubts, ...unknown][0]?.because ?? blurs.find((one) => one !== undefined);
 }
 
-/** Where the host was slow while it was waited for, that is said with what to do about it. */
+/** A reason has a hint if the host was slow while the harness waited for the cluster. */
 const isOfHost = ({ about, hint }: Doubt): boolean => about === 'host' || hint !== undefined;
 
 function blurOf(

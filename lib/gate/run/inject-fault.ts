@@ -9,17 +9,17 @@ export interface Injection {
   readonly checked: CheckedBlow;
   /** Its position among the faults of this run. */
   readonly index: number;
-  /** Chooses the target. It is the same for both samples of a pair. */
+  /** Seeds the random choice of the target. It is the same for both samples of a pair. */
   readonly purpose: string;
   readonly rhythms: readonly SystemRhythm[];
-  /** If given, the fault is healed once service has been back for so long. */
+  /** If given, the fault is healed once service has been back for this long. */
   readonly healAfterStableMs: number | undefined;
   readonly onMissedTick: (() => void) | undefined;
 }
 
 const POLL_MS = 100;
 
-/** Injects a fault and heals it. Resolves to the time for which it was in force, in ms. */
+/** Injects a fault and heals it. Resolves to the time for which it was active, in ms. */
 export async function injectFault(injection: Injection, stage: SteadyStage): Promise<number> {
   const { checked, index, purpose, rhythms, healAfterStableMs, onMissedTick } = injection;
   const { clock, timeline, operators, signal } = stage;
@@ -38,7 +38,7 @@ export async function injectFault(injection: Injection, stage: SteadyStage): Pro
     if (injectedAt === undefined) return;
     const sinceMs = timeline.now() - injectedAt;
     const goodMs = Math.min(...operators.map((operator) => operator.goodForMs()));
-    // If no client has noticed the fault, its effect may be yet to come.
+    // If no client has noticed the fault, its effect may still come.
     if (goodMs < stableMs || goodMs >= sinceMs) return;
     heldMs = Math.min(heldMs, Math.round(sinceMs));
     cure.abort();

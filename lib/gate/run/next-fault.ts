@@ -4,7 +4,7 @@ import type { Need } from '../verdict/gate-judgement.ts';
 import { usefulOfBaseline } from '../verdict/sequential-tests.ts';
 import type { Quota } from './next-pair.ts';
 
-/** How far one arm of a pair is. */
+/** The progress of one arm of a pair. */
 export interface ArmState {
   readonly arm: Arm;
   /** `later`: it runs after the other arm has ended. */
@@ -15,7 +15,7 @@ export interface ArmState {
 
 export interface Choice {
   readonly quotas: readonly Quota[];
-  /** Of this scenario. */
+  /** The needs of this scenario only. */
   readonly needs: readonly Need[];
   readonly own: ArmState;
   readonly other: ArmState;
@@ -43,7 +43,8 @@ export function nextFault({ quotas, needs, own, other }: Choice): Quota | undefi
     const theirs = countOf(other, quota);
     if (other.phase === 'later') return aloneOf(quota, quotas);
     if (other.phase === 'over') return theirs;
-    // A slow candidate leaves the baseline time for more samples, which make a regression sure sooner.
+    // A slow candidate leaves the baseline time for more samples, which confirm a regression
+    // sooner.
     const runsAhead = own.arm === 'baseline' && other.phase === 'sampling' && isUrgent(quota);
     return runsAhead ? usefulOfBaseline(theirs + 1) : Math.max(quota.fewest, theirs + 1);
   };
@@ -61,8 +62,9 @@ export function nextFault({ quotas, needs, own, other }: Choice): Quota | undefi
 const BATCH = 7;
 
 /**
- * How many samples the first arm takes if the arms take turns. Nothing can be decided yet, and another cluster would cost
- * more than spare samples. The first pair of clusters is for the fault at risk alone.
+ * How many samples the first arm takes if the arms run one after the other. Nothing can be decided
+ * yet, and another cluster would cost more than a few spare samples. The first pair of clusters
+ * samples only the fault at risk.
  */
 function aloneOf(quota: Quota, all: readonly Quota[]): number {
   const atRisk = all.find(({ fault, firstPair }) => fault.risk === 'slower' && firstPair === 0);

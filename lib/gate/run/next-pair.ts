@@ -21,12 +21,15 @@ export interface Quota {
   readonly fault: PlannedFault;
   /** The number of this fault's first pair of samples on these clusters. */
   readonly firstPair: number;
-  /** So many are taken without waiting for the other arm. */
+  /** This many are taken without waiting for the other arm. */
   readonly fewest: number;
   readonly most: number;
 }
 
-/** The next pair of runs; undefined if nothing is open, or `--trials` is used up. A suspected regression comes first. */
+/**
+ * The next pair of runs; undefined if everything is decided, or `--trials` is used up. A suspected
+ * regression comes first.
+ */
 export function nextPair(
   plan: GatePlan,
   trials: readonly GateTrial[],

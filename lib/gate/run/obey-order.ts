@@ -14,14 +14,14 @@ import { samplerOf } from './sampler.ts';
 import { type GateTrial, gateTrialOf, type TrialKey } from './trial.ts';
 import type { TrialOrder } from './trial-order.ts';
 
-/** Does one run of a gate on real containers. */
+/** Executes one run of a gate on real containers. */
 export async function obeyOrder(
   { key, scenario: named, suites, profile, config, reports }: TrialOrder,
   guide: Guide,
   signal: AbortSignal,
 ): Promise<GateTrial> {
   const [scenario] = await namedScenarios([named], suites);
-  if (scenario === undefined) throw new RangeError(`${named} is no scenario`);
+  if (scenario === undefined) throw new RangeError(`${named} is not a scenario`);
   const options = { seed: key.seed, suites, profile, config, reports, signal };
   const told = { ...options, progress: (activity: string) => guide.onActivity(activity) };
   if (guide.repeats) return takeSamples(scenario, { key, guide }, told);

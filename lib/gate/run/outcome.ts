@@ -19,17 +19,17 @@ export interface Outcome {
 export interface Sample extends Outcome {
   /** The position of the fault in its scenario, from 0. */
   readonly fault: number;
-  /** The `pair` of the run that it is from. */
+  /** The `pair` of the run that took this sample. */
   readonly run: number;
-  /** Whether this cluster had not had this fault before. */
+  /** Whether this is the first injection of this fault on its cluster. */
   readonly isFirst: boolean;
   /** Whether the fault and its healing are proven. */
   readonly isProven: boolean;
   /** The last state of a cluster that did not recover. */
   readonly notRecovered?: string | undefined;
-  /** Why a slow host made a time with a limit less exact. */
+  /** How a slow host made a time with a limit less precise. */
   readonly heldUp?: string | undefined;
-  /** A digest that is the same for samples that may stand in for each other. */
+  /** A digest that is equal for interchangeable samples. */
   readonly setUp?: string;
   /** Whether an earlier gate took it. */
   readonly isReused?: boolean;
@@ -54,7 +54,7 @@ export function shownIn(report: Report): Shown {
   const isJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
   return {
     claims: verdict.judgements
-      // Nodes that stay down have their own comparison: stayed-away.ts.
+      // Nodes that stay down are compared separately, in `stayedAway`.
       .filter(({ measure }) => !measure.implied || isAsserted(measure))
       .map(claimOf),
     findings: (isJudged ? measurements : [])
@@ -70,7 +70,7 @@ const claimOf = ({ measure, finding, expectation, verdict, because }: Judgement)
 
 type About = Pick<Claim, 'measure' | 'subject'>;
 
-/** The claims and findings that match. */
+/** The assertions and findings that match. */
 export const filterShown = (
   { claims, findings }: Shown,
   matches: (one: About) => boolean,
@@ -79,7 +79,7 @@ export const filterShown = (
   findings: findings.filter(matches),
 });
 
-/** The same, as being about this fault of the scenario. */
+/** The same results, attributed to this fault of the scenario. */
 export function aboutFault({ claims, findings }: Shown, blow: number): Shown {
   const moved = <T extends About>(one: T): T => ({ ...one, subject: { ...one.subject, blow } });
   return { claims: claims.map(moved), findings: findings.map(moved) };

@@ -2,7 +2,10 @@ import type { Random } from '../../core/random.ts';
 import type { Rhythm } from '../../core/rhythm.ts';
 import type { Blow } from '../../core/schedule.ts';
 
-/** Aiming takes up to three periods. A longer timer would cost more time than it saves. */
+/**
+ * Targeting a timer's phase takes up to three periods. For a longer timer, that costs more time
+ * than it saves.
+ */
 const LONGEST_AIMED_MS = 5_000;
 
 /** The range of the random delay, whatever timers are known. */
@@ -16,13 +19,15 @@ const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
  */
 export const phaseOf = (pair: number): number => ((pair + 1) * GOLDEN_RATIO) % 1;
 
-/** When to inject: after a delay, and then at a moment after a tick if there is one. */
+/**
+ * When to inject: after a delay, and then, if `tick` is set, at a fixed time after a timer's tick.
+ */
 export interface Moment extends Pick<Blow, 'tick'> {
   readonly delayMs: number;
 }
 
 export interface MomentOptions {
-  /** Those that the fault meets, the most important first. */
+  /** The timers that affect the fault, the most important first. */
   readonly timers: readonly Rhythm[];
   readonly pair: number;
   /** Must differ between the arms. */
@@ -30,9 +35,9 @@ export interface MomentOptions {
 }
 
 /**
- * The moment of a fault. Both arms get the same phase of a timer whose ticks can be seen. Other timers get a random phase
- * in each arm: two clusters that are sampled in step would keep the offset between their timers, and one arm would look
- * faster in most pairs.
+ * When to inject a fault. If a timer's ticks can be observed, both arms get the same phase of it.
+ * Other timers get a random phase in each arm. Otherwise two clusters that are sampled in step
+ * would keep the offset between their timers, and one arm would seem faster in most pairs.
  */
 export function momentOf(blow: Blow, { timers, pair, random }: MomentOptions): Moment {
   if (blow.tick !== undefined) return { delayMs: 0, tick: blow.tick };

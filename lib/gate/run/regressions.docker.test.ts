@@ -28,7 +28,8 @@ async function gate(baseline: string, candidate: string, scenario: string, pairs
   return report;
 }
 
-// Which runs lose a write is chance. If five of six do, four pairs look like a regression in 1 of 2,500 gates.
+// Writes are lost in random runs. If five of six runs lose one, four pairs suggest a regression in
+// 1 of 2,500 gates.
 test(
   'a loss that the baseline has too is not blamed on a harmless change',
   async () => {

@@ -38,7 +38,7 @@ async function gate(
   return { ...judgement, reused: reused.length, tookMs: clock.now() };
 }
 
-test('a second gate reuses the baseline after two new samples, is faster, and says so', async () => {
+test('a second gate reuses the baseline after two new samples, is faster, and reports the reuse', async () => {
   const [first, second] = [await gate(), await gate()];
   expect([first.reused, second.reused, second.kind]).toEqual([0, 4, 'pass']);
   expect(second.tookMs).toBeLessThan(first.tookMs - 30_000);
@@ -64,7 +64,7 @@ test('nothing is reused side by side', async () => {
   expect((await gate({}, {}, 'for two')).reused).toBe(0);
 });
 
-test('a baseline that lost a write drops what was stored of it', async () => {
+test('a baseline that lost a write deletes its stored samples', async () => {
   await gate();
   await gate({ lost: 1 });
   expect(readdirSync(folder)).toEqual([]);

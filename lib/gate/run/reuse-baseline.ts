@@ -6,15 +6,16 @@ import type { RunTrial } from './guide.ts';
 import type { Sample } from './outcome.ts';
 import type { GateTrial } from './trial.ts';
 
-/** So many new samples of a fault must agree with the stored ones. */
+/** This many new samples of a fault must agree with the stored ones. */
 const CONFIRMING = 2;
 
-/** A new time may lie this share of the margin outside the range of the stored ones. */
+/** A new time may be outside the range of the stored times by this share of the margin. */
 const TOLERANCE = 1 / 4;
 
 /**
- * Answers the gate's orders for the baseline from an earlier gate's samples, once new ones have confirmed them. It does so
- * only on a host without room for two clusters: side by side, the baseline costs no time.
+ * Reuses baseline samples from an earlier gate, once new samples have confirmed them. This happens
+ * only on a host that cannot run two clusters at once: side by side, the baseline costs no extra
+ * time.
  */
 export const reusingBaseline =
   (run: RunTrial, store: BaselineStore, margin: Margin): RunTrial =>
@@ -56,7 +57,9 @@ export const reusingBaseline =
     return { ...trial, samples: [...trial.samples, ...reused] };
   };
 
-/** Whether a sample is sound, and each of its times with a limit lies where the stored ones do. */
+/**
+ * Whether a sample is valid, and each of its times with a limit is in the range of the stored ones.
+ */
 function agrees(sample: Sample, stored: readonly Sample[], margin: Margin): boolean {
   const limited = sample.findings.filter((one) =>
     sample.claims.some((claim) => isSame(claim, one)),
@@ -74,7 +77,10 @@ function agrees(sample: Sample, stored: readonly Sample[], margin: Margin): bool
   return isSound(sample) && isInRange;
 }
 
-/** Keeping only the good samples of a fault would flatter the baseline. So one bad sample drops all that are stored of it. */
+/**
+ * Stores a run's samples. Keeping only the good samples of a fault would make the baseline seem
+ * better than it is, so one bad sample deletes all stored samples of that fault.
+ */
 function keep({ samples, claims, stayedAway }: GateTrial, store: BaselineStore): void {
   const isRunSound = stayedAway === undefined && claims.every(({ verdict }) => verdict === 'pass');
   for (const [setUp, all] of Map.groupBy(samples, (sample) => sample.setUp)) {

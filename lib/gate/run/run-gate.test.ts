@@ -70,11 +70,11 @@ describe('a harmless change', () => {
       [4, 3],
     ]);
     expect(judgement.because).toBe(
-      'no regression in 7 samples. The smallest regression that it could have seen in every time with a limit is 20 ms; 2 without a limit were watched, and not shown to be no worse',
+      'no regression in 7 samples. For every recovery time with a limit, the samples rule out a slowdown of more than 20 ms; a regression is not ruled out for 2 without a limit',
     );
   });
 
-  test('has only its undecided fault repeated', async () => {
+  test('repeats only the undecided fault', async () => {
     const varied: SimulatedFault['costs'] = ({ pair }) => ({ rtoMs: 5_000 + 3_000 * (pair % 2) });
     const { judgement, samplesOf, trials } = await gate({
       scenarios: { a: [failover(), failover({}, { costs: varied }), watched()], b: [failover()] },
@@ -93,10 +93,10 @@ describe('a harmless change', () => {
   test('passes if it is slower by less than the margin', async () => {
     const { judgement } = await gate({ scenarios: { a: [failover({ rtoMs: 7_000 })] } });
     expect(judgement.kind).toBe('pass');
-    expect(judgement.because).toContain('with a limit is 1.02 s');
+    expect(judgement.because).toContain('a slowdown of more than 1.02 s');
   });
 
-  test('passes on a host with room for one cluster, where the arms take turns', async () => {
+  test('passes on a host with room for one cluster, with the arms running one after the other', async () => {
     const told: string[] = [];
     const { judgement, order, trials } = await gate(
       { scenarios: { a: [failover()] }, room: 'for one' },
@@ -113,7 +113,7 @@ describe('a harmless change', () => {
     expect((await gate({ scenarios }, { pairs: 3 })).judgement.kind).toBe('pass');
     const { judgement, endedBy } = await gate({ scenarios }, { pairs: 2 });
     expect([judgement.kind, endedBy]).toEqual(['unknown', 'pairs']);
-    expect(judgement.because).toContain("2 pairs of samples can't tell whether rto.all");
+    expect(judgement.because).toContain('2 pairs of samples cannot determine whether rto.all');
     expect(judgement.next).toBe('About 4 pairs would be enough: --trials 4.');
   });
 
@@ -145,7 +145,7 @@ describe('a harmful change', () => {
     expect(judgement).toMatchObject({
       kind: 'fail',
       because:
-        'rto.redundancy of set, blow 1 (a, fault 1) rises from 7.01 s to 62.01 s under the candidate, by more than the margin',
+        'regression: rto.redundancy of set, fault 1 (a, fault 1) rises from 7.01 s (baseline) to 62.01 s (candidate), which is more than the margin allows',
     });
     expect(samplesOf('candidate')).toEqual([2, 0, 0, 0, 0, 0]);
     expect(tookMs).toBeLessThan(3 * MINUTE_MS);
@@ -177,7 +177,9 @@ describe('a harmful change', () => {
         c: [failover()],
       };
       const { judgement, samplesOf } = await gate({ scenarios });
-      expect(judgement.because).toMatch(/^rto.all of set, blow 6 \(b, fault 6\) rises/);
+      expect(judgement.because).toMatch(
+        /^regression: rto.all of set, fault 6 \(b, fault 6\) rises/,
+      );
       expect([judgement.kind, samplesOf('candidate', 'c')]).toEqual(['fail', [0]]);
     },
   );
@@ -192,17 +194,17 @@ describe('a harmful change', () => {
     expect(judgement.evidence.map(({ trial }) => trial.arm)).toEqual(['candidate']);
   });
 
-  test('that is predicted to lose writes has that fault read first, and fails within 3 minutes', async () => {
+  test('that is predicted to lose writes has that fault checked first, and fails within 3 minutes', async () => {
     const lossy = { ...watched({ lost: 30 }), risk: 'loss' } as const;
     const { judgement, samplesOf, tookMs } = await gate({ scenarios: { a: [...others, lossy] } });
     expect(judgement.because).toBe(
-      'a, fault 6: set, blow 6: acknowledged writes are lost in 4 of 4 samples of the candidate, and in 0 of 4 of the baseline: 30 in the first',
+      'a, fault 6: set, fault 6: acknowledged writes are lost in 4 of 4 samples of the candidate, and in 0 of 4 of the baseline: 30 in the first',
     );
     expect(samplesOf('candidate')).toEqual([0, 0, 0, 0, 0, 4]);
     expect(tookMs).toBeLessThan(3 * MINUTE_MS);
   });
 
-  test('that loses writes unpredicted has only that fault repeated after the final read', async () => {
+  test('that loses writes unexpectedly has only that fault repeated after the final read', async () => {
     const { judgement, samplesOf } = await gate({
       scenarios: { a: [failover(), watched({ lost: 1 })] },
     });
@@ -233,7 +235,10 @@ describe('a harmful change', () => {
 });
 
 describe('a sample that depends on the one before', () => {
-  /** The first failure on a cluster costs a timeout. After that, clients no longer ask the dead server. */
+  /**
+   * The first failure on a cluster costs a timeout. After that, clients no longer contact the dead
+   * server.
+   */
   const remembered = (timeoutMs: number) =>
     failover(
       {},
@@ -257,7 +262,7 @@ describe('a sample that depends on the one before', () => {
     expect(judgement.kind).toBe('fail');
   });
 
-  test('does not hide a gross regression of a first failover that is only watched', async () => {
+  test('does not hide a gross regression of a first failover that has no limit', async () => {
     const { judgement } = await gate({
       scenarios: { a: [{ ...remembered(60_000), limitMs: undefined }] },
     });
@@ -284,8 +289,8 @@ describe('a sample that depends on the one before', () => {
   });
 });
 
-describe('what can not be known is unknown', () => {
-  test('faults that were not proven show nothing, however often', async () => {
+describe('too little evidence gives the verdict unknown', () => {
+  test('faults that were not proven are no evidence, however many there are', async () => {
     const { judgement } = await gate(
       { scenarios: { a: [watched({ isProven: false })] } },
       { pairs: 5 },
@@ -293,7 +298,7 @@ describe('what can not be known is unknown', () => {
     expect(judgement).toMatchObject({
       kind: 'unknown',
       because:
-        'a, fault 1 had 0 samples of the candidate (of 5: the others are not proven), and 3 are the fewest that show anything',
+        'a, fault 1 had 0 samples of the candidate (out of 5; in the others the fault was not proven), but at least 3 are needed',
     });
   });
 
@@ -308,7 +313,7 @@ describe('what can not be known is unknown', () => {
     expect(open.judgement.kind).toBe('unknown');
   });
 
-  test('a final read that failed leaves its samples without effect', async () => {
+  test('the samples of a run whose final read failed do not count', async () => {
     const { claims } = figure('phantoms', undefined, 0, 0);
     const unread = { claims: claims.map((one) => ({ ...one, verdict: 'unknown' as const })) };
     const scenarios = { a: [failover()] };
@@ -317,15 +322,15 @@ describe('what can not be known is unknown', () => {
     expect((await gate({ scenarios, runs: () => unread })).judgement.kind).toBe('unknown');
   });
 
-  test('a difference at the margin says that more samples will hardly tell', async () => {
+  test('for a difference at the margin, the advice is that more samples are unlikely to help', async () => {
     const { judgement } = await gate({ scenarios: { a: [failover({ rtoMs: 7_500 })] } });
     expect(judgement).toMatchObject({
       kind: 'unknown',
-      next: expect.stringContaining('hardly tell'),
+      next: expect.stringContaining('unlikely to help'),
     });
   });
 
-  test('noisy times name the margin with which they would pass', async () => {
+  test('for noisy times, the advice names the margin with which they would pass', async () => {
     const margin = { share: 0.1, ms: 500 };
     const { judgement } = await gate({ scenarios: { a: [noisy(3_000)] } }, { pairs: 8, margin });
     expect(judgement).toMatchObject({
@@ -343,14 +348,14 @@ describe('what can not be known is unknown', () => {
       { budgetMs },
     );
     expect([judgement.kind, endedBy]).toEqual(['unknown', 'budget']);
-    expect(judgement.next).toBe('The time was up: give it a larger --budget.');
+    expect(judgement.next).toBe('The time budget ran out. Increase --budget.');
     expect(tookMs).toBeLessThanOrEqual(budgetMs);
     expect(samplesOf('candidate')[0]).toBeGreaterThan(0);
   });
 });
 
 describe('a host that is too slow for two clusters', () => {
-  test('has them take turns, and runs that never began do not count', async () => {
+  test('runs them one after the other, and runs that never began do not count', async () => {
     let runs = 0;
     const told: string[] = [];
     const { judgement, setAside, order } = await gate(
@@ -362,7 +367,7 @@ describe('a host that is too slow for two clusters', () => {
     expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbbcccc');
   });
 
-  test('is noticed after four spoilt samples', async () => {
+  test('is detected after four unusable samples', async () => {
     let samples = 0;
     const spoilt = { isProven: false, heldUp: 'this host was slow' };
     const costs = () => ({ rtoMs: 6_000, ...(++samples <= 4 && spoilt) });
@@ -372,7 +377,7 @@ describe('a host that is too slow for two clusters', () => {
   });
 });
 
-test('Docker going away leaves what was seen, and its absence from the start is an error', async () => {
+test('if Docker fails during a gate the results so far are kept, and if it is missing from the start that is an error', async () => {
   const gone = new HarnessError('NO_ENGINE', 'no Docker Engine answers', { hint: 'Start it.' });
   const endingAt = (last: string) =>
     gate({
@@ -402,16 +407,16 @@ test('a running gate prints one line for each pair, with a bar and the interval 
   const { tookMs } = await gate(simulation, {}, events);
   expect([...lines].join('\n')).toMatchInlineSnapshot(`
     "[--------------------] about 3 min left  a: forming clusters, pair 1
-    [##------------------] about 3 min left  fault 1, sample 1: rto.all of set +200 ms (too few to say how surely)
-    [####----------------] about 3 min left  fault 2, sample 1: rto.all of set 0 ms (too few to say how surely)
-    [######--------------] about 2 min left  fault 1, sample 2: rto.all of set +200 ms (too few to say how surely)
-    [########------------] about 2 min left  fault 2, sample 2: rto.all of set 0 ms (too few to say how surely)
-    [##########----------] about 2 min left  fault 1, sample 3: rto.all of set +200 ms (too few to say how surely)
-    [############--------] about 2 min left  fault 2, sample 3: rto.all of set 0 ms (too few to say how surely)
+    [##------------------] about 3 min left  fault 1, sample 1: rto.all of set +200 ms (too few samples for a confidence interval)
+    [####----------------] about 3 min left  fault 2, sample 1: rto.all of set 0 ms (too few samples for a confidence interval)
+    [######--------------] about 2 min left  fault 1, sample 2: rto.all of set +200 ms (too few samples for a confidence interval)
+    [########------------] about 2 min left  fault 2, sample 2: rto.all of set 0 ms (too few samples for a confidence interval)
+    [##########----------] about 2 min left  fault 1, sample 3: rto.all of set +200 ms (too few samples for a confidence interval)
+    [############--------] about 2 min left  fault 2, sample 3: rto.all of set 0 ms (too few samples for a confidence interval)
     [####################] ending  fault 1, sample 4: rto.all of set +200 ms (+180 ms to +220 ms)
     [####################] ending  a, candidate: pass: 
     [####################] ending  a, baseline: pass: "
   `);
-  expect(board).toEqual(['✓ no worse fault 1: rto.all of set +200 ms (+180 ms to +220 ms)']);
+  expect(board).toEqual(['✓ no worse     fault 1: rto.all of set +200 ms (+180 ms to +220 ms)']);
   expect(tookMs / expectedMs(simulatedPlan(simulation))).toBeCloseTo(1, 0);
 });

@@ -14,13 +14,13 @@ import type { Sample } from './outcome.ts';
 import { type PairOptions, runPair } from './run-pair.ts';
 import { brokenTrial, type GateTrial } from './trial.ts';
 
-/** What is told while a gate runs. */
+/** Callbacks for the progress of a gate. */
 export interface GateEvents {
   readonly onPair?: (pair: PairPlan) => void;
   readonly onActivity?: (arm: Arm, activity: string) => void;
   readonly onSample?: (sample: Sample, judgement: GateJudgement) => void;
   readonly onTrial?: (trial: GateTrial, judgement: GateJudgement) => void;
-  /** The arms of this scenario take turns from now on, which takes twice as long. */
+  /** From now on the arms of this scenario run one after the other, which takes twice as long. */
   readonly onInTurn?: (scenario: string) => void;
 }
 
@@ -29,7 +29,7 @@ export interface RunGateOptions extends GateEvents {
   readonly predictions?: readonly PredictedTime[];
   readonly run: RunTrial;
   readonly clock: Clock;
-  /** Nothing is begun that would probably end later than this after the gate's begin; ms. */
+  /** The time budget in ms. The gate starts nothing that would probably exceed it. */
   readonly budgetMs?: number | undefined;
   /** Whether the caller wants more samples of the compared times, although a pass needs none. */
   readonly goesOn?: ((judgement: GateJudgement) => boolean) | undefined;
@@ -44,7 +44,10 @@ export interface GateResult {
   readonly endedBy: 'sure' | 'pairs' | 'budget';
 }
 
-/** Samples baseline and candidate until the verdict is sure, or the samples or the time are used up. */
+/**
+ * Samples baseline and candidate until the verdict is certain, or the samples or the time are used
+ * up.
+ */
 export async function runGate(options: RunGateOptions): Promise<GateResult> {
   const { plan, predictions = [], clock, budgetMs = Number.POSITIVE_INFINITY } = options;
   const run = unbroken(options.run);
@@ -121,7 +124,10 @@ const moreOfCompared = ({ sampling }: GatePlan): readonly Need[] =>
       .map(({ index: fault }): Need => ({ scenario, fault, takes: 'sample', isUrgent: false })),
   );
 
-/** What keeps a run from beginning is a trial as well, but for the first one. */
+/**
+ * Turns a failure to start a run into a trial with the verdict `error`. For the first run, the
+ * error is thrown.
+ */
 function unbroken(run: RunTrial): RunTrial {
   let runsBefore = 0;
   return async (key, guide) => {

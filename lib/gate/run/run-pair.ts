@@ -17,12 +17,12 @@ export interface PairOptions {
   readonly start: 'at once' | 'if room' | 'in turn';
   /** No sample is begun that would make the runs end after this time of the clock. */
   readonly endBy: number;
-  /** What is open now; undefined if the runs are to end. */
+  /** The questions that are still undecided; undefined if the runs should end. */
   readonly needs: () => readonly Need[] | undefined;
   readonly onSample: (sample: Sample) => void;
   readonly onTrial: (trial: GateTrial) => void;
   readonly onActivity: (arm: Arm, activity: string) => void;
-  /** Told as soon as both clusters run at the same time. */
+  /** Called as soon as both clusters run at the same time. */
   readonly onSideBySide: () => void;
   readonly onNoRoom: () => void;
 }
@@ -30,7 +30,10 @@ export interface PairOptions {
 /** Reading, restarting and removing a cluster takes about this many times as long as forming it. */
 const ENDING_PER_FORMING = 1.5;
 
-/** The host may be busy for a moment. Taking turns would cost far more than this wait. */
+/**
+ * The host may be busy only briefly. Running the arms one after the other would cost far more than
+ * this wait.
+ */
 const WAIT_FOR_ROOM_MS = 10_000;
 
 /**
@@ -75,7 +78,7 @@ export async function runPair(
       if (second.phase === 'later') options.onNoRoom();
     }
     for (enter(own, 'idle'); own.phase === 'idle'; await changed.promise) {
-      // A cluster that forms would disturb the sample.
+      // A cluster that is still forming would disturb the sample.
       if (other.phase === 'forming') continue;
       const quota = choose(own, other);
       if (quota !== undefined) {

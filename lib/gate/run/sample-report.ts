@@ -4,12 +4,12 @@ import { type Report, reportOf } from '../../core/report.ts';
 import { measures } from '../../measures/index.ts';
 import { recoveryTimes } from '../plan/repetition.ts';
 
-/** What a sample shows without a final read. */
+/** The measures that are available without a final read. */
 export const LIVE_MEASURES: readonly string[] = [...recoveryTimes, 'two-primaries'];
 
 /**
- * Judges the events since the last recovery as a run with one fault. An unproven fault or a slow moment of the host then
- * spoils one sample, and not the whole run.
+ * Judges the events since the last recovery as a run with one fault. An unproven fault or a briefly
+ * slow host then invalidates one sample, not the whole run.
  */
 export function sampleReport(header: Header, events: readonly HistoryEvent[]): Report {
   const now = events.reduce((latest, { t }) => Math.max(latest, t), 0);
@@ -26,7 +26,7 @@ export function sampleReport(header: Header, events: readonly HistoryEvent[]): R
 
 const isLive = ({ measure }: Header['expect'][number]): boolean => LIVE_MEASURES.includes(measure);
 
-/** Drops answers to earlier operations, and operations that may still be answered in time. */
+/** Drops responses to earlier operations, and pending operations whose deadline has not passed. */
 function withWholeOperations(
   events: readonly HistoryEvent[],
   { workloads }: Header,

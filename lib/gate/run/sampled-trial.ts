@@ -11,14 +11,15 @@ import { type GateTrial, gateTrialOf, type TrialKey } from './trial.ts';
 
 interface SampledRun {
   readonly key: TrialKey;
-  /** As they were reported while the cluster was running, in their order. */
+  /** The samples as they were reported while the cluster was running, in order. */
   readonly samples: readonly Sample[];
   readonly folder?: string;
 }
 
 /**
- * A run that took many samples, after its final read. Each loss goes to the sample that caused it. A failure that the
- * samples account for is taken off the run, so that it counts once.
+ * The trial of a run that took many samples, after its final read. Each loss is attributed to the
+ * sample that caused it. A failure that the samples account for is removed from the run, so that it
+ * counts only once.
  */
 export function sampledTrialOf(report: Report, { key, samples, folder }: SampledRun): GateTrial {
   const run = gateTrialOf(withoutDoubtsOfFaults(report), key, folder);
@@ -56,7 +57,10 @@ const NOTHING: Shown = { claims: [], findings: [] };
 
 const isAboveZero = ({ span }: TrialFinding): boolean => (span?.atLeast ?? 0) > 0;
 
-/** Each sample answers for the proof of its own fault. The final read is true whether or not all of them are proven. */
+/**
+ * Judges the run again, ignoring unproven faults. Each sample records whether its own fault was
+ * proven, and the final read is valid either way.
+ */
 function withoutDoubtsOfFaults({ history, measurements }: Report): Report {
   const doubts = doubtsOf({ ...history, header: { ...history.header, schedule: [] } });
   const measures = measurements.map(({ measure }) => measure);

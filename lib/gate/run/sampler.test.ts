@@ -71,7 +71,7 @@ test.each(['rto.all', 'rto.redundancy'])(
   },
 );
 
-test('a fault is healed once service is back and has stayed so; one that no client noticed lasts in full', async () => {
+test('a fault is healed once service is back and stable, but lasts in full if no client noticed it', async () => {
   const { heldMs, trial } = await sampled([0, 1]);
   const [rtoMs = 0] = valuesOf(trial.samples, 'rto.all');
   expect(((heldMs[0] ?? 0) - rtoMs) / 1_000).toBeCloseTo(4, 0);
@@ -129,7 +129,7 @@ const timer = (ticks: 'seen' | 'missing'): SystemRhythm => ({
   ],
 });
 
-test('the pair decides the phase of the timer, whatever the arm and the seed', async () => {
+test('the pair determines the phase of the timer, whatever the arm and the seed', async () => {
   const phasesOf = async (seed: number, electionMs: number) => {
     const { events } = await sampled([0, 0, 0, 0], { seed, dials: { electionMs } }, [
       timer('seen'),
@@ -148,13 +148,13 @@ test.each([4, 7, 20])('the phases of %i pairs leave no gap of twice their share'
   expect(Math.max(...gaps)).toBeLessThan(2 / pairs);
 });
 
-test('a timer that is not seen to tick spoils no sample, and is waited for only once', async () => {
+test('a timer whose ticks do not appear invalidates no sample, and is waited for only once', async () => {
   const { trial, events } = await sampled([0, 0], {}, [timer('missing')]);
   expect(trial.samples.map(({ isProven }) => isProven)).toEqual([true, true]);
   expect(events.of('ordered').map(({ blow }) => blow.tick?.of)).toEqual(['ping', undefined]);
 });
 
-test('a timer whose ticks nothing shows gets a random phase of its whole period', () => {
+test('a timer whose ticks cannot be observed gets a random phase of its whole period', () => {
   const timers = [{ name: 'net_ticktime', tick: '', periodMs: 2_500, isMetBy: () => true }];
   const random = seededRandom(1, 'moments');
   const delays = Array.from(

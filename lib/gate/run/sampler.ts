@@ -22,13 +22,13 @@ import type { TrialKey } from './trial.ts';
 export interface SamplerOptions {
   readonly key: TrialKey;
   readonly guide: Pick<Guide, 'next' | 'onSample'>;
-  /** The timers that a fault meets, the most important first. */
+  /** The timers that affect a fault, the most important first. */
   readonly timersOf: (blow: Blow) => readonly SystemRhythm[];
 }
 
 /** Takes many samples from one cluster. */
 export interface Sampler {
-  /** The scenario to run: without a schedule, as its faults are ordered one by one. */
+  /** The scenario to run. It has no schedule, because the gate requests its faults one by one. */
   readonly scenario: Scenario;
   readonly watch: (header: Header) => Recorder;
   readonly inject: Injector;
@@ -42,7 +42,10 @@ export interface TakenSample {
   readonly blow: Blow;
 }
 
-/** Injects the fault that the gate asks for, waits for full recovery, reports the sample, and asks again. */
+/**
+ * Repeats these steps: inject the fault that the gate requests, wait for full recovery, and report
+ * the sample.
+ */
 export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerOptions): Sampler {
   const timing = timingOf(scenario);
   const stableMs = wellForMs(timing);
@@ -120,7 +123,10 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
   };
 }
 
-/** Waits until the cluster is whole again, with all of its data on the disks, and has stayed so. */
+/**
+ * Waits until the cluster has fully recovered, has flushed its data to disk, and has stayed
+ * healthy.
+ */
 async function recovery(stage: SteadyStage, forMs: number, withinMs: number): Promise<Health> {
   const { clock, cluster, signal } = stage;
   const endBy = clock.now() + withinMs;
@@ -133,7 +139,7 @@ async function recovery(stage: SteadyStage, forMs: number, withinMs: number): Pr
   return health(stage, { forMs, withinMs: Math.max(forMs, endBy - clock.now()) });
 }
 
-/** The scenario gives a fault as long to recover as the next fault waits. */
+/** The time allowed for recovery from a fault: as long as the scenario's next fault would wait. */
 function recoverWithinMs(scenario: Scenario, index: number): number {
   const when = scenario.schedule[index + 1]?.when;
   const isGiven = when !== undefined && 'recoveredWithinMs' in when;

@@ -6,7 +6,7 @@ import { HarnessError } from '../../core/errors.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { startTrial } from './start-trial.ts';
 
-test('a run in another process that is interrupted while it waits for its next fault undoes what it did, and says so', async () => {
+test('a run in a child process that is interrupted while waiting for its next fault cleans up and reports the interruption', async () => {
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   const interruption = new AbortController();
   const activities: string[] = [];

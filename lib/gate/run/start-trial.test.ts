@@ -17,13 +17,13 @@ const guide = {
 };
 const surroundings = { env: process.env, guide };
 
-test('what keeps a run in another process from beginning is told as in this one', async () => {
+test('a child process reports a failure to start a run in the same way as the parent', async () => {
   const failure = await startTrial(order, surroundings).catch((error: unknown) => error);
   expect(failure).toBeInstanceOf(UsageError);
   expect(failure).toMatchObject({ message: expect.stringContaining('no-such.yaml') });
 });
 
-test('a process that dies without a result is an error of the harness, with what it said', async () => {
+test('a process that dies without a result is a harness error that includes its output', async () => {
   const env = { ...process.env, NODE_OPTIONS: '--no-such-option' };
   await expect(startTrial(order, { ...surroundings, env })).rejects.toMatchObject({
     code: 'RUN_DIED',

@@ -9,13 +9,14 @@ import type { TrialNext, TrialOrder, TrialStart, TrialWord } from './trial-order
 export interface StartTrialOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly guide: Guide;
-  /** Ends the run, which undoes what it did and is over then. */
+  /** Aborts the run. It cleans up before it ends. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Does a run in a process of its own. Two in one would hold each other up: while one judges what it saw, nobody would ask
- * the other one's cluster. And each tells how late it was itself.
+ * Executes a run in a child process. Two runs in one process would delay each other: while one
+ * analyses its history, the other could send no requests to its cluster. Each process also measures
+ * its own lateness.
  */
 export async function startTrial(
   order: TrialOrder,
@@ -43,7 +44,7 @@ export async function startTrial(
       });
       child.once('error', reject);
       child.once('close', (code, by) => {
-        // One that was interrupted while it loaded its code had nothing to undo, and to tell.
+        // A process that was interrupted while loading its code has nothing to clean up or report.
         if (signal?.aborted === true) reject(signal.reason);
         else reject(died(by ?? `code ${code}`, errors.join('').trim()));
       });
@@ -61,6 +62,6 @@ function failureOf({ code, message, hint }: Extract<TrialWord, { says: 'failed' 
 }
 
 const died = (by: string, said: string): HarnessError =>
-  new HarnessError('RUN_DIED', `the process of the run ended with ${by}, and without a result`, {
-    hint: said === '' ? 'It said nothing.' : `It said:\n${said}`,
+  new HarnessError('RUN_DIED', `the run’s process ended with ${by} and returned no result`, {
+    hint: said === '' ? 'It printed no error.' : `It printed:\n${said}`,
   });

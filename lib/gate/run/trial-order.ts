@@ -3,10 +3,12 @@ import type { SampleOrder } from './guide.ts';
 import type { Sample } from './outcome.ts';
 import type { GateTrial, TrialKey } from './trial.ts';
 
-/** A run of a gate, as its process is told to do it: in the words of a command line. */
+/**
+ * The request to a child process for one run. It has only values that a command line could give.
+ */
 export interface TrialOrder {
   readonly key: TrialKey;
-  /** By name, or as a file. */
+  /** A scenario's name or file path. */
   readonly scenario: string;
   readonly suites: string | undefined;
   readonly profile: string | undefined;
@@ -14,17 +16,17 @@ export interface TrialOrder {
   readonly reports: string;
 }
 
-/** The first message to that process. */
+/** The first message to the child process. */
 export interface TrialStart extends TrialOrder {
   readonly repeats: boolean;
 }
 
-/** The answer to `ready`. */
+/** The response to `ready`. */
 export interface TrialNext {
   readonly next: SampleOrder | undefined;
 }
 
-/** What that process says: the calls of its `Guide`, and its result. */
+/** A message from the child process: a call of its `Guide`, or its result. */
 export type TrialWord =
   | { readonly says: 'progress'; readonly activity: string }
   | { readonly says: 'room' }

@@ -15,17 +15,19 @@ export interface ArmOfRun extends Pick<TrialOrder, 'profile' | 'reports'> {
   readonly config?: TrialOrder['config'];
 }
 
-/** A gate's runs on real containers: what all of them need is set up once, before the first one begins. */
+/**
+ * Runs a gate's trials on real containers. The shared set-up is done once, before the first run.
+ */
 export function trialRunner(
   scenarios: readonly Scenario[],
   { suites, progress = () => {}, confirm, signal }: TrialRunOptions,
   armOf: (key: TrialKey) => ArmOfRun,
 ): RunTrial {
   const env = { ...process.env };
-  // Its own summary is the gate's, not one a run.
+  // The gate writes one step summary. Its runs must not write their own.
   delete env[STEP_SUMMARY];
   const topologies = scenarios.map(({ topology }) => topology);
-  // Who names the only subnet that runs may have has room for one.
+  // If the user has fixed the subnet, only one cluster can run at a time.
   const hasSubnets = env['BLACKSTART_SUBNET'] === undefined;
   let ready: Promise<unknown> | undefined;
   return async (key, guide) => {

@@ -8,7 +8,7 @@ import { stayedAwayIn } from '../verdict/stayed-away.ts';
 import { heldUpIn } from './held-up.ts';
 import { type Claim, filterShown, type Outcome, type Sample, shownIn } from './outcome.ts';
 
-/** Which run of a gate: pairs count from 0, and both arms of one have the same seed. */
+/** Identifies a run of a gate. Pairs count from 0, and both arms of a pair have the same seed. */
 export interface TrialKey {
   readonly scenario: string;
   readonly arm: Arm;
@@ -16,24 +16,27 @@ export interface TrialKey {
   readonly seed: number;
 }
 
-/** What a gate keeps of a run, which is the life of one cluster. What is about one fault is in `samples`. */
+/**
+ * The result of one run, which is the lifetime of one cluster. Results about a single fault are in
+ * `samples`.
+ */
 export interface GateTrial extends TrialKey, Outcome {
   readonly verdict: VerdictKind;
   readonly because: string;
-  /** Whether the cluster was steady before the first fault, as far as that was reached. */
+  /** Whether the cluster was steady before the first fault, if the run got that far. */
   readonly steady: 'yes' | 'no' | 'slow host';
   /** Why the harness did not finish it. */
   readonly error: { readonly code: string; readonly message: string } | undefined;
-  /** What a slow host kept from being known, or from being known as exactly. */
+  /** How a slow host made a result unknown or less precise. */
   readonly heldUp?: string | undefined;
-  /** What did not come back after a fault, unless a slow host is the only cause. */
+  /** What did not recover after a fault, unless a slow host is the only cause. */
   readonly stayedAway?: string | undefined;
   /** Whether this host was short of CPUs during the run. */
   readonly onSlowHost?: boolean;
   readonly samples: readonly Sample[];
   /** The command that runs its scenario again. */
   readonly replay: string;
-  /** Where its report and history lie; undefined in memory. */
+  /** The folder with its report and history; undefined for an in-memory run. */
   readonly folder?: string | undefined;
 }
 
@@ -66,13 +69,19 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   };
 }
 
-/** A run from which the cluster did not come back can show that an assertion fails, and not that it holds. */
+/**
+ * A run in which the cluster did not recover can show that an assertion fails, but not that it
+ * holds.
+ */
 const unlessDown = (claim: Claim, stayedAway: string | undefined): Claim =>
   claim.verdict === 'pass' && stayedAway !== undefined
     ? { ...claim, verdict: 'unknown', because: `${claim.because}, but ${stayedAway}` }
     : claim;
 
-/** A run that could not begin. If the host lacks what the first run of a pair found, two are too many for it. */
+/**
+ * The trial of a run that could not start. A failed preflight check means that the host lacks the
+ * resources for a second cluster.
+ */
 export const brokenTrial = ({ code, message }: HarnessError, key: TrialKey): GateTrial => ({
   ...key,
   ...{ verdict: 'error', because: message, steady: 'yes', error: { code, message } },

@@ -48,7 +48,7 @@ test.for([
   expect(pair?.after.texts.has('/etc/nginx/conf.d/a.conf')).toBe(stays);
 });
 
-test('a checker that fails without naming an error has not checked the files', async () => {
+test('a checker that fails without reporting an error has not checked the files', async () => {
   const sandbox = async () => ({ exitCode: 139, output: 'Segmentation fault\n' });
   expect(await checkSyntax(layerOf({ 'ceph.conf': '[osd]\n' }), undefined, sandbox)).toMatchObject([
     { status: 'not checked', reason: expect.stringMatching(/139.*Segmentation fault/) },
@@ -62,7 +62,7 @@ test('a secret is masked if a checker quotes it without the name of its setting'
   ]);
 });
 
-test('every kind of file of the products that come with Blackstart has a checker', () => {
+test('every kind of file of the bundled products has a checker', () => {
   const own = ['ceph', 'edge', 'galera', 'keystone', 'memcached', 'pacemaker', 'rabbitmq', 'redis'];
   const without = fileKinds().filter(({ system, checker }) => own.includes(system) && !checker);
   expect(without.map(({ program }) => program)).toEqual([]);

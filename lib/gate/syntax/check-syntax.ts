@@ -7,7 +7,10 @@ import { type PairToCheck, pairsToCheck } from './files-to-check.ts';
 import { withoutSecretsOf } from './secrets-of-files.ts';
 import type { SyntaxCheck } from './syntax-check.ts';
 
-/** Asks each product whose files differ whether the candidate's are valid. One container runs at a time. */
+/**
+ * Checks the candidate's files with the syntax checker of each product whose files differ. One
+ * container runs at a time.
+ */
 export async function checkSyntax(
   candidate: Layer,
   baseline: Layer | undefined,
@@ -36,7 +39,10 @@ type Outcome = Omit<SyntaxCheck, 'checker' | 'machine'>;
 /** The sandbox could not run a job; the message says why. */
 class NotRun extends Error {}
 
-/** Some checkers stop at their first error. The check is repeated without that line, at most so often. */
+/**
+ * Some checkers stop at their first error. The check is repeated without that line, up to this many
+ * times.
+ */
 const MOST_ROUNDS = 6;
 
 async function checkPair(pair: PairToCheck, sandbox: Sandbox): Promise<Outcome> {
@@ -62,7 +68,7 @@ async function checkPair(pair: PairToCheck, sandbox: Sandbox): Promise<Outcome> 
 }
 
 const LACKS = 'it may need a module, a file or a version that this image does not have';
-const SHARED = 'it refuses the baseline for the same reason, which may hide other mistakes';
+const SHARED = 'the baseline is rejected for the same reason, which may hide other errors';
 
 async function errorsOfBaseline(
   { checker, before }: PairToCheck,
@@ -79,7 +85,10 @@ interface Round {
   readonly errors: readonly string[];
 }
 
-/** Each refusal of the files, with the lines that were refused before left out. None if they are valid. */
+/**
+ * Yields the checker's errors, each round without the lines that were rejected before. Yields
+ * nothing if the files are valid.
+ */
 async function* rounds(
   checker: SyntaxChecker,
   given: FilesToCheck,
@@ -104,7 +113,8 @@ async function errorsOf(
   const { image, needsInterfaces } = checker;
   const lines = checker.script(files);
   const written = [...files.texts].map(([path, text]) => writeFile(path, text));
-  // What a stand-in prints, for example as its path is taken, is none of the product's words.
+  // Discard the output of the set-up commands, such as "file exists" for a placeholder. It does not
+  // come from the product.
   const script = ['{', ...written, ...lines.slice(0, -1), '} > /dev/null 2>&1', lines.at(-1), ''];
   const job = { image, script: script.join('\n'), ...(needsInterfaces && { needsInterfaces }) };
   const result = await sandbox(job);
@@ -114,10 +124,10 @@ async function errorsOf(
   const last = result.output.trim().split('\n').at(-1) ?? '';
   if (errors.length > 0 || (checker.failsOnNotices && last !== '')) return errors;
   const [words] = withoutSecretsOf([...files.texts.values()], [last]);
-  throw new NotRun(`it ended with exit code ${result.exitCode} and named no error: ${words}`);
+  throw new NotRun(`it ended with exit code ${result.exitCode} but reported no error: ${words}`);
 }
 
-/** A line that has moved is still the same error. */
+/** Removes line numbers, so that an error is still recognised if its line has moved. */
 const withoutPlace = (error: string): string =>
   error.replaceAll(/(\/[\w.@+-]+:|\bline:? )\d+/gi, '$1');
 
@@ -127,7 +137,10 @@ interface Line {
   readonly line: number;
 }
 
-/** By `path:number` at its first place in an error, or by the whole line in quotes. */
+/**
+ * The lines that errors refer to: by the first `path:number` in an error, or by the whole line in
+ * quotes.
+ */
 function linesNamedBy(errors: readonly string[], { texts }: FilesToCheck): readonly Line[] {
   return errors.flatMap((error) => {
     const [, named = '', number] = /(\/[\w./@+-]+):(\d+)/.exec(error) ?? [];
@@ -141,7 +154,7 @@ function linesNamedBy(errors: readonly string[], { texts }: FilesToCheck): reado
   });
 }
 
-/** The other lines keep their numbers. */
+/** Blanks these lines, so that the other lines keep their numbers. */
 function withoutLines(files: FilesToCheck, lines: readonly Line[]): FilesToCheck {
   const texts = [...files.texts].map(([path, text]): [string, string] => {
     const numbers = new Set(lines.flatMap((one) => (one.path === path ? one.line : [])));
@@ -151,7 +164,10 @@ function withoutLines(files: FilesToCheck, lines: readonly Line[]): FilesToCheck
   return { ...files, texts: new Map(texts) };
 }
 
-/** Lines that only another version of the product may know. The gate reports them by itself, and they are not worse. */
+/**
+ * Lines that may be valid in another version of the product. The gate reports them separately, and
+ * they are not a regression.
+ */
 function ofOtherVersions({ kind, sources }: PairToCheck): readonly (Line & { name: string })[] {
   if (!kind.settingsAreLines) return [];
   return [...sources].flatMap(([path, { name, text }]) =>

@@ -47,7 +47,7 @@ describe.concurrent('whole files', () => {
     expect(await said(readLayer('--candidate', fixtureFolder(name)))).toMatch(VALID);
   });
 
-  test('an option that MariaDB has dropped is named, and is no refusal', async () => {
+  test('an option that MariaDB has removed is reported, but not refused', async () => {
     const words = await said(readLayer('--candidate', fixtureFolder('field/galera-bitnami-mycnf')));
     expect(words).toMatch(LACKS);
     expect(words).toContain("unknown variable 'wsrep_replicate_myisam=ON'");
@@ -181,11 +181,11 @@ describe.concurrent('nginx -t', () => {
   });
 
   test.for(['more_set_headers a;', 'http2 on;', 'include conf.d/*.conf; access_log /a main;'])(
-    'does not refuse %j, which needs what is not here',
+    'does not refuse %j, which needs something that the image lacks',
     async (text) => expect(await check(http(text))).toMatch(LACKS),
   );
 
-  test('finds a new mistake behind a line that it refuses on both sides', async () => {
+  test('finds a new mistake after a line that is refused in both baseline and candidate', async () => {
     const before = http('brotli on;\ngzip on;');
     expect(await check(http('\nbrotli on;\ngzip yes;'), before)).toMatch(/refused.*"yes"/);
     expect(await check(http('\nbrotli on;\ngzip off;'), before)).toMatch(
@@ -290,9 +290,12 @@ describe.concurrent('other products', () => {
     ],
     ['corosync.conf', corosync('crypto_cipher: aes256\n crypto_hash: sha256')],
     ['cib.crm', cib],
-  ])('%s is valid with stand-ins for what only its machine has', async ([name = '', text = '']) => {
-    expect(await check({ [name]: text })).toMatch(VALID);
-  });
+  ])(
+    '%s is valid with stand-ins for what only the real host has',
+    async ([name = '', text = '']) => {
+      expect(await check({ [name]: text })).toMatch(VALID);
+    },
+  );
 
   test.for([
     ['my.cnf', '[mysqld]\nplugin_load_add = not_in_debian'],

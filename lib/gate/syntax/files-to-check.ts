@@ -8,7 +8,7 @@ import { INCLUDED } from '../../core/file-kind.ts';
 import type { FilesToCheck, SyntaxChecker } from '../../core/syntax-checker.ts';
 import { changedPaths, pathKey } from '../differences/changed-paths.ts';
 
-/** What one program reads on one machine, with and without the change. */
+/** The files that one program reads on one machine, with and without the change. */
 export interface PairToCheck {
   readonly kind: KnownFile;
   readonly checker: SyntaxChecker;
@@ -64,7 +64,10 @@ export function pairsToCheck(
 const keyOf = ({ texts, mains }: FilesToCheck): string =>
   JSON.stringify([mains, [...texts].toSorted()]);
 
-/** The files of one machine may lie in several folders, which begin with its name. */
+/**
+ * The file's copy for the same machine. One machine's files may be in several folders, whose paths
+ * begin with its name.
+ */
 function onSameMachine(machine: LayerFile, file: LayerFile): LayerFile {
   const nameOf = ({ home }: LayerFile): string | undefined => home?.split('/')[0];
   const exact = onMachineOf(machine, file);
@@ -72,7 +75,10 @@ function onSameMachine(machine: LayerFile, file: LayerFile): LayerFile {
   return file.machines?.find((one) => nameOf(one) === nameOf(machine)) ?? file;
 }
 
-/** The same for both sides, however the user's folders are arranged. */
+/**
+ * A file's path in the container. It is the same for baseline and candidate, however the user's
+ * folders are arranged.
+ */
 function pathOnMachine({ name, path }: LayerFile, home: string): string {
   if (name.startsWith(`${INCLUDED}/`)) return name.slice(INCLUDED.length);
   const folder = basename(dirname(path));
@@ -99,7 +105,9 @@ type Parts = NonNullable<LayerFile['parts']>;
 const partsAt = (main: string, parts: Parts): readonly (readonly [string, string])[] =>
   [...parts].map(([name, text]) => [posix.join(posix.dirname(main), name), text]);
 
-/** A candidate that holds only the changed files still includes the baseline's others. */
+/**
+ * The baseline's included files that still apply, if the candidate contains only the changed files.
+ */
 function keptParts(candidate: Layer, baseline: Layer | undefined): (file: LayerFile) => Parts {
   if (!baseline?.files.some(({ kind, parts }) => kind.inserts && parts)) return () => new Map();
   const removed = new Set(

@@ -1,25 +1,25 @@
 import { shortLine } from '../../core/short-line.ts';
 
-/** What a product's own checker says of the candidate's files. */
+/** The result of a product's own syntax checker for the candidate's files. */
 export interface SyntaxCheck {
   /** `haproxy -c`. */
   readonly checker: string;
-  /** The folder of the copy that was checked, if the user gave those of several machines. */
+  /** The folder of the checked copy, if the user gave the files of several machines. */
   readonly machine?: string;
   /** `refused` means an error that the baseline does not have. */
   readonly status: 'valid' | 'refused' | 'not fully checked' | 'not checked';
   /** Why it was not checked, or not fully. */
   readonly reason?: string;
-  /** The product's own words, without secrets. */
+  /** The product's error messages, with secrets masked. */
   readonly errors: readonly string[];
-  /** Set if the change itself needs what the image lacks. */
+  /** Set if the change itself needs something that the image lacks. */
   readonly isNew?: true;
 }
 
 const MOST_ERRORS = 10;
 const LONGEST_ERROR = 400;
 
-/** One line for a check that has no errors, and one for each error of the others. */
+/** One line for each error, or a single line for a check without errors. */
 export const syntaxLines = (checks: readonly SyntaxCheck[] = []): readonly string[] =>
   checks.flatMap(({ checker, machine, status, reason, errors }) => {
     const where = machine === undefined ? '' : ` for ${machine}`;

@@ -8,7 +8,7 @@ import { defaultMargin } from '../verdict/margin.ts';
 
 /** A fault whose cost is computed instead of measured. */
 export interface SimulatedFault extends Pick<PlannedFault, 'risk'> {
-  /** Of `rto.all`; without one the time is only watched. */
+  /** The limit of `rto.all`. Without one, the time is only reported. */
   readonly limitMs?: number | undefined;
   readonly costs: (sample: Pick<Sample, 'arm' | 'pair' | 'isFirst'>) => Cost;
 }
@@ -24,7 +24,7 @@ export interface Simulation {
   /** The faults of each scenario, by its name. */
   readonly scenarios: Readonly<Record<string, readonly SimulatedFault[]>>;
   readonly room?: 'for two' | 'for one';
-  /** What differs from a sound run. With an error, or without a steady cluster, it takes no sample. */
+  /** Overrides for a run. A run with an error, or without a steady cluster, takes no sample. */
   readonly runs?: (key: TrialKey) => Partial<GateTrial> | undefined;
 }
 
@@ -49,7 +49,10 @@ export function simulatedPlan(
   return { scenarios: Object.keys(scenarios), sampling, ...defaults, ...changes };
 }
 
-/** Runs that take their time on a clock and need no cluster. As in a real one, losses are known only in the end. */
+/**
+ * Simulated runs that take time on the given clock and need no cluster. As in a real run, losses
+ * are known only at the end.
+ */
 export const simulatedRuns =
   ({ scenarios, room = 'for two', runs }: Simulation, clock: Clock): RunTrial =>
   async (key, guide) => {
@@ -89,7 +92,10 @@ const together = (all: readonly Shown[]): Shown => ({
   findings: all.flatMap(({ findings }) => findings),
 });
 
-/** A finding, and its assertion if it has a limit. A name that is no `rto` is a count. */
+/**
+ * A finding, and its assertion if it has a limit. A measure whose name does not begin with `rto` is
+ * a count.
+ */
 export function figure(
   name: string,
   blow: number | undefined,

@@ -12,10 +12,10 @@ interface Ended extends GateRuns {
   readonly endedBy: 'sure' | 'pairs' | 'budget';
 }
 
-/** More pairs than this are no advice. */
+/** The gate never suggests more pairs than this. */
 const MOST_PAIRS = 60;
 
-/** Says what would decide a gate that ran out of samples or time. The verdict stays. */
+/** Adds the next step for a gate that ran out of samples or time. The verdict does not change. */
 export function withAdvice(judgement: GateJudgement, ended: Ended): GateJudgement {
   if (judgement.next !== '') return judgement;
   const { plan, endedBy } = ended;
@@ -24,16 +24,16 @@ export function withAdvice(judgement: GateJudgement, ended: Ended): GateJudgemen
   const enough = needed > plan.pairs && needed <= MOST_PAIRS ? needed : undefined;
   const more = Math.max(DEFAULT_PAIRS, 2 * plan.pairs);
   const advice = (): string => {
-    if (endedBy === 'budget') return 'The time was up: give it a larger --budget.';
+    if (endedBy === 'budget') return 'The time budget ran out. Increase --budget.';
     if (judgement.needs.length === 0)
       return 'Add an assertion that can fail, or choose another scenario.';
     if (judgement.regressions.length > 0) {
-      return `Look at the runs that show it. More samples may tell whether the change is the cause: --trials ${more}.`;
+      return `Inspect the runs that show it. More samples may determine whether the change is the cause: --trials ${more}.`;
     }
     if (enough !== undefined) return `About ${enough} pairs would be enough: --trials ${enough}.`;
     if (needed <= MOST_PAIRS || plan.pairs < DEFAULT_PAIRS)
       return `Take more samples: --trials ${more}.`;
-    return 'The difference is about as large as the margin, or the times vary too much: more samples will hardly tell. Decide with --margin what counts.';
+    return 'The difference is close to the margin, or the times vary too much, so more samples are unlikely to help. Use --margin to set how much slower is acceptable.';
   };
   return { ...judgement, enough, next: `${advice()}${withScatter(ended)}` };
 }
@@ -51,10 +51,10 @@ function enoughPairs({ pairs, estimate, interval, spans }: Comparison, margin: M
   return Math.max(pairs + 2, Math.ceil(pairs * ratio ** 2));
 }
 
-/** If only the baseline's own noise is in the way, the user is told what the samples do show. */
+/** Suggests a margin that allows for noise, if only the baseline's own variance prevents a pass. */
 function withScatter({ plan, predictions, trials }: Ended): string {
   const margin = { ...plan.margin, scatter: true } as const;
   if (predictions.some(isLonger)) return '';
   if (judgeGate({ trials, plan: { ...plan, margin } }).kind !== 'pass') return '';
-  return ` Or ask less: these samples pass with --margin ${formatMargin(margin)}, which lets a time be unsure by as much as the baseline’s own samples differ.`;
+  return ` Alternatively, these samples pass with --margin ${formatMargin(margin)}, which adds the range of the baseline’s own samples to the margin.`;
 }

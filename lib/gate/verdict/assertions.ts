@@ -5,22 +5,22 @@ import type { Claim, Outcome } from '../run/outcome.ts';
 
 type About = Pick<TrialFinding, 'measure' | 'subject'>;
 
-/** What something is about, as the beginning of a sentence; empty for a whole run. */
+/** The subject as a prefix for a sentence; empty for a whole run. */
 export function aboutOf({ subject }: { readonly subject: Subject }): string {
   const words = formatSubject(subject);
   return words === '' ? '' : `${words}: `;
 }
 
-/** Whether two are about the same. */
+/** Whether two results have the same measure and subject. */
 export const isSame = (one: About, other: About): boolean => labelOf(one) === labelOf(other);
 
-/** `rto.all of set, blow 1`. */
+/** `rto.all of set, fault 1`. */
 export const labelOf = ({ measure, subject }: About): string =>
   `${measure.name} of ${formatSubject(subject) || 'the run'}`;
 
-/** The same expectation in another run. */
+/** The same assertion in another run or sample. */
 export const claimIn = ({ claims }: Outcome, claim: Claim): Claim | undefined =>
   claims.find((one) => keyOf(one) === keyOf(claim));
 
-/** By which expectations are told apart. */
+/** A key that identifies an assertion. */
 export const keyOf = (claim: Claim): string => `${labelOf(claim)} ${claim.atMost}`;

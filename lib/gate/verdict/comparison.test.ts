@@ -42,7 +42,7 @@ const comparisonOf = (
 
 const six = [6_000, 6_100, 6_200, 6_300, 6_400, 6_500, 6_600].map(exactly);
 
-test('values beyond the margin of all others are worse, within it they are not', () => {
+test('values that exceed all baseline values by more than the margin are worse, and others are not', () => {
   const later = (ms: number) => six.map(({ atLeast }) => exactly(atLeast + ms));
   expect(comparisonOf(six, later(2_000))).toMatchObject({ verdict: 'worse', decidedAfter: 4 });
   expect(comparisonOf(six, six)).toMatchObject({ verdict: 'no worse', decidedAfter: 4 });
@@ -52,7 +52,7 @@ test('values beyond the margin of all others are worse, within it they are not',
 
 const shuffled = [3, 6, 0, 5, 2, 4, 1].map((index) => 6_000 + 100 * index);
 
-test('the difference is shown with what is known of it', () => {
+test('the difference is reported with its confidence interval', () => {
   const { estimate, interval } = comparisonOf(
     six,
     shuffled.map((ms) => exactly(ms + 620)),
@@ -67,14 +67,14 @@ test('the difference is shown with what is known of it', () => {
   });
 });
 
-describe('where the runs of a pair share what times differ by', () => {
+describe('if both runs of a pair share the same source of variance', () => {
   const phases = [1_300, 4_100, 1_320, 4_080, 1_280, 4_120, 2_700, 1_310, 4_090, 2_600].map(
     exactly,
   );
   const later = (by: number) =>
     phases.map(({ atLeast }, n) => exactly(atLeast + by + (n % 2) * 20));
 
-  test('a few pairs tell what all values together do not', () => {
+  test('a few pairs decide what the pooled values cannot', () => {
     expect(comparisonOf(phases, later(0))).toMatchObject({
       verdict: 'no worse',
       estimate: exactly(10),
@@ -83,19 +83,19 @@ describe('where the runs of a pair share what times differ by', () => {
     expect(comparisonOf(phases, later(1_000)).verdict).toBe('worse');
   });
 
-  test('times that belong to other pairs tell nothing of it', () => {
+  test('times from different pairs do not decide it', () => {
     const others = phases.toSorted((one, other) => one.atLeast - other.atLeast);
     expect(comparisonOf(others, later(0)).verdict).toBe('open');
   });
 
-  test('a pair of which one has no value is none', () => {
+  test('a pair with a missing value does not count', () => {
     const partly = later(0).map((span, n) => (n < 6 ? undefined : found(span)));
     const { verdict, spans } = compared(phases.map(found), partly);
     expect([verdict, spans.baseline.length, spans.candidate.length]).toEqual(['open', 10, 4]);
   });
 });
 
-test('a time that never ended is worse than any, and an arm of such ones shows nothing of the other', () => {
+test('an outage that never ended is worse than any other, and an arm with only such outages proves nothing about the other arm', () => {
   const never = six.map(() => openFrom(60_000));
   expect(comparisonOf(six, never).verdict).toBe('worse');
   expect(comparisonOf(never, never).verdict).toBe('open');
@@ -113,7 +113,7 @@ test('runs without a value do not count', () => {
   expect(verdict).toBe('open');
 });
 
-describe('where a slow host has spoilt runs of the baseline', () => {
+describe('if a slow host has made some baseline runs unusable', () => {
   const excused = (time: number, byMs: number): TrialFinding => ({
     ...found({ atLeast: Math.max(0, time - byMs), atMost: time }),
     caution: byMs === 0 ? '' : 'a hypervisor',
@@ -123,12 +123,12 @@ describe('where a slow host has spoilt runs of the baseline', () => {
   const clear = six.map(found);
   const spoilt = (runs: number) => shuffled.map((ms, n) => excused(ms, n < runs ? 5_000 : 0));
 
-  test('the others show that a candidate is no worse, if they are enough', () => {
+  test('the other runs can show that a candidate is no worse, if there are enough', () => {
     expect(verdictOf(spoilt(3), clear)).toBe('no worse');
     expect(verdictOf(spoilt(6), clear)).toBe('open');
   });
 
-  test('they still show that it is worse', () => {
+  test('the unusable runs can still show that it is worse', () => {
     const late = shuffled.map((ms) => excused(ms + 2_000, 0));
     expect(verdictOf(spoilt(7), late)).toBe('worse');
   });
@@ -158,40 +158,40 @@ describe('where a slow host has spoilt runs of the baseline', () => {
   );
 });
 
-describe('a time that scatters by more than the margin under the baseline', () => {
+describe('a time that varies by more than the margin under the baseline', () => {
   const allowing = (baseline: readonly Span[], candidate: readonly Span[]) =>
     comparisonOf(baseline, candidate, 10, withScatter);
   const wide = [9_000, 15_000, 11_000, 13_000].map(exactly);
   const later = (ms: number) => wide.toReversed().map(({ atLeast }) => exactly(atLeast + ms));
 
-  test('stays open, and is told to be within that scatter only where the margin allows it', () => {
+  test('stays undecided, and counts as within the noise only if the margin allows that', () => {
     expect(allowing(wide, later(0))).toMatchObject({ verdict: 'open', withinScatter: 6_000 });
     expect(comparisonOf(wide, later(0))).not.toHaveProperty('withinScatter');
   });
 
-  test('so is one that is measured more coarsely than the margin', () => {
+  test('the same applies to a time whose resolution is coarser than the margin', () => {
     const coarse = six.map(() => ({ atLeast: 7_000, atMost: 9_000 }));
     expect(allowing(coarse, coarse)).toMatchObject({ verdict: 'open', withinScatter: 2_000 });
   });
 
   test.each([
-    ['that is found longer than the margin', wide, later(1_400)],
+    ['that is measured as longer by more than the margin', wide, later(1_400)],
     ['with a run far beyond all of the baseline', wide, [...later(0).slice(1), exactly(20_000)]],
-    ['of which the baseline has one long run', [5, 5, 5, 15].map((s) => exactly(s * 1_000)), six],
+    ['for which the baseline has one long run', [5, 5, 5, 15].map((s) => exactly(s * 1_000)), six],
     ['that once never ended under the baseline', [...wide.slice(1), openFrom(60_000)], later(0)],
-    ['of three runs', wide.slice(1), wide.slice(1)],
-  ])('not one %s', (_, baseline, candidate) => {
+    ['with only three runs', wide.slice(1), wide.slice(1)],
+  ])('it does not apply to a time %s', (_, baseline, candidate) => {
     expect(allowing(baseline, candidate)).not.toHaveProperty('withinScatter');
   });
 
-  test('nor one that a slow host has blurred', () => {
+  test('it does not apply to a time that a slow host has blurred', () => {
     const blurred = wide.map((span) => ({ ...found(span), caution: 'the harness was late' }));
     expect(compared(blurred, later(0).map(found), 10, withScatter)).not.toHaveProperty(
       'withinScatter',
     );
   });
 
-  test('one blurred run of the baseline adds nothing to the scatter of the others', () => {
+  test('one blurred baseline run does not add to the noise of the others', () => {
     const blurred = { ...found({ atLeast: 8_000, atMost: 20_000 }), caution: 'the host was slow' };
     const { withinScatter } = compared(
       [...wide.map(found), blurred],
@@ -202,7 +202,7 @@ describe('a time that scatters by more than the margin under the baseline', () =
     expect(withinScatter).toBe(6_000);
   });
 
-  test('simulated from 9 to 13 s: the same is through in 95 of 100, and 3 s more in less than 5', () => {
+  test('simulated from 9 to 13 s: the same time passes in 95 of 100 gates, and 3 s more in fewer than 5', () => {
     const random = seededRandom(1, 'scatter');
     const through = (moreMs: number, margin = withScatter) => {
       const draw = (from: number) =>
@@ -218,10 +218,10 @@ describe('a time that scatters by more than the margin under the baseline', () =
   });
 });
 
-describe('simulated, over all looks of a gate', () => {
+describe('simulated, over all interim tests of a gate', () => {
   const REPETITIONS = 600;
 
-  /** How often it is called so, where the candidate's times are the baseline's, changed. */
+  /** How often this verdict results, if the candidate's times are a function of the baseline's. */
   function share(
     verdict: 'worse' | 'no worse',
     {
@@ -233,14 +233,14 @@ describe('simulated, over all looks of a gate', () => {
       readonly pairs: number;
       readonly change: (time: number) => number;
       readonly spreadMs: number;
-      /** How much the phases add that the runs of a pair have in common, at most. */
+      /** The most that the timer phase, which both runs of a pair share, adds to a time. */
       readonly sharedMs?: number;
     },
   ): number {
     const random: Random = seededRandom(pairs, `${verdict} ${spreadMs}`);
-    // Most a little above the least, some far: as recovery times are.
+    // Like real recovery times: most are slightly above the minimum, and some far above.
     const draw = () => -spreadMs * Math.log(1 - random.next());
-    // Four of a hundred never come back within what is recorded.
+    // Four in a hundred do not recover before the recording ends.
     const censored = (time: number) => (random.next() < 0.04 ? openFrom(20_000) : exactly(time));
     const hits = Array.from({ length: REPETITIONS }, () => {
       const phases = Array.from({ length: pairs }, () => 5_000 + sharedMs * random.next());
@@ -255,7 +255,7 @@ describe('simulated, over all looks of a gate', () => {
   const atMargin = (time: number) => withMargin(defaultMargin, time);
 
   test.each([5, 20])(
-    'of %i pairs: worse by just the margin passes in less than 5 of 100',
+    'with %i pairs: worse by exactly the margin passes in fewer than 5 of 100 gates',
     (pairs) => {
       const apart = { pairs, change: atMargin, spreadMs: 600 };
       expect(share('no worse', apart)).toBeLessThan(0.05);
@@ -264,7 +264,7 @@ describe('simulated, over all looks of a gate', () => {
   );
 
   test.each([5, 20])(
-    'of %i pairs: just the margin fails in less than 5 of 100, the same in 1',
+    'with %i pairs: exactly the margin fails in fewer than 5 of 100 gates, and the same time in 1',
     (pairs) => {
       const apart = { pairs, change: atMargin, spreadMs: 600 };
       expect(share('worse', apart)).toBeLessThan(0.05);
@@ -273,11 +273,11 @@ describe('simulated, over all looks of a gate', () => {
     },
   );
 
-  test('twenty pairs show that the same is no worse, if times are not far apart', () => {
+  test('twenty pairs show that an equal time is no worse, if the variance is small', () => {
     expect(share('no worse', { pairs: 20, change: same, spreadMs: 300 })).toBeGreaterThan(0.8);
   });
 
-  test('twenty pairs show the same of times that are far apart, but not within a pair', () => {
+  test('twenty pairs also show it if times vary widely between pairs, but not within a pair', () => {
     const apart = { pairs: 20, change: same, spreadMs: 100, sharedMs: 3_000 };
     expect(share('no worse', apart)).toBeGreaterThan(0.9);
   });

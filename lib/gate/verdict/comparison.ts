@@ -15,25 +15,31 @@ export interface Comparison extends Series {
   readonly spans: Readonly<Record<Arm, readonly Span[]>>;
   /** How many pairs count for a pass. */
   readonly pairs: number;
-  /** Candidate less baseline; undefined if there is no pair. */
+  /** Candidate minus baseline; undefined if there is no pair. */
   readonly estimate: Span | undefined;
-  /** Its upper end is the smallest regression that the samples could have shown. */
+  /**
+   * The confidence interval of the difference. Its upper end is the smallest regression that the
+   * samples could have detected.
+   */
   readonly interval: Span | undefined;
   readonly verdict: 'no worse' | 'worse' | 'open';
   /** Whether the candidate was worse by more than the margin in most pairs. */
   readonly leansWorse: boolean;
-  /** Whether more samples of the baseline alone may show that it is worse. */
+  /** Whether more samples of the baseline alone may confirm a regression. */
   readonly awaitsBaseline: boolean;
-  /** After how many pairs the verdict was sure. */
+  /** After how many pairs the verdict was certain. */
   readonly decidedAfter: number | undefined;
-  /** Of an open one: it is shown to be within the margin plus this range of the baseline's own samples. */
+  /**
+   * Set if an undecided comparison is shown to be within the margin plus this value: the range of
+   * the baseline's own samples.
+   */
   readonly withinScatter?: number;
 }
 
 /** Compares one figure of the candidate with the baseline's. It may be called after every sample. */
 export function compare(series: Series, given: TestOptions): Comparison {
   const { measure, of } = series;
-  // A time says nothing of what is counted.
+  // The margin in ms does not apply to counts.
   const margin = measure.unit === 'ms' ? given.margin : { ...given.margin, ms: 0 };
   const spans = { baseline: spansOf(of.baseline), candidate: spansOf(of.candidate) };
   const all = pairsOf(of.baseline, of.candidate);
@@ -64,7 +70,10 @@ export function compare(series: Series, given: TestOptions): Comparison {
   };
 }
 
-/** Whether a pass must wait for it: it has an assertion, or the candidate was worse in most pairs. */
+/**
+ * Whether this comparison still prevents a pass: it is undecided, and it has an assertion or the
+ * candidate was worse in most pairs.
+ */
 export const mustBeShown = ({
   isClaimed,
   leansWorse,
@@ -83,8 +92,9 @@ const pairsOf = (before: readonly Value[], after: readonly Value[]): readonly Sp
   });
 
 /**
- * Drops the baseline's times that a slow host has blurred by more than a candidate may differ: "up to 6 s" would speak
- * against a candidate that is the same. No time of the candidate is dropped, as it may be what slows the host.
+ * Drops baseline times that a slow host has made uncertain by more than the margin. A time of "up
+ * to 6 s" would count against an identical candidate. Candidate times are never dropped, because
+ * the candidate may be what slows the host.
  */
 function withoutSpoilt(
   baseline: readonly Value[],
@@ -107,7 +117,7 @@ function scatterOf(baseline: readonly Value[], margin: Margin): number | undefin
   return isScattered ? longest - shortest : undefined;
 }
 
-/** Whether the medians are within the margin. It says nothing of how sure that is. */
+/** Whether the medians are within the margin, regardless of statistical confidence. */
 function isFoundWithin({ baseline, candidate }: Comparison['spans'], margin: Margin): boolean {
   const middleOf = (spans: readonly Span[]): number =>
     median(spans.map(({ atLeast, atMost }) => (atLeast + atMost) / 2));

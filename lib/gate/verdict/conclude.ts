@@ -15,7 +15,10 @@ export type Found = Pick<
 
 type Concluded = Conclusion & Pick<GateJudgement, 'isSure'>;
 
-/** One verdict of what was compared: a pass only if nothing is worse, and everything was shown. */
+/**
+ * Combines the comparisons into one verdict. It is a pass only if nothing is worse and no evidence
+ * is missing.
+ */
 export function conclude(found: Found, plan: GatePlan, trials: readonly GateTrial[]): Concluded {
   const sure = { isSure: true, evidence: [] };
   const worse = whatIsWorse(found, trials);
@@ -39,9 +42,11 @@ export function conclude(found: Found, plan: GatePlan, trials: readonly GateTria
 }
 
 const NEXT_HIDDEN =
-  'The runs found no regression. Choose a scenario that shows the rest (--scenario), or review what is not judged and --accept it.';
-const NEXT_FAULT = 'This change may go. The baseline fails that assertion with it and without it.';
-const NEXT_WORSE = 'See which setting moves it, above; or allow more with --margin.';
+  'The runs found no regression, but they do not cover the whole change. Choose a scenario that tests the rest (--scenario), or review what is not judged and --accept it.';
+const NEXT_FAULT =
+  'This change can be released. The baseline fails that assertion even without the change.';
+const NEXT_WORSE =
+  'See above which setting causes the regression, or allow a larger difference with --margin.';
 
 type Reason = Pick<Conclusion, 'because'> & Partial<Pick<Conclusion, 'evidence'>>;
 
@@ -60,7 +65,7 @@ function whatIsWorse(
         ? formatValue(measure, atMost ?? 0)
         : `more than ${formatValue(measure, atLeast ?? 0)}`;
     });
-    const because = `${named(worse)} rises from ${before} to ${after} under the candidate, by more than the margin`;
+    const because = `regression: ${named(worse)} rises from ${before} (baseline) to ${after} (candidate), which is more than the margin allows`;
     const run = ofArm(trials, 'candidate').findLast((trial) => trial.scenario === scenario);
     return { because, evidence: run === undefined ? [] : [{ trial: run, words: because }] };
   }
@@ -68,7 +73,7 @@ function whatIsWorse(
   if (oftener === undefined) return undefined;
   const { baseline, candidate } = oftener.of;
   return {
-    because: `${named(oftener)} is found in ${candidate.events} of ${candidate.n} runs under the candidate, and in ${baseline.events} of ${baseline.n} under the baseline`,
+    because: `regression: ${named(oftener)} occurs in ${candidate.events} of ${candidate.n} runs of the candidate, and in ${baseline.events} of ${baseline.n} of the baseline`,
   };
 }
 
@@ -77,7 +82,7 @@ function whatIsOpen(found: Found, trials: readonly GateTrial[]): Reason | undefi
   if (suspected !== undefined) {
     const { words, outcomes } = suspected;
     return {
-      because: `${words}. That may be chance, so it is not blamed on the change`,
+      because: `${words}. This is inconclusive: the difference may be random, and not caused by the change`,
       evidence: runsOf(outcomes, trials).map((trial) => ({ trial, words })),
     };
   }
@@ -85,40 +90,40 @@ function whatIsOpen(found: Found, trials: readonly GateTrial[]): Reason | undefi
   if (open === undefined) return found.unshown[0] && { because: found.unshown[0].why };
   const pairs = open.pairs === 1 ? 'one pair' : `${open.pairs} pairs`;
   return {
-    because: `${pairs} of samples can't tell whether ${named(open)} is worse by more than the margin${andMore(others)}${blurredIn(open)}`,
+    because: `inconclusive: ${pairs} of samples cannot determine whether ${named(open)} is worse by more than the margin${andMore(others)}${blurredIn(open)}`,
   };
 }
 
-/** The reader should not look for the cause in the product if it is this host. */
+/** Names a slow host as the cause, so that the reader does not search for it in the product. */
 function blurredIn({ of }: Comparison): string {
   const all = [...of.baseline, ...of.candidate];
   const blurred = all.filter(({ caution }) => caution !== '');
   const [first] = blurred;
   return first === undefined
     ? ''
-    : `. In ${blurred.length} of ${all.length} samples that time is unsure, as ${first.caution}`;
+    : `. In ${blurred.length} of ${all.length} samples that time is imprecise, because ${first.caution}`;
 }
 
 /** What a pass has shown about recovery times, and what it has not. */
 function timesOf(comparisons: readonly Comparison[]): string {
   const scattered = comparisons.flatMap((one) =>
     one.isClaimed && one.withinScatter !== undefined
-      ? `${named(one)} with a scatter of ${formatValue(one.measure, one.withinScatter)}`
+      ? `${named(one)} with a range of ${formatValue(one.measure, one.withinScatter)}`
       : [],
   );
   const watched = comparisons.filter(({ isClaimed, verdict }) => !isClaimed && verdict === 'open');
   const least = smallestVisible(comparisons);
   return [
     least === undefined
-      ? 'No recovery time has a limit, so none had to be shown to be no worse'
-      : `The smallest regression that it could have seen in every time with a limit is ${formatValue({ unit: 'ms' }, least)}`,
+      ? 'No recovery time has a limit, so the pass does not cover recovery times'
+      : `For every recovery time with a limit, the samples rule out a slowdown of more than ${formatValue({ unit: 'ms' }, least)}`,
     ...(scattered.length > 0 ? [`${SCATTERED}: ${scattered.join(', ')}`] : []),
-    ...(watched.length > 0 ? [`${watched.length} without a limit ${WATCHED}`] : []),
+    ...(watched.length > 0 ? [`${NOT_RULED_OUT} ${watched.length} without a limit`] : []),
   ].join('; ');
 }
 
-const SCATTERED = 'only shown to be within the margin plus the baseline’s own scatter';
-const WATCHED = 'were watched, and not shown to be no worse';
+const SCATTERED = 'only shown to be within the margin plus the baseline’s own noise';
+const NOT_RULED_OUT = 'a regression is not ruled out for';
 
 /** The largest slowdown that the samples have not ruled out for some time with a limit, in ms. */
 export function smallestVisible(comparisons: readonly Comparison[]): number | undefined {

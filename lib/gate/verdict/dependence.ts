@@ -4,8 +4,9 @@ import { GROSS } from './sequential-tests.ts';
 import type { Series, Value } from './series.ts';
 
 /**
- * Splits a figure whose samples depend on each other. The first sample of each cluster must then be shown to be no worse,
- * which takes a new cluster for each. The later ones are watched.
+ * Splits a series whose samples depend on each other. The first sample of each cluster must then be
+ * shown to be no worse, which needs a new cluster for each. The later samples are treated as having
+ * no limit.
  */
 export function splitIfDependent(series: Series, margin: Margin): readonly Series[] {
   const isSplit = series.isClaimed ? dependsOnEarlier(series, margin) : isGrossAtFirst(series);
@@ -20,13 +21,14 @@ export function splitIfDependent(series: Series, margin: Margin): readonly Serie
   ];
 }
 
-/** With fewer, the first sample would often stand out by chance. */
+/** With fewer later samples, the first one would often differ from all of them at random. */
 const FEWEST_LATER = 3;
 
 /**
- * Whether a fault costs something else on a cluster that has had it before: every first sample lies beyond every later
- * one, by more than the margin in both arms, or by a factor of two in one. A client that remembers a dead server does that,
- * and so does a fail count. If an outlier was the cause, the first sample of the next cluster disproves it.
+ * Whether a fault has a different effect when it is repeated on the same cluster. That is assumed
+ * if all first samples are longer, or all shorter, than all later ones: by more than the margin in
+ * both arms, or by a factor of two in one. Causes include a client that remembers a dead server,
+ * and a fail count. If an outlier was the cause, the first sample of the next cluster disproves it.
  */
 function dependsOnEarlier({ of }: Series, margin: Margin): boolean {
   const twice = { share: Math.max(1, margin.share), ms: 2 * margin.ms };
@@ -46,8 +48,9 @@ function sideOfFirst(values: readonly Value[], margin: Margin): 'longer' | 'shor
 }
 
 /**
- * Watched times are too noisy for that test. But later samples must not explain away a first one that is grossly worse:
- * that is how a long timeout shows, if clients then remember the dead server.
+ * Whether only a first sample is grossly worse. Times without a limit are too noisy for
+ * `dependsOnEarlier`, but later samples must not hide such a first one. A long timeout appears this
+ * way if clients then remember the dead server.
  */
 function isGrossAtFirst({ measure, of }: Series): boolean {
   const isGross = ({ pair, span }: Value): boolean => {

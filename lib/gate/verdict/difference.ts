@@ -1,7 +1,7 @@
 import type { Span } from '../../statistics/sample.ts';
 import { type SpanPair, shownWithinAfter } from './sequential-tests.ts';
 
-/** The median of candidate less baseline, within pairs; undefined if there is no pair. */
+/** The median of candidate minus baseline, within pairs; undefined if there is no pair. */
 export function estimateOf(pairs: readonly SpanPair[]): Span | undefined {
   if (pairs.length === 0) return undefined;
   return {
@@ -11,8 +11,9 @@ export function estimateOf(pairs: readonly SpanPair[]): Span | undefined {
 }
 
 /**
- * The differences that the sequential test has not ruled out. Each end is wrong in at most 5 of 100 gates, however often
- * it is looked at. Undefined while neither end is known.
+ * The confidence interval: the differences that the sequential test has not ruled out. Each end is
+ * wrong in at most 5 of 100 gates, however often it is computed. Undefined while neither end is
+ * known.
  */
 export function intervalOf(pairs: readonly SpanPair[], planned: number): Span | undefined {
   const swapped = pairs.map((pair) => ({ baseline: pair.candidate, candidate: pair.baseline }));

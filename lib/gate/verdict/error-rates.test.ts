@@ -17,7 +17,10 @@ const { systems }: { systems: Record<string, Recorded[]> } = JSON.parse(
   readFileSync(fixtureFolder('gate-times.json'), 'utf8'),
 );
 
-/** Draws from the recorded times. A little noise keeps two draws of one value apart, as two real samples would be. */
+/**
+ * Draws from the recorded times. A little noise makes two draws of the same value differ, as two
+ * real samples would.
+ */
 const replayed = (
   { limitMs, rtoMs }: Recorded,
   random: Random,
@@ -63,7 +66,8 @@ test('an unchanged system fails in at most 5 of 100 gates, and passes in at leas
   `);
 }, 120_000);
 
-// Each gate has that one fault alone, without its limit: other faults and the limit could only prevent a pass.
+// Each gate has only this fault, without its limit. Other faults and the limit could only prevent a
+// pass.
 test('a time that is worse by just the margin passes in at most 5 of 100 gates', async () => {
   const random = seededRandom(1, 'at the margin');
   const atMargin = (ms: number) => withMargin(defaultMargin, ms);

@@ -3,7 +3,7 @@ import type { GateTrial } from '../run/trial.ts';
 import { simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge-gate.ts';
 
-const plan = simulatedPlan({ scenarios: { 'a-blow': [{ costs: () => ({ rtoMs: 0 }) }] } });
+const plan = simulatedPlan({ scenarios: { 'a-fault': [{ costs: () => ({ rtoMs: 0 }) }] } });
 
 /** The verdict, if these runs decide it without any sample. */
 function fewRuns(trials: readonly GateTrial[]) {
@@ -12,9 +12,9 @@ function fewRuns(trials: readonly GateTrial[]) {
 }
 
 const trial = (changes: Partial<GateTrial>): GateTrial => ({
-  ...{ scenario: 'a-blow', arm: 'baseline', pair: 0, seed: 1 },
+  ...{ scenario: 'a-fault', arm: 'baseline', pair: 0, seed: 1 },
   ...{ verdict: 'pass', because: 'all 1 expectations hold', steady: 'yes', error: undefined },
-  ...{ claims: [], findings: [], samples: [], replay: 'npx blackstart run a-blow --seed 1' },
+  ...{ claims: [], findings: [], samples: [], replay: 'npx blackstart run a-fault --seed 1' },
   ...changes,
 });
 const refused = {
@@ -37,7 +37,7 @@ test('runs that pass decide nothing by themselves', () => {
   expect(fewRuns([trial({}), trial({ arm: 'candidate' })])).toBeUndefined();
 });
 
-test('a name that is misspelt fails the candidate that does not start with it', () => {
+test('a candidate that does not start because of a misspelt setting fails', () => {
   const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error: otherVersion })];
   const kindOf = (more: object) => judgeGate({ plan: { ...plan, ...more }, trials }).kind;
   expect([kindOf({ hasSlip: true }), kindOf({})]).toEqual(['fail', 'unknown']);
@@ -48,55 +48,55 @@ test.each<[string, readonly GateTrial[], string, string]>([
     'a candidate whose files the product refuses',
     [trial({}), trial({ arm: 'candidate', verdict: 'error', error: refused })],
     'fail',
-    "a-blow: under the candidate a-1/db ended with code 7: wrong value for 'x'",
+    "a-fault: under the candidate a-1/db ended with code 7: wrong value for 'x'",
   ],
   [
     'a candidate with a setting that the product does not have',
     [trial({}), trial({ arm: 'candidate', verdict: 'error', error: otherVersion })],
     'unknown',
-    "the version that is tested here has no setting 'wsrep_replicate_myisam': the file is of another version",
+    "the tested version has no setting 'wsrep_replicate_myisam': it belongs to another version",
   ],
   [
     'a baseline whose files the product refuses',
     [trial({ verdict: 'error', error: refused })],
     'unknown',
-    'the baseline itself does not run: a-blow: a-1/db ended',
+    'the baseline itself does not run: a-fault: a-1/db ended',
   ],
   [
     'a candidate that did not form in four runs, while the baseline did',
     fourPairs({ verdict: 'error', error: late }),
     'fail',
-    'a-blow: the cluster did not form in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: three nodes: not within 60 s',
+    'a-fault: the cluster did not form in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: three nodes: not within 60 s',
   ],
   [
     'a candidate that was not steady in four runs, while the baseline was',
     fourPairs({ verdict: 'unknown', steady: 'no', because: 'publishers wait' }),
     'fail',
-    'a-blow: the cluster was not steady before the first fault in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: publishers wait',
+    'a-fault: the cluster was not steady before the first fault in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: publishers wait',
   ],
   [
     'a baseline that is not steady',
     [trial({ verdict: 'unknown', steady: 'no', because: 'the cluster was not steady' })],
     'unknown',
-    'the baseline is not steady before anything is harmed: a-blow: the cluster was not steady',
+    'the baseline is not steady before the first fault: a-fault: the cluster was not steady',
   ],
   [
-    'an engine that broke',
-    [trial({ verdict: 'error', error: { code: 'ENGINE_GONE', message: 'the engine is gone' } })],
+    'a Docker daemon that failed',
+    [trial({ verdict: 'error', error: { code: 'ENGINE_GONE', message: 'Docker is gone' } })],
     'error',
-    'a-blow, baseline, pair 1: the engine is gone',
+    'a-fault, baseline, pair 1: Docker is gone',
   ],
   [
     'a host that lacks something',
     [
       trial({
         verdict: 'skipped',
-        because: 'this engine lacks loop devices',
-        error: { code: 'CAPABILITY', message: 'this engine lacks loop devices' },
+        because: 'this host lacks loop devices',
+        error: { code: 'CAPABILITY', message: 'this host lacks loop devices' },
       }),
     ],
     'unknown',
-    "a-blow can't be run here: this engine lacks loop devices",
+    "a-fault can't be run here: this host lacks loop devices",
   ],
 ])('%s', (_, trials, kind, because) => {
   const found = fewRuns(trials);
@@ -104,11 +104,11 @@ test.each<[string, readonly GateTrial[], string, string]>([
   expect(found?.because).toContain(because);
 });
 
-test('a host that was slow is not held against a candidate', () => {
+test('a slow host does not count against a candidate', () => {
   expect(fewRuns(fourPairs({ verdict: 'unknown', steady: 'slow host' }))).toBeUndefined();
 });
 
-test('a candidate that once did not become a cluster is run again, and does not pass', () => {
+test('a candidate whose cluster failed to form once is run again, and does not pass', () => {
   const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error: late })];
   expect(fewRuns(trials)).toBeUndefined();
   expect(judgeGate({ plan, trials })).toMatchObject({
@@ -117,11 +117,11 @@ test('a candidate that once did not become a cluster is run again, and does not 
       isSure: false,
       needs: expect.arrayContaining([expect.objectContaining({ takes: 'new cluster' })]),
     },
-    because: expect.stringContaining('a-blow: the cluster did not form in 1 of 1 runs'),
+    because: expect.stringContaining('a-fault: the cluster did not form in 1 of 1 runs'),
   });
 });
 
-describe('a bound on a time', () => {
+describe('a time limit', () => {
   const claim = (verdict: 'pass' | 'fail') => ({
     measure: { name: 'rto.all', unit: 'ms', kind: 'timing' } as const,
     ...{ subject: { blow: 0, workload: 'set' }, atMost: 8_250, verdict },
@@ -132,21 +132,21 @@ describe('a bound on a time', () => {
     { claims: [claim('pass')] },
   );
 
-  test('that the candidate alone exceeds in three pairs may be chance', () => {
+  test('that only the candidate exceeds, in three pairs, is inconclusive', () => {
     expect(fewRuns(trials.slice(0, 6))).toBeUndefined();
   });
 
-  test('that the candidate alone exceeds in four pairs fails it, with those runs', () => {
+  test('that only the candidate exceeds, in four pairs, fails it with those runs as evidence', () => {
     expect(fewRuns(trials)).toMatchObject({
       kind: 'fail',
       because:
-        'a-blow: an assertion fails in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: set, blow 1: rto.all is 14.20 s, expected at most 8.25 s',
+        'a-fault: an assertion fails in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: set, fault 1: rto.all is 14.20 s, expected at most 8.25 s',
     });
     expect(fewRuns(trials)?.evidence).toHaveLength(4);
   });
 });
 
-describe('a loss that no expectation speaks of', () => {
+describe('a loss without an assertion', () => {
   const lost = (value: number) => ({
     measure: { name: 'lost-writes', unit: 'count', kind: 'safety' } as const,
     subject: { workload: 'set' },
@@ -167,16 +167,16 @@ describe('a loss that no expectation speaks of', () => {
     ...candidate.map((value, pair) => trial({ arm: 'candidate', pair, findings: [lost(value)] })),
   ];
 
-  test('fails if the baseline lost nothing in four runs, with what was lost', () => {
+  test('fails, naming what was lost, if the baseline lost nothing in four runs', () => {
     expect(fewRuns(runs([0], [3]))).toBeUndefined();
     expect(fewRuns(runs([0, 0, 0, 0], [3, 1, 1, 1]))?.because).toBe(
-      'a-blow: set: acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 3 in the first (the newest 3, from 17 on)',
+      'a-fault: set: acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 3 in the first (the newest 3, from 17 on)',
     );
   });
 
   test('fails if it is more than ten times the largest of the baseline, in four runs', () => {
     expect(fewRuns(runs([1, 2, 1, 1], [1_077, 23, 77, 80]))?.because).toContain(
-      'a-blow: set: more than 20 acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 1,077 in the first',
+      'a-fault: set: more than 20 acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 1,077 in the first',
     );
     expect(fewRuns(runs([1, 2], [77, 23]))).toBeUndefined();
     expect(fewRuns(runs([1, 8, 1, 1], [77, 80, 77, 80]))).toBeUndefined();

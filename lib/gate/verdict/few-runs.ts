@@ -7,9 +7,9 @@ import { isUnformed, type Regression } from './regressions.ts';
 import { stayedAway } from './stayed-away.ts';
 
 /**
- * What a few runs decide, whatever the times show; undefined if they decide nothing. A broken harness says nothing about
- * either arm. A candidate with a sure regression fails, even if the baseline has other problems. Nothing can be compared
- * with a baseline that does not run or is not steady.
+ * A verdict that does not depend on comparing times; undefined if there is none. A harness error is
+ * no evidence about either arm. A candidate with a confirmed regression fails, even if the baseline
+ * has other problems. A baseline that does not run or is not steady allows no comparison.
  */
 export function fewRuns(
   trials: readonly GateTrial[],
@@ -25,7 +25,7 @@ export function fewRuns(
   );
 }
 
-/** The product refuses its files, or what they say: no failure of the harness. */
+/** The product rejected its files or their settings. This is not a harness failure. */
 const REFUSED = 'SERVICE_ENDED';
 
 function brokenHarness(trials: readonly GateTrial[]): Conclusion | undefined {
@@ -36,7 +36,7 @@ function brokenHarness(trials: readonly GateTrial[]): Conclusion | undefined {
   return {
     kind: 'error',
     because: `${nameOf(broken)}: ${broken.error?.message ?? broken.because}`,
-    next: 'Nothing is said about the candidate: run the gate again.',
+    next: 'The harness failed, so there is no result for the candidate. Run the gate again.',
     evidence: [{ trial: broken, words: broken.because }],
   };
 }
@@ -47,12 +47,15 @@ function skipped(trials: readonly GateTrial[]): Conclusion | undefined {
   return {
     kind: 'unknown',
     because: `${open.scenario} can't be run here: ${open.because}`,
-    next: '`blackstart doctor` names what this host lacks, and the cure.',
+    next: '`blackstart doctor` shows what this host lacks, and how to fix it.',
     evidence: [{ trial: open, words: open.because }],
   };
 }
 
-/** What this version does not start with says nothing of how it behaves under another one. */
+/**
+ * An `unknown` verdict if the tested version does not know a setting. The user's version may behave
+ * differently.
+ */
 function ofOtherVersion(trials: readonly GateTrial[]): Conclusion | undefined {
   for (const trial of trials.filter(({ arm }) => arm === 'candidate')) {
     const words = refusal(trial, trials);
@@ -60,8 +63,8 @@ function ofOtherVersion(trials: readonly GateTrial[]): Conclusion | undefined {
     if (words === undefined || setting === undefined) continue;
     return {
       kind: 'unknown',
-      because: `the version that is tested here has no setting '${setting}': the file is of another version, or it is misspelt (${trial.scenario}: ${words})`,
-      next: 'If your version has it, leave it out here. If not, nothing starts with it there either.',
+      because: `the tested version has no setting '${setting}': it belongs to another version, or it is misspelt (${trial.scenario}: ${words})`,
+      next: 'If your version has this setting, remove it from the files that you give to the gate. If not, correct it: the product will not start in your deployment either.',
       evidence: [{ trial, words }],
     };
   }
@@ -91,11 +94,14 @@ function candidateFails(
 const failed = (words: string, runs: readonly GateTrial[]): Conclusion => ({
   kind: 'fail',
   because: words,
-  next: 'Look at the run that shows it, and do it again with its line.',
+  next: 'Inspect the run that shows it, or repeat that run with its command.',
   evidence: runs.map((trial) => ({ trial, words })),
 });
 
-/** Only where the baseline's own run was none of that kind. */
+/**
+ * Why the product did not start with the candidate's files. Undefined if it started, or if no
+ * baseline run was free of errors.
+ */
 export function refusal(trial: GateTrial, trials: readonly GateTrial[]): string | undefined {
   if (trial.error?.code !== REFUSED || baselinesOf(trial, trials).every(isBroken)) return undefined;
   return `under the candidate ${trial.error.message}`;
@@ -110,14 +116,14 @@ function badBaseline(trials: readonly GateTrial[]): Conclusion | undefined {
   }
   const unsteady = own.find(({ pair, steady }) => pair === 0 && steady !== 'yes');
   if (unsteady === undefined) return undefined;
-  const words = `the baseline is not steady before anything is harmed: ${unsteady.scenario}`;
+  const words = `the baseline is not steady before the first fault: ${unsteady.scenario}`;
   return noBaseline(`${words}: ${unsteady.because}`, [unsteady]);
 }
 
 const noBaseline = (because: string, runs: readonly GateTrial[]): Conclusion => ({
   kind: 'unknown',
   because,
-  next: 'Nothing can be held against it: correct the baseline, or choose other scenarios.',
+  next: 'No comparison is possible with this baseline. Fix it, or choose other scenarios.',
   evidence: runs.map((trial) => ({ trial, words: trial.because })),
 });
 

@@ -6,33 +6,33 @@ import type { Unshown } from './unshown.ts';
 
 export type GateVerdict = 'pass' | 'fail' | 'unknown' | 'error';
 
-/** What all runs and samples so far say of the candidate. */
+/** The gate's judgement of the candidate, from all runs and samples so far. */
 export interface GateJudgement {
   readonly kind: GateVerdict;
   /** Why, in a sentence. */
   readonly because: string;
-  /** What a person should do next. */
+  /** What the user should do next. */
   readonly next: string;
   /** Whether further samples can't change it. */
   readonly isSure: boolean;
-  /** The runs that it rests on, if single ones decide. */
+  /** The runs that decide the verdict, if individual runs do. */
   readonly evidence: readonly Evidence[];
   readonly comparisons: readonly Comparison[];
   readonly regressions: readonly Regression[];
   readonly rates: readonly Rate[];
-  /** Assertions that were never, or too seldom, seen to hold under the candidate. */
+  /** Assertions that were not seen to hold often enough under the candidate. */
   readonly unshown: readonly Unshown[];
   /** The assertions that the baseline itself fails, in sentences. */
   readonly faults: readonly string[];
-  /** What is still open. */
+  /** The questions that are still undecided. */
   readonly needs: readonly Need[];
-  /** The pairs of samples of the fault that has the fewest. */
+  /** The number of pairs of samples of the least sampled fault. */
   readonly pairs: number;
-  /** How many pairs would probably be enough for an open time. */
+  /** How many pairs would probably decide an inconclusive time. */
   readonly enough?: number | undefined;
 }
 
-/** An open question, and what it takes to answer it. */
+/** An undecided question, and what is needed to decide it. */
 export interface Need {
   readonly scenario: string;
   /** Undefined if it is about whole runs. */
@@ -40,11 +40,14 @@ export interface Need {
   readonly takes: 'sample' | 'final read' | 'new cluster' | 'nothing';
   /** Whether the candidate was worse in most pairs so far. */
   readonly isUrgent: boolean;
-  /** Whether the baseline alone should go on: another sample of the candidate would take far longer. */
+  /**
+   * Whether only the baseline should continue, because another sample of the candidate would take
+   * far longer.
+   */
   readonly awaitsBaseline?: boolean;
 }
 
-/** A run that decides by itself. */
+/** A run that supports the verdict. */
 export interface Evidence {
   readonly trial: GateTrial;
   readonly words: string;

@@ -35,7 +35,7 @@ export const ofArm = <T extends Pick<Outcome, 'arm'>>(
   arm: Arm,
 ): readonly T[] => outcomes.filter((outcome) => outcome.arm === arm);
 
-/** Those for which the other arm has one of the same pair. */
+/** The outcomes for which the other arm has an outcome of the same pair. */
 export const paired = <T extends Outcome>(outcomes: readonly T[]): readonly T[] =>
   outcomes.filter(({ arm, pair }) => outcomes.some((one) => one.pair === pair && one.arm !== arm));
 

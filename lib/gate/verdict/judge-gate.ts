@@ -72,7 +72,10 @@ function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly G
   };
 }
 
-/** The faults share the error of failing a sound candidate. The first one that is predicted to be slower gets half of it. */
+/**
+ * The faults share the allowed rate of false failures. The first fault that is predicted to be
+ * slower gets half of it.
+ */
 function sharesOf(group: Group, ofFaults: readonly Group[]): number {
   const atRisk = ofFaults.find(({ fault }) => fault?.risk === 'slower');
   if (atRisk === undefined || ofFaults.length === 1) return Math.max(1, ofFaults.length);

@@ -22,7 +22,7 @@ test.each([
   expect(describeMargin(parseMargin(text))).toBe(words);
 });
 
-test('scatter counts where it is said, and a margin is read as it is written', () => {
+test('noise is allowed for only on request, and a formatted margin is parsed back unchanged', () => {
   expect(formatMargin(withScatter)).toBe('25%,1000ms,scatter');
   for (const margin of [withScatter, defaultMargin, { share: 0, ms: 0 }]) {
     expect(parseMargin(formatMargin(margin))).toEqual(margin);

@@ -1,23 +1,34 @@
 import { formatMs } from '../../core/duration.ts';
 import { UsageError } from '../../core/errors.ts';
 
-/** By how much a candidate may be slower before that counts: whichever of the two is more. */
+/**
+ * How much slower a candidate may be without counting as a regression. The larger of `share` and
+ * `ms` applies.
+ */
 export interface Margin {
-  /** Of what the baseline takes, from 0 on: 0.1 is a tenth. */
+  /** A share of the baseline's time: 0.1 is 10 %. */
   readonly share: number;
   readonly ms: number;
-  /** Whether a time that scatters by more than that under the baseline itself is held to its scatter. */
+  /**
+   * Whether to add the range of the baseline's own samples, if they vary by more than the margin.
+   */
   readonly scatter?: true;
 }
 
-/** A failover of 6 s may take 7.5 s. The timers of most products make it vary by 1 to 2 s, so less takes many samples. */
+/**
+ * A failover of 6 s may take 7.5 s. The timers of most products make it vary by 1 to 2 s, so a
+ * smaller margin needs many samples.
+ */
 export const defaultMargin: Margin = { share: 0.25, ms: 1_000 };
 
-/** A time of the baseline's with its margin: to be longer than that is to be worse. */
+/** A baseline time plus the margin. Any longer time is a regression. */
 export const withMargin = ({ share, ms }: Margin, time: number): number =>
   time === Number.POSITIVE_INFINITY ? time : time + Math.max(share * time, ms);
 
-/** Reads `10%`, `500ms`, `1s`, or two of them: `10%,500ms`, and `scatter` beside them. What is not said is 0. */
+/**
+ * Parses `10%`, `500ms`, `1s`, or a share and a time (`10%,500ms`), optionally with `scatter`. An
+ * omitted part is 0.
+ */
 export function parseMargin(text: string): Margin {
   const words = text.split(',').map((part) => part.trim());
   const parts = words.filter((word) => word !== 'scatter');
@@ -25,7 +36,7 @@ export function parseMargin(text: string): Margin {
   const units = read.map((match) => (match?.[2] === '%' ? '%' : 'ms'));
   if (read.some((match) => match === null) || new Set(units).size < units.length) {
     throw new UsageError(`--margin: expected for example 10%,500ms, found '${text}'`, {
-      hint: 'A share of what the baseline takes, a time (ms or s), or both: the larger one counts. With scatter beside them, a time may scatter as much as under the baseline.',
+      hint: 'Give a percentage of the baseline’s time, a duration (ms or s), or both; the larger one applies. Add `scatter` to also allow as much variance as the baseline has.',
     });
   }
   const numberOf = (...wanted: readonly string[]): number => {
@@ -43,6 +54,6 @@ export function describeMargin({ share, ms }: Margin): string {
   return ms === 0 ? percent : `${percent} or ${formatMs(ms)}, whichever is more`;
 }
 
-/** As `parseMargin` reads it. */
+/** The margin in the format that `parseMargin` accepts. */
 export const formatMargin = ({ share, ms, scatter }: Margin): string =>
   [`${Number((share * 100).toPrecision(3))}%`, `${ms}ms`, ...(scatter ? ['scatter'] : [])].join();

@@ -14,7 +14,7 @@ test.each([
   [6, 10, 0, 10, false],
   [10, 10, 3, 10, false],
   [0, 0, 0, 0, true],
-])('%i of %i against %i of %i of the baseline may be chance: %s', (...row) => {
+])('%i of %i against %i of %i of the baseline may be random: %s', (...row) => {
   const [candidate, baseline] = [
     { events: row[0], n: row[1] },
     { events: row[2], n: row[3] },

@@ -2,9 +2,12 @@ import { type Counted, fisher } from '../../statistics/two-rates.ts';
 import type { Arm } from '../arms.ts';
 import type { Outcome } from '../run/outcome.ts';
 
-/** In how many runs or samples of each arm something went wrong. Those that could not show it are not counted. */
+/**
+ * How many runs or samples of each arm had a problem. Outcomes that could not show the problem are
+ * not counted.
+ */
 export interface Tally<T = Outcome> extends Readonly<Record<Arm, Counted>> {
-  /** The candidate's in which it went wrong. */
+  /** The candidate's outcomes that had the problem. */
   readonly outcomes: readonly T[];
 }
 
@@ -15,18 +18,18 @@ export interface Tally<T = Outcome> extends Readonly<Record<Arm, Counted>> {
 const LEVEL = 0.12;
 
 /**
- * Whether a baseline with the same problem could have been this lucky, by Fisher's exact test, one-sided.
+ * Whether the difference may be random, by a one-sided Fisher's exact test.
  *
- * If both arms go wrong equally often, the answer is ever no in less than 0.9 % of gates of 10 pairs, and 1.3 % of gates of
- * 20. The worst case is a problem in half of all runs. For that case pairs need fewer runs than the baseline alone does:
- * after one bad run of the candidate, the same error would take over 40 good runs of the baseline.
+ * If both arms have the problem equally often, this wrongly returns false at some point in less than 0.9 % of gates of 10
+ * pairs, and 1.3 % of gates of 20. The worst case is a problem in half of all runs. In that case pairs need fewer runs than
+ * sampling only the baseline: after one bad candidate run, the same error rate would need over 40 good baseline runs.
  *
- * @param comparisons how many such questions share that error
+ * @param comparisons how many such tests share that error rate
  */
 export const mayBeChance = ({ baseline, candidate }: Pick<Tally, Arm>, comparisons = 1): boolean =>
   fisher(baseline, candidate) > LEVEL / comparisons / Math.max(1, baseline.n + candidate.n);
 
-/** Whether it went wrong in a larger share of the candidate's runs, by chance or not. */
+/** Whether the problem occurred in a larger share of the candidate's runs, significantly or not. */
 export const isMoreFrequent = ({ baseline, candidate }: Tally): boolean =>
   candidate.events / candidate.n > baseline.events / Math.max(1, baseline.n);
 

@@ -3,8 +3,8 @@ import type { GateTrial } from '../run/trial.ts';
 import type { GateJudgement } from './gate-judgement.ts';
 
 /**
- * Where something stayed away in every run of the baseline, there is no time to compare with, however many follow: an open
- * verdict says that first, and such a scenario is run no more.
+ * Handles a baseline that fails to recover in every run of a scenario. More runs would give no time
+ * to compare with, so an `unknown` verdict reports this first, and the scenario is not run again.
  */
 export function withNeverBack(
   judgement: GateJudgement,
@@ -21,7 +21,7 @@ export function withNeverBack(
   const isSlow = runs.some(({ onSlowHost }) => onSlowHost);
   return {
     ...judgement,
-    because: `the baseline itself does not come back in ${runs.length} of ${runs.length} runs of ${first.scenario} (${first.stayedAway})${isSlow ? '; this host was slow in some of them' : ''}`,
+    because: `the baseline itself does not recover in ${runs.length} of ${runs.length} runs of ${first.scenario} (${first.stayedAway})${isSlow ? '; this host was slow in some of them' : ''}`,
     next: isSlow ? NEXT_SLOW : NEXT,
     evidence: runs.map((trial) => ({ trial, words: trial.stayedAway ?? '' })),
     needs: judgement.needs.filter(({ scenario }) => !hopeless.has(scenario)),
@@ -29,9 +29,9 @@ export function withNeverBack(
 }
 
 const NEXT =
-  'That is so today, and nothing can be compared with it: correct it in both folders, or choose other scenarios.';
+  'This problem exists without the change, and prevents a comparison. Fix it in both folders, or choose other scenarios.';
 const NEXT_SLOW =
-  'Look at those runs: the cause may be this host (`npx blackstart doctor`), or lie in the files of both folders.';
+  'Inspect those runs. The cause may be this host (`npx blackstart doctor`), or a setting that both folders have.';
 
 const isNeverBack = (runs: readonly GateTrial[]): boolean =>
   runs.length >= FEWEST_SAMPLES && runs.every(({ stayedAway }) => stayedAway !== undefined);

@@ -3,15 +3,21 @@ import type { Arm } from '../arms.ts';
 import { mayBeChance } from './may-be-chance.ts';
 import type { Series, Value } from './series.ts';
 
-/** In how many runs of each arm something happened that has no assertion: a duplicate, a phantom, a split brain. */
+/**
+ * How many runs of each arm had an anomaly that has no assertion: a duplicate, a phantom, a split
+ * brain.
+ */
 export interface Rate extends Pick<Series, 'scenario' | 'measure' | 'subject'> {
   readonly of: Readonly<Record<Arm, Counted>>;
-  /** How likely so many more are under a candidate that is no worse (Fisher). */
+  /**
+   * The p-value of Fisher's exact test: the probability of this many more under a candidate that is
+   * no worse.
+   */
   readonly probability: number;
   readonly verdict: 'more often' | 'open';
 }
 
-/** @param comparisons how many rates share the error of failing a sound candidate */
+/** @param comparisons how many rates share the allowed rate of false failures */
 export function rateOf({ scenario, measure, subject, of }: Series, comparisons: number): Rate {
   const counted = { baseline: countedIn(of.baseline), candidate: countedIn(of.candidate) };
   return {

@@ -12,7 +12,9 @@ async function gateOf(costs: SimulatedFault['costs'], pairs: number, limitMs?: n
   return (await clock.run(() => runGate({ plan, clock, run }))).judgement;
 }
 
-/** A gate whose samples lose so many writes, with as many planned as there are numbers. */
+/**
+ * A gate whose samples lose the given numbers of writes, with one planned sample for each number.
+ */
 const losing = (lost: Readonly<Record<Arm, readonly number[]>>) =>
   gateOf(({ arm, pair }) => ({ rtoMs: 9_000, lost: lost[arm][pair] ?? 0 }), lost.baseline.length);
 
@@ -23,7 +25,7 @@ describe('a loss', () => {
     ).toMatchObject({
       kind: 'unknown',
       because:
-        'black-start, fault 1: set, blow 1: acknowledged writes are lost in 6 of 6 samples of the candidate, and in 5 of 6 of the baseline: 1 in the first. That may be chance, so it is not blamed on the change. The baseline loses acknowledged writes without the change: in 5 of 6 samples of black-start, fault 1 (up to 2 in a sample)',
+        'black-start, fault 1: set, fault 1: acknowledged writes are lost in 6 of 6 samples of the candidate, and in 5 of 6 of the baseline: 1 in the first. This is inconclusive: the difference may be random, and not caused by the change. The baseline loses acknowledged writes without the change: in 5 of 6 samples of black-start, fault 1 (up to 2 in a sample)',
     });
   });
 
@@ -48,7 +50,10 @@ describe('a loss', () => {
       baseline: Array(20).fill(50),
       candidate: Array(20).fill(100),
     });
-    expect([kind, because]).toEqual(['fail', expect.stringContaining('rises from 50 to 100')]);
+    expect([kind, because]).toEqual([
+      'fail',
+      expect.stringContaining('rises from 50 (baseline) to 100 (candidate)'),
+    ]);
   });
 
   test.each([

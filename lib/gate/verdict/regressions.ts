@@ -7,11 +7,17 @@ import { type Group, nameOf, ofArm, paired } from './groups.ts';
 import { isMoreFrequent, mayBeChance, type Tally, tallyOf } from './may-be-chance.ts';
 import { failedUnder, hasFailed, violationsOfBaseline } from './violations.ts';
 
-/** Beside the names of measures: the cluster starts and does not form, or it forms and is not steady under load. */
+/**
+ * Used like the names of measures: the cluster starts but does not form, or it forms but is not
+ * steady under load.
+ */
 export const DOES_NOT_FORM = 'does not form';
 export const NOT_STEADY = 'not steady';
 
-/** A loss or an outage that is more frequent under the candidate. It rules out a pass, and fails once it is sure. */
+/**
+ * A loss or an outage that is more frequent under the candidate. It prevents a pass, and fails the
+ * gate once it is statistically significant.
+ */
 export interface Regression extends Need {
   /** The name of a measure, `DOES_NOT_FORM` or `NOT_STEADY`. */
   readonly about: string;
@@ -19,7 +25,7 @@ export interface Regression extends Need {
   readonly words: string;
   /** The candidate's runs or samples that show it. */
   readonly outcomes: readonly (GateTrial | Sample)[];
-  /** Whether chance is an unlikely explanation. */
+  /** Whether the difference is unlikely to be random. */
   readonly isSure: boolean;
 }
 
@@ -33,7 +39,8 @@ interface Problem extends Pick<Regression, 'about' | 'takes'> {
 /** The regressions in one group, losses first. */
 export function regressionsIn(group: Group): readonly Regression[] {
   const { scenario, fault } = group;
-  // The baseline may be ahead. The error rate of the test holds for as many outcomes of each arm.
+  // The baseline may be ahead, but the test's error rate assumes the same number of outcomes in
+  // each arm.
   const outcomes = fault === undefined ? group.outcomes : paired(group.outcomes);
   const others =
     group.fault === undefined
@@ -59,7 +66,10 @@ export const isUnformed = ({ error }: GateTrial): boolean => error?.code === 'TI
 
 export const isLoss = ({ measure }: TrialFinding): boolean => measure.name === 'lost-writes';
 
-/** A loss this many times the baseline's largest has another cause: all that was not flushed, not one write in flight. */
+/**
+ * A loss this many times the baseline's largest has a different cause: all unflushed writes, not
+ * just one write in flight.
+ */
 const FAR_MORE = 10;
 
 /** Lost writes count whether or not the scenario has an assertion about them. */
@@ -119,7 +129,10 @@ function notRecovered(samples: readonly Sample[]): Problem {
   return { about: 'rto.redundancy', takes: 'sample', tally, what, detail };
 }
 
-/** A time limit that the candidate exceeds in no more than this share of its samples is left to the comparison of times. */
+/**
+ * If the candidate exceeds a time limit in at most this share of its samples, the comparison of
+ * times decides.
+ */
 const OUTLIERS = 1 / 5;
 
 /** If the baseline exceeds a time limit too, the times are compared, and a few more failures do not rule out a pass. */
@@ -135,6 +148,6 @@ function assertions(outcomes: readonly (GateTrial | Sample)[]): readonly Problem
   });
 }
 
-/** What it takes to measure this again for one fault. */
+/** What is needed to measure this again for one fault. */
 export const takesOf = (measure: string): Need['takes'] =>
   ['lost-writes', 'rpo'].includes(measure) ? 'final read' : 'sample';

@@ -1,16 +1,20 @@
-// The two questions about a figure: is the candidate no worse than the margin, and is it worse? Each has two tests, which
-// share its error rate. Separation looks at numbers of samples that are fixed in advance, and decides clear cases
-// soon. Betting may be looked at after every pair. It decides noisy cases, and those in which the phase of a timer makes
-// the pairs differ from each other.
+// The gate asks two questions about each figure: is the candidate within the margin, and is it
+// worse? Each question has two tests, which share its error rate.
+//
+// The separation test runs at sample counts that are fixed in advance, and decides clear cases
+// early. The betting test may run after every pair. It decides noisy cases, and cases in which the
+// phase of a timer makes the pairs differ from each other.
 import type { Span } from '../../statistics/sample.ts';
 import { capitalAfter, chanceOfSeparation } from '../../statistics/sequential.ts';
 import { FEWEST_PAIRS, FEWEST_SAMPLES, SECOND_LOOK } from '../plan/plan.ts';
 import { type Margin, withMargin } from './margin.ts';
 
-/** How often a figure that is worse by the margin may be taken for no worse. */
+/**
+ * The allowed rate of false passes: a figure that is worse by the margin is reported as no worse.
+ */
 const FALSE_PASS = 0.05;
 
-/** How often each test may fail a candidate that is no worse, over all figures of a gate together. */
+/** Each test's allowed rate of false failures, over all figures of a gate together. */
 const FALSE_FAILURE = { separation: 0.025, betting: 0.01 } as const;
 
 export interface SpanPair {
@@ -22,11 +26,14 @@ export interface TestOptions {
   readonly margin: Margin;
   /** The most samples that an arm will have. */
   readonly planned: number;
-  /** This figure has one of so many shares of the error of failing a sound candidate. */
+  /** This figure gets one of this many equal shares of the allowed rate of false failures. */
   readonly comparisons: number;
 }
 
-/** When separation looks for a pass. One failover in twenty takes far longer than the others, so the second look allows one. */
+/**
+ * The sample counts at which the separation test checks for a pass. One failover in twenty takes
+ * far longer than the others, so the second check allows one outlier.
+ */
 const LOOKS = [
   { count: FEWEST_PAIRS, outliers: 0 },
   { count: SECOND_LOOK, outliers: 1 },
@@ -67,8 +74,9 @@ export interface Samples extends Arms {
 }
 
 /**
- * Three times as long and 10 s longer is no noise of a timer, so it needs only two samples, and does not share its error
- * with other figures. If such outliers occur in 5 of 100 samples, it fails a sound candidate in 0.2 of 100 gates.
+ * A time that is three times as long and 10 s longer is not timer noise. It needs only two samples,
+ * and does not share its error rate with other figures. If such outliers occur in 5 of 100 samples,
+ * it fails a good candidate in 0.2 of 100 gates.
  */
 export const GROSS = { candidate: 2, baseline: 6, margin: { share: 2, ms: 10_000 } } as const;
 
@@ -98,7 +106,10 @@ export function lacksOnlyBaseline(samples: Arms, options: TestOptions, unit: str
   );
 }
 
-/** So many first samples of the candidate must all lie beyond so many of the baseline, with each of these margins. */
+/**
+ * The first `candidate` samples of the candidate must all exceed the first `baseline` samples of
+ * the baseline, by each of these margins.
+ */
 interface Separation extends Sizes {
   readonly margins: readonly Margin[];
 }
@@ -127,11 +138,11 @@ function areApart({ baseline, candidate }: Arms, { margins, ...sizes }: Separati
 /** The baseline recovers sooner than a slower candidate, and can take this many times as many samples meanwhile. */
 const BASELINE_AHEAD = 1.5;
 
-/** How many samples of the baseline can help to show a regression, beside so many of the candidate. */
+/** How many baseline samples can help to show a regression, for this many candidate samples. */
 export const usefulOfBaseline = (candidate: number): number =>
   Math.max(GROSS.baseline, Math.floor(BASELINE_AHEAD * candidate));
 
-/** The fewest samples that are apart by chance with no more than this probability. */
+/** The smallest sample counts for which a random separation has at most this probability. */
 function sizesFor(error: number, planned: number): Sizes | undefined {
   for (let candidate = 1; candidate <= planned; candidate += 1) {
     const most = Math.min(planned, BASELINE_AHEAD * candidate);

@@ -28,7 +28,10 @@ export interface Value extends TrialFinding {
   readonly isFirst: boolean;
 }
 
-/** The figures whose size is compared: recovery times, and what an assertion forbids and both arms have. */
+/**
+ * The figures whose size is compared: recovery times, and measures whose assertion fails under both
+ * arms.
+ */
 export function comparedSeries(group: Group): readonly Series[] {
   const ofCandidate = failedUnder('candidate', group.outcomes);
   const failedByBoth = violationsOfBaseline(group.outcomes).filter(({ claim }) =>
@@ -43,7 +46,10 @@ export function comparedSeries(group: Group): readonly Series[] {
 const isTime = ({ measure: { name }, isClaimed }: Series): boolean =>
   name === 'longest-outage' ? isClaimed : comparedTimes.includes(name);
 
-/** What should never happen and has no assertion. How far back a loss goes is no second loss. */
+/**
+ * Safety anomalies that have no assertion. RPO is left out, because it would count the same loss
+ * twice.
+ */
 export const countedSeries = (group: Group): readonly Series[] =>
   seriesOf(group).filter(
     ({ measure: { kind, name }, isClaimed }) => kind === 'safety' && name !== 'rpo' && !isClaimed,

@@ -35,7 +35,7 @@ const away = new Map([
   ['s', reportWhere(false, 97)],
 ]);
 
-/** A letter a run: in those with an x the node stays away, with an s on a slow host. */
+/** One letter for each run. x: the node stays down. s: it stays down on a slow host. */
 const runsOf = (arm: 'baseline' | 'candidate', runs: string) =>
   [...runs].map((run, pair) =>
     gateTrialOf(away.get(run) ?? back, { scenario: 'a', arm, pair, seed: pair }),
@@ -50,11 +50,11 @@ function gate(baseline: string, candidate: string) {
   return { ...judgement, open: [...new Set(judgement.needs.map(({ scenario }) => scenario))] };
 }
 
-test('a candidate with which a node stays away more often does not pass by its other runs', () => {
+test('a candidate that leaves a node down more often does not pass because of its other runs', () => {
   expect(gate('..........', 'x.x.x.x.x.')).toMatchObject({
     kind: 'unknown',
     because:
-      'a may be worse: not all came back in 5 of 10 runs of the candidate, and in 0 of 10 of the baseline (a/db is down since 5.00 s into the run: it exited with code 1)',
+      'a may be worse: the cluster did not fully recover in 5 of 10 runs of the candidate, and in 0 of 10 of the baseline (a/db is down since 5.00 s into the run: it exited with code 1)',
   });
 });
 
@@ -71,19 +71,19 @@ test.each([
   expect(gate(baseline, candidate).kind).toBe(kind);
 });
 
-test('a baseline that never comes back is named, and its scenario is run no more', () => {
+test('a baseline that never recovers is reported, and its scenario is not run again', () => {
   expect(gate('xxx', 'xxx')).toMatchObject({
     kind: 'unknown',
     because:
-      'the baseline itself does not come back in 3 of 3 runs of a (a/db is down since 5.00 s into the run: it exited with code 1)',
+      'the baseline itself does not recover in 3 of 3 runs of a (a/db is down since 5.00 s into the run: it exited with code 1)',
     open: [],
   });
   expect(gate('xx', 'xx').open).toEqual(['a']);
   expect(gate('x.x', 'xxx').open).toEqual(['a']);
 });
 
-test('where this host was slow, the baseline is not blamed for it', () => {
+test('if this host was slow, the baseline is not blamed', () => {
   const { because, next } = gate('xsx', 'xxx');
   expect(because).toMatch(/3 of 3 runs .*; this host was slow in some of them$/);
-  expect(next).toMatch(/the cause may be this host/);
+  expect(next).toMatch(/The cause may be this host/);
 });

@@ -1,11 +1,15 @@
-// A node may stay down by chance under both configurations. Such runs are counted here, and show no assertion to hold:
-// a candidate with which a node stays down in every second run must not pass by the others.
+// A node may stay down at random under both configurations. Such runs are counted here, and do not
+// show that any assertion holds. A candidate that leaves a node down in every second run must not
+// pass because of its other runs.
 import { describeDown, downNodesIn } from '../../core/down-nodes.ts';
 import type { Report } from '../../core/report.ts';
 import type { Arm } from '../arms.ts';
 import type { GateTrial } from '../run/trial.ts';
 
-/** What was not back in time after a blow of a run, in a sentence. If a fault or its healing is not proven, the run says nothing of that. */
+/**
+ * Describes what did not recover in time after a fault. Undefined if all recovered, or if a fault
+ * or its healing is not proven.
+ */
 export function stayedAwayIn({ history, verdict }: Report): string | undefined {
   const { events } = history;
   const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
@@ -15,16 +19,22 @@ export function stayedAwayIn({ history, verdict }: Report): string | undefined {
   const unwell = events
     .of('steadiness')
     .flatMap(({ index, steady, detail }) =>
-      steady || index === undefined ? [] : `before blow ${index + 1}: ${detail}`,
+      steady || index === undefined ? [] : `before fault ${index + 1}: ${detail}`,
     );
   return [...down, ...unwell][0];
 }
 
-/** Runs of one scenario in which not all came back, where the candidate has more of them than the baseline. */
+/**
+ * The runs of one scenario that did not fully recover, if the candidate has more of them than the
+ * baseline.
+ */
 export interface StayedAway {
   readonly runs: readonly GateTrial[];
   readonly words: string;
-  /** Whether chance does that in less than 1 of 200 gates, however often it happens under both. */
+  /**
+   * Whether this result would occur at random in less than 1 of 200 gates, at any rate that both
+   * arms share.
+   */
   readonly isSure: boolean;
 }
 
@@ -38,13 +48,13 @@ export function stayedAway(trials: readonly GateTrial[]): StayedAway | undefined
     return { all: all.length, away: all.filter((trial) => trial.stayedAway !== undefined) };
   };
   const [before, after] = [of('baseline'), of('candidate')];
-  // A slow host may be the cause: such a run neither excuses a candidate nor condemns it.
+  // A slow host may be the cause, so such a run counts neither for nor against the candidate.
   const beyondDoubt = (runs: readonly GateTrial[]) => runs.filter((run) => !run.onSlowHost).length;
   if (after.away.length <= beyondDoubt(before.away)) return undefined;
   const slow = [...before.away, ...after.away].some((run) => run.onSlowHost);
   return {
     runs: after.away,
-    words: `not all came back in ${after.away.length} of ${after.all} runs of the candidate, and in ${before.away.length} of ${before.all} of the baseline (${after.away[0]?.stayedAway})${slow ? '; this host was slow in some of them' : ''}`,
+    words: `the cluster did not fully recover in ${after.away.length} of ${after.all} runs of the candidate, and in ${before.away.length} of ${before.all} of the baseline (${after.away[0]?.stayedAway})${slow ? '; this host was slow in some of them' : ''}`,
     isSure:
       beyondDoubt(after.away) === after.all &&
       before.away.length === 0 &&

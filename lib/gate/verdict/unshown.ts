@@ -8,14 +8,14 @@ import { takesOf } from './regressions.ts';
 import { stayedAway } from './stayed-away.ts';
 import { violationsOfBaseline } from './violations.ts';
 
-/** An assertion that was not, or not often enough, seen to hold under the candidate. */
+/** An assertion that was not seen to hold often enough under the candidate. */
 export interface Unshown extends Need {
   /** A sentence. */
   readonly why: string;
 }
 
 /**
- * What a pass still lacks in one group. Every assertion about a fault or about its run must hold in three proven samples
+ * The evidence that one group still lacks for a pass. Every assertion about a fault or about its run must hold in three proven samples
  * of that fault, unless the baseline fails it too.
  *
  * @param runs the finished runs of its scenario
@@ -35,8 +35,10 @@ export function unshownIn(group: Group, runs: readonly GateTrial[]): readonly Un
   const proven = taken.filter(({ isProven }) => isProven);
   if (proven.length < FEWEST_SAMPLES) {
     const of =
-      proven.length < taken.length ? ` (of ${taken.length}: the others are not proven)` : '';
-    const why = `had ${samplesOf(proven)}${of}, and ${FEWEST_SAMPLES} are the fewest that show anything`;
+      proven.length < taken.length
+        ? ` (out of ${taken.length}; in the others the fault was not proven)`
+        : '';
+    const why = `had ${samplesOf(proven)}${of}, but at least ${FEWEST_SAMPLES} are needed`;
     return [unshown(why, 'sample')];
   }
   const runOf = ({ run }: Sample): readonly Outcome[] =>
@@ -54,14 +56,14 @@ export function unshownIn(group: Group, runs: readonly GateTrial[]): readonly Un
     const held = results.filter(isShown).length;
     if (held >= FEWEST_SAMPLES) return [];
     const why = results.find((result) => !isShown(result))?.because;
-    const words = `${aboutOf(claim)}its assertion was seen to hold in ${held} of ${samplesOf(proven)}: ${why}`;
+    const words = `${aboutOf(claim)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
     return [
       unshown(words, claim.subject.blow === undefined ? 'sample' : takesOf(claim.measure.name)),
     ];
   });
 }
 
-const NO_ASSERTION = 'has no assertion that could be shown';
+const NO_ASSERTION = 'has no assertion that could be checked';
 
 function whyRunsFallShort(
   runs: readonly GateTrial[],
@@ -76,7 +78,7 @@ function whyRunsFallShort(
   }
   const passed = ofArm(runs, 'candidate').filter(({ verdict }) => verdict === 'pass').length;
   return passed < FEWEST_SAMPLES
-    ? `passed ${passed} times, and ${FEWEST_SAMPLES} are the fewest that show anything`
+    ? `passed ${passed} times, but at least ${FEWEST_SAMPLES} passes are needed`
     : undefined;
 }
 

@@ -6,12 +6,15 @@ import { ofArm } from './groups.ts';
 /** An assertion that fails under one arm. */
 export interface Violation {
   readonly claim: Claim;
-  /** In the words of its first failure. */
+  /** The message of its first failure. */
   readonly words: string;
   readonly count: number;
 }
 
-/** How often the baseline must exceed a time limit to be named for it. Once may be a split vote of sentinels. */
+/**
+ * How often the baseline must exceed a time limit to be reported. A single case may be a split vote
+ * among sentinels.
+ */
 const TIMES = 2;
 
 /** The safety assertions that the baseline fails once, and the time limits that it exceeds twice. */
@@ -33,7 +36,10 @@ export function failedUnder(arm: Arm, outcomes: readonly Outcome[]): readonly Vi
   );
 }
 
-/** Whether an assertion failed; undefined if the outcome could not show it. One that passed without its subject did not fail. */
+/**
+ * Whether an assertion failed; undefined if the outcome could not show it. A passed run that has no
+ * result for this subject counts as not failed.
+ */
 export function hasFailed(outcome: Outcome, claim: Claim): boolean | undefined {
   const verdict = claimIn(outcome, claim)?.verdict;
   if (verdict === undefined)

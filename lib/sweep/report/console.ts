@@ -17,7 +17,7 @@ const BAR = 40;
 export const planConsole = (plan: SweepPlan): string =>
   `${plan.scenario}: ${planWords(plan).join('\n  ')}`;
 
-/** A sweep as a person reads it in a terminal: a bar a run, in the order of their moments. */
+/** A sweep as text for a terminal: one bar for each run, sorted by offset. */
 export function sweepConsole(report: SweepReport): string {
   const { plan, runs } = report;
   const curves = toldCurves(report).flatMap((curve) => [

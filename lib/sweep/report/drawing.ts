@@ -8,7 +8,10 @@ import { curveName, pointWords, sinceWords } from './words.ts';
 const PLOT = { left: 66, top: 14, width: 324, height: 170 };
 const QUARTERS = [0, 0.25, 0.5, 0.75, 1];
 
-/** A dot a run over one period, with its resolution as a line; an arrow where it is at least so much. */
+/**
+ * Plots one dot for each run over one period, with a line for its resolution. An arrow marks a
+ * lower bound.
+ */
 export function drawing(curve: Curve, timer: SweptTimer): Html {
   const { measure, points } = curve;
   const endMs = Math.max(timer.periodMs, ...points.map(({ atMs }) => atMs));
@@ -26,10 +29,10 @@ export function drawing(curve: Curve, timer: SweptTimer): Html {
   const scale = (share: number): Html =>
     html`<path class="rule" d="M${x(0)} ${y(share * top)}H${x(endMs)}"/><text x="${x(0) - 8}" y="${y(share * top) + 4}" text-anchor="end">${formatValue(measure, share * top)}</text><text x="${x(share * timer.periodMs)}" y="${y(0) + 20}">${formatMs(share * timer.periodMs)}</text>`;
   return html`<svg class="curve ${measure.kind}" viewBox="0 0 420 230" text-anchor="middle" role="img" aria-label="${curveName(curve)} over the period; the table of runs has its values">
-${QUARTERS.map(scale)}${points.map(mark)}<text x="${x(endMs / 2)}" y="${y(0) + 40}">the blow fell so long ${sinceWords(timer)}</text></svg>`;
+${QUARTERS.map(scale)}${points.map(mark)}<text x="${x(endMs / 2)}" y="${y(0) + 40}">fault injected this long ${sinceWords(timer)}</text></svg>`;
 }
 
-/** To a whole number of one digit and zeros. */
+/** Rounds up to a whole number with one significant digit. */
 function roundUp(value: number): number {
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(value)));
   return Math.ceil(value / unit) * unit;

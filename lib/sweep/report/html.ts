@@ -27,7 +27,7 @@ const STYLE = `
 .swept td:last-child { min-width: 20em }
 `;
 
-/** A sweep as a page in its folder. */
+/** A sweep as an HTML page in its folder. */
 export function sweepHtml(report: SweepReport, folder: string): string {
   const { plan } = report;
   const curves = toldCurves(report).map(

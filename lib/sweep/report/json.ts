@@ -8,7 +8,7 @@ export const planJson = ({ runs, timer, ...plan }: SweepPlan): object => ({
   planned: runs.map(({ afterMs, seed }) => ({ afterMs, seed })),
 });
 
-/** A sweep for machines: docs/sweep.md. What is not known is null, or has no point. */
+/** A sweep as JSON (see docs/sweep.md). An unknown value is null, or has no point. */
 export const sweepJson = ({ plan, runs, curves, verdict }: SweepReport): object => ({
   ...planJson(plan),
   verdict,

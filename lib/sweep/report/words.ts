@@ -5,7 +5,7 @@ import type { Curve, Point } from '../curves.ts';
 import type { SweepPlan, SweptTimer } from '../plan-sweep.ts';
 import type { SweepReport } from '../sweep-report.ts';
 
-/** What is done, and what moments count from. */
+/** Describes the plan, and the event from which offsets are measured. */
 export function planWords({
   blow,
   timer,
@@ -17,17 +17,19 @@ export function planWords({
   const period = formatMs(timer.periodMs);
   const over = timer.name === undefined ? period : `one period of ${timer.name} (${period})`;
   return [
-    `${blow}, at ${moments} moments over ${over}: ${runs.length} runs, seed ${seed}.`,
+    `${blow}, at ${moments} offsets over ${over}: ${runs.length} runs, seed ${seed}.`,
     timer.tick === undefined
-      ? 'No tick of it can be seen: moments count from when the cluster is steady, which may be another place of the period in each run.'
-      : `Moments are measured in each run, from ${timer.tick} to the harm.`,
+      ? 'No timer tick can be observed. Offsets are measured from when the cluster is steady, which may be at a different point of the period in each run.'
+      : `The offset is measured in each run, from ${timer.tick} to the fault.`,
     ...(otherTimers.length === 0
       ? []
-      : [`It also meets ${otherTimers.join(', ')}: --timer chooses.`]),
+      : [
+          `Other timers affect this fault too: ${otherTimers.join(', ')}. Select one with --timer.`,
+        ]),
   ];
 }
 
-export const sinceWords = ({ tick = 'the first moment' }: SweptTimer): string => `after ${tick}`;
+export const sinceWords = ({ tick = 'the first offset' }: SweptTimer): string => `after ${tick}`;
 
 const NAMES: Readonly<Record<string, string>> = {
   'rto.all': 'outage',
@@ -43,14 +45,14 @@ export function pointWords({ measure }: Curve, { value, resolution, isCensored }
   return `${formatValue(measure, value)}${resolution > 0 ? ` ± ${formatValue(measure, resolution)}` : ''}`;
 }
 
-/** Where all is 0 a sentence says enough. */
+/** A curve with only zeros needs no plot. */
 export const isWorthDrawing = ({ points }: Curve): boolean => points.some(({ value }) => value > 0);
 
-/** Where nothing was lost, an RPO says no more than that. */
+/** The curves to show. RPO is left out if nothing was lost. */
 export const toldCurves = ({ curves }: SweepReport): readonly Curve[] =>
   curves.filter((curve) => curve.measure.name !== 'rpo' || isWorthDrawing(curve));
 
-/** When it costs how much. */
+/** Summarises a curve: its range of values, and whether they depend on timing. */
 export function curveSentence(curve: Curve, timer: SweptTimer): string {
   const { points, unknown, dependsOnMoment } = curve;
   const byValue = points.toSorted((one, other) => one.value - other.value);
@@ -63,8 +65,8 @@ export function curveSentence(curve: Curve, timer: SweptTimer): string {
     return `${pointWords(curve, most)} in ${counted(points.length)}.${rest}`;
   const at = ({ atMs }: Point) => formatMs(atMs);
   const range = dependsOnMoment
-    ? `It depends on the moment: from ${pointWords(curve, least)} at ${at(least)} to ${pointWords(curve, most)} at ${at(most)} ${sinceWords(timer)}.`
-    : `From ${pointWords(curve, least)} to ${pointWords(curve, most)}; not shown to depend on the moment in ${counted(points.length)}.`;
+    ? `It depends on timing: from ${pointWords(curve, least)} at ${at(least)} to ${pointWords(curve, most)} at ${at(most)} ${sinceWords(timer)}.`
+    : `From ${pointWords(curve, least)} to ${pointWords(curve, most)}; no dependence on timing was found in ${counted(points.length)}.`;
   const none =
     spared.length === 0
       ? ''
@@ -77,7 +79,7 @@ export function verdictWords({ plan, runs, verdict }: SweepReport): string {
     ([kind, { length }]) => `${length} ${kind}`,
   );
   const missing = plan.runs.length - runs.length;
-  return `${verdict}: of ${counted(plan.runs.length)} ${[...kinds, ...(missing > 0 ? [`${missing} not made`] : [])].join(', ')}`;
+  return `${verdict}: of ${counted(plan.runs.length)}, ${[...kinds, ...(missing > 0 ? [`${missing} not run`] : [])].join(', ')}`;
 }
 
 const counted = (runs: number): string => (runs === 1 ? '1 run' : `${runs} runs`);
