@@ -1,6 +1,6 @@
 /**
- * Like Promise.all, but it rejects only when all have come to an end: what cleans up afterwards then
- * meets nothing that is still being made.
+ * Like Promise.all, but it rejects only after all promises have settled. Cleanup then never races
+ * with work that is still creating resources.
  */
 export async function allEnded<T extends readonly unknown[] | []>(
   promises: T,

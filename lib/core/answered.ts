@@ -1,7 +1,9 @@
 import { monotonicClock } from './clock.ts';
 import { within } from './within.ts';
 
-/** What somebody answers; rejects, and names them, where that takes longer. */
+/**
+ * Waits for a response. Rejects with the name of the server if that takes longer than `withinMs`.
+ */
 export async function answered<T>(who: string, withinMs: number, answer: Promise<T>): Promise<T> {
   const found = await within(monotonicClock, withinMs, answer);
   if (found !== 'late') return found.value;

@@ -11,11 +11,11 @@ test.each([
   expect(asIfDeployed(text)).toBe(meant);
 });
 
-test('a text that a machine may have stays as it is', () => {
+test('a deployable file is not changed', () => {
   const text = '# {{ ansible_managed }}\n=======\n[{rabbit, [{tcp_listeners, [{{"::", 1}, 2}]}]}].';
   expect(asIfDeployed(text)).toBe(text);
 });
 
-test('a line whose value nobody knows can be told from others', () => {
+test('a line with an unrendered template expression is recognised', () => {
   expect(asIfDeployed('a {{ b }}\nc d').split('\n').map(isUnfilled)).toEqual([true, false]);
 });

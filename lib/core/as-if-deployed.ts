@@ -1,14 +1,16 @@
 import { notDeployed, TEMPLATE } from './not-deployed.ts';
 
-/** What stands where a template was not filled in: nobody knows the value. */
+/** The placeholder for a template expression that was not rendered, so its value is unknown. */
 const UNFILLED = '$UNFILLED';
 
-/** Whether a line had something to be filled in. */
+/** Whether a line had an unrendered template expression. */
 export const isUnfilled = (line = ''): boolean => line.includes(UNFILLED);
 
 /**
- * A text that was never deployed as it is, as machines might have it, to look for what else is wrong: of a merge conflict
- * the first side, and no value where a template has one. Lines keep their numbers. What is no configuration at all is empty.
+ * Approximates the deployed form of a file that cannot be deployed as it is, so that its other
+ * problems can still be found. It keeps the first side of a merge conflict and replaces template
+ * expressions with a placeholder. Line numbers are preserved. A file that is not configuration at
+ * all becomes empty.
  */
 export function asIfDeployed(text: string): string {
   const signs = notDeployed(text);

@@ -1,6 +1,9 @@
 import { z } from 'zod';
 
-/** What a container may use, as the engine holds it; 0, and for processors a negative number, is no limit. */
+/**
+ * The resource limits of a container, as Docker stores them. 0 means no limit, and so does a
+ * negative CPU value.
+ */
 const limits = z.object({
   nanoCpus: z.number(),
   cpuQuota: z.number(),
@@ -10,41 +13,50 @@ const limits = z.object({
   memorySwap: z.number(),
 });
 
-/** A port of the engine's host that leads to one of a container. */
+/** A port of the Docker host that is forwarded to a container port. */
 const published = z.object({ address: z.string(), port: z.int(), to: z.int() });
 
 const service = z.object({
-  /** As the Compose file names it. */
+  /** The service name in the Compose file. */
   name: z.string(),
   /** Id of its container. */
   container: z.string(),
   containerName: z.string(),
   image: z.string(),
-  /** TCP ports that image or file declare, whether or not anybody listens. */
+  /**
+   * TCP ports that the image or the Compose file declares, whether or not a process listens on
+   * them.
+   */
   ports: z.array(z.int()),
   published: z.array(published),
-  /** Whether it writes to a terminal: then its log is one stream. */
+  /** Whether it has a TTY. If so, stdout and stderr are one log stream. */
   terminal: z.boolean(),
-  /** As they were found. */
+  /** The limits at the time of attaching. */
   limits,
 });
 
 const machine = z.object({
   name: z.string(),
   /**
-   * Whose network namespace it lives in. `own`: that of its first service; the others have joined it.
-   * `host`: the engine's host's. `foreign`: that of a container that is none of the project, or does not run.
+   * The owner of its network namespace. `own`: its first service, which the other services have
+   * joined. `host`: the Docker host. `foreign`: a container that is outside the project or is not
+   * running.
    */
   network: z.enum(['own', 'host', 'none', 'foreign']),
-  /** Names of the networks that it is in. */
+  /** Names of the networks that it is connected to. */
   networks: z.array(z.string()),
   services: z.array(service).min(1),
 });
 
-/** A Compose project that somebody else has started, as it was found: all of it that may be touched. */
+/**
+ * A Compose project that the user has started, at the time of attaching. Blackstart touches nothing
+ * outside it.
+ */
 export const attachedProjectSchema = z.object({
   project: z.string(),
-  /** What has one address: a container, with those that share its network. */
+  /**
+   * A machine is one IP address: a container, and the containers that share its network namespace.
+   */
   machines: z.array(machine),
   /** Containers of the project that are not touched, and why. */
   leftAlone: z.array(z.object({ name: z.string(), because: z.string() })),
@@ -56,13 +68,16 @@ export type AttachedService = z.infer<typeof service>;
 export type FoundLimits = z.infer<typeof limits>;
 export type PublishedPort = z.infer<typeof published>;
 
-/** The system that the services of an attached project make: nothing is known of it but that it runs. */
+/**
+ * The system name of all services in an attached project. Blackstart knows only that they are
+ * running.
+ */
 export const ATTACHED_SYSTEM = 'project';
 
-/** The service under whose name notes of Blackstart itself stand among the logs of a machine. */
+/** The service name under which Blackstart's own notes appear in the logs of a machine. */
 export const NOTES = 'blackstart';
 
-/** The setting of a topology that says of which project it was made. */
+/** The topology setting that names the project that the topology was built from. */
 export const ATTACHED_SETTING = 'project';
 
 /** Every service of a project with its machine. */

@@ -1,18 +1,18 @@
 import type { FileKind } from './file-kind.ts';
 
-/** Settings that decide only about what no run has. */
+/** Settings that matter only in situations that a run does not have. */
 export interface BeyondRuns {
-  /** Their whole names. */
+  /** Matches their full names. */
   readonly names: RegExp;
-  /** The sections in which they stand, where others have settings of such names. */
+  /** Matches their sections, if other sections have settings with the same names. */
   readonly sections?: RegExp;
-  /** Whether a change of a number could do harm there; any could where it is not said. */
+  /** Whether a change of a numeric value is risky. If absent, every change is. */
   readonly isRisky?: (after: number, before: number) => boolean;
-  /** What no run has, and what they decide there by the manual of their product. */
+  /** The situation that runs lack, and what the product's manual says the settings do in it. */
   readonly why: string;
 }
 
-/** The first that a setting is of says why no run could tell. */
+/** Explains why no run can test a setting. The first matching entry is used. */
 export const whyBeyondRuns =
   (all: readonly BeyondRuns[]): NonNullable<FileKind['beyondRuns']> =>
   (name, values, section) =>

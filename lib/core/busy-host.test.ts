@@ -27,7 +27,7 @@ const services = {
 
 const busy = (...events: readonly HistoryEvent[]) => busyHostIn(literalHistory(events));
 
-test('how little there was comes first, then who took it, the greatest first', () => {
+test('the message gives the CPU shortage first, then the consumers, highest first', () => {
   const slow = { cpuPressurePercent: 97 };
   const found = busy(
     look(1_000, { ...slow, ...use(200, services) }),
@@ -36,25 +36,25 @@ test('how little there was comes first, then who took it, the greatest first', (
   );
   expect(found).toEqual({
     because:
-      'this host was slow: in 97 % of 10 s programs waited for a processor (tolerated: 90 %). Of 200 % (2 processors) other programs took 120 %, keystone 52 %, Blackstart itself 12 %, mariadb 8 %, the rest 7 %',
-    hint: expect.stringMatching(/^Stop what else runs on this host/),
+      'this host was slow: programs waited for a CPU during 97 % of 10 s (tolerated: 90 %). CPU use out of 200 % (2 CPUs): other programs used 120 %, keystone 52 %, Blackstart itself 12 %, mariadb 8 %, the rest 7 %',
+    hint: expect.stringMatching(/^Stop other programs on this host/),
   });
 });
 
-test('where nobody else took much, the host is too small', () => {
+test('if other programs used little CPU, the hint says that the host is too small', () => {
   const found = busy(look(1_000, { cpuPressurePercent: 97, ...use(90, services) }));
-  expect(found?.hint).toMatch(/^This host is too small for it/);
+  expect(found?.hint).toMatch(/^This host is too small for this scenario/);
 });
 
-test('a history that does not say who took them says only how little there was', () => {
+test('without CPU use by process, the message gives only the shortage', () => {
   expect(busy(look(1_000, { cpuPressurePercent: 97 }))?.because).toMatch(/\(tolerated: 90 %\)$/);
   expect(busy(look(1_000, { cpuStealPercent: 60 }))).toMatchObject({
-    because: expect.stringContaining('a hypervisor took 60 %'),
+    because: expect.stringContaining('CPU steal was 60 %'),
     hint: expect.stringContaining('other virtual machines'),
   });
 });
 
-test('a host that was slow for less than half of a time was not slow in it', () => {
+test('a host that was overloaded for less than half of a time range does not count as overloaded', () => {
   const slow = [1_000, 2_000].map((t) => look(t, { cpuPressurePercent: 97 }));
   const calm = [3_000, 4_000, 5_000].map((t) => look(t, {}));
   const within = (until: number) =>

@@ -1,15 +1,15 @@
 import type { EventOf, History, ProcessorUse } from './history.ts';
 import { slowStretchesOf } from './stalls.ts';
 
-/** A host that had too little processor time for what was run on it. */
+/** A host that had too little CPU time for the run. */
 export interface BusyHost {
-  /** How little it was, and who took it, in a sentence or two. */
+  /** One or two sentences on how severe the shortage was and which processes used the CPUs. */
   readonly because: string;
-  /** What a person can do. */
+  /** What the user can do. */
   readonly hint: string;
 }
 
-/** Times of the history's clock, in ms. */
+/** A time range on the history's clock, in ms. */
 interface Span {
   readonly from: number;
   readonly until: number;
@@ -18,8 +18,8 @@ interface Span {
 const always: Span = { from: Number.NEGATIVE_INFINITY, until: Number.POSITIVE_INFINITY };
 
 /**
- * Whether this host was slow for at least half of a time under load, as often as it was looked at;
- * or at all, if no time is given.
+ * Reports whether this host was overloaded in at least half of the samples that were taken under
+ * load during `span`. Without `span`, one overloaded sample is enough.
  */
 export function busyHostIn(history: History, span?: Span): BusyHost | undefined {
   const { from, until } = span ?? always;
@@ -37,7 +37,7 @@ export function busyHostIn(history: History, span?: Span): BusyHost | undefined 
   };
 }
 
-/** Who took how much of one processor, in percent, the greatest first. */
+/** CPU use by consumer, in percent of one CPU, highest first. */
 interface Takers {
   readonly count: number;
   readonly others: number;
@@ -70,7 +70,7 @@ function takersOf(looks: readonly EventOf<'harness'>[]): Takers | undefined {
   };
 }
 
-/** More than these are told together. */
+/** Further consumers are reported as one sum. */
 const NAMED = 4;
 
 function wordsOf(takers: Takers | undefined): readonly string[] {
@@ -80,21 +80,21 @@ function wordsOf(takers: Takers | undefined): readonly string[] {
   const rest = seen.slice(NAMED);
   const named = seen
     .slice(0, NAMED)
-    .map(([name, taken], place) => `${name}${place === 0 ? ' took' : ''} ${Math.round(taken)} %`);
+    .map(([name, taken], place) => `${name}${place === 0 ? ' used' : ''} ${Math.round(taken)} %`);
   const sum = rest.reduce((all, [, taken]) => all + taken, 0);
   const all = [...named, ...(rest.length === 0 ? [] : [`the rest ${Math.round(sum)} %`])];
-  return [`Of ${count * 100} % (${count} processors) ${all.join(', ')}`];
+  return [`CPU use out of ${count * 100} % (${count} CPUs): ${all.join(', ')}`];
 }
 
-/** Somebody else is to blame from a quarter of a processor on. */
+/** Other programs count as the cause if they use at least a quarter of a CPU. */
 const BLAMED_PERCENT = 25;
 
 function hintFor(takers: Takers | undefined, taker: 'hypervisor' | 'programs'): string {
   if (taker === 'hypervisor') {
-    return 'Run it again when the other virtual machines are quiet, or on a host with processors of its own.';
+    return 'Run it again when the other virtual machines are idle, or on a host with dedicated CPUs.';
   }
-  const elsewhere = 'run it on a host with more or faster processors';
+  const elsewhere = 'run it on a host with more or faster CPUs';
   return takers !== undefined && takers.others < BLAMED_PERCENT
-    ? `This host is too small for it: ${elsewhere}, or run a smaller scenario (npx blackstart list).`
-    : `Stop what else runs on this host (top shows it) and run it again, or ${elsewhere}.`;
+    ? `This host is too small for this scenario: ${elsewhere}, or run a smaller scenario (npx blackstart list).`
+    : `Stop other programs on this host (top shows them) and run it again, or ${elsewhere}.`;
 }

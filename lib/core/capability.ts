@@ -1,4 +1,4 @@
-/** What an engine's kernel must offer for a fault, beyond running containers. */
+/** A kernel feature that a fault needs from the Docker host, besides running containers. */
 export type Capability =
   | 'network-rules'
   | 'link-quality'
@@ -11,19 +11,20 @@ export const capabilities: Readonly<
 > = {
   'network-rules': {
     needs: 'nftables with netdev hooks (ingress and egress)',
-    cure: 'A kernel from 5.16 on with CONFIG_NF_TABLES_NETDEV and CONFIG_NETFILTER_EGRESS.',
+    cure: 'Use kernel 5.16 or later with CONFIG_NF_TABLES_NETDEV and CONFIG_NETFILTER_EGRESS.',
   },
   'link-quality': {
     needs: 'sch_netem, or TUN devices and netdev forwarding',
     cure: 'modprobe sch_netem (Debian and Ubuntu: in the package linux-modules-extra), or CONFIG_TUN and CONFIG_NFT_FWD_NETDEV.',
   },
   disks: {
-    needs: 'loop devices, XFS with reflink and ext4 in containers of an engine that runs as root',
-    cure: 'modprobe -a loop xfs ext4, on an engine that is not rootless.',
+    needs:
+      'loop devices, XFS with reflink and ext4 in containers, with a Docker daemon that runs as root',
+    cure: 'modprobe -a loop xfs ext4, and use a Docker daemon that is not rootless.',
   },
   'faulty-disks': { needs: 'disks, and FUSE', cure: 'modprobe fuse.' },
   'skewable-clock': {
     needs: 'wrong-clock.so in the image of the machine',
-    cure: 'Build the images anew: blackstart prepare.',
+    cure: 'Rebuild the images: blackstart prepare.',
   },
 };

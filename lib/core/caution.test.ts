@@ -4,7 +4,8 @@ import type { EventOf, Header, HistoryEvent } from './history.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
 import { judge } from './verdict.ts';
 
-// The literal workload has a deadline of 500 ms: 126 ms late is a stall, and blurs by 626 ms.
+// The literal workload has a deadline of 500 ms. A delay of 126 ms is a stall, and gives a margin
+// of error of 626 ms.
 const TOLERATED = 125;
 const BLOWS = [blowAt(3_000), { ...blowAt(20_000), index: 1 }];
 const BOUND = 6_000;
@@ -48,10 +49,10 @@ const duration = (value: number, ...stalls: readonly HistoryEvent[]) =>
 const data = (value: number, ...stalls: readonly HistoryEvent[]) =>
   judged(value, { workload: 'set' }, stalls, { kind: 'safety' });
 
-test('a duration after a blow is blurred by a stall before the next one, and only then', () => {
+test('a duration after a fault gets a margin of error only from stalls before the next fault', () => {
   const blurred = duration(5_000, late(10_000, TOLERATED + 1)).judgements[0];
   expect(blurred).toMatchObject({ verdict: 'pass', finding: { resolution: 10 + 626 } });
-  expect(blurred?.because).toContain('more or less 626 ms (the harness itself was slow');
+  expect(blurred?.because).toContain('plus or minus 626 ms (the harness itself was slow');
   for (const elsewhere of [late(2_000, 200), late(25_000, 200), late(10_000, TOLERATED)]) {
     expect(duration(5_000, elsewhere).judgements[0]).toMatchObject({ finding: { resolution: 10 } });
   }
@@ -62,28 +63,28 @@ test.each([
   [5_400, 'unknown'],
   [6_600, 'unknown'],
   [6_700, 'fail'],
-])('%i ms, blurred by 626 ms, against at most 6 s: %s', (value, kind) => {
+])('%i ms with a margin of error of 626 ms and a limit of 6 s: %s', (value, kind) => {
   expect(duration(value, late(10_000, 126)).kind).toBe(kind);
 });
 
-test('a recovery is over when it is over: later stalls change it only where there was none', () => {
+test('a stall after a recovery does not affect it, unless no recovery was seen', () => {
   const recovery = (value: number, t: number) =>
     judged(value, { workload: 'set', blow: 0 }, [late(t, 200)], {
       kind: 'timing',
       stalls: 'blur-until-recovered',
     }).judgements[0]?.finding;
-  // Away until 5 s, and seen to stay good for another second.
+  // Down until 5 s, then seen to be stable for another second.
   expect(recovery(2_000, 6_900)).toMatchObject({ resolution: 10 + 700 });
   expect(recovery(2_000, 7_300)).toMatchObject({ resolution: 10 });
   expect(recovery(0, 7_300)).toMatchObject({ resolution: 10 + 700 });
 });
 
-test('two stalls blur twice', () => {
+test('the margins of error of two stalls add up', () => {
   const { judgements } = duration(1_000, late(9_000, 130), late(10_000, 170));
   expect(judgements[0]).toMatchObject({ finding: { resolution: 10 + 130 + 170 + 2 * 500 } });
 });
 
-test('nothing acknowledged just before a blow, for a stall: then nothing lost says nothing', () => {
+test('zero data loss is inconclusive if a stall prevented acknowledgements just before a fault', () => {
   expect(data(0, late(3_500, 600)).kind).toBe('unknown');
   expect(data(0, late(10_000, 600)).kind).toBe('pass');
   const [before, justBefore] = [2_700, 2_850].map((due) => probeEvents([{ due, after: 20 }]));
@@ -91,17 +92,17 @@ test('nothing acknowledged just before a blow, for a stall: then nothing lost sa
   expect(data(0, late(3_500, 600), ...(justBefore ?? [])).kind).toBe('pass');
 });
 
-test('operations that began late tell when it was: a stall elsewhere in its second is no doubt', () => {
+test('late operations locate a stall within its second, so a stall elsewhere in that second is harmless', () => {
   const stall = late(3_500, 400);
   const began = (due: number): HistoryEvent[] =>
     probeEvents([{ due, after: 200 }]).map((event) => ({ ...event, t: event.t + 400 }));
-  // The blow is at 3 s, and nothing was acknowledged in the 200 ms before it.
+  // The fault is injected at 3 s, and nothing was acknowledged in the 200 ms before it.
   expect(data(0, stall, ...began(3_150)).kind).toBe('pass');
   expect(data(0, stall, ...began(2_500)).kind).toBe('unknown');
 });
 
-test('a second stall in one second is not lost, though it made operations less late', () => {
-  // 126 ms at the blow are felt by the next operation, up to 100 ms later.
+test('a second stall in the same second counts, although it delayed operations less', () => {
+  // A stall of 126 ms at the fault delays the next operation, which is due up to 100 ms later.
   const began = (id: number, due: number, waited: number): HistoryEvent[] =>
     probeEvents([{ due, after: 200 }]).map((event) => ({
       ...event,
@@ -112,24 +113,24 @@ test('a second stall in one second is not lost, though it made operations less l
   expect(data(0, late(3_600, 400), ...both).kind).toBe('unknown');
 });
 
-test('what the harness did meanwhile is told', () => {
+test('the message says what the harness was doing during the stall', () => {
   const stall = watched(10_000, { loopDelayMaxMs: 400, computedMs: 40, waitedMs: 300 });
   expect(duration(5_000, stall).judgements[0]?.because).toContain(
-    'late, by 400 ms (in that second it computed for 40 ms and waited for a processor for 300 ms)',
+    'late, by 400 ms (in that second it computed for 40 ms and waited for a CPU for 300 ms)',
   );
 });
 
-test('lost data is evidence in itself', () => {
+test('data loss is a failure despite a stall', () => {
   expect(data(BOUND + 1, late(3_500, 600)).kind).toBe('fail');
 });
 
-test('where looks were further apart, the resolution says so', () => {
+test('a stall between polls is reported as a coarser resolution', () => {
   const terms = { kind: 'safety', stalls: 'pause' } as const;
   const [found] = judged(0, { system: 'toy' }, [late(10_000, 600)], terms).judgements;
   expect(found).toMatchObject({ verdict: 'pass', finding: { resolution: 600 } });
 });
 
-test('whatever else was measured is doubtful: of whole runs, and of systems', () => {
+test('a stall makes other findings inconclusive, both for the whole run and for a system', () => {
   const stall = late(10_000, 600);
   expect(judged(0, { workload: 'set' }, [stall], { kind: 'timing' }).kind).toBe('unknown');
   expect(judged(0, { system: 'toy' }, [stall], { kind: 'safety' }).kind).toBe('unknown');
@@ -140,7 +141,7 @@ test('whatever else was measured is doubtful: of whole runs, and of systems', ()
   });
 });
 
-test('what slows the harness before the load or after it is nobody’s outage', () => {
+test('a stall before or after the load has no effect', () => {
   const phases: HistoryEvent[] = [
     { t: 2_500, type: 'phase', phase: 'steady' },
     { t: 9_000, type: 'phase', phase: 'final' },
@@ -158,11 +159,11 @@ test.each([
 });
 
 test.each([
-  ['a hypervisor that took much of the machine', { cpuStealPercent: 26 }, 'took 26 %'],
-  ['a machine without a processor for anybody', { cpuPressurePercent: 95 }, 'in 95 % of 10 s'],
+  ['a hypervisor that took much of the machine', { cpuStealPercent: 26 }, 'CPU steal was 26 %'],
+  ['high CPU pressure', { cpuPressurePercent: 95 }, 'during 95 % of 10 s'],
   ['a disk that kept all machines waiting', { diskWaitMaxMs: 260 }, 'a flush waited for 260 ms'],
 ])(
-  '%s excuses what took too long after that blow, and makes nothing else doubtful',
+  '%s can explain a slow recovery from that fault, and makes nothing else inconclusive',
   (_, seen, words) => {
     const slow = watched(12_000, seen);
     expect(duration(BOUND + 1, slow)).toMatchObject({
@@ -177,18 +178,19 @@ test.each([
 );
 
 test.each([
-  // Each slow second counts with the stability window before it, 1 s, and the deadline after it.
+  // Each overloaded second counts with the stability window before it (1 s) and the deadline after
+  // it.
   ['one slow second', [6_000], 2_500],
   ['two in a row', [6_000, 7_000], 3_500],
   ['two apart', [6_000, 12_000], 5_000],
-  ['one that began with the blow', [4_000], 1_500],
-])('%s excuses no more than it can have cost', (_, looks, ms) => {
+  ['one that began with the fault', [4_000], 1_500],
+])('%s explains no more delay than it can have caused', (_, looks, ms) => {
   const slow = looks.map((t) => watched(t, { cpuStealPercent: 50 }));
   expect(duration(BOUND + ms, ...slow).kind).toBe('unknown');
   expect(duration(BOUND + ms + 1, ...slow).kind).toBe('fail');
 });
 
-test('a slow second, a late harness and a late cure excuse their sum', () => {
+test('the delays of an overloaded second, a harness stall and a late heal add up', () => {
   const held: HistoryEvent[] = [
     watched(6_000, { cpuStealPercent: 50 }),
     late(10_000, 126),
@@ -198,7 +200,7 @@ test('a slow second, a late harness and a late cure excuse their sum', () => {
   expect(duration(BOUND + 2_500 + 626 + 4_001, ...held).kind).toBe('fail');
 });
 
-test('a machine that was slow after a recovery was stable has not made it longer', () => {
+test('an overload after a stable recovery does not explain a slow recovery', () => {
   const recovery = (t: number) =>
     judged(BOUND + 1, { workload: 'set', blow: 0 }, [watched(t, { cpuStealPercent: 50 })], {
       kind: 'timing',
@@ -207,29 +209,29 @@ test('a machine that was slow after a recovery was stable has not made it longer
   expect([recovery(11_000), recovery(11_100)]).toEqual(['unknown', 'fail']);
 });
 
-test('of a time that is no duration after a blow a slow second excuses all', () => {
+test('an overloaded second can explain any excess in a time that is not a duration after a fault', () => {
   const slow = [watched(6_000, { cpuStealPercent: 50 })];
   expect(judged(BOUND * 10, { workload: 'set' }, slow, { kind: 'timing' }).kind).toBe('unknown');
 });
 
-test('a flush that waited for half a deadline excuses nothing', () => {
+test('a flush that waited for half a deadline explains no delay', () => {
   expect(duration(BOUND + 1, watched(12_000, { diskWaitMaxMs: 250 })).kind).toBe('fail');
 });
 
 test.each([
-  // It was to last 1 s, and lasted 5 s: 4 s of the wait are this host's.
+  // The fault was planned for 1 s and lasted 5 s, so this host caused 4 s of the wait.
   [BOUND + 4_000, 'unknown'],
   [BOUND + 4_001, 'fail'],
-])('a blow that lasted 4 s too long excuses as much of %i ms: %s', (value, kind) => {
+])('a fault that lasted 4 s too long explains 4 s of %i ms: %s', (value, kind) => {
   const healed: HistoryEvent = { t: 8_000, type: 'healed', index: 0, proofs: [] };
   const found = duration(value, healed);
   expect(found.kind).toBe(kind);
-  expect(found.because.includes('kill, which was to last 1.00 s, lasted 5.00 s')).toBe(
+  expect(found.because.includes('kill was planned to last 1.00 s, but lasted 5.00 s')).toBe(
     kind === 'unknown',
   );
 });
 
-test('what was over before the blow was to end has nothing to do with its late end', () => {
+test('a late heal does not affect a recovery that ended before the heal was due', () => {
   const healed: HistoryEvent = { t: 60_000, type: 'healed', index: 0, proofs: [] };
   const schedule = [
     { atMs: 0, jitterMs: 0, fault: 'kill', settings: {}, lastsMs: 10_000, target: 'machine 1' },
@@ -239,7 +241,7 @@ test('what was over before the blow was to end has nothing to do with its late e
   expect(failed.kind).toBe('fail');
 });
 
-test('what is held against the time before the blow is doubtful where the machine was slow then', () => {
+test('a comparison with the time before the fault is inconclusive if the host was overloaded then', () => {
   const terms = { kind: 'timing', against: 'before' } as const;
   const slow = (t: number) => watched(t, { cpuPressurePercent: 95 });
   const subject = { workload: 'set', blow: 0 };

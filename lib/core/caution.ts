@@ -4,27 +4,29 @@ import type { History } from './history.ts';
 import type { Finding, Measure } from './measure.ts';
 import { diskStallsOf, type Stall, slowStretchesOf, stallsOf } from './stalls.ts';
 
-/** What moments in which the harness did nothing mean for one finding. */
+/** How stalls of the harness affect one finding. */
 export type Caution =
   | { readonly kind: 'none' }
-  /** It may be that much more or less. */
+  /** The true value may differ by up to `byMs`. */
   | { readonly kind: 'blurred'; readonly byMs: number; readonly because: string }
-  /** Nobody looked for that long. */
+  /** Nothing was polled for `forMs`. */
   | { readonly kind: 'paused'; readonly forMs: number; readonly because: string }
   | { readonly kind: 'doubtful'; readonly because: string };
 
-/** Times of the history's clock, in ms. */
+/** A time range on the history's clock, in ms. */
 interface Span {
   readonly from: number;
   readonly until: number;
 }
 
 /**
- * A duration after a blow is blurred by what the harness missed until the next one, where its measure
- * says that this is all a stall does to it. What is found of a workload's data is doubtful only if
- * nothing was acknowledged just before a blow, as that is what it destroys: operations that come later
- * are operations as well. Where looks are only further apart for it, the resolution says so. Of
- * everything else, any stall makes a doubt.
+ * Determines how stalls of the harness affect a finding.
+ * - A duration after a fault gets a margin of error from the stalls before the next fault, if its
+ * measure declares that stalls have no other effect.
+ * - If stalls only widen the gaps between polls, the resolution of the finding grows.
+ * - A safety finding is inconclusive only if nothing was acknowledged just before a fault, because
+ * those are the writes that the fault can destroy. Delayed operations are still valid.
+ * - Any stall makes every other finding inconclusive.
  */
 export function cautionOf(measure: Measure, finding: Finding, history: History): Caution {
   if (measure.stalls === 'none') return { kind: 'none' };
@@ -46,21 +48,24 @@ export function cautionOf(measure: Measure, finding: Finding, history: History):
   return slowBefore === undefined ? doubtful(stalls) : { kind: 'doubtful', because: slowBefore };
 }
 
-/** A machine that was slow before anything was harmed: what is held against that time is held against nothing. */
+/**
+ * Why the time before the first fault is no valid baseline, if the host was already overloaded
+ * then.
+ */
 function slowBeforeBlows(history: History): string | undefined {
   const first = Math.min(...history.events.of('injected').map(({ t }) => t));
   return slowStretchesOf(history).find(({ from }) => from < first)?.because;
 }
 
-/** What could have made a time longer than it is: a machine on which everybody waited. */
+/** An overload of the host that may have made a measured time longer. */
 export interface Excuse {
   /** A sentence. */
   readonly because: string;
-  /** By how much at most; without end for what is no duration after a blow. */
+  /** The largest possible delay. Infinite if the finding is not a duration after a fault. */
   readonly upToMs: number;
 }
 
-/** A slow machine can't make a time shorter, and data does not suffer from it. */
+/** Applies only to timing measures: an overloaded host cannot shorten a time or damage data. */
 export function excuseOf(measure: Measure, finding: Finding, history: History): Excuse | undefined {
   if (measure.kind !== 'timing') return undefined;
   if (measure.excuse !== undefined) {
@@ -77,7 +82,8 @@ export function excuseOf(measure: Measure, finding: Finding, history: History): 
   const [first] = meant;
   if (first === undefined) return undefined;
   if (measured === undefined) return { because: first.because, upToMs: Number.POSITIVE_INFINITY };
-  // A slow moment undoes a recovery that was not stable yet, and what it held up is late a deadline after it.
+  // An overload can interrupt a recovery that is not stable yet, and it delays operations by up to
+  // one deadline after it ends.
   const spoilt = meant.map(({ from, until }) => ({
     from: Math.max(measured.from, from - history.header.stabilityMs),
     until: until + longestDeadline(history),
@@ -93,7 +99,7 @@ function idleSince(history: History): number {
   return Math.max(...nodes.map((node) => dueFrom(node, history)));
 }
 
-/** For how long any of them lasts. */
+/** The total length of the union of the time ranges. */
 function coveredBy(spans: readonly Span[]): number {
   let [ms, reached] = [0, Number.NEGATIVE_INFINITY];
   for (const { from, until } of spans.toSorted((one, other) => one.from - other.from)) {
@@ -104,8 +110,9 @@ function coveredBy(spans: readonly Span[]): number {
 }
 
 /**
- * A stall lengthens an outage by itself, or hides one as long; and answers that waited meanwhile may
- * have been taken for lost, so that clients began anew, which they do within a deadline.
+ * A stall can lengthen an outage by its own length, or hide an outage of that length. Responses
+ * that arrived during it may also have counted as timeouts. The clients then reconnect, which takes
+ * up to one deadline.
  */
 function blurred(stalls: readonly Stall[], deadlineMs: number): Caution {
   if (stalls.length === 0) return { kind: 'none' };
@@ -127,12 +134,12 @@ const meets =
   (other: Span): boolean =>
     other.from <= until && other.until >= from;
 
-/** In which time a stall changes what a measure of durations found of a blow. */
+/** The time range in which a stall affects a duration that was measured after a fault. */
 function spanOf({ stalls }: Measure, finding: Finding, history: History): Span | undefined {
   const { blow, step } = finding.subject;
   if (blow === undefined || (stalls !== 'blur' && stalls !== 'blur-until-recovered')) return;
   const whole = spanOfBlow(history, blow);
-  // Where nothing was away, a stall at any time may have hidden that something was.
+  // If no downtime was seen, a stall at any time may have hidden some.
   if (stalls === 'blur' || finding.status !== 'known' || finding.value === 0) return whole;
   const fellAt = history.events
     .of('injected')
@@ -141,7 +148,7 @@ function spanOf({ stalls }: Measure, finding: Finding, history: History): Span |
   return { ...whole, until: Math.min(whole.until, recovered) };
 }
 
-/** From the blow (each of its steps) to the next one. */
+/** The time from the first step of a fault to the next fault. */
 function spanOfBlow({ events }: History, blow: number): Span {
   const injected = events.of('injected');
   const own = injected.filter(({ index }) => index === blow).map(({ t }) => t);
@@ -151,7 +158,7 @@ function spanOfBlow({ events }: History, blow: number): Span {
   return { from: Math.min(...own), until };
 }
 
-/** The moments just before blows in which nothing of a workload was acknowledged. */
+/** The short periods just before faults in which no operation of a workload was acknowledged. */
 function blowsWithoutLoad({ header, events }: History, name: string): readonly Span[] {
   const workload = header.workloads.find((one) => one.name === name);
   if (workload === undefined) return [];

@@ -1,20 +1,23 @@
 import type { FoundSetting } from './found-setting.ts';
 
-/** What a product makes of a setting, where its author would think otherwise. */
+/** A warning that a product treats a setting differently from what its author probably expects. */
 export interface Caveat {
   readonly setting: FoundSetting;
   /** A sentence that names the setting. */
   readonly words: string;
-  /** Where its product does not start with it, or does not do its work at all. */
+  /** Set if the product does not start with the setting, or does not work at all. */
   readonly stops?: true;
-  /** Where machines of a run are told the line, and no run would show that harm all the same. */
+  /** Set if the line is applied in a run, but no run could show the problem. */
   readonly isBeyondRuns?: true;
-  /** The setting that was perhaps meant by a name that its product does not know. */
+  /** The setting that was probably intended, if the product does not know the name. */
   readonly meant?: string;
-  /** Whether another version of its product may have a setting of that name, and start with it. */
+  /** Set if another version of the product may know the setting and start with it. */
   readonly mayBeOfOtherVersion?: true;
-  /** Whether it is a name of its product’s, misspelt or in the wrong place: no version starts with it. */
+  /** Set if the name is a known one that is misspelt or misplaced. No version starts with it. */
   readonly isSlip?: true;
-  /** Whether another value makes another caveat: nobody here knows what it does. */
+  /**
+   * Set if a different value counts as a different warning, because the effect of the setting is
+   * unknown.
+   */
   readonly isOfValue?: true;
 }

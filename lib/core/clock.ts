@@ -1,16 +1,19 @@
-/** The only source of time. A real run uses `monotonicClock`, the memory engine a virtual one. */
+/**
+ * The only source of time. A real run uses `monotonicClock`, and an in-memory run uses a virtual
+ * clock.
+ */
 export interface Clock {
-  /** Milliseconds on a monotonic axis, with microsecond fraction; its origin means nothing. */
+  /** Monotonic time in milliseconds, with microsecond precision. The origin is arbitrary. */
   now(): number;
-  /** Milliseconds since the Unix epoch, for people; never used to measure. */
+  /** Milliseconds since the Unix epoch. For display only, never for measuring. */
   wallTime(): number;
-  /** Rings once after `ms`, unless what it returns is called first. */
+  /** Calls `ring` once after `ms`. Returns a function that cancels the alarm. */
   alarm(ms: number, ring: () => void): () => void;
   /** Resolves after `ms`; rejects with the signal's reason if that aborts first. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
 }
 
-/** How one sleeps where there are alarms. */
+/** Builds `sleep` from `alarm`. */
 export function sleepBy(alarm: Clock['alarm']): Clock['sleep'] {
   return (ms, signal) =>
     new Promise((resolve, reject) => {
@@ -28,7 +31,8 @@ export function sleepBy(alarm: Clock['alarm']): Clock['sleep'] {
 }
 
 const alarm: Clock['alarm'] = (ms, ring) => {
-  // Node cuts a fraction off: it would ring early, and whoever waits for a time would sleep twice.
+  // Node.js truncates fractions. The timer would fire early, and a caller that waits for a given
+  // time would sleep twice.
   const timer = setTimeout(ring, Math.max(0, Math.ceil(ms)));
   return () => clearTimeout(timer);
 };

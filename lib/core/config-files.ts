@@ -2,16 +2,16 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServiceConfig } from './topology.ts';
 
-/** A file of this host, and where it goes in a container. */
+/** A file on this host and its destination in a container. */
 export interface CopiedFile {
   readonly source: string;
   readonly target: string;
 }
 
 /**
- * Every file of a service's configuration once: one of a later folder in place of one of the same
- * name before. To copy folder after folder is not the same, as one archive is made of all of them,
- * and of two entries with one name it is not said which comes last.
+ * Lists each configuration file of a service once. A file in a later folder replaces a file of the
+ * same name in an earlier one. Copying folder by folder would not work: all files go into one
+ * archive, and the order of two entries with the same name is undefined.
  */
 export function configFiles(config: ServiceConfig | undefined): readonly CopiedFile[] {
   if (config === undefined) return [];

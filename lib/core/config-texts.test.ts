@@ -13,7 +13,7 @@ const folderWith = (files: Readonly<Record<string, string | Buffer>>): string =>
   return folder;
 };
 
-test('a later folder has its files in place of those of the same name', () => {
+test('files of a later folder replace files of the same name', () => {
   const [under, over] = [
     folderWith({ 'a.conf': '1', 'more/b.conf': '1' }),
     folderWith({ 'more/b.conf': '2' }),
@@ -24,22 +24,24 @@ test('a later folder has its files in place of those of the same name', () => {
   ]);
 });
 
-test('a log among the files is one message', () => {
+test('a log file in the folder gives one error', () => {
   const folder = folderWith({ 'error.log': 'x'.repeat(MOST_BYTES_A_FOLDER + 1) });
   expect(() => configTexts(folder)).toThrow('expected at most 4 MB of configuration, found 4.0 MB');
   const long = folderWith({ 'a.conf': '\n'.repeat(MOST_LINES_A_FILE) });
   expect(() => configTexts(long)).toThrow('expected at most 10000 lines, found 10001');
 });
 
-test('a no-break space where a blank belongs is named by its line; in words it is nobody’s business', () => {
+test('a non-breaking space is reported with its line, but is allowed in free text', () => {
   const lines = ['maxmemory\u00a01gb', 'a =\u00a01', '\u00a0a = 1'];
   for (const line of lines) {
     const folder = folderWith({ 'a.conf': `# «\u00a0why\u00a0»\na = b c\u00a0d\n${line}\n` });
-    expect(() => configTexts(folder)).toThrow('a.conf line 3: expected a blank, found a no-break');
+    expect(() => configTexts(folder)).toThrow(
+      'a.conf line 3: expected a space, found a non-breaking',
+    );
   }
 });
 
-test('all odd signs of all files are one message, with their lines', () => {
+test('look-alike characters in all files are reported in one error, with their lines', () => {
   const folder = folderWith({
     '1.conf': '# “a” – b\na = 1\u200b\na =\u20092\nb\ufeff = 3\n',
     '2.conf': 'a = “0”\nb = ’x’\nc = "it’s – text"\n–m 64\n',
@@ -48,10 +50,10 @@ test('all odd signs of all files are one message, with their lines', () => {
     'page.html': '“a” – b',
   });
   const words = [
-    '1.conf lines 2-4: expected a blank, found a sign that nobody sees (U+200B), a sign that only looks like one (U+2009), a sign that nobody sees (U+FEFF)',
+    '1.conf lines 2-4: expected a space, found an invisible character (U+200B), a non-ASCII space (U+2009), an invisible character (U+FEFF)',
     `2.conf lines 1-2: expected " or ', found “ ” ’`,
     '2.conf line 4: expected -, found – (U+2013)',
-    '3.conf lines 1-2: expected text, found a control sign (U+001B), a NUL byte (U+0000)',
+    '3.conf lines 1-2: expected text, found a control character (U+001B), a NUL byte (U+0000)',
     '4.conf lines 2-3: expected text in UTF-8',
   ];
   expect(() => configTexts(folder)).toThrow(words.map((line) => join(folder, line)).join('\n'));

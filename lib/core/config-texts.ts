@@ -9,14 +9,14 @@ import { notDeployed } from './not-deployed.ts';
 import { controlSigns, type OddSigns, oddSigns, withPlainSigns } from './odd-signs.ts';
 import { withoutSlippedSecrets } from './slipped-secrets.ts';
 
-/** More than anybody's configuration has: what is larger is something else, a log or a dump. */
+/** Larger than any real configuration. Bigger input is probably a log or a dump. */
 export const MOST_BYTES_A_FOLDER = 4 * 1024 * 1024;
 export const MOST_LINES_A_FILE = 10_000;
 export const MOST_FILES_A_FOLDER = 1_000;
 
 /**
- * The texts of a folder of an operator's files, or of several, each on top of the one before: of two files
- * with one path the later counts.
+ * Reads a folder of the user's configuration files, or several folders as layers. If two files have
+ * the same path, the later one wins.
  */
 export function configTexts(layers: string | readonly string[]): Texts {
   const paths = new Map(
@@ -31,31 +31,34 @@ export function configTexts(layers: string | readonly string[]): Texts {
 
 const SETTINGS = new Set(['.conf', '.cnf', '.cfg', '.config', '.ini']);
 
-/** A file of a folder of configuration, which may be a script or a page with any sign in its words. */
+/**
+ * Reads a file of a configuration folder. Scripts and web pages may contain any Unicode character.
+ */
 export const readBeside = (path: string): string =>
   SETTINGS.has(extname(path)) ? readConfig(path) : readText(path);
 
 /**
- * One configuration file, without secrets that slipped off their line; what only looks like a blank, a quote or a dash
- * in it would be a letter to every product.
+ * Reads one configuration file, and removes secrets that ended up on a line of their own. It
+ * reports Unicode look-alikes of spaces, quotes and dashes, because products read them as ordinary
+ * letters.
  */
 export function readConfig(path: string): string {
   const text = readText(path);
   const odd = oddSigns(text);
   complainOf(path, [...notDeployed(text), ...odd]);
-  // Who complains reads on, to find what else is wrong.
+  // Continue after reporting a problem, to find the remaining ones too.
   const meant = asIfDeployed(odd.length === 0 ? text : withPlainSigns(text));
   return withoutSlippedSecrets(meant);
 }
 
-/** A file that a person wrote. */
+/** Reads a text file that the user wrote. */
 export function readText(path: string): string {
   const text = textOf(path);
   const lines = text.split('\n').length;
   if (lines > MOST_LINES_A_FILE) {
     complain(
       new UsageError(`${path}: expected at most ${MOST_LINES_A_FILE} lines, found ${lines}`, {
-        hint: 'Give it without what your change does not touch, in both configurations: some of its proxies, rules or lists.',
+        hint: 'Remove parts that your change does not affect from both configurations, such as some proxies, rules or lists.',
       }),
     );
     return '';
@@ -64,7 +67,7 @@ export function readText(path: string): string {
   return text;
 }
 
-/** How an editor saved a text that products do not read as it is: behind the mark of UTF-8, or in UTF-16. */
+/** An encoding that products misread: UTF-8 with a byte-order mark (`marked`), or UTF-16. */
 export type SavedAs = 'marked' | 'UTF-16';
 
 export function savedAs(path: string): SavedAs | undefined {
@@ -90,7 +93,7 @@ function complainOf(path: string, signs: readonly OddSigns[]): void {
   }
 }
 
-/** Files with passwords are often for their service alone. */
+/** Files with passwords are often readable only by their service's user. */
 function bytesOf(path: string): Buffer {
   try {
     return readFileSync(path);
@@ -102,14 +105,14 @@ function bytesOf(path: string): Buffer {
 }
 
 export const notReadable = (path: string, cause?: unknown): UsageError =>
-  new UsageError(`${path} may not be read`, {
-    hint: 'Give a copy that is yours, or run this as who may read it.',
+  new UsageError(`${path} is not readable: permission denied`, {
+    hint: 'Use a copy that you own, or run this as a user that can read the file.',
     cause,
   });
 
 export const lostLink = (path: string, cause?: unknown): UsageError =>
-  new UsageError(`${path}: the link leads nowhere`, {
-    hint: 'Give the file itself (cp -L copies what links lead to), or leave the link out.',
+  new UsageError(`${path}: broken symbolic link`, {
+    hint: 'Use the file itself (cp -L follows links when it copies), or remove the link.',
     cause,
   });
 
@@ -121,7 +124,7 @@ const filesIn = (folder: string): readonly string[] =>
     .filter((entry) => !entry.isDirectory())
     .map(({ parentPath, name }) => join(parentPath, name).slice(join(folder, '/').length));
 
-/** Refuses a folder that holds something else than configuration, before any of it is read. */
+/** Rejects a folder that is too large to be configuration, before any file is read. */
 export function assertFolderSize(folder: string, names: readonly string[]): void {
   const bytes = names.reduce((sum, name) => sum + sizeOf(join(folder, name)), 0);
   if (bytes <= MOST_BYTES_A_FOLDER) return;
@@ -129,15 +132,15 @@ export function assertFolderSize(folder: string, names: readonly string[]): void
   throw tooLarge(`${folder}: expected at most 4 MB of configuration, found ${found}`);
 }
 
-/** Refuses more files of an operator's than anybody has, before any of them is read. */
+/** Rejects a folder that has too many files to be configuration, before any file is read. */
 export function assertFewFiles(folder: string, names: readonly string[]): void {
   if (names.length <= MOST_FILES_A_FOLDER) return;
   throw tooLarge(
-    `${folder}: expected at most ${MOST_FILES_A_FOLDER} files of configuration, found ${names.length}`,
+    `${folder}: expected at most ${MOST_FILES_A_FOLDER} configuration files, found ${names.length}`,
   );
 }
 
-/** What can't be looked at is complained of where it is read. */
+/** An inaccessible file counts as empty here. The error is reported when the file is read. */
 function sizeOf(path: string): number {
   try {
     return statSync(path).size;
@@ -147,4 +150,4 @@ function sizeOf(path: string): number {
 }
 
 const tooLarge = (message: string): UsageError =>
-  new UsageError(message, { hint: 'Give the folder of configuration files alone.' });
+  new UsageError(message, { hint: 'Use a folder that contains only configuration files.' });

@@ -4,18 +4,21 @@ import { monotonicClock } from './clock.ts';
 import type { Host } from './machine.ts';
 import { within } from './within.ts';
 
-/** One connection on which a line is answered by lines. */
+/**
+ * A TCP connection for a line-based protocol: each request is one line, and its response is one or
+ * more.
+ */
 export interface Conversation {
   readonly closed: boolean;
   /**
-   * What `take` makes of the answer's lines: the first thing that is not undefined. Rejects where
-   * the connection ends, and with what `take` throws. One question at a time.
+   * Sends a request, and passes each response line to `take` until it returns a value. Rejects if
+   * the connection closes or `take` throws. Only one request may be in flight.
    */
   ask<T>(question: string, take: (line: string) => T | undefined): Promise<T>;
   close(): void;
 }
 
-/** Connects, or rejects within the time given. */
+/** Connects, or rejects after `withinMs`. */
 export async function converse(
   { name, address }: Host,
   port: number,
@@ -34,13 +37,13 @@ export async function converse(
     closed = true;
     onEnd(new Error(`${name} closed the connection`));
   });
-  // It repeats the errors of its input, and one that nobody hears ends the process.
+  // readline re-emits the errors of its input, and an unhandled one would end the process.
   createInterface({ input: socket })
     .on('line', (line) => onLine(line))
     .on('error', (error) => onEnd(error));
   if ((await within(monotonicClock, withinMs, opened)) === 'late') {
     socket.destroy();
-    throw new Error(`${name} did not let anybody connect within ${withinMs} ms`);
+    throw new Error(`${name} did not accept a connection within ${withinMs} ms`);
   }
   return {
     get closed() {

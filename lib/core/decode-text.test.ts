@@ -7,7 +7,7 @@ const TEXT = '[mysqld]\n# Größe\nport = 1\n';
 /** Big endian, which Buffer does not write. */
 const swapped = (text: string) => Buffer.from(text, 'utf16le').swap16();
 
-describe('one text is the same in every encoding that editors save', () => {
+describe('a text decodes to the same string from every supported encoding', () => {
   test.each([
     ['UTF-8', Buffer.from(TEXT)],
     ['UTF-8 with a mark', Buffer.from(`\ufeff${TEXT}`)],
@@ -22,7 +22,7 @@ describe('one text is the same in every encoding that editors save', () => {
   });
 });
 
-test('text of one byte a letter is refused, with the line and what converts it', () => {
+test('a single-byte encoding is rejected, with the line and a conversion command', () => {
   expect(() => decodeText(Buffer.from(TEXT, 'latin1'), 'my.cnf')).toThrow(
     'my.cnf line 2: expected text in UTF-8',
   );
@@ -31,15 +31,15 @@ test('text of one byte a letter is refused, with the line and what converts it',
 test.each([
   ['gzip', gzipSync(TEXT)],
   ['zstd', zstdCompressSync(TEXT)],
-])('a file packed with %s is said to be one', (name, bytes) => {
-  expect(() => decodeText(bytes, 'my.cnf')).toThrow(`my.cnf is packed with ${name}`);
+])('a file compressed with %s is reported as such', (name, bytes) => {
+  expect(() => decodeText(bytes, 'my.cnf')).toThrow(`my.cnf is compressed with ${name}`);
 });
 
-test('half a character is said to be UTF-16 that is cut off', () => {
+test('half a character is reported as truncated UTF-16', () => {
   const bytes = Buffer.from(`\ufeff${TEXT}`, 'utf16le').subarray(0, 21);
-  expect(() => decodeText(bytes, 'my.cnf')).toThrow('my.cnf looks like UTF-16, and is cut off');
+  expect(() => decodeText(bytes, 'my.cnf')).toThrow('my.cnf seems to be UTF-16, but is truncated');
 });
 
-test('no text is no text', () => {
+test('an empty file is an empty string', () => {
   expect(decodeText(new Uint8Array(), 'my.cnf')).toBe('');
 });

@@ -3,27 +3,27 @@ import { lineNumbers } from './line-numbers.ts';
 import { packingOf } from './packed.ts';
 
 /**
- * Text as a person's editor saved it: UTF-8 or UTF-16, with or without a byte-order mark, with the line ends
- * of any system. Everything that reads a user's file reads it through this.
+ * Decodes UTF-8 or UTF-16, with or without a byte-order mark, and normalises line endings.
+ * Every file of the user is read through this function.
  *
- * @param name the file, for the message: text in another encoding is refused, never shown with holes in it
+ * @param name the file name for error messages. Other encodings are rejected, not partly decoded.
  */
 export function decodeText(bytes: Uint8Array, name: string): string {
   const encoding = encodingOf(bytes);
   try {
-    // The decoder takes a byte-order mark away.
+    // The decoder removes a byte-order mark.
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
     return withPlainEnds(text);
   } catch (cause) {
     const packing = packingOf(bytes);
     if (packing !== undefined) {
-      throw new UsageError(`${name} is packed with ${packing.name}, and no product reads it so`, {
-        hint: `Unpack it: ${packing.unpack}`,
+      throw new UsageError(`${name} is compressed with ${packing.name}: expected plain text`, {
+        hint: `Decompress it: ${packing.unpack}`,
         cause,
       });
     }
     throw new UsageError(`${name} ${whereNot(bytes, encoding)}: expected text in UTF-8`, {
-      hint: `Convert it, for example: iconv --from-code=WINDOWS-1252 --to-code=UTF-8 FILE > converted. Leave it out if it is no text.`,
+      hint: `Convert it, for example: iconv --from-code=WINDOWS-1252 --to-code=UTF-8 FILE > converted. Remove it if it is not a text file.`,
       cause,
     });
   }
@@ -31,7 +31,10 @@ export function decodeText(bytes: Uint8Array, name: string): string {
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** By its mark; without one, text in UTF-16 has a zero in every other byte of its first line. */
+/**
+ * Detects the encoding by the byte-order mark. Without one, UTF-16 text starts with a zero in every
+ * second byte.
+ */
 export function encodingOf(bytes: Uint8Array): Encoding {
   const [first = 1, second = 1, third = 1, fourth = 1] = bytes;
   if ((first === 0xff && second === 0xfe) || (first > 0 && second === 0 && third > 0 && !fourth)) {
@@ -43,12 +46,12 @@ export function encodingOf(bytes: Uint8Array): Encoding {
   return 'utf-8';
 }
 
-/** Windows ends a line with two signs, and old Macs with the first of them. */
+/** Windows ends lines with CR LF, and classic Mac OS with CR. */
 const withPlainEnds = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
-/** The lines that can't be read. */
+/** Describes where decoding fails. */
 function whereNot(bytes: Uint8Array, encoding: Encoding): string {
-  if (encoding !== 'utf-8') return 'looks like UTF-16, and is cut off or damaged';
+  if (encoding !== 'utf-8') return 'seems to be UTF-16, but is truncated or damaged';
   const lines = withPlainEnds(new TextDecoder(encoding).decode(bytes)).split('\n');
   return lineNumbers(lines.flatMap((line, index) => (line.includes('\ufffd') ? [index + 1] : [])));
 }

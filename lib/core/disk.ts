@@ -1,6 +1,6 @@
 import type { TickSource } from './rhythm.ts';
 
-/** How a disk behaves, beside working. */
+/** The delay, throughput limit and errors that are injected into a disk. */
 export interface DiskDials {
   /** Every read, write and flush takes at least this much longer. */
   readonly delayMs: number;
@@ -12,14 +12,17 @@ export interface DiskDials {
 
 export const workingDisk: DiskDials = { delayMs: 0, kibPerSecond: undefined, error: 'none' };
 
-/** What becomes of the writes that a drive has taken, and not been told to flush, when its power goes. */
+/** What happens to unflushed writes in a drive's cache when the power is cut. */
 export interface CacheFate {
-  /** The chance of each write of a sector to be on the platter: 0 loses all, 100 none. */
+  /**
+   * The probability that a cached sector write reaches the disk: 0 loses all of them, 100 loses
+   * none.
+   */
   readonly keptPercent: number;
   readonly seed: number;
 }
 
-/** What a power cut took from the cache of a drive, in sectors of 4 KiB. */
+/** How much of a drive's cache a power cut lost, in sectors of 4 KiB. */
 export interface CacheLoss {
   readonly heldSectors: number;
   readonly lostSectors: number;
@@ -27,10 +30,10 @@ export interface CacheLoss {
 
 export const nothingCached: CacheLoss = { heldSectors: 0, lostSectors: 0 };
 
-/** The outcome of a trial that was not waited for to its end. */
+/** The outcome of a disk probe that timed out. */
 export const NO_ANSWER = 'no answer';
 
-/** What trying to use a file system came to. */
+/** The result of a test read or write on a file system. */
 export interface DiskTrial {
   /** `ok`, or the name of the error: ENOSPC, EROFS, EIO ... */
   readonly outcome: string;
@@ -39,20 +42,25 @@ export interface DiskTrial {
 
 /** The disk of one machine. */
 export interface MachineDisk {
-  /** A tick for each flush that its drive completes; absent where it has no drive of its own. */
+  /**
+   * Ticks for each flush that the drive completes. Absent if the machine has no drive of its own.
+   */
   readonly flushes?: TickSource;
-  /** Only where the run asked for `faulty-disks`. */
+  /** Changes how the disk behaves. Available only if the run requested `faulty-disks`. */
   turn(dials: DiskDials): Promise<void>;
-  /** Takes all space that is free. */
+  /** Uses up all free space. */
   fill(): Promise<void>;
-  /** Gives that space back; nothing happens where it was not taken. */
+  /** Frees the space that `fill` used. Does nothing if the disk was not filled. */
   drain(): Promise<void>;
-  /** Its file system finds an error and goes read-only, as with errors=remount-ro. */
+  /** Triggers a file system error that makes it read-only, as with errors=remount-ro. */
   failFileSystem(): Promise<void>;
-  /** Writes a small file and flushes it, past every cache. Of `kib` KiB; then it is removed. */
+  /** Writes a file of `kib` KiB, flushes it through all caches, and removes it. */
   tryWrite(options?: { readonly kib?: number }): Promise<DiskTrial>;
-  /** The same with so many writes one after another, and no flush: nothing waits for this host's disk. */
+  /**
+   * Like `tryWrite`, with several sequential writes and no flush, so it does not wait for this
+   * host's disk.
+   */
   tryWrites(options: { readonly kib: number; readonly writes: number }): Promise<DiskTrial>;
-  /** Reads a small file from the disk, past every cache; it waits no longer than `withinMs`. */
+  /** Reads a small file from the disk, bypassing all caches. Waits at most `withinMs`. */
   tryRead(options?: { readonly withinMs: number }): Promise<DiskTrial>;
 }

@@ -1,34 +1,36 @@
 import type { FoundSetting } from './found-setting.ts';
 
-/** Where a program waits for others, as its files say. */
+/** A listener of a program, according to its configuration files. */
 export interface Door {
-  /** Who comes there, where a program has several: `listen database`, `other nodes`. */
+  /** What the listener is for, if the program has several: `listen database`, `other nodes`. */
   readonly of?: string;
-  /** Each address that it says; none where the program takes every address of its machine. */
+  /** The configured addresses. Empty if the program listens on all addresses. */
   readonly at: readonly Address[];
-  /** Why no other machine gets in, where that is not for its addresses: `its port is 0`. */
+  /** Why other machines cannot connect, if the addresses are not the reason: `its port is 0`. */
   readonly why?: string;
-  /** Whether it is for who looks after the program, and not for who works with it. */
+  /** Set if the listener is for administration and not for clients. */
   readonly isForAdmin?: true;
 }
 
 export interface Address {
   readonly setting: FoundSetting;
-  /** As one writes it: `127.0.0.1:11211`, `/run/memcached.sock`. */
+  /** As written in the file: `127.0.0.1:11211`, `/run/memcached.sock`. */
   readonly address: string;
-  /** Empty where it is not known. */
+  /** Empty if unknown. */
   readonly port: string;
-  /** Whether nobody else than its own machine gets there. */
+  /** Whether it is reachable only from the same machine. */
   readonly isLocal: boolean;
 }
 
 const LOOPBACK =
   /^(?:127(?:\.\d+){1,3}|localhost(?:\.localdomain)?|ip6-(?:localhost|loopback)|\[?(?:::1|::ffff:127(?:\.\d+){3})\]?)$/i;
 
-/** Whether only the machine itself reaches a host by this name: `127.0.0.1`, `[::1]`, `localhost`. */
+/** Whether a host name or address is a loopback one: `127.0.0.1`, `[::1]`, `localhost`. */
 export const isLoopback = (host: string): boolean => LOOPBACK.test(host);
 
-/** `10.0.0.1:80`, `[::1]:80`, `:80` or an address alone; the socket of a file has a path. */
+/**
+ * Parses `10.0.0.1:80`, `[::1]:80`, `:80`, an address without a port, or the path of a Unix socket.
+ */
 export function addressOf(setting: FoundSetting, address: string, port = ''): Address {
   if (/^(?:unix[:@]|abns@)?\/|^(?:unix|abns)[:@]/.test(address)) {
     return { setting, address, port: '', isLocal: true };

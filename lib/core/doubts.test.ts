@@ -17,25 +17,25 @@ const refused = (code: string): HistoryEvent[] => {
 };
 const doubts = (...events: readonly HistoryEvent[]) => doubtsOf(literalHistory(events));
 
-test('a complete run with a steady start and proven blows leaves no doubt', () => {
+test('a complete run with a steady start and proven faults is conclusive', () => {
   expect(doubts(steady, injected, healed, end)).toEqual([]);
 });
 
-test('what a node answered leaves no doubt, a mistake in the definition of its product does', () => {
+test('an error from a node leaves a run conclusive, but a mistake in the product definition does not', () => {
   const whole = (code: string) => doubts(steady, ...refused(code), injected, healed, end);
   expect(whole('ECONNRESET')).toEqual([]);
   expect(whole('USAGE')).toEqual([
-    'toy: its execute answered nothing. So nobody knows what one operation of set did',
+    'toy: its execute answered nothing. So the outcome of one operation of set is unknown',
   ]);
 });
 
 test.each<[string, HistoryEvent[], string]>([
-  ['a history without its end', [steady, injected, healed], 'cut off'],
-  ['a cluster that nobody saw steady', [injected, healed, end], 'never seen steady'],
+  ['a history without its end', [steady, injected, healed], 'truncated'],
+  ['a cluster that was never steady', [injected, healed, end], 'never reached a steady state'],
   [
-    'a cluster that was seen steady before a later blow only',
+    'a cluster that was steady only before a later fault',
     [{ ...steady, index: 0 }, injected, healed, end],
-    'never seen steady',
+    'never reached a steady state',
   ],
   [
     'an unsteady start',
@@ -43,23 +43,23 @@ test.each<[string, HistoryEvent[], string]>([
     'not steady',
   ],
   [
-    'a blow that waited for a recovery in vain',
+    'a fault whose wait for recovery timed out',
     [steady, { ...steady, index: 0, steady: false, detail: 'x' }, end],
-    'blow 1 did not fall, as not all was well again',
+    'fault 1 was not injected, because the cluster had not recovered',
   ],
-  ['a blow that did not happen', [steady, end], 'fault not proven: it did not happen'],
+  ['a fault that was not injected', [steady, end], 'injection not proven: it did not happen'],
   [
-    'a blow that nobody looked at',
+    'a fault without proofs',
     [steady, { ...injected, proofs: [] }, healed, end],
-    'nobody looked',
+    'no check was recorded',
   ],
   [
     'a proof that does not hold',
     [steady, { ...injected, proofs: [{ ...proof, holds: false }] }, healed, end],
     'observed: it lives',
   ],
-  ['a cure that is not proven', [steady, injected, end], 'healing not proven'],
-] as [string, HistoryEvent[], string][])('%s is in doubt', (_, events, words) => {
+  ['a heal that is not proven', [steady, injected, end], 'healing not proven'],
+] as [string, HistoryEvent[], string][])('%s makes a run inconclusive', (_, events, words) => {
   const found = doubts(...events);
   expect(
     found.some((doubt) => doubt.includes(words)),

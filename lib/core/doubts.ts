@@ -3,13 +3,13 @@ import type { EventOf, History } from './history.ts';
 import type { Subject } from './measure.ts';
 import { unusableAnswers } from './unusable-answers.ts';
 
-/** What keeps a history from being believed. */
+/** A reason why a run is inconclusive. */
 export interface Doubt {
   /** A sentence. */
   readonly because: string;
-  /** Whether a host that was too slow is all that it comes from. */
+  /** `host` if an overloaded host is the only cause. */
   readonly about: 'host' | 'run';
-  /** What a person can do about a slow host. */
+  /** What the user can do about an overloaded host. */
   readonly hint?: string;
   /**
    * The fault that was not injected, or not everywhere, because an earlier one had left the cluster down. That rules out
@@ -19,17 +19,17 @@ export interface Doubt {
 }
 
 /**
- * What keeps a history from being believed, as sentences; none at all is required of a pass.
+ * The reasons why a run is inconclusive, as sentences. A run can pass only if there are none.
  *
- * A doubt is never about the system under test: it says that the harness did not see enough. What it
- * missed for a moment, and a machine that was slow, are held against single findings: see caution.ts.
+ * A reason is never about the system under test. It says that the harness has too little evidence.
+ * Short harness stalls and host overload affect only individual findings: see lib/core/caution.ts.
  */
 export const doubtsOf = (history: History): readonly string[] =>
   doubtsWithCause(history).map(({ because }) => because);
 
-/** The same doubts, each with what it is about. */
+/** The same reasons, each with its cause. */
 export function doubtsWithCause(history: History): readonly Doubt[] {
-  // Where nothing was to be seen, the reason for that is all there is to say.
+  // A skipped run needs no reason other than the one for skipping it.
   if (history.events.of('end').some(({ outcome }) => outcome === 'skipped')) return [];
   return [
     ...incompleteness(history).map(ofRun),
@@ -51,26 +51,29 @@ const ofHost = (busy: BusyHost, because: string): Doubt => ({
 function incompleteness({ events, damage }: History): string[] {
   if (damage !== undefined) return [`the history is damaged: ${damage}`];
   if (events.of('end').length > 0) return [];
-  return ['the history was cut off: it has no end'];
+  return ['the history is truncated: it has no end event'];
 }
 
 function unsteadiness(history: History): Doubt[] {
   const looks = history.events.of('steadiness');
   const first = looks.find(({ index }) => index === undefined);
-  const never = ofRun('the cluster was never seen steady before the first blow');
+  const never = ofRun('the cluster never reached a steady state before the first fault');
   return [
     ...(first === undefined ? [never] : []),
     ...looks.filter(({ steady }) => !steady).map((look) => unsteady(history, look)),
   ];
 }
 
-/** A cluster that waited in vain to be well; where the host was slow meanwhile, that comes first. */
+/**
+ * The reason for a wait for the steady state that timed out. Host overload during the wait is named
+ * first.
+ */
 function unsteady(history: History, look: EventOf<'steadiness'>): Doubt {
   const { index, detail } = look;
   const because =
     index === undefined
-      ? `the cluster was not steady before the blow: ${detail}`
-      : `blow ${index + 1} did not fall, as not all was well again after those before: ${detail}`;
+      ? `the cluster was not steady before the fault: ${detail}`
+      : `fault ${index + 1} was not injected, because the cluster had not recovered from the earlier faults: ${detail}`;
   const wait = { from: waitedFrom(history, look), until: look.t };
   const busy = busyHostIn(history, wait);
   const withheld = index === undefined ? {} : { notInjected: { blow: index } };
@@ -79,7 +82,7 @@ function unsteady(history: History, look: EventOf<'steadiness'>): Doubt {
   return { ...ofHost(busy, because), about: 'run', ...withheld };
 }
 
-/** When it began to wait: with the load, or when the latest harm was done or healed. */
+/** When the wait began: at the start of the load, or at the latest injection or heal. */
 function waitedFrom({ events }: History, { t, index }: EventOf<'steadiness'>): number {
   const begun =
     index === undefined
@@ -89,8 +92,9 @@ function waitedFrom({ events }: History, { t, index }: EventOf<'steadiness'>): n
 }
 
 /**
- * Whether every workload was answered and every system had its full redundancy at some time of a
- * wait. A slow host makes that rare; what never works is broken, however slow the host is.
+ * Whether every workload had a successful operation, and every system had full redundancy, at some
+ * time during a wait. An overloaded host makes that less frequent. If it never happens, the cluster
+ * is broken regardless of the host.
  */
 function allWorkedIn(
   { header, events }: History,
@@ -123,12 +127,13 @@ function unprovenBlows(history: History): Doubt[] {
   const injected = events.of('injected');
   const healed = events.of('healed');
   const withheld = events.of('steadiness').filter(({ steady }) => !steady);
-  // None falls on a cluster that was never steady: that is one doubt, not two for each of them.
+  // If the cluster was never steady, no fault is injected. Report that once, not twice for each
+  // fault.
   const noneFell = withheld.some(({ index }) => index === undefined) && blows.length === 0;
   if (noneFell && injected.length === 0) return [];
   return header.schedule.flatMap(({ fault, target }, index) => {
     if (withheld.some((wait) => wait.index === index)) return [];
-    const named = `blow ${index + 1} (${fault} at ${target})`;
+    const named = `fault ${index + 1} (${fault} at ${target})`;
     const steps = [injected, healed, blows].flatMap((all) =>
       all.filter((event) => event.index === index).map(({ step }) => step),
     );
@@ -142,7 +147,7 @@ function unprovenBlows(history: History): Doubt[] {
         from === undefined || until === undefined
           ? undefined
           : busyHostIn(history, { from, until });
-      const ofFault = proofDoubts(`${blow} fault not proven`, injected.find(own), busy);
+      const ofFault = proofDoubts(`${blow} injection not proven`, injected.find(own), busy);
       const ofHealing = proofDoubts(`${blow} healing not proven`, healed.find(own));
       const down = targetsDown(blows.find(own), injected.find(own), injected);
       if (down === undefined) return [...ofFault, ...ofHealing];
@@ -179,14 +184,17 @@ const unprovenFences = ({ events }: History): Doubt[] =>
 
 type Proven = EventOf<'injected'> | EventOf<'healed'>;
 
-/** `busy` tells whether the host was slow meanwhile: that explains what was too slow, and nothing else. */
+/**
+ * `busy` reports host overload during the fault. Overload explains only proofs that failed for
+ * being too slow.
+ */
 function proofDoubts(
   complaint: string,
   event: Pick<Proven, 'proofs'> | undefined,
   busy: () => BusyHost | undefined = () => undefined,
 ): Doubt[] {
   if (event === undefined) return [ofRun(`${complaint}: it did not happen`)];
-  if (event.proofs.length === 0) return [ofRun(`${complaint}: nobody looked`)];
+  if (event.proofs.length === 0) return [ofRun(`${complaint}: no check was recorded`)];
   return event.proofs
     .filter(({ holds }) => !holds)
     .map(({ claim, observed, tooSlow }) => {

@@ -28,14 +28,17 @@ export function downNodesIn(
   return all.filter((one) => all.find((other) => nameOf(other) === nameOf(one)) === one);
 }
 
-/** From when a node should have been back: while a fault lasts, it may be down. */
+/** The time from which a node should have been back. It may be down while a fault lasts. */
 export const dueFrom = ({ sinceMs }: DownNode, { events }: History): number =>
   Math.max(sinceMs, ...events.of('healed').map(({ t }) => t));
 
 /** In percent of one CPU. A process that waits for a CPU gets more, unless fifty others compete with it for each. */
 const IDLE_PERCENT = 2;
 
-/** Whether a node asked for no CPU while it was waited for. Then a shortage of CPUs is not what kept it down. */
+/**
+ * Whether a node used almost no CPU while the run waited for it. If so, a CPU shortage is not what
+ * kept it down.
+ */
 export function wasIdle(node: DownNode, history: History): boolean {
   if (node.state === 'exited') return true;
   const from = dueFrom(node, history);
@@ -81,8 +84,8 @@ function howDown({ state, exitCode }: DownService): string {
     case 'exited':
       return `it exited with code ${exitCode}`;
     case 'silent':
-      return 'it runs and does not answer';
+      return 'it is running but does not respond';
     case 'no-primary':
-      return 'it answers, but no node is primary';
+      return 'it responds, but no node is primary';
   }
 }

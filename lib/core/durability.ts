@@ -1,26 +1,29 @@
 import { type FoundSetting, lastOf } from './found-setting.ts';
 
-/** A setting that decides what is lost, not how long it takes. */
+/** The configured value of a setting that affects data loss (RPO), not downtime. */
 export interface DurabilitySetting {
   readonly system: string;
   readonly knob: string;
   readonly value: string;
-  /** What a blow may take of what was acknowledged. */
+  /** Which acknowledged writes a fault can lose. */
   readonly loses: string;
 }
 
-/** A setting that decides what is lost, and what each of its values means. */
+/** A setting that affects data loss, and what each of its values can lose. */
 export interface DurabilityKnob {
   readonly knob: string;
-  /** The product's own, where no file says anything. */
+  /** The product's default. */
   readonly unset: string;
   readonly loses: Readonly<Record<string, string>>;
 }
 
 export const NOTHING_LOST = 'nothing that was acknowledged';
-export const UNKNOWN_LOSS = 'what nobody can tell from this value';
+export const UNKNOWN_LOSS = 'an unknown amount (this value is not recognised)';
 
-/** What settings say of durability, in the order in which the product reads them: the last one counts. */
+/**
+ * The durability settings in effect. `settings` are in the order in which the product reads them,
+ * and the last one wins.
+ */
 export const durabilityIn = (
   system: string,
   settings: readonly FoundSetting[],

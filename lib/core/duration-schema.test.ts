@@ -17,16 +17,16 @@ test.each([
 ])('%j is %d ms', (written, ms) => expect(duration.parse(written)).toBe(ms));
 
 test.each(['', 's', '10', '10 seconds', '1s1', '-1s', -1, Number.NaN, null, true])(
-  '%j is no duration',
+  '%j is not a duration',
   (written) => expect(duration.safeParse(written).success).toBe(false),
 );
 
-test('one that may lead backwards says so by its sign', () => {
+test('a signed duration may be negative', () => {
   expect(signedDuration.parse('-1m30s')).toBe(-90_000);
   expect(signedDuration.parse(-5)).toBe(-5);
 });
 
-test('what is written is read as the same number', () => {
+test('a duration survives writing and parsing', () => {
   const numbers = fc.oneof(
     fc.maxSafeInteger(),
     fc.double({ noNaN: true, noDefaultInfinity: true }),

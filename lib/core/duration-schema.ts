@@ -6,7 +6,9 @@ const AMOUNT = String.raw`\d+(?:\.\d+)? ?(?:ms|s|min|m|h)`;
 const TEXT = new RegExp(`^${AMOUNT}(?: ?${AMOUNT})*$`);
 const SIGNED_TEXT = new RegExp(`^-?${AMOUNT}(?: ?${AMOUNT})*$`);
 
-/** Finer than any clock here; keeps 1.1 s from being 1100.0000000000002 ms. */
+/**
+ * The rounding step, finer than any clock here. It keeps 1.1 s from becoming 1100.0000000000002 ms.
+ */
 const PER_MS = 1e6;
 
 /** `10s`, `250ms`, `1m30s` in milliseconds; a number is milliseconds already. */
@@ -24,7 +26,10 @@ function unitMs(unit: string | undefined): number {
   return ms;
 }
 
-/** As `parseDuration` reads it back, exactly: in seconds where that is short; what has no short form as a number. */
+/**
+ * The exact inverse of `parseDuration`. It uses seconds if that is short, and a plain number if
+ * there is no short form.
+ */
 export function writeDuration(ms: number): string | number {
   if (!Number.isSafeInteger(ms) || ms === 0) return ms;
   const isSeconds = ms % UNITS_MS.s === 0 || (Math.abs(ms) > UNITS_MS.s && ms % 100 === 0);
@@ -39,12 +44,12 @@ const EXPECTED_SIGNED = `${EXPECTED}; '-60s' is one minute back`;
 const codec = (written: z.ZodType<string | number, string | number>) =>
   z.codec(written, z.number(), { decode: parseDuration, encode: writeDuration });
 
-/** A duration as files have it; milliseconds in TypeScript. */
+/** A duration: text or a number in files, milliseconds in TypeScript. */
 export const duration = codec(
   z.union([z.number().nonnegative(), z.string().regex(TEXT, EXPECTED)], { error: EXPECTED }),
 );
 
-/** One that may lead backwards. */
+/** A duration that may be negative. */
 export const signedDuration = codec(
   z.union([z.number(), z.string().regex(SIGNED_TEXT, EXPECTED_SIGNED)], {
     error: EXPECTED_SIGNED,

@@ -1,10 +1,16 @@
 /** A duration in milliseconds. */
 export const milliseconds = (count: number): number => count;
 
-/** A duration in milliseconds, given in seconds; whole microseconds, as 65.1 * 1,000 is not 65,100. */
+/**
+ * Converts seconds to milliseconds. Rounds to microseconds, because 65.1 * 1,000 is not 65,100 in
+ * floating point.
+ */
 export const seconds = (count: number): number => Math.round(count * 1_000_000) / 1_000;
 
-/** A duration as a person writes it: `7.4 s`, `83 ms`. Digits follow the size, not the precision. */
+/**
+ * Formats a duration: `7.40 s`, `83 ms`. The number of digits depends on the size, not on the
+ * precision.
+ */
 export function formatMs(ms: number): string {
   if (!Number.isFinite(ms)) return 'never';
   const size = Math.abs(ms);

@@ -1,16 +1,23 @@
 import type { Texts } from './found-setting.ts';
 import type { Machine } from './machine.ts';
 
-/** How a running product tells what its settings are in effect, whatever its files say. */
+/** How to get the settings in effect from a running product, whatever its files say. */
 export interface Effective {
   /**
-   * Its answer, in files of its own kind: these are then read as an operator's are. Of settings that it tells otherwise
-   * than files have them it says nothing. Rejects where it does not answer, or nobody may ask.
+   * Queries the settings and returns them in the product's own file format, so that they are parsed
+   * like the user's files. Settings that the product reports in a different form than its files use
+   * are omitted. Rejects if the product does not respond or denies access.
    */
   readonly ask?: (machines: readonly Machine[], options: AskOptions) => Promise<Texts>;
-  /** Settings that predictions rest on: of these, a default that is not what is known of it is told as well. */
+  /**
+   * Settings that predictions depend on. For these, a default that differs from the known one is
+   * reported too.
+   */
   readonly foretells?: RegExp;
-  /** What it logs of a setting that it passes over; the first group that is found is the setting. */
+  /**
+   * Matches the log line for a setting that the product ignores. The first matching group is the
+   * setting.
+   */
   readonly passesOver?: RegExp;
 }
 

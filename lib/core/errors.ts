@@ -1,4 +1,4 @@
-/** Facts a person needs to act on a failure: names and values, never free text. */
+/** The facts that a user needs to act on a failure: names and values, never free text. */
 export type Facts = Readonly<Record<string, unknown>>;
 
 export interface HarnessErrorOptions {
@@ -9,10 +9,10 @@ export interface HarnessErrorOptions {
 }
 
 /**
- * The harness, its engine or its surroundings failed: no statement about the system under test.
+ * The harness, Docker or the host failed. This says nothing about the system under test.
  *
- * A system that misbehaves is data in the history, and a programmer's mistake is an assertion:
- * neither is ever thrown as a HarnessError.
+ * A failure of the system under test is recorded in the history, and a programming error is an
+ * assertion. Neither is ever thrown as a HarnessError.
  */
 export class HarnessError extends Error {
   readonly code: string;
@@ -37,8 +37,9 @@ export class UsageError extends HarnessError {
 }
 
 /**
- * What kept a later one of several runs from beginning: what the earlier ones showed is still worth a report.
- * Throws what kept the first one from it, wrong usage, and what is no failure of the harness.
+ * Returns the error that kept a later run of a series from starting, so that the earlier runs can
+ * still be reported. Rethrows it if it hit the first run, is a UsageError, or is not a
+ * HarnessError.
  */
 export function failedToBegin(
   error: unknown,
@@ -49,7 +50,7 @@ export function failedToBegin(
   return error;
 }
 
-/** The message of anything that was thrown, with that of its cause. */
+/** The message of any thrown value, including those of aggregated and suppressed errors. */
 export function messageOf(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
   if (thrown instanceof AggregateError) return thrown.errors.map(messageOf).join('; ');
@@ -59,7 +60,7 @@ export function messageOf(thrown: unknown): string {
   return thrown.message || thrown.name;
 }
 
-/** The code by which libraries and kernels name an error; UNKNOWN where it has none. */
+/** The `code` of a library or system error, or UNKNOWN if it has none. */
 export function codeOf(thrown: unknown): string {
   const code = thrown instanceof Error && 'code' in thrown ? thrown.code : undefined;
   return typeof code === 'string' ? code : 'UNKNOWN';

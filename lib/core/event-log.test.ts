@@ -28,7 +28,10 @@ const ok = (id: number, changes: Partial<Completion> = {}): Completion => ({
 
 const log = (t: number): HistoryEvent => ({ t, type: 'log', machine: 'a', service: 's', line: '' });
 
-/** Operations of two workloads, answered or not, in any order that has answers after questions. */
+/**
+ * Operations of two workloads, completed or not, in any order in which completions follow
+ * invocations.
+ */
 const anyEvents = fc
   .array(
     fc.record({
@@ -63,7 +66,7 @@ const anyEvents = fc
       .map(({ event }) => event),
   );
 
-test('what goes in comes out, in order and by position', () => {
+test('events can be read back in order and by position', () => {
   fc.assert(
     fc.property(anyEvents, (events) => {
       const kept = historyOf(header, events).events;
@@ -76,7 +79,7 @@ test('what goes in comes out, in order and by position', () => {
   );
 });
 
-test('thousands of operations keep their places', () => {
+test('thousands of operations keep their positions', () => {
   const events = Array.from({ length: 5_000 }, (_, id) => [invoke(id), ok(id)]).flat();
   const { events: kept } = historyOf(header, events);
   expect([...kept]).toEqual(events);
@@ -86,7 +89,7 @@ test('thousands of operations keep their places', () => {
   expect(kept.invocation('bank', 1)).toBeUndefined();
 });
 
-test('an operation is its two events', () => {
+test('an operation combines its invocation and its completion', () => {
   const { events } = historyOf(header, [invoke(1), log(2), ok(1, { machine: 'b' })]);
   expect([...events.operations('set')]).toEqual([
     {
@@ -108,12 +111,12 @@ test('an operation is its two events', () => {
   expect(events.recorded('log')).toEqual([{ event: log(2), position: 1 }]);
 });
 
-test('an answer to nothing, a second answer and a second question are refused', () => {
+test('a completion without an invocation, a second completion and a second invocation are rejected', () => {
   const events = new EventLog();
-  expect(events.push(ok(1))).toContain('set #1 is answered, but not under way');
+  expect(events.push(ok(1))).toContain('set #1 completes, but is not in flight');
   expect(events.push(invoke(1))).toBeUndefined();
-  expect(events.push(invoke(1))).toContain('set #1 begins while it is under way');
+  expect(events.push(invoke(1))).toContain('set #1 is invoked while it is already in flight');
   expect(events.push(ok(1))).toBeUndefined();
-  expect(events.push(ok(1))).toContain('not under way');
+  expect(events.push(ok(1))).toContain('not in flight');
   expect(events.length).toBe(2);
 });

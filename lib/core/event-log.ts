@@ -12,8 +12,9 @@ import { OperationColumns, type OperationRecord } from './operation-columns.ts';
 import { withOrders } from './ordered.ts';
 
 /**
- * Events as they were recorded, kept so that a history of gigabytes fits: operations, nearly all
- * of it, in columns, and everything else as it is.
+ * The recorded events of a run, stored compactly so that a history of gigabytes fits in memory.
+ * Operations, which are nearly all events, are stored in columns. Other events are stored as
+ * objects.
  */
 export class EventLog implements Events {
   readonly #operations = new Map<string, OperationColumns>();
@@ -29,7 +30,9 @@ export class EventLog implements Events {
     return this.#endMs;
   }
 
-  /** Refuses an event that can't follow those before it, and says why. */
+  /**
+   * Appends an event. If it is inconsistent with the earlier events, returns the reason instead.
+   */
   push(event: HistoryEvent): string | undefined {
     const complaint = this.#keep(event);
     if (complaint !== undefined) return complaint;
@@ -42,11 +45,13 @@ export class EventLog implements Events {
     const position = this.#length;
     if (event.type === 'invoke') {
       const fits = this.#columnsOf(event.workload).begin(event, position);
-      return fits ? undefined : `${event.workload} #${event.id} begins while it is under way`;
+      return fits
+        ? undefined
+        : `${event.workload} #${event.id} is invoked while it is already in flight`;
     }
     if (isCompletion(event)) {
       const fits = this.#columnsOf(event.workload).settle(event, position);
-      return fits ? undefined : `${event.workload} #${event.id} is answered, but not under way`;
+      return fits ? undefined : `${event.workload} #${event.id} completes, but is not in flight`;
     }
     const alike = this.#others.get(event.type);
     const recorded = { event, position };
@@ -108,7 +113,7 @@ export class EventLog implements Events {
   }
 }
 
-/** A history of events in the order in which they were recorded. */
+/** Builds a history from events in the order in which they were recorded. */
 export function historyOf(
   planned: Header,
   events: Iterable<HistoryEvent>,

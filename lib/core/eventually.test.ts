@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { eventually } from './eventually.ts';
 
-/** How long a wait for what never comes lasts, in ms. */
+/** How long a wait lasts if its condition never holds, in ms. */
 async function lasts(isHostBusy: (now: number) => boolean): Promise<number> {
   const clock = virtualClock();
   const never = eventually('rain', async () => ({ state: 'dry' }), {
@@ -22,7 +22,7 @@ test('a wait ends in time, and lasts up to four times as long on a busy host', a
   expect(await lasts((now) => now <= 2_000)).toBe(2_500);
 });
 
-test('looks become seldom as a wait goes on, down to what is said', async () => {
+test('the poll interval grows during a wait, up to the given maximum', async () => {
   const clock = virtualClock();
   const times: number[] = [];
   const look = async () => (times.push(clock.now()) < 100 ? { state: 'dry' } : { done: true });

@@ -4,27 +4,37 @@ import { HarnessError, messageOf } from './errors.ts';
 export interface EventuallyOptions {
   readonly clock: Clock;
   readonly withinMs: number;
-  /** Pause between two looks; the condition is also looked at once at the very start. */
+  /** The interval between polls. The first poll is immediate. */
   readonly everyMs?: number;
-  /** The pause grows to this, as a twentieth of the time waited: looks must not slow down what takes long. */
+  /**
+   * The interval grows to a twentieth of the time waited, up to this value, so that polling does
+   * not slow down a long start-up.
+   */
   readonly slowsToMs?: number;
   readonly signal?: AbortSignal | undefined;
-  /** Whether this host is too busy now to judge anybody by the time that passes; see `BUSY_TIME_COUNTS`. */
+  /**
+   * Whether this host is overloaded now. If so, the timeout runs more slowly: see
+   * `BUSY_TIME_COUNTS`.
+   */
   readonly isHostBusy?: (() => boolean) | undefined;
-  /** Where a person finds out more, for the error's hint. */
+  /** The hint of the timeout error: where to find out more. */
   readonly hint?: string;
 }
 
-/** Time on a busy host is worth this much of its length, so that a wait lasts four times as long at most. */
+/**
+ * The weight of time on an overloaded host. A wait therefore lasts at most four times its timeout.
+ */
 const BUSY_TIME_COUNTS = 0.25;
 
-/** What a look found: the awaited value, or what there was instead. */
+/** The result of one poll: the awaited value, or a description of the current state. */
 export type Look<T> = { readonly done: T } | { readonly state: string };
 
 /**
- * Waits until a look is done, and says what it waited for and what it last saw if it never is.
- * A look that throws counts as a state: the thing may not be reachable yet. A HarnessError ends
- * the wait: whoever throws it knows that waiting is in vain.
+ * Polls until a condition holds. On timeout, the error says what was awaited and what the last
+ * state was.
+ *
+ * An error from a poll counts as a state, because the server may not be reachable yet. A
+ * HarnessError ends the wait at once: it means that waiting cannot help.
  */
 export async function eventually<T>(
   what: string,
@@ -42,7 +52,7 @@ export async function eventually<T>(
   const startedAt = clock.now();
   let countedMs = 0;
   let countedAt = startedAt;
-  let state = 'not looked at yet';
+  let state = 'not polled yet';
   for (;;) {
     signal?.throwIfAborted();
     const found = await look().catch((error: unknown) => {
@@ -67,5 +77,5 @@ export async function eventually<T>(
   );
 }
 
-/** Whole where that is all there is to say. */
+/** Rounds to whole seconds above 10 s. */
 const secondsOf = (ms: number): number => (ms > 10_000 ? Math.round(ms / 1_000) : ms / 1_000);

@@ -1,18 +1,21 @@
 import type { Expectation } from './history.ts';
 
-/** An expectation of what one blow alone does. Blows count from 1, as in reports. */
+/** Restricts an assertion to one fault. Faults are numbered from 1, as in reports. */
 export function ofBlow(number: number, expectation: Expectation): Expectation {
   if (Number.isInteger(number) && number >= 1) return { ...expectation, blow: number - 1 };
-  throw new RangeError(`expected the number of a blow, from 1, found ${number}`);
+  throw new RangeError(`expected a fault number from 1, found ${number}`);
 }
 
-/** An expectation of what one workload alone meets, by the workload's name. */
+/** Restricts an assertion to one workload, by name. */
 export const ofWorkload = (workload: string, expectation: Expectation): Expectation => ({
   ...expectation,
   workload,
 });
 
-/** An expectation of one system alone, by its name: of what is measured a system. */
+/**
+ * Restricts an assertion to one system, by name. It applies to measures that report a value per
+ * system.
+ */
 export const ofSystem = (system: string, expectation: Expectation): Expectation => ({
   ...expectation,
   system,

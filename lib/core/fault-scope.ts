@@ -5,7 +5,7 @@ import type { Target } from './target.ts';
 export interface FaultScope {
   /** Only this service; absent if the fault affects all of them. */
   readonly service?: string;
-  /** Tells the user that the fault affects more than the service that the target names. */
+  /** A note for the user that the fault affects more than the service that the target names. */
   readonly note?: string;
 }
 

@@ -10,43 +10,48 @@ import type { Random } from './random.ts';
 import type { Recipe } from './recipe.ts';
 import type { Service } from './service.ts';
 
-/** A fault as a schedule holds it: kind and settings, no code. */
+/** A fault as plain data in a schedule: its kind and settings. */
 export interface FaultSpec {
   readonly kind: string;
   readonly settings: Readonly<Record<string, Fact>>;
-  /** How long the harm stays before it is healed, from its instant. */
+  /** The time from the injection to the heal. */
   readonly lastsMs: number;
 }
 
-/** How long a harm lasts that nobody has given a time: until somebody heals it, or a day. */
+/**
+ * The duration of a fault that has none set. It lasts until it is healed explicitly, or for one
+ * day.
+ */
 export const UNTIL_HEALED_MS = 24 * 3_600_000;
 
-/** What a cure may touch: it may be carried out by a later process than the harm. */
+/** What healing a fault may access. The heal may run in a later process than the injection. */
 export interface CureContext {
   readonly clock: Clock;
-  /** Of this blow alone; names what it puts in force. */
+  /** Unique to this injection. It names the rules and other resources that the fault creates. */
   readonly id: string;
   /** The targets. */
   readonly machines: readonly Machine[];
-  /** The machines that are no targets. */
+  /** The machines that are not targets. */
   readonly others: readonly Machine[];
-  /** On the targets, those that are meant; all where nothing else is said. */
+  /** The targeted services on the target machines. By default, all of them. */
   readonly services: readonly Service[];
 }
 
-/** What a fault may touch. */
+/** What injecting a fault may access. */
 export interface FaultContext extends CureContext {
-  /** Where the clients are. */
+  /** The network position of the clients. */
   readonly clients: Vantage;
-  /** For faults that are aimed at whom a machine names. */
+  /** For faults that target the peer that a machine reports. */
   readonly saidBy: SaidBy;
-  /** Of this blow alone, by the seed of the run. */
+  /** Randomness for this injection only, derived from the seed of the run. */
   readonly random: Random;
 }
 
-/** A harm that has been done; with several targets, `at` is the first. */
+/** A fault that has been injected. With several targets, `at` is the time of the first. */
 export interface Harm extends Instant {
-  /** That it happened, seen from another vantage point than the injector's. */
+  /**
+   * Proves that the fault is in effect, by observing it independently of the code that injected it.
+   */
   prove(): Promise<readonly Proof[]>;
   /**
    * That it is over, by what the harness controls: the process was started, the power is on, the rule is gone.
@@ -55,28 +60,30 @@ export interface Harm extends Instant {
   proveHealed(): Promise<readonly Proof[]>;
 }
 
-/** One kind of harm with settings S. Knows machines and services, and no product. */
+/**
+ * One kind of fault, with settings S. It knows about machines and services, but not about products.
+ */
 export interface Fault<S = unknown> {
   readonly kind: string;
-  /** How suites and files ask for it. */
+  /** How suites and scenario files create it. */
   readonly builder: { readonly recipe: Recipe<FaultSpec> };
-  /** What it befalls: a fault of machines takes everything on them along. */
+  /** What it affects. A machine fault affects every service on the machine. */
   readonly befalls: 'machines' | 'services';
   readonly needs: readonly Capability[];
-  /** Whether it harms nothing but what services keep on a disk. */
+  /** Set if it affects only the data that services keep on disk. */
   readonly needsData?: true;
-  /** What it needs besides, with some of its settings. */
+  /** Further capabilities that some settings need. */
   readonly alsoNeeds?: (settings: S) => readonly Capability[];
   readonly settings: ZodType<S>;
   inject(context: FaultContext, settings: S): Promise<Harm>;
   /**
-   * The cure. It knows only who was meant, is registered before the harm, may be carried out more
-   * than once, and by another process: it must be right after any part of the harm.
+   * Heals the fault, knowing only its targets. It is registered before the injection, and may run
+   * more than once or in another process. It must be correct after a partial injection.
    */
   heal(context: CureContext, settings: S): Promise<void>;
 }
 
-/** A fault whose settings have been checked: what a schedule with mixed faults holds. */
+/** A fault with validated settings, so that one schedule can hold faults of different kinds. */
 export interface BoundFault {
   readonly kind: string;
   readonly befalls: Fault['befalls'];
@@ -85,17 +92,17 @@ export interface BoundFault {
   heal(context: CureContext): Promise<void>;
 }
 
-/** A fault as the list of all faults holds it, whatever its settings are. */
+/** A fault without its settings type, for the list of all faults. */
 export interface AnyFault {
   readonly kind: string;
   readonly recipe: Recipe<FaultSpec>;
   readonly needs: readonly Capability[];
   readonly needsData?: true | undefined;
-  /** Rejects settings that are not the fault's: a ZodError. */
+  /** Validates the settings. Throws a ZodError if they are invalid. */
   bind(settings: FaultSpec['settings']): BoundFault;
 }
 
-/** Puts a fault and its settings' schema together. */
+/** Defines a fault together with the schema of its settings. */
 export function fault<S>(definition: Fault<S>): AnyFault {
   const { kind, needs, needsData, befalls, builder } = definition;
   return {

@@ -5,7 +5,7 @@ import type { Vantage } from './network.ts';
 import type { Progress } from './progress.ts';
 import type { Timeline } from './timeline.ts';
 
-/** What a power switch may touch. */
+/** What the power switch for fencing may access. */
 export interface FencingContext {
   readonly clock: Clock;
   readonly timeline: Timeline;
@@ -15,14 +15,20 @@ export interface FencingContext {
   readonly clients: Vantage;
 }
 
-/** Power cuts that the cluster orders itself, beside the blows of the schedule. */
+/** Power cuts that the cluster itself requests (STONITH), as opposed to the scheduled faults. */
 export interface Fencing extends AsyncDisposable {
-  /** The machines for blows: one has power only where neither a blow nor the switch has taken it. */
+  /**
+   * The machines to inject faults into. Each has power only if neither a fault nor fencing has cut
+   * it.
+   */
   readonly machines: readonly Machine[];
-  /** Waits for the orders under way, and switches on what was left off, as an operator would. Rejects where the switch broke. */
+  /**
+   * Waits for pending fencing requests, then powers on the machines that were left off, as an
+   * operator would. Rejects if the switch failed.
+   */
   restore(): Promise<void>;
-  /** Whether a machine is fenced at this moment. */
+  /** Whether a machine is fenced now. */
   keepsOff(machine: string): boolean;
-  /** Proofs from a look during which the switch kept no machine off. */
+  /** Collects proofs during a period in which no machine was fenced. */
   undisturbed(look: () => Promise<readonly Proof[]>): Promise<readonly Proof[]>;
 }

@@ -5,41 +5,64 @@ import type { KnownNames } from './known-names.ts';
 import type { SyntaxChecker } from './syntax-checker.ts';
 import type { ValueKind } from './value-kind.ts';
 
-/** The folder of files that others include, each below it by the path that it has on a site's machines. */
+/**
+ * The folder for included files. Each is stored below it at the path that it has in the user's
+ * deployment.
+ */
 export const INCLUDED = 'included';
 
-/** A kind of configuration file: how one knows it, how its product reads it, and what in it is not the operator's. */
+/**
+ * A kind of configuration file: how to recognise it, how its product parses it, and which settings
+ * are host-specific.
+ */
 export interface FileKind {
-  /** Who reads it: two programs of one product may have settings of one name. */
+  /**
+   * The program that reads it. Two programs of one product may have settings with the same name.
+   */
   readonly program: string;
-  /** Settings whose first word, the place of a log or pid file, can't affect service. In a name with `*`, that part is the place. */
+  /**
+   * Settings whose first word is the path of a log or pid file, which cannot affect service. In a
+   * name with `*`, that part is the path.
+   */
   readonly harmless?: readonly string[];
   /** The product's own check of such files, which the gate runs before anything else. */
   readonly checker?: SyntaxChecker;
-  /** What all files of this kind say together, of those of its product. */
+  /** Parses all files of this kind among the files of the product. */
   readonly read: (texts: Texts) => Reading;
-  /** The same with the lines that others override, if `read` leaves those out. */
+  /** Like `read`, but includes overridden lines. Needed only if `read` omits them. */
   readonly readAll?: (texts: Texts) => Reading;
-  /** Its path within its product's folder, where it lies in one. */
+  /** Matches its path if it is in its product's folder. */
   readonly inFolder: RegExp;
-  /** Its name where it lies in no product's folder: nobody else's file is called so. */
+  /** Matches its name if it is outside a product's folder. No other product may use such a name. */
   readonly alone: RegExp;
-  /** Its name here, of a path where machines have it: `mysql/mariadb.conf.d/50-server.cnf`, below /etc or within it. */
+  /**
+   * Maps a deployed path to its name here. The path may start above or below /etc:
+   * `mysql/mariadb.conf.d/50-server.cnf`.
+   */
   readonly deployed?: (path: string, all: readonly string[]) => string | undefined;
-  /** The folders below /etc in which machines have such files. */
+  /** The folders below /etc in which such files are deployed. */
   readonly homes?: readonly string[];
-  /** Its name here, where its text tells that it is of this kind, and it is called like another one of its product. */
+  /**
+   * Its name here, if the content shows that it is of this kind although it is named like another
+   * file of the product.
+   */
   readonly byText?: (name: string, text: string) => string | undefined;
-  /** The paths that a text includes, which may be patterns, where its product reads each in its place. */
+  /**
+   * The paths or patterns that a file includes, if the product reads each of them at that position.
+   */
   readonly includes?: (text: string) => readonly string[];
-  /** What stands in files of this kind, and in those of no other. */
+  /** Matches content that only files of this kind have. */
   readonly telltale: RegExp;
   /**
-   * What a setting says of the harness's: addresses, names, ports, places. A file may say it as the
-   * scenario's own files do, and not otherwise. Undefined of all that is the operator's.
+   * Returns a setting if it is host-specific (addresses, names, ports, paths), and otherwise
+   * undefined. The harness sets those itself, so a file may have them only with the values of the
+   * scenario's own files.
    */
   readonly owned: (setting: FoundSetting) => Owned | undefined;
-  /** Where its program waits for others: an address is a site's, but a door that is closed to them is not. */
+  /**
+   * The program's listeners. Their addresses are host-specific, but a listener that other machines
+   * cannot reach is a real problem.
+   */
   readonly doors?: (settings: readonly FoundSetting[], texts: Texts) => readonly Door[];
   /** Risks of settings that runs have, but cannot show. A new one is not judged. */
   readonly risks?: Risks;
@@ -47,150 +70,182 @@ export interface FileKind {
   readonly defaultSection?: string;
   /** Whether translation gives sections other names, as it does for VRRP instances. */
   readonly renamesSections?: true;
-  /** The port of its clients, which files of other programs may name. */
+  /** The client port, which the files of other programs may refer to. */
   readonly port?: (settings: readonly FoundSetting[]) => string;
-  /** Whether its program takes the header of the PROXY protocol at that port. */
+  /** Whether the program accepts the PROXY protocol header on that port. */
   readonly takesProxyHeader?: (settings: readonly FoundSetting[]) => boolean;
-  /** What a value means, for people, where it may not be shown, or says nothing by itself. */
+  /** Describes a value for the user, if it is secret or means nothing by itself. */
   readonly inWords?: (setting: Pick<FoundSetting, 'name' | 'value'>) => string | undefined;
-  /** Whether its product does not start with a line that it can't read, though it passes over names that it does not know. */
+  /**
+   * Set if the product does not start with a line that it cannot parse, although it ignores unknown
+   * names.
+   */
   readonly endsAtBadLine?: true;
-  /** Whether it is what a command printed, and no file that its product opens: how it was saved says nothing. */
+  /**
+   * Set if this is the output of a command and not a file that the product opens. Its encoding then
+   * does not matter.
+   */
   readonly isPrinted?: true;
-  /** What its product does with a file that says nothing, where it does no work then: `x does not start`. */
+  /** What happens with an empty file, if the product does not work with one: `x does not start`. */
   readonly whenEmpty?: string;
-  /** Last lines with which its product does not start where they have no line end. */
+  /** Matches last lines that keep the product from starting if they have no newline. */
   readonly endsAtUnended?: RegExp;
-  /** Kinds of values, and what its product does with others: the first one that a setting is of counts. */
+  /**
+   * Value types, and how the product treats invalid values. The first type that matches a setting
+   * applies.
+   */
   readonly values?: readonly ValueKind[];
-  /** The names of its settings, as far as they are known: others are told to who wrote them. */
+  /** The known setting names. Other names are reported to the user. */
   readonly names?: KnownNames;
-  /** Settings with which its product does something else than one would think, or does not start. */
+  /** Finds settings that have an unexpected effect, or keep the product from starting. */
   readonly caveats?: (
     settings: readonly FoundSetting[],
     texts: Texts,
     beside: Beside,
   ) => readonly Caveat[];
-  /** The same of what another program of its product is told beside it: all files of both. */
+  /**
+   * Like `caveats`, for conflicts with another program of the same product. It gets the files of
+   * both.
+   */
   readonly caveatsBeside?: (texts: Texts) => readonly Caveat[];
   /**
-   * Whether its lines mean something only together, as they name each other: of what is beside one with which its product
-   * does not start, nobody can tell what it does.
+   * Set if the lines refer to each other and have meaning only together. If one line keeps the
+   * product from starting, the effect of the others cannot be determined.
    */
   readonly isOneWhole?: true;
   /**
-   * Whether a setting is a line, or an option within one: then what is not the operator's is taken out of a file, or
-   * changed into what the scenario's own files say. Else a file that says it is refused.
+   * Set if each setting is a line or an option within a line. Host-specific settings are then
+   * removed, or replaced with the values of the scenario's own files. Otherwise a file that has
+   * them is rejected.
    */
   readonly settingsAreLines?: true;
-  /** Whether files whose settings are the same can't differ in anything else, such as the order of rules. */
+  /**
+   * Set if files with equal settings cannot differ in anything else, such as the order of rules.
+   */
   readonly settingsAreAll?: true;
   /**
-   * Where they can: what files say by the order of their lines, in one spelling. Of a kind that does not say so it is
-   * the order of what adds to what was said before.
+   * For files that can: the meaning of their line order, in a normalised form. By default, it is
+   * the order of the additive settings.
    */
   readonly inOrder?: (texts: Texts) => readonly string[];
-  /** What a line looks like that goes on with the value above it, where there are such. */
+  /** Matches a line that continues the value of the previous line, if the format has such lines. */
   readonly continues?: RegExp;
   /**
-   * Makes a file that was written for one machine into one that every machine of a run can have. `own` are the
-   * scenario's files of that product, `given` those that were given with it, itself included; `other` is the same file
-   * of the configuration that it is compared with: what both run, and no machine of a run has, says nothing of the
-   * difference.
+   * Translates a file that was written for one machine so that every machine of a run can use it.
+   * `own` is the scenario's files for the product. `given` is the user's files, including this one.
+   * `other` is the same file in the configuration that it is compared with: a script that both use,
+   * and that the machines of a run lack, is not a difference.
    */
   readonly translate?: (text: string, own: Texts, given: Texts, other?: string) => ForAll;
-  /** How it names other files that its product reads at that place. */
+  /** The syntax with which it includes other files. */
   readonly inserts?: Inserts;
   /**
-   * What each machine of a site has of its own: files of several machines that differ in nothing else are one
-   * configuration. Of a kind that does not say so it is what is `owned`.
+   * Whether a setting differs per machine in a deployment. Files that differ only in such settings
+   * are one configuration. The default is the `owned` settings.
    */
   readonly ofMachine?: (setting: FoundSetting) => boolean;
-  /** What it costs where machines of a site say it otherwise than others; undefined where that is not known. */
+  /**
+   * The consequence if the machines of a deployment have different values for a setting. Undefined
+   * if unknown.
+   */
   readonly whenApart?: (setting: FoundSetting) => string | undefined;
-  /** Why no run could tell one of these values of a setting from the other. */
+  /** Why no run can distinguish these values of a setting. */
   readonly beyondRuns?: (
     name: string,
     values: readonly string[],
     section: string,
   ) => string | undefined;
-  /** What a translated text has for the harness alone: no line of its author's. */
+  /** Matches the lines that translation added for the harness. */
   readonly ofHarness?: RegExp;
-  /** Whether its product reads several files as one, those of folders after the one that lies beside these. */
+  /**
+   * Set if the product merges several files. It reads those in subfolders after the file next to
+   * these folders.
+   */
   readonly joins?: true;
-  /** Of files by such names its product reads all, in the order of their names: the last one says what counts. */
+  /** Matches files that the product reads in alphabetical order, so that the last one wins. */
   readonly readInOrder?: RegExp;
-  /** When a file is read where others say so by what they include: those of a higher number later. */
+  /**
+   * The position of a file in the read order that include directives define. Higher numbers are
+   * read later.
+   */
   readonly turnOf?: (name: string, texts: Texts) => number;
   /**
-   * Whether a file says all that a machine is told: the scenario's own of this kind, on top of which others come, then
-   * say nothing.
+   * Whether a file is the complete configuration of a machine. If so, it replaces the scenario's
+   * own files of this kind instead of being layered on them.
    */
   readonly isWhole?: (name: string, text: string) => boolean;
-  /** Lines without which a file of this name can't work in a run, with what they are for. */
+  /** Lines that such a file needs to work in a run, each with its purpose. */
   readonly required?: readonly Required[];
 }
 
-/** By the description of a risk: whether it is there, or a value that must not change. */
+/**
+ * Maps the description of each risk to whether it is present, or to a value that must not change.
+ */
 export type Risks = (
   settings: readonly FoundSetting[],
 ) => Readonly<Record<string, string | boolean>>;
 
-/** What a file can be held against. */
+/** What a file can be checked against. */
 export interface Beside {
-  /** The same files as they were until now. */
+  /** The same files before the change. */
   readonly before?: Texts;
-  /** The file as each of several machines has it. */
+  /** The version of the file on each of several machines. */
   readonly machines?: readonly string[];
-  /** Ports of other programs whose whole files were given, and that take no header of the PROXY protocol. */
+  /**
+   * Ports of other programs that do not accept the PROXY protocol header, if their complete files
+   * were given.
+   */
   readonly plainPorts?: () => readonly string[];
 }
 
 export interface Inserts {
-  /** The folder in which machines have the file, from which on others are found: `/etc/nginx`. */
+  /** The folder in which the file is deployed. Relative includes start from it: `/etc/nginx`. */
   readonly home: string;
-  /** Where a text includes others. */
+  /** Finds the include directives in a text. */
   readonly find: (text: string) => readonly Insert[];
 }
 
-/** Words of a text in whose place files are read. */
+/** An include directive: a range of the text that is replaced with files. */
 export interface Insert {
   readonly from: number;
   readonly to: number;
-  /** It may have * and ? in it. */
+  /** May contain the wildcards * and ?. */
   readonly path: string;
 }
 
-/** A file of one machine, as all machines can have it. */
+/** A file that was written for one machine, translated for all machines of a run. */
 export interface ForAll {
   readonly text: string;
   readonly changed: readonly ChangedLine[];
-  /** What no machine of a run has, such as a script: without it the file would say something else. */
+  /**
+   * Things that the file needs and the machines of a run lack, such as a script. The file would
+   * mean something else without them.
+   */
   readonly missing: readonly { readonly line: number; readonly what: string }[];
 }
 
 export interface ChangedLine extends Owned {
-  /** In the file as it was given, from 1. */
+  /** The line number in the original file, from 1. */
   readonly line: number;
-  /** Undefined where it is left out. */
+  /** Undefined if the line is removed. */
   readonly becomes?: string;
 }
 
 export interface Owned {
   readonly key: string;
   readonly value: string;
-  /** Whether it is a decision of the operator's all the same, for machines larger than those of a run. */
+  /** Set if it is a real tuning decision, but one for larger machines than those of a run. */
   readonly isLimit?: true;
 }
 
 export interface Required {
   readonly line: RegExp;
-  /** As one writes it. */
+  /** The line as the user should write it. */
   readonly text: string;
   readonly why: string;
 }
 
-/** Settings of these names are the harness's; each is the text of a regular expression. */
+/** Marks settings as host-specific by name. Each name is the source of a regular expression. */
 export function ownedNames(...names: readonly string[]): FileKind['owned'] {
   const any = new RegExp(`^(?:${names.join('|')})$`);
   return ({ name, value }) => (any.test(name) ? { key: name, value } : undefined);

@@ -4,17 +4,17 @@ import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { packageFolder } from './package-folder.ts';
 
-/** What comes with Blackstart, wherever that is installed. */
+/** The prefix for folders that are bundled with Blackstart, wherever it is installed. */
 const OURS = 'blackstart:';
 
 const base = new AsyncLocalStorage<string>();
 
-/** Reads or writes what holds folders: those in it are relative to this one. */
+/** Runs `act` with `folder` as the base of the relative folder paths that it parses or writes. */
 export const relativeTo = <T>(folder: string, act: () => T): T => base.run(folder, act);
 
 /**
- * A folder as files have it: relative to the file, or `blackstart:fixtures/...` for one that comes with
- * Blackstart. An absolute path in TypeScript.
+ * A folder path. In a file, it is relative to that file, or `blackstart:fixtures/...` for a bundled
+ * folder. In TypeScript, it is absolute.
  */
 export const folder = z.codec(z.string().min(1).meta({ title: 'folder' }), z.string(), {
   decode: (written, { issues }) => {
@@ -22,7 +22,7 @@ export const folder = z.codec(z.string().min(1).meta({ title: 'folder' }), z.str
       ? join(packageFolder, written.slice(OURS.length))
       : resolve(here(), written);
     if (!isFolder(path)) {
-      const message = `expected a folder of files, found '${written}': ${path} is none`;
+      const message = `expected a folder of files, found '${written}': ${path} is not a folder`;
       issues.push({ code: 'custom', input: written, message });
     }
     return path;
@@ -35,7 +35,7 @@ export const folder = z.codec(z.string().min(1).meta({ title: 'folder' }), z.str
   },
 });
 
-/** Several, each on top of the one before. */
+/** Several folders as layers: each overrides the one before. */
 export const folders = z.array(folder).readonly();
 
 const here = (): string => base.getStore() ?? process.cwd();

@@ -1,7 +1,7 @@
 import { formatMs } from './duration.ts';
 import type { Measure } from './measure.ts';
 
-/** A value in its measure's unit, as a person reads it. */
+/** Formats a value in the unit of its measure. */
 export function formatValue({ unit }: Pick<Measure, 'unit'>, value: number): string {
   switch (unit) {
     case 'ms':

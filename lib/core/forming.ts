@@ -4,7 +4,7 @@ import { assertRunning, logName } from './running.ts';
 import type { Service } from './service.ts';
 import type { FormOptions, Observation, System } from './system.ts';
 
-/** A system's services on these machines: by the order of the names, and of machines for each. */
+/** A system's services on these machines, ordered by `names` and then by machine. */
 export const servicesOf = (
   machines: readonly Machine[],
   system: string,
@@ -20,25 +20,28 @@ export async function startUnlessRunning(service: Service): Promise<void> {
   if (!(await service.state()).running) await service.start();
 }
 
-/** Stops a service cleanly; one that does not run is left as it is. */
+/** Stops a service cleanly. Does nothing if it is not running. */
 export async function stopIfRunning(service: Service, withinMs: number): Promise<void> {
   if ((await service.state()).running) await service.stop({ withinMs });
 }
 
 export interface PatienceOptions extends FormOptions {
-  /** Waiting is in vain once one of them has ended; their logs tell why it took too long. */
+  /** The wait ends if one of these exits. The hint of a timeout points to their logs. */
   readonly services: readonly Service[];
   readonly withinMs: number;
   readonly everyMs?: number;
-  /** Rejects where a service can't come up any more. */
+  /** Rejects if a service can no longer come up. */
   readonly assertAlive?: (service: Service) => Promise<void>;
 }
 
-/** An engine's answer costs more than most looks: one that has ended is noticed as late as this. */
+/** A Docker API call costs more than most polls, so an exit is noticed only this often. */
 const ASSERT_EVERY_MS = 1_500;
 const SLOWEST_LOOKS_MS = 500;
 
-/** Waits while services come up; a service that ends meanwhile ends the wait, with its own words. */
+/**
+ * Waits for a condition while services start. If a service exits, the wait fails with its last log
+ * lines.
+ */
 export async function whileRunning<T>(
   what: string,
   look: () => Promise<Look<T>>,
@@ -78,7 +81,7 @@ export const untilAccepts = (
   options: Omit<PatienceOptions, 'services'>,
 ): Promise<true> =>
   whileRunning(
-    `${service.machine}/${service.name} accepts`,
+    `${service.machine}/${service.name} accepts connections`,
     async (): Promise<Look<true>> => {
       const reach = await service.reach(port);
       return reach === 'accepts' ? { done: true } : { state: `port ${port} ${reach}` };
@@ -86,7 +89,7 @@ export const untilAccepts = (
     { ...options, services: [service] },
   );
 
-/** Watches all machines until what they say of themselves is full redundancy. */
+/** Polls all machines until their reported states add up to full redundancy. */
 export async function untilRedundant(
   what: string,
   machines: readonly Machine[],

@@ -2,58 +2,58 @@ import { UsageError } from './errors.ts';
 import { withoutSecrets } from './secrets.ts';
 import { shortLine } from './short-line.ts';
 
-/** The texts of a product's files, by their paths within its folder. */
+/** The contents of a product's configuration files, by path within its folder. */
 export type Texts = ReadonlyMap<string, string>;
 
-/** Where something stands in a product's files. */
+/** A position in a product's configuration files. */
 export interface Place {
   readonly file: string;
   /** From 1. */
   readonly line: number;
 }
 
-/** One setting, as the product's own grammar has it. */
+/** One setting, parsed by the product's own grammar. */
 export interface FoundSetting extends Place {
-  /** The group, section or block around it; empty where there is none. */
+  /** The enclosing group, section or block. Empty if there is none. */
   readonly section: string;
-  /** Its name as it stands there: `loose-innodb-buffer-pool-size`. */
+  /** The name as written in the file: `loose-innodb-buffer-pool-size`. */
   readonly written: string;
-  /** The name by which the product knows it, however it is written. */
+  /** The canonical name. */
   readonly name: string;
-  /** What the product takes its value for: without quotes, and in one spelling. */
+  /** The normalised value, without quotes. */
   readonly value: string;
-  /** Whether it adds to what the same name said before, instead of taking its place. */
+  /** Set if it adds to earlier settings of the same name instead of replacing them. */
   readonly adds?: true;
 }
 
-/** What the product would not understand either, or what is in no file that was given. */
+/** A line that the product could not parse either, or that refers to a file that was not given. */
 export interface NotUnderstood extends Place {
-  /** Without anything that stands in the line: it may be a secret. */
+  /** It never quotes the line, which may contain a secret. */
   readonly why: string;
 }
 
-/** What files say, in the order in which the product reads them. */
+/** The parsed settings, in the order in which the product reads them. */
 export interface Reading {
   readonly settings: readonly FoundSetting[];
   readonly notUnderstood: readonly NotUnderstood[];
 }
 
-/** The setting that counts where the last one of a name does. */
+/** The last setting with a name. In most products, that one is in effect. */
 export const lastOf = (settings: readonly FoundSetting[], name: string): FoundSetting | undefined =>
   settings.findLast((one) => one.name === name);
 
-/** A value that the product would refuse as well; it is the operator's to mend. */
+/** The error for a value that the product would reject too. The user must fix it. */
 export function unexpectedValue(
   { file, line, written, value }: FoundSetting,
   expected: string,
 ): UsageError {
   const found = shortLine(withoutSecrets(`${written} = '${value}'`).text);
   return new UsageError(`${file} line ${line}: expected ${expected}, found ${found}`, {
-    hint: 'Without it nothing can be foretold from these files.',
+    hint: 'Fix this value. Predictions from these files depend on it.',
   });
 }
 
-/** Reads a whole number that is not negative, or nothing where there is no setting. */
+/** Parses a non-negative integer. Returns undefined if the setting is absent. */
 export function wholeNumber(setting: FoundSetting | undefined): number | undefined {
   if (setting === undefined) return undefined;
   if (/^\+?\d+$/.test(setting.value)) return Number(setting.value);

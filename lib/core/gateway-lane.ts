@@ -6,7 +6,10 @@ import type { Client, LaneOptions, Operation } from './system.ts';
 
 const BACK_OFF_MS = 50;
 
-/** Asks the gateway for one operation: what it read; undefined where there is nothing to be read. */
+/**
+ * Runs one operation through the gateway. Returns the value that it read, or undefined if it reads
+ * nothing.
+ */
 export type CarryOut = (
   conversation: Conversation,
   operation: Operation,
@@ -16,14 +19,20 @@ export interface GatewayLaneOptions extends Pick<LaneOptions, 'clock' | 'timeout
   readonly gateway: Host;
   readonly port: number;
   readonly carryOut: CarryOut;
-  /** What an error means for the operation. */
+  /**
+   * Decides whether an error means that the operation failed (`fail`) or has an unknown outcome
+   * (`info`).
+   */
   readonly classify: (thrown: unknown) => {
     readonly type: 'fail' | 'info';
     readonly error: OperationError;
   };
 }
 
-/** A lane that has a gateway as its only host: the client library there finds its way to the product by itself. */
+/**
+ * A client that connects only to a gateway. The client library in the gateway finds the product's
+ * nodes itself.
+ */
 export function openGatewayLane({
   clock,
   timeoutMs,

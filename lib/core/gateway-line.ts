@@ -5,14 +5,14 @@ import { type Conversation, converse } from './json-conversation.ts';
 import type { Host } from './machine.ts';
 import { within } from './within.ts';
 
-/** How a watch asks a gateway, again and again. */
+/** A reusable connection to a gateway, for polling. */
 export interface GatewayLine {
-  /** Undefined where there is no answer in time. */
+  /** Returns undefined if no response arrives in time. */
   ask<T>(question: Question, answer: z.ZodType<T>): Promise<T | undefined>;
   close(): void;
 }
 
-/** A connection that is kept for as long as it answers in time. */
+/** Keeps the connection open for as long as responses arrive in time. */
 export function openGatewayLine(host: Host, port: number, withinMs: number): GatewayLine {
   let conversation: Conversation | undefined;
   const close = (): void => {

@@ -4,7 +4,7 @@ import { type Conversation, converse } from './json-conversation.ts';
 import type { Host } from './machine.ts';
 import { within } from './within.ts';
 
-/** What a gateway says of an error: a code of the product, or a word of its own. */
+/** An error that a gateway reports. The code is the product's or the gateway's own. */
 export class GatewayError extends Error {
   readonly code: string;
 
@@ -16,12 +16,12 @@ export class GatewayError extends Error {
 
 const errorSchema = z.object({ error: z.string(), message: z.string() });
 
-/** What is asked of a gateway: `do` names it. */
+/** A request to a gateway. The `do` field names the action. */
 export type Question = Readonly<Record<string, unknown>>;
 
 /**
- * Asks a gateway, a program that speaks JSON lines to us and a client library to its product, and
- * reads its answer; an error of its is thrown as a GatewayError.
+ * Sends a request to a gateway and parses the response. A gateway is a program that translates
+ * between JSON Lines and a product's client library. An error response is thrown as a GatewayError.
  */
 export async function askGateway<T>(
   conversation: Conversation,
@@ -39,7 +39,10 @@ export interface AskOnceOptions {
   readonly withinMs: number;
 }
 
-/** One question on a connection of its own, with all that it takes in the time given. */
+/**
+ * Sends one request on a new connection. Connecting and the response are each limited to
+ * `withinMs`.
+ */
 export async function askOnce<T>(
   host: Host,
   question: Question,

@@ -47,7 +47,7 @@ const begun: HistoryEvent = {
 const healed: HistoryEvent = { t: BLOW + 1_000, type: 'healed', index: 0, proofs: [proof] };
 const end: HistoryEvent = { t: END, type: 'end', outcome: 'complete' };
 
-/** Answered but for so long after the blow. */
+/** Operations succeed except for the given time after the fault. */
 const awayFor = (ms: number): readonly LiteralProbe[] => [
   ...goodProbes(0, BLOW),
   ...Array.from({ length: Math.min(END - BLOW, ms) / 100 }, (_, index) => ({
@@ -81,7 +81,7 @@ function harmed({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow }: 
   return reportOf(history, measures, [expected, nothingLost]);
 }
 
-/** A cluster that was never steady, so that no blow fell. */
+/** A cluster that was never steady, so that no fault was injected. */
 function neverSteady(host: readonly HistoryEvent[], seen: readonly HistoryEvent[]) {
   const history = literalHistory([...seen, ...host, steadiness(false), end]);
   return reportOf(history, measures, [rto.all.atMost(2_000), nothingLost]);
@@ -94,15 +94,15 @@ const measuredTooSlow = unproven({ tooSlow: true });
 
 const answered = probeEvents(goodProbes(0, 1_000));
 
-describe('a run is held up by its host alone', () => {
+describe('a slow host is the only reason for an unknown result', () => {
   test.each([
-    ['where it was too slow for a recovery in time', harmed({ host: slowHost, awayMs: 3_000 })],
-    ['where the harness was late', harmed({ host: lateHarness, awayMs: 3_000 })],
+    ['if it was too slow for a recovery in time', harmed({ host: slowHost, awayMs: 3_000 })],
+    ['if the harness was late', harmed({ host: lateHarness, awayMs: 3_000 })],
     [
-      'where a harm was seen, and slower than it may be',
+      'if a fault was observed, but was too slow',
       harmed({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
     ],
-    ['where the cluster was not steady on it', neverSteady(slowHost, [full, ...answered])],
+    ['if the cluster was not steady on it', neverSteady(slowHost, [full, ...answered])],
   ])('%s', (_, report) => {
     expect(report.verdict.kind).toBe('unknown');
     expect(heldUpByHost(report)).toBe(report.verdict.because);
@@ -124,24 +124,24 @@ describe('a slow host hides no failure', () => {
       'unknown',
     ],
     [
-      'a harm that was too slow on a calm host',
+      'a fault that was too slow on an idle host',
       harmed({ host: calmHost, awayMs: 1_000, blow: measuredTooSlow }),
       'unknown',
     ],
     [
-      'a harm that was too slow, on a host that was slow at other times',
+      'a fault that was too slow, on a host that was slow at other times',
       harmed({ host: slowHost.filter(({ t }) => t > 20_000), awayMs: 0, blow: measuredTooSlow }),
       'unknown',
     ],
     [
-      'lost data after a harm that was too slow',
+      'lost data after a fault that was too slow',
       harmed({ host: slowHost, awayMs: 1_000, lost: 7, blow: measuredTooSlow }),
       'fail',
     ],
-    ['a system that was never whole', neverSteady(slowHost, answered), 'unknown'],
+    ['a system that was never fully redundant', neverSteady(slowHost, answered), 'unknown'],
     ['a workload that was never answered', neverSteady(slowHost, [full]), 'unknown'],
-    ['an unsteady cluster on a calm host', neverSteady(calmHost, [full, ...answered]), 'unknown'],
-    ['a late recovery on a calm host', harmed({ host: calmHost, awayMs: 3_000 }), 'fail'],
+    ['an unsteady cluster on an idle host', neverSteady(calmHost, [full, ...answered]), 'unknown'],
+    ['a late recovery on an idle host', harmed({ host: calmHost, awayMs: 3_000 }), 'fail'],
     [
       'a measure that finds nothing',
       harmed({ host: slowHost, awayMs: 1_000, expected: { measure: 'two-primaries', atMost: 0 } }),
@@ -153,7 +153,7 @@ describe('a slow host hides no failure', () => {
   });
 });
 
-test('a cluster that did not form in time on a slow host is an error, which says so and is never put aside', () => {
+test('a cluster that did not form in time on a slow host is an error that names the host and is never ignored', () => {
   const error = { code: 'TIMEOUT', message: 'not synced within 60 s', hint: 'See the log.' };
   const broke: HistoryEvent = { t: END, type: 'end', outcome: 'error', error };
   const of = (host: readonly HistoryEvent[]) =>
@@ -161,13 +161,13 @@ test('a cluster that did not form in time on a slow host is an error, which says
   expect(of(slowHost).verdict).toMatchObject({
     kind: 'error',
     because: expect.stringMatching(/^this host was slow.* So this took too long: not synced/),
-    hint: expect.stringMatching(/^Stop what else .* See the log\.$/),
+    hint: expect.stringMatching(/^Stop other programs .* See the log\.$/),
   });
   expect(heldUpByHost(of(slowHost))).toBeUndefined();
   expect(of(calmHost).verdict).toMatchObject({ because: error.message, hint: error.hint });
 });
 
-test('of what must fail by two measures, the host may hide one, and nothing else', () => {
+test('if two measures must fail, a slow host may hide one of the failures, but nothing else', () => {
   const both = { awayMs: 3_000, lost: 7 };
   const late = harmed({ host: slowHost, ...both });
   expect(late.verdict.kind).toBe('fail');
@@ -181,10 +181,10 @@ test('of what must fail by two measures, the host may hide one, and nothing else
   expect(heldUpByHost(calm, ['lost-writes', 'rto.all'])).toBeUndefined();
 });
 
-test('what fails as it must, after a blow that only the host kept from being proven, is not shown', () => {
+test('an expected failure does not count if the slow host kept its fault from being proven', () => {
   const lost = { host: slowHost, awayMs: 1_000, lost: 7 };
   expect(heldUpByHost(harmed({ ...lost, blow: measuredTooSlow }), ['lost-writes'])).toMatch(
-    /^this host was slow.* So blow 1 .* fault not proven/,
+    /^this host was slow.* So fault 1 .* injection not proven/,
   );
   expect(heldUpByHost(harmed({ ...lost, blow: ignored }), ['lost-writes'])).toBeUndefined();
 });
@@ -195,14 +195,16 @@ test('a run that passes on a slow host passes', () => {
   expect(heldUpByHost(report)).toBeUndefined();
 });
 
-test('the verdict says first how slow the host was, and what to do', () => {
+test('the verdict first says how slow the host was, and what to do', () => {
   for (const { verdict } of [
     harmed({ host: slowHost, awayMs: 3_000 }),
     harmed({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
     neverSteady(slowHost, [full, ...answered]),
     neverSteady(slowHost, []),
   ]) {
-    expect(verdict.because).toMatch(/^this host was slow: in 97 % of 10 s/);
+    expect(verdict.because).toMatch(
+      /^this host was slow: programs waited for a CPU during 97 % of 10 s/,
+    );
     expect(verdict.hint).toContain('run it again');
   }
   expect(neverSteady(calmHost, []).verdict).not.toHaveProperty('hint');

@@ -3,11 +3,13 @@ import type { Report } from './report.ts';
 import type { Judgement } from './verdict.ts';
 
 /**
- * Why a run does not show what is claimed, where that is the doing of this host alone: its processors,
- * or a harness that it held up. Undefined for every other run: one that shows it, one that shows
- * something else, and one with any doubt that a faster host might not have taken away.
+ * Explains why a run did not have its expected result, if this host is the only cause: a CPU
+ * shortage, or a harness stall that the host caused. Returns undefined if the run had the expected
+ * result, had a different result, or is inconclusive for a reason that a faster host might not
+ * remove.
  *
- * It is claimed that all expectations hold, or, where `mustFail` names measures, that those do not.
+ * The expected result is that all assertions pass or, if `mustFail` names measures, that those
+ * fail.
  */
 export function heldUpByHost(report: Report, mustFail: readonly string[] = []): string | undefined {
   const { history, verdict } = report;
@@ -19,7 +21,7 @@ export function heldUpByHost(report: Report, mustFail: readonly string[] = []): 
     heldUpBy === 'host' || (doubt !== undefined && finding.status === 'known');
   const unknown = verdict.judgements.filter((judgement) => judgement.verdict === 'unknown');
   if (verdict.kind === 'unknown') {
-    // Where nothing was harmed for the host's sake, all that is not known comes from that.
+    // If the host kept all faults from being injected, that explains every unknown result.
     if (doubt !== undefined && history.events.of('injected').length === 0) return verdict.because;
     return unknown.length > 0 && unknown.every(isHeldUp) ? verdict.because : undefined;
   }
@@ -28,8 +30,9 @@ export function heldUpByHost(report: Report, mustFail: readonly string[] = []): 
 }
 
 /**
- * Of a run that fails as it must by some of the measures: what the host hid of the others. Undefined
- * where it fails by another one, or where one of them was not hidden and did not fail.
+ * For a run that failed by only some of the `mustFail` measures: the judgements of the others,
+ * which the host made unknown. Undefined if another measure failed, or if one of them neither
+ * failed nor was hidden by the host.
  */
 function hiddenOf(
   mustFail: readonly string[],

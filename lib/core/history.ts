@@ -2,13 +2,13 @@ import { z } from 'zod';
 import type { OperationRecord } from './operation-columns.ts';
 import { foretoldSchema, signSchema } from './recovery.ts';
 
-/** The version of the history format; a reader refuses a version it does not know. */
+/** The version of the history format. A reader rejects versions that it does not know. */
 export const HISTORY_VERSION = 1;
 
 const time = z.number().describe('Milliseconds since the run began, on CLOCK_MONOTONIC.');
 const machine = z.string().describe('Machine name, for example galera-1.');
 const fact = z.union([z.string(), z.number(), z.boolean(), z.null()]);
-/** What a person may want to know of something, by its name. */
+/** Named values that describe something to the user. */
 export const facts = z.record(z.string(), fact);
 
 const json = z.json();
@@ -24,26 +24,32 @@ const workload = z.object({
   name: z.string(),
   system: z.string(),
   vocabulary: z.string(),
-  settings: facts.optional().describe('What else its vocabulary must know, for example a total.'),
+  settings: facts.optional().describe('Settings that its data model needs, for example a total.'),
   machines: z
     .array(machine)
     .optional()
-    .describe('Those of its system, each of which must be read in the end; absent for all.'),
+    .describe(
+      'The machines of its system. Each must be read at the end. Absent means all machines.',
+    ),
   lanes: z.int().positive(),
-  intervalMs: z.number().positive().describe('Probe interval d over all lanes.'),
+  intervalMs: z.number().positive().describe('The probe interval d, across all clients.'),
   deadlineMs: z
     .number()
     .positive()
-    .describe('A probe is good if it is ok within this of its due time.'),
+    .describe('A probe is good if it succeeds within this time after it was due.'),
 });
 
-/** How often an expectation may be violated. */
+/** How often an assertion may be violated. */
 export const rateSchema = z.object({
-  percent: z.number().min(0.001).lt(100).describe('Of all trials, in the long run.'),
-  confidence: z.number().min(0.5).lt(1).describe('With which the trials must show that.'),
+  percent: z.number().min(0.001).lt(100).describe('The allowed long-run share of all trials.'),
+  confidence: z
+    .number()
+    .min(0.5)
+    .lt(1)
+    .describe('The confidence with which the trials must show this.'),
 });
 
-/** Data and no code, so that a stored history can be judged without its scenario. */
+/** An assertion. It is plain data, so that a stored history can be judged without its scenario. */
 export const expectationSchema = z.object({
   measure: z.string().describe('Name of a measure, for example rto.all.'),
   atMost: z.number(),
@@ -51,25 +57,27 @@ export const expectationSchema = z.object({
     .int()
     .nonnegative()
     .optional()
-    .describe('Position in the schedule, from 0, of the only blow that it is about.'),
-  workload: z.string().optional().describe('The only workload that it is about.'),
-  system: z.string().optional().describe('The only system that it is about.'),
+    .describe('Restricts it to one fault: the position in the schedule, from 0.'),
+  workload: z.string().optional().describe('Restricts it to one workload.'),
+  system: z.string().optional().describe('Restricts it to one system.'),
   rate: rateSchema
     .optional()
-    .describe('Where it may be violated now and then: no single run decides it.'),
+    .describe('Present if occasional violations are allowed. A single run then cannot decide it.'),
 });
 
 const scheduled = z.object({
-  atMs: z.number().optional().describe('After the begin of the chaos phase.'),
+  atMs: z.number().optional().describe('The time after the start of the chaos phase.'),
   recoveredWithinMs: z
     .number()
     .optional()
-    .describe('In its place: when all before it are healed and all is well, within this time.'),
+    .describe(
+      'Instead of atMs: inject once all earlier faults are healed and the cluster has recovered. This is the timeout for that.',
+    ),
   jitterMs: z.number(),
   tick: z
     .object({ of: z.string(), afterMs: z.number() })
     .optional()
-    .describe('Then it waits for a tick of this timer, and so much longer.'),
+    .describe('When due, the fault waits for a tick of this timer, and then for afterMs.'),
   fault: z.string(),
   settings: facts,
   lastsMs: z.number(),
@@ -84,55 +92,64 @@ export const headerSchema = z.object({
   scenario: z.string(),
   title: z.string().describe('The scenario in one sentence.'),
   seed: z.int(),
-  startedAt: z.string().describe('Wall-clock time at t = 0, ISO 8601; for people.'),
+  startedAt: z.string().describe('Wall-clock time at t = 0, ISO 8601. For display only.'),
   topology: z.object({ name: z.string(), settings: facts, machines: z.array(machine) }),
   workloads: z.array(workload),
   schedule: z.array(scheduled),
   stabilityMs: z.number().positive().describe('Stability window W.'),
-  observeEveryMs: z.number().positive().describe('From one look at a machine to the next.'),
+  observeEveryMs: z
+    .number()
+    .positive()
+    .describe('The interval between status checks of a machine.'),
   expect: z.array(expectationSchema),
   notApplicable: z
     .array(z.object({ workload: z.string(), measure: z.string(), because: z.string() }))
     .optional()
-    .describe("Measures that can't find anything in the way a system stores a workload's data."),
-  replay: z.string().describe('The command that does it again.'),
+    .describe("Measures that cannot find anything, given how a system stores a workload's data."),
+  replay: z.string().describe('The command that repeats the run.'),
   versions: z.record(z.string(), z.string()),
   configuration: z
     .record(z.string(), z.array(z.string()))
     .optional()
     .describe(
-      'By system the lines of its files, each after the name of its file; no comments, no secrets.',
+      'The configuration lines of each system, each prefixed with its file name. Comments and secrets are removed.',
     ),
   foretold: z
     .array(foretoldSchema)
     .optional()
-    .describe('Recovery times that follow from those files, where a formula is known.'),
+    .describe('Recovery times predicted from that configuration, if a formula is known.'),
 });
 
-/** What a system told of its settings. */
+/** The settings that a running system reported, compared with its files. */
 export const effectiveSchema = z.object({
   system: z.string().describe('Name of the system.'),
   asInFiles: z
     .int()
     .nonnegative()
     .optional()
-    .describe('How many settings of its files are in effect as they stand there, of those told.'),
-  untold: z.string().optional().describe('Why it does not tell its settings, where it was asked.'),
+    .describe(
+      'How many of the reported settings are in effect with the value that the files have.',
+    ),
+  untold: z
+    .string()
+    .optional()
+    .describe('Why the system did not report its settings, if it was queried.'),
   others: z
     .array(
       z.object({
         setting: z.string().describe('With its program and section, for example redis: hz.'),
-        inFiles: z.string().optional().describe('Its value there, in one spelling.'),
-        effective: z.string().optional().describe('Its value; absent where it is passed over.'),
+        inFiles: z.string().optional().describe('The normalised value in the files.'),
+        effective: z
+          .string()
+          .optional()
+          .describe('The value in effect. Absent if the setting is ignored.'),
         byDefault: z
           .literal(true)
           .optional()
-          .describe(
-            'No file says it: what stands as its value there is the default as it is known.',
-          ),
+          .describe('No file has this setting, and inFiles is its known default.'),
       }),
     )
-    .describe('Settings of its files that are not in effect as they stand there.'),
+    .describe('Settings that are not in effect with the value that the files have.'),
 });
 
 /** A service that ran before the first fault, and did not come back. */
@@ -142,10 +159,10 @@ export const downSchema = z.object({
   state: z
     .enum(['exited', 'silent', 'no-primary'])
     .describe(
-      'exited: its process ended. silent: it runs and does not answer. no-primary: it answers, has lost its role, and no node is primary.',
+      'exited: its process ended. silent: it is running but does not respond. no-primary: it responds but has lost its role, and no node is primary.',
     ),
-  exitCode: z.int().optional().describe('Of a process that ended.'),
-  sinceMs: z.number().describe('Since when it is down, in ms since the run began.'),
+  exitCode: z.int().optional().describe('The exit code, if the process ended.'),
+  sinceMs: z.number().describe('When it went down, in ms since the run began.'),
   lastLines: z.array(z.string()).describe('The last lines of its log.'),
 });
 
@@ -156,11 +173,11 @@ const phase = z.object({
   settings: z
     .array(effectiveSchema)
     .optional()
-    .describe('With steady: what systems told of their settings when they had formed.'),
+    .describe('In the steady phase: the settings that the systems reported after they had formed.'),
   down: z
     .array(downSchema)
     .optional()
-    .describe('With final: services that were down when the wait for recovery ended.'),
+    .describe('In the final phase: services that were down when the wait for recovery ended.'),
 });
 
 const invoke = z.object({
@@ -170,8 +187,8 @@ const invoke = z.object({
   id: z.int().describe('Operation id, unique within the workload.'),
   lane: z.int(),
   due: time.describe('When the operation was due; latency counts from here.'),
-  f: z.string().describe('Verb of the vocabulary, for example add.'),
-  value: json.describe('Its argument, as the vocabulary defines it; a number for add.'),
+  f: z.string().describe('The operation in the data model, for example add.'),
+  value: json.describe('Its argument, as the data model defines it: a number for add.'),
 });
 
 const completion = z.object({
@@ -179,26 +196,26 @@ const completion = z.object({
   type: z.enum(['ok', 'fail', 'info']).describe('fail: certainly did not happen; info: may have.'),
   workload: z.string(),
   id: z.int(),
-  machine: machine.optional().describe('Who answered.'),
-  value: json.optional().describe('What was answered, where the vocabulary has answers: a read.'),
+  machine: machine.optional().describe('The machine that responded.'),
+  value: json.optional().describe('The result, if the operation has one, as a read does.'),
   error: error.optional(),
 });
 
 const proof = z.object({
   claim: z.string(),
-  vantage: z.string().describe('From where it was observed; never the injector itself.'),
+  vantage: z
+    .string()
+    .describe('Where it was observed from. This is never the code that injected the fault.'),
   observed: z.string(),
   holds: z.boolean(),
   tooSlow: z
     .literal(true)
     .optional()
-    .describe(
-      'The harm was seen. It is not proven only because something was slower than it may be.',
-    ),
+    .describe('The fault was observed. The proof failed only because something was too slow.'),
   alreadyDown: z
     .literal(true)
     .optional()
-    .describe('It does not hold only because its service was down before the fault.'),
+    .describe('The proof failed only because its service was already down before the fault.'),
 });
 
 const step = z
@@ -206,7 +223,7 @@ const step = z
   .nonnegative()
   .optional()
   .describe(
-    'Which of the machines that are met one after another, from 0; absent for all at once.',
+    'The step of a fault that targets machines one after another, from 0. Absent if it targets all at once.',
   );
 
 const blow = z.object({
@@ -217,11 +234,11 @@ const blow = z.object({
   fault: z.string(),
   settings: facts,
   target: z.string().describe('The target as the scenario names it.'),
-  machines: z.array(machine).describe('What it resolved to when the blow fell.'),
+  machines: z.array(machine).describe('The machines that the target resolved to at the injection.'),
   services: z
     .array(z.string())
     .optional()
-    .describe('What was aimed at on them, as machine/service; absent for all of them.'),
+    .describe('The targeted services, as machine/service. Absent means all services.'),
   note: z
     .string()
     .optional()
@@ -232,8 +249,8 @@ const ordered = z.object({
   t: time,
   type: z.literal('ordered'),
   index: z.int().describe('Position in the schedule, from 0: after those of the header.'),
-  blow: scheduled.describe('A blow that was ordered while the run went on.'),
-  words: json.optional().describe('Fault and target as files of scenarios have them.'),
+  blow: scheduled.describe('A fault that was requested during the run.'),
+  words: json.optional().describe('The fault and its target in the syntax of scenario files.'),
   expect: z.array(expectationSchema).optional().describe('Assertions about this fault alone.'),
 });
 
@@ -241,24 +258,26 @@ const load = z.object({
   t: time,
   type: z.literal('load'),
   workload: z.string(),
-  stage: z.enum(['begins', 'ends']).describe('Ordered while the run went on.'),
-  facts: workload.optional().describe('Of one that the header does not name.'),
-  words: json.optional().describe('The workload as files of scenarios have it.'),
+  stage: z
+    .enum(['begins', 'ends'])
+    .describe('The load was started or stopped on request during the run.'),
+  facts: workload.optional().describe('Describes the workload, if the header does not list it.'),
+  words: json.optional().describe('The workload in the syntax of scenario files.'),
 });
 
 const injected = z.object({
-  t: time.describe('The instant of the harm: f in the measures.'),
+  t: time.describe('When the fault took effect: f in the measures.'),
   type: z.literal('injected'),
   index: z.int(),
   step,
-  uncertaintyMs: z.number().nonnegative().describe('The harm fell within this much of t.'),
+  uncertaintyMs: z.number().nonnegative().describe('The fault took effect within this time of t.'),
   orderedAt: time
     .exactOptional()
-    .describe('When the harm was ordered, where clients may have met it before t.'),
+    .describe('When the injection began, if clients may have been affected before t.'),
   sinceTick: z
     .object({ ms: z.number(), resolutionMs: z.number() })
     .exactOptional()
-    .describe('Of a blow that waited for a timer: from the last tick that was seen to t.'),
+    .describe('For a fault that waited for a timer: the time from the last observed tick to t.'),
   proofs: z.array(proof),
 });
 
@@ -271,11 +290,13 @@ const healed = z.object({
 });
 
 const fence = z.object({
-  t: time.describe('When the switch took the power away, or gave it back.'),
+  t: time.describe('When fencing cut or restored the power.'),
   type: z.literal('fence'),
   power: z.enum(['off', 'on']),
   machine,
-  by: machine.describe('Who ordered it. It is no blow: the cluster did it, to recover from one.'),
+  by: machine.describe(
+    'The machine that requested it. Fencing counts as recovery, not as an injected fault.',
+  ),
   orderedAt: time,
   uncertaintyMs: z.number().nonnegative(),
   proofs: z.array(proof),
@@ -290,20 +311,22 @@ const observation = z.object({
   role: z
     .string()
     .describe(
-      'primary, replica, or none: what the machine itself claims; unknown: nobody can tell.',
+      'The role that the machine reports: primary, replica or none. It is unknown if it cannot be determined.',
     ),
-  members: z.array(machine).describe('In whose name it claims that role, itself included.'),
+  members: z
+    .array(machine)
+    .describe('The members of its cluster as the machine reports them, including itself.'),
   answers: z
     .boolean()
     .nullish()
     .describe(
-      'Whether it answers who asks it by name through another system, as a message broker; null where nobody could tell.',
+      'Whether it responds to requests addressed to it through another system, such as a message broker. Null if that could not be determined.',
     ),
   holds: z
     .array(z.string())
     .optional()
-    .describe('What it has of things that only one machine may have: an address, a shared disk.'),
-  state: facts.describe("The product's own words."),
+    .describe('The exclusive resources that it owns, such as a virtual IP or a shared disk.'),
+  state: facts.describe("The state in the product's own terms."),
 });
 
 const redundancy = z.object({
@@ -321,7 +344,9 @@ const steadiness = z.object({
     .int()
     .nonnegative()
     .optional()
-    .describe('Position in the schedule of the blow that waited for it; absent at first.'),
+    .describe(
+      'The position in the schedule of the fault that waited for it. Absent for the initial steady state.',
+    ),
   steady: z.boolean(),
   detail: z.string(),
 });
@@ -332,45 +357,54 @@ const log = z.object({
   machine,
   service: z.string(),
   line: z.string(),
-  signs: z.array(signSchema).optional().describe('What it tells of a recovery, if anything.'),
+  signs: z
+    .array(signSchema)
+    .optional()
+    .describe('The recovery phases that this line ends, if any.'),
 });
 
 const percentOfOne = z.number().nonnegative();
 
 const processors = z.object({
-  count: z.int().positive().describe('How many this host has.'),
-  busyPercent: percentOfOne.describe('What everybody on this host took together.'),
-  harnessPercent: percentOfOne.describe('What Blackstart itself took.'),
+  count: z.int().positive().describe('The number of CPUs of this host.'),
+  busyPercent: percentOfOne.describe('CPU use of all processes on this host.'),
+  harnessPercent: percentOfOne.describe('CPU use of Blackstart itself.'),
   servicesPercent: z
     .record(z.string(), percentOfOne)
-    .describe('What services of this run took, by machine/service; absent for none.'),
+    .describe(
+      'CPU use of the services of this run, by machine/service. Services that used none are absent.',
+    ),
 });
 
 const harness = z.object({
   t: time,
   type: z.literal('harness'),
   loopDelayMaxMs: z.number().describe('Longest event-loop delay since the last such event.'),
-  latenessMaxMs: z.number().describe('Latest start of an operation after its due time, likewise.'),
+  latenessMaxMs: z
+    .number()
+    .describe(
+      'Longest delay between the due time and the start of an operation, since the last such event.',
+    ),
   cpuStealPercent: z.number().nullable(),
   cpuPressurePercent: z.number().nullable().describe('/proc/pressure/cpu, some, avg10.'),
   computedMs: z
     .number()
     .nullish()
-    .describe('For how long the thread that measures had a processor since the last such event.'),
+    .describe('CPU time of the measuring thread since the last such event.'),
   waitedMs: z
     .number()
     .nullish()
-    .describe('For how long it was ready and had none; null where the kernel does not tell.'),
+    .describe('How long that thread waited for a CPU. Null if the kernel does not report it.'),
   diskWaitMaxMs: z
     .number()
     .nullish()
     .describe(
-      "Longest wait for a flush of this host's disk since the last such event; null where no data of the run lie on it.",
+      "Longest wait for a flush of this host's disk since the last such event. Null if the run stores no data on it.",
     ),
   processors: processors
     .nullish()
     .describe(
-      'Who took the processors since the last such event, in percent of one; null where the kernel does not tell.',
+      'CPU use since the last such event, in percent of one CPU. Null if the kernel does not report it.',
     ),
 });
 
@@ -383,7 +417,9 @@ const finalRead = z.object({
   elements: z
     .array(json)
     .optional()
-    .describe('What was there: numbers in a set, a bank and a queue; [name, version] of objects.'),
+    .describe(
+      'The data that was read: numbers for a set, a bank or a queue, and [name, version] for objects.',
+    ),
   error: error.optional(),
 });
 
@@ -421,7 +457,7 @@ export const eventSchema = z.discriminatedUnion('type', [
 export const lineSchema = z.union([headerSchema, eventSchema]).meta({
   title: 'Blackstart history, one line',
   description:
-    'A history is JSON Lines: one header, then events, append-only. A file without an `end` event was cut off.',
+    'A history is JSON Lines: one header, then events, append-only. A file without an `end` event is truncated.',
 });
 
 export type Fact = z.infer<typeof fact>;
@@ -440,7 +476,7 @@ export type WorkloadFacts = z.infer<typeof workload>;
 export type Rate = z.infer<typeof rateSchema>;
 export type Expectation = z.infer<typeof expectationSchema>;
 
-/** What is no operation: few, beside those. */
+/** The types of events that are not operations. Such events are comparatively rare. */
 export type OtherType = Exclude<HistoryEvent['type'], 'invoke' | Completion['type']>;
 
 /** An event and its position in the history. */
@@ -452,28 +488,28 @@ export interface Recorded<Event extends HistoryEvent> {
 /** Events in the order in which they were recorded; positions count them from 0. */
 export interface Events extends Iterable<HistoryEvent> {
   readonly length: number;
-  /** Time of the latest event; 0 where there is none. */
+  /** The time of the latest event, or 0 if there is none. */
   readonly endMs: number;
   at(position: number): HistoryEvent | undefined;
-  /** Those of one type. */
+  /** The events of one type. */
   of<Type extends OtherType>(type: Type): readonly EventOf<Type>[];
-  /** Those of one type, with their positions. */
+  /** The events of one type, with their positions. */
   recorded<Type extends OtherType>(type: Type): readonly Recorded<EventOf<Type>>[];
   /** The operations of a workload in the order in which they began. */
   operations(workload: string): Iterable<OperationRecord>;
-  /** How an operation began. */
+  /** The invocation event of an operation. */
   invocation(workload: string, id: number): EventOf<'invoke'> | undefined;
 }
 
-/** Everything a measure may look at. Positions in `events` are the evidence it points to. */
+/** The complete input of a measure. A finding refers to its evidence by positions in `events`. */
 export interface History {
   readonly header: Header;
   readonly events: Events;
-  /** What is wrong with the file, in words; undefined for one that was read whole. */
+  /** What is wrong with the file. Undefined if it was read completely. */
   readonly damage?: string;
 }
 
-/** Takes events as they happen; the run's side of a history. */
+/** Appends events to the history of a run as they happen. */
 export interface Recorder {
   record(event: HistoryEvent): void;
 }

@@ -3,26 +3,27 @@ import { connect, type Socket } from 'node:net';
 import { askHttp, type HttpAnswer, type HttpRequest } from './http.ts';
 import type { Host } from './machine.ts';
 
-/** Where a client connects to. */
+/** The host and port that a client connects to. */
 export interface Endpoint extends Host {
   readonly port: number;
 }
 
-/** One connection for requests, one after another. */
+/** One connection for sequential requests. */
 export interface HttpConnection {
-  /** Rejects with Node's own error. */
+  /** Rejects with the error from Node.js. */
   ask(request: HttpRequest, withinMs: number): Promise<HttpAnswer>;
-  /** Whether the other side has closed it, or has said that it will, or a failure has. */
+  /** Whether the connection has failed, or the server has closed it or announced that it will. */
   readonly closed: boolean;
   destroy(): void;
 }
 
-/** Rejects where nobody accepts within the time given. */
+/** Rejects if the connection is not accepted within `withinMs`. */
 export async function connectHttp(endpoint: Endpoint, withinMs: number): Promise<HttpConnection> {
   const socket = await openSocket(endpoint, withinMs);
   const agent = new OneConnection(socket);
   const { address, port } = endpoint;
-  // Said with an answer, before the connection's end is seen: a request sent then has no answer.
+  // `Connection: close` arrives before the socket closes. A request sent in between would get no
+  // response.
   let announced = false;
   return {
     ask: async (request, answerWithinMs) => {
@@ -41,7 +42,10 @@ export async function connectHttp(endpoint: Endpoint, withinMs: number): Promise
   };
 }
 
-/** Every request goes over the same connection: with Node's own pool it would be unknown which. */
+/**
+ * An agent that sends every request over one given socket. The pool of Node.js would hide which
+ * connection is used.
+ */
 class OneConnection extends Agent {
   readonly #socket: Socket;
 
@@ -62,7 +66,8 @@ function openSocket({ address, port, name }: Endpoint, withinMs: number): Promis
       socket.destroy();
       reject(new Error(`${name}: no connection within ${withinMs} ms`));
     }, withinMs);
-    // Stays: a connection that breaks while nobody asks for anything is nobody's error.
+    // This handler stays attached, so that an error on an idle connection is not an unhandled
+    // error.
     socket.on('error', (error) => {
       clearTimeout(late);
       reject(error);

@@ -1,6 +1,6 @@
 import { Agent, type IncomingHttpHeaders, request } from 'node:http';
 
-/** What is asked of whoever serves a path: by default to be given it. */
+/** An HTTP request. The default method is GET. */
 export interface HttpRequest {
   readonly path: string;
   readonly method?: 'GET' | 'POST' | 'PUT';
@@ -8,7 +8,7 @@ export interface HttpRequest {
   readonly body?: string;
 }
 
-/** A request, and of whom. */
+/** A request with the server that it goes to. */
 export interface HttpQuestion extends HttpRequest {
   readonly address: string;
   readonly port: number;
@@ -20,10 +20,13 @@ export interface HttpAnswer {
   readonly body: string;
 }
 
-/** One connection that is kept open, as long as the other side does. */
+/** An agent with one connection, which stays open until the server closes it. */
 export const keptConnection = (): Agent => new Agent({ keepAlive: true, maxSockets: 1 });
 
-/** Rejects with Node's own error, also where the answer is not complete within the time given. */
+/**
+ * Sends a request. Rejects with the error from Node.js, or if the response is not complete within
+ * `withinMs`.
+ */
 export function askHttp(
   { address: host, port, path, method = 'GET', headers = {}, body }: HttpQuestion,
   { agent, withinMs }: { readonly agent: Agent; readonly withinMs: number },

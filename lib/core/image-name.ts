@@ -1,8 +1,8 @@
 import { isAbsolute } from 'node:path';
 
 /**
- * What an image is called: by its folder under images/, or by the end of the path of somebody's own folder. It says the
- * same wherever that lies, so that a run can be compared with one on another machine.
+ * The name of an image: its folder under images/, or the last two path segments of a user's folder.
+ * The name does not depend on the location, so runs on different hosts can be compared.
  */
 export const imageName = (image: string): string =>
   isAbsolute(image)

@@ -6,7 +6,7 @@ import { HarnessError, messageOf, UsageError } from './errors.ts';
 import { fromHere, ownPlaceIn, ownPlaceOf } from './own-place.ts';
 
 /**
- * Imports a file of somebody's own project, such as a suite.
+ * Imports a file of the user's project, such as a suite.
  *
  * @throws UsageError with the file and line of a mistake in it, or in what it imports
  */
@@ -24,22 +24,28 @@ export async function importOwnFile(path: string): Promise<Record<string, unknow
   }
 }
 
-/** What V8 says of a module that is read as CommonJS, as in every project that `npm init` has made. */
+/**
+ * V8's errors for an ES module that is loaded as CommonJS, which is the default in projects from
+ * `npm init`.
+ */
 const NO_MODULE = /outside a module|^Unexpected token 'export'/;
 
 function hintFor(thrown: unknown): string {
-  if (!(thrown instanceof SyntaxError)) return 'Mend it there: nothing was started.';
+  if (!(thrown instanceof SyntaxError)) return 'Fix the error in that file. Nothing was started.';
   return NO_MODULE.test(thrown.message) && isCommonJs(thrown)
-    ? 'Node takes it for CommonJS, by its package.json. Run `npm pkg set type=module`, or put a package.json with {"type": "module"} into the folder of the file.'
-    : 'Mend it there, or at the end of the line before: a comma or a bracket may be missing.';
+    ? 'Node loads the file as CommonJS because of its package.json. Run `npm pkg set type=module`, or put a package.json with {"type": "module"} into the folder of the file.'
+    : 'Fix that line or the end of the previous line: a comma or a bracket may be missing.';
 }
 
-/** In a module, too, an `export` is unexpected behind an open bracket. */
+/**
+ * Checks the loader, because an `export` after an unclosed bracket is unexpected in an ES module
+ * too.
+ */
 const isCommonJs = ({ stack = '' }: SyntaxError): boolean => stack.includes('modules/cjs/');
 
 /**
- * Node tells where the syntax of JavaScript is wrong only when it ends with that error. Nothing of the file runs then,
- * as the whole of it and of what it imports is read before.
+ * Node.js prints the location of a JavaScript syntax error only when it exits with that error.
+ * Starting the file is safe: it and its imports are parsed before any of them runs.
  */
 function placeByNode(path: string, thrown: unknown): string | undefined {
   if (!(thrown instanceof SyntaxError)) return undefined;
@@ -50,7 +56,7 @@ function placeByNode(path: string, thrown: unknown): string | undefined {
   return ownPlaceIn(stderr);
 }
 
-/** A package or a file that is not there, by the line that imports it. */
+/** Describes a missing package or file, with the line that imports it. */
 function notFound(thrown: unknown) {
   const [, what = '', name = '', importer = ''] =
     /^(Cannot find \w+ '(.+)') imported from (.+)$/.exec(messageOf(thrown)) ?? [];
@@ -62,7 +68,7 @@ function notFound(thrown: unknown) {
     what,
     place: `${fromHere(importer)}${line < 0 ? '' : `:${line + 1}`}`,
     hint: name.startsWith('/')
-      ? "Correct its path, with the ending of the file's name, as in './own.ts'."
+      ? "Correct the path and include the file extension, as in './own.ts'."
       : `npm install ${name}, or correct its name.`,
   };
 }

@@ -1,10 +1,13 @@
 import type { Caveat } from './caveat.ts';
 import type { FoundSetting } from './found-setting.ts';
 
-/** Empty after every boot: file-hierarchy(7). Secrets are put there anew, by an engine or by systemd. */
+/**
+ * Folders that are empty after every boot: see file-hierarchy(7). Secrets are exempt, because
+ * Docker or systemd recreates them.
+ */
 const VOLATILE = /^\/(?:(?:var\/)?run(?!\/(?:secrets|credentials)\b)|dev\/shm)(?=\/|$)/;
 
-/** Where data lies is a site's business, unless that is no disk. */
+/** Warns if a data path is in memory. Any other data path is host-specific and not judged. */
 export function inMemoryOnly(
   product: string,
   setting: FoundSetting | undefined,

@@ -4,8 +4,8 @@ import { UsageError } from './errors.ts';
 const collected = new AsyncLocalStorage<UsageError[]>();
 
 /**
- * Reads a person's files to their end, and then throws all that `complain` was told of as one message: nobody mends
- * one file after the other.
+ * Runs `read` to its end, then throws all problems that were passed to `complain` as one error. The
+ * user can then fix all files at once.
  */
 export function inOneMessage<T>(read: () => T): T {
   if (collected.getStore() !== undefined) return read();
@@ -14,27 +14,31 @@ export function inOneMessage<T>(read: () => T): T {
     const result = collected.run(problems, read);
     if (problems.length === 0) return result;
   } catch (error) {
-    // What else is wrong may come from what could not be read.
+    // After a reported problem, this error is probably only its consequence.
     if (problems.length === 0) throw error;
   }
   throw joined(problems);
 }
 
-/** Throws what is wrong with a file, or keeps it until all are read. */
+/**
+ * Collects a problem with a file until all files are read. Outside such a collection, throws it.
+ */
 export function complain(problem: UsageError): void {
   const problems = collected.getStore();
   if (problems === undefined) throw problem;
   problems.push(problem);
 }
 
-/** What was read as far as that could be done, and what is wrong with it. */
+/** A possibly partial result, and the problems found while reading it. */
 export interface ReadToEnd<T> {
-  /** None where nothing could be read, or what is wrong came last. */
+  /** Absent if reading ended with an error. */
   readonly value?: T;
   readonly problem?: UsageError;
 }
 
-/** Reads a person's files to their end, whatever is wrong with them: what could be read may have more. */
+/**
+ * Returns the result together with its problems, so that the readable part can be checked further.
+ */
 export function readToEnd<T>(read: () => T): ReadToEnd<T> {
   const problems: UsageError[] = [];
   try {
@@ -47,10 +51,10 @@ export function readToEnd<T>(read: () => T): ReadToEnd<T> {
   }
 }
 
-/** What was read, or what is wrong with it. */
+/** A result, or the problems found while reading it. */
 export type Tried<T> = { readonly value: T } | { readonly problem: UsageError };
 
-/** Reads something that others can be read without: what is wrong with all of them is one message (`problemsOf`). */
+/** Reads one of several independent inputs. `problemsOf` combines their problems into one error. */
 export function tried<T>(read: () => T): Tried<T> {
   try {
     return { value: inOneMessage(read) };
@@ -60,11 +64,14 @@ export function tried<T>(read: () => T): Tried<T> {
   }
 }
 
-/** What is wrong with things of which at least one could not be read. */
+/**
+ * Combines the problems of several results into one error. At least one of them must have a
+ * problem.
+ */
 export const problemsOf = (all: readonly Tried<unknown>[]): UsageError =>
   joined(all.flatMap((one) => ('problem' in one ? [one.problem] : [])));
 
-/** Each of several things, or all that is wrong with them in one message. */
+/** Returns all results, or throws all their problems as one error. */
 export function allOrProblems<T>(reads: readonly (() => T)[]): readonly T[] {
   const all = reads.map((read) => tried(read));
   const values = all.flatMap((one) => ('value' in one ? [one.value] : []));
@@ -72,13 +79,13 @@ export function allOrProblems<T>(reads: readonly (() => T)[]): readonly T[] {
   return values;
 }
 
-/** A file may have them in its name, and a terminal would obey them. */
+/** A file name may contain control characters, which a terminal would interpret. */
 const CONTROLS = /[\p{Cc}--\n]/gv;
 
 function joined(problems: readonly UsageError[]): UsageError {
   const [first] = problems;
   const messages = [...new Set(problems.map(({ message }) => message.replaceAll(CONTROLS, '?')))];
-  // One that was joined has several.
+  // An error that is already combined has several hints.
   const hints = [...new Set(problems.flatMap(({ hint }) => hint.split('\n')))];
   return new UsageError(messages.join('\n'), { hint: hints.join('\n'), cause: first?.cause });
 }

@@ -1,9 +1,12 @@
-/** Runs one after another, in the order of the calls; one that fails holds up no other. */
+/**
+ * Returns a function that runs tasks one at a time, in call order. A failed task does not block
+ * later ones.
+ */
 export function inTurns(): <T>(act: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (act) => {
     const next = last.then(act, act);
-    last = next.catch(() => 'told to whoever waits for it');
+    last = next.catch(() => 'the caller gets this error');
     return next;
   };
 }

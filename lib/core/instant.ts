@@ -1,10 +1,13 @@
-/** When something happened, as well as it is known. */
+/** The time of an event, with its uncertainty. */
 export interface Instant {
   /** Clock time, ms. */
   readonly at: number;
   /** It happened within this much of `at`. */
   readonly uncertaintyMs: number;
-  /** When it was ordered, where it may have begun that early: a process dies before that is seen. */
+  /**
+   * When it was requested, if it may have begun that early. A process dies before its death is
+   * observed.
+   */
   readonly orderedAt?: number;
 }
 
@@ -14,7 +17,7 @@ export const between = (from: number, to: number): Instant => ({
   uncertaintyMs: (to - from) / 2,
 });
 
-/** Several that belong together: the first of them, uncertain by how far the others lie behind. */
+/** Combines related instants into the earliest one, with an uncertainty that covers them all. */
 export function firstInstant(instants: readonly Instant[]): Instant {
   const from = Math.min(...instants.map(({ at, uncertaintyMs }) => at - uncertaintyMs));
   const to = Math.max(...instants.map(({ at, uncertaintyMs }) => at + uncertaintyMs));

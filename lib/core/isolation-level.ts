@@ -1,4 +1,4 @@
-/** What a database may promise of transactions, the weakest first. */
+/** Transaction isolation levels, weakest first. */
 export const isolationLevels = [
   'read-uncommitted',
   'read-committed',

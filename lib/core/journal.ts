@@ -1,6 +1,6 @@
 import type { FaultSpec } from './fault.ts';
 
-/** A harm about to be done, as another process needs it in order to undo it. */
+/** A fault that is about to be injected, with all that another process needs to heal it. */
 export interface JournalEntry {
   readonly id: string;
   readonly fault: FaultSpec;
@@ -8,11 +8,14 @@ export interface JournalEntry {
   readonly services: readonly string[];
 }
 
-/** What is on disk before a harm is done, so that any later process knows what to undo. */
+/**
+ * Records each fault on disk before it is injected, so that a later process can heal it after a
+ * crash.
+ */
 export interface Journal {
   /** Settles when the entry has been synced. */
   begin(entry: JournalEntry): Promise<void>;
-  /** The harm with this id has been cured. */
+  /** Records that the fault with this id has been healed. */
   finish(id: string): Promise<void>;
 }
 

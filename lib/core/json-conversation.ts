@@ -1,15 +1,15 @@
 import * as lines from './conversation.ts';
 import type { Host } from './machine.ts';
 
-/** One connection on which a line of JSON is answered by a line of JSON. */
+/** A JSON Lines connection: each request and each response is one line of JSON. */
 export interface Conversation {
   readonly closed: boolean;
-  /** One question at a time; rejects where the connection ends. */
+  /** Only one request may be in flight. Rejects if the connection closes. */
   ask(question: unknown): Promise<unknown>;
   close(): void;
 }
 
-/** Connects, or rejects within the time given. */
+/** Connects, or rejects after `withinMs`. */
 export async function converse(host: Host, port: number, withinMs: number): Promise<Conversation> {
   const conversation = await lines.converse(host, port, withinMs);
   return {

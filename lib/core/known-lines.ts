@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Lines of a file in known/ beside a module, which were taken from the product. */
+/** Reads a file of lines recorded from a product, from the known/ folder next to a module. */
 export const knownLines = (folder: string, name: string): readonly string[] =>
   readFileSync(join(folder, 'known', name), 'utf8')
     .trim()

@@ -1,17 +1,23 @@
 import type { FoundSetting } from './found-setting.ts';
 
-/** Which settings the version has that is tested, and what it does with a name that it does not know. */
+/** The setting names of the tested version, and how it treats an unknown name. */
 export interface KnownNames {
-  /** `told` are those that the product named when it was asked for its defaults. */
+  /**
+   * Whether the version has a setting. The second argument is the names in the product's own list
+   * of defaults.
+   */
   readonly has: (setting: FoundSetting, told: ReadonlySet<string>) => boolean;
-  /** Names that it does not tell, for who has misspelt one. */
+  /** Valid names that are missing from that list. They are used for spelling suggestions. */
   readonly more?: readonly string[];
-  /** What was perhaps meant by a name that has somebody else’s in it, where it is not one of those. */
+  /**
+   * Suggests the intended name if an unknown name contains a user-defined part, so that the lists
+   * cannot match it.
+   */
   readonly meant?: (setting: FoundSetting) => string | undefined;
-  /** Names that other versions have, and that look like a slip of one of this version’s. */
+  /** Names from other versions that could be mistaken for typos of this version's names. */
   readonly ofOtherVersions?: readonly string[];
-  /** It does not start, or it says so in its log at most, and goes on. */
+  /** `refused`: the product does not start. `ignored`: it continues, at most with a log message. */
   readonly otherwise: 'refused' | 'ignored';
-  /** Of one that refuses them: where it passes them over all the same. */
+  /** For a product that refuses unknown names: the exceptions that it ignores. */
   readonly passesOver?: (setting: FoundSetting) => boolean;
 }

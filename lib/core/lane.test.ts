@@ -7,7 +7,7 @@ import type { Outcome } from './system.ts';
 const machines: readonly Host[] = ['a', 'b'].map((name) => ({ name, address: name }));
 const add = { f: 'add', value: 1 };
 
-/** A lane whose machines answer as given, in virtual time; and to whom it connected, when. */
+/** A client on a virtual clock whose machines respond as given, and a record of its connections. */
 function laneOf(answers: Readonly<Record<string, () => Promise<Outcome>>>) {
   const clock = virtualClock();
   const connections: string[] = [];
@@ -24,13 +24,13 @@ function laneOf(answers: Readonly<Record<string, () => Promise<Outcome>>>) {
 const ok = async (): Promise<Outcome> => ({ type: 'ok', machine: 'b' });
 const never = () => new Promise<Outcome>(() => undefined);
 
-test('a host that refuses is passed over for the next one', async () => {
+test('the client tries the next host if one refuses the connection', async () => {
   const { clock, lane, connections } = laneOf({ b: ok });
   expect(await clock.run(() => lane.invoke(add))).toMatchObject({ type: 'ok' });
   expect(connections).toEqual(['a at 0', 'b at 100']);
 });
 
-test('an operation that was sent and got no answer may have happened', async () => {
+test('an operation that was sent and got no response may have happened', async () => {
   const { clock, lane } = laneOf({ a: never });
   expect(await clock.run(() => lane.invoke(add))).toMatchObject({
     type: 'info',
@@ -46,7 +46,7 @@ test('an operation that never had a connection certainly did not happen', async 
   });
 });
 
-test('an operation stuck on one host frees the lane for the next host, once', async () => {
+test('an operation that is stuck on one host makes the client move to the next host only once', async () => {
   const { clock, lane, connections } = laneOf({ a: never, b: ok });
   const outcomes = await clock.run(() =>
     Promise.all([add, add, add].map((one) => lane.invoke(one))),

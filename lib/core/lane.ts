@@ -5,35 +5,35 @@ import type { Client, Operation, Outcome } from './system.ts';
 import { Turns } from './turns.ts';
 import { within } from './within.ts';
 
-/** One connection of a lane to one machine. */
+/** One connection from a client to one machine. */
 export interface Session {
-  /** Never rejects; what the driver says of an error is classified by the system. */
+  /** Never rejects. The system classifies the driver's errors as outcomes. */
   execute(operation: Operation): Promise<Outcome>;
-  /** Whether the connection is of no more use: lost, or its server does not serve. */
+  /** Whether the connection is unusable, because it is lost or its server is not serving. */
   readonly broken: boolean;
-  /** Closes at once, whatever is under way. */
+  /** Closes immediately, even with an operation in flight. */
   destroy(): void;
 }
 
 export interface LaneSettings<M extends Host> {
   readonly clock: Clock;
-  /** In order of preference; the lane walks through them and starts over. */
+  /** In order of preference. The client tries them in turn, and starts over after the last. */
   readonly machines: readonly M[];
-  /** Bounds the wait for a turn and a connection, and then, anew, the wait for the answer. */
+  /** The timeout for queueing and connecting. It starts again for the response. */
   readonly timeoutMs: number;
   /** Pause after a connection failed. */
   readonly backOffMs: number;
-  /** Rejects where the machine does not let the client in. */
+  /** Rejects if the machine does not accept the client. */
   readonly connect: (machine: M, withinMs: number) => Promise<Session>;
 }
 
 /**
- * A client as services have them: one connection, one operation on it at a time, and the next
- * host of the list when it is lost or does not answer in time.
+ * A client that behaves like that of a typical service. It has one connection and one operation in
+ * flight. It moves to the next host in the list if the connection is lost or a response times out.
  *
- * An operation that was never sent is `fail`; one that was sent and got no answer is `info`. What
- * waits behind a stuck operation does not cut that one's time short: otherwise every outage would
- * be a storm of reconnects.
+ * An operation that was never sent is `fail`. One that was sent and got no response is `info`.
+ * Queued operations do not shorten the timeout of a stuck one, or every outage would cause a
+ * reconnect storm.
  */
 export function openLane<M extends Host>({
   clock,
@@ -42,7 +42,7 @@ export function openLane<M extends Host>({
   backOffMs,
   connect,
 }: LaneSettings<M>): Client {
-  if (machines.length === 0) throw new RangeError('a lane needs at least one machine');
+  if (machines.length === 0) throw new RangeError('a client needs at least one machine');
   const closing = new AbortController();
   let attempts = 0;
   let session: Latch<Session> | undefined;
@@ -68,7 +68,7 @@ export function openLane<M extends Host>({
         if (closing.signal.aborted) found.destroy();
         else latch.open(found);
       },
-      () => 'the lane is closed',
+      () => 'the client is closed',
     );
     return latch;
   };

@@ -20,7 +20,7 @@ test.each([
   expect(lastException([...lines.slice(0, 3), ...ofUwsgi])).toBeUndefined();
 });
 
-test('an exception of a module need not be called one', () => {
+test('an exception class of a module is found even if its name does not end in Error or Exception', () => {
   const last = 'openstack.exceptions.NotSupported: The placement service has no versions.';
   expect(lastException([cause, last])).toBe(last);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { Latch } from './latch.ts';
 
-test('who waits is told when it opens, who gave up before is not', async () => {
+test('opening notifies the callers that still wait, but not those that timed out', async () => {
   const clock = virtualClock();
   const latch = new Latch<number>();
   await clock.run(async () => {
@@ -16,7 +16,7 @@ test('who waits is told when it opens, who gave up before is not', async () => {
   });
 });
 
-test('what is open is not waited for', async () => {
+test('waiting for an open latch returns at once', async () => {
   const clock = virtualClock();
   const latch = new Latch<string>();
   expect(latch.value).toBeUndefined();

@@ -2,15 +2,15 @@ import type { Clock } from './clock.ts';
 import type { Timely } from './within.ts';
 
 /**
- * A value that will be there one day, for many who each wait for a while: who gives up leaves
- * nothing behind. On a promise each of them would leave a reaction, and all of those would run
- * before the first who still waits.
+ * A future value that many callers wait for, each with its own timeout. A caller that times out
+ * leaves nothing behind. With a promise, each would leave a callback, and all of those would run
+ * before the first caller that is still waiting.
  */
 export class Latch<T> {
   readonly #waiting = new Set<(value: T) => void>();
   #held: { readonly value: T } | undefined;
 
-  /** The value, if it is there. */
+  /** The value, if it is available. */
   get value(): T | undefined {
     return this.#held?.value;
   }
@@ -21,7 +21,7 @@ export class Latch<T> {
     this.#waiting.clear();
   }
 
-  /** Waits for the value no longer than `ms`. */
+  /** Waits at most `ms` for the value. */
   wait(clock: Clock, ms: number): Promise<Timely<T>> {
     if (this.#held !== undefined) return Promise.resolve(this.#held);
     return new Promise((resolve) => {

@@ -4,8 +4,8 @@ import type { Finding } from './measure.ts';
 import { withOrders } from './ordered.ts';
 
 /**
- * Why a time that is out of bounds may have been within them, in a sentence: this host ended the fault so
- * much later than it was to. Only what was waited for beyond the planned end can be due to that.
+ * Explains why a time above its limit might have been within it: this host healed the fault later
+ * than planned. Only the wait beyond the planned end can be due to that.
  */
 export function lateCureOf(finding: Finding, atMost: number, history: History): string | undefined {
   const { blow, step } = finding.subject;
@@ -15,12 +15,12 @@ export function lateCureOf(finding: Finding, atMost: number, history: History): 
   const timeOf = (type: 'injected' | 'healed') =>
     events.of(type).find((event) => event.index === blow && event.step === step)?.t;
   const [from, until] = [timeOf('injected'), timeOf('healed')];
-  // One without a duration lasts for as long as it takes.
+  // A fault without a duration cannot be healed late.
   if (planned === undefined || planned.lastsMs === 0) return undefined;
   if (from === undefined || until === undefined) return undefined;
   const { fault, lastsMs } = planned;
   const lastedMs = until - from;
   const waitedMs = Math.min(lastedMs, finding.value) - lastsMs;
   if (waitedMs <= 0 || finding.value - waitedMs > atMost) return undefined;
-  return `${fault}, which was to last ${formatMs(lastsMs)}, lasted ${formatMs(lastedMs)} on this host`;
+  return `${fault} was planned to last ${formatMs(lastsMs)}, but lasted ${formatMs(lastedMs)} on this host`;
 }

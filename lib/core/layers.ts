@@ -1,10 +1,15 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A folder of an operator's files, or several, each on top of the one before. */
+/**
+ * A folder of the user's configuration files, or several as layers: each overrides the one before.
+ */
 export type Layers = string | readonly string[];
 
-/** The files that a service is given, by their names: of two with one name the later. */
+/**
+ * Maps the names of a service's files to their paths. If two layers have the same name, the later
+ * one wins.
+ */
 export const layeredFiles = (layers: Layers): ReadonlyMap<string, string> =>
   new Map(
     [layers]

@@ -1,6 +1,6 @@
 import { shortList } from './short-list.ts';
 
-/** Lines of a file, from 1, in their order: `line 3`, or `lines 3-5, 9`. */
+/** Formats ascending line numbers: `line 3`, or `lines 3-5, 9`. */
 export function lineNumbers(lines: readonly number[]): string {
   const ranges: [number, number][] = [];
   for (const line of new Set(lines)) {

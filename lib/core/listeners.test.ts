@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listenersIn } from './listeners.ts';
 
-test('who listens, and for whom, is read from the kernel’s tables', () => {
+test('listening ports, and whether they are loopback only, are read from the kernel’s tables', () => {
   const tables = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
    0: 00000000:1BBC 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0        0 4711 1 0 100 0 0 10 0
    1: 0100007F:094B 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0        0 4712 1 0 100 0 0 10 0

@@ -1,14 +1,17 @@
-/** A TCP socket at which somebody listens. */
+/** A listening TCP socket. */
 export interface Listener {
   readonly port: number;
-  /** Only who is on the same machine reaches it. */
+  /** Whether it is reachable only from the same machine. */
   readonly isLocal: boolean;
   readonly inode: string;
 }
 
 const LISTENS = '0A';
 
-/** Those in `/proc/net/tcp` and `/proc/net/tcp6`: proc_net_tcp has the state fourth and the inode tenth. */
+/**
+ * Parses the listening sockets in `/proc/net/tcp` or `/proc/net/tcp6`. The state is the fourth
+ * column and the inode the tenth.
+ */
 export const listenersIn = (table: string): readonly Listener[] =>
   table.split('\n').flatMap((line) => {
     const [, local = '', , state, , , , , , inode = ''] = line.trim().split(/\s+/);

@@ -16,7 +16,7 @@ export const literalService = (
   ...more,
 });
 
-/** A machine of a project with one service of its name, for tests. */
+/** A machine of a project with one service of the same name, for tests. */
 export const literalMachine = (
   name: string,
   more: Partial<AttachedMachine> = {},

@@ -3,64 +3,78 @@ import type { Prediction } from './prediction.ts';
 import type { WorkloadSettings } from './system.ts';
 import type { Topology } from './topology.ts';
 
-/** What a blow takes away, one machine at a time. */
+/** The loss of one machine or service through a fault. */
 export interface Loss {
-  /** `dies`: its kernel refuses. `silent`: nothing answers. `leaves`: it says goodbye. */
+  /**
+   * `dies`: its kernel refuses connections. `silent`: nothing responds. `leaves`: it shuts down
+   * cleanly.
+   */
   readonly how: 'dies' | 'silent' | 'leaves';
-  /** Whether its processes begin anew when it returns, or go on where they were. */
+  /** Whether its processes restart when it returns, or resume. */
   readonly returns: 'anew' | 'as it was';
-  /** Which role the machine has; `any` where that is not known before. */
+  /** The role of the machine. `any` if that is not known in advance. */
   readonly role: 'primary' | 'replica' | 'any';
-  /** The only service that is gone; absent for all. */
+  /** The only service that is lost. Absent means all services. */
   readonly service?: string;
-  /** The system whose clients are meant, where they come through this one. */
+  /** The system whose clients the prediction is for, if they connect through this one. */
   readonly clientsOf?: string | undefined;
 }
 
-/** What a blow takes away at several machines at once. */
+/** The loss of several machines at once. */
 export interface ManyLost extends Omit<Loss, 'role'> {
-  /** How many of the machines that the product has, at least. */
+  /** The minimum number of the product's machines that are lost. */
   readonly count: number;
 }
 
-/** What a product must know to foretell what a loss costs it. */
+/** What a product needs to predict the downtime of a loss. */
 export interface LossAt {
   readonly topology: Topology;
-  /** The folders of its own files, each on top of the one before. */
+  /** Its configuration folders, as layers. */
   readonly layers: () => Layers;
-  /** What the loss of the machine that matters costs another product there; undefined where that is not known. */
+  /**
+   * The predicted downtime of another product in the topology if it loses its most important
+   * machine. Undefined if unknown.
+   */
   readonly costOf: (system: string) => Prediction | undefined;
 }
 
 export interface FoundCost {
-  /** What it is the cost of: 'a node that dies'. */
+  /** The loss that it is for: 'a node that dies'. */
   readonly of: string;
   readonly prediction: Prediction;
-  /** How long the node takes to come back, instead of how long clients wait. */
+  /** Set if it predicts how long the node takes to rejoin, instead of how long clients wait. */
   readonly about?: 'return';
-  /** The loss may also fall on one that costs nothing. */
+  /** Set if the fault may instead hit a node whose loss causes no downtime. */
   readonly sure?: false;
-  /** The return of what is lost shortens nothing: it must wait as all others do. */
+  /**
+   * Set if an early return of the lost node does not shorten the downtime, because that node must
+   * wait like the others.
+   */
   readonly outlasts?: true;
 }
 
-/** What a product's files foretell of blows. */
+/** The downtime that a product's configuration predicts for faults. */
 export interface Costs {
-  /** Undefined for a loss of which no formula is known. */
+  /** The downtime of a loss. Undefined if no formula is known for it. */
   readonly of: (loss: Loss, at: LossAt) => FoundCost | undefined;
-  /** The same for one program within a service, of a product that supervises some. */
+  /** The downtime if one supervised program inside a service crashes. */
   readonly ofCrash?: (program: string, loss: Loss, at: LossAt) => FoundCost | undefined;
-  /** The same for several machines at once. */
+  /** The downtime if several machines are lost at once. */
   readonly ofMany?: (lost: ManyLost, at: LossAt) => FoundCost | undefined;
-  /** The service with which a node is gone; each of its services if this is not given. */
+  /** The service whose loss means the loss of the node. By default, any of its services. */
   readonly carrier?: string;
-  /** What its clients come through where the topology has it: the later of both losses counts for them. */
+  /**
+   * The system that its clients connect through, if the topology has it. The longer of the two
+   * downtimes applies.
+   */
   readonly behind?: string;
-  /** Workloads that wait for something else than `of` says, by their settings. */
+  /**
+   * Identifies, by their settings, the workloads to which the prediction of `of` does not apply.
+   */
   readonly exempts?: (settings: WorkloadSettings) => boolean;
 }
 
-/** Which one the blow falls on may not be known before. */
+/** The cost of losing the leader. It is uncertain if the target's role is not known in advance. */
 export const costOfLeader = (of: string, { role }: Loss, prediction: Prediction): FoundCost =>
   role === 'primary'
     ? { of, prediction }

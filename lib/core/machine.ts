@@ -5,60 +5,78 @@ import type { ImposeOptions, MachineNetwork, Vantage } from './network.ts';
 import type { TickSource } from './rhythm.ts';
 import type { Service } from './service.ts';
 
-/** How the clock of a machine's services goes wrong. */
+/** The clock error of a machine's services. */
 export interface Skew {
   readonly jumpMs: number;
-  /** Seconds that it gains in a second; negative where it loses. */
+  /** Seconds gained per second. Negative if the clock runs slow. */
   readonly drift: number;
 }
 
 export interface PowerOffOptions extends ImposeOptions {
-  /** Only where the run asked for `faulty-disks`. Without it the drive has a battery. */
+  /**
+   * Available only if the run requested `faulty-disks`. Without it, the drive's cache is
+   * battery-backed.
+   */
   readonly cache?: CacheFate | undefined;
 }
 
-/** The instant is that of the silence. */
+/** A power cut. Its instant is when the network went silent. */
 export interface PowerCut extends Instant {
-  /** As the drive tells it, where its cache had a fate. */
+  /** What the drive reports as lost, if the `cache` option was set. */
   readonly cacheLoss?: CacheLoss | undefined;
 }
 
-/** What has one power cord: one network namespace and address, one disk, and its services. */
+/**
+ * A simulated server that loses power as a unit: one network namespace and address, one disk, and
+ * its services.
+ */
 export interface Machine {
   readonly name: string;
   readonly address: string;
-  /** As its plan has it. */
+  /** Copied from its plan. */
   readonly outOfBand?: true;
   readonly services: readonly Service[];
   readonly network: MachineNetwork;
   readonly disk: MachineDisk;
-  /** Its own place in the network, beside its services. */
+  /** Sends and receives test datagrams at the machine's address, independently of its services. */
   readonly vantage: Vantage;
   /**
-   * Takes the power away: silence first, then the disk as it is on the platter, then every process
-   * is gone. What was not synced is lost.
+   * Cuts the power in three steps: drop all network traffic, snapshot the disk, kill the processes.
+   * Data that was not synced is lost.
    */
   powerOff(options?: PowerOffOptions): Promise<PowerCut>;
-  /** Ends services in order, unmounts the disk, and then takes the power away. */
+  /** Stops the services in order, unmounts the disk, and then cuts the power. */
   shutDown(): Promise<Instant>;
-  /** Powers it on, if it is off: link, disk (journal replay and all), then the services that ran. */
+  /**
+   * Powers it on if it is off. It restores the link, mounts the disk (with journal replay), and
+   * starts the services that were running.
+   */
   powerOn(): Promise<void>;
-  /** Puts all that has been written so far on its disk. */
+  /** Flushes all writes so far to its disk. */
   sync(): Promise<void>;
   /**
-   * What speaks against it that its services keep their data on its disk: then a power cut, or a fault of that disk, harms
-   * less than it would elsewhere. Absent where all is known of them.
+   * Evidence that its services do not store their data on its disk. A power cut or disk fault would
+   * then do less damage than in production. Absent if their data paths are known.
    */
   readonly missingData?: () => Promise<readonly Proof[]>;
-  /** A tick for each of its packets that passes a filter of pcap-filter(7); absent where it is somebody else's. */
+  /**
+   * Ticks for each of its packets that matches a pcap-filter(7) expression. Absent for attached
+   * machines.
+   */
   readonly packets?: (filter: string) => TickSource;
-  /** Whether its services leave processors to those of other clusters: while nobody measures them. */
+  /**
+   * Lowers or restores the CPU priority of its services. They yield to other clusters while they
+   * are not being measured.
+   */
   giveWay(yes: boolean): Promise<void>;
-  /** Its services' clock; a second call replaces the first, `undefined` sets it right. */
+  /**
+   * Skews its services' clock. A second call replaces the first, and `undefined` restores the
+   * clock.
+   */
   skew(skew: Skew | undefined): Promise<Instant>;
 }
 
-/** Where a machine can be reached; all that a configuration file needs to know of its peers. */
+/** The name and address of a machine. A configuration file needs nothing else about its peers. */
 export interface Host {
   readonly name: string;
   readonly address: string;

@@ -1,34 +1,37 @@
 import type { History } from './history.ts';
 
-/** What a finding is about: one blow, one workload, one system; empty for the whole run. */
+/** What a finding is about: one fault, workload or system. Empty for the whole run. */
 export interface Subject {
   readonly blow?: number;
-  /** Of a blow that meets machines one after another. */
+  /** For a fault that targets machines one after another. */
   readonly step?: number;
   readonly workload?: string;
   readonly system?: string;
-  /** Of a measure that looks at each machine alone. */
+  /** For a measure that reports each machine separately. */
   readonly machine?: string;
 }
 
 interface FindingBase {
   readonly subject: Subject;
-  /** Positions in `history.events` that carry the finding. */
+  /** The positions in `history.events` that support the finding. */
   readonly evidence: readonly number[];
-  /** A sentence for people: what the number does not say. */
+  /** A sentence that adds context to the number. */
   readonly note: string;
   /** Why nothing else could have been found. An assertion on such a finding can't fail, and is not counted. */
   readonly notApplicable?: string;
 }
 
-/** A number, with what it can be trusted to. `resolution` is in the measure's unit. */
+/** A measured value and its resolution, both in the measure's unit. */
 export interface Known extends FindingBase {
   readonly status: 'known';
   readonly value: number;
   readonly resolution: number;
 }
 
-/** The recording ended first: the number is greater than `atLeast`. Never 0 and never dropped. */
+/**
+ * The recording ended first, so the value is greater than `atLeast`. It never counts as 0 and is
+ * never dropped.
+ */
 export interface Censored extends FindingBase {
   readonly status: 'censored';
   readonly atLeast: number;
@@ -44,29 +47,37 @@ export interface Unknown extends FindingBase {
 export type Finding = Known | Censored | Unknown;
 
 /**
- * A pure function of a history.
+ * A pure function from a history to findings.
  *
- * `timing` numbers can be made or hidden by a slow harness or an unproven fault; `safety` numbers
- * above 0 are evidence in themselves, whatever else went wrong.
+ * A slow harness or an unproven fault can create or hide `timing` values. A `safety` value above 0
+ * is evidence by itself, whatever else went wrong.
  */
 export interface Measure {
   readonly name: string;
   readonly unit: 'ms' | 'count' | 'percent';
   readonly kind: 'timing' | 'safety';
   /**
-   * What a slow harness does to it, if that is all: `blur`: its durations come out longer or shorter
-   * by as much, and `blur-until-recovered`: if it was slow before the duration ended; `pause`: its
-   * looks are as far apart; `none`: it counts what waits for the harness, and misses nothing.
+   * The effect of a harness stall, if it has only one.
+   * - `blur`: durations are off by up to the length of the stall.
+   * - `blur-until-recovered`: the same, but only for stalls before the duration ended.
+   * - `pause`: the gap between polls grows by the length of the stall.
+   * - `none`: the counted events wait for the harness, so none is missed.
    */
   readonly stalls?: 'blur' | 'blur-until-recovered' | 'pause' | 'none';
-  /** What it holds a time after a blow against: a machine that was slow then makes a lenient bound. */
+  /**
+   * The baseline that it compares the time after a fault with. An overloaded host during the
+   * baseline makes the limit too lenient.
+   */
   readonly against?: 'before';
-  /** Why a slow host may explain its finding, in a sentence. It replaces the general rule of caution.ts. */
+  /**
+   * Why a slow host may explain its finding, in a sentence. It replaces the general rule of
+   * lib/core/caution.ts.
+   */
   readonly excuse?: (history: History) => string | undefined;
   /** A finding above 0 fails a scenario that asserts nothing about this measure. */
   readonly implied?: true;
-  /** One sentence: what it means. */
+  /** One sentence that says what it measures. */
   readonly meaning: string;
-  /** One finding a subject; none at all is read as unknown. */
+  /** Returns one finding per subject. No findings at all means unknown. */
   readonly of: (history: History) => readonly Finding[];
 }

@@ -17,7 +17,7 @@ test.each([
   expect(namedBy(name, saidBy)).toBe(machine);
 });
 
-test('a blow meets whom a machine names, and nobody where it names none', () => {
+test('a fault targets the machine that another one reports, and no machine if it reports none', () => {
   const seen: Observation = { reachable: true, role: 'none', members: [], state: said['rpc-1'] };
   const candidates = {
     machines: ['rabbitmq-1', 'rabbitmq-2', 'rpc-1'],

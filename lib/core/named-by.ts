@@ -1,7 +1,10 @@
 import type { Fact } from './history.ts';
 import type { Observation } from './system.ts';
 
-/** What a machine last said of itself, in the words of whatever runs there; nothing where nobody watches it. */
+/**
+ * Returns the state that a machine last reported, in its product's terms. Empty if the machine is
+ * not polled.
+ */
 export type SaidBy = (machine: string) => Readonly<Record<string, Fact>>;
 
 export const saidIn =
@@ -9,7 +12,10 @@ export const saidIn =
   (machine) =>
     Object.assign({}, ...[...observations.values()].map((seen) => seen.get(machine)?.state));
 
-/** `rpc-1.broker` is the machine that rpc-1 itself names as its `broker`; undefined of any other name. */
+/**
+ * Parses a reference: `rpc-1.broker` is the machine that rpc-1 reports as its `broker`. Undefined
+ * for any other name.
+ */
 export function reference(
   name: string,
 ): { readonly machine: string; readonly word: string } | undefined {
@@ -17,7 +23,7 @@ export function reference(
   return machine === undefined || word === undefined ? undefined : { machine, word };
 }
 
-/** Whom such a name means at this moment: nobody where that machine names none. */
+/** Resolves a reference to a machine name now. Undefined if the referring machine reports none. */
 export function namedBy(name: string, saidBy: SaidBy): string | undefined {
   const found = reference(name);
   if (found === undefined) return undefined;

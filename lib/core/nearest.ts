@@ -1,10 +1,10 @@
 import leven from 'leven';
 import { shortList } from './short-list.ts';
 
-/** More changes than this make another word. */
+/** A word with a greater edit distance is not a typo. */
 const FARTHEST = 2;
 
-/** The word that was probably meant, if one is near enough. */
+/** The known word that was probably intended, if one is close enough. */
 export function nearest(word: string, known: readonly string[]): string | undefined {
   const [best] = known
     .map((one) => ({ one, distance: leven(word, one) }))
@@ -13,8 +13,9 @@ export function nearest(word: string, known: readonly string[]): string | undefi
 }
 
 /**
- * The end of a message about an unknown name: the names that were probably meant, or else the first few that exist.
- * A name that contains the word counts as meant, as `galera-kill` does for `galera`.
+ * The end of a message about an unknown name: the names that were probably intended, or else the
+ * first few that exist. A name that contains the word is suggested too, such as `galera-kill` for
+ * `galera`.
  */
 export function suggestion(word: string, known: readonly string[]): string {
   const typed = word.toLowerCase().replaceAll(/[_ ]/g, '-');

@@ -3,29 +3,29 @@ import type { Instant } from './instant.ts';
 /** The harness and its clients, as a peer of the machines. */
 export const CLIENTS = 'clients';
 
-/** What a link does to the packets that it carries. Fractions are 0 to 1. */
+/** How a link degrades its packets. Fractions are 0 to 1. */
 export interface LinkQuality {
   readonly delayMs: number;
-  /** The delay varies evenly by up to this much around `delayMs`. */
+  /** The delay varies uniformly by up to this much around `delayMs`. */
   readonly jitterMs: number;
   readonly loss: number;
   readonly duplicate: number;
-  /** This part of the packets overtakes the others: it is not delayed. */
+  /** The fraction of packets that are not delayed and so overtake the others. */
   readonly reorder: number;
-  /** This part of the packets has one changed bit. */
+  /** The fraction of packets with one flipped bit. */
   readonly corrupt: number;
   /** Undefined is unlimited. */
   readonly kbitPerSecond: number | undefined;
 }
 
 /**
- * What a machine's network does to frames. `from` and `to` are names of peers, CLIENTS among them;
- * rules of one machine add up.
+ * A rule for a machine's network traffic. `from` and `to` are peer names, and may include CLIENTS.
+ * The rules of one machine are cumulative.
  */
 export type NetworkRule =
   /** Every frame in and out is dropped, ARP included. */
   | { readonly kind: 'silence' }
-  /** Frames from these peers, and to those, are dropped; where ARP passes, packets alone. */
+  /** Frames from and to these peers are dropped. With `arp: 'passes'`, only IP packets are. */
   | {
       readonly kind: 'drop';
       readonly from: readonly string[];
@@ -34,29 +34,29 @@ export type NetworkRule =
     }
   /** Every TCP segment from and to this port of the machine is answered with RST. */
   | { readonly kind: 'reset'; readonly port: number }
-  /** What the machine sends to these peers goes over a link like that. */
+  /** Degrades the link from the machine to these peers. */
   | { readonly kind: 'quality'; readonly to: readonly string[]; readonly quality: LinkQuality };
 
 /** The network of one machine. */
 export interface MachineNetwork {
-  /** Puts a rule in force, under a name of its own, not before a clock time. */
+  /** Applies a rule under a unique name, optionally not before a given clock time. */
   impose(name: string, rule: NetworkRule, options?: ImposeOptions): Promise<Instant>;
-  /** Takes it away; nothing happens where there is none of that name. */
+  /** Removes a rule. Does nothing if there is none of that name. */
   lift(name: string): Promise<Instant>;
   /** Whether the kernel's packet filter lists a rule of that name. It does not list one that only degrades a link. */
   hasRule(name: string): Promise<boolean>;
 }
 
 export interface ImposeOptions {
-  /** For a blow at several machines that is to land on all of them at once. */
+  /** Lets a fault take effect on several machines at the same time. */
   readonly notBefore?: number | undefined;
 }
 
-/** A datagram that was heard. */
+/** A received test datagram. */
 export interface Receipt {
   /** Address of the sender. */
   readonly from: string;
-  /** Position among those of its token, from 0. */
+  /** Its position among the datagrams with the same token, from 0. */
   readonly sequence: number;
   readonly sentAt: number;
   readonly receivedAt: number;
@@ -70,16 +70,16 @@ export interface Datagrams {
   readonly bytes: number;
 }
 
-/** A place in the network from where others can be sent to and heard. */
+/** A point in the network that sends and receives test datagrams, to prove network faults. */
 export interface Vantage {
   readonly name: string;
   readonly address: string;
-  /** Whether there is a network that both are in; absent where all are in one. */
+  /** Whether both share a network. Absent if all machines are in one network. */
   readonly meets?: (other: Pick<Vantage, 'name'>) => boolean;
-  /** Resolves when it can hear and send; absent where it always can. */
+  /** Resolves when it can send and receive. Absent if it always can. */
   readonly ready?: () => Promise<void>;
-  /** Resolves when the last has been sent; whether any arrives is for the other side to say. */
+  /** Resolves when the last datagram has been sent. Only the receiver knows whether any arrived. */
   send(to: Vantage, datagrams: Datagrams): Promise<void>;
-  /** What has come with this token since it was last asked for. */
+  /** The datagrams with this token that arrived since the last call. */
   heard(token: number): Promise<readonly Receipt[]>;
 }

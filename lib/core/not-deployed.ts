@@ -3,58 +3,58 @@ import type { OddSigns } from './odd-signs.ts';
 
 interface Sign {
   readonly find: RegExp;
-  /** What it is, after the lines at which it stands, or of the whole file. */
+  /** The problem, as it is printed after the line numbers or the file name. */
   readonly what: string;
   readonly hint: string;
 }
 
-const DEPLOYED = 'Give the file as it lies on the machines.';
+const DEPLOYED = 'Use the rendered file, as it is deployed on the machines.';
 
-/** A whole file that is no configuration, by how it begins. */
+/** Files that are not configuration at all, recognised by their first lines. */
 const files: readonly Sign[] = [
   {
     find: /^\s*\$ANSIBLE_VAULT;/,
     what: 'is encrypted by ansible-vault',
-    hint: 'ansible-vault view FILE shows what is in it.',
+    hint: 'ansible-vault view FILE prints the decrypted content.',
   },
   {
     find: /^(?:\s*#.*\n|---\s*\n|\s*\n)*(?:apiVersion|kind):\s/,
-    what: 'is a manifest of Kubernetes',
-    hint: 'Give the file that it holds, below data, by itself.',
+    what: 'is a Kubernetes manifest',
+    hint: 'Extract the configuration file from its data section, and use that file.',
   },
   {
     find: /^(?:diff --git |--- \S.*\n\+\+\+ \S)/,
-    what: 'is a difference between two files',
-    hint: 'Apply it (patch FILE < DIFFERENCE), and give the file.',
+    what: 'is a diff',
+    hint: 'Apply it (patch FILE < DIFF), and use the patched file.',
   },
   {
     find: /^\s*(?:<\?xml[^>]*>\s*)?(?:<!--[\s\S]*?-->\s*)*<(?:!doctype\s+html|html)\b/i,
-    what: 'is a page of HTML, perhaps that of a login',
-    hint: 'Fetch the file again, and look at its first line.',
+    what: 'is an HTML page, perhaps a login page',
+    hint: 'Download the file again, and check its first line.',
   },
 ];
 
-/** Erlang's terms have such braces as well, with commas between them. */
+/** A template expression. Erlang terms have double braces too, but with commas inside. */
 export const TEMPLATE: RegExp =
   /\{\{-?\s*[\w.$'"][^{},]*\}\}|\{%-?\s*\w[^{}]*%\}|<%[=-]?\s[^<>]*%>/;
 
 const COMMENT = /^\s*[#;%].*/;
 
-/** Lines that a tool or a person would have replaced before a machine had the file. */
+/** Lines that a tool or a person must replace before the file is deployed. */
 const lines: readonly Sign[] = [
   {
     find: /^(?:<{7}|>{7}|\|{7})(?: |$)/,
-    what: 'a merge conflict was left in',
-    hint: 'Choose what should stand there, and take the marks out.',
+    what: 'unresolved merge conflict',
+    hint: 'Resolve the conflict and remove the markers.',
   },
   {
     find: TEMPLATE,
-    what: 'a template was not filled in',
+    what: 'unrendered template expression',
     hint: DEPLOYED,
   },
 ];
 
-/** What no product reads as it stands: the whole text, or some of its lines. */
+/** Finds the reasons why a file, or some of its lines, cannot be deployed as it is. */
 export function notDeployed(text: string): readonly OddSigns[] {
   const whole = files.find(({ find }) => find.test(text));
   if (whole !== undefined) return [{ message: whole.what, hint: whole.hint }];

@@ -2,28 +2,35 @@ import type { Texts } from './found-setting.ts';
 import type { Loss } from './loss.ts';
 import type { Topology } from './topology.ts';
 
-/** What keeps a product from failing over at all: a check that is missing, one vote too few. */
+/**
+ * A failover blocker: something that prevents failover entirely, such as a missing health check or
+ * too few votes.
+ */
 export interface Obstacle {
-  /** As its product or its topology calls it. */
+  /** The name of the product setting or topology option. */
   readonly setting: string;
-  /** What the cure is, in a few words. */
+  /** The fix, in a few words. */
   readonly what: string;
-  /** What the cure costs, in a sentence. None may give up anything that was acknowledged. */
+  /** The downside of the fix, in a sentence. No fix may risk acknowledged writes. */
   readonly risk: string;
   readonly source: string;
-  /** The losses after which it is in the way; absent where the product's formulas tell that. */
+  /**
+   * Whether it blocks failover after a loss. Absent if the product's predictions determine that.
+   */
   readonly holdsUp?: (loss: Loss) => boolean;
-  /** Undefined where it is not there. */
+  /** Returns the fix, or undefined if the configuration does not have this blocker. */
   readonly cure: (texts: Texts, topology: Topology) => Cure | undefined;
 }
 
-/** Other files, or other options of the topology. */
+/** A fix for a failover blocker: changed files, or changed topology options. */
 export interface Cure {
-  /** Undefined where nothing sets it. */
+  /** The current value. Undefined if it is not set. */
   readonly from: string | undefined;
   readonly to: string;
   /** All files of the system. */
   readonly texts?: Texts;
-  /** Numbers, words and maps of them, which suites and files write alike. */
+  /**
+   * Numbers, strings and maps of them, which are written the same way in suites and scenario files.
+   */
   readonly options?: Readonly<Record<string, unknown>>;
 }

@@ -1,30 +1,36 @@
 import { lineNumbers } from './line-numbers.ts';
 import { shortList } from './short-list.ts';
 
-/** Signs of one kind that a product takes for something else than a person does, and what to do about them. */
+/** A problem with characters that a product reads differently from a person, and how to fix it. */
 export interface OddSigns {
-  /** `lines 3-5: expected a blank, found a no-break space (U+00A0)` */
+  /** `lines 3-5: expected a space, found a non-breaking space (U+00A0)` */
   readonly message: string;
   readonly hint: string;
 }
 
-/** Other blanks, and what is not seen at all. */
+/** Non-ASCII spaces and invisible characters. */
 const BLANKS = /[[\p{Zs}\p{Zl}\p{Zp}\p{Cf}]--[ ]]/gv;
-/** What a word processor makes of quotes and of dashes; a dash between blanks is one of a text. */
+/** Typographic quotes and dashes. A dash that is followed by a space is ordinary punctuation. */
 const QUOTES = /[“”„‟‘’‚‛«»‹›]/g;
 const DASHES = /[‐‑]|[‒–—―−](?=\S)/g;
 
-/** Such a line has one value, in which words may be a text: a blank of any width does no harm there. */
+/**
+ * A `name = value` line. Its value may be free text, in which any kind of space between words is
+ * harmless.
+ */
 const NAMED = /^\s*[\w.-]+\s*=/;
 const BETWEEN_WORDS = /(?<=\p{L})\p{Zs}(?=\p{L})/gu;
 
 const CONTROLS = /[\p{Cc}--[\t\n\v\f]]/gv;
 
-/** Whole lines, and what comes after a setting. */
+/** Comment lines and trailing comments. */
 const COMMENT = /^\s*(?:[#;%]|!(?!include)).*|\s(?:#|%%?\s).*/;
 const QUOTED = /"[^"]*"|'[^']*'/g;
 
-/** Those in the settings of a file: in comments, a person may write as he likes. */
+/**
+ * Finds Unicode look-alikes of spaces, quotes and dashes in the settings of a file. Comments may
+ * contain anything.
+ */
 export function oddSigns(text: string): readonly OddSigns[] {
   if (!/[^\p{ASCII}]/u.test(text)) return [];
   const lines = text.split('\n').map((line) => line.replace(COMMENT, ''));
@@ -35,7 +41,7 @@ export function oddSigns(text: string): readonly OddSigns[] {
   return [
     ...found(outsideOfTexts, {
       signs: BLANKS,
-      say: (signs) => `expected a blank, found ${shortList(signs.map(blankName), 3)}`,
+      say: (signs) => `expected a space, found ${shortList(signs.map(blankName), 3)}`,
       hint: BLANK_HINT,
     }),
     ...found(unquoted, {
@@ -51,7 +57,7 @@ export function oddSigns(text: string): readonly OddSigns[] {
   ];
 }
 
-/** The same text with the signs that a person would have typed. */
+/** Replaces the look-alikes with their ASCII equivalents. */
 export const withPlainSigns = (text: string): string =>
   text
     .replaceAll(/[\p{Cf}]/gu, '')
@@ -60,18 +66,18 @@ export const withPlainSigns = (text: string): string =>
     .replaceAll(QUOTES, "'")
     .replaceAll(DASHES, '-');
 
-/** What no text has, wherever it stands: a terminal would obey it. */
+/** Finds control characters anywhere in a text. A terminal would interpret them. */
 export const controlSigns = (text: string): readonly OddSigns[] =>
   found(text.split('\n'), {
     signs: CONTROLS,
     say: (signs) => `expected text, found ${shortList(signs.map(controlName), 3)}`,
-    hint: 'Take them out, or leave the file out if it is no text: tr -d "\\000-\\010\\016-\\037\\177" < FILE > cleaned',
+    hint: 'Remove the file if it is not text. Otherwise remove these characters: tr -d "\\000-\\010\\016-\\037\\177" < FILE > cleaned',
   });
 
 const BLANK_HINT =
-  "Copied from a page, mostly. This makes plain blanks of them: perl -CSD -i -pe 's/\\p{Cf}//g; s/\\p{Zs}/ /g' FILE";
+  "This usually comes from copying from a web page. To replace them with plain spaces: perl -CSD -i -pe 's/\\p{Cf}//g; s/\\p{Zs}/ /g' FILE";
 const TYPED_HINT =
-  'A word processor has put them there: type plain quotes and dashes in their place.';
+  'This usually comes from a text editor with smart punctuation. Replace them with plain quotes and dashes.';
 
 interface Kind {
   readonly signs: RegExp;
@@ -92,12 +98,12 @@ function found(lines: readonly string[], { signs, say, hint }: Kind): readonly O
 }
 
 function blankName(sign: string): string {
-  if (sign === '\u00a0') return 'a no-break space (U+00A0)';
-  return `a sign that ${/\p{Cf}/u.test(sign) ? 'nobody sees' : 'only looks like one'} (${codePoint(sign)})`;
+  if (sign === '\u00a0') return 'a non-breaking space (U+00A0)';
+  return `${/\p{Cf}/u.test(sign) ? 'an invisible character' : 'a non-ASCII space'} (${codePoint(sign)})`;
 }
 
 const controlName = (sign: string): string =>
-  `${sign === '\0' ? 'a NUL byte' : 'a control sign'} (${codePoint(sign)})`;
+  `${sign === '\0' ? 'a NUL byte' : 'a control character'} (${codePoint(sign)})`;
 
 const withCode = (sign: string): string => `${sign} (${codePoint(sign)})`;
 

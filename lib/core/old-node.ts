@@ -1,7 +1,7 @@
-// Imported first by the library. The command line changes to the Node that comes along; a program can only be told.
-// It goes on, as it may do no more than describe scenarios.
+// The library imports this first. The CLI switches to the bundled Node.js by itself, but a user's
+// program can only be warned. The program continues, because it may only be defining scenarios.
 if (Number.parseInt(process.versions.node, 10) < 24) {
   console.error(
-    `blackstart: expected Node 24 or later, found ${process.versions.node}\n  next: start your program with \`npx node\` or from an npm script: those find the Node that comes along.`,
+    `blackstart: expected Node 24 or later, found ${process.versions.node}\n  next: start your program with \`npx node\` or from an npm script: both use the Node that is installed with Blackstart.`,
   );
 }

@@ -8,17 +8,19 @@ export interface OperationRecord {
   readonly invokedAt: number;
   readonly f: string;
   readonly value: Json;
-  /** What was answered, where the vocabulary has answers. */
+  /** The result, if the operation has one. */
   readonly answer: Json | undefined;
-  /** Who answered. */
+  /** The machine that responded. */
   readonly machine: string | undefined;
-  /** `open` where the history ends before the answer: nobody knows, as with `info`. */
+  /**
+   * `open` if the history ends before the completion. The outcome is then unknown, as with `info`.
+   */
   readonly outcome: Completion['type'] | 'open';
   /** Infinity while open. */
   readonly settledAt: number;
   /** Position of its invocation in `history.events`. */
   readonly invoked: number;
-  /** Position of its completion; that of its invocation while open. */
+  /** The position of its completion, or of its invocation while it is open. */
   readonly settled: number;
   readonly error: OperationError | undefined;
 }
@@ -28,7 +30,7 @@ const OPEN = outcomes.indexOf('open');
 
 const FIRST_CAPACITY = 1_024;
 
-/** Numbers of one kind, one a row. */
+/** A growable typed array with one number per row. */
 class Column<Numbers extends Float64Array | Uint16Array | Uint8Array> {
   readonly #make: (length: number) => Numbers;
   #numbers: Numbers;
@@ -51,7 +53,7 @@ class Column<Numbers extends Float64Array | Uint16Array | Uint8Array> {
     this.#numbers[row] = value;
   }
 
-  /** The first row with this value, or one that is not in use; -1 where there is none. */
+  /** The first row with this value, which may be an unused row. -1 if there is none. */
   find(value: number): number {
     return this.#numbers.indexOf(value);
   }
@@ -60,7 +62,7 @@ class Column<Numbers extends Float64Array | Uint16Array | Uint8Array> {
 const wide = () => new Column((length) => new Float64Array(length));
 const narrow = () => new Column((length) => new Uint16Array(length));
 
-/** Words that come again and again, by numbers. */
+/** Interns repeated strings as numbers. */
 class Words {
   readonly #words: string[] = [];
   readonly #numbers = new Map<string, number>();
@@ -79,9 +81,9 @@ class Words {
 }
 
 /**
- * The operations of one workload in the order in which they were begun: numbers in columns, so that
- * millions of them take 60 bytes each and no work of the garbage collector; what few of them have
- * (errors, answers, arguments that are no number) lies beside.
+ * The operations of one workload, in invocation order. They are stored in numeric columns, so that
+ * each of millions takes 60 bytes and causes no garbage collection. Rare fields (errors, results,
+ * non-numeric arguments) are stored in maps.
  */
 export class OperationColumns {
   readonly #ids = wide();
@@ -95,17 +97,17 @@ export class OperationColumns {
   readonly #verbs = narrow();
   readonly #numbers = wide();
   readonly #machines = narrow();
-  /** Rows whose argument is no number. */
+  /** Non-numeric arguments, by row. */
   readonly #values = new Map<number, Json>();
   readonly #answers = new Map<number, Json>();
   readonly #errors = new Map<number, OperationError>();
-  /** Rows that wait for their answer, by the ids of their operations. */
+  /** The rows of the operations in flight, by operation id. */
   readonly #open = new Map<number, number>();
   readonly #words = new Words();
   readonly #noMachine = this.#words.numberOf('');
   #length = 0;
 
-  /** False where an operation with this id is still under way. */
+  /** Returns false if an operation with this id is still in flight. */
   begin({ id, lane, due, t, f, value }: EventOf<'invoke'>, position: number): boolean {
     if (this.#open.has(id)) return false;
     const row = this.#length++;
@@ -125,7 +127,7 @@ export class OperationColumns {
     return true;
   }
 
-  /** False where no operation with this id is under way. */
+  /** Returns false if no operation with this id is in flight. */
   settle({ type, t, id, machine, value, error }: Completion, position: number): boolean {
     const row = this.#open.get(id);
     if (row === undefined) return false;
@@ -167,7 +169,7 @@ export class OperationColumns {
     return this.#find(this.#ids, id);
   }
 
-  /** The operation whose invocation or completion lies at a position of the history. */
+  /** The operation whose invocation or completion is at a position of the history. */
   around(position: number): OperationRecord | undefined {
     return this.#find(this.#invoked, position) ?? this.#find(this.#settled, position);
   }

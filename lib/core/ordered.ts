@@ -1,8 +1,8 @@
 import type { Events, Header } from './history.ts';
 
 /**
- * The header with what was ordered while the run went on: blows after those that were planned, and
- * workloads that it does not name. Who reads a history need not know who planned it.
+ * Extends the header with what was requested during the run: more faults after the planned ones,
+ * and new workloads. A reader of the history can then treat both alike.
  */
 export function withOrders(header: Header, events: Events): Header {
   const blows = events.of('ordered').map(({ blow }) => blow);

@@ -14,14 +14,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('the nearest one counts, in this folder or above it', () => {
+test('the nearest config file is used, in this folder or a parent', () => {
   expect(ownConfigOf(folder)).toBe(join(folder, 'blackstart.config.mjs'));
   expect(ownConfigOf(below)).toBe(join(folder, 'blackstart.config.mjs'));
   writeFileSync(join(folder, 'incidents', 'blackstart.config.ts'), '');
   expect(ownConfigOf(below)).toBe(join(folder, 'incidents', 'blackstart.config.ts'));
 });
 
-test('none is taken from a folder above into which everybody may write', () => {
+test('a config file in a world-writable parent folder is ignored', () => {
   chmodSync(folder, 0o1777);
   expect(ownConfigOf(below)).toBeUndefined();
   expect(ownConfigOf(folder)).toBe(join(folder, 'blackstart.config.mjs'));

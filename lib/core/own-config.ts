@@ -3,7 +3,10 @@ import { dirname, join, resolve } from 'node:path';
 
 const FILES = ['ts', 'mts', 'js', 'mjs'].map((ending) => `blackstart.config.${ending}`);
 
-/** The file that defines products of one's own: in this folder, or in the nearest one above that has one. */
+/**
+ * Finds the file that defines the user's own products, in this folder or the nearest parent that
+ * has one.
+ */
 export function ownConfigOf(folder: string): string | undefined {
   const here = resolve(folder);
   const found = FILES.map((name) => join(here, name)).find((path) => existsSync(path));
@@ -12,5 +15,8 @@ export function ownConfigOf(folder: string): string | undefined {
   return above === here || isEverybodys(above) ? undefined : ownConfigOf(above);
 }
 
-/** Whether anybody may put a file there that would then run as this user, as into /tmp. */
+/**
+ * Whether a folder is world-writable, like /tmp. Any user could put a file there that would then
+ * run as this user.
+ */
 const isEverybodys = (folder: string): boolean => (statSync(folder).mode & 0o002) !== 0;

@@ -1,2 +1,2 @@
-/** The service by which a history has log lines of Blackstart itself: what it could not do as it should. */
+/** The service name under which a history records Blackstart's own warnings. */
 export const OWN_LINES = 'blackstart';

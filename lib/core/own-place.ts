@@ -2,10 +2,16 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageFolder } from './package-folder.ts';
 
-/** `/home/me/own.ts:4` at the head of a syntax error, or `    at look (file:///home/me/own.ts:71:20)`. */
+/**
+ * `/home/me/own.ts:4` at the top of a syntax error, or `    at poll
+ * (file:///home/me/own.ts:71:20)`.
+ */
 const PLACE = /^(?:\s+at (?:.*\()?(?:async )?)?((?:file:\/\/)?\/.+?):(\d+)(?::\d+\)?)?$/gm;
 
-/** The first line of somebody's own file that a stack names, as `etcd.ts:71`; undefined where none does. */
+/**
+ * The first location in a stack trace that is in a user's file, such as `etcd.ts:71`. Undefined if
+ * there is none.
+ */
 export function ownPlaceIn(stack: string): string | undefined {
   for (const [, where = '', line] of stack.matchAll(PLACE)) {
     const path = where.startsWith('file:') ? fileURLToPath(where) : where;
@@ -15,11 +21,11 @@ export function ownPlaceIn(stack: string): string | undefined {
   return undefined;
 }
 
-/** The line of somebody's own file at which an error was made. */
+/** The location in a user's file at which an error was created. */
 export const ownPlaceOf = (thrown: unknown): string | undefined =>
   thrown instanceof Error ? ownPlaceIn(thrown.stack ?? '') : undefined;
 
-/** A path as a person in this folder would write it. */
+/** A path relative to the working directory if it is inside it, and otherwise unchanged. */
 export function fromHere(path: string): string {
   const short = relative(process.cwd(), path);
   return short.startsWith('..') ? path : short;

@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Where Blackstart itself lies, with its images, fixtures and suites. */
+/** The folder in which Blackstart is installed, with its images, fixtures and suites. */
 export const packageFolder = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
-/** A folder of configuration that comes with Blackstart. */
+/** A configuration folder that is bundled with Blackstart. */
 export const fixtureFolder = (name: string): string => join(packageFolder, 'fixtures', name);

@@ -1,8 +1,8 @@
 interface Packing {
   readonly name: string;
-  /** How its files begin. */
+  /** Its magic bytes. */
   readonly begins: readonly number[];
-  /** The command that unpacks one. */
+  /** The command that decompresses such a file. */
   readonly unpack: string;
 }
 
@@ -14,6 +14,6 @@ const packings: readonly Packing[] = [
   { name: 'zip', begins: [0x50, 0x4b, 3, 4], unpack: 'unzip FILE' },
 ];
 
-/** With what a file was packed, by its first bytes. */
+/** Detects the compression format of a file by its first bytes. */
 export const packingOf = (bytes: Uint8Array): Packing | undefined =>
   packings.find(({ begins }) => begins.every((byte, index) => bytes[index] === byte));

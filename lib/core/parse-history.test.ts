@@ -14,30 +14,30 @@ const { header } = literalHistory([]);
 const first = JSON.stringify(header);
 const phase = JSON.stringify({ t: 1, type: 'phase', phase: 'form' });
 
-test('a whole file is read whole', () => {
+test('an intact file is read completely', () => {
   const history = parseHistory([first, phase, '']);
   expect(history).toMatchObject({ header });
   expect(history.damage).toBeUndefined();
   expect([...history.events]).toEqual([{ t: 1, type: 'phase', phase: 'form' }]);
 });
 
-test('a file that was cut off in a line is read up to it, and the damage named', () => {
+test('a file that is truncated within a line is read up to that line, and the damage is reported', () => {
   const history = parseHistory([first, phase, phase.slice(0, 20)]);
   expect(history.events).toHaveLength(1);
   expect(history.damage).toContain('line 3');
 });
 
-test('an event that is none damages the history, too', () => {
+test('an invalid event counts as damage too', () => {
   expect(parseHistory([first, '{"t":1,"type":"surprise"}']).damage).toContain('line 2');
 });
 
-test('pieces are counted through, and what comes behind the damage is left', () => {
+test('line numbers continue across chunks, and lines after the damage are ignored', () => {
   const history = parseHistory([first, phase], phase, `${phase.slice(0, 20)}\n${phase}`, phase);
   expect(history.events).toHaveLength(2);
   expect(history.damage).toContain('line 4');
 });
 
-test('two events in one line are no whole event', () => {
+test('two events in one line count as damage', () => {
   expect(parseHistory([first, `${phase},${phase}`]).damage).toContain('line 2');
 });
 
@@ -49,7 +49,7 @@ test.each([
   expect(() => parseHistory(lines)).toThrow(words);
 });
 
-test('what passes for a plain operation is an event by the schema, field for field', () => {
+test('every value that passes the fast check is valid by the schema, with the same fields', () => {
   const plain = fc.constantFrom<Record<string, unknown>>(
     { t: 1.5, type: 'invoke', workload: 'set', id: 1, lane: 0, due: 1, f: 'add', value: 1 },
     { t: 2, type: 'ok', workload: 'set', id: 1, machine: 'a' },

@@ -9,13 +9,13 @@ import {
 } from './history.ts';
 import { withOrders } from './ordered.ts';
 
-const hint = 'Give the history.jsonl of a run, as `blackstart run` leaves it in its report folder.';
+const hint = 'Use the history.jsonl that `blackstart run` writes to the report folder of a run.';
 
 /**
- * Takes a history's text as it is read, and keeps no more of it than its events.
+ * Parses a history in chunks, and keeps only its events.
  *
- * A damaged line ends it: the sound part before it is kept, with the damage named. Throws a
- * UsageError where there is no sound header to begin with.
+ * Parsing stops at a damaged line. The valid part before it is kept, with a description of the
+ * damage. Throws a UsageError if there is no valid header.
  */
 export class HistoryParser {
   readonly #source: string;
@@ -28,7 +28,7 @@ export class HistoryParser {
     this.#source = source;
   }
 
-  /** Whole lines with their ends between them. */
+  /** Parses a chunk of complete lines that are separated by newlines. */
   push(text: string): void {
     const rest = this.#header === undefined ? this.#takeHeader(text) : text;
     if (rest === undefined || this.#damage !== undefined) return;
@@ -54,7 +54,7 @@ export class HistoryParser {
     return damage === undefined ? { header, events } : { header, events, damage };
   }
 
-  /** The lines behind it; undefined where there are none. */
+  /** Parses the header. Returns the lines after it, or undefined if there are none. */
   #takeHeader(text: string): string | undefined {
     const lines = text.split('\n');
     const first = lines.findIndex((line) => line !== '');
@@ -67,8 +67,8 @@ export class HistoryParser {
 }
 
 /**
- * Whether a value is an invocation with a number, or an answer without anything beside: nearly all
- * lines of a history are one of the two, and the schema takes as long for one as reading it does.
+ * A fast check for an invocation with a numeric argument, or a success without a result. Nearly all
+ * lines are one of these, and validating them with the schema would double the parse time.
  */
 export function isPlainOperation(value: unknown): value is EventOf<'invoke' | 'ok'> {
   if (!isRecord(value)) return false;
@@ -91,14 +91,14 @@ export function isPlainOperation(value: unknown): value is EventOf<'invoke' | 'o
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
-/** A line without anything on it, as at the end of a file. */
+/** Marks an empty line, such as the one at the end of a file. */
 const EMPTY = Symbol('empty');
 
 const parseLine = (line: string): unknown => (line === '' ? EMPTY : parseJson(line));
 
 /**
- * The values of lines that are all sound, in one go: half again as fast as one by one. Undefined
- * where any line is damaged or empty.
+ * Parses all lines with one JSON.parse call, which is 1.5 times as fast as line by line. Returns
+ * undefined if any line is damaged or empty.
  */
 function parseTogether(text: string): readonly unknown[] | undefined {
   const values = parseJson(`[${text.replaceAll('\n', ',')}]`);
@@ -117,7 +117,7 @@ function parseHeader(line: string, source: string): History['header'] {
   if (version !== undefined && version !== HISTORY_VERSION) {
     throw new UsageError(
       `${source}: expected history version ${HISTORY_VERSION}, found version ${version}`,
-      { hint: 'Judge it with the Blackstart that wrote it.' },
+      { hint: 'Judge it with the version of Blackstart that wrote it.' },
     );
   }
   const header = headerSchema.safeParse(value);
@@ -134,7 +134,7 @@ function versionOf(value: unknown): unknown {
   return isHistory && value.format === 'blackstart-history' ? value.version : undefined;
 }
 
-/** The value of a JSON text; undefined, which is no JSON value, where it is none. */
+/** Parses JSON. Returns undefined, which is not a JSON value, if the text is invalid. */
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -18,7 +18,7 @@ export interface ProvisionOptions {
   readonly run: string;
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;
-  /** What the faults of the run need; machines are built to offer that, and no more. */
+  /** The capabilities that the faults of the run need. Machines are built with only these. */
   readonly needs: ReadonlySet<Capability>;
   /** Called for every line that any service writes. */
   readonly onLog: (line: LogLine) => void;
@@ -27,40 +27,45 @@ export interface ProvisionOptions {
 /** Machines that exist: powered, addressed, their services not yet started. */
 export interface Cluster extends AsyncDisposable {
   readonly machines: readonly Machine[];
-  /** Where the harness and its clients are. */
+  /** The network position of the harness and its clients. */
   readonly clients: Vantage;
-  /** Where harms are written down before they are done. */
+  /** Records faults before they are injected. */
   readonly journal: Journal;
-  /** Somebody else's: what is not harmed is left alone, so nothing is restarted in the end. */
+  /** Set for an attached cluster. Only fault targets are touched, so there is no final restart. */
   readonly borrowed?: true;
-  /** Whether clusters of other runs stand on the same host now; absent where none can. */
+  /**
+   * Whether clusters of other runs are running on the same host now. Absent if that is impossible.
+   */
   readonly hasNeighbours?: () => Promise<boolean>;
 }
 
-/** How the machine that the harness itself runs on is doing, since the last look. */
+/** Load metrics of the host that runs the harness, since the last sample. */
 export interface Vitals {
   /** Longest event-loop delay, ms. */
   readonly loopDelayMaxMs: number;
-  /** Null where the kernel does not tell. */
+  /** Null if the kernel does not report it. */
   readonly cpuStealPercent: number | null;
   readonly cpuPressurePercent: number | null;
-  /** For how long the thread that measures had a processor, and was ready and had none, ms. */
+  /** How long the measuring thread ran on a CPU, and how long it waited for one, in ms. */
   readonly computedMs: number | null;
   readonly waitedMs: number | null;
-  /** Longest wait for a flush of its disk, where the data of machines lie on that. */
+  /** The longest wait for a flush of the host's disk, if machines store their data on it. */
   readonly diskWaitMaxMs?: number | null;
   readonly processors: ProcessorUse | null;
 }
 
-/** Where machines come from: the Docker engine, or a toy in memory. */
+/** Provides machines: Docker, or an in-memory simulation. */
 export interface Platform {
   readonly clock: Clock;
   /** Versions and digests of what will run, for the header. */
   readonly versions: Readonly<Record<string, string>>;
   vitals(): Vitals;
-  /** Whether programs on this host wait for a processor nearly all the time; absent where nobody can tell. */
+  /**
+   * Whether processes on this host wait for a CPU nearly all the time. Absent if that cannot be
+   * measured.
+   */
   readonly isBusy?: () => boolean;
-  /** Why nothing can work any more, where the platform itself is the reason. */
+  /** Returns an error if the platform itself has failed. */
   ailment(): Promise<HarnessError | undefined>;
   provision(topology: Topology, options: ProvisionOptions): Promise<Cluster>;
 }

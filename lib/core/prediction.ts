@@ -1,25 +1,28 @@
-/** How long something takes, at least and at most. */
+/** The minimum and maximum of a duration. */
 export interface Extent {
   readonly minMs: number;
   readonly maxMs: number;
-  /** Where it has no end: somebody must end it. Without this, it ends when what was harmed is back. */
+  /**
+   * For an infinite duration: set if an operator must intervene. Otherwise it ends when the fault's
+   * target is back.
+   */
   readonly ends?: 'by hand';
 }
 
-/** One part of a recovery time, and the knob that owns it. */
+/** One part of a recovery time, and the setting that determines it. */
 export interface PredictedPart extends Extent {
   readonly part: 'detected' | 'decided' | 'clients back';
   readonly knob: string;
 }
 
-/** How long a recovery takes, as a configuration says it. */
+/** The recovery time that a configuration predicts. */
 export interface Prediction extends Extent {
   readonly parts: readonly PredictedPart[];
 }
 
 /**
- * When a loss is found out, at the earliest. What is over before that costs what it lasts, whatever would have been
- * decided later. Infinite where nobody ever finds out.
+ * The earliest time at which a loss is detected. A shorter fault causes downtime only for as long
+ * as it lasts, whatever failover would have followed. Infinite if the loss is never detected.
  */
 export const foundOutMs = ({ minMs, parts }: Prediction): number =>
   Number.isFinite(minMs)

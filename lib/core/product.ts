@@ -11,60 +11,75 @@ import type { Rhythm } from './rhythm.ts';
 import type { Topology } from './topology.ts';
 
 /**
- * All that Blackstart knows of a product. The first two parts make it one that can be run and harmed; each of the
- * others opens a feature, which says of a product without it that nothing is known there.
+ * Everything that Blackstart knows about a product. `name` and `topology` are enough to run it and
+ * inject faults. Each optional part enables a feature. Without that part, the feature reports that
+ * it has no information on the product.
  */
 export interface Product {
-  /** What its system is called, and an operator's folder of its files. */
+  /** The name of its system, and of the user's folder with its configuration files. */
   readonly name: string;
-  /** Of somebody's own: the file and line that made it known. */
+  /** For a user-defined product: the file and line that registered it. */
   readonly definedAt?: string | undefined;
-  /** How a cluster of it is made, by suites and by files of scenarios. */
+  /** How suites and scenario files create a cluster of it. */
   readonly topology: { readonly recipe: Recipe<Topology> };
   /** Gate: the configuration files that it reads. */
   readonly files?: readonly FileKind[];
-  /** Gate: whether a topology is one for a site with these files, today's first; absent where each is. */
+  /**
+   * Gate: whether a topology suits a deployment with these configurations, of which the current one
+   * is first. If absent, every topology does.
+   */
   readonly fits?: (topology: Topology, configurations: readonly Texts[]) => boolean;
-  /** Gate: what a run of it usually takes on two fast cores, for the expected time of a gate. */
+  /** Gate: typical times on two fast cores, to estimate how long a gate takes. */
   readonly usualMs?: UsualTimes;
-  /** Gate: what it says of a setting that its version does not have; the first group is the setting. */
+  /**
+   * Gate: matches its error for a setting that its version does not have. The first group is the
+   * setting.
+   */
   readonly unknownSetting?: RegExp;
   /** Report: which settings of its files are not in effect once it runs. */
   readonly effective?: Effective;
-  /** Gate and report: which of its settings decide what may be lost. */
+  /** Gate and report: the settings that affect data loss. */
   readonly losses?: (texts: Texts) => readonly DurabilitySetting[];
-  /** Gate and report: how long a loss costs its clients. */
+  /** Gate and report: the predicted downtime for its clients after a loss. */
   readonly costs?: Costs;
-  /** Report: which log lines end the phases of an outage, and which settings own them. */
+  /**
+   * Report: which log lines end the phases of an outage, and which settings determine their length.
+   */
   readonly recovery?: Recovery;
-  /** Sweep: its timers that go round, by its files. */
+  /** Sweep: its periodic timers, according to its configuration. */
   readonly rhythms?: (layers: Layers, topology: Topology) => readonly Rhythm[];
-  /** Search: what it survives. */
+  /** Search: the faults that it should survive. */
   readonly promise?: Promised;
-  /** Search, of one without a promise: what its author must add, as a sentence. */
+  /** Search, for a product without `promise`: a sentence on what its author must add. */
   readonly promiseLacks?: string;
-  /** Benchmark: how a person would start it who has nothing prepared. */
+  /** Benchmark: how a person would start it without any preparation. */
   readonly plainStart?: PlainStart;
-  /** Benchmark, of one that does not stand by itself: the product that has it with all that it needs. */
+  /**
+   * Benchmark, for a product that cannot run alone: the product that includes it and its
+   * dependencies.
+   */
   readonly standsIn?: string;
-  /** Doctor, and the start of a run: whether a host is fast enough for it. */
+  /**
+   * Doctor, and the start of a run: the CPU that it needs, to check whether a host is fast enough.
+   */
   readonly processor?: ProcessorNeeds;
-  /** The same of what an option makes of its topology, by what that calls itself. */
+  /** The CPU needs of larger variants of its topology, by topology name. */
   readonly processorOfLarger?: Readonly<Record<string, ProcessorNeeds>>;
 }
 
 /**
- * What a cluster of three machines and the harness take together, in percent of one processor, as
- * `npm run bench -- processors` measures it, at the speed of `REFERENCE_PIECE_MS` (lib/engine/host-work.ts).
+ * The CPU use of a three-machine cluster plus the harness, in percent of one CPU. It is measured
+ * with `npm run bench -- processors`, at the speed of `REFERENCE_PIECE_MS`
+ * (lib/engine/host-work.ts).
  */
 export interface ProcessorNeeds {
   readonly underLoadPercent: number;
-  /** What it may take while nothing is asked of it. */
+  /** The most that it may use without load. */
   readonly idleAtMostPercent?: number;
 }
 
 export interface UsualTimes {
-  /** To form a cluster, and to read, restart and remove it in the end. */
+  /** The time to form a cluster, plus the final read, restart and removal. */
   readonly cluster: number;
   /** From the end of a fault to full redundancy. */
   readonly rejoin: number;
@@ -74,10 +89,13 @@ export interface PlainStart {
   readonly what: string;
   readonly way: string;
   readonly topology: () => Topology;
-  /** Instead of what a system does to form fast: everything is started, and waited for. */
+  /** Set to start all services at once and wait, instead of using the system's fast bootstrap. */
   readonly atOnce?: true;
-  /** Whether the plain start is ours but for what the image has prepared. */
+  /**
+   * `in the image` if the plain start differs from Blackstart's only by what the image has
+   * prepared.
+   */
   readonly prepared: 'in the image' | 'nothing';
-  /** Within what a cluster of ours must be ready, ms. */
+  /** The limit for the time until Blackstart's cluster is ready, in ms. */
   readonly boundMs: number;
 }

@@ -7,16 +7,16 @@ import { configuredAs, type ServicePlan } from './topology.ts';
 
 const PROFILES = fixtureFolder('profiles');
 
-/** The profiles that there are. */
+/** The names of all profiles. */
 export const profileNames = (): readonly string[] => foldersIn(PROFILES);
 
-/** What a profile puts on top of a system's files: one folder or none. */
+/** The layer that a profile adds to a system's files: one folder or none. */
 export function profileLayers(profile: string | undefined, system: string): readonly string[] {
   if (profile === undefined) return [];
   const known = profileNames();
   if (!known.includes(profile)) {
     throw new UsageError(`profile: expected ${known.join(' or ')}, found '${profile}'`, {
-      hint: 'Each is a folder of fixtures/profiles, with a folder a system in it.',
+      hint: 'Each profile is a folder in fixtures/profiles, with one subfolder per system.',
     });
   }
   const folder = join(PROFILES, profile);
@@ -29,7 +29,7 @@ export const isOfProfile = (system: string, name: string): boolean =>
     profileLayers(profile, system).some((folder) => existsSync(join(folder, name))),
   );
 
-/** The scenario with a profile in place of the one that it names, if any. */
+/** A copy of the scenario that uses this profile instead of its own, if it has one. */
 export function withProfile(scenario: Scenario, profile: string): Scenario {
   const { topology } = scenario;
   const machines = topology.machines.map((machine) => ({

@@ -1,12 +1,12 @@
 /**
- * Told, on long work, what is being done now: one short line a person reads while waiting. `detail`
- * says how far that is, and changes while it goes on: only who sees it move is shown it.
+ * Reports the current activity of long work as one short line. `detail` says how far the activity
+ * is and changes often, so only live displays show it.
  */
 export type Progress = (activity: string, detail?: string) => void;
 
-/** For callers that have nobody to tell. */
+/** Discards progress. */
 export const silent: Progress = () => {};
 
-/** Both as one line, for whoever sees it move. */
+/** Formats an activity and its detail as one line, for live displays. */
 export const withDetail = (activity: string, detail = ''): string =>
   detail === '' ? activity : `${activity} (${detail})`;

@@ -5,50 +5,55 @@ import type { Target } from './target.ts';
 import type { Topology } from './topology.ts';
 import type { Workload } from './workload.ts';
 
-/** At whom a move is aimed. */
+/** The target of a move. */
 export type Aim =
   /**
-   * One machine of those that may be harmed, by name, so that no change of roles moves the harm to another
-   * one; only this service of it where one is named.
+   * One of the eligible machines, by name, so that a role change cannot move the fault to another
+   * one. With `service`, only that service.
    */
   | { readonly at: 'machine'; readonly service?: string }
-  /** Whoever has this role when the blow falls: one machine. */
+  /** The one machine that has this role at the injection. */
   | { readonly at: 'role'; readonly target: Target }
-  /** Several at once or in turn, as far as the topology promises to survive that. */
+  /** Several machines, at once or in turn, as far as the topology should survive that. */
   | { readonly at: 'group'; readonly target: Target };
 
-/** One thing that a search may do: a kind of harm, at whom, for how long. */
+/** One fault that a search may inject: its kind, target and duration. */
 export interface Move {
   readonly kind: string;
   readonly aim: Aim;
-  /** The harm stays at least and at most so long, ms; 0 and 0 for what does not last. */
+  /**
+   * The minimum and maximum duration of the fault, in ms. Both are 0 for an instantaneous fault.
+   */
   readonly lastsMs: readonly [least: number, most: number];
   readonly fault: (lastsMs: number) => FaultSpec;
 }
 
-/** What a topology promises to survive with its data sound, and what must hold then. */
+/**
+ * The faults that a topology should survive with its data intact, and the assertions that must pass
+ * then.
+ */
 export interface SurvivalPromise {
   readonly topology: Topology;
   readonly workloads: readonly Workload[];
-  /** Machines that may be harmed. */
+  /** The machines that faults may target. */
   readonly machines: readonly string[];
-  /** How many of them may be away at a time, while it goes on. */
+  /** How many of them may be down at the same time without stopping the service. */
   readonly atOnce: number;
   readonly moves: readonly Move[];
   readonly expect: readonly Expectation[];
   readonly timing?: Partial<Timing>;
-  /** What is left out, and why, in one sentence each. */
+  /** The faults that are excluded and why, in one sentence each. */
   readonly without: readonly string[];
 }
 
-/** What a product promises, but for what can be read off its topology. */
+/** What a product should survive, without the parts that follow from its topology. */
 export type Promised = Omit<SurvivalPromise, 'topology' | 'workloads' | 'machines' | 'atOnce'> & {
-  /** Begin with this where a search names no more than the topology. */
+  /** The default topology and workloads, for a search that names only the product. */
   readonly usual: () => Pick<Scenario, 'topology' | 'workloads'>;
-  /** What its topology calls itself, where that is not what files call it. */
+  /** The name of its topology, if that differs from the name in scenario files. */
   readonly calledAlso?: string;
-  /** The service on machines that may be harmed; all machines where it is not given. */
+  /** Faults may target only machines with this service. By default, all machines. */
   readonly hosts?: string;
-  /** Of so many machines; a minority where it is not given. */
+  /** How many of so many machines may be down at once. By default, a minority. */
   readonly atOnce?: (machines: number) => number;
 };

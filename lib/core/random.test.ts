@@ -6,7 +6,7 @@ test('one seed gives one sequence', () => {
   expect([one.next(), one.next()]).toEqual([other.next(), other.next()]);
 });
 
-test('neighbouring seeds give unlike first numbers', () => {
+test('adjacent seeds give dissimilar first numbers', () => {
   const firsts = Array.from({ length: 100 }, (_, seed) => seededRandom(seed, 'schedule').next());
   const tenths = new Set(firsts.map((value) => Math.floor(value * 10)));
   expect(tenths.size).toBe(10);

@@ -1,11 +1,11 @@
 import { uniformFloat64 } from 'pure-rand/distribution/uniformFloat64';
 import { mersenne } from 'pure-rand/generator/mersenne';
 
-/** The only source of chance: one seed gives one run's choices. */
+/** The only source of randomness. One seed determines all choices of a run. */
 export interface Random {
   /** A number in [0, 1). */
   next(): number;
-  /** One of the items, each as likely; an empty list is the caller's mistake. */
+  /** Picks one of the items uniformly. The list must not be empty. */
   pick<T>(items: readonly T[]): T;
 }
 
@@ -23,7 +23,7 @@ export function seededRandom(seed: number, stream: string): Random {
   };
 }
 
-/** The items in another order, each as likely. */
+/** The items in a uniformly random order. */
 export function shuffled<T>(items: readonly T[], random: Random): readonly T[] {
   const left = [...items];
   return items.map(() => {

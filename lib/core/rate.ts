@@ -7,9 +7,9 @@ export interface RateOptions {
 }
 
 /**
- * An expectation that at most this share of all trials may violate: `'1 %'`. Only several trials together decide it.
+ * Allows an assertion to fail in at most this share of trials: `'1 %'`. Deciding it takes several.
  *
- * @throws UsageError for a share or a confidence that is none
+ * @throws UsageError if the share or the confidence is invalid
  */
 export function violatedInAtMost(
   share: string,
@@ -23,7 +23,10 @@ export function violatedInAtMost(
   });
 }
 
-/** The rate that is meant, or what is wrong with it. A bare number is refused: 0.5 may mean half, or half a percent. */
+/**
+ * Parses a rate, or returns an error message. A bare number is rejected: 0.5 could mean half, or
+ * half a percent.
+ */
 export function rateOf(share: string, { confidence = 0.95 }: RateOptions): Rate | string {
   const percent = Number(/^\s*([\d.]+)\s*%\s*$/.exec(share)?.[1]);
   return (

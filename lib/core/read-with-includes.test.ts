@@ -4,7 +4,7 @@ import { includedFiles, readWithIncludes } from './read-with-includes.ts';
 describe('an include’s path', () => {
   const given = ['a.conf', 'common/a.conf', 'common/b.conf', 'redis.conf'];
 
-  test('is one of the operator’s machine, and found by its longest end', () => {
+  test('is a path on the user’s machine, and is matched by its longest suffix', () => {
     expect(includedFiles(given, '/etc/redis/common/a.conf')).toEqual(['common/a.conf']);
     expect(includedFiles(given, '/etc/redis/a.conf')).toEqual(['a.conf']);
   });
@@ -16,12 +16,12 @@ describe('an include’s path', () => {
     ]);
   });
 
-  test('may lead to what was not given', () => {
+  test('may refer to a file that was not given', () => {
     expect(includedFiles(given, '/run/keepalived/machine.cnf')).toEqual([]);
   });
 });
 
-/** Words of files, where `<name` includes. */
+/** Parses files of words, in which `<name` is an include. */
 const words = (files: Readonly<Record<string, string>>) => {
   const names = Object.keys(files);
   return readWithIncludes(names, names, (file, include) =>
@@ -31,17 +31,17 @@ const words = (files: Readonly<Record<string, string>>) => {
   ).join(' ');
 };
 
-test('an included file is read where it is included, and there alone', () => {
+test('an included file is read only at the include', () => {
   expect(words({ a: '1 <b 2', b: '3', c: '4' })).toBe('1 3 2 4');
   expect(words({ a: '3', b: '1 <a 2' })).toBe('1 3 2');
 });
 
-test('files that include themselves or each other come to an end', () => {
+test('circular includes do not cause an endless loop', () => {
   expect(words({ a: '1 <a 2' })).toBe('1 2');
   expect(words({ a: '1 <b', b: '2 <a' })).toBe('1 2');
 });
 
-test('files that include each other a million times are refused at once', () => {
+test('files that include each other a million times are rejected at once', () => {
   const many = (name: string) => Array.from({ length: 100 }, () => `<${name}`).join(' ');
   expect(() => words({ a: many('b'), b: many('c'), c: many('d'), d: '1' })).toThrow(
     'expected at most 1000 included files',

@@ -1,15 +1,17 @@
 import { matchesGlob } from 'node:path';
 import { UsageError } from './errors.ts';
 
-/** Nobody's files include so many: they include each other over and over. */
+/** No real configuration has so many includes, unless its files include each other repeatedly. */
 const MOST_INCLUDES = 1_000;
 
-/** What one file says, with what the files say that it includes at their place. */
+/**
+ * Parses one file, and calls `include` to insert the content of each included file at its position.
+ */
 export type ReadFile<T> = (file: string, include: (path: string) => readonly T[]) => readonly T[];
 
 /**
- * Reads files that include each other: each of `files` in its order, but those that another one includes only
- * there. What was not given is nothing, and a file that comes back to itself is not read again.
+ * Reads `files` in order and follows their includes. An included file is read only at the include.
+ * A file that was not given counts as empty, and a circular include is skipped.
  */
 export function readWithIncludes<T>(
   files: readonly string[],
@@ -43,12 +45,13 @@ export function readWithIncludes<T>(
 
 const tooMany = (file: string): UsageError =>
   new UsageError(`${file}: expected at most ${MOST_INCLUDES} included files`, {
-    hint: 'Files include each other over and over.',
+    hint: 'Check for files that include each other repeatedly.',
   });
 
 /**
- * The files that an include names, of those that were given, in the order of their names. Its path is that of
- * the operator's machine: `/etc/redis/common/*.conf` is `common/*.conf` here, or `*.conf`, whichever there is.
+ * The given files that an include refers to, sorted by name. The include has a path on the user's
+ * machine, so its longest matching suffix is used: `/etc/redis/common/*.conf` matches
+ * `common/*.conf` here, or else `*.conf`.
  */
 export function includedFiles(names: readonly string[], path: string): readonly string[] {
   const steps = path.split('/').filter((step) => step !== '' && step !== '.');

@@ -24,12 +24,12 @@ const twoThings = recipe({
   make: () => thing({ count: 2 }),
 });
 
-test('a recipe is asked like a function, and by what a file says', () => {
+test('a recipe can be called as a function, or with options from a file', () => {
   expect(thing()).toEqual({ count: 1, by: 'itself' });
   expect(thing.recipe.make(options.parse({ count: 3, lasts: '2s' }))).toEqual(thing({ count: 3 }));
 });
 
-test('what it made knows what it was told', () => {
+test('the options of a built value can be recovered', () => {
   expect(originOf(thing({ count: 3, lasts: 2_000 }))).toEqual({
     word: 'a-thing',
     told: { count: 3, lasts: 2_000 },
@@ -37,16 +37,18 @@ test('what it made knows what it was told', () => {
   expect(originOf(thing())).toEqual({ word: 'a-thing', told: {} });
 });
 
-test('what is made of another recipe is the outer one’s', () => {
+test('a value that one recipe builds with another belongs to the outer recipe', () => {
   expect(originOf(twoThings())).toEqual({ word: 'two-things', told: {} });
 });
 
-test('a copy is nobody’s: it may have been changed', () => {
+test('a copy has no origin, because it may have been modified', () => {
   expect(originOf({ ...thing(), count: 7 })).toHaveProperty('because');
 });
 
-test('what no file can say is named', () => {
+test('an option that a file cannot express is named', () => {
   expect(originOf(thing({ through: () => 'a proxy' }))).toEqual({
-    because: expect.stringMatching(/^a-thing was told what no file can say \(.*through/),
+    because: expect.stringMatching(
+      /^a-thing has options that a scenario file cannot express \(.*through/,
+    ),
   });
 });

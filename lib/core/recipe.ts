@@ -1,16 +1,16 @@
 import { type ZodType, z } from 'zod';
 
-/** How something of a scenario is made, from options that a file can hold. */
+/** Builds a part of a scenario from options that a scenario file can contain. */
 export interface Recipe<Made extends object> {
-  /** What files call it; suites call it the same in camelCase. */
+  /** Its name in scenario files. Suites use the same name in camelCase. */
   readonly word: string;
-  /** What it can be told; described, as editors show it. */
+  /** The schema of its options, with descriptions that editors show. */
   readonly options: ZodType;
-  /** Makes it from options that `options` has read. */
+  /** Builds it from options that `options` has parsed. */
   make(told: unknown): Made;
 }
 
-/** A function of suites that files can name as well. */
+/** A function for suites that scenario files can refer to as well. */
 export type Builder<Told, Made extends object> = Asked<Told, Made> & {
   readonly recipe: Recipe<Made>;
 };
@@ -20,9 +20,11 @@ type Asked<Told, Made> =
 
 export interface RecipeDefinition<Written, Further, Made extends object> {
   readonly word: string;
-  /** Their types alone, and what they mean; `make` refuses what does not fit together. */
+  /**
+   * Checks only the types of the options and describes them. `make` rejects invalid combinations.
+   */
   readonly options: ZodType<Written>;
-  /** May be told more than files can say: functions. */
+  /** May accept options that files cannot express, such as functions. */
   readonly make: (told: Written & Partial<Further>) => Made;
 }
 
@@ -32,10 +34,10 @@ interface Origin {
   readonly told: object;
 }
 
-/** Beside what was made and not in it: whoever copies and changes that would copy a field along. */
+/** The origin is stored outside the built value, so that a modified copy does not inherit it. */
 const origins = new WeakMap<object, Origin>();
 
-/** Puts a function of suites and the words for it in files together. */
+/** Defines a function for suites together with its syntax in scenario files. */
 export function recipe<Written extends object, Made extends object, Further = unknown>({
   word,
   options,
@@ -51,27 +53,27 @@ export function recipe<Written extends object, Made extends object, Further = un
   return Object.assign(build, { recipe: own }) as Builder<Told, Made>;
 }
 
-/** A recipe's name, and what it was told. */
+/** The name of a recipe and the options that it was called with. */
 export interface Made {
   readonly word: string;
   readonly told: object;
 }
 
-/** Why something has no written form. */
+/** Why a value cannot be written to a scenario file. */
 export interface Unwritten {
   readonly because: string;
 }
 
 /**
- * How a file would name a value that a recipe made. What was changed afterwards is a copy, and no
- * recipe's: it is not taken for what it was copied from.
+ * How a scenario file would express a value that a recipe built. A modified value is a copy and has
+ * no origin, so it is never mistaken for the original.
  */
 export function originOf(made: object): Made | Unwritten {
   const origin = origins.get(made);
-  if (origin === undefined) return { because: 'it was put together, or changed, in TypeScript' };
+  if (origin === undefined) return { because: 'it was built or modified in TypeScript' };
   const { word, options, told } = origin;
   const encoded = z.safeEncode(options, told);
   if (encoded.success) return { word, told };
   const why = encoded.error.issues.map(({ path, message }) => [...path, message].join(': '));
-  return { because: `${word} was told what no file can say (${why.join('; ')})` };
+  return { because: `${word} has options that a scenario file cannot express (${why.join('; ')})` };
 }

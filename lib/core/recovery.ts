@@ -6,56 +6,67 @@ import type { Prediction } from './prediction.ts';
 import type { Topology } from './topology.ts';
 import type { Workload } from './workload.ts';
 
-/** The phases of an outage, in their order. */
+/**
+ * The phases of an outage, in order. They are shown as detection, election, failover, first success
+ * and full recovery.
+ */
 export const OUTAGE_PHASES = ['noticed', 'decided', 'moved', 'served', 'clients back'] as const;
 
 export type OutagePhase = (typeof OUTAGE_PHASES)[number];
 
-/** Those whose end a service logs. The others end with what clients are answered. */
+/**
+ * The phases whose end a service logs. The ends of the others are seen in the responses to clients.
+ */
 export const LOGGED_PHASES = ['noticed', 'decided', 'moved'] as const;
 
-/** One way in which a product recovers, and the log lines that end its phases. It may have several, side by side. */
+/**
+ * One recovery path of a product, and the log lines that end its phases. A product may have several
+ * in parallel.
+ */
 export interface RecoveryWay extends Partial<Record<(typeof LOGGED_PHASES)[number], RegExp>> {
-  /** For people: `the address`. */
+  /** The display name: `the address`. */
   readonly name: string;
   /** The systems whose clients wait for it. */
   readonly holdsUp: readonly string[];
 }
 
-/** A setting that owns parts of predictions. */
+/** A setting that determines parts of predictions. */
 export interface Timer {
-  /** The knobs of those parts. */
+  /** Matches the `knob` of those parts. */
   readonly owns: RegExp;
-  /** As its file is read: `FileKind.program`, and name and section of a `FoundSetting`. */
+  /** Identifies the setting: `FileKind.program`, and the name and section of a `FoundSetting`. */
   readonly program: string;
   readonly name: string;
   readonly section?: RegExp;
-  /** In place of its program's reader, where that makes one setting of several lines. */
+  /** Replaces the program's parser, if that merges several lines into one setting. */
   readonly read?: (texts: Texts) => Reading;
-  /** The name of the way that it belongs to, of a product with several. */
+  /** The name of its recovery path, if the product has several. */
   readonly way?: string;
   readonly advice?: TimerAdvice;
 }
 
-/** How a setting makes a recovery shorter. None may give up anything that was acknowledged. */
+/** How a setting can shorten a recovery. No advice may risk acknowledged writes. */
 export interface TimerAdvice {
-  /** As one writes them, the most cautious first. Of a value of several words, the last one. */
+  /**
+   * Values in the file's syntax, the most cautious first. For a value of several words, only the
+   * last word.
+   */
   readonly values: readonly string[];
-  /** What it costs, in a sentence. */
+  /** The downside, in a sentence. */
   readonly risk: string;
   readonly source: string;
   /** A line that sets it, for files that leave it at its default. */
   readonly line?: (value: string) => string;
-  /** The same where it can't stand at the end of a file. */
+  /** Adds the setting, if it cannot be appended to the end of a file. */
   readonly add?: (texts: Texts, value: string) => Texts;
 }
 
-/** What a product knows of its own recoveries. */
+/** How a product recovers. */
 export interface Recovery {
   readonly ways: readonly RecoveryWay[];
   readonly timers: readonly Timer[];
   readonly obstacles?: readonly Obstacle[];
-  /** Of a product whose clients decide how long a loss takes, and no file. */
+  /** The prediction for a product whose downtime depends on its clients and not on its files. */
   readonly ofClients?: (
     loss: Loss,
     topology: Topology,
@@ -63,16 +74,16 @@ export interface Recovery {
   ) => Prediction | undefined;
 }
 
-/** What a log line tells of a recovery. */
+/** Marks a log line as the end of a recovery phase. */
 export const signSchema = z.object({
   ends: z.enum(LOGGED_PHASES).describe('The phase of an outage that such a line ends.'),
-  way: z.string().describe('Of which recovery: a product may have several, side by side.'),
-  holdsUp: z.array(z.string()).describe('The systems whose clients wait for that.'),
+  way: z.string().describe('The recovery path. A product may have several in parallel.'),
+  holdsUp: z.array(z.string()).describe('The systems whose clients wait for this recovery.'),
 });
 
 export type Sign = z.infer<typeof signSchema>;
 
-/** What a line is a sign of, among these ways. */
+/** The phases of these recovery paths that a log line ends. */
 export const signsIn = (line: string, ways: readonly RecoveryWay[]): Sign[] =>
   ways.flatMap(({ name, holdsUp, ...ends }) =>
     LOGGED_PHASES.filter((phase) => ends[phase]?.test(line)).map((phase) => ({
@@ -82,44 +93,46 @@ export const signsIn = (line: string, ways: readonly RecoveryWay[]): Sign[] =>
   );
 
 const extent = {
-  minMs: z.number().nullable().describe('At least so long; null for ever.'),
-  maxMs: z.number().nullable().describe('At most so long; null where nothing bounds it.'),
+  minMs: z.number().nullable().describe('The minimum. Null means infinite.'),
+  maxMs: z.number().nullable().describe('The maximum. Null if there is none.'),
 };
 
 export const foretoldPartSchema = z.object({
   phase: z
     .enum(['noticed', 'decided', 'clients back'])
-    .describe('decided includes moved, and clients back includes served.'),
-  knob: z.string().describe('What takes that time.'),
+    .describe(
+      'noticed is detection. decided is election, including failover (moved). clients back is full recovery, including the first success (served).',
+    ),
+  knob: z.string().describe('The setting or mechanism that determines this time.'),
   ...extent,
   settings: z
     .array(
       z.object({
-        name: z.string().describe('As its product knows it.'),
-        value: z.string().describe('In one spelling.'),
-        file: z.string().describe('As machines have it, below the name of its system.'),
+        name: z.string().describe('The canonical name.'),
+        value: z.string().describe('The normalised value.'),
+        file: z.string().describe('The deployed file name, prefixed with the name of its system.'),
         line: z.int().positive().describe('From 1.'),
       }),
     )
-    .describe('Where the files of the run say it; empty for defaults, and for what is fixed.'),
+    .describe('Where the configuration of the run sets it. Empty for defaults and fixed values.'),
 });
 
-/** What the files of a run let expect of one workload after one blow. */
+/** The downtime of one workload after one fault, as predicted from the configuration of a run. */
 export const foretoldSchema = z.object({
   blow: z.int().nonnegative().describe('Position in the schedule, from 0.'),
   workload: z.string().describe('Name of the workload.'),
   way: z
     .string()
     .optional()
-    .describe('The recovery that can take longest, and whose parts these are.'),
+    .describe('The recovery path that can take longest. The parts belong to it.'),
   ...extent,
-  parts: z.array(foretoldPartSchema).describe('What it is the sum of.'),
+  parts: z.array(foretoldPartSchema).describe('The parts that add up to it.'),
 });
 
 export type Foretold = z.infer<typeof foretoldSchema>;
 export type ForetoldPart = z.infer<typeof foretoldPartSchema>;
 
-/** JSON has no number for what has no end. */
+/** Converts infinite times to null, because JSON has no Infinity. */
 export const extentOf = ({
   minMs,
   maxMs,

@@ -3,20 +3,20 @@ import type { Expectation, History } from './history.ts';
 import type { Finding, Measure } from './measure.ts';
 import { judge, type Verdict } from './verdict.ts';
 
-/** What one measure found, whether or not anything is expected of it. */
+/** The findings of one measure, whether or not an assertion uses it. */
 export interface Measurement {
   readonly measure: Measure;
   readonly findings: readonly Finding[];
 }
 
-/** All that a reporter gets: everything in it follows from the history. */
+/** The complete input of a reporter. All of it is derived from the history. */
 export interface Report {
   readonly history: History;
   readonly measurements: readonly Measurement[];
   readonly verdict: Verdict;
 }
 
-/** Measures and judges a history. The same history gives the same report, today and next year. */
+/** Measures and judges a history. The same history always gives the same report. */
 export function reportOf(
   history: History,
   measures: readonly Measure[],

@@ -3,19 +3,22 @@ import type { Instant } from './instant.ts';
 import type { Loss } from './loss.ts';
 import type { Machine } from './machine.ts';
 
-/** A timer that goes round: what a blow costs depends on where in its period it falls. */
+/** A periodic timer. The effect of a fault depends on when in the period it is injected. */
 export interface Rhythm {
-  /** The setting that owns it. */
+  /** The setting that determines its period. */
   readonly name: string;
   /** What happens once a period: `a flush of the log`. */
   readonly tick: string;
   readonly periodMs: number;
   readonly isMetBy: (blow: MeetingBlow) => boolean;
-  /** Where its ticks can be seen; absent where nothing shows them. Of several places the latest tick counts. */
+  /**
+   * Where its ticks can be observed. Absent if they are invisible. With several sources, the latest
+   * tick counts.
+   */
   readonly sources?: (machines: Met) => readonly TickSource[];
 }
 
-/** With the system whose files set it. */
+/** A periodic timer with the system that configures it. */
 export interface SystemRhythm extends Rhythm {
   readonly system: string;
 }
@@ -23,22 +26,22 @@ export interface SystemRhythm extends Rhythm {
 export interface MeetingBlow {
   /** Its kind. */
   readonly fault: string;
-  /** Undefined where it does not take one machine or service away. */
+  /** Undefined if the fault is not the loss of one machine or service. */
   readonly loss: Loss | undefined;
-  /** Whether it befalls several machines. */
+  /** Whether it affects several machines. */
   readonly isOfMany: boolean;
 }
 
-/** Machines of the rhythm's system, as a blow is about to fall. */
+/** The machines of the timer's system, just before a fault is injected. */
 export interface Met {
   readonly struck: readonly Machine[];
   readonly others: readonly Machine[];
   readonly primaries: readonly Machine[];
-  /** The only service that is struck; undefined for all. */
+  /** The only targeted service. Undefined means all services. */
   readonly service: string | undefined;
 }
 
-/** Tells of every tick until it is disposed of; by then it has told of all. */
+/** Reports every tick until it is disposed. Disposal waits until all ticks are reported. */
 export type TickSource = (
   onTick: (tick: Instant) => void,
   clock: Clock,

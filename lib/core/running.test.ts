@@ -35,10 +35,10 @@ test.each([
   ],
   ['one that only warns', ['[Warning] bad luck', 'goodbye'], /^\[Warning\] bad luck/],
   ['one that complains of nothing', ['hello', 'goodbye', ''], /^goodbye$/],
-])('the complaint of %s is found', (_, lines, words) => {
+])('the error of %s is found', (_, lines, words) => {
   expect(complaintIn(lines)).toMatch(words);
 });
 
-test('where nothing was said, there is no complaint', () => {
+test('an empty log has no error line', () => {
   expect(complaintIn([])).toBeUndefined();
 });

@@ -3,19 +3,19 @@ import { HarnessError } from './errors.ts';
 import { eventually, type Look } from './eventually.ts';
 import type { Service, ServiceState } from './service.ts';
 
-/** What products say where they refuse to go on. */
+/** Words that products log when they exit with an error. */
 const COMPLAINT =
   /\b(error|fatal|alert|emerg|panic|abort\w*|invalid|unknown|unexpected|fail\w*|bad)\b/i;
 
 const WARNING = /(# |\[)warn(ing)?\b/i;
 
-/** Where a service's log lies, in the folder of its run. */
+/** The name of a service's log file in the run folder. */
 export const logName = ({ machine, name }: Pick<Service, 'machine' | 'name'>): string =>
   `${machine}-${name}.log`;
 
 /**
- * Rejects for a service that has ended, with the product's own last complaint: a file that it
- * refuses, mostly. Waiting longer for such a one is in vain.
+ * Rejects if a service has exited, so that no wait continues. The error quotes the product's own
+ * error, which is usually about a rejected configuration file.
  */
 export async function assertRunning(service: Service): Promise<void> {
   const { running, exitCode } = await service.state();
@@ -30,8 +30,9 @@ export async function assertRunning(service: Service): Promise<void> {
 const LISTENS_WITHIN_MS = 60_000;
 
 /**
- * Gives a service that was started a minute to accept connections, so that the next step of a rolling fault does not
- * meet it half up. It resolves also if the service exits or never listens: that is a result, which the run records later.
+ * Waits up to a minute for a started service to accept connections, so that the next step of a
+ * rolling fault does not begin while it is still starting. It also resolves if the service exits or
+ * never listens: that is a result, which the run records later.
  */
 export async function awaitStartup(
   service: Service,
@@ -59,7 +60,10 @@ export async function howEnded(
   return `ended with code ${exitCode}${line === undefined ? '' : `: ${line}`}`;
 }
 
-/** The first complaint among the last lines, and what follows it: its place in a file, mostly. A warning ends nobody. */
+/**
+ * The first error among the last log lines, with the next two lines, which often give the position
+ * in a file. Errors are preferred to warnings, which do not end a process.
+ */
 export function complaintIn(lines: readonly string[]): string | undefined {
   const said = lines
     .map((line) => line.trim())

@@ -5,21 +5,24 @@ import type { Workload } from './workload.ts';
 
 /** How long the phases take. All in milliseconds. */
 export interface Timing {
-  /** Good answers wanted in a row before the first blow. */
+  /** How long all operations must succeed before the first fault. */
   readonly steadyMs: number;
   /**
-   * The cluster must be steady within this, or the verdict is unknown. One that gets better all the time
-   * has three times as long.
+   * The cluster must reach a steady state within this time, or the verdict is unknown. A cluster
+   * that keeps improving gets three times as long.
    */
   readonly steadyWithinMs: number;
-  /** Stability window W: recovered is what stays good for this long. */
+  /** The stability window W. A cluster has recovered once it stays healthy for this long. */
   readonly stabilityMs: number;
   /**
    * How long to wait for recovery after the last fault is healed. If it is not given, the wait also outlasts every
    * limit on a recovery time.
    */
   readonly recoverWithinMs: number;
-  /** From one look at a machine to the next: what roles, redundancy and two primaries are known to. */
+  /**
+   * The interval between status checks of a machine. It is the time resolution for roles,
+   * redundancy and split brain.
+   */
   readonly observeEveryMs: number;
 }
 
@@ -31,7 +34,9 @@ export const defaultTiming: Timing = {
   observeEveryMs: 100,
 };
 
-/** Everything needed to do it again. */
+/**
+ * A test: a topology, workloads, faults and assertions. It has everything needed to repeat a run.
+ */
 export interface Scenario {
   readonly name: string;
   /** One sentence: what happens. */
@@ -41,7 +46,10 @@ export interface Scenario {
   readonly schedule: readonly Blow[];
   readonly expect: readonly Expectation[];
   readonly timing?: Partial<Timing>;
-  /** The file that it was read from, if it is not a suite's: what does it again names it. */
+  /**
+   * The scenario file that it was read from, unless it is from a suite. The replay command names
+   * this file.
+   */
   readonly file?: string;
 }
 

@@ -1,24 +1,30 @@
 import type { FaultSpec } from './fault.ts';
 import type { Target } from './target.ts';
 
-/** When a blow falls: at a time, or once everything before it is over. */
+/** When a fault is injected: at a fixed time, or after recovery from all earlier faults. */
 export type When =
-  /** After the begin of the chaos phase, ms. */
+  /** The time after the start of the chaos phase, in ms. */
   | { readonly atMs: number }
-  /** When every earlier blow is healed and all are well again; not at all if that takes longer, ms. */
+  /**
+   * Once all earlier faults are healed and the cluster has recovered. The fault is not injected if
+   * that takes longer than this, in ms.
+   */
   | { readonly recoveredWithinMs: number };
 
-/** When, which fault, at whom. */
+/** A scheduled fault: when it is injected, its kind, and its target. */
 export interface Blow {
   readonly when: When;
-  /** Up to this much is added, ms, by the seed: failures must not meet the system in step. */
+  /**
+   * The maximum seeded random delay, in ms. It keeps faults from always hitting the same phase of
+   * the system's timers.
+   */
   readonly jitterMs: number;
   readonly tick?: AfterTick;
   readonly fault: FaultSpec;
   readonly target: Target;
 }
 
-/** Once a blow is due, it waits for a tick of this timer, and is ordered so long after it. */
+/** Makes a fault that is due wait for a tick of this timer, and then for `afterMs`. */
 export interface AfterTick {
   readonly of: string;
   readonly afterMs: number;
@@ -29,7 +35,7 @@ interface Moment {
   readonly tick?: AfterTick | undefined;
 }
 
-/** At this time of the chaos phase, in ms, whatever became of the blows before. */
+/** Schedules a fault at a time of the chaos phase, in ms, regardless of earlier faults. */
 export const at = (
   atMs: number,
   fault: FaultSpec,
@@ -38,9 +44,10 @@ export const at = (
 ): Blow => ({ when: { atMs }, jitterMs, ...(tick && { tick }), fault, target });
 
 /**
- * As soon as every blow listed before it is healed, every answer was good and redundancy full for the
- * stability window: as it was before the first one. What it costs is its own, then. Where that is not so
- * within `withinMs` (60 s), it does not fall, and the run can't pass.
+ * Schedules a fault for when the cluster has recovered: all earlier faults are healed, and for one
+ * stability window all operations succeeded with full redundancy. Its effect can then be measured
+ * in isolation. If that takes longer than `withinMs` (default 60 s), the fault is not injected and
+ * the run cannot pass.
  */
 export const afterRecovery = (
   fault: FaultSpec,

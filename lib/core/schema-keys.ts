@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Which keys a schema knows at a place of a document. */
+/** The keys that a schema allows at a path in a document. */
 export function keysAt(schema: z.ZodType, path: readonly (string | number)[]): readonly string[] {
   const places = path.reduce<readonly z.core.$ZodType[]>(
     (at, part) => at.flatMap((one) => inside(one, part)),
@@ -11,7 +11,7 @@ export function keysAt(schema: z.ZodType, path: readonly (string | number)[]): r
   ];
 }
 
-/** What is at one key or position. */
+/** The schemas at one key or array index. */
 function inside(schema: z.core.$ZodType, part: string | number): readonly z.core.$ZodType[] {
   if (schema instanceof z.ZodArray) return plain(schema.element);
   if (schema instanceof z.ZodRecord) return plain(schema.valueType);
@@ -20,7 +20,7 @@ function inside(schema: z.core.$ZodType, part: string | number): readonly z.core
   return next === undefined ? [] : plain(next);
 }
 
-/** Without what only wraps it; every branch of a union. */
+/** Unwraps optional, read-only and piped schemas, and expands unions into their branches. */
 function plain(schema: z.core.$ZodType): readonly z.core.$ZodType[] {
   if (schema instanceof z.ZodUnion) return schema.options.flatMap(plain);
   if (schema instanceof z.ZodPipe) return plain(schema.in);

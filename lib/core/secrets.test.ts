@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MASK, secretsIn, valueWithoutSecrets, withoutSecrets } from './secrets.ts';
 
-/** Like nothing that stands around it. */
+/** A secret that cannot occur in the surrounding text. */
 const secret = fc.stringMatching(/^[A-Z][a-z0-9]{8,20}Q9z$/);
 
 const forms: readonly ((value: string) => string)[] = [
@@ -68,7 +68,7 @@ const forms: readonly ((value: string) => string)[] = [
   (value) => `-----BEGIN RSA PRIVATE KEY-----\n${value}\n-----END RSA PRIVATE KEY-----`,
 ];
 
-test('a secret is gone in every form that tells it is one, and what is around it is not', () => {
+test('a secret is masked in every recognisable form, and the surrounding text is kept', () => {
   fc.assert(
     fc.property(secret, fc.constantFrom(...forms), (value, form) => {
       const { text, found } = withoutSecrets(`before\n${form(value)}\nafter`);
@@ -96,12 +96,12 @@ test.each([
   'loadmodule /x/y.so',
   'sentinel auth-user mymaster worker',
   'default_user = worker',
-])('%s is no secret', (line) => expect(withoutSecrets(line)).toEqual({ text: line, found: [] }));
+])('%s is not a secret', (line) => expect(withoutSecrets(line)).toEqual({ text: line, found: [] }));
 
-test('a password of digits is one', () =>
+test('a numeric password is masked', () =>
   expect(withoutSecrets('password = 4711').text).toBe(`password = ${MASK}`));
 
-test('what is masked once is not masked again', () => {
+test('a masked secret is not masked again', () => {
   fc.assert(
     fc.property(secret, fc.constantFrom(...forms), (value, form) => {
       const { text } = withoutSecrets(form(value));
@@ -110,8 +110,8 @@ test('what is masked once is not masked again', () => {
   );
 });
 
-describe('a value of JSON', () => {
-  test('keeps its shape, whatever it holds', () => {
+describe('a JSON value', () => {
+  test('keeps its structure, whatever it contains', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const shape = (one: unknown): unknown => {
@@ -125,7 +125,7 @@ describe('a value of JSON', () => {
     );
   });
 
-  test('loses what a key or a text gives away, and what is known from elsewhere', () => {
+  test('is masked by key name, by string content and by known secrets', () => {
     const told = {
       adminPassword: 'x',
       'sentinel auth-pas': 'x',
@@ -144,7 +144,7 @@ describe('a value of JSON', () => {
   });
 });
 
-test('a secret of a file is known everywhere else; an ordinary word is not taken for one', () => {
+test('a secret from a file is masked everywhere else, unless it is an ordinary word', () => {
   expect(secretsIn('password = correct-horse-7\nother_password: blackstart\n')).toEqual([
     'correct-horse-7',
   ]);
@@ -160,7 +160,7 @@ test.each([
   expect(withoutSecrets(line).text).not.toContain('Tr0ub4');
 });
 
-test('the token of Corosync is a time, and other tokens are none', () => {
+test('Corosync’s token timeout is not masked, but other tokens are', () => {
   expect(withoutSecrets('token: 3000\ntotem: token = 10000').found).toEqual([]);
   expect(withoutSecrets('admin_token = 3000').text).toBe('admin_token = ***');
 });

@@ -1,7 +1,7 @@
-/** What stands in a secret's place. */
+/** The replacement for a secret. */
 export const MASK = '***';
 
-/** Ends of names of settings whose value is nobody else's business. */
+/** Name suffixes of settings whose value is secret. */
 const NAMES =
   'p[as]{1,4}[wor]{1,4}d|passphrase|[_-]pass|(?:user|root|admin)pass|requirepass|masterauth|secret|cookie|token|credential|sst_auth|(?:api|private|access|encrypt|encryption|secret|hmac)[_-]?keys?';
 
@@ -11,35 +11,35 @@ const TYPED = [
   ...['user_pass', 'default_pass', 'admin_token', 'wsrep_sst_auth', 'tls-key-file-pass'],
 ];
 
-/** A word with one letter too many, too few or another one, or with two in the wrong order. */
+/** A pattern for a word with one letter added, missing or changed, or with two letters swapped. */
 const misspelt = (word: string): string =>
   [...word].map((_, at) => `${word.slice(0, at)}[\\w-]{0,3}${word.slice(at + 2)}`).join('|');
 
 const MISSPELT = TYPED.map(misspelt).join('|');
 
-/** `db_password`, `requirepass`: the whole name. */
+/** Matches the full name of a secret setting: `db_password`, `requirepass`. */
 export const SECRET_NAME = new RegExp(`(?:${NAMES}|\\b(?:${MISSPELT}))$`, 'i');
 
 interface Pattern {
-  /** What it finds, in words for people. */
+  /** What it finds, for messages. */
   readonly what: string;
-  /** The first group stays, the last one does; what is between is the secret. */
+  /** The first and last groups are kept. The text between them is the secret. */
   readonly find: RegExp;
 }
 
-/** A word, or words in quotes, whose end may be missing. */
+/** A word, or a quoted string whose closing quote may be missing. */
 const VALUE = String.raw`(?:"[^"\n]*"?|'[^'\n]*'?|(?:\\[^\n]|\S)+)`;
 
-/** Ends of names of headers and variables whose value is nobody else's business. */
+/** Name suffixes of headers and variables whose value is secret. */
 const TELLING = `(?:${NAMES}|key|auth|authorization)`;
 
-/** Where a line of a file begins, also in a difference of two, and after the file's name. */
+/** The start of a configuration line, also in a diff or after a file name prefix. */
 const BEGINS = String.raw`^[+-]?\s*(?:[^\s:]+: )?`;
 
-/** Corosync's `token` is a time: a few digits are nobody's secret under that name alone. */
+/** Corosync's `token` is a timeout, so a short number under exactly that name is not a secret. */
 const NO_TIME = String.raw`(?!token[ \t]*[=:]?[ \t]*["']?\d{1,6}(?:m?s)?(?![\w.+/=-]))`;
 
-/** `db_password = secret`, in whatever a setting is written. */
+/** `db_password = secret`, in any assignment syntax. */
 const assigned: Pattern = {
   what: 'a password',
   find: new RegExp(
@@ -53,9 +53,9 @@ const patterns: readonly Pattern[] = [
     what: 'a private key',
     find: /(-----BEGIN [A-Z ]*PRIVATE KEY-----)[\s\S]*?(-----END [A-Z ]*PRIVATE KEY-----|$)/g,
   },
-  { what: 'an account in an address', find: /(\/\/)[^/@\s"'\\]+(@)/g },
+  { what: 'credentials in a URL', find: /(\/\/)[^/@\s"'\\]+(@)/g },
   // rabbit://user:password@one,user:password@other/
-  { what: 'an account in an address', find: /(,[\w.%-]+:)[^/@\s,"'\\]+(@)/g },
+  { what: 'credentials in a URL', find: /(,[\w.%-]+:)[^/@\s,"'\\]+(@)/g },
   {
     what: 'an authorization',
     find: /(\b(?:bearer|basic)[ \t]+)(?=[\w.~-]*[\d+/=])[\w.+/=~-]{8,}()/gi,
@@ -63,7 +63,7 @@ const patterns: readonly Pattern[] = [
   { what: 'a token', find: /(\b)(?:gAAAA[\w-]{20,}|eyJ[\w-]+\.[\w-]+\.[\w-]+)=*()/g },
   { what: 'a cephx key', find: /(\b)AQ[\w+/]{36,}={0,2}()/g },
   { what: 'a password', find: /(\bidentified[ \t]+by[ \t]+(?:password[ \t]+)?["'])[^"']+(["'])/gi },
-  // Where the name of the primary is missing, the password stands in its place.
+  // If the name of the primary is missing, the password is in its position.
   {
     what: 'a password',
     find: /(\bsentinel[ \t]+auth-pass[ \t]+)(?!\*\*\*)(?:"[^"\n]*"?|'[^'\n]*'?|[^\s"']+?)((?=:?[ \t]*$|: ))/gim,
@@ -94,7 +94,7 @@ const patterns: readonly Pattern[] = [
       'gi',
     ),
   },
-  // Redis: who knows the new name may use the command; without one, nobody may.
+  // Redis: the new name of a command works like a password. An empty name disables the command.
   {
     what: 'the name of a command',
     find: new RegExp(
@@ -118,7 +118,7 @@ const patterns: readonly Pattern[] = [
       'gi',
     ),
   },
-  // What programs of checks are told.
+  // Arguments of health check commands.
   {
     what: 'a password',
     find: /(\s(?:-u|--user|--proxy-user)(?:[ \t]+|=)["']?[^\s:"']+:)[^\s"']+()/g,
@@ -130,9 +130,9 @@ const patterns: readonly Pattern[] = [
       'g',
     ),
   },
-  // What a module or a script is told is its own affair.
+  // The arguments of a module or script may contain anything.
   {
-    what: 'what a program is told',
+    what: 'program arguments',
     find: new RegExp(
       String.raw`(\b(?:loadmodule|lua-load(?:-per-thread)?|runs the module)[ \t]+${VALUE}[ \t]+)[^\s][^\n]*()`,
       'gi',
@@ -157,7 +157,7 @@ const patterns: readonly Pattern[] = [
   // OpenStack's profiler takes a list of them.
   { what: 'a key', find: /(\bhmac_keys[ \t]*=[ \t]*)(?!\*\*\*)\S[^\n]*()/gi },
   assigned,
-  // Without the sign that its file wants, or with a slip of the pen. HAProxy's cookie is none.
+  // A setting without its `=` or `:`, or with a typo. HAProxy's `cookie` is not a secret.
   {
     what: 'a password',
     find: new RegExp(
@@ -174,15 +174,16 @@ const patterns: readonly Pattern[] = [
   },
 ];
 
-/** Text without its secrets, and what was found of them. */
+/** A masked text, and the kinds of secrets that were found in it. */
 export interface Masked {
   readonly text: string;
   readonly found: readonly string[];
 }
 
 /**
- * Masks what looks like a secret: passwords and tokens by the name of their setting, keys by their form. What
- * neither a name nor a form gives away, nobody can find; `known` are secrets that were found elsewhere.
+ * Masks probable secrets: passwords and tokens by the name of their setting, and keys by their
+ * format. It cannot find a secret that has neither. `known` lists secrets that were found
+ * elsewhere.
  */
 export function withoutSecrets(text: string, known: readonly string[] = []): Masked {
   const found: string[] = [];
@@ -201,7 +202,7 @@ export function withoutSecrets(text: string, known: readonly string[] = []): Mas
   return { text: left, found };
 }
 
-/** A value of JSON without its secrets: those that their key names, and those in texts. */
+/** Masks the secrets in a JSON value, by key name and inside strings. */
 export function valueWithoutSecrets<T>(
   value: T,
   known: readonly string[] = [],
@@ -227,8 +228,8 @@ export function valueWithoutSecrets<T>(
 }
 
 /**
- * The secrets of a text themselves, to be found elsewhere. An ordinary word is none of them: where a
- * password is the name of a product, that stays readable everywhere else.
+ * Extracts the secret values of a text, so that they can be masked elsewhere. Ordinary words are
+ * skipped: if a password is the name of a product, that name stays readable everywhere else.
  */
 export function secretsIn(text: string): readonly string[] {
   const values = [...text.matchAll(assigned.find)].map(([whole, before = '']) =>
@@ -237,6 +238,6 @@ export function secretsIn(text: string): readonly string[] {
   return [...new Set(values.filter(isTelling))];
 }
 
-/** Whether a secret is like no ordinary word, and can be looked for elsewhere. */
+/** Whether a secret differs enough from ordinary words to be searched for elsewhere. */
 export const isTelling = (secret: string): boolean =>
   secret.length >= 8 && !/^[a-z]+$/i.test(secret);

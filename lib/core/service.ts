@@ -1,95 +1,109 @@
 import type { Fact } from './history.ts';
 import type { Instant } from './instant.ts';
 
-/** What a service is at this moment, as its platform (not the product) sees it. */
+/** The current state of a service according to its platform, not according to the product. */
 export interface ServiceState {
   readonly running: boolean;
-  /** Of the service's main process in its platform's numbering; 0 where it is not running. */
+  /** The pid of the main process in the platform's numbering. 0 if it is not running. */
   readonly pid: number;
-  /** Undefined until it has ended once. 137 is SIGKILL. */
+  /** Undefined until it has exited once. 137 is SIGKILL. */
   readonly exitCode: number | undefined;
-  /** Whether the kernel ended it because its memory was used up. */
+  /** Whether the kernel's OOM killer ended it. */
   readonly outOfMemory: boolean;
   /** When its process was last started, in ms of wall time; absent if it never was. */
   readonly startedAt?: number;
   /** When its process ended, in ms of wall time; absent while it runs. */
   readonly endedAt?: number;
-  /** More that its platform says of it, where somebody wants to see that. */
+  /** Further details from the platform, for display. */
   readonly told?: Readonly<Record<string, Fact>>;
 }
 
-/** What a connection attempt from outside the machine meets. */
+/** The result of a connection attempt from outside the machine. */
 export type Reach = 'accepts' | 'refuses' | 'silent';
 
-/** What a command in a container came to. */
+/** The result of a command in a container. */
 export interface ExecResult {
   readonly exitCode: number;
-  /** Standard output and standard error, as they came. */
+  /** Standard output and standard error, interleaved. */
   readonly output: string;
 }
 
-/** How much of the machine a service may use; undefined is no limit. */
+/** The resource limits of a service. Undefined means no limit. */
 export interface Limits {
-  /** In processors: 0.1 is a tenth of one. */
+  /** In CPUs: 0.1 is a tenth of one. */
   readonly cpus?: number | undefined;
   readonly memoryMiB?: number | undefined;
 }
 
-/** One running product on one machine: what a fault or a system can do to it. */
+/** One product process on one machine, with the actions that a fault or a system can take on it. */
 export interface Service {
   readonly name: string;
   readonly system: string;
   readonly machine: string;
-  /** The port that its clients use; undefined where nobody knows of one. */
+  /** The client port. Undefined if none is known. */
   readonly port: number | undefined;
-  /** Its address goes with it: nobody is left then who could refuse a connection. */
+  /**
+   * Set if its IP address disappears when it stops. Connections then time out instead of being
+   * refused.
+   */
   readonly takesAddress?: true;
-  /** On a machine without power: as soon as that is back. */
+  /** Starts it. On a machine without power, it starts when the power is back. */
   start(): Promise<void>;
-  /** Asks it to end (SIGTERM) and waits; rejects if it has not ended within `withinMs`. */
+  /** Sends SIGTERM and waits. Rejects if it has not exited within `withinMs`. */
   stop(options: { readonly withinMs: number }): Promise<void>;
   /** SIGKILL: the process dies at once, the kernel closes its sockets, the page cache survives. */
   kill(): Promise<void>;
-  /** Freezes all its processes: connections stay open, nothing answers. */
+  /** Freezes all its processes. Connections stay open, but nothing responds. */
   pause(): Promise<void>;
-  /** Lets it go on; nothing happens to one that is not paused. */
+  /** Unfreezes it. Does nothing if it is not paused. */
   resume(): Promise<void>;
   limit(limits: Limits): Promise<void>;
-  /** The limit that its kernel enforces now; undefined is none. */
+  /** The limit that the kernel enforces now. Undefined if there is none. */
   memoryLimitMiB(): Promise<number | undefined>;
-  /** Tries for `forMs` to use as much of the processors as it gets, beside its process: how many. */
+  /** Runs a busy loop next to its process for `forMs`, and returns how many CPUs the loop got. */
   cpuShare(options: { readonly forMs: number }): Promise<number>;
   state(): Promise<ServiceState>;
-  /** What it wrote last, up to 100 lines; all of that, where it has ended. */
+  /**
+   * The last 100 lines of its output at most. If it has exited, they include its very last line.
+   */
   lastLines(): Promise<readonly string[]>;
-  /** Runs a command beside its process; rejects if the service is not running. */
+  /** Runs a command next to its process. Rejects if the service is not running. */
   exec(command: readonly string[]): Promise<ExecResult>;
-  /** Tries to connect from outside the machine: to its clients' port, or to another one. */
+  /** Tries to connect from outside the machine, by default to the client port. */
   reach(port?: number): Promise<Reach>;
-  /** Whether a process of it exists, as the kernel says, where its platform can ask that. */
+  /** Asks the kernel whether one of its processes exists. Absent if the platform cannot do that. */
   readonly hasProcess?: (pid: number) => boolean;
-  /** Watches, from outside the machine, for the instant at which its process dies, where that can be seen. */
+  /**
+   * Watches from outside the machine for the instant at which its process dies, if that is
+   * observable.
+   */
   watchDeath(): Promise<DeathWatch>;
-  /** Lets a process beside it tell every few milliseconds that it gets to run. */
+  /**
+   * Starts a process next to it that sends a heartbeat every few milliseconds while it is
+   * scheduled.
+   */
   watchPulse(): Promise<PulseWatch>;
 }
 
 /** An open connection to a service: the kernel closes it at the instant the process dies. */
 export interface DeathWatch extends AsyncDisposable {
-  /** Clock time of the death; undefined if it has not been seen within `withinMs`. */
+  /** The clock time of the death. Undefined if it was not seen within `withinMs`. */
   seen(options: { readonly withinMs: number }): Promise<number | undefined>;
 }
 
-/** A heartbeat from among a service's processes. */
+/** A heartbeat from a process inside a service's container. */
 export interface PulseWatch extends AsyncDisposable {
-  /** Who tells it, if not a process among them. */
+  /** The source of the heartbeat, if it is not such a process. */
   readonly toldBy?: string;
-  /** When it was last heard, and between which beats of its own it may have stopped since. */
+  /** The time of the last heartbeat. The uncertainty covers the time until the next one was due. */
   last(): Instant;
 }
 
 /** The code of the error with which `stop` rejects if the process ignored SIGTERM and was killed. */
 export const KILLED_AT_STOP = 'STOP';
 
-/** The code of the error with which `limit` is refused below what a service uses, by control groups v1. */
+/**
+ * The code of the error with which `limit` rejects if cgroups v1 refuse a limit below the current
+ * memory use.
+ */
 export const MEMORY_IN_USE = 'MEMORY_IN_USE';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sideBySide } from './side-by-side.ts';
 
-/** Work that ends when the test says so. */
+/** Tasks that end when the test releases them. */
 function held() {
   const begun: string[] = [];
   const ends = new Map<string, PromiseWithResolvers<string>>();
@@ -14,7 +14,7 @@ function held() {
   return { begun, act, end: (name: string) => ends.get(name) };
 }
 
-test('no more than so many are done at a time, in their order, and the results keep it', async () => {
+test('at most the given number of tasks run at a time, and tasks and results keep their order', async () => {
   const { begun, act, end } = held();
   const all = sideBySide(2, ['a', 'b', 'c'], act);
   expect(begun).toEqual(['a', 'b']);
@@ -25,7 +25,7 @@ test('no more than so many are done at a time, in their order, and the results k
   expect(await all).toEqual(['A', 'B', 'C']);
 });
 
-test('after a failure nothing more is begun, and it is thrown when the others have ended', async () => {
+test('after a failure no task starts, and the error is thrown when the running ones have ended', async () => {
   const { begun, act, end } = held();
   let over = 'no';
   const all = sideBySide(2, ['a', 'b', 'c'], act).finally(() => {

@@ -1,8 +1,8 @@
 import { allEnded } from './all-ended.ts';
 
 /**
- * Does something with each, in this order and at most so many at a time. After a failure nothing more
- * is begun, and what runs comes to its end before it is thrown.
+ * Maps items in order, with at most `limit` calls in flight. After a failure no new call starts,
+ * and the error is thrown once the running calls have ended.
  */
 export async function sideBySide<Item, Result>(
   limit: number,

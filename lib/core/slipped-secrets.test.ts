@@ -22,7 +22,7 @@ test.each([
     'connection = mysql://keystone:w9Tb\n  Q4nE@10.0.0.1/x',
     'connection = mysql://***\n  ***@10.0.0.1/x',
   ],
-  // Cut in the middle.
+  // Wrapped in the middle of the secret.
   ['requirepass Xq81\nkfPw', 'requirepass Xq81\n***'],
   ['requirepass correct\nhorse\nport 1', 'requirepass correct\n***\nport 1'],
   ['requirepass "two wo\nrds more"', 'requirepass "two wo\n***"'],
@@ -31,7 +31,7 @@ test.each([
   ['default_pass = 7hGk\n2pLs', 'default_pass = 7hGk\n***'],
   ['sentinel auth-pass main Pz81\nmNvA', 'sentinel auth-pass main Pz81\n***'],
   ['vrrp_instance a {\nauth_pass 11\n11\n}', 'vrrp_instance a {\nauth_pass 11\n***\n}'],
-  // Before all that is said of it.
+  // Wrapped before all arguments of the setting.
   ['sentinel auth-pass\nmain Pz81mNvA', 'sentinel auth-pass\nmain ***'],
   ['user worker on\n>Pz81mNvA ~* +@all', 'user worker on\n>*** ~* +@all'],
   ['user worker on >Pz81\nmNvA ~* +@all', 'user worker on >Pz81\n*** ~* +@all'],
@@ -63,4 +63,6 @@ test.each([
   '[token]\nexpiration = 1',
   'url = http://backend:80\nmail=ops@example.org',
   'auth_url = http://10.0.0.1:5000\nmail=ops@example.org',
-])('what is no secret stays: %j', (text) => expect(withoutSlippedSecrets(text)).toBe(text));
+])('text without a secret is not changed: %j', (text) =>
+  expect(withoutSlippedSecrets(text)).toBe(text),
+);

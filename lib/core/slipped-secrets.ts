@@ -1,33 +1,38 @@
 import { isTelling, MASK, SECRET_NAME, withoutSecrets } from './secrets.ts';
 
-/** `password =`, `user admin password`, `wsrep_sst_auth=user:`: a setting by its name, and nothing of its value. */
+/**
+ * A setting name without its value: `password =`, `user admin password`, `wsrep_sst_auth=user:`.
+ */
 const WITHOUT_VALUE =
   /^\s*(?:sentinel\s+|user\s+\S+\s+)?([\w.-]+)\s*(?:[=:]\s*(?:["']?[^\s:"'=]+:)?)?["']?\s*$/i;
 
-/** The same of settings whose secret is their second word. */
+/** Settings whose secret is the second argument, without that argument. */
 const WITHOUT_SECOND =
   /^\s*(?:sentinel\s+auth-pass\s+\S+|rename-command\s+\S+|stats\s+auth(?:\s+[^\s:]+:)?)\s*$/i;
 
-/** A line that holds one word, or words in quotes, and perhaps a remark. */
+/** A line with one word or quoted string, and optionally a comment. */
 const ALONE = /^(\s*)("[^"]+"|'[^']+'|[^\s#;[{}]\S*)(?=\s*(?:[#;].*)?$)/;
 
-/** The rest of a line: what stands before the quote that ends a value. */
+/** The text before the closing quote of a value. */
 const UNTIL_QUOTE = /^(\s*)([^"']+)(?=["'])/;
 
-/** `sentinel auth-pass`, and on the next line the name of a primary before the password. */
+/** `sentinel auth-pass`, with the name of the primary and the password on the next line. */
 const WITHOUT_BOTH = /^\s*sentinel\s+auth-pass\s*$/i;
 const SECOND = /^(\s*[^\s#]+\s+)("[^"]+"|'[^']+'|[^\s#]\S*)/;
 
 /** `user worker on`, and on the next line `>password ~* +@all`. */
 const USER = /^\s*user\s/i;
 const OF_USER = /^(\s*[>#<!])(\S+)/;
-/** The rest of such a password, before what the user may do. */
+/** The rest of such a password, before the user's permissions. */
 const REST_OF_USER = /^(\s*)([^\s>#<!~+&%]\S*)(?=\s+(?:[~+&%]|-@))/;
 
 /** `default_pass`, and on the next line `= password`. */
 const ASSIGNS = /^(\s*=\s*)(\S+)/;
 
-/** `name=value`, or `name=` in small letters: what else ends with = is rather a secret in base64. */
+/**
+ * `name=value`, or `name=` in lower case. Anything else that ends with = is probably a base64
+ * secret.
+ */
 const SETTING = /^(?:[A-Za-z][\w.-]*=(?!=|$)|[a-z][a-z_.-]*=$)/;
 
 /** Files with settings that are one word, such as `skip-name-resolve` and `disabled`. */
@@ -36,15 +41,20 @@ const HAS_WORDS = /^\s*(?:global|defaults|frontend|listen|backend|vrrp_\w+|event
 const SWITCH = /^[a-z]+(?:[-_][a-z]+)+$/;
 const WORD = /^[a-z]+(?:[-_][a-z]+)*;?$/;
 
-/** `mysql://user:` and, on the next line, `password@host`; either line may have a part of the password. */
+/**
+ * `mysql://user:`, with `password@host` on the next line. The password may be split across both.
+ */
 const CUT_ADDRESS = /(:\/\/)([^\s@/"']*)([ \t]*\n[ \t]*)([^\s@"']*)(?=@)/g;
 
-/** An account, and no hosts with their ports: what follows is no setting, though it may have a = in it. */
+/**
+ * Credentials, as opposed to hosts with ports. The next line is then not a setting, even if it
+ * contains =.
+ */
 const ACCOUNT = /^[^:.[]+:(?!\d+(?:,|$))/;
 
 /**
- * Masks secrets that slipped onto the line after their setting, as where a mail program wrapped it, and the same words
- * elsewhere in the text. No pattern of a single line finds them.
+ * Masks secrets that were wrapped onto the line after their setting, for example by a mail program.
+ * It also masks the same values elsewhere in the text. Single-line patterns cannot find them.
  */
 export function withoutSlippedSecrets(text: string): string {
   const found: string[] = [];
@@ -56,7 +66,7 @@ export function withoutSlippedSecrets(text: string): string {
   const hasSwitches = HAS_SWITCHES.test(text);
   const hasWords = hasSwitches || HAS_WORDS.test(text);
   const lines = whole.split('\n');
-  /** Whether the line before is a part of a secret, which may have more. */
+  /** Whether the previous line is part of a secret that may continue. */
   let isWithin = false;
   const masked = lines.map((line, index) => {
     const before = lines[index - 1] ?? '';
@@ -79,7 +89,7 @@ export function withoutSlippedSecrets(text: string): string {
     .reduce((left, secret) => left.replaceAll(secret, MASK), masked.join('\n'));
 }
 
-/** What of a line belongs to the secret of the one before it, if anything may. */
+/** The pattern for the part of a line that may continue a secret from the previous line. */
 function slipAfter(before: string, line: string): RegExp | undefined {
   if (WITHOUT_BOTH.test(before) && !ALONE.test(line)) return SECOND;
   if (USER.test(before) && OF_USER.test(line)) return OF_USER;
@@ -94,7 +104,10 @@ function slipAfter(before: string, line: string): RegExp | undefined {
 const lacksValue = (line: string): boolean =>
   WITHOUT_SECOND.test(line) || SECRET_NAME.test(WITHOUT_VALUE.exec(line)?.[1] ?? '');
 
-/** Whether a secret goes on until the end of a line, where it may have been cut: one in quotes has its end. */
+/**
+ * Whether a secret reaches the end of a line, and so may have been wrapped. A closing quote ends
+ * it.
+ */
 function endsInSecret(line: string): boolean {
   const masked = withoutSecrets(line).text;
   return masked !== line && masked.endsWith(MASK) && (!/["']\s*$/.test(line) || hasOpenQuote(line));

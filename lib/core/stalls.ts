@@ -1,24 +1,25 @@
 import { formatMs } from './duration.ts';
 import type { EventOf, History, Phase } from './history.ts';
 
-/** A stretch under load in which the harness could not do what was due, ms of the history's clock. */
+/** A period under load in which the harness itself ran late, in ms on the history's clock. */
 export interface Stall {
-  /** It lies somewhere between these two. */
+  /** The stall happened somewhere between these two times. */
   readonly from: number;
   readonly until: number;
   readonly ms: number;
-  /** The end of a sentence, of what it was doing; empty where nobody knows. */
+  /** A suffix for messages on what the harness was doing. Empty if unknown. */
   readonly why: string;
 }
 
-/** The harness looks at itself once a second. */
+/** The harness samples its own health once a second. */
 const LOOK_MS = 1_000;
 
 /**
- * When the harness began operations, or heard answers, more than a quarter of the shortest deadline
- * late: less than that makes no answer miss its deadline that would have kept it well. Operations that
- * began late tell when that was. Where they are due too seldom for every such stall to make one late,
- * it lies anywhere within the second before a look.
+ * Finds the times when the harness started operations, or handled responses, more than a quarter of
+ * the shortest deadline late. A smaller delay cannot make a fast response miss its deadline.
+ *
+ * Operations that started late locate a stall. If operations are too infrequent for every stall to
+ * delay one, the stall may be anywhere in the second before a sample.
  */
 export function stallsOf(history: History): readonly Stall[] {
   const { workloads } = history.header;
@@ -29,7 +30,8 @@ export function stallsOf(history: History): readonly Stall[] {
       return ms > tolerated ? [{ from: t - LOOK_MS - ms, until: t, ms, why: whyOf(seen) }] : [];
     },
   );
-  // In a stall an operation is due within this: what it waits for then is that much shorter.
+  // During a stall, an operation is due within this interval. Its delay is shorter than the stall
+  // by at most that much.
   const intervalMs = Math.min(...workloads.map((workload) => workload.intervalMs));
   if (felt.length === 0 || intervalMs >= tolerated) return felt;
   const waits = lateStarts(history, tolerated - intervalMs);
@@ -42,7 +44,7 @@ export function stallsOf(history: History): readonly Stall[] {
   });
 }
 
-/** Between when operations were due and when they began, where that is longer than this. */
+/** The periods from the due time to the start of operations, if they exceed `longerThanMs`. */
 function lateStarts(
   { header, events }: History,
   longerThanMs: number,
@@ -57,33 +59,33 @@ function lateStarts(
 }
 
 /**
- * What the thread that measures did in that second, as far as the kernel tells. The rest of a stall is
- * neither: it was held up in the kernel, by a lock or a disk.
+ * What the measuring thread did in that second, if the kernel reports it. For the rest of a stall,
+ * the thread was blocked in the kernel by a lock or a disk.
  */
 function whyOf({
   computedMs,
   waitedMs,
 }: Pick<EventOf<'harness'>, 'computedMs' | 'waitedMs'>): string {
   if (typeof computedMs !== 'number' || typeof waitedMs !== 'number') return '';
-  return ` (in that second it computed for ${formatMs(computedMs)} and waited for a processor for ${formatMs(waitedMs)})`;
+  return ` (in that second it computed for ${formatMs(computedMs)} and waited for a CPU for ${formatMs(waitedMs)})`;
 }
 
-/** A stretch under load in which the machine beneath let programs wait, ms of the history's clock. */
+/** A period under load in which the host was short of CPU, in ms on the history's clock. */
 export interface SlowStretch {
   readonly from: number;
   readonly until: number;
   /** A sentence. */
   readonly because: string;
   readonly taker: 'hypervisor' | 'programs';
-  /** How much of that time. */
+  /** The CPU steal or CPU pressure in that period. */
   readonly percent: number;
 }
 
-/** Of the processors, by the hypervisor, in a second; and of 10 s, with somebody waiting for one. */
+/** The thresholds for CPU steal over one second, and for CPU pressure over 10 s. */
 export const TOLERATED_PERCENT = { steal: 25, pressure: 90 } as const;
 const PRESSURE_OVER_MS = 10_000;
 
-/** When a hypervisor, or other programs, took the processors that the systems needed. */
+/** The periods in which a hypervisor or other programs took CPU time that the systems needed. */
 export const slowStretchesOf = (history: History): readonly SlowStretch[] =>
   watchedUnderLoad(history).flatMap(({ t, cpuStealPercent: steal, cpuPressurePercent: waits }) => {
     const until = t;
@@ -92,7 +94,7 @@ export const slowStretchesOf = (history: History): readonly SlowStretch[] =>
         ? [
             {
               ...({ from: t - LOOK_MS, until, taker: 'hypervisor', percent: steal } as const),
-              because: `the machine beneath was slow: a hypervisor took ${steal} % of its processors for a second (tolerated: ${TOLERATED_PERCENT.steal} %)`,
+              because: `this virtual machine was slow: CPU steal was ${steal} % for a second (tolerated: ${TOLERATED_PERCENT.steal} %)`,
             },
           ]
         : []),
@@ -105,27 +107,30 @@ export const slowStretchesOf = (history: History): readonly SlowStretch[] =>
                 taker: 'programs',
                 percent: waits,
               } as const),
-              because: `this host was slow: in ${waits} % of 10 s programs waited for a processor (tolerated: ${TOLERATED_PERCENT.pressure} %)`,
+              because: `this host was slow: programs waited for a CPU during ${waits} % of 10 s (tolerated: ${TOLERATED_PERCENT.pressure} %)`,
             },
           ]
         : []),
     ];
   });
 
-/** When the disk that all machines share kept a flush waiting for more than half of the shortest deadline. */
+/**
+ * The periods in which a flush of the disk that all machines share took more than half of the
+ * shortest deadline.
+ */
 export function diskStallsOf(
   history: History,
 ): readonly Pick<SlowStretch, 'from' | 'until' | 'because'>[] {
   const tolerated = Math.min(...history.header.workloads.map(({ deadlineMs }) => deadlineMs)) / 2;
   return watchedUnderLoad(history).flatMap(({ t, diskWaitMaxMs: ms, loopDelayMaxMs }) => {
-    // A harness that was late heard of the flush late as well.
+    // A stalled harness also notices the end of the flush late.
     if (typeof ms !== 'number' || ms - loopDelayMaxMs <= tolerated) return [];
     const because = `the disk of this host was slow: a flush waited for ${formatMs(ms)} (tolerated: ${formatMs(tolerated)})`;
     return [{ from: t - LOOK_MS - ms, until: t, because }];
   });
 }
 
-/** What was watched from the steady phase on, and until everything is restarted in the end. */
+/** The samples from the start of the steady phase to the start of the final phase. */
 function watchedUnderLoad({ events }: History): readonly EventOf<'harness'>[] {
   const begin = (name: Phase) => events.of('phase').find(({ phase }) => phase === name)?.t;
   const from = begin('steady') ?? Number.NEGATIVE_INFINITY;

@@ -39,10 +39,13 @@ export const standInUsers = (names: readonly string[]): readonly string[] =>
       return `${add('/etc/passwd', `${id}::/:/bin/false`)}; ${add('/etc/group', '')}`;
     });
 
-/** The address of the first name of `standInHosts`. RFC 2544 keeps this range for tests. */
+/** The address of the first name of `standInHosts`. RFC 2544 reserves this range for tests. */
 export const FIRST_HOST = '198.18.0.1';
 
-/** An address for each host name. A mistyped address such as 10.0.0.300 is no name, and gets none. */
+/**
+ * Gives each host name an address. A mistyped address such as 10.0.0.300 is not a name, and gets
+ * none.
+ */
 export function standInHosts(words: readonly string[]): readonly string[] {
   const lines = words
     .filter((word) => /^[\w.-]+$/.test(word) && /[a-z]/i.test(word))

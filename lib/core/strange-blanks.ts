@@ -1,6 +1,6 @@
 /**
- * The lines, from 1, where a no-break space stands for a blank: before a name, after it, or after its sign. Editors
- * show no difference, and whatever reads the file takes it for a letter.
+ * The numbers of lines, from 1, with a non-breaking space before a key, after it, or after its
+ * separator. Editors show no difference, but parsers read it as a letter.
  */
 export const strangeBlanks = (text: string): readonly number[] =>
   text

@@ -7,7 +7,7 @@ export interface SyntaxChecker {
   readonly name: string;
   /** A folder of images/. */
   readonly image: string;
-  /** The folder in which machines have the files: `/etc/haproxy`. */
+  /** The folder in which the files are deployed: `/etc/haproxy`. */
   readonly home: string;
   /** Commands for bash: stand-ins first, and last the checker, which exits with 0 if the files are valid. */
   readonly script: (files: FilesToCheck) => readonly string[];

@@ -4,46 +4,49 @@ import type { Fact, Json, OperationError } from './history.ts';
 import type { Host, Machine } from './machine.ts';
 import type { Progress } from './progress.ts';
 
-/** What one machine says of itself. */
+/** The state that one machine reports. */
 export interface Observation {
   readonly reachable: boolean;
-  /** `unknown`: nobody can tell, as nothing is known of the product. */
+  /** `unknown` if Blackstart has no way to ask the product for its role. */
   readonly role: 'primary' | 'replica' | 'none' | 'unknown';
   /**
-   * The machines in whose name it claims its role, itself included. Two primaries are two machines
-   * that claim the role at one time for groups that have no member in common.
+   * The members of its cluster as it reports them, including itself. Split brain means that two
+   * machines report the primary role at the same time, with no member in common.
    */
   readonly members: readonly string[];
   /**
-   * Whether it answers who asks it by name through another system, as a message broker; null where
-   * nobody can tell at the moment, absent where nobody asks.
+   * Whether it responds to requests addressed to it through another system, such as a message
+   * broker. Null if that cannot be determined now. Absent if it is not checked.
    */
   readonly answers?: boolean | null;
-  /** What it has of several things that only one machine may have at a time; absent where the role says it all. */
+  /** The exclusive resources that it owns, such as virtual IPs. Absent if the role implies them. */
   readonly holds?: readonly string[];
   readonly state: Readonly<Record<string, Fact>>;
 }
 
-/** Polls one machine through the product's own protocol, over a connection of its own. */
+/** Polls one machine through the product's own protocol, over a dedicated connection. */
 export interface Watcher extends AsyncDisposable {
-  /** Never rejects: a machine that does not answer is an observation. */
+  /** Never rejects. A machine that does not respond is reported as unreachable. */
   observe(): Promise<Observation>;
 }
 
 export interface Redundancy {
   readonly full: boolean;
   readonly detail: string;
-  /** How redundant it is, nobody can tell: `full` says only that all is as it was found. Never recorded. */
+  /**
+   * False if redundancy cannot be determined. `full` then means only that the state is as it was at
+   * first. Never recorded.
+   */
   readonly known?: false;
 }
 
-/** One verb of a workload's vocabulary with its argument. */
+/** One operation of a workload's data model, with its argument. */
 export interface Operation {
   readonly f: string;
   readonly value: Json;
 }
 
-/** `fail` means that it certainly did not happen; whatever is not known to be is `info`. */
+/** `fail` means that the operation certainly did not happen. Any uncertain outcome is `info`. */
 export type Outcome =
   | { readonly type: 'ok'; readonly machine: string; readonly value?: Json }
   | {
@@ -53,39 +56,50 @@ export type Outcome =
       readonly value?: Json;
     };
 
-/** One lane: a client with its own connection, that reconnects as real clients do. */
+/** A client with its own connection, which reconnects as real clients do. */
 export interface Client extends AsyncDisposable {
-  /** Never rejects, and settles: at the latest after waiting for a turn and then for an answer. */
+  /**
+   * Never rejects. It settles at the latest after the queueing timeout plus the response timeout.
+   */
   invoke(operation: Operation): Promise<Outcome>;
 }
 
 export interface LaneOptions {
   readonly clock: Clock;
   readonly lane: number;
-  /** The client waits this long for its turn, and this long for an answer. */
+  /** The timeout for queueing, and again for the response. */
   readonly timeoutMs: number;
   readonly settings: WorkloadSettings;
 }
 
-/** What a vocabulary must know of its workload: `settings` of that. */
+/** The `settings` of a workload, which its data model needs. */
 export type WorkloadSettings = Readonly<Record<string, Fact>>;
 
-/** How a system carries out one vocabulary. */
+/** How a system implements one data model. */
 export interface Vocabulary {
-  /** Why it can't carry out a workload of these settings, as a sentence; absent where it can all. */
+  /**
+   * Why it cannot run a workload with these settings, as a sentence. Absent if it supports all
+   * settings.
+   */
   readonly refuses?: (settings: WorkloadSettings) => string | undefined;
-  /** Whether a machine of the system keeps what is written, and is read in the end; absent where each does. */
+  /**
+   * Whether a machine stores the written data, and so gets a final read. By default, every machine
+   * does.
+   */
   readonly keeps?: (machine: string) => boolean;
-  /** Measures that can't find anything in the way it stores data, each with the reason. */
+  /** Measures that cannot find anything, given how it stores data, each with the reason. */
   readonly notApplicable?: Readonly<Record<string, string>>;
-  /** Whether its clients hang up when their load stops: they may have every connection that a server allows. */
+  /**
+   * Set if its clients disconnect when their load stops, because they may be using all connections
+   * that a server allows.
+   */
   readonly hangsUp?: true;
-  /** Makes what the operations need (a table, a queue), once, on the formed cluster. */
+  /** Creates what the operations need (a table, a queue), once, on the formed cluster. */
   prepare(machines: readonly Machine[], settings: WorkloadSettings): Promise<void>;
   open(machines: readonly Machine[], options: LaneOptions): Client;
   /**
-   * Reads everything there is from this one machine itself, caught up with its peers: numbers, or
-   * what else the vocabulary has. Absent where nothing is kept that could be read in the end.
+   * Reads all data from this machine itself, after it has caught up with its peers. Absent if the
+   * data model stores nothing for a final read.
    */
   readonly readAll?: (machine: Machine) => Promise<readonly Json[]>;
 }
@@ -94,31 +108,37 @@ export interface FormOptions {
   readonly clock: Clock;
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;
-  /** Whether this host is too busy for anybody to be in time: who forms is waited for longer then. */
+  /** Whether this host is overloaded. If so, the cluster gets more time to form. */
   readonly isHostBusy?: (() => boolean) | undefined;
 }
 
-/** One product: how its nodes become a cluster, what they say of themselves, how one talks to it. */
+/** How to run one product: form a cluster, poll the state of its nodes, and send it operations. */
 export interface System {
   readonly name: string;
   /**
-   * The systems that must stand before it is formed, and that are stopped after it; all that the
-   * topology names before it where this is not given.
+   * The systems that must be running before it is formed, and that are stopped after it. By
+   * default, all systems before it in the topology.
    */
   readonly after?: readonly string[];
   /** Starts every service that is not running and waits until redundancy is full. */
   form(machines: readonly Machine[], options: FormOptions): Promise<void>;
   /** Stops every service cleanly, in the order that lets `form` start them again. */
   stop(machines: readonly Machine[], options: FormOptions): Promise<void>;
-  /** Watches one machine; `all` are those of the system, to name its peers, `everybody` those of a run under load. */
+  /**
+   * Polls one machine. `all` is the machines of the system, to name its peers. The last argument is
+   * all machines of a run under load.
+   */
   watch(machine: Machine, all: readonly Machine[], everybody?: readonly Host[]): Watcher;
-  /** From one look at a machine to the next at least, in ms: of a system without roles that pays much for each. */
+  /** The minimum poll interval in ms, for a system that has no roles and is expensive to poll. */
   readonly looksApartMs?: number;
-  /** What its redundancy is, from what each of its machines says of itself. */
+  /** Derives its redundancy from the states that its machines report. */
   redundancy(observations: ReadonlyMap<string, Observation>): Redundancy;
-  /** The same in a run without a workload of its own, where that lacks what a workload would have made. */
+  /**
+   * Replaces `redundancy` in a run without a workload on this system, if that needs objects that a
+   * workload creates.
+   */
   readonly redundancyWithoutLoad?: System['redundancy'];
-  /** Of a power switch: carries out what machines order there, for as long as the cluster stands. */
+  /** For a power switch: executes the fencing requests of machines while the cluster is running. */
   readonly fencing?: (context: FencingContext) => Fencing;
   readonly vocabularies: Readonly<Record<string, Vocabulary>>;
 }

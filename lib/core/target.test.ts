@@ -20,7 +20,7 @@ const says = (role: Observation['role']): Observation => ({
   state: {},
 });
 
-/** Three controllers that two systems share, and a machine of storage beside them. */
+/** Three controllers that two systems share, and a separate storage machine. */
 const machines = ['controller-1', 'controller-2', 'controller-3', 'storage-1'];
 const observations = new Map<string, Observations>([
   [
@@ -45,24 +45,24 @@ const observations = new Map<string, Observations>([
 const resolved = (target: Parameters<typeof resolveTarget>[0]) =>
   resolveTarget(target, { machines, observations, random: seededRandom(7, 'test') });
 
-test('a role is that which the named system gives a machine, whatever others say of it', () => {
+test('a role is taken from the named system, whatever other systems report', () => {
   expect(resolved(role('primary', { of: 'edge' }))).toEqual([['controller-2']]);
   expect(resolved(role('primary', { of: 'redis' }))).toEqual([['controller-1']]);
   expect(resolved(primaries({ of: 'ceph' }))).toEqual([['storage-1']]);
 });
 
-test('a group of a system is chosen among its own machines', () => {
+test('a group is chosen from the machines of the named system', () => {
   expect(resolved(all({ of: 'edge' }))).toEqual([machines.slice(0, 3)]);
   expect(resolved(minority({ of: 'edge' }))[0]).toHaveLength(1);
   expect(resolved(one({ of: 'ceph' }))).toEqual([['storage-1']]);
   expect(resolved(all())).toEqual([machines]);
 });
 
-test('a system that nothing is known of has nobody', () => {
+test('a system without observations matches no machine', () => {
   expect(resolved(all({ of: 'galera' }))).toEqual([]);
 });
 
-test('it reads as it was meant', () => {
+test('a target is described in words', () => {
   expect(describeTarget(service('redis', role('primary', { of: 'redis' })))).toBe(
     'redis of role primary of redis',
   );

@@ -2,7 +2,9 @@ import { namedBy, type SaidBy, saidIn } from './named-by.ts';
 import type { Random } from './random.ts';
 import type { Observation } from './system.ts';
 
-/** Which machines; a choice from what was last observed, made when the blow falls. */
+/**
+ * Which machines a fault targets. It is resolved at the injection, from the latest observations.
+ */
 export type Selection =
   | { readonly select: 'role'; readonly role: 'primary' | 'replica' | 'any' }
   | { readonly select: 'machine'; readonly number: number }
@@ -10,7 +12,7 @@ export type Selection =
   | { readonly select: 'all' | 'minority' | 'majority' | 'primaries' | 'replicas' }
   | { readonly select: 'some'; readonly count: number };
 
-/** In which order several machines are met. */
+/** The order in which a fault is injected into several machines. */
 export type Order =
   | { readonly order: 'together' }
   /** The next one after the one before has been healed. */
@@ -18,19 +20,19 @@ export type Order =
   /** The next one after a pause, whether or not the one before has been healed. */
   | { readonly order: 'staggered'; readonly everyMs: number };
 
-/** At whom a blow is aimed. Data. */
+/** The target of a fault, as plain data. */
 export interface Target {
   readonly selection: Selection;
   readonly order: Order;
-  /** Only this service of the machines; all of them where it is not given. */
+  /** Only this service on the machines. By default, all services. */
   readonly service?: string;
-  /** Whose machines, and who says which role each has; needed where several say so. */
+  /** The system whose machines and roles are used. Needed if several systems report roles. */
   readonly system?: string;
 }
 
-/** Among whose machines one aims. */
+/** Restricts a target to the machines of one system. */
 export interface Among {
-  /** The system whose machines are meant, and whose word on roles counts. */
+  /** The system whose machines and reported roles are used. */
   readonly of?: string;
 }
 
@@ -40,36 +42,39 @@ const target = (selection: Selection, { of }: Among = {}): Target => ({
   ...(of === undefined ? {} : { system: of }),
 });
 
-/** One machine that claims this role when the blow falls; which one, the seed decides. */
+/** One machine that reports this role at the injection. The seed decides which one. */
 export const role = (name: 'primary' | 'replica' | 'any', among?: Among): Target =>
   target({ select: 'role', role: name }, among);
 
-/** One machine, whichever the seed decides. */
+/** One machine, chosen by the seed. */
 export const one = (among?: Among): Target => role('any', among);
 
-/** This many machines, whichever the seed decides. */
+/** This many machines, chosen by the seed. */
 export const some = (count: number, among?: Among): Target =>
   target({ select: 'some', count }, among);
 
 /** The machine with this number, counted from 1. */
 export const machine = (number: number): Target => target({ select: 'machine', number });
 
-/** The machines with these names; `rpc-1.broker` is the one that rpc-1 itself names as its broker then. */
+/**
+ * The machines with these names. `rpc-1.broker` is the machine that rpc-1 reports as its broker at
+ * the injection.
+ */
 export const named = (...names: readonly string[]): Target => target({ select: 'named', names });
 
 /** Every machine. */
 export const all = (among?: Among): Target => target({ select: 'all' }, among);
 
-/** The largest group that is smaller than half; which machines, the seed decides. */
+/** The largest group of fewer than half of the machines, chosen by the seed. */
 export const minority = (among?: Among): Target => target({ select: 'minority' }, among);
 
-/** The smallest group that is larger than half; which machines, the seed decides. */
+/** The smallest group of more than half of the machines, chosen by the seed. */
 export const majority = (among?: Among): Target => target({ select: 'majority' }, among);
 
-/** Every machine that claims to be primary. */
+/** Every machine that reports the primary role. */
 export const primaries = (among?: Among): Target => target({ select: 'primaries' }, among);
 
-/** Every machine that claims to be a replica. */
+/** Every machine that reports the replica role. */
 export const replicas = (among?: Among): Target => target({ select: 'replicas' }, among);
 
 /** Only this service of the selected machines. `unplug` and other faults of machines still affect the whole machine. */
@@ -78,13 +83,13 @@ export const service = (name: string, of: Target): Target => ({ ...of, service: 
 /** One after another, each when the one before has been healed. */
 export const rolling = (of: Target): Target => ({ ...of, order: { order: 'rolling' } });
 
-/** One after another with this pause between their beginnings. */
+/** One after another, with this interval between the injections. */
 export const staggered = (of: Target, everyMs: number): Target => ({
   ...of,
   order: { order: 'staggered', everyMs },
 });
 
-/** As a person would write it. */
+/** Describes a target in words. */
 export function describeTarget({ selection, order, service: only, system }: Target): string {
   const words = [
     ...(only === undefined ? [] : [`${only} of`]),
@@ -117,18 +122,21 @@ function describeSelection(selection: Selection): string {
   }
 }
 
-/** What the machines of one system last said of themselves, by their names. */
+/** The latest observation of each machine of one system, by machine name. */
 export type Observations = ReadonlyMap<string, Observation>;
 
 export interface Candidates {
   /** Names of the machines, in the order of the topology. */
   readonly machines: readonly string[];
-  /** By system: each has its own word on the machines that it runs on. */
+  /** By system, because each system reports its own state for the machines that it runs on. */
   readonly observations: ReadonlyMap<string, Observations>;
   readonly random: Random;
 }
 
-/** Names of the machines among which a target chooses: one that is out of band must be named, or its system or service. */
+/**
+ * The names of the machines that a target chooses from. An out-of-band machine is included only if
+ * the target names it, its system or its service.
+ */
 export function machinesFor(
   { selection, system, service: only }: Target,
   machines: readonly {
@@ -146,7 +154,10 @@ export function machinesFor(
     .map(({ name }) => name);
 }
 
-/** Names of the machines that a target means now, step by step; empty where nobody matches. */
+/**
+ * The names of the machines that a target selects now, grouped by step. Empty if no machine
+ * matches.
+ */
 export function resolveTarget(
   { selection, order, system }: Target,
   { machines, observations, random }: Candidates,
@@ -162,7 +173,10 @@ export function resolveTarget(
   return order.order === 'together' ? [chosen] : chosen.map((name) => [name]);
 }
 
-/** One system's observations, or those of all: no machine is then said anything of by two. */
+/**
+ * The observations of one system, or of all systems merged. The latter assumes that no two systems
+ * report on the same machine.
+ */
 function seenBy(
   system: string | undefined,
   observations: Candidates['observations'],
@@ -208,7 +222,7 @@ function choose(
   }
 }
 
-/** This many of them (or all, where there are fewer), in their own order. */
+/** Picks this many at random, or all if there are fewer, and keeps their order. */
 function pick(from: readonly string[], count: number, random: Random): readonly string[] {
   const left = [...from];
   const picked = new Set<string>();

@@ -3,7 +3,7 @@ import type { Clock } from './clock.ts';
 /** The time axis of one history: milliseconds since the run began, to the microsecond. */
 export interface Timeline {
   now(): number;
-  /** Where a clock time lies on it. */
+  /** Converts a clock time to this axis. */
   at(clockTime: number): number;
 }
 

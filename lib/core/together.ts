@@ -3,19 +3,19 @@ import type { Host } from './machine.ts';
 import type { MachinePlan, ServicePlan, Topology } from './topology.ts';
 
 export interface TogetherOptions {
-  /** What the clusters are called together. */
+  /** The name of the combined topology. */
   readonly name: string;
-  /** What their machines are called, with a number from 1 on. */
+  /** The prefix of the machine names. They are numbered from 1. */
   readonly machine: string;
 }
 
 /**
- * Several topologies on the same machines: what runs on the first machine of each runs on the first
- * machine, and so on. They are formed in the order given, or side by side as their systems' `after`
- * says, and stopped in reverse.
+ * Puts several topologies on the same machines: the first machine runs the services of each
+ * topology's first machine, and so on. Systems are formed in the given order, or in parallel if
+ * their `after` allows it, and stopped in reverse.
  *
- * Peers find a machine by its own name, and by the name that it has in each of the topologies: files
- * of operators that say edge-2 mean the second machine, and the data of an image knows its nodes by such names.
+ * A machine also keeps its name from each topology as an alias. So edge-2 in a user's file still
+ * means the second machine, and node names in the data of an image stay valid.
  */
 export function together(
   { name, machine }: TogetherOptions,
@@ -32,7 +32,7 @@ export function together(
   return { ...merged(name, topologies), machines };
 }
 
-/** Several topologies in one network, each on machines of its own. */
+/** Puts several topologies in one network, each on separate machines. */
 export const beside = (name: string, ...topologies: readonly Topology[]): Topology => ({
   ...merged(name, topologies),
   machines: topologies.flatMap((topology) =>
@@ -47,7 +47,7 @@ export const beside = (name: string, ...topologies: readonly Topology[]): Topolo
   ),
 });
 
-/** The topology, formed as soon as these systems stand; at once, if there are none. */
+/** Makes a topology form as soon as these systems are running, or at once if the list is empty. */
 export const after = (names: readonly string[], topology: Topology): Topology => ({
   ...topology,
   systems: topology.systems.map((system, index) => ({
@@ -64,12 +64,14 @@ function namesOf(machine: string, topologies: readonly Topology[]): readonly str
   }
   const found = topologies.map(({ name, machines }) => `${name}: ${machines.length}`);
   throw new UsageError(
-    `together: expected topologies of equally many machines, found ${found.join(', ') || 'none'}`,
-    { hint: 'Systems that need other machines go beside the others.' },
+    `together: expected topologies with the same number of machines, found ${found.join(', ') || 'none'}`,
+    { hint: 'Use beside() for systems that need a different number of machines.' },
   );
 }
 
-/** A machine's part, whose services know of the machines of their own topology alone. */
+/**
+ * One topology's part of a machine. Its services see only the machines of that topology as peers.
+ */
 function partOf({ machines }: Topology, index: number, names: readonly string[]): MachinePlan {
   const part = machines[index];
   if (part === undefined) throw new RangeError(`no machine ${index + 1}`);
@@ -85,13 +87,16 @@ function partOf({ machines }: Topology, index: number, names: readonly string[])
   return { ...part, services };
 }
 
-/** Where one service looks for programs by their names, it must find all that run on its machine. */
+/**
+ * If one service checks for processes by name, all services on its machine must share a PID
+ * namespace.
+ */
 function inOneProcessTable(services: readonly ServicePlan[]): readonly ServicePlan[] {
   if (!services.some(({ seesProcesses }) => seesProcesses)) return services;
   return services.map((service) => ({
     ...service,
     seesProcesses: true,
-    // tini is no longer process 1, and would warn of that.
+    // tini is no longer PID 1, and would warn about that.
     environment: (self, all) => ({ ...service.environment(self, all), TINI_SUBREAPER: '1' }),
   }));
 }
@@ -106,20 +111,20 @@ function merged(name: string, topologies: readonly Topology[]): Omit<Topology, '
   const twice = repeated(systems.map((system) => system.name));
   if (twice !== undefined) {
     throw new UsageError(`${name}: expected each system once, found ${twice} twice`, {
-      hint: 'Reports and targets name what they mean by its system.',
+      hint: 'Reports and targets identify a system by its name, so names must be unique.',
     });
   }
   return { name, settings: Object.fromEntries(settings), systems };
 }
 
-/** Services of one machine share its ports, and are told apart by their names. */
+/** The services of one machine share its network, so their ports and names must be unique. */
 function assertApart(machine: string, services: readonly ServicePlan[]): void {
   const name = repeated(services.map((service) => service.name));
   const port = repeated(services.map((service) => service.port));
   if (name === undefined && port === undefined) return;
   throw new UsageError(
-    `${machine}: expected services with names and ports of their own, found two ${name === undefined ? `at port ${port}` : `called ${name}`}`,
-    { hint: 'Each is one container in the network of its machine.' },
+    `${machine}: expected services with unique names and ports, found two ${name === undefined ? `at port ${port}` : `called ${name}`}`,
+    { hint: 'Each service is a container in the network namespace of its machine.' },
   );
 }
 

@@ -3,63 +3,80 @@ import type { Fact } from './history.ts';
 import type { Host } from './machine.ts';
 import type { System } from './system.ts';
 
-/** A service before there is a container: what to run, with which files, on one machine. */
+/** The plan for a service's container: what to run on one machine, and with which files. */
 export interface ServicePlan {
   readonly name: string;
   readonly system: string;
-  /** A folder under images/, or the path of somebody's own. */
+  /** A folder under images/, or the path of a user's image folder. */
   readonly image: string;
   readonly port: number;
   /**
-   * What only the harness can know, for images and files that take it from there. `all` are the
-   * machines of the topology that it was planned in, whatever else runs on them.
+   * Environment variables with values that only the harness knows, such as addresses. `all` is the
+   * machines of the topology that defined the service, even if they are shared with others.
    */
   readonly environment: (self: Host, all: readonly Host[]) => Readonly<Record<string, string>>;
-  /** The operator's configuration, if any: every file of a folder, as it is, to a folder in the container. */
+  /**
+   * The user's configuration, if any. Every file of a folder is copied unchanged into the
+   * container.
+   */
   readonly config?: ServiceConfig;
-  /** Linux capabilities beyond the engine's default, for example NET_ADMIN to hold a virtual address. */
+  /** Linux capabilities beyond Docker's default, for example NET_ADMIN to own a virtual IP. */
   readonly capabilities?: readonly string[];
-  /** Whether it refuses a SIGTERM while it can't obey, and then forgets it: it is asked again until it ends. */
+  /**
+   * Set if it drops a SIGTERM that it cannot act on yet. The signal is then repeated until it
+   * exits.
+   */
   readonly forgetsSigterm?: true;
-  /** Whether it is in its machine's table of processes, for whoever looks for a program by its name (`killall -0`, `pidof`). */
+  /**
+   * Set if it shares its machine's PID namespace, for checks that find a process by name (`killall
+   * -0`, `pidof`).
+   */
   readonly seesProcesses?: true;
-  /** What its machine's kernel must be set to, as sysctl(8) has it: of the network namespace only. */
+  /** The sysctl(8) settings of its machine. Only those of the network namespace are possible. */
   readonly sysctls?: Readonly<Record<string, string>>;
-  /** Folders that lie on the machine's disk; they begin with what the image has there. */
+  /** Folders that are stored on the machine's disk. They start with the content from the image. */
   readonly data: readonly string[];
-  /** A folder that all services which name one have in common, as a disk array: no power cut takes anything from it. */
+  /**
+   * A folder that is shared by all services that set this, like a disk array. A power cut loses
+   * nothing in it.
+   */
   readonly sharedFolder?: string;
-  /** Whether it may mount file systems that run in user space. It gets no block device, and /proc/sys stays read-only. */
+  /**
+   * Set if it may mount FUSE file systems. It gets no block device, and /proc/sys stays read-only.
+   */
   readonly mountsFuse?: true;
-  /** The size of /dev/shm, where the engine's 64 MiB are too few. */
+  /** The size of /dev/shm, if Docker's default of 64 MiB is too small. */
   readonly sharedMemoryMiB?: number;
-  /** The same, as arguments: they win over any file. */
+  /** Command-line arguments with values that only the harness knows. They override any file. */
   readonly arguments: (self: Host, all: readonly Host[]) => readonly string[];
-  /** What it needs at most, for the preflight. */
+  /** Its maximum memory use, for the preflight check. */
   readonly memoryMiB: number;
 }
 
 export interface ServiceConfig {
   readonly folder: string;
-  /** Folders whose files come on top, one after another: new ones, or in place of those before. */
+  /** Folders that are layered on top in order. Their files are added, or replace earlier ones. */
   readonly overlays?: readonly string[];
   readonly target: string;
-  /** Of files that several systems share: the name under which profiles and `--config` have them. */
+  /** For files that several systems share: their name in profiles and `--config`. */
   readonly of?: string;
-  /** Of a product without a reader: the paths that it reads, and the same in words. */
+  /** For a product without a parser: the paths that it reads, as a pattern and in words. */
   readonly reads?: { readonly paths: RegExp; readonly inWords: string };
 }
 
-/** The name under which profiles and `--config` have a service's files. */
+/** The name of a service's files in profiles and `--config`. */
 export const configuredAs = ({ system, config }: ServicePlan): string => config?.of ?? system;
 
 export interface MachinePlan {
   readonly name: string;
-  /** Further names under which every machine finds it, as a file of hosts gives them. */
+  /** More host names under which all machines can resolve it. */
   readonly aliases?: readonly string[];
-  /** Whether it has a network of its own at a site, as a power switch has: only a blow that names it meets it, or cuts the way to it. */
+  /**
+   * Set if it is on a separate management network in production, like a power switch. A fault
+   * affects it, or the path to it, only if the target names it.
+   */
   readonly outOfBand?: true;
-  /** `off` mounts its ext4 with nobarrier: nothing is ever flushed from the cache of its drive. */
+  /** `off` mounts its ext4 with nobarrier, so its drive's cache is never flushed. */
   readonly barriers?: 'on' | 'off';
   readonly services: readonly ServicePlan[];
 }
@@ -69,7 +86,7 @@ export interface Topology {
   readonly name: string;
   readonly settings: Readonly<Record<string, Fact>>;
   readonly machines: readonly MachinePlan[];
-  /** What its machines must offer, whatever the faults are. */
+  /** The capabilities that its machines need regardless of faults. */
   readonly needs?: readonly Capability[];
   readonly systems: readonly System[];
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { Turns } from './turns.ts';
 
-test('turns come in the order of asking, one at a time, and not to who gave up', async () => {
+test('callers get the lock one at a time in request order, except those that timed out', async () => {
   const clock = virtualClock();
   const turns = new Turns();
   const said: string[] = [];
@@ -26,7 +26,7 @@ test('turns come in the order of asking, one at a time, and not to who gave up',
   expect(said).toEqual(['first at 0', 'impatient gave up at 50', 'second at 100', 'third at 130']);
 });
 
-test('a turn that was passed on to nobody is there for the next who asks', async () => {
+test('a lock that was released with no caller waiting is free for the next one', async () => {
   const clock = virtualClock();
   const turns = new Turns();
   expect(await turns.take(clock, 0)).toBe(true);

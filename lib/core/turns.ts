@@ -1,11 +1,14 @@
 import type { Clock } from './clock.ts';
 
-/** One at a time, in the order of asking. Who gives up leaves nothing behind. */
+/** A first-in, first-out lock with a timeout. A caller that times out leaves nothing behind. */
 export class Turns {
   readonly #waiting = new Set<() => void>();
   #taken = false;
 
-  /** Whether the turn came within `ms`; who has it must `pass` it on. */
+  /**
+   * Returns whether the lock was acquired within `ms`. If so, the caller must release it with
+   * `pass`.
+   */
   take(clock: Clock, ms: number): Promise<boolean> {
     return new Promise((resolve) => {
       if (!this.#taken) {

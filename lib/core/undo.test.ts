@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { UndoStack } from './undo.ts';
 
-test('cures run last harm first, and each only once', async () => {
+test('undo actions run in reverse order, and each only once', async () => {
   const done: string[] = [];
   const undo = new UndoStack();
   const cure = (name: string) => undo.defer(name, async () => done.push(name));
@@ -15,18 +15,18 @@ test('cures run last harm first, and each only once', async () => {
   expect(done).toEqual(['b', 'c', 'a']);
 });
 
-test('a cure that fails does not keep the others from theirs, and is reported', async () => {
+test('a failed undo action does not stop the others, and is reported', async () => {
   const done: string[] = [];
   const undo = new UndoStack();
   undo.defer('first', async () => done.push('first'));
   undo.defer('second', async () => {
     throw new Error('stuck');
   });
-  await expect(undo.unwind()).rejects.toThrow('some cures failed');
+  await expect(undo.unwind()).rejects.toThrow('some undo actions failed');
   expect(done).toEqual(['first']);
 });
 
-test('a cure that failed when it was carried out early is tried again at the end', async () => {
+test('an undo action that failed when it ran early is tried again at the end', async () => {
   let tries = 0;
   const undo = new UndoStack();
   const early = undo.defer('flaky', async () => {

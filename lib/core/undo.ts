@@ -6,13 +6,16 @@ interface Cure {
 }
 
 /**
- * Cures in the order of their harms. A cure is registered before its harm, and taken off by
- * whoever has carried it out; `unwind` carries out the rest, last harm first.
+ * A stack of undo actions. Each is registered before the change that it undoes, and removed once it
+ * has run. `unwind` runs the remaining ones in reverse order.
  */
 export class UndoStack {
   readonly #cures: Cure[] = [];
 
-  /** Registers a cure and returns the way to carry it out early (once; later calls do nothing). */
+  /**
+   * Registers an undo action and returns a function that runs it early. Later calls of that
+   * function do nothing.
+   */
   defer(label: string, run: () => Promise<unknown>): () => Promise<void> {
     const cure = { label, run };
     this.#cures.push(cure);
@@ -28,7 +31,7 @@ export class UndoStack {
     return this.#cures.map((cure) => cure.label);
   }
 
-  /** Carries out every cure left; one that fails does not keep the others from theirs. */
+  /** Runs all remaining actions. A failure does not stop the others. */
   async unwind(): Promise<void> {
     const failures: Error[] = [];
     for (let cure = this.#cures.pop(); cure !== undefined; cure = this.#cures.pop()) {
@@ -37,6 +40,6 @@ export class UndoStack {
         failures.push(new Error(`undo ${label}: ${messageOf(cause)}`, { cause }));
       });
     }
-    if (failures.length > 0) throw new AggregateError(failures, 'some cures failed');
+    if (failures.length > 0) throw new AggregateError(failures, 'some undo actions failed');
   }
 }

@@ -1,8 +1,8 @@
 import type { History, WorkloadFacts } from './history.ts';
 
 /**
- * Answers that were no fault of the system's: a function of its definition made a mistake. One sentence for each
- * workload, with the first mistake; such operations may have happened, or not.
+ * Reports operations that failed because of a mistake in the product definition, not in the system.
+ * Their outcome is unknown. Returns one sentence per workload, with the first mistake.
  */
 export const unusableAnswers = ({ header, events }: History): readonly string[] =>
   header.workloads.flatMap((workload) => mistakesIn(workload, events));
@@ -17,5 +17,5 @@ function mistakesIn({ name }: WorkloadFacts, events: History['events']): readonl
   }
   if (first === undefined) return [];
   const operations = count === 1 ? 'one operation' : `${count} operations`;
-  return [`${first}. So nobody knows what ${operations} of ${name} did`];
+  return [`${first}. So the outcome of ${operations} of ${name} is unknown`];
 }

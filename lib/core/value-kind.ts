@@ -1,23 +1,26 @@
 import type { FoundSetting } from './found-setting.ts';
 
-/** What a product does with a value that is none of its setting's. */
+/** What a product does with an invalid value. */
 export type Outcome =
   /** It does not start. */
   | 'refused'
-  /** It says so in its log, and goes on with its default. */
+  /** It logs the problem and continues with its default. */
   | 'ignored'
-  /** It takes it for another value, with which it may not do its work at all. */
+  /** It reads it as another value, with which it may not work at all. */
   | { readonly takes: string; readonly stops?: true }
-  /** It takes it as it is after all, where it stands. */
+  /** It accepts the value after all, in this position. */
   | 'taken'
-  /** Nobody has looked. */
+  /** Its behaviour has not been tested. */
   | 'unknown';
 
-/** Settings that take values of one kind. */
+/** A value type, and the settings that have it. */
 export interface ValueKind {
-  /** By a setting's name, and by its default as its product told it: `yes` is that of a switch. */
+  /**
+   * Whether a setting has this type, by its name and its reported default. A default of `yes`
+   * indicates a boolean.
+   */
   readonly isOf: (name: string, byDefault: string) => boolean;
-  /** A pattern, or anything else that tells one value from another. */
+  /** A pattern or any other test for valid values. */
   readonly takes: Pick<RegExp, 'test'>;
   /** In words: `a number`. */
   readonly expected: string;
@@ -27,7 +30,7 @@ export interface ValueKind {
 export const refused = (): Outcome => 'refused';
 export const ignored = (): Outcome => 'ignored';
 
-/** A setting whose values are words, in any letter case. */
+/** A setting whose value is one of several words, ignoring case. */
 export const choice = (
   name: string,
   words: readonly string[],
@@ -38,11 +41,14 @@ export const choice = (
   expected: words.join(', '),
 });
 
-/** What atoi(3) makes of a value: a number up to the first sign that is none, or 0. */
+/** Parses a value as atoi(3) does: the digits up to the first other character, or 0. */
 export const leadingNumber = ({ value }: Pick<FoundSetting, 'value'>): number =>
   Number.parseInt(value, 10) || 0;
 
-/** Numbers in a form that their product reads, within limits as files in known/ have them: `1..128`, or `1..` without an end. */
+/**
+ * Numbers in the product's syntax, within a range as the files in known/ write it: `1..128`, or
+ * `1..` for no maximum.
+ */
 export function numbersWithin(limits: string, form: RegExp): Pick<ValueKind, 'takes' | 'expected'> {
   const [least = '', most = ''] = limits.split('..');
   const end = most === '' ? Number.POSITIVE_INFINITY : Number(most);

@@ -13,7 +13,7 @@ const censored = (atLeast: number): Finding => ({
   atLeast,
   resolution: 1,
 });
-const unknown: Finding = { ...base, status: 'unknown', reason: 'nobody looked' };
+const unknown: Finding = { ...base, status: 'unknown', reason: 'no data' };
 
 const measure = (kind: Measure['kind'], findings: readonly Finding[]): Measure => ({
   name: 'm',
@@ -25,7 +25,7 @@ const measure = (kind: Measure['kind'], findings: readonly Finding[]): Measure =
 
 const complete: HistoryEvent = { t: 1, type: 'end', outcome: 'complete' };
 
-/** Judges findings of one measure against at most 10. */
+/** Judges the findings of one measure against a limit of 10. */
 function verdictOf(
   findings: readonly Finding[],
   { kind = 'timing' as Measure['kind'], doubts = [] as string[], end = complete } = {},
@@ -36,38 +36,38 @@ function verdictOf(
     .kind;
 }
 
-describe('an expectation', () => {
+describe('an assertion', () => {
   test.each<[string, Finding[], string]>([
-    ['a value at its bound', [known(10)], 'pass'],
-    ['a value above its bound', [known(11)], 'fail'],
-    ['a censored value above its bound', [censored(11)], 'fail'],
-    ['a censored value below its bound', [censored(5)], 'unknown'],
+    ['a value at its limit', [known(10)], 'pass'],
+    ['a value above its limit', [known(11)], 'fail'],
+    ['a censored value above its limit', [censored(11)], 'fail'],
+    ['a censored value below its limit', [censored(5)], 'unknown'],
     ['an unknown finding', [unknown], 'unknown'],
     ['no finding at all', [], 'unknown'],
     ['a violation beside an unknown', [unknown, known(11)], 'fail'],
-    ['an unknown beside a value in bounds', [known(1), unknown], 'unknown'],
+    ['an unknown next to a value within its limit', [known(1), unknown], 'unknown'],
   ])('%s: %#', (_, findings, kind) => {
     expect(verdictOf(findings)).toBe(kind);
   });
 });
 
-describe('a doubt', () => {
+describe('an inconclusive run', () => {
   const doubts = ['the fault was not proven'];
 
-  test('rules out a pass', () => {
+  test('cannot pass', () => {
     expect(verdictOf([known(0)], { doubts })).toBe('unknown');
   });
 
-  test('excuses a time that is out of bounds: the harness may have made it', () => {
+  test('does not fail for a time above its limit, because the harness may have caused it', () => {
     expect(verdictOf([known(11)], { doubts })).toBe('unknown');
   });
 
-  test('does not excuse lost data: that is evidence in itself', () => {
+  test('still fails for data loss, which is evidence by itself', () => {
     expect(verdictOf([known(11)], { doubts, kind: 'safety' })).toBe('fail');
   });
 });
 
-test('an expectation of one blow is held against what that blow did, and nothing else', () => {
+test('an assertion about one fault is checked only against the findings for that fault', () => {
   const findings = [10, 99].map((value, blow) => ({ ...known(value), subject: { blow } }));
   const verdict = (number: number) =>
     judge({
@@ -82,7 +82,7 @@ test('an expectation of one blow is held against what that blow did, and nothing
   expect(() => ofBlow(0, { measure: 'm', atMost: 10 })).toThrow(RangeError);
 });
 
-test('an expectation of one workload or system is held against that alone', () => {
+test('an assertion about one workload or system is checked only against that one', () => {
   const findings = [
     { ...known(10), subject: { workload: 'database' } },
     { ...known(99), subject: { workload: 'messages' } },
@@ -101,14 +101,14 @@ test('an expectation of one workload or system is held against that alone', () =
   expect(judgedOn(ofSystem('redis', bound))).toEqual(['unknown', { system: 'redis' }]);
 });
 
-test('a harness that failed is an error, whatever was measured', () => {
+test('a harness failure is an error, whatever was measured', () => {
   const error = { code: 'X', message: 'the engine went away', hint: '' };
   const end: HistoryEvent = { t: 1, type: 'end', outcome: 'error', error };
   expect(verdictOf([known(0)], { end })).toBe('error');
   expect(verdictOf([known(11)], { end })).toBe('error');
 });
 
-test('a scenario that expects nothing is not passed', () => {
+test('a scenario without assertions does not pass', () => {
   const history = literalHistory([complete]);
   expect(judge({ history, doubts: [], measures: [] }).kind).toBe('unknown');
 });

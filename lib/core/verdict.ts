@@ -9,10 +9,10 @@ import type { EventOf, Expectation, History } from './history.ts';
 import { lateCureOf } from './late-cure.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
 
-/** `skipped`: this host lacks what the scenario needs; nothing was run, and nothing is said. */
+/** `skipped`: this host lacks what the scenario needs, so nothing was run. */
 export type VerdictKind = 'pass' | 'fail' | 'unknown' | 'skipped' | 'error';
 
-/** An expectation held against one finding. */
+/** The result of checking an assertion against one finding. */
 export interface Judgement {
   readonly expectation: Expectation;
   readonly measure: Measure;
@@ -20,13 +20,18 @@ export interface Judgement {
   readonly verdict: 'pass' | 'fail' | 'unknown';
   /** Why, in one sentence. */
   readonly because: string;
-  /** What alone keeps it from being known, if that is this host: it, or the harness on it, was slow. */
+  /** Set if it is unknown only because this host, or the harness on it, was slow. */
   readonly heldUpBy?: 'host';
-  /** Of an expectation with a rate, which no single run decides: what this one counts as. */
+  /**
+   * For an assertion with a rate, which a single run cannot decide: how this run counts as a trial.
+   */
   readonly asTrial?: 'pass' | 'fail' | 'unknown';
 }
 
-/** An assertion that can't fail for one subject. It is reported, and counts neither way. */
+/**
+ * An assertion that cannot fail for one subject. It is reported, but counts as neither pass nor
+ * fail.
+ */
 export interface NotApplicable {
   readonly expectation: Expectation;
   readonly measure: Measure;
@@ -37,18 +42,18 @@ export interface NotApplicable {
 
 export interface Verdict {
   readonly kind: VerdictKind;
-  /** Why, in one sentence; a host that was too slow comes first. */
+  /** Why, in one sentence. An overloaded host is named first. */
   readonly because: string;
-  /** What a person can do, where something of theirs keeps it from being known. */
+  /** What the user can do, if the cause is on the user's side. */
   readonly hint?: string;
   readonly judgements: readonly Judgement[];
-  /** None of these is among the judgements; absent if there are none. */
+  /** These are not among the judgements. Absent if there are none. */
   readonly notApplicable?: readonly NotApplicable[];
-  /** What keeps the run from being believed: any of these rules out a pass. */
+  /** The reasons why the run is inconclusive. Any of them rules out a pass. */
   readonly doubts: readonly string[];
 }
 
-/** What a command ends with; wrong usage is 64. */
+/** The exit code for each verdict. A usage error is 64. */
 export const exitCodes: Readonly<Record<VerdictKind, number>> = {
   pass: 0,
   fail: 1,
@@ -57,7 +62,7 @@ export const exitCodes: Readonly<Record<VerdictKind, number>> = {
   error: 3,
 };
 
-/** One verdict for several runs: nothing hides behind a better one. */
+/** The worst verdict of several runs. */
 export function worst(kinds: readonly VerdictKind[]): VerdictKind {
   const order: readonly VerdictKind[] = ['error', 'fail', 'unknown', 'skipped', 'pass'];
   return order.find((kind) => kinds.includes(kind)) ?? 'unknown';
@@ -67,11 +72,14 @@ export interface JudgeOptions {
   readonly history: History;
   readonly measures: readonly Measure[];
   readonly doubts: readonly string[];
-  /** In place of those in the header. */
+  /** Replaces the assertions in the header. */
   readonly expect?: readonly Expectation[] | undefined;
 }
 
-/** Holds every expectation against every finding of its measure, and folds them into one verdict. */
+/**
+ * Checks every assertion against every finding of its measure, and combines the results into one
+ * verdict.
+ */
 export function judge({ history, measures, doubts, expect }: JudgeOptions): Verdict {
   const asserted = expect ?? history.header.expect;
   const all = [...asserted, ...impliedBy(asserted, history, measures)].flatMap((expectation) =>
@@ -119,7 +127,7 @@ function impliedBy(
 function asOneTrial(judgement: Judgement): Judgement {
   const { expectation, measure, finding, verdict, because } = judgement;
   if (expectation.rate === undefined) return judgement;
-  const words = `${because}; whether at most ${expectation.rate.percent} % of all trials violate that, only many trials tell`;
+  const words = `${because}; many trials are needed to decide whether at most ${expectation.rate.percent} % of them violate this`;
   return { expectation, measure, finding, verdict: 'unknown', asTrial: verdict, because: words };
 }
 
@@ -132,7 +140,7 @@ function judgeExpectation(
   const measure = measures.find(({ name }) => name === expectation.measure);
   if (measure === undefined) {
     throw new UsageError(`expected the name of a measure, found '${expectation.measure}'`, {
-      hint: `There are: ${measures.map(({ name }) => name).join(', ')}.`,
+      hint: `Known measures: ${measures.map(({ name }) => name).join(', ')}.`,
     });
   }
   const found = measure.of(history).filter(({ subject }) => isMeant(expectation, subject));
@@ -146,7 +154,7 @@ function judgeExpectation(
     const { verdict, because } = compare(finding, expectation.atMost, measure, caution);
     const inDoubt = verdict === 'fail' ? isExcused(found, doubts, history) : doubts.length > 0;
     const slow = caution.kind === 'doubtful' ? caution.because : undefined;
-    const doubt = slow ?? (inDoubt ? 'in doubt' : undefined);
+    const doubt = slow ?? (inDoubt ? 'the run is inconclusive' : undefined);
     const why =
       verdict === 'pass'
         ? doubt
@@ -154,7 +162,8 @@ function judgeExpectation(
           ? (doubt ?? whyMaybeInTime({ measure, found, caution }, expectation.atMost, history))
           : undefined;
     const judgement = { expectation, measure, finding };
-    // What never came back within the recording is more than slow: no host is to blame for that alone.
+    // A system that never recovered during the recording is more than slow. The host alone cannot
+    // explain that.
     const isHeldUp = found.status === 'known' && !(slow === undefined && inDoubt);
     const heldUp = isHeldUp ? ({ heldUpBy: 'host' } as const) : {};
     if (why !== undefined) {
@@ -165,7 +174,10 @@ function judgeExpectation(
   });
 }
 
-/** Whether a doubt keeps a finding from failing. That a later fault found the cluster down does not. */
+/**
+ * Whether an inconclusive run keeps a finding from failing. It does not if the only reason is that
+ * a later fault found the cluster down.
+ */
 function isExcused({ subject }: Finding, doubts: readonly string[], history: History): boolean {
   if (doubts.length === 0) return false;
   const consequences = doubtsWithCause(history)
@@ -177,7 +189,7 @@ function isExcused({ subject }: Finding, doubts: readonly string[], history: His
   return doubts.some((doubt) => !consequences.includes(doubt));
 }
 
-/** What of this host could account for all that a time is above its bound, in a sentence. */
+/** Says in a sentence how this host could explain the whole excess of a time over its limit. */
 function whyMaybeInTime(
   { measure, found, caution }: { measure: Measure; found: Finding; caution: Caution },
   atMost: number,
@@ -190,7 +202,7 @@ function whyMaybeInTime(
   return lateCureOf(found, lenient + (caution.kind === 'blurred' ? caution.byMs : 0), history);
 }
 
-/** With the resolution that it has under a slow harness. */
+/** Adjusts the resolution of a finding for stalls of the harness. */
 function underCaution(caution: Caution, finding: Finding): Finding {
   if (finding.status === 'unknown') return finding;
   const { resolution } = finding;
@@ -220,8 +232,9 @@ function nothingFound(
   { blow, workload, system }: Expectation,
   hasFallen: boolean,
 ): Finding {
-  const nothing = hasFallen ? 'the history holds nothing' : 'no blow fell';
-  const reason = `${nothing} that ${measure.name} could be measured on`;
+  const reason = hasFallen
+    ? `the history has no data for ${measure.name}`
+    : `no fault was injected, so ${measure.name} could not be measured`;
   const subject = {
     ...(blow === undefined ? {} : { blow }),
     ...(workload === undefined ? {} : { workload }),
@@ -240,7 +253,7 @@ function compare(
   const bound = atMost === 0 ? 'expected none' : `expected at most ${formatValue(measure, atMost)}`;
   const [blur, words] =
     caution.kind === 'blurred'
-      ? [caution.byMs, `, more or less ${formatMs(caution.byMs)} (${caution.because})`]
+      ? [caution.byMs, `, plus or minus ${formatMs(caution.byMs)} (${caution.because})`]
       : [0, ''];
   switch (finding.status) {
     case 'unknown':
@@ -249,7 +262,7 @@ function compare(
       const found = `${name} is at least ${formatValue(measure, finding.atLeast)}${words}`;
       return finding.atLeast - blur > atMost
         ? { verdict: 'fail', because: `${found}, ${bound}` }
-        : { verdict: 'unknown', because: `${found}, as far as was seen; ${bound}` };
+        : { verdict: 'unknown', because: `${found} when the recording ended; ${bound}` };
     }
     case 'known': {
       const because = `${name} is ${formatValue(measure, finding.value)}${words}, ${bound}`;
@@ -280,16 +293,16 @@ function fold(
   const [first] = notApplicable;
   if (judgements.length > 0) {
     const uncounted = first === undefined ? '' : `; ${notApplicable.length} not applicable`;
-    return { kind: 'pass', because: `all ${judgements.length} expectations hold${uncounted}` };
+    return { kind: 'pass', because: `all ${judgements.length} assertions hold${uncounted}` };
   }
-  if (first === undefined) return { kind: 'unknown', because: 'the scenario expects nothing' };
+  if (first === undefined) return { kind: 'unknown', because: 'the scenario has no assertions' };
   return {
     kind: 'unknown',
     because: `no assertion can fail: ${first.measure.name} is not applicable (${first.because})`,
   };
 }
 
-/** What took too long on a host that was slow says that first. */
+/** Why a run did not complete. For a timeout on an overloaded host, the overload is named first. */
 function whyNotComplete(
   { outcome, error }: EventOf<'end'>,
   history: History,
@@ -303,7 +316,7 @@ function whyNotComplete(
   };
 }
 
-/** Of several doubts the one that a person can do something about. */
+/** Among the reasons for an inconclusive run, finds the one that the user can act on. */
 function slowHost(
   doubts: readonly string[],
   history: History,

@@ -6,13 +6,16 @@ const LOOK_EVERY_MS = 10;
 const BEGINS_WITHIN_MS = 10_000;
 const ANSWERS_WITHIN_MS = 1_000;
 
-/** A tick wherever a counter has moved between two looks. A look that fails only makes the next tick less exact. */
+/**
+ * Ticks whenever a counter has changed between two polls. A failed poll only makes the next tick
+ * less precise.
+ */
 export const watchCounter =
   (read: () => Promise<string>): TickSource =>
   async (onTick, clock) => {
     let last = {
       askedAt: clock.now(),
-      value: await inTime(clock, read(), BEGINS_WITHIN_MS, 'the first look at a timer'),
+      value: await inTime(clock, read(), BEGINS_WITHIN_MS, 'the first poll of a timer'),
     };
     let isWatched = true;
     const watch = async (): Promise<void> => {

@@ -39,7 +39,7 @@ const scenario: Scenario = {
   expect: [],
 };
 
-test('a system gets a folder’s files on top of its own, and the others theirs', () => {
+test('the named system gets the folder’s files on top of its own, and other systems are unchanged', () => {
   writeFileSync(join(folder, 'db.cnf'), '');
   const { topology } = withConfig(scenario, { db: folder, elsewhere: '/nowhere' });
   const [database, plain] = topology.machines[0]?.services ?? [];
@@ -49,7 +49,7 @@ test('a system gets a folder’s files on top of its own, and the others theirs'
   expect(configsIn(topology.settings)).toEqual({ db: folder });
 });
 
-test('several are read one after another', () => {
+test('several --config arguments add up', () => {
   expect(parseConfig('db=a=b', parseConfig('mq=c', {}))).toEqual({ mq: 'c', db: 'a=b' });
 });
 

@@ -4,13 +4,13 @@ import { messageOf, UsageError } from './errors.ts';
 import type { Scenario } from './scenario.ts';
 import { configuredAs, type Topology } from './topology.ts';
 
-/** Folders of configuration by the system that they are for. */
+/** Configuration folders by system name. */
 export type Configs = Readonly<Record<string, string>>;
 
-/** How the settings of a topology name a folder that was put on top. */
+/** The prefix of the topology setting that records an added configuration folder. */
 const CONFIG_OF = 'config of ';
 
-/** Reads `system=folder`, as a command line has it. */
+/** Parses the command-line argument `system=folder`. */
 export function parseConfig(text: string, before: Configs): Configs {
   const [system = '', folder = ''] = text.split(/=(.*)/s);
   if (system === '' || folder === '') {
@@ -20,7 +20,7 @@ export function parseConfig(text: string, before: Configs): Configs {
 }
 
 /**
- * The scenario with a folder's configuration files on top, for those of its systems that are named.
+ * Layers the user's configuration folders on top of the named systems of a scenario.
  *
  * @param placeOf where a system's files are read from, if not from the folder itself
  */
@@ -51,7 +51,7 @@ export function withConfig(
   return { ...scenario, topology: { ...topology, settings, machines } };
 }
 
-/** The folders that were put on top of a topology, by what its settings say. */
+/** The configuration folders that were added to a topology, according to its settings. */
 export const configsIn = (settings: Topology['settings']): Configs =>
   Object.fromEntries(
     Object.entries(settings)
@@ -59,7 +59,7 @@ export const configsIn = (settings: Topology['settings']): Configs =>
       .map(([key, folder]) => [key.slice(CONFIG_OF.length), String(folder)]),
   );
 
-/** Refuses the name of a system that none of the scenarios has. */
+/** Rejects a system name that none of the scenarios has. */
 export function assertConfigurable(scenarios: readonly Scenario[], configs: Configs): void {
   const known = [...new Set(scenarios.flatMap(configurable))];
   const strange = Object.keys(configs).find((system) => !known.includes(system));
@@ -70,7 +70,7 @@ export function assertConfigurable(scenarios: readonly Scenario[], configs: Conf
   );
 }
 
-const hint = 'For example --config galera=my-change/galera; fixtures/ has the files to begin with.';
+const hint = 'For example --config galera=my-change/galera; fixtures/ has example files.';
 
 const configurable = ({ topology }: Scenario): readonly string[] =>
   topology.machines.flatMap(({ services }) =>

@@ -1,6 +1,6 @@
 import type { Place, Texts } from './found-setting.ts';
 
-/** The files with some lines changed, each once; a line may become several. */
+/** Changes the given lines of the files, each once. A line may become several. */
 export const withLines = (
   texts: Texts,
   places: readonly Place[],
@@ -16,6 +16,9 @@ export const withLines = (
     }),
   );
 
-/** The files with one more line below a place, indented as that is; as they were without a place. */
+/**
+ * Inserts a line below a location, with the same indentation. Without a location, the files are
+ * unchanged.
+ */
 export const withLineBelow = (texts: Texts, place: Place | undefined, text: string): Texts =>
   withLines(texts, place ? [place] : [], (line) => `${line}\n${/^\s*/.exec(line)?.[0]}${text}`);

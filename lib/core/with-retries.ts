@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Topology } from './topology.ts';
 
-/** For how long the kernels of a topology try a peer that is silent. */
+/** How long the kernels of a topology retry a peer that does not respond. */
 export const retriesOptions = z.strictObject({
   synRetries: z
     .int()
@@ -9,7 +9,7 @@ export const retriesOptions = z.strictObject({
     .max(127)
     .exactOptional()
     .describe(
-      'net.ipv4.tcp_syn_retries of its machines: how often a connection is tried that nobody answers; 6 if it is not given.',
+      'net.ipv4.tcp_syn_retries of its machines: how often an unanswered connection attempt is retried. Default: 6.',
     ),
   tcpRetries2: z
     .int()
@@ -17,7 +17,7 @@ export const retriesOptions = z.strictObject({
     .max(255)
     .exactOptional()
     .describe(
-      'net.ipv4.tcp_retries2 of its machines: how often data is sent again that nobody acknowledges; 15 if it is not given. Clients of the harness do not run there: they go by timeoutMs.',
+      'net.ipv4.tcp_retries2 of its machines: how often unacknowledged data is retransmitted. Default: 15. It does not affect the clients of the harness, which use timeoutMs.',
     ),
 });
 
@@ -26,7 +26,7 @@ interface Retries {
   readonly tcp_retries2: number | undefined;
 }
 
-/** The topology with those that are given in the kernel of each machine, unless a service has its own. */
+/** Sets the given sysctls on each machine of a topology, unless a service sets its own. */
 export function withRetries(topology: Topology, retries: Retries): Topology {
   const given = Object.entries(retries).filter(([, value]) => value !== undefined);
   if (given.length === 0) return topology;

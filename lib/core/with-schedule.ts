@@ -1,17 +1,19 @@
 import type { Scenario } from './scenario.ts';
 import type { Blow } from './schedule.ts';
 
-/** A blow, and which of the scenario's it was, from 0. */
+/** A scheduled fault with its original position in the scenario, from 0. */
 export interface KeptBlow {
   readonly was: number;
   readonly blow: Blow;
 }
 
-/** The blows of a scenario as they are. */
+/** All faults of a scenario, with their positions. */
 export const blowsOf = ({ schedule }: Pick<Scenario, 'schedule'>): readonly KeptBlow[] =>
   schedule.map((blow, was) => ({ was, blow }));
 
-/** The scenario with these blows alone. What is expected of one that is gone goes with it. */
+/**
+ * A copy of the scenario with only these faults. Assertions about a removed fault are removed too.
+ */
 export function withSchedule(scenario: Scenario, kept: readonly KeptBlow[]): Scenario {
   const positions = new Map(kept.map(({ was }, position) => [was, position]));
   return {

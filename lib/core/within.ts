@@ -1,12 +1,12 @@
 import type { Clock } from './clock.ts';
 import { HarnessError } from './errors.ts';
 
-/** What a promise came to, or that it took too long. */
+/** The value of a promise, or `late` if it timed out. */
 export type Timely<T> = { readonly value: T } | 'late';
 
 /**
- * Waits for a promise no longer than `ms`. A late one is not stopped, only no longer waited for:
- * its caller gives it up (and its rejection then concerns nobody).
+ * Waits at most `ms` for a promise. The work is not cancelled on timeout, and a later rejection is
+ * ignored.
  */
 export function within<T>(clock: Clock, ms: number, promise: Promise<T>): Promise<Timely<T>> {
   return new Promise((resolve, reject) => {
@@ -24,7 +24,7 @@ export function within<T>(clock: Clock, ms: number, promise: Promise<T>): Promis
   });
 }
 
-/** Waits for an engine no longer than it may take; rejects with what was waited for. */
+/** Waits at most `withinMs` for Docker. On timeout, it rejects with what was awaited. */
 export async function inTime<T>(
   clock: Clock,
   promise: Promise<T>,
@@ -34,7 +34,7 @@ export async function inTime<T>(
   const found = await within(clock, withinMs, promise);
   if (found !== 'late') return found.value;
   throw new HarnessError('TIMEOUT', `waited for ${what}: not within ${withinMs / 1_000} s`, {
-    hint: 'The engine or its kernel hangs: see `dmesg` and the engine’s log, then `blackstart clean`.',
+    hint: 'Docker or the kernel hangs. Check `dmesg` and the log of the Docker daemon, then run `blackstart clean`.',
     facts: { what, withinMs },
   });
 }

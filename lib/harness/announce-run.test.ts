@@ -23,7 +23,7 @@ const never = (words: string) => {
   throw new Error(words);
 };
 
-test('a run leaves one file for each kind of reader', () => {
+test('a run writes one file for each report format', () => {
   expect(Object.values(files).map((file) => basename(file))).toEqual([
     'report.html',
     'results.json',
@@ -47,11 +47,11 @@ test('the summary is added to that of the job, and the folder to the list of run
   expect(readFileSync(list, 'utf8')).toBe(`${folder}\n${folder}\n`);
 });
 
-test('nobody is told who did not ask', () => {
+test('nothing is written if the variables are not set', () => {
   announceRun({ folder, files }, { env: { GITHUB_STEP_SUMMARY: '' }, progress: never });
 });
 
-test('a file that cannot be written is told, and costs nothing else', () => {
+test('a file that cannot be written is reported, and has no other effect', () => {
   const said: string[] = [];
   const list = join(home, 'other-list');
   const env = { GITHUB_STEP_SUMMARY: join(home, 'nowhere', 'x'), BLACKSTART_RUN_LIST: list };

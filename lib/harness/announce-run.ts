@@ -4,10 +4,13 @@ import type { Progress } from '../core/progress.ts';
 import type { Environment } from '../engine/endpoint.ts';
 import type { ReportFiles } from './write-reports.ts';
 
-/** Names a file to which every run adds its folder, a line each, as soon as its reports are there. */
+/**
+ * The environment variable for a file to which each run appends its folder, once its reports are
+ * written.
+ */
 export const RUN_LIST = 'BLACKSTART_RUN_LIST';
 
-/** Names the file that GitHub shows on the page of a job, as Markdown. */
+/** The environment variable for the Markdown file that GitHub shows on the page of a job. */
 export const STEP_SUMMARY = 'GITHUB_STEP_SUMMARY';
 
 export interface Surroundings {
@@ -21,8 +24,8 @@ export interface Announced {
 }
 
 /**
- * Tells whoever asked by the environment that a run's reports are there. What can't be told is no
- * reason to lose the run: it becomes a line of progress.
+ * Announces a run's reports in the files that the environment names. A write error does not fail
+ * the run. It is reported as a progress line.
  */
 export function announceRun({ folder, files }: Announced, { env, progress }: Surroundings): void {
   for (const [name, textOf] of [

@@ -17,13 +17,13 @@ const faults = [diskStall({ lasts: 1 }), powerCycle({ offFor: 1 }), diskFull({ l
 
 const on = (topology: Scenario['topology']) =>
   chaos('disks', {
-    ...{ title: 'Disks are harmed', topology, workloads: [requests()], expect: [] },
+    ...{ title: 'Disk faults', topology, workloads: [requests()], expect: [] },
     schedule: faults.map((fault) => at(0, fault, one())),
   });
 
-test('every fault of disks is refused where no machine has data, and no power cut', () => {
+test('every disk fault is rejected if no machine has data, but a power cut is not', () => {
   expect(() => checkData(on(edge()))).toThrow(
-    /^blow 1, disk-stall: .* none in edge\nblow 3, disk-full/,
+    /^fault 1, disk-stall: .* none in edge\nfault 3, disk-full/,
   );
   expect(() => checkData(on(controlPlane()))).not.toThrow();
 });

@@ -22,7 +22,7 @@ const topology = toyTopology(new ToyCluster(['a', 'b'], virtualClock(), soundDia
 const unread: Vocabulary = {
   prepare: async () => undefined,
   open: () => {
-    throw new Error('nobody is asked');
+    throw new Error('not called in this test');
   },
 };
 const unreadable: Topology = {
@@ -39,20 +39,20 @@ test.each([
   ['lost-writes', nothingLost],
   ['divergence', nothingDiverged],
   ['rpo', rpo.atMost(1_000)],
-])('%s of what nobody can read in the end is refused before anything is started', (name, one) => {
+])('%s is rejected before anything starts if the system has no final read', (name, one) => {
   const check = () => checkFinalReads(scenario(one));
   expect(check).toThrow(UsageError);
   expect(check).toThrow(
-    `${name} of set can't be known: it needs all that each node has in the end, and toy has no vocabularies.set.readAll`,
+    `${name} of set cannot be measured: it needs a final read of each node, and toy has no vocabularies.set.readAll`,
   );
 });
 
 test.each([
   ['a measure of time', scenario(rto.all.atMost(1_000))],
-  ['a measure of another vocabulary', scenario(linearizable)],
-  ['what is read while it runs', scenario(noFlicker)],
-  ['what is expected of another workload', scenario({ ...nothingLost, workload: 'other' })],
+  ['a measure of another data model', scenario(linearizable)],
+  ['a measure of reads under load', scenario(noFlicker)],
+  ['an assertion about another workload', scenario({ ...nothingLost, workload: 'other' })],
   ['a system whose nodes are read', scenario(nothingLost, topology)],
-])('%s is let through', (_, sound) => {
+])('%s is accepted', (_, sound) => {
   expect(() => checkFinalReads(sound)).not.toThrow();
 });

@@ -8,8 +8,8 @@ import { headerOf } from '../run/header.ts';
 import { vocabularyOf } from '../run/vocabulary-of.ts';
 
 /**
- * Rejects expectations that no run could meet, before anything is started: of what needs a final read, where the
- * workload's system can't be read.
+ * Rejects, before anything starts, assertions that need a final read from a system that does not
+ * support one. No run could pass them.
  */
 export function checkFinalReads(scenario: Scenario): void {
   const { workloads, topology } = scenario;
@@ -21,15 +21,18 @@ export function checkFinalReads(scenario: Scenario): void {
     const measure = facts && measureOfReads(facts, header);
     if (measure === undefined) continue;
     throw new UsageError(
-      `${measure.name} of ${name} can't be known: it needs all that each node has in the end, and ${system} has no vocabularies.${vocabulary}.readAll`,
+      `${measure.name} of ${name} cannot be measured: it needs a final read of each node, and ${system} has no vocabularies.${vocabulary}.readAll`,
       {
-        hint: `Write readAll in the definition of ${system}, or do not expect ${measure.name} of ${name}.`,
+        hint: `Add readAll to the definition of ${system}, or remove the assertion on ${measure.name} for ${name}.`,
       },
     );
   }
 }
 
-/** The first expected measure that knows nothing of a workload without final reads, and something with them. */
+/**
+ * The first asserted measure that is unknown for a workload without final reads, and known with
+ * them.
+ */
 function measureOfReads(workload: WorkloadFacts, header: Header): Measure | undefined {
   const alone = { ...header, workloads: [workload] };
   const unread = historyOf(alone, [blow]);
@@ -47,7 +50,7 @@ function measureOfReads(workload: WorkloadFacts, header: Header): Measure | unde
 const isAbout = ({ workload, system }: Expectation, { name }: WorkloadFacts): boolean =>
   system === undefined && (workload === undefined || workload === name);
 
-/** Some measures look at blows alone. */
+/** Some measures report only on injected faults. */
 const blow: HistoryEvent = { t: 0, type: 'injected', index: 0, uncertaintyMs: 0, proofs: [] };
 
 const emptyReads = ({ name, machines = [] }: WorkloadFacts): readonly HistoryEvent[] =>

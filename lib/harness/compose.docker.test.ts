@@ -26,7 +26,7 @@ import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
 import { composeName } from './compose.ts';
 
-/** A test below holds them to be those of the file. */
+/** A test below checks that these are the profiles of the file. */
 const composeProfiles = [
   galera(),
   redisSentinel(),
@@ -54,7 +54,10 @@ const file = join(packageFolder, 'docker-compose.chaos.yml');
 const described = fileSchema.parse(parse(readFileSync(file, 'utf8')));
 const services = Object.entries(described.services);
 
-/** What this test leaves behind when it dies is removed by the next command, as what a run leaves. */
+/**
+ * With these labels, the next command removes the leftovers if this test dies, as it does for a
+ * run.
+ */
 const { run, labels: marks } = helperRun('compose');
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
 
@@ -115,7 +118,7 @@ function projectOf({ base }: Ready, words: readonly string[]): ComposeProject {
   });
 }
 
-/** A network is replaced as a whole by a file on top, a service is not. */
+/** An override file replaces a network completely, but is merged into a service. */
 const labelsOnTop = () => ({
   services: Object.fromEntries(
     services.map(([name]) => [name, { labels: { ...marks, [labels.machine]: name } }]),
@@ -164,7 +167,7 @@ async function becomesReady({ name, machines: plans, systems }: Topology): Promi
   }
 }
 
-/** As Compose itself marks it, and as it is marked for us. */
+/** The leftovers, by Compose's labels and by Blackstart's. */
 async function left(): Promise<readonly unknown[]> {
   const filters = { label: [`com.docker.compose.project=blackstart-${run}`] };
   const [containers, networks, { Volumes: volumes }, remains] = await Promise.all([
@@ -182,7 +185,7 @@ test('every profile is brought up below', () => {
 });
 
 test.for(composeProfiles)(
-  'Compose brings $name up, ready as in a run, and takes it down without a trace',
+  'Compose starts $name, it becomes ready as in a run, and down leaves nothing behind',
   async (topology, { skip }) => {
     if (project === undefined) return skip(lacking);
     const { name } = topology;

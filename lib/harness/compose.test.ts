@@ -10,7 +10,7 @@ import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
 import { composeFile } from './compose.ts';
 
-test('docker-compose.chaos.yml is what the systems say', async () => {
+test('docker-compose.chaos.yml matches the definitions of the systems', async () => {
   await expect(
     composeFile([
       galera(),

@@ -6,23 +6,26 @@ import { packageFolder } from '../core/package-folder.ts';
 import type { MachinePlan, ServiceConfig, Topology } from '../core/topology.ts';
 import { machineAddress, subnetNumber } from '../engine/subnet.ts';
 
-const HEAD = `# The clusters of lib/systems for a human's hands. Generated: a test holds this file equal to the
-# systems (npx vitest run --project unit lib/harness/compose.test.ts -u writes it anew).
+const HEAD = `# The clusters of lib/systems, for manual use. Generated: a test checks this file against the
+# systems (npx vitest run --project unit lib/harness/compose.test.ts -u regenerates it).
 #
 #   docker compose -f docker-compose.chaos.yml --profile galera up -d
 #   docker compose -f docker-compose.chaos.yml --profile galera down
 #
-# docker-compose from 1.28 on does the same, but makes the networks of all profiles, and its down is that
-# of all. What is started so is yours: no command of Blackstart removes it.
+# docker-compose 1.28 or later works too, but it creates the networks of all profiles, and its down
+# stops all profiles. No Blackstart command removes a cluster that was started this way.
 #
-# Where no registry answers, let Blackstart make the base image first (npx blackstart run galera-none)
+# If no registry is reachable, let Blackstart build the base image first (npx blackstart run galera-none)
 # and set BLACKSTART_BASE_IMAGE=blackstart/base:debian-12.
 
 `;
 
 const base = { BASE: '$' + '{BLACKSTART_BASE_IMAGE:-debian:12-slim}' };
 
-/** A Compose file with a profile a topology: the same machines, files and arguments as in a run. */
+/**
+ * A Compose file with one profile per topology. It has the same machines, files and arguments as a
+ * run.
+ */
 export function composeFile(topologies: readonly Topology[]): string {
   const placed = topologies.map((topology, index) => ({ topology, subnet: subnetNumber(index) }));
   const services = placed.flatMap(({ topology, subnet }) => composeServices(topology, subnet));
@@ -34,12 +37,12 @@ export function composeFile(topologies: readonly Topology[]): string {
     services: Object.fromEntries(services),
     networks: Object.fromEntries(networks),
   };
-  // docker-compose reads YAML 1.1, in which a bare `yes` is no text.
+  // docker-compose reads YAML 1.1, in which an unquoted `yes` is a boolean.
   return HEAD + stringify(file, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false });
 }
 
 interface NamedHost extends Host {
-  /** All that it goes by. */
+  /** Its name and its aliases. */
   readonly names: readonly string[];
 }
 
@@ -59,7 +62,10 @@ function composeServices({ name, machines }: Topology, subnet: string): [string,
   });
 }
 
-/** A machine's service in the file, among those of all clusters: two may have machines of the same names. */
+/**
+ * The Compose service name of a machine. It includes the profile, because two clusters may use the
+ * same machine names.
+ */
 export const composeName = (profile: string, machine: string): string =>
   machine.startsWith(`${profile}-`) ? machine : `${profile}-${machine}`;
 
@@ -111,7 +117,7 @@ function machineServices(
   ]);
 }
 
-/** A folder as it is; file by file where one lies on top of another. */
+/** Mounts the whole folder, or single files if there are overlays. */
 function configVolumes(config: ServiceConfig): readonly string[] {
   const { folder, target, overlays = [] } = config;
   if (overlays.length === 0) return [volume(folder, target)];

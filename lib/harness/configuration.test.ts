@@ -35,13 +35,13 @@ const plain = folder('plain', {
   'other.cnf': 'a=1\n',
 });
 
-test('the files of all machines are told once, without comments', () => {
+test('the files of all machines are recorded once, without comments', () => {
   expect(configurationOf(machinesWith(plain)).configuration).toEqual({
     toy: ['/etc/toy/other.cnf: a=1', '/etc/toy/toy.cnf: [toy]', '/etc/toy/toy.cnf: wait = 5'],
   });
 });
 
-test('a digest is that of the contents, wherever they lie, and of no others', () => {
+test('the digest depends on the contents of the files and not on their location', () => {
   const copy = folder('copy', {
     'toy.cnf': '# a comment\n\n[toy]\nwait = 5\n',
     'other.cnf': 'a=1\n',
@@ -55,7 +55,7 @@ test('a digest is that of the contents, wherever they lie, and of no others', ()
   expect(digests[2]).not.toBe(digests[0]);
 });
 
-test('secrets are not spread by reports', () => {
+test('secrets do not leak into reports', () => {
   const secrets = folder('secrets', {
     'a.cnf': [
       'wsrep_sst_auth = sst:hunter2',
@@ -76,7 +76,7 @@ test('secrets are not spread by reports', () => {
   expect(text).toContain('net_ticktime = 60');
 });
 
-test('what it ran on is told', () => {
+test('the CPUs and memory of the host are recorded', () => {
   expect(configurationOf({ machines: [] }).versions['machine']).toMatch(
     /^\d+ processors, [\d.]+ GiB$/,
   );

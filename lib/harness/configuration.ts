@@ -4,19 +4,19 @@ import { cpus, totalmem } from 'node:os';
 import { configFiles } from '../core/config-files.ts';
 import { configuredAs, type ServicePlan, type Topology } from '../core/topology.ts';
 
-/** A file of more lines than this is data, and no configuration that anybody reads. */
+/** A longer file is probably data, so only its line count is recorded. */
 const LINES = 400;
 
 /** Parts of the header of a history. */
 export interface Configuration {
-  /** By system the lines of its files. */
+  /** The configuration lines of each system. */
   readonly configuration: Record<string, string[]>;
   readonly versions: Readonly<Record<string, string>>;
 }
 
 /**
- * What was configured, and on what it ran: the lines of all files, as the name of a folder says nothing once
- * those have changed.
+ * Records the configuration and the host of a run. It stores the lines of all files, because a
+ * folder name is useless once the files have changed.
  */
 export function configurationOf({ machines }: Pick<Topology, 'machines'>): Configuration {
   const files = filesOf(machines.flatMap(({ services }) => services));
@@ -40,7 +40,7 @@ interface ConfigFile {
   readonly text: string;
 }
 
-/** Each file once, on however many machines it lies, in an order that nothing else decides. */
+/** Lists each file once, however many machines have it, in a deterministic order. */
 function filesOf(services: readonly ServicePlan[]): readonly ConfigFile[] {
   const all = services.flatMap((service) =>
     configFiles(service.config).map((file) => ({ ...file, system: configuredAs(service) })),
@@ -62,7 +62,10 @@ function digestOf(files: readonly ConfigFile[]): string {
   return `sha256 ${hash.digest('hex').slice(0, 12)}`;
 }
 
-/** `conf.d/node.cnf: max_connections = 200`: no comments, and no secrets, which reports would spread. */
+/**
+ * Formats lines as `conf.d/node.cnf: max_connections = 200`. It removes comments, and secrets,
+ * which reports would leak.
+ */
 function linesOf({ target, text }: ConfigFile): readonly string[] {
   const lines = text.split('\n').filter((line) => /^\s*[^\s#;%!]/.test(line));
   if (lines.length > LINES) return [`${target}: ${lines.length} lines`];

@@ -18,7 +18,7 @@ const green = unique(cells('green'));
 const load = (file: string): Promise<object> =>
   import(pathToFileURL(join(packageFolder, 'suites', file)).href);
 
-/** What a suite's test demands of a scenario. */
+/** What a suite's test asserts about a scenario. */
 async function claimOf({ suite, scenario }: ScenarioCell): Promise<Claim> {
   const claims = await readClaims([join(packageFolder, 'suites', `${suite}.test.ts`)]);
   const scenarios = Object.values(await load(`${suite}.ts`));
@@ -29,19 +29,19 @@ async function claimOf({ suite, scenario }: ScenarioCell): Promise<Claim> {
   return claim;
 }
 
-describe('each red cell is a test that demands to see it', () => {
+describe('each red cell has a test that requires the failure', () => {
   test.each(red.filter(isOfScenario))('$scenario', async (cell) => {
     expect((await claimOf(cell)).failsBy).not.toEqual([]);
   });
 });
 
-describe('each green cell is a test that demands that all is well', () => {
+describe('each green cell has a test that requires a pass', () => {
   test.each(green.filter(isOfScenario))('$scenario', async (cell) => {
     expect((await claimOf(cell)).failsBy).toEqual([]);
   });
 });
 
-test('what is shown outside the suites is a test there', () => {
+test('each control outside the suites names an existing test', () => {
   for (const cell of [...red, ...green]) {
     if (isOfScenario(cell)) continue;
     expect(readFileSync(join(packageFolder, cell.file), 'utf8')).toContain(`'${cell.test}`);
@@ -53,7 +53,7 @@ test('a row without a red cell, or without a green one, says why', () => {
   expect(bare.filter(({ open }) => open === undefined)).toEqual([]);
 });
 
-test('docs/controls.md is this table, with the measures that the suites demand', async () => {
+test('docs/controls.md matches this table, with the measures that the suites require', async () => {
   const claimed = [...red, ...green]
     .filter(isOfScenario)
     .map(async (cell) => [cell.scenario, await claimOf(cell)] as const);

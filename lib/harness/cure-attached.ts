@@ -11,19 +11,19 @@ import { type DeadJournal, deadJournals } from './journal-file.ts';
 
 type Engine = Ready['docker'];
 
-/** What became of containers of somebody else's that a dead process had harmed. */
+/** The result of healing the faults that a dead process left in an attached project. */
 export interface CuredProject {
   readonly project: string;
-  /** What was in force, and what had to be done, as sentences. */
+  /** The faults that were active, and the steps taken to heal them. */
   readonly cured: readonly string[];
-  /** What could not be done; it stays written down, and is tried again. */
+  /** The steps that failed. The journal is kept, so they are tried again. */
   readonly failed: readonly string[];
 }
 
 /**
- * Cures what dead processes had begun in somebody else's containers, by their journals: rules are taken
- * away, what was paused, stopped or limited is as it was found. What was not harmed is not touched: where it
- * does not run any more, its owner may have stopped it since.
+ * Heals the faults that dead processes left in attached containers, using their journals. It
+ * removes network rules, and restores paused, stopped or limited containers. Containers without a
+ * fault are not touched: if one is not running, its owner may have stopped it.
  */
 export async function cureAttached(
   docker: Engine,
@@ -48,7 +48,8 @@ async function cure(
       (done) => cured.push(...done.map((words) => `${what}: ${words}`)),
       (error: unknown) => failed.push(`${what}: ${messageOf(error)}`),
     );
-  // Whether or not anything was in force: what its helpers might have left is rules.
+  // Always clean the network, because helper containers may have left rules even without an active
+  // fault.
   await allEnded(
     attached.machines
       .filter(({ network }) => network === 'own')
@@ -59,7 +60,7 @@ async function cure(
         }),
       ),
   );
-  // The owner of a network before those that have joined it.
+  // The owner of a network namespace comes before the containers that have joined it.
   for (const { machine, service } of placesOf(attached)) {
     const name = `${machine.name}/${service.name}`;
     if (isHarmed(name, inForce)) await trying(name, () => restore(docker, service));
@@ -68,7 +69,7 @@ async function cure(
   return { project: attached.project, cured, failed };
 }
 
-/** Whether something that befalls services was in force there: rules were no harm to its processes. */
+/** Whether a service fault was active on it. Network rules do not affect its processes. */
 const isHarmed = (service: string, inForce: readonly JournalEntry[]): boolean =>
   inForce.some(({ fault: { kind, settings }, services }) => {
     const befalls = faults.find((one) => one.kind === kind)?.bind(settings).befalls;

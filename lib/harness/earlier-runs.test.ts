@@ -25,13 +25,13 @@ function runOf(name: string, changes: object = {}): void {
   writeFileSync(join(reports, name, 'results.json'), JSON.stringify({ ...results, ...changes }));
 }
 
-test('a folder without runs, or none at all, says nothing', async () => {
+test('an empty or missing reports folder gives no durations', async () => {
   const nothing = { same: undefined, around: undefined };
   expect(await earlierRuns(reports, toy)).toEqual(nothing);
   expect(await earlierRuns(join(reports, 'none'), toy)).toEqual(nothing);
 });
 
-test('what the same scenario took, and what is around the blows of any on that topology', async () => {
+test('finds the duration of the same scenario, and the setup and final times of any run on that topology', async () => {
   runOf('1', { durationMs: 5_000 });
   runOf('2', { durationMs: 9_000 });
   runOf('3', { durationMs: 7_000 });
@@ -51,7 +51,7 @@ test('what the same scenario took, and what is around the blows of any on that t
   });
 });
 
-test('what can not be read is passed over', async () => {
+test('unreadable runs are ignored', async () => {
   runOf('1');
   writeFileSync(join(reports, '1', 'results.json'), '{');
   runOf('2');

@@ -2,20 +2,20 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readHistoryFile } from '../run/history-file.ts';
 
-/** What runs here took before. */
+/** The durations of earlier runs on this host. */
 export interface EarlierRuns {
-  /** How many complete runs of this very scenario there are, and what they took. */
+  /** The number and median duration of complete runs of the same scenario. */
   readonly same: { readonly runs: number; readonly medianMs: number } | undefined;
-  /** What forming this topology, and reading every node in the end, took. */
+  /** The median time to form this topology, and the median time of its final reads. */
   readonly around:
     | { readonly runs: number; readonly formMs: number; readonly finalMs: number }
     | undefined;
 }
 
-/** More than these say no more, and take longer to read. */
+/** Reading more histories takes longer and adds little. */
 const ENOUGH = 3;
 
-/** Looks through the folders of runs; those that were not complete, or are damaged, say nothing. */
+/** Scans the run folders. Incomplete and damaged runs are ignored. */
 export async function earlierRuns(
   reports: string,
   { scenario, topology }: { readonly scenario: string; readonly topology: string },
@@ -49,7 +49,10 @@ interface Run {
   readonly durationMs: number;
 }
 
-/** By name, which begins with the time; `latest` is one of the others. */
+/**
+ * Sorted by name, which starts with the time. `latest` is skipped, because it links to one of the
+ * others.
+ */
 const foldersOf = (reports: string): readonly string[] =>
   existsSync(reports)
     ? readdirSync(reports, { withFileTypes: true })
@@ -81,7 +84,7 @@ function parsed(text: string): Readonly<Record<string, unknown>> {
   }
 }
 
-/** The first and the last phase of a run. */
+/** The durations of the first and the last phase of a run. */
 async function ends(folder: string): Promise<readonly { formMs: number; finalMs: number }[]> {
   const path = join(folder, 'history.jsonl');
   if (!existsSync(path)) return [];

@@ -5,23 +5,23 @@ import { messageOf, UsageError } from '../core/errors.ts';
 import { type Expectation, expectationSchema } from '../core/history.ts';
 
 const hint =
-  'It is a list, in JSON or YAML, for example [{ "measure": "rto.all", "atMost": 8000 }]; bounds on times are in ms.';
+  'The file must be a list in JSON or YAML, for example [{ "measure": "rto.all", "atMost": 8000 }]. Time limits are in ms.';
 
-/** Expectations from a file: what a stored history is held against in place of its own. */
+/** Reads assertions from a file, to check a stored history against them instead of its own. */
 export function readExpectations(path: string): readonly Expectation[] {
   const checked = z.array(expectationSchema.strict()).min(1).safeParse(parseFile(path));
   if (checked.success) return checked.data;
   const wrong = checked.error.issues.map(
     ({ path: where, message }) => `${where.join('.') || 'the file'}: ${message}`,
   );
-  throw new UsageError(`${path}: expected a list of expectations; ${wrong.join('; ')}`, { hint });
+  throw new UsageError(`${path}: expected a list of assertions; ${wrong.join('; ')}`, { hint });
 }
 
 function parseFile(path: string): unknown {
   try {
     return parse(readText(path));
   } catch (cause) {
-    throw new UsageError(`${path}: expected a file with expectations: ${messageOf(cause)}`, {
+    throw new UsageError(`${path}: expected a file with assertions: ${messageOf(cause)}`, {
       hint,
       cause,
     });

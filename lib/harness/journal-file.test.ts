@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('a journal is gone when every harm in it was cured', async () => {
+test('a journal is deleted when all its faults were healed', async () => {
   {
     await using journal = await openJournal(folder, 'cured');
     await journal.begin(entry);
@@ -24,7 +24,7 @@ test('a journal is gone when every harm in it was cured', async () => {
   expect(readdirSync(folder)).toEqual([]);
 });
 
-test('a harm whose cure failed stays written down', async () => {
+test('a fault that could not be healed stays in the journal', async () => {
   {
     await using journal = await openJournal(folder, 'broken');
     await journal.begin(entry);
@@ -32,7 +32,7 @@ test('a harm whose cure failed stays written down', async () => {
   expect(readdirSync(folder)).toEqual(['broken.jsonl']);
 });
 
-test('journals of the dead are removed, those of the living are not', async () => {
+test('journals of dead processes are removed, and those of running processes are kept', async () => {
   await using journal = await openJournal(folder, 'alive');
   writeFileSync(join(folder, 'cut-off.jsonl'), '{"run":"cut-o');
   removeDeadJournals(folder);
@@ -41,7 +41,7 @@ test('journals of the dead are removed, those of the living are not', async () =
   await journal.finish(entry.id);
 });
 
-test('what a dead process was attached to stays written down, with all that it had not cured', async () => {
+test('the journal of a dead attached run is kept, with all faults that it had not healed', async () => {
   const project = literalProject(literalMachine('web'), literalMachine('db'));
   const written = join(folder, 'attached.jsonl');
   let lines = '';
@@ -55,7 +55,7 @@ test('what a dead process was attached to stays written down, with all that it h
     await journal.finish('run_1');
   }
   const [first = ''] = lines.split('\n');
-  // As after the death of its process, in the midst of a line.
+  // As if its process had died in the middle of a line.
   const dead = first.replace(/"owner":"[^"]*"/, `"owner":"${hostname()}/-/1/1"`);
   writeFileSync(written, `${lines.replace(first, dead)}{"finish":"run`);
   removeDeadJournals(folder);

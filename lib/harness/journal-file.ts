@@ -10,14 +10,17 @@ import { ownerState, thisProcess } from '../engine/owner.ts';
 import { readIfThere } from '../engine/read-if-there.ts';
 import { type AppendedFile, openAppendedFile } from '../run/appended-file.ts';
 
-/** Where journals lie: the place for state that the XDG base directory specification names. */
+/** The folder for journals: the state directory of the XDG base directory specification. */
 export const journalFolder = (env: Environment): string =>
   join(env['XDG_STATE_HOME'] || join(homedir(), '.local', 'state'), 'blackstart');
 
 /**
- * A run's journal as JSON Lines: who owns the run, what of somebody else's it may touch, then what is about to be harmed and what has
- * been cured, each line synced before the harm. It is gone when the run has undone everything; what
- * a cure failed for stays written down until `blackstart clean` has removed it.
+ * Opens a run's journal, a JSON Lines file. It records the owning process, the attached project if
+ * any, and then each fault before its injection and after its heal. Every line is synced before the
+ * run continues.
+ *
+ * The file is deleted once the run has healed everything. If a heal failed, it stays until
+ * `blackstart clean` has dealt with the fault.
  */
 export async function openJournal(
   folder: string,
@@ -52,16 +55,16 @@ function openFile(folder: string, path: string): AppendedFile {
     return openAppendedFile(path, { flags: 'ax', mode: 0o600 });
   } catch (cause) {
     throw new UsageError(`journal: expected a folder that can be written, ${messageOf(cause)}`, {
-      hint: 'Name another one in XDG_STATE_HOME: harms are written down there before they are done.',
+      hint: 'Set XDG_STATE_HOME to a writable folder. Each fault is recorded there before it is injected.',
       cause,
     });
   }
 }
 
 /**
- * Removes the journals of runs whose process is dead. To be called when what they left has been
- * removed: what is gone needs no cure. Those of somebody else's containers, which are not removed, stay
- * until they are cured.
+ * Removes the journals of runs whose process is dead. Call it after their containers have been
+ * removed, since those need no healing. Journals of attached projects stay until their faults are
+ * healed.
  */
 export function removeDeadJournals(folder: string): void {
   for (const { path, attached } of deadJournals(folder)) {
@@ -69,12 +72,12 @@ export function removeDeadJournals(folder: string): void {
   }
 }
 
-/** What a process that is dead had written down. */
+/** The journal of a dead process. */
 export interface DeadJournal {
   readonly path: string;
-  /** What of somebody else's it was attached to; undefined where all its machines were its own. */
+  /** The project that it was attached to. Undefined if it created all its machines. */
   readonly attached: AttachedProject | undefined;
-  /** What it had begun, and not cured. */
+  /** The faults that it began to inject and did not heal. */
   readonly inForce: readonly JournalEntry[];
 }
 
@@ -85,10 +88,10 @@ export const deadJournals = (folder: string): readonly DeadJournal[] =>
     return ownerState(ownerOf(first)) === 'dead' ? [{ path, ...writtenDown(lines) }] : [];
   });
 
-/** None where somebody has removed it meanwhile. */
+/** Empty if another process has removed the file meanwhile. */
 const linesIn = (path: string): readonly string[] => (readIfThere(path) ?? '').split('\n');
 
-/** The last line may have been cut off; then what it says had not begun. */
+/** The last line may be truncated. In that case its fault was not injected yet. */
 function writtenDown(lines: readonly string[]): Omit<DeadJournal, 'path'> {
   const inForce = new Map<string, JournalEntry>();
   let attached: AttachedProject | undefined;
@@ -131,12 +134,12 @@ function journalsIn(folder: string): readonly string[] {
   try {
     return readdirSync(folder).filter((name) => name.endsWith('.jsonl'));
   } catch {
-    // There has never been one.
+    // The folder was never created.
     return [];
   }
 }
 
-/** A first line that was cut off belongs to nobody who could still need it, on this host. */
+/** A journal with a truncated first line counts as that of a dead process on this host. */
 function ownerOf(line: string): string {
   return line.match(/"owner":"([^"]+)"/)?.[1] ?? `${thisProcess().split('/')[0]}/-/-/-`;
 }

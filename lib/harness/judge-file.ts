@@ -3,10 +3,10 @@ import { measures } from '../measures/index.ts';
 import { readHistoryFile } from '../run/history-file.ts';
 
 /**
- * The report of a stored history, with today's measures; needs no containers.
+ * Judges a stored history with the current measures. It needs no containers.
  *
  * @param path a run's `history.jsonl`
- * @throws UsageError where there is no history to read; a damaged one gives a report in doubt
+ * @throws UsageError if there is no history to read. A damaged one gives an inconclusive report.
  */
 export async function judgeFile(path: string): Promise<Report> {
   return reportOf(await readHistoryFile(path), measures);

@@ -23,13 +23,13 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('a scenario is kept as a file that can be read', () => {
+test('a scenario is saved as a file that can be read back', () => {
   const path = keptScenario(folder);
   expect(keepScenario(path, quiet, ['A remark.'])).toBe(true);
   expect(readScenario(path).name).toBe('quiet');
 });
 
-test('one that asks for nothing, as `up --no-load` does, is no file', () => {
+test('a scenario without workloads, as from `up --no-load`, is not saved', () => {
   const path = join(folder, 'none.yaml');
   expect(keepScenario(path, { ...quiet, workloads: [] })).toBe(false);
   expect(existsSync(path)).toBe(false);

@@ -4,12 +4,13 @@ import type { Scenario } from '../core/scenario.ts';
 import { documentOf } from '../scenarios/document-of.ts';
 import { written, yamlOf } from '../scenarios/write-scenario.ts';
 
-/** The file in a run's folder that holds its scenario, where a file can say it. */
+/** The path at which a run's folder stores its scenario, if a file can express it. */
 export const keptScenario = (folder: string): string => join(folder, 'scenario.yaml');
 
 /**
- * Writes a scenario as a file, with remarks at its head; false where no file can say it. Its folders are
- * relative to where it lies. It is what was asked for, whatever becomes of the suite that it came from.
+ * Writes a scenario file with comments at the top. Returns false if a file cannot express the
+ * scenario. Folder paths are relative to the file. The copy preserves what was run, even if its
+ * suite changes later.
  */
 export function keepScenario(
   path: string,

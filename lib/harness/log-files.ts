@@ -3,7 +3,7 @@ import type { Recorder } from '../core/history.ts';
 import { type AppendedFile, openAppendedFile } from '../run/appended-file.ts';
 import { withGatheredWrites } from '../run/gathered-writes.ts';
 
-/** A recorder that also keeps each service's log as a plain file beside the history. */
+/** A recorder that also writes each service's log to a plain file next to the history. */
 export function withLogFiles(recorder: Recorder, folder: string): Recorder & AsyncDisposable {
   const kept = new AsyncDisposableStack();
   const files = new Map<string, AppendedFile>();

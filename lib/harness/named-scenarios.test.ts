@@ -16,14 +16,14 @@ const put = (file: string, name: string) =>
     `name: ${name}\ntitle: It happens\ntopology: galera\nworkloads: [set]\nschedule: []\nexpect: []\n`,
   );
 
-test('of a folder, the mistakes of all files are told at once', async () => {
+test('the mistakes in all files of a folder are reported at once', async () => {
   for (const file of ['a.yaml', 'b.yaml']) put(file, 'No Name');
   await expect(namedScenarios([folder, join(folder, 'none.yaml')], undefined)).rejects.toThrow(
-    /a\.yaml:1:7: name: .*\n.*b\.yaml:1:7: name: .*\n.*none\.yaml: expected a file/,
+    /a\.yaml:1:7: name: .*\n.*b\.yaml:1:7: name: .*\n.*none\.yaml: expected a scenario file/,
   );
 });
 
-test('a folder’s scenarios are its files in any letter case, without those of editors and systems', async () => {
+test('file extensions in a folder match in any case, and dot files are skipped', async () => {
   put('a.yaml', 'one');
   put('B.YAML', 'other');
   writeFileSync(join(folder, '.#a.yaml'), 'user@host.1');

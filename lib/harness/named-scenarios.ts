@@ -8,8 +8,8 @@ import { chooseScenarios, loadScenarios } from './scenarios.ts';
 const isFile = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
 
 /**
- * The scenarios that a command line names, in its order: by name, as files in YAML or JSON, and as
- * folders of such files. All of the suites where nothing is named.
+ * The scenarios on a command line, in its order. Each argument is a scenario name, a YAML or JSON
+ * file, or a folder of such files. Without arguments, all scenarios of the suites.
  */
 export async function namedScenarios(
   names: readonly string[],
@@ -25,7 +25,7 @@ export async function namedScenarios(
   });
 }
 
-/** What each is, or what is wrong with any of them, at once. */
+/** Reads each argument, and reports the problems of all of them in one error. */
 function eachOf(
   names: readonly string[],
   read: (name: string) => readonly Scenario[],
@@ -49,12 +49,15 @@ function eachOf(
   });
 }
 
-/** No scenario is called like that. */
+/** No scenario name has this form. */
 const isPath = (name: string): boolean => isFile(name) || name === '.' || name.includes('/');
 
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
-/** The file, or those of a folder; editors and systems keep their own there, which begin with a dot. */
+/**
+ * The file itself, or the files of a folder. Dot files belong to editors and the OS, and are
+ * skipped.
+ */
 function filesAt(path: string): readonly string[] {
   if (!isFolder(path)) return [path];
   const files = readdirSync(path)
@@ -62,6 +65,6 @@ function filesAt(path: string): readonly string[] {
     .toSorted();
   if (files.length > 0) return files.map((name) => join(path, name));
   throw new UsageError(`${path}: expected a folder with scenarios (*.yaml, *.json), found none`, {
-    hint: 'blackstart scenario export galera-kill prints one to begin with; suites go with --suites.',
+    hint: 'blackstart scenario export galera-kill prints an example. For a folder of suites, use --suites.',
   });
 }

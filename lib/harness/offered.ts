@@ -9,16 +9,19 @@ import { type Environment, resolveEndpoint } from '../engine/endpoint.ts';
 import { findImage } from '../engine/find-image.ts';
 import { imageTag } from '../engine/images.ts';
 
-/** What a fault needs of this host's kernel, and whether it is there. */
+/** A kernel capability that a fault needs, and whether this host has it. */
 export interface Offer {
   readonly capability: Capability;
   readonly status: 'there' | 'lacking' | 'not-tried';
-  /** Why it is lacking, or was not tried. */
+  /** Why it is missing, or was not tested. */
   readonly because?: string;
   readonly cure?: string;
 }
 
-/** Tries out what is needed, where an engine and its image are there already; changes nothing. */
+/**
+ * Tests the needed capabilities if Docker and the machine image are already available. It changes
+ * nothing.
+ */
 export async function offered(
   needs: ReadonlySet<Capability>,
   env: Environment,
@@ -34,7 +37,7 @@ export async function offered(
   });
 }
 
-/** What the kernel lacks; or why it could not be asked. */
+/** The capabilities that the kernel lacks, or the reason why they could not be tested. */
 async function tryOut(env: Environment): Promise<ReadonlyMap<Capability, string> | string> {
   const { host } = resolveEndpoint(env);
   const docker = connectDocker(resolveEndpoint(env));
@@ -42,7 +45,7 @@ async function tryOut(env: Environment): Promise<ReadonlyMap<Capability, string>
   const base = await findBaseImage(docker, env);
   const tag = base && imageTag('machine', join(packageFolder, 'images'), base);
   if (tag === undefined || (await findImage(docker, tag)) === undefined) {
-    return 'the image of a machine is not built yet (blackstart prepare)';
+    return 'the machine image is not built yet (blackstart prepare)';
   }
   return probeCapabilities(docker, tag, { without: env['BLACKSTART_WITHOUT'] }).then(
     ({ lacking }) => lacking,

@@ -24,30 +24,30 @@ import { type EarlierRuns, earlierRuns } from './earlier-runs.ts';
 import { type Offer, offered } from './offered.ts';
 import { newSeed } from './run-id.ts';
 
-/** One blow before it falls. */
+/** The plan for one fault. */
 export interface BlowPlan {
-  /** As reports count them, from 1. */
+  /** The number in reports, from 1. */
   readonly number: number;
   readonly blow: Header['schedule'][number];
-  /** What the seed adds to its time, ms. */
+  /** The seeded delay that is added to its time, in ms. */
   readonly jitterMs: number;
   readonly whom: Foreseen;
   /** Says that the fault affects more than the service that its target names. */
   readonly note: string | undefined;
-  /** Bounds on recovery that are about it. */
+  /** The limits on recovery times that apply to it. */
   readonly expected: readonly Expectation[];
   readonly predicted: readonly BlowPrediction[];
-  /** The value that no formula could read, and where it stands; then nothing is predicted. */
+  /** The value that prevented a prediction, with its location. If set, nothing is predicted. */
   readonly unread?: string;
 }
 
-/** What a run would do, as far as that is known before it. */
+/** What a run would do, as far as that is known in advance. */
 export interface RunPlan {
   readonly header: Header;
   readonly blows: readonly BlowPlan[];
-  /** Why a run would be refused all the same; undefined where it would begin. */
+  /** Why the run would be rejected. Undefined if it would start. */
   readonly refused: string | undefined;
-  /** What its machines need together, at most. */
+  /** The maximum memory that all its machines need. */
   readonly memoryMiB: number;
   readonly host: readonly Offer[];
   readonly spans: PhaseSpans;
@@ -63,7 +63,7 @@ export interface PlanOptions {
   readonly env?: Environment;
 }
 
-/** Looks at everything that a run looks at before it starts anything, and starts nothing. */
+/** Makes all checks that a run makes before it starts, and starts nothing. */
 export async function planRun(
   wanted: Scenario,
   {
@@ -110,7 +110,7 @@ export async function planRun(
   };
 }
 
-/** What nobody can be asked, or read in the end, is no reason to keep the rest of the plan back. */
+/** An unsupported workload or final read is reported without hiding the rest of the plan. */
 function refusalOf(scenario: Scenario): string | undefined {
   try {
     checkWorkloads(scenario);
@@ -122,7 +122,7 @@ function refusalOf(scenario: Scenario): string | undefined {
   }
 }
 
-/** A value that the product would refuse, too, is the operator's to mend: the rest of the plan stands. */
+/** An invalid setting prevents only the prediction. The rest of the plan is still valid. */
 function predictedOf(
   blow: Blow | undefined,
   topology: Topology,
@@ -141,14 +141,14 @@ const isRecovery = ({ measure }: Expectation): boolean =>
 const isAbout = ({ blow }: Expectation, index: number): boolean =>
   blow === undefined || blow === index;
 
-/** How long a run takes, and what that is known from. */
+/** The estimated duration of a run, and what the estimate is based on. */
 export interface Estimate {
   readonly leastMs: number;
   readonly mostMs: number;
   readonly because: string;
 }
 
-/** From the scenario itself, and from earlier runs here where there are some. */
+/** Estimates from the scenario, and from earlier runs on this host if there are any. */
 export function estimateOf({ spans, earlier }: Pick<RunPlan, 'spans' | 'earlier'>): Estimate {
   const own = [spans.steady, spans.chaos, spans.settle];
   const { around, same } = earlier;
@@ -161,11 +161,11 @@ export function estimateOf({ spans, earlier }: Pick<RunPlan, 'spans' | 'earlier'
     because: [
       ...(same === undefined
         ? []
-        : [`${runs(same.runs)} of it here took ${formatMs(same.medianMs)} (median)`]),
-      'the least if all is well at once, the most if every wait runs out',
+        : [`${runs(same.runs)} on this host took ${formatMs(same.medianMs)} (median)`]),
+      'the minimum assumes immediate recovery, and the maximum that every wait times out',
       around === undefined
-        ? 'without forming and the final reads, which no run here has shown yet'
-        : `forming ${formatMs(around.formMs)} and final reads ${formatMs(around.finalMs)}, the median of ${runs(around.runs)} of its topology here`,
+        ? 'forming and the final reads are not included, because no run on this host has measured them yet'
+        : `forming ${formatMs(around.formMs)} and final reads ${formatMs(around.finalMs)}, the median of ${runs(around.runs)} of this topology on this host`,
     ].join('; '),
   };
 }

@@ -2,14 +2,14 @@ import type { Host } from '../core/machine.ts';
 import type { ServicePlan, Topology } from '../core/topology.ts';
 import { machineAddress, subnetNumber } from '../engine/subnet.ts';
 
-/** A service, on which machine it is to run, and beside which. */
+/** A planned service with its machine and all hosts of the topology. */
 export interface Planned {
   readonly service: ServicePlan;
   readonly self: Host;
   readonly hosts: readonly Host[];
 }
 
-/** Every service of a topology before it is started, as on the first subnet there is. */
+/** Every service of a topology, with the addresses that it would have in the first subnet. */
 export function plannedServices({ machines }: Topology): readonly Planned[] {
   const subnet = subnetNumber(0);
   const hosts = machines.map(({ name }, index) => ({

@@ -27,41 +27,45 @@ import { setUpFor } from './set-up-for.ts';
 export interface PrepareOptions {
   /** Folders of configuration files by system, on top of those that the scenario names. */
   readonly config?: Configs | undefined;
-  /** A folder of fixtures/profiles, in place of the one that the scenario names, if any. */
+  /** A folder of fixtures/profiles. It replaces the scenario's own profile, if there is one. */
   readonly profile?: string | undefined;
   readonly env?: Environment;
   readonly progress?: Progress;
-  /** Told what a person must not miss before the verdict; `progress`, if not given. */
+  /** Receives warnings that the user must see before the verdict. The default is `progress`. */
   readonly note?: Progress;
-  /** Asks a person before an engine is installed; undefined where nobody is there to be asked. */
+  /** Asks the user before Docker is installed. Undefined if the session is not interactive. */
   readonly confirm?: Confirm | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** What somebody else has started, in place of machines of its own: what the topology was made of. */
+  /** The user's running project that the topology was built from. No machines are created then. */
   readonly attached?: AttachedProject | undefined;
   /**
-   * For a cluster in somebody's hands: what machines must offer, where this host can, as nobody knows yet
-   * what will be needed. Else it is what the schedule needs, and a host that can't skips the run.
+   * For an interactive cluster, whose faults are not known in advance: the capabilities to provide
+   * if this host has them. By default, the schedule determines them, and a host that lacks one
+   * skips the run.
    */
   readonly offer?: ReadonlySet<Capability> | undefined;
 }
 
-/** A run that can begin: nothing of it is started, and nothing written down. */
+/** A run that is ready to start. Nothing has been started or recorded yet. */
 export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'attached'> {
   readonly config: Configs;
-  /** As it was asked for. */
+  /** The scenario as it was requested. */
   readonly wanted: Scenario;
-  /** With profile and configuration on top. */
+  /** The scenario with the profile and the user's configuration applied. */
   readonly scenario: Scenario;
   readonly ready: Omit<Ready, 'base'>;
   readonly medium: RackMedium;
-  /** What machines are to offer, and what of all there is this host lacks. */
+  /** The capabilities that the machines should have. `offered` lists those that this host lacks. */
   readonly needs: ReadonlySet<Capability>;
   readonly offered: Capabilities;
-  /** Why this host can't carry it out; undefined where it can. */
+  /** Why this host cannot run it. Undefined if it can. */
   readonly skipped: Skipped | undefined;
 }
 
-/** Wrong usage is told before anything else is done; then there are an engine, images and a clean place. */
+/**
+ * Checks for usage errors first. Then it sets up Docker and the images, and removes leftovers of
+ * earlier runs.
+ */
 export async function prepareRun(
   wanted: Scenario,
   {
@@ -105,7 +109,7 @@ interface Surroundings {
 async function prepare({ topology }: Scenario, surroundings: Surroundings): Promise<Ready> {
   const { env, progress, attached } = surroundings;
   const ready = await setUpFor(attached === undefined ? [topology] : [], surroundings);
-  progress('looking for what earlier runs left');
+  progress('checking for leftovers of earlier runs');
   await cureAttached(ready.docker, journalFolder(env));
   await sweep(ready.docker, { kept: 'leave' });
   removeDeadJournals(journalFolder(env));
@@ -121,7 +125,7 @@ async function prepare({ topology }: Scenario, surroundings: Surroundings): Prom
 
 const everything: Capabilities = { lacking: new Map(), degrader: 'none', trials: [] };
 
-/** Tried out only where the scenario wants something. */
+/** Tests the capabilities only if the scenario needs any. */
 async function offers(
   { docker, images }: Ready,
   needs: ReadonlySet<Capability>,
@@ -138,7 +142,9 @@ interface Skipped {
   readonly hint: string;
 }
 
-/** What of it this engine's kernel lacks, with the cure; undefined where it lacks nothing. */
+/**
+ * The needed capabilities that the Docker host lacks, with remedies. Undefined if it lacks none.
+ */
 function reasonToSkip(
   needs: ReadonlySet<Capability>,
   { lacking }: Capabilities,
@@ -148,7 +154,7 @@ function reasonToSkip(
   const why = wanted.map((name) => `${allCapabilities[name].needs} (${lacking.get(name)})`);
   return {
     code: 'CAPABILITY',
-    message: `this engine lacks ${why.join('; ')}`,
+    message: `this Docker host lacks ${why.join('; ')}`,
     hint: wanted.map((name) => allCapabilities[name].cure).join(' '),
   };
 }

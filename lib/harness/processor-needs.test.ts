@@ -22,44 +22,44 @@ const busy: HostWork = {
 };
 const plane = controlPlane();
 
-test('two calm processors are enough for a control plane', () => {
+test('two idle CPUs are enough for a control plane', () => {
   expect(shortageOf(calm, plane)).toBeUndefined();
 });
 
-test('what a topology gets beside others is held against what it needs, in figures', () => {
+test('the warning compares the CPU that a topology would get with what it needs, in figures', () => {
   expect(shortageOf(busy, plane)).toBe(
-    "this host may be too slow: control-plane needs about 55 % of one processor, and new programs get about 45 % now, as others take 199 % of the host's 200 % (busiest: 6 × cc1, java)",
+    "this host may be too slow: control-plane needs about 55 % of one CPU, but new programs get about 45 % now, because others use 199 % of the host's 200 % (busiest: 6 × cc1, java)",
   );
   expect(shortageOf(busy, { name: 'galera' })).toBeUndefined();
 });
 
-test('on a slower host the same takes more of it', () => {
+test('on a slower host, a topology needs a larger share of a CPU', () => {
   const slow = { ...calm, pieceMs: 4 * REFERENCE_PIECE_MS };
-  expect(shortageOf(slow, plane)).toContain('needs about 220 % of one processor');
+  expect(shortageOf(slow, plane)).toContain('needs about 220 % of one CPU');
 });
 
-test('of a topology that nobody has measured nothing is said', () => {
+test('there is no warning for a topology whose needs were not measured', () => {
   expect(shortageOf({ ...busy, givenPercent: 1 }, { name: 'mine' })).toBeUndefined();
 });
 
-test('who asks is told for which topologies it is enough, and what to do if it is not', () => {
+test('the check lists the topologies that have enough CPU, and gives a remedy if some do not', () => {
   expect(checkProcessors(calm)).toEqual({
     name: 'processors',
     status: 'ok',
     found:
-      '2; of their 200 % others take 4 % now, and new programs would get about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq (of other topologies no need is known)',
+      '2; other programs now use 4 % of 200 %, and new programs would get about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq (the needs of other topologies are not known)',
   });
   expect(checkProcessors(busy)).toMatchObject({
     status: 'ok',
     found: expect.stringContaining(
-      'too little for ceph (58 %), control-plane (55 %), openstack (88 %), messaging (63 %), rabbitmq (56 %), whose runs may end unknown',
+      'too little for ceph (58 %), control-plane (55 %), openstack (88 %), messaging (63 %), rabbitmq (56 %), so their verdicts may be unknown',
     ),
-    cure: expect.stringContaining('Stop what else runs'),
+    cure: expect.stringContaining('Stop other programs'),
   });
   expect(checkProcessors(undefined)).not.toHaveProperty('cure');
 });
 
-test('what programs got is what they used of the time that it took', () => {
+test('the CPU share of programs is their CPU time divided by the elapsed time', () => {
   const done = { usedMs: 15 * REFERENCE_PIECE_MS, tookMs: 15 * REFERENCE_PIECE_MS * 2 };
   expect(sumOf([done, done])).toEqual({ givenPercent: 100, pieceMs: REFERENCE_PIECE_MS });
   const late = { usedMs: undefined, tookMs: 15 * REFERENCE_PIECE_MS * 5 };
@@ -67,7 +67,7 @@ test('what programs got is what they used of the time that it took', () => {
   expect(sumOf([late, late])).toEqual({ givenPercent: 40, pieceMs: undefined });
 });
 
-test('what a shell says of its times is understood, and nothing else', () => {
+test('the output of a shell’s times command is parsed, and other text is not', () => {
   expect(processorMsIn('0m0.030000s 0m0.020000s\n0m0.060000s 0m0.040000s\n')).toBeCloseTo(150);
   expect(processorMsIn('0m0.03s 0m0.02s\n')).toBeUndefined();
 });

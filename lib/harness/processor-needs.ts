@@ -4,20 +4,20 @@ import type { Check } from '../engine/preflight.ts';
 import { processorNeeds } from '../systems/index.ts';
 
 export const CURE =
-  'Stop what else runs on this host (top shows it), or take one with more or faster processors.';
+  'Stop other programs on this host (top shows them), or use a host with more or faster CPUs.';
 
 export const hasKnownNeeds = ({ name }: Pick<Topology, 'name'>): boolean =>
   processorNeeds().has(name);
 
 /**
- * A sentence for a host on which a topology gets less processor time than it needs, at the host's own
- * speed. Undefined where it gets enough, or nobody has measured what it needs.
+ * A warning if a topology would get less CPU time than it needs at this host's speed. Undefined if
+ * it gets enough, or its needs have not been measured.
  */
 export function shortageOf(work: HostWork, { name }: Pick<Topology, 'name'>): string | undefined {
   const { processors, takenPercent, givenPercent } = work;
   const needed = neededOn(work, name);
   if (givenPercent >= needed) return undefined;
-  return `this host may be too slow: ${name} needs about ${needed} % of one processor, and new programs get about ${givenPercent} % now, as others take ${takenPercent} % of the host's ${processors * 100} %${mostly(work)}`;
+  return `this host may be too slow: ${name} needs about ${needed} % of one CPU, but new programs get about ${givenPercent} % now, because others use ${takenPercent} % of the host's ${processors * 100} %${mostly(work)}`;
 }
 
 const neededOn = ({ pieceMs = REFERENCE_PIECE_MS }: HostWork, topology: string): number =>
@@ -35,25 +35,29 @@ function mostly({ takers }: HostWork): string {
   return named.length === 0 ? '' : ` (busiest: ${named.join(', ')})`;
 }
 
-/** The same as a check, for who asks what a host can do. It is no lack: a run goes on, and says so. */
+/**
+ * The CPU check of `blackstart doctor`. A shortage does not fail the check, because a run continues
+ * with a warning.
+ */
 export function checkProcessors(work: HostWork | undefined): Check {
   const name = 'processors';
-  if (work === undefined) return { name, status: 'ok', found: 'this kernel does not tell' };
+  if (work === undefined)
+    return { name, status: 'ok', found: 'this kernel does not report CPU use' };
   const { processors, takenPercent, givenPercent } = work;
-  const now = `${processors}; of their ${processors * 100} % others take ${takenPercent} % now${mostly(work)}, and new programs would get about ${givenPercent} %`;
+  const now = `${processors}; other programs now use ${takenPercent} % of ${processors * 100} %${mostly(work)}, and new programs would get about ${givenPercent} %`;
   const all = [...processorNeeds().keys()];
   const short = all.filter((topology) => shortageOf(work, { name: topology }) !== undefined);
   if (short.length === 0) {
     return {
       name,
       status: 'ok',
-      found: `${now}: enough for ${all.join(', ')} (of other topologies no need is known)`,
+      found: `${now}: enough for ${all.join(', ')} (the needs of other topologies are not known)`,
     };
   }
   const needs = short.map((topology) => `${topology} (${neededOn(work, topology)} %)`);
   return {
     ...{ name, status: 'ok' },
-    found: `${now}: too little for ${needs.join(', ')}, whose runs may end unknown`,
+    found: `${now}: too little for ${needs.join(', ')}, so their verdicts may be unknown`,
     cure: CURE,
   };
 }

@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(reports, { recursive: true }));
 
-/** As a run leaves it; the folder's name. */
+/** Creates a run folder and returns its name. */
 function leave(atHours: number, change: object = {}): string {
   const { folder, results } = literalRun({ atHours });
   mkdirSync(join(reports, folder, 'more'), { recursive: true });
@@ -33,7 +33,7 @@ const begin = Date.UTC(2026, 0, 1);
 const foldersOf = (found: readonly { readonly folder: string }[]) =>
   found.map(({ folder }) => folder);
 
-test('the newest so many stay', () => {
+test('the newest runs are kept, up to the given number', () => {
   const [one, two, three] = [leave(0), leave(1), leave(2)];
   const { removed } = pruneRuns(reports, { keep: { newest: 1 }, mode: 'remove' });
   expect(foldersOf(removed)).toEqual([two, one]);
@@ -41,7 +41,7 @@ test('the newest so many stay', () => {
   expect(readdirSync(reports)).toEqual([three]);
 });
 
-test('those that began since stay', () => {
+test('runs that started within the given time are kept', () => {
   const [one, two] = [leave(0), leave(2)];
   const keep = { withinMs: hours(3) };
   expect(
@@ -50,14 +50,14 @@ test('those that began since stay', () => {
   expect(readdirSync(reports)).toEqual([two]);
 });
 
-test('nothing is removed where it was only to be found', () => {
+test('find mode removes nothing', () => {
   const folders = [leave(0), leave(1)];
   const { removed } = pruneRuns(reports, { keep: { newest: 1 }, mode: 'find' });
   expect(foldersOf(removed)).toEqual([folders[0]]);
   expect(readdirSync(reports)).toEqual(folders);
 });
 
-test('the run that latest points to stays, and it is said', () => {
+test('the run that latest points to is kept, and the reason is reported', () => {
   const folder = leave(0);
   symlinkSync(folder, join(reports, 'latest'));
   const keep = { withinMs: hours(1) };
@@ -67,7 +67,7 @@ test('the run that latest points to stays, and it is said', () => {
   expect(existsSync(join(reports, folder, 'history.jsonl'))).toBe(true);
 });
 
-test('what is no run of ours is never touched', () => {
+test('content that is not a Blackstart run is never touched', () => {
   leave(5);
   const strange = [
     leave(0, { format: 'something-else' }),

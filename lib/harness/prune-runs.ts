@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, readlinkSync, rmSync, statSync } from 'node:
 import { basename, join } from 'node:path';
 import { monotonicClock } from '../core/clock.ts';
 
-/** Which runs keep their folder: the newest so many, or those that began since. */
+/** Which run folders to keep: the newest so many, or those that started within a time. */
 export type Keep = { readonly newest: number } | { readonly withinMs: number };
 
 export interface PrunedFolder {
@@ -11,9 +11,9 @@ export interface PrunedFolder {
 }
 
 export interface Pruning {
-  /** Removed; only found, where nothing was to be removed. */
+  /** The removed folders. In `find` mode, the folders that would be removed. */
   readonly removed: readonly PrunedFolder[];
-  /** Folders that look like a run's and stay, with the reason. */
+  /** Folders that are named like a run but are not removed, with the reason. */
   readonly left: readonly { readonly folder: string; readonly why: string }[];
 }
 
@@ -26,9 +26,9 @@ export interface PruneOptions {
 }
 
 /**
- * Removes the folders of old runs, with history, logs and pages. Only a folder whose results.json says
- * that it is the one of that run is a run's; whatever else lies there is never touched, nor is the run
- * that `latest` points to. Lines of the store stay.
+ * Removes the folders of old runs, with their history, logs and reports. A folder counts as a run
+ * only if its results.json names that run. Other content is never touched, nor is the run that
+ * `latest` points to. The lines in runs.jsonl stay.
  */
 export function pruneRuns(
   reports: string,
@@ -52,7 +52,7 @@ export function pruneRuns(
     left: [
       ...strange.map(({ folder }) => ({
         folder,
-        why: 'no results.json of it: still running, or it died',
+        why: 'it has no valid results.json: the run is still going, or it crashed',
       })),
       ...old
         .filter(({ folder }) => folder === latest)
@@ -61,10 +61,13 @@ export function pruneRuns(
   };
 }
 
-/** As `newRunId` makes them, with the scenario's name. */
+/** An id from `newRunId`, followed by the scenario's name. */
 const LOOKS_LIKE_A_RUN = /^\d{8}-\d{6}-[0-9a-z]{4}-./;
 
-/** When the run of this folder began, ms since the Unix epoch; undefined where it is no run's. */
+/**
+ * When the run in this folder started, in ms since the Unix epoch. Undefined if it is not a run
+ * folder.
+ */
 function startOf(reports: string, folder: string): number | undefined {
   try {
     const results = JSON.parse(readFileSync(join(reports, folder, 'results.json'), 'utf8'));
@@ -94,7 +97,10 @@ const sizeOf = (folder: string): number =>
     .filter((entry) => entry.isFile())
     .reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
 
-/** Its results last: what is interrupted here is still known as a run's, and removed the next time. */
+/**
+ * Removes results.json last, so that an interrupted removal is still recognised and completed next
+ * time.
+ */
 function remove(folder: string): void {
   for (const name of readdirSync(folder)) {
     if (name !== 'results.json') rmSync(join(folder, name), { recursive: true, force: true });

@@ -15,20 +15,20 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(reports, { recursive: true }));
 
-const skipped = { code: 'CAPABILITY', message: 'this engine lacks a clock', hint: 'Buy one.' };
+const skipped = { code: 'CAPABILITY', message: 'this Docker host lacks a clock', hint: 'Buy one.' };
 
 async function preparedRun(): Promise<PreparedRun> {
   const [scenario] = await namedScenarios(['ledger-kill'], undefined);
   if (scenario === undefined) throw new RangeError('no scenario ledger-kill');
   return {
     ...{ wanted: scenario, scenario, config: {}, medium: 'memory', needs: new Set(), skipped },
-    // Nobody speaks to it: nothing is started of a run that is skipped.
+    // It is never called, because a skipped run starts nothing.
     ready: { docker: new Docker(), images: new Map(), versions: { engine: 'none' } },
     offered: { lacking: new Map(), degrader: 'none', trials: [] },
   };
 }
 
-test('a run that this host can not carry out says why, and can be read and done again', async () => {
+test('a skipped run gives its reason, and can be read and replayed', async () => {
   const folder = await recordRun(await preparedRun(), { seed: 7, reports });
   const { report, files } = await reportRun(folder, { env: {} });
   expect(report.verdict).toMatchObject({ kind: 'skipped', hint: 'Buy one.' });
@@ -42,11 +42,11 @@ test('a run that this host can not carry out says why, and can be read and done 
   expect([keptScenario(folder), files.html].filter((path) => !existsSync(path))).toEqual([]);
 });
 
-test('who records a run for somebody else says how it is done again', async () => {
+test('the caller can supply the replay command', async () => {
   const folder = await recordRun(await preparedRun(), {
     reports,
-    replay: (made) => `look into ${made}`,
+    replay: (made) => `inspect ${made}`,
   });
   const { report } = await reportRun(folder, { env: {} });
-  expect(report.history.header.replay).toBe(`look into ${folder}`);
+  expect(report.history.header.replay).toBe(`inspect ${folder}`);
 });

@@ -28,40 +28,43 @@ import { setupVersions } from './setup-versions.ts';
 import { watchSettings } from './watch-settings.ts';
 
 export interface RecordOptions {
-  /** Decides every choice of the run; a new one if it is not given. */
+  /** Determines every random choice of the run. By default, a new seed. */
   readonly seed?: number | undefined;
-  /** The folder that the scenario was taken from, for the line that does the run again. */
+  /** The folder that the scenario came from, for the replay command. */
   readonly suites?: string | undefined;
-  /** `yes` leaves the machines standing until `blackstart clean`. */
+  /** `yes` leaves the machines running until `blackstart clean`. */
   readonly keep?: 'yes' | 'no';
-  /** Where the run's own folder is made. */
+  /** The parent folder of the run's folder. */
   readonly reports?: string;
   readonly env?: Environment;
   readonly progress?: Progress;
-  /** Sees the run as it happens: is given its header, then each event as it is recorded. */
+  /** Follows the run live. It gets the header, and returns a recorder that gets each event. */
   readonly watch?: ((header: Header) => Recorder) | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** For a cluster in somebody's hands: what happens in place of the schedule. */
+  /** For an interactive cluster: the driver that replaces the schedule. */
   readonly attend?: ((attended: Attended) => Act) | undefined;
   /** In place of the schedule: chooses the faults for a steady cluster. */
   readonly inject?: Injector | undefined;
-  /** Workloads that are made ready for, and asked when somebody begins them. */
+  /** Workloads that are prepared, but start only on request. */
   readonly idle?: readonly Workload[] | undefined;
-  /** What does it again, where that is not to run the scenario; it is given the run's folder. */
+  /**
+   * Builds the replay command from the run's folder, if running the scenario would not repeat the
+   * run.
+   */
   readonly replay?: ((folder: string) => string) | undefined;
 }
 
-/** A run that is about to begin, for who takes it into their hands. */
+/** An interactive run that is about to start. */
 export interface Attended {
   readonly run: string;
   readonly folder: string;
-  /** What faults may need and this host has not, and why. */
+  /** The capabilities that this host lacks, with the reasons. */
   readonly lacking: ReadonlyMap<Capability, string>;
 }
 
 /**
- * Carries a run out, and keeps all that happens in a folder of its own, which it returns. What fails is
- * recorded; only wrong usage rejects, and leaves no folder.
+ * Executes a run and records it in a new folder, which it returns. Failures are recorded. Only a
+ * usage error rejects, and it leaves no folder.
  */
 export async function recordRun(
   prepared: PreparedRun,
@@ -85,7 +88,7 @@ export async function recordRun(
   const run = newRunId(now);
   const folder = resolve(reports, `${run}-${scenario.name}`);
   makeFolder(folder);
-  keepScenario(keptScenario(folder), wanted, [`As run ${run} was asked for.`]);
+  keepScenario(keptScenario(folder), wanted, [`The scenario of run ${run}, as it was requested.`]);
   const { configuration, versions } = configurationOf(scenario.topology);
   const header = headerOf(scenario, {
     ...{ run, seed, configuration, suites, config, profile },
@@ -118,7 +121,7 @@ export async function recordRun(
     rhythms: awaitedRhythms(scenario),
     ways: scenario.topology.systems.flatMap(({ name }) => productNamed(name)?.recovery?.ways ?? []),
   }).catch((error: unknown) => {
-    // Whatever failed is recorded, and told by the report. Wrong usage is not a run at all.
+    // Failures are recorded and appear in the report. A usage error does not count as a run.
     if (!(error instanceof UsageError)) return;
     rmSync(folder, { recursive: true });
     throw error;
@@ -143,7 +146,7 @@ function platformOf(
     : attachedPlatform({ ...common, project: attached });
 }
 
-/** What somebody else runs, by what they call it. */
+/** The images of an attached project, by the names that the project uses. */
 const imagesOf = (attached: AttachedProject | undefined): Readonly<Record<string, string>> =>
   Object.fromEntries(
     (attached === undefined ? [] : placesOf(attached)).map(({ machine, service }) => [
@@ -152,7 +155,10 @@ const imagesOf = (attached: AttachedProject | undefined): Readonly<Record<string
     ]),
   );
 
-/** What is kept comes first: what others make of an event must not decide whether it is there. */
+/**
+ * Records each event before the watchers get it, so that an error in a watcher cannot lose the
+ * event.
+ */
 const watchedBy = (kept: Recorder, ...onlookers: readonly (Recorder | undefined)[]): Recorder => ({
   record: (event) => {
     kept.record(event);
@@ -160,13 +166,13 @@ const watchedBy = (kept: Recorder, ...onlookers: readonly (Recorder | undefined)
   },
 });
 
-/** For reports; UsageError where it can't be made. */
+/** Creates a folder for reports. Throws a UsageError if that fails. */
 export function makeFolder(folder: string): void {
   try {
     mkdirSync(folder, { recursive: true });
   } catch (cause) {
     throw new UsageError(`reports: expected a folder that can be written, ${messageOf(cause)}`, {
-      hint: 'Name another one with --reports.',
+      hint: 'Choose another folder with --reports.',
       cause,
     });
   }

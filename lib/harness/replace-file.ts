@@ -1,7 +1,10 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { threadId } from 'node:worker_threads';
 
-/** Writes a file in one step: whoever reads it, whatever dies, has all of the old or all of the new. */
+/**
+ * Writes a file atomically. A reader sees either the complete old content or the complete new one,
+ * even if the process dies.
+ */
 export function replaceFile(path: string, text: string): void {
   const made = `${path}.${process.pid}-${threadId}`;
   try {

@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** The first line of words that a reader of the page sees. */
+/** The first line of visible text on the page. */
 function firstLine(path: string): string {
   const [, body = ''] = readFileSync(path, 'utf8').split('<main>');
   const words = body.replaceAll(/<\/(p|div|h1)>/g, '\n').replaceAll(/<[^>]+>/g, '');
@@ -24,7 +24,7 @@ async function linesOfARun(): Promise<readonly string[]> {
   return [header, ...events].map((line) => JSON.stringify(line));
 }
 
-test('a sound history gives the page of its verdict, and the files for machines', async () => {
+test('an intact history gives the page with its verdict, and the machine-readable files', async () => {
   writeFileSync(join(folder, 'history.jsonl'), (await linesOfARun()).join('\n'));
   const { report, html } = await reportAgain(folder);
   expect(report?.verdict.kind).toBe('pass');
@@ -33,13 +33,21 @@ test('a sound history gives the page of its verdict, and the files for machines'
 });
 
 test.each([
-  ['no end', (lines: readonly string[]) => lines.slice(0, -1).join('\n'), 'cut off: it has no end'],
+  [
+    'no end',
+    (lines: readonly string[]) => lines.slice(0, -1).join('\n'),
+    'incomplete: the end of the run is missing',
+  ],
   [
     'half a line at its end',
     (lines: readonly string[]) => lines.join('\n').slice(0, -9),
     'damaged',
   ],
-  ['nothing but its header', ([header = '']: readonly string[]) => header, 'cut off'],
+  [
+    'nothing but its header',
+    ([header = '']: readonly string[]) => header,
+    'This history is incomplete',
+  ],
   ['no header', (lines: readonly string[]) => lines.slice(1).join('\n'), 'no history of this run'],
   ['nothing in it', () => '', 'found an empty file'],
 ])('a history with %s gives a page that says so first, and no pass', async (_, cut, words) => {
@@ -49,7 +57,7 @@ test.each([
   expect(firstLine(html)).toContain(words);
 });
 
-test('a folder without a history gives a page that says so first, and shows what there is', async () => {
+test('a folder without a history gives a page that says so first, and lists the files', async () => {
   writeFileSync(join(folder, 'galera-1-mariadb.log'), 'half a log');
   const { report, html } = await reportAgain(folder);
   expect(report).toBeUndefined();
@@ -57,6 +65,6 @@ test('a folder without a history gives a page that says so first, and shows what
   expect(readFileSync(html, 'utf8')).toContain('galera-1-mariadb.log');
 });
 
-test('what is no folder at all is a wrong usage', async () => {
+test('a path that is not a folder is a usage error', async () => {
   await expect(reportAgain(join(folder, 'none'))).rejects.toThrow(UsageError);
 });

@@ -6,7 +6,10 @@ import { pageWithoutHistory } from '../reporters/html/without-history.ts';
 import { judgeFile } from './judge-file.ts';
 import { writeReportFiles } from './write-reports.ts';
 
-/** What was made of a run's folder; without a report where it holds no history that can be read. */
+/**
+ * The result of regenerating a run's reports. `report` is undefined if the folder has no readable
+ * history.
+ */
 export interface ReportedAgain {
   readonly html: string;
   readonly report: Report | undefined;
@@ -15,12 +18,12 @@ export interface ReportedAgain {
 }
 
 /**
- * Writes the reports of a run's folder anew, with today's measures.
+ * Regenerates the reports in a run's folder with the current measures.
  *
- * A folder without a history gets a page that says so, and no file for machines: those that are
- * there may be of another run.
+ * A folder without a history gets an HTML page that says so. It gets no machine-readable files,
+ * because the existing ones may be from another run.
  *
- * @throws UsageError where there is no such folder
+ * @throws UsageError if the folder does not exist
  */
 export async function reportAgain(folder: string): Promise<ReportedAgain> {
   const files = filesOf(folder);
@@ -44,7 +47,7 @@ function filesOf(folder: string): readonly { readonly name: string; readonly byt
       .map((name) => ({ name, bytes: statSync(join(folder, name)).size }));
   } catch (cause) {
     throw new UsageError(`${folder}: expected the folder of a run, found none`, {
-      hint: 'Give a folder of reports/, as `blackstart run` leaves it; `ls reports` shows them.',
+      hint: 'Use a folder that `blackstart run` created in reports/. `ls reports` shows them.',
       cause,
     });
   }

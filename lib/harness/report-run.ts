@@ -18,7 +18,7 @@ export interface ReportOptions {
   readonly progress?: Progress;
 }
 
-/** Judges what a run has left, writes its reports, and tells of them. */
+/** Judges a recorded run, writes its reports, and announces them. */
 export async function reportRun(
   folder: string,
   { env = process.env, progress = () => undefined }: ReportOptions = {},

@@ -1,10 +1,13 @@
 import { randomInt } from 'node:crypto';
 
-/** A run's name: when it began (UTC), and four letters that keep runs of one second apart. */
+/**
+ * A run's id: its start time (UTC), and four random characters that distinguish runs in the same
+ * second.
+ */
 export function newRunId(now: Date): string {
   const [day, time] = now.toISOString().slice(0, 19).replaceAll(/[-:]/g, '').split('T');
   return `${day}-${time}-${randomInt(36 ** 3, 36 ** 4).toString(36)}`;
 }
 
-/** A seed for a run that was not given one; printed, so that the run can be done again. */
+/** A seed for a run that was not given one. It is printed, so that the run can be repeated. */
 export const newSeed = (): number => randomInt(1, 2 ** 31 - 1);

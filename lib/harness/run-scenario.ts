@@ -8,13 +8,13 @@ export type { RunResult } from './report-run.ts';
 export interface RunOptions extends PrepareOptions, RecordOptions {}
 
 /**
- * Runs a scenario on real containers, from set-up to report. A run that the harness could not
- * finish has a report, too: its verdict is `error`; and so has one that this host can't carry out:
- * `skipped`. Rejects only where no run could begin.
+ * Runs a scenario on real containers, from setup to report. A run that the harness could not finish
+ * gets a report with the verdict `error`. A run that this host cannot execute gets one with
+ * `skipped`. Rejects only if no run could start.
  */
 export async function runScenario(wanted: Scenario, options: RunOptions = {}): Promise<RunResult> {
   const { attend, offer = new Set() } = options;
-  // Only who attends a run needs what its schedule does not.
+  // Only an interactive run needs more capabilities than its schedule does.
   const prepared = await prepareRun(wanted, {
     ...options,
     offer: attend === undefined ? undefined : offer,

@@ -25,7 +25,7 @@ const [first, second, third] = [0, 1, 2].map((atHours) => literalRun({ atHours }
   StoredRun,
 ];
 
-/** As a run leaves it. */
+/** Creates a run folder. */
 function leave({ folder, results }: StoredRun): string {
   const path = join(reports, folder);
   mkdirSync(path);
@@ -36,7 +36,7 @@ function leave({ folder, results }: StoredRun): string {
 const linesOf = () => readFileSync(storePath(reports), 'utf8').split('\n');
 const foldersOf = (runs: readonly StoredRun[]) => runs.map(({ folder }) => folder);
 
-test('each run adds a line, and changes none before', () => {
+test('each run appends a line and changes no earlier one', () => {
   storeRun(leave(first));
   const [line] = linesOf();
   storeRun(leave(second));
@@ -44,7 +44,7 @@ test('each run adds a line, and changes none before', () => {
   expect(readStore(reports)).toEqual({ runs: [first, second], damage: [], added: [] });
 });
 
-test('what a later release writes beside is kept, although it is not read', () => {
+test('unknown fields from a later release are kept', () => {
   const { folder, results } = first;
   const later = { folder, results: { ...results, mood: 'good' } };
   storeRun(leave(later));
@@ -52,13 +52,13 @@ test('what a later release writes beside is kept, although it is not read', () =
 });
 
 describe('after a crash', () => {
-  test('the next run does not become part of the line that was cut off', () => {
+  test('the next run is not appended to a truncated line', () => {
     storeRun(leave(first));
     appendFileSync(storePath(reports), '{"folder":"2026');
     storeRun(leave(second));
     const { runs, damage } = readStore(reports);
     expect(foldersOf(runs)).toEqual(foldersOf([first, second]));
-    expect(damage).toEqual(['line 2 is not whole']);
+    expect(damage).toEqual(['line 2 is incomplete']);
   });
 
   test('a run whose line was lost is added from its folder', () => {
@@ -68,7 +68,7 @@ describe('after a crash', () => {
     expect(readStore(reports).added).toEqual([]);
   });
 
-  test('results that are not whole are told, and no reason to stop', () => {
+  test('a damaged results.json is reported and skipped', () => {
     leave(first);
     writeFileSync(join(leave(second), 'results.json'), '{"format": "blacksta');
     const { runs, damage } = readStore(reports);
@@ -77,26 +77,26 @@ describe('after a crash', () => {
   });
 });
 
-test('folders without results, files and links are no runs', () => {
+test('files, links and folders without results are not runs', () => {
   leave(first);
   mkdirSync(join(reports, 'sample'));
   writeFileSync(join(reports, 'README.md'), '# Reports');
   expect(foldersOf(readStore(reports).runs)).toEqual([first.folder]);
 });
 
-describe('rebuilt', () => {
-  test('the store is what the folders say, whatever it was before', () => {
+describe('a rebuild', () => {
+  test('makes the store match the folders, whatever it contained before', () => {
     storeRun(leave(first));
     const changed = { ...first, results: { ...first.results, verdict: 'fail' as const } };
     writeFileSync(join(reports, first.folder, 'results.json'), JSON.stringify(changed.results));
     leave(second);
     appendFileSync(storePath(reports), 'no line\n');
-    expect(readStore(reports).damage).toEqual(['line 2 is not whole']);
+    expect(readStore(reports).damage).toEqual(['line 2 is incomplete']);
     expect(rebuildStore(reports)).toMatchObject({ runs: [changed, second], damage: [] });
     expect(readStore(reports)).toEqual({ runs: [changed, second], damage: [], added: [] });
   });
 
-  test('the line of a run whose folder is gone stays', () => {
+  test('keeps the line of a run whose folder is gone', () => {
     for (const run of [first, second, third]) storeRun(leave(run));
     rmSync(join(reports, first.folder), { recursive: true });
     expect(rebuildStore(reports).runs).toEqual([first, second, third]);

@@ -14,24 +14,24 @@ import { type ParsedStore, parseStore } from '../reporters/trend/parse-store.ts'
 import { replaceFile } from './replace-file.ts';
 
 /**
- * The file below a folder of reports that has the results of all its runs, a line each. The truth is in the
- * runs' folders, and what is missing here is read from there: so it needs neither a lock nor a database. A
- * line has all of results.json, as what no page shows today may be shown of old runs later.
+ * The file in a reports folder that has the results of all its runs, one line each. The run folders
+ * are the source of truth, and missing lines are rebuilt from them, so it needs no lock or
+ * database. Each line has all of results.json, because later versions may show more of old runs.
  */
 export const storePath = (reports: string): string => join(reports, 'runs.jsonl');
 
-/** What a store holds, and what had to be done for it. */
+/** The content of a store, and the repairs that reading it needed. */
 export interface Store extends ParsedStore {
-  /** Runs whose line was missing, as after a crash, and was written anew from their folder. */
+  /** Runs whose line was missing, for example after a crash, and was rebuilt from their folder. */
   readonly added: readonly string[];
 }
 
-/** Adds a run to the store of the folder that it lies in, from the results.json that it left. */
+/** Adds a run's results.json to the store in its parent folder. */
 export function storeRun(folder: string): void {
   append(dirname(folder), lineOf(folder));
 }
 
-/** Reads the store; runs that it lacks are added from their folders first. */
+/** Reads the store. Missing runs are added from their folders first. */
 export function readStore(reports: string): Store {
   const before = parseStore(textOf(reports));
   const known = new Set(before.runs.map(({ folder }) => folder));
@@ -45,8 +45,8 @@ export function readStore(reports: string): Store {
 }
 
 /**
- * Writes the store anew from the run folders, in one step. The line of a run whose folder is gone is
- * all that is left of it, and stays.
+ * Rebuilds the store from the run folders, atomically. The line of a run whose folder is gone is
+ * kept, because nothing else is left of that run.
  */
 export function rebuildStore(reports: string): Store {
   const folders = runFolders(reports);
@@ -60,7 +60,7 @@ export function rebuildStore(reports: string): Store {
   return { runs, damage: [...damage, ...unreadable], added: lines.map(({ folder }) => folder) };
 }
 
-/** Folders with the results of a run; a link such as `latest` is none. */
+/** The folders that have the results of a run. Links such as `latest` are skipped. */
 function runFolders(reports: string): readonly string[] {
   return readdirSync(reports, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && existsSync(join(reports, entry.name, 'results.json')))
@@ -95,10 +95,10 @@ function lineOf(folder: string): string {
 }
 
 /**
- * In one write, so that two runs which end at once don't mix their lines. A line that a crash cut off
- * is closed first: it must not take the next one with it.
+ * Appends a line in one write, so that two runs that end at once do not interleave. A line that a
+ * crash truncated is terminated first, so that it does not corrupt the new one.
  *
- * Nobody waits for the disk: what is lost with it is written anew from the run's folder.
+ * There is no fsync, because a lost line is rebuilt from the run's folder.
  */
 function append(reports: string, line: string): void {
   const path = storePath(reports);

@@ -22,7 +22,7 @@ test('every scenario that the files of a folder export is found, tests and helpe
   expect(() => chooseScenarios(found, ['z'])).toThrow("found 'z'");
 });
 
-test('two scenarios of one name are a usage error that names it', async () => {
+test('two scenarios with the same name are a usage error that gives the name', async () => {
   writeFileSync(join(folder, 'one.ts'), `export const a = ${scenario('same')};`);
   writeFileSync(join(folder, 'two.ts'), `export const b = ${scenario('same')};`);
   await expect(loadScenarios(folder)).rejects.toThrow("two named 'same'");

@@ -17,17 +17,17 @@ export async function loadScenarios(folder: string = ownSuites): Promise<readonl
   return scenarios;
 }
 
-/** What the files of a folder export, in their order. */
+/** Imports the suite files of a folder, sorted by name. */
 export const importSuites = (folder: string): Promise<readonly Record<string, unknown>[]> =>
   Promise.all(suiteFiles(folder).map((file) => importOwnFile(join(folder, file))));
 
-/** A scenario that another one hides could never be asked for. */
+/** Rejects duplicate names, because only one of those scenarios could be run. */
 function assertDistinct(scenarios: readonly Scenario[], folder: string): void {
   const names = scenarios.map(({ name }) => name);
   const twice = names.find((name, index) => names.indexOf(name) !== index);
   if (twice === undefined) return;
-  throw new UsageError(`${folder}: expected a name a scenario, found two named '${twice}'`, {
-    hint: 'Give each its own: `blackstart run` and reports go by it.',
+  throw new UsageError(`${folder}: expected unique scenario names, found two named '${twice}'`, {
+    hint: 'Rename one of them: `blackstart run` and reports identify a scenario by its name.',
   });
 }
 
@@ -54,7 +54,7 @@ function suiteFiles(folder: string): readonly string[] {
   const suites = files.filter((file) => /\.[jt]s$/.test(file) && !/\.(test|d)\.[jt]s$/.test(file));
   if (suites.length > 0) return suites;
   throw new UsageError(`expected a folder with suites (*.ts), found none in ${folder}`, {
-    hint: 'Give another one with --suites, or leave it out for the ones that come with Blackstart.',
+    hint: 'Choose another folder with --suites, or omit the option to use the bundled suites.',
   });
 }
 

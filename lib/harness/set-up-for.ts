@@ -3,7 +3,7 @@ import { packageFolder } from '../core/package-folder.ts';
 import type { Topology } from '../core/topology.ts';
 import { type Ready, type SetUpOptions, setUp } from '../engine/set-up.ts';
 
-/** An engine that answers, with the images of all services of these topologies, and the machines' own. */
+/** Sets up Docker, the machine image and the images of all services of these topologies. */
 export function setUpFor(
   topologies: readonly Topology[],
   surroundings: Omit<SetUpOptions, 'images' | 'folder'>,

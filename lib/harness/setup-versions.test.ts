@@ -28,11 +28,11 @@ test('the same scenario has the same digests', () => {
   });
 });
 
-describe('another configuration is told by', () => {
+describe('the configuration digest changes with', () => {
   test.each<[string, Partial<Scenario>]>([
-    ['an expectation', { expect: [rto.all.atMost(seconds(8))] }],
+    ['an assertion', { expect: [rto.all.atMost(seconds(8))] }],
     ['a rate', { workloads: [set({ ratePerSecond: 51 })] }],
-    ['a blow', { schedule: [at(seconds(2), kill({ downFor: seconds(6) }), role('primary'))] }],
+    ['a fault', { schedule: [at(seconds(2), kill({ downFor: seconds(6) }), role('primary'))] }],
     ['the size of a cluster', { topology: galera({ nodes: 5 }) }],
     ['a time that is waited', { timing: { recoverWithinMs: 9_000 } }],
   ])('%s', (_, change) => {
@@ -53,7 +53,7 @@ describe('another configuration is told by', () => {
   });
 });
 
-test('a folder that is gone is for the run to tell', () => {
+test('a missing folder does not throw here, because the run reports it', () => {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   cpSync(fixtureFolder('galera'), folder, { recursive: true });
   const gone = scenario({}, folder);

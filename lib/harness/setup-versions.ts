@@ -9,12 +9,13 @@ import type { Topology } from '../core/topology.ts';
 import { headerOf } from '../run/header.ts';
 import { plannedServices } from './planned-services.ts';
 
-/** A process goes on with the code that it has loaded, whatever becomes of the files. */
+/** Cached, because a process keeps running the code that it loaded even if the files change. */
 let code: string | undefined;
 
 /**
- * What of a run no image tells, as versions: this program's code, and the scenario with every
- * configuration file and argument of its services. Two runs are trials of one thing only where these are the same.
+ * Versions for the parts of a run that no image covers: Blackstart's code, and the scenario with
+ * all configuration files and arguments of its services. Two runs are trials of the same setup only
+ * if these are equal.
  */
 export function setupVersions(scenario: Scenario): Readonly<Record<string, string>> {
   const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
@@ -22,7 +23,7 @@ export function setupVersions(scenario: Scenario): Readonly<Record<string, strin
   return { blackstart: `${version} ${code}`, configuration: configurationDigest(scenario) };
 }
 
-/** Folders that neither a run nor what is measured of it depends on. */
+/** Folders that affect neither a run nor its measurements. */
 const APART: readonly string[] = ['bench', 'cli', 'gate', 'live', 'memory', 'reporters', 'vitest'];
 
 function codeDigest(): string {
@@ -34,8 +35,8 @@ function codeDigest(): string {
 }
 
 /**
- * Of all that decides what is started and done to it, but for the seed and the addresses. A file that
- * can't be read is told by the run that needs it, not here.
+ * A digest of everything that determines the cluster and its faults, except the seed and the
+ * addresses. An unreadable file is reported by the run that needs it, not here.
  */
 function configurationDigest(scenario: Scenario): string {
   const { workloads, schedule, stabilityMs, expect, topology } = headerOf(scenario, {
@@ -70,7 +71,7 @@ const filesIn = (folder: string): readonly string[] =>
 const digest = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value, inOrder)).digest('hex').slice(0, 12);
 
-/** A file and a suite that say the same say it in another order. */
+/** Sorts keys, because an equivalent scenario file and suite list them in different orders. */
 const inOrder = (_: string, value: unknown): unknown =>
   typeof value !== 'object' || value === null || Array.isArray(value)
     ? value

@@ -2,15 +2,18 @@ import type { EventOf, ProcessorUse, Recorder } from '../core/history.ts';
 import type { Topology } from '../core/topology.ts';
 import { memoryAvailableMiB, needsOf } from '../engine/preflight.ts';
 
-/** What a formed cluster takes under load, in processors; while it forms, it gives way to the others. */
+/**
+ * The CPUs that a formed cluster typically uses under load. While it forms, it yields to the
+ * others.
+ */
 const USUALLY_TAKEN = 0.5;
 
-/** Looks at a cluster under load, a second apart, that show what it takes. */
+/** The number of one-second samples under load that determine a cluster's CPU use. */
 const LOOKS = 3;
 
 /**
- * Watches a run, and tells once, as soon as its cluster stands and this host has room for another one like it:
- * processor time for both, and the memory that its topology may need.
+ * Watches a run, and calls back once when its cluster is running and this host has capacity for
+ * another one like it: CPU for both, and the memory that its topology may need.
  */
 export function watchRoom(topology: Topology, tell: () => void): Recorder {
   const uses: ProcessorUse[] = [];
@@ -19,7 +22,7 @@ export function watchRoom(topology: Topology, tell: () => void): Recorder {
     record: (event) => {
       if (event.type === 'phase') {
         if (event.phase === 'steady') state = 'standing';
-        // What comes after the load shows nothing of what it takes.
+        // Samples after the load has stopped do not show its CPU use.
         if (event.phase === 'final') state = 'told';
       }
       if (state !== 'standing' || event.type !== 'harness') return;
@@ -35,8 +38,9 @@ const used = ({ processors }: EventOf<'harness'>): readonly ProcessorUse[] =>
   processors === undefined || processors === null ? [] : [processors];
 
 /**
- * Whether others leave room for this cluster and one more that takes as much, or at least what clusters usually do. What
- * it takes is seen at first, before anything is harmed: with a machine away it is less.
+ * Whether other programs leave enough CPU for this cluster and a second one. The second is assumed
+ * to use as much, and at least the typical amount. The use is taken from the first samples, before
+ * any fault, because it drops while a machine is down.
  */
 export function hasRoom(uses: readonly ProcessorUse[]): boolean {
   const [first] = uses;
@@ -52,6 +56,6 @@ const takenIn = ({ harnessPercent, servicesPercent }: ProcessorUse): number =>
 const meanOf = (uses: readonly ProcessorUse[], of: (use: ProcessorUse) => number): number =>
   uses.reduce((all, use) => all + of(use), 0) / uses.length;
 
-/** A kernel that does not tell holds nothing against it. */
+/** True also if the kernel does not report the available memory. */
 const hasMemory = (topology: Topology): boolean =>
   (memoryAvailableMiB() ?? Number.POSITIVE_INFINITY) >= needsOf(topology).memoryMiB;

@@ -10,7 +10,7 @@ afterEach(forgetOwnProducts);
 
 const MINE = 'mine';
 
-/** What a run finds of a product that has Galera's files, and answers and logs what is given here. */
+/** The findings for a product that has Galera's files, and responds and logs as given. */
 async function found(
   effective: Effective,
   ...lines: readonly string[]
@@ -32,13 +32,13 @@ async function found(
   );
 }
 
-test('what it answers is held against the files of the scenario', async () => {
+test('the reported settings are compared with the files of the scenario', async () => {
   const ask = async () => new Map([['told.cnf', '[mysqld]\nmax_connections = 214']]);
   const others = [{ setting: 'galera: max_connections', inFiles: '500', effective: '214' }];
   expect(await found({ ask })).toEqual([{ system: MINE, asInFiles: 0, others }]);
 });
 
-test('a product that refuses to answer can’t be told, and is no error', async () => {
+test('a failed query is recorded with its reason, and is not an error', async () => {
   const ask = async () => {
     throw new Error("ERR unknown command 'CONFIG'");
   };
@@ -46,11 +46,11 @@ test('a product that refuses to answer can’t be told, and is no error', async 
   expect(await found({ ask })).toEqual([{ system: MINE, untold, others: [] }]);
 });
 
-test('one of which nobody knows anything is not spoken of', async () => {
+test('a system of an unknown product is left out', async () => {
   expect(await found({}, 'all is well')).toEqual([]);
 });
 
-describe('what a product logs of settings that it passes over', () => {
+describe('log lines about ignored settings', () => {
   test.each([
     [
       'galera',

@@ -9,15 +9,20 @@ import type { AskSettings } from '../run/conductor.ts';
 import type { PlacedSystem } from '../run/loads.ts';
 import { productNamed } from '../systems/index.ts';
 
-/** Who has not told its settings within this does not tell them: nothing else waits for it. */
+/**
+ * The timeout for querying a system's settings. It is short, because only the report needs them.
+ */
 const TELLS_WITHIN_MS = 2_000;
 
 export interface SettingsWatch extends Recorder {
-  /** Asks each system once, all at the same time. What one does not tell is said, and no error. */
+  /** Queries all systems once, in parallel. A failed query is recorded and is not an error. */
   readonly ask: AskSettings;
 }
 
-/** Finds what a scenario's files set and is not in effect: by what services log while they form, and by asking them. */
+/**
+ * Finds settings in a scenario's files that are not in effect, from the logs of starting services
+ * and by querying them.
+ */
 export function watchSettings(scenario: Scenario): SettingsWatch {
   const systems = new Map(
     scenario.topology.machines.flatMap(({ name, services }) =>
@@ -51,7 +56,7 @@ export function watchSettings(scenario: Scenario): SettingsWatch {
 
 type Told = Partial<Omit<EffectiveSettings, 'system'>>;
 
-/** Undefined of a system that has no files, or of which nobody knows how to ask it. */
+/** Undefined if the system has no files, or its product has no way to query settings. */
 async function toldBy(
   { system: { name }, machines }: PlacedSystem,
   scenario: Scenario,

@@ -22,7 +22,7 @@ export function writeReports(report: Report, folder: string): ReportFiles {
   return files;
 }
 
-/** Writes a run's reports into its folder, over those that are there. */
+/** Writes a run's reports into its folder, replacing existing ones. */
 export function writeReportFiles(report: Report, folder: string): ReportFiles {
   const texts = reportTexts(report);
   const written = Object.entries(names).map(([kind, name]) => {
@@ -50,7 +50,7 @@ export const reportTexts = (report: Report): Readonly<Record<string, string>> =>
   [names.metrics]: openMetricsReport(report),
 });
 
-/** In one step: two runs may end in the same moment. */
+/** Replaces the link atomically, because two runs may end at the same time. */
 function pointLatestTo(folder: string): void {
   const made = `${folder}.latest`;
   symlinkSync(basename(folder), made);

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(reports, { recursive: true }));
 
-/** A run that has just ended; its folder. */
+/** Creates the folder of a finished run and returns it. */
 function end(atHours: number): string {
   const { folder, results } = literalRun({ atHours });
   mkdirSync(join(reports, folder));
@@ -28,10 +28,10 @@ test('each run is on the page as soon as it has ended', () => {
   expect(said).toEqual([]);
 });
 
-test('a page that can not be written costs no run, and is told', () => {
+test('a page that cannot be written is reported, and does not fail the run', () => {
   mkdirSync(join(reports, 'index.html'));
   addToTrend(end(0), (words) => said.push(words));
-  expect(said).toEqual([expect.stringMatching(/^index\.html: not brought up to date, .+; next: /)]);
+  expect(said).toEqual([expect.stringMatching(/^index\.html: not updated, .+; next: /)]);
   expect(readFileSync(join(reports, 'runs.jsonl'), 'utf8')).toContain('toy-kill');
   expect(readdirSync(reports)).toHaveLength(3);
 });

@@ -7,14 +7,14 @@ import { type Trend, trendOf } from '../reporters/trend/trend.ts';
 import { replaceFile } from './replace-file.ts';
 import { readStore, type Store, storeRun } from './run-store.ts';
 
-/** What was written, and from what. */
+/** The trend page and the data that it shows. */
 export interface WrittenTrend {
   readonly trend: Trend;
-  /** The page. */
+  /** The path of the page. */
   readonly html: string;
 }
 
-/** Writes the page over all runs of a folder of reports, in one step: readers never see half of it. */
+/** Writes the trend page for all runs in a reports folder, atomically. */
 export function writeTrend(reports: string, { runs, damage }: Store): WrittenTrend {
   const trend = trendOf(runs);
   const html = join(reports, 'index.html');
@@ -24,8 +24,8 @@ export function writeTrend(reports: string, { runs, damage }: Store): WrittenTre
 }
 
 /**
- * Adds a run that has just ended to the store and to the page over all runs. What can't be written is no
- * reason to lose the run: it becomes a line of progress, and the next `blackstart trend` makes up for it.
+ * Adds a finished run to the store and the trend page. A write error does not fail the run. It is
+ * reported as a progress line, and the next `blackstart trend` catches up.
  */
 export function addToTrend(folder: string, progress: Progress): void {
   try {
@@ -33,6 +33,6 @@ export function addToTrend(folder: string, progress: Progress): void {
     const reports = dirname(folder);
     writeTrend(reports, readStore(reports));
   } catch (error) {
-    progress(`index.html: not brought up to date, ${messageOf(error)}; next: blackstart trend`);
+    progress(`index.html: not updated, ${messageOf(error)}; next: blackstart trend`);
   }
 }

@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('what is appended comes in the order of the calls, synced or not, and is there when it is closed', async () => {
+test('appends are written in call order, synced or not, and are complete when the file is closed', async () => {
   const path = join(folder, 'file');
   {
     await using file = openAppendedFile(path, { flags: 'wx' });
@@ -23,7 +23,7 @@ test('what is appended comes in the order of the calls, synced or not, and is th
   expect(readFileSync(path, 'utf8')).toBe('1 2 3');
 });
 
-test('a disk that takes no more is told of: by the next call, and at the end', async () => {
+test('a full disk is reported by the next call and on closing', async () => {
   const file = openAppendedFile('/dev/full', { flags: 'a' });
   await expect(file.appendAndSync('lost')).rejects.toThrow('ENOSPC');
   expect(() => file.append('lost, too')).toThrow('ENOSPC');

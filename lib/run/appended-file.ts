@@ -4,23 +4,26 @@ import { promisify } from 'node:util';
 const sync = promisify(fsync);
 const writeTo = promisify(write);
 
-/** A file that grows at its end, in the order of the calls. Nobody waits for its disk who need not. */
+/**
+ * An append-only file that is written in call order. Callers wait for the disk only if they ask for
+ * a sync.
+ */
 export interface AppendedFile extends AsyncDisposable {
-  /** Throws what an earlier write failed for. */
+  /** Throws the error of an earlier failed write. */
   append(text: string): void;
-  /** Appends, and settles when that, with all before it, is on the disk. */
+  /** Appends, and settles when this text and everything before it is on disk. */
   appendAndSync(text: string): Promise<void>;
 }
 
 export interface AppendedFileOptions {
-  /** `wx`: it must not be there yet. */
+  /** `wx`: the file must not exist yet. */
   readonly flags: 'a' | 'ax' | 'wx';
   readonly mode?: number;
 }
 
 /**
- * Opens a file at once, and writes behind the caller's back: on a busy disk a write, and even more a
- * sync, may take a second, in which a process that waits for it can do nothing else.
+ * Opens a file synchronously, and writes to it in the background. On a busy disk a write or a sync
+ * may take a second, and a synchronous call would block the whole process for that long.
  */
 export function openAppendedFile(
   path: string,
@@ -30,7 +33,7 @@ export function openAppendedFile(
   let pending: string[] = [];
   let last: Promise<void> = Promise.resolve();
   let failure: unknown;
-  // After a failure nothing more is written: what came later would stand in the place of what is lost.
+  // Nothing is written after a failure, because later data would hide the gap.
   const next = (step: () => Promise<void>): Promise<void> => {
     last = last.then(step);
     last.catch((error: unknown) => {

@@ -12,19 +12,28 @@ export interface TickOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A timer that is still watched. */
+/** A timer that is still being watched. */
 export interface Ticking extends AsyncDisposable {
-  /** Ends the watch, and tells where in the period a harm fell: a fault takes its time from order to effect. */
+  /**
+   * Stops watching, and reports when in the period a fault took effect. That is later than its
+   * request.
+   */
   placeOf(harm: Instant): Promise<Pick<EventOf<'injected'>, 'sinceTick' | 'proofs'>>;
 }
 
-/** In periods. One tick may be several packets or flushes; a timer that sleeps between its rounds is a little slow. */
+/**
+ * Tolerances, in periods. One tick may be several packets or flushes, and a timer that sleeps
+ * between rounds runs slightly slow.
+ */
 const SAME_TICK = 0.2;
 const APART = { atLeast: 0.7, atMost: 1.3 };
 const WAITS = 4;
 const STARTS_WITHIN_MS = 3_000;
 
-/** Waits for two ticks a period apart, and then `afterMs`. Where none come it ends all the same, and proves nothing. */
+/**
+ * Waits for two ticks one period apart, and then for `afterMs`. If no ticks come, it still returns,
+ * and the proof fails.
+ */
 export async function awaitTick({
   rhythm,
   met,
@@ -77,7 +86,10 @@ function placed(
   last: Instant | undefined,
   { name, tick, periodMs }: Rhythm,
 ): Awaited<ReturnType<Ticking['placeOf']>> {
-  const proof = { claim: `it fell at a known moment of ${name}`, vantage: 'harness' } as const;
+  const proof = {
+    claim: `the fault was injected at a known point in the period of ${name}`,
+    vantage: 'harness',
+  } as const;
   if (last === undefined || harm.at - last.at > APART.atMost * periodMs) {
     const observed = `${tick} was not seen every ${formatMs(periodMs)}`;
     return { proofs: [{ ...proof, observed, holds: false }] };

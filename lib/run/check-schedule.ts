@@ -6,19 +6,19 @@ import type { Blow } from '../core/schedule.ts';
 import type { Topology } from '../core/topology.ts';
 import { checkTarget } from './check-target.ts';
 
-/** A blow whose fault is known and whose settings are right. */
+/** A scheduled fault whose kind is known and whose settings are valid. */
 export interface CheckedBlow {
   readonly blow: Blow;
   readonly fault: BoundFault;
 }
 
-/** Blows, and what they are aimed at. */
+/** A schedule and the topology that it targets. */
 export interface Planned {
   readonly schedule: readonly Blow[];
   readonly topology: Topology;
 }
 
-/** Rejects a schedule that could not be carried out, before anything is started. */
+/** Rejects an invalid schedule before anything is started. */
 export function checkSchedule(
   { schedule, topology }: Planned,
   faults: readonly AnyFault[],
@@ -28,8 +28,8 @@ export function checkSchedule(
     const { kind } = blow.fault;
     const fault = faults.find((candidate) => candidate.kind === kind);
     if (fault === undefined) {
-      throw new UsageError(`blow ${index + 1}: no fault named '${kind}'`, {
-        hint: `There are: ${faults.map((candidate) => candidate.kind).join(', ')}.`,
+      throw new UsageError(`fault ${index + 1}: no fault named '${kind}'`, {
+        hint: `Known faults: ${faults.map((candidate) => candidate.kind).join(', ')}.`,
       });
     }
     return { blow, fault: bind(fault, blow.fault, index) };
@@ -46,14 +46,14 @@ function bind(fault: AnyFault, { kind, settings }: FaultSpec, index: number): Bo
         ? message
         : `${path.join('.')}: ${message}, found ${JSON.stringify(settings[String(path[0])])}`,
     );
-    throw new UsageError(`blow ${index + 1}, ${kind}: ${wrong.join('; ')}`, {
+    throw new UsageError(`fault ${index + 1}, ${kind}: ${wrong.join('; ')}`, {
       hint: `See lib/faults/${kind}.ts for what each setting means.`,
       cause,
     });
   }
 }
 
-/** What the faults of a schedule, and its topology, need of the machines. */
+/** The capabilities that the faults of a schedule and its topology need. */
 export const capabilitiesFor = (
   checked: readonly CheckedBlow[],
   { needs = [] }: Pick<Topology, 'needs'> = {},

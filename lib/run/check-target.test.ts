@@ -35,21 +35,21 @@ const topology = (...systems: readonly (readonly string[])[]): Topology => ({
 
 const shared = topology(['edge', 'redis'], ['edge', 'redis']);
 
-test('a role on machines that two systems share must say whose', () => {
-  expect(() => checkTarget(role('primary'), shared, 0)).toThrow(/blow 1: .*edge, redis/);
-  expect(() => checkTarget(primaries(), shared, 1)).toThrow(/blow 2/);
+test('a role on machines that two systems share must name its system', () => {
+  expect(() => checkTarget(role('primary'), shared, 0)).toThrow(/fault 1: .*edge, redis/);
+  expect(() => checkTarget(primaries(), shared, 1)).toThrow(/fault 2/);
   checkTarget(role('primary', { of: 'edge' }), shared, 0);
 });
 
-test('what asks for no role is never in doubt', () => {
+test('a target without a role is never ambiguous', () => {
   checkTarget(one(), shared, 0);
   checkTarget(all(), shared, 0);
 });
 
-test('on machines with one system each, a role means that one', () => {
+test('on machines with one system each, a role refers to that system', () => {
   checkTarget(role('primary'), topology(['galera'], ['galera'], ['arbitrator']), 0);
 });
 
-test('a system that the topology has not is refused', () => {
+test('a system that is not in the topology is rejected', () => {
   expect(() => checkTarget(one({ of: 'galera' }), shared, 0)).toThrow(/\(edge, redis\).*galera/);
 });

@@ -4,22 +4,22 @@ import type { Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 
 /**
- * Rejects a target that names nobody, or leaves open whose word on a role counts: a guess would hit another
- * machine as soon as a system is added.
+ * Rejects a target that names something that does not exist, or a role without saying of which
+ * system. A guess would select another machine as soon as a system is added.
  */
 export function checkTarget(target: Target, topology: Topology, index: number): void {
   assertThere(target, topology, index);
   assertClear(target, topology, index);
 }
 
-/** What is named must be there: the blow would fall on nobody. */
+/** Everything that a target names must exist, or the fault would affect nothing. */
 function assertThere({ selection, service }: Target, { machines }: Topology, index: number): void {
   const names = machines.map(({ name }) => name);
   const services = new Set(machines.flatMap((machine) => machine.services.map(({ name }) => name)));
   const refuse = (what: string, known: Iterable<string>, found: string | number) => {
     throw new UsageError(
-      `blow ${index + 1}: expected ${what} of the topology (${[...known].join(', ')}), found '${found}'`,
-      { hint: 'Its names are those in parentheses; machines count from 1.' },
+      `fault ${index + 1}: expected ${what} of the topology (${[...known].join(', ')}), found '${found}'`,
+      { hint: 'Use one of the names in parentheses. Machines are numbered from 1.' },
     );
   };
   const strange =
@@ -38,7 +38,7 @@ function assertThere({ selection, service }: Target, { machines }: Topology, ind
   if (service !== undefined && !services.has(service)) refuse('a service', services, service);
 }
 
-/** Roles are claimed by system. */
+/** Each system reports its own roles. */
 function assertClear(
   { selection, system }: Target,
   { systems, machines }: Topology,
@@ -47,14 +47,14 @@ function assertClear(
   const known = systems.map(({ name }) => name);
   if (system !== undefined && !known.includes(system)) {
     throw new UsageError(
-      `blow ${index + 1}: expected a system of the topology (${known.join(', ')}), found '${system}'`,
+      `fault ${index + 1}: expected a system of the topology (${known.join(', ')}), found '${system}'`,
       { hint: exampleOf(known) },
     );
   }
   const shared = machines.find((machine) => systemsOn(machine).size > 1);
   if (system !== undefined || shared === undefined || !asksForRole(selection)) return;
   throw new UsageError(
-    `blow ${index + 1}: expected a target that says whose role it means, as ${shared.name} has one in each of ${[...systemsOn(shared)].join(', ')}`,
+    `fault ${index + 1}: expected a target that names the system of its role, because ${shared.name} has a role in each of ${[...systemsOn(shared)].join(', ')}`,
     { hint: exampleOf([...systemsOn(shared)]) },
   );
 }

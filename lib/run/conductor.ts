@@ -33,19 +33,27 @@ export interface ConductOptions {
   readonly recorder: Recorder;
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;
-  /** In place of the scenario's schedule: what is ordered while the cluster stands. */
+  /**
+   * Replaces the scenario's schedule with faults that are requested while the cluster is running.
+   */
   readonly act?: Act | undefined;
-  /** In place of the schedule, too: chooses the faults for a steady cluster. */
+  /** Also replaces the schedule: chooses the faults for a steady cluster. */
   readonly inject?: Injector | undefined;
-  /** What machines must offer; what the schedule needs, if nothing is said. */
+  /** The capabilities that machines must have. By default, those that the schedule needs. */
   readonly needs?: ReadonlySet<Capability> | undefined;
-  /** What is made ready for and not asked until somebody begins it: some systems are whole only then. */
+  /**
+   * Workloads that are prepared but start only on request. Some systems have full redundancy only
+   * after that preparation.
+   */
   readonly idle?: readonly Workload[] | undefined;
-  /** Asks what settings are in effect, once all have formed and nothing is asked of them yet. Never rejects. */
+  /**
+   * Queries the settings in effect, after all systems have formed and before the load starts. Never
+   * rejects.
+   */
   readonly askSettings?: AskSettings | undefined;
-  /** How the products of the topology recover: log lines that show it are marked. */
+  /** The recovery paths of the topology's products. Log lines that end their phases are marked. */
   readonly ways?: readonly RecoveryWay[] | undefined;
-  /** The timers that blows of the schedule wait for. */
+  /** The timers that scheduled faults wait for. */
   readonly rhythms?: readonly SystemRhythm[] | undefined;
 }
 
@@ -54,8 +62,9 @@ export type AskSettings = (
 ) => Promise<readonly EffectiveSettings[]>;
 
 /**
- * Carries a scenario out in its six phases and records what happens. Rejects with the harness's
- * own failure or the signal's reason, after having undone everything and recorded the end.
+ * Runs the six phases of a scenario (form, steady, chaos, heal, settle, final) and records the
+ * events. On a harness failure or an abort, it undoes everything, records the end, and rejects with
+ * the error or the signal's reason.
  */
 export async function conduct(scenario: Scenario, options: ConductOptions): Promise<void> {
   const timeline = startTimeline(options.platform.clock);
@@ -69,7 +78,8 @@ export async function conduct(scenario: Scenario, options: ConductOptions): Prom
     const ailment = outcome === 'error' ? await options.platform.ailment() : undefined;
     const error = describe(ailment ?? thrown);
     if (outcome === 'error') {
-      // A host that was too slow for a cluster to form is told by this alone: nobody watched it yet.
+      // Sampling starts with the load, so only this sample can show that the host was too slow for
+      // the cluster to form.
       const vitals = options.platform.vitals();
       options.recorder.record({ t: timeline.now(), type: 'harness', latenessMaxMs: 0, ...vitals });
     }
@@ -128,7 +138,7 @@ async function sixPhases(
       ?.fencing?.({ clock, timeline, recorder, progress, ...cluster }),
   );
   const { machines } = fencing ?? cluster;
-  // What nobody measures must not take processors from another cluster, which somebody does.
+  // A cluster that is not being measured must not take CPU from one that is.
   const giveWay = async (): Promise<void> => {
     if ((await cluster.hasNeighbours?.()) !== true) return;
     await allEnded(machines.map((machine) => machine.giveWay(true)));
@@ -150,7 +160,7 @@ async function sixPhases(
   for (const load of loadsOf(idle, topology.systems, machines).loads) await preparing.ahead(load);
   const [settings] = await Promise.all([
     askSettings(systems),
-    // What forming wrote would otherwise lie in memory still when the power is cut.
+    // Otherwise the data from forming would still be in the page cache when the power is cut.
     ...machines.map((machine) => machine.sync()),
   ]);
   await allEnded(machines.map((machine) => machine.giveWay(false)));
@@ -172,15 +182,15 @@ async function sixPhases(
     { ...witnesses, signal },
     {
       ...{ forMs: timing.steadyMs, withinMs: timing.steadyWithinMs },
-      // In somebody's hands it stands in any case: they need not wait for longer.
+      // An interactive cluster is handed over in any case, so the user need not wait longer.
       atMostMs: act === undefined ? steadyAtMostMs(timing) : timing.steadyWithinMs,
     },
   );
   recorder.record({ t: timeline.now(), type: 'steadiness', ...steady });
-  // Nothing will be harmed: there is nothing to heal, and nothing to be read that a blow has cost.
+  // No fault will be injected, so there is nothing to heal and no data loss to check.
   if (!steady.steady && act === undefined) return [];
 
-  enter('chaos', act === undefined ? 'breaking it' : 'it stands');
+  enter('chaos', act === undefined ? 'injecting faults' : 'the cluster is running');
   const striking = {
     ...{ run, seed, clock, timeline, recorder, progress, fencing, rhythms, undo, signal },
     cluster: { ...cluster, machines },
@@ -206,10 +216,10 @@ async function sixPhases(
     await sabotage(checked, { ...striking, recovered });
   }
 
-  enter('heal', 'healing what is still broken');
+  enter('heal', 'healing the remaining faults');
   await undo.unwind();
 
-  enter('settle', 'waiting for everything to be back');
+  enter('settle', 'waiting for the cluster to recover');
   const withinMs = Math.max(0, timing.recoverWithinMs - calmForMs);
   const settle = () => health({ ...witnesses, signal }, { forMs, withinMs });
   const calling = { clock, timeline, observers, fencing };
@@ -228,11 +238,11 @@ async function sixPhases(
   await giveWay();
   const settling = {
     ...{ clock, timeline, recorder, progress, signal, systems, loads: loading.loads },
-    // A cluster of which nothing came back gets no extra time on a busy host.
+    // If no service came back, the cluster gets no extra time on a busy host.
     isHostBusy: down.length < roll.size ? platform.isBusy : undefined,
   };
   await readEveryNode('live', settling);
-  // Of what nothing is read a restart shows nothing.
+  // Without final reads, a restart would show nothing.
   const isRead = settling.loads.some(({ vocabulary }) => vocabulary.readAll !== undefined);
   if (cluster.borrowed === true || !isRead) return [];
   const notRestarted = await restartEverything(roll, { ...settling, ...calling });
@@ -246,5 +256,5 @@ function describe(thrown: unknown): { code: string; message: string; hint: strin
   const message = messageOf(thrown);
   return thrown instanceof HarnessError
     ? { code: thrown.code, message, hint: thrown.hint }
-    : { code: 'UNEXPECTED', message, hint: 'This is a defect of Blackstart; please report it.' };
+    : { code: 'UNEXPECTED', message, hint: 'This is a bug in Blackstart; please report it.' };
 }

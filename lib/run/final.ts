@@ -19,8 +19,8 @@ export interface FinalOptions extends Loads {
 }
 
 /**
- * Reads every node directly, all that it holds before the next: making it the one that answers may
- * take a system seconds. A node that can't be read is recorded as such.
+ * Reads the data of every node directly. It reads all workloads from one node before the next,
+ * because making a node the one that responds can take seconds. A failed read is recorded.
  */
 export async function readEveryNode(
   pass: EventOf<'final-read'>['pass'],
@@ -49,9 +49,9 @@ export async function readEveryNode(
 }
 
 /**
- * Stops everything, what was formed last first, and starts it again: what only lived in memory is gone
- * after that. All is down before anything starts: a node can't join a group of which only an arbitrator is
- * left. Resolves to the services of the roll that were started and did not come back.
+ * Stops all systems in reverse order and starts them again, so that data that was only in memory is
+ * gone. Everything is down before anything starts, because a node cannot join a group in which only
+ * an arbitrator is left. Resolves to the expected services that were started and did not come back.
  */
 export async function restartEverything(
   roll: Roll,
@@ -71,7 +71,7 @@ export async function restartEverything(
     placed.system.form(placed.machines, how).catch(async (error: unknown) => {
       note(placed, 'did not come back from a clean restart', error, options);
       const found = await downAmong(await startedSince(stoppedAt, placed, roll), options);
-      // Unless its time was over, a process that runs may still have been starting.
+      // Unless the wait timed out, a running process may still have been starting.
       const isOverdue = error instanceof HarnessError && error.code === 'TIMEOUT';
       down.push(...found.filter(({ state }) => isOverdue || state === 'exited'));
     }),
@@ -86,7 +86,7 @@ async function startedSince(wallTime: number, { system }: PlacedSystem, roll: Ro
   return new Map(own.filter((_, index) => (now[index]?.startedAt ?? 0) >= wallTime));
 }
 
-/** A failure is noted among the log lines of the system's first machine. */
+/** Records a failure among the log lines of the system's first machine. */
 function note(
   { system, machines }: PlacedSystem,
   what: string,

@@ -12,14 +12,14 @@ function gathering() {
   return { writes, file };
 }
 
-test('lines that come together are one write, without anybody asking for it', async () => {
+test('lines that arrive together are written at once, without an explicit flush', async () => {
   const { writes, file } = gathering();
   file.append('a');
   file.append('b');
   await expect.poll(() => writes).toEqual(['ab']);
 });
 
-test('a sync and the end take along what was gathered, in its order', async () => {
+test('a sync and closing flush the buffer in order', async () => {
   const { writes, file } = gathering();
   file.append('a');
   await file.appendAndSync('b');
@@ -28,7 +28,7 @@ test('a sync and the end take along what was gathered, in its order', async () =
   expect(writes).toEqual(['ab, synced', 'c', 'closed']);
 });
 
-test('a full disk is told at the end', async () => {
+test('a full disk is reported on closing', async () => {
   const file = withGatheredWrites(openAppendedFile('/dev/full', { flags: 'a' }));
   file.append('a');
   await expect(file[Symbol.asyncDispose]()).rejects.toThrow('ENOSPC');

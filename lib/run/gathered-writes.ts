@@ -1,10 +1,13 @@
 import { monotonicClock } from '../core/clock.ts';
 import type { AppendedFile } from './appended-file.ts';
 
-/** What a process that is killed loses of such a file. */
+/** How long lines are buffered. A killed process loses at most this much of the file. */
 const GATHER_MS = 100;
 
-/** The same file with one write for many lines: each write wakes another thread, and then this one again. */
+/**
+ * Buffers many lines into one write, because each write wakes a worker thread and then this thread
+ * again.
+ */
 export function withGatheredWrites(file: AppendedFile): AppendedFile {
   let gathered = '';
   let cancel: (() => void) | undefined;

@@ -17,13 +17,13 @@ const replayOf = (file?: string, suites?: string) =>
     config: { galera: 'mine' },
   }).replay;
 
-test('a scenario of a suite is done again by its name', () => {
+test('a scenario from a suite is replayed by its name', () => {
   expect(replayOf(undefined, 'my')).toBe(
     'npx blackstart run mine --seed 7 --suites my --config galera=mine',
   );
 });
 
-test('one of a file by that, wherever the others were taken from', () => {
+test('a scenario from a file is replayed by that file, whatever the suites folder is', () => {
   expect(replayOf('incidents/night 3.yaml', 'my')).toBe(
     "npx blackstart run 'incidents/night 3.yaml' --seed 7 --config galera=mine",
   );

@@ -14,20 +14,23 @@ export interface HeaderOptions {
   /** Wall-clock time, ms since the Unix epoch. */
   readonly startedAt: number;
   readonly versions: Readonly<Record<string, string>>;
-  /** By system the lines of its configuration files. */
+  /** The configuration lines of each system. */
   readonly configuration?: Header['configuration'];
   readonly foretold?: Header['foretold'];
-  /** The folder that the scenario was taken from, if not from our own suites. */
+  /** The folder that the scenario came from, unless it is from the bundled suites. */
   readonly suites?: string | undefined;
   /** Folders of configuration files by system, on top of those that the scenario names. */
   readonly config?: Configs;
-  /** The profile that took the place of the scenario's own. */
+  /** The profile that replaced the scenario's own. */
   readonly profile?: string | undefined;
-  /** What does it again, where that is not to run the scenario. */
+  /** The replay command, if running the scenario would not repeat the run. */
   readonly replay?: string | undefined;
 }
 
-/** The first line of a history: what was asked for, in words that a reader needs no code for. */
+/**
+ * The first line of a history. It describes the scenario as plain data, so that a reader needs no
+ * code.
+ */
 export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
   const { run, seed, startedAt, versions, suites, config = {}, profile } = options;
   const { configuration, foretold = [] } = options;
@@ -81,7 +84,7 @@ function notApplicableTo(
   }));
 }
 
-/** What is asked of a system, for who judges it. */
+/** Describes a workload for the measures. */
 export const factsOf = (workload: Workload, { machines, systems }: Topology): WorkloadFacts => ({
   name: workload.name,
   system: workload.system,
@@ -102,7 +105,7 @@ const keepsOf = (
 ): NonNullable<Vocabulary['keeps']> =>
   systems.find(({ name }) => name === system)?.vocabularies[vocabulary]?.keeps ?? (() => true);
 
-/** A blow as a history names it. */
+/** A scheduled fault in the format of a history. */
 export const plannedBlow = ({ when, jitterMs, tick, fault, target }: Blow): PlannedBlow => ({
   ...when,
   jitterMs,

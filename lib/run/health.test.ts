@@ -15,7 +15,7 @@ const observer = (system: string, fullForMs: number, detail?: string): Observer 
 
 const WANTED = { forMs: 3_000, withinMs: 500 };
 
-test('it is well as soon as all was well for the time wanted', async () => {
+test('the wait ends as soon as the cluster was healthy for the required time', async () => {
   const clock = virtualClock();
   const witnesses = {
     clock,
@@ -28,7 +28,7 @@ test('it is well as soon as all was well for the time wanted', async () => {
   });
 });
 
-test('it is waited for longer as long as it gets better, and no longer than was said', async () => {
+test('the wait is extended while the cluster improves, up to the maximum', async () => {
   const waited = async (goodForMs: (now: number) => number) => {
     const clock = virtualClock();
     const operators = [{ ...operator('bank', 0), goodForMs: () => goodForMs(clock.now()) }];
@@ -42,7 +42,7 @@ test('it is waited for longer as long as it gets better, and no longer than was 
   expect(await waited((now) => Math.min(now / 4, 1_000))).toEqual({ steady: false, after: 5 });
 });
 
-test('who is not well is named, with what was last seen of it', async () => {
+test('each unhealthy workload or system is named, with its last state', async () => {
   const clock = virtualClock();
   const witnesses = {
     clock,
@@ -56,7 +56,7 @@ test('who is not well is named, with what was last seen of it', async () => {
   const { steady, detail } = await clock.run(() => health(witnesses, WANTED));
   expect(steady).toBe(false);
   expect(detail).toContain(
-    'queue answered well for 120 ms (last error: no answer; and: it is full); redundancy of rabbitmq full for 0 ms: 2 of 3 nodes run; redundancy of redis full for 0 ms: not every machine looked at yet',
+    'queue succeeded for 120 ms (last error: no answer; and: it is full); redundancy of rabbitmq full for 0 ms: 2 of 3 nodes run; redundancy of redis full for 0 ms: some machines were not polled yet',
   );
   expect(detail).not.toMatch(/bank|galera/);
 });

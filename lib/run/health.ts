@@ -7,21 +7,24 @@ import { shortLine } from '../core/short-line.ts';
 import type { Observer } from './observer.ts';
 import type { Operator } from './operator.ts';
 
-/** Beyond the stability window: whoever looks at a recovery later must find all of it. */
+/**
+ * A margin beyond the stability window, so that the measures later find a complete window in the
+ * history.
+ */
 const MARGIN_MS = 1_000;
 
-/** For how long all must be well before it counts as recovered, in ms. */
+/** How long the cluster must be healthy to count as recovered, in ms. */
 export const wellForMs = ({ stabilityMs }: Pick<Timing, 'stabilityMs'>): number =>
   stabilityMs + MARGIN_MS;
 
 /**
- * Within which a cluster must be steady, where it gets better all the time; in ms. One that does not
- * has `steadyWithinMs`.
+ * The time in ms within which a cluster that keeps improving must be steady. Other clusters get
+ * only `steadyWithinMs`.
  */
 export const steadyAtMostMs = ({ steadyWithinMs }: Pick<Timing, 'steadyWithinMs'>): number =>
   3 * steadyWithinMs;
 
-/** Those who know how a cluster under load is doing. */
+/** The sources of information on the health of a cluster under load. */
 export interface Witnesses {
   readonly clock: Clock;
   readonly operators: readonly Operator[];
@@ -29,31 +32,33 @@ export interface Witnesses {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Whether it was well for as long as was wanted, and how it was last if not. */
+/** Whether the cluster was healthy for the required time, and its last state if not. */
 export interface Health {
   readonly steady: boolean;
   readonly detail: string;
 }
 
 export interface Wanted {
-  /** For how long all must be well. */
+  /** How long the cluster must be healthy. */
   readonly forMs: number;
   readonly withinMs: number;
-  /** It is waited for so long in all, as long as it gets better; else no longer than `withinMs`. */
+  /**
+   * The total wait for a cluster that keeps improving. Otherwise the wait ends after `withinMs`.
+   */
   readonly atMostMs?: number;
 }
 
 /**
- * Waits for good answers on every lane and full redundancy, both for the whole of a time. A cluster
- * that does not come to that is a finding, not a failure of the harness.
+ * Waits until every client gets good responses and redundancy is full, both for an uninterrupted
+ * time. A timeout is a finding about the cluster, not a failure of the harness.
  */
 export async function health(
   { clock, operators, observers, signal }: Witnesses,
   { forMs, withinMs, atMostMs = withinMs }: Wanted,
 ): Promise<Health> {
-  const what = `all was well for ${formatMs(forMs)}`;
+  const what = `healthy for ${formatMs(forMs)}`;
   const since = clock.now();
-  let state = 'not looked at yet';
+  let state = 'not polled yet';
   const improvement = watchImprovement({ clock, operators, observers }, forMs);
   const look = async (): Promise<Look<true>> => {
     const lacking = [
@@ -65,7 +70,7 @@ export async function health(
     const waitedMs = clock.now() - since;
     const isWorthIt = improvement.lastMsAgo() < withinMs / 3;
     if (isWorthIt || waitedMs < withinMs || waitedMs >= atMostMs) return { state };
-    throw new HarnessError('TIMEOUT', `${what}: waited in vain`, { hint: '' });
+    throw new HarnessError('TIMEOUT', `${what}: timed out`, { hint: '' });
   };
   try {
     await eventually(what, look, { clock, withinMs: atMostMs, signal });
@@ -82,17 +87,17 @@ export async function health(
 function answered(operator: Operator): string {
   const errors = operator.lastErrors().map((one) => shortLine(one));
   const last = errors.length === 0 ? '' : ` (last error: ${errors.join('; and: ')})`;
-  return `${operator.workload} answered well for ${ms(operator.goodForMs())}${last}`;
+  return `${operator.workload} succeeded for ${ms(operator.goodForMs())}${last}`;
 }
 
 const inWords = ({ system, detail, fullForMs }: Observer): string =>
-  `redundancy of ${system} full for ${ms(fullForMs())}: ${detail() ?? 'not every machine looked at yet'}`;
+  `redundancy of ${system} full for ${ms(fullForMs())}: ${detail() ?? 'some machines were not polled yet'}`;
 
 const ms = (value: number): string => `${Math.round(value)} ms`;
 
 /**
- * Tells when a cluster was last better than ever before: when one of those who know, or all of them
- * together, had seen it well for longer.
+ * Tracks when a cluster last improved: when a workload, a system, or all of them together had been
+ * healthy for longer than ever before.
  */
 function watchImprovement(
   { clock, operators, observers }: Witnesses,

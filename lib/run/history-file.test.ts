@@ -26,19 +26,19 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const linesNow = () => readFileSync(path, 'utf8').trimEnd().split('\n');
 
-/** Looks at the file, turn by turn, until so many lines are in it. */
+/** Polls the file until it has this many lines. */
 async function untilLines(count: number): Promise<void> {
   while (linesNow().length < count) await nextTurn();
   expect(linesNow()).toHaveLength(count);
 }
 
-test('what was recorded is soon in the file, whatever happens to the process then', async () => {
+test('a recorded event reaches the file soon, without closing it', async () => {
   await using file = createHistoryFile(path, header);
   file.record(log(1));
   await untilLines(2);
 });
 
-test('a phase is in the file after all that came before it', async () => {
+test('a phase event is written after all earlier events', async () => {
   await using file = createHistoryFile(path, header);
   file.record(log(1));
   file.record({ t: 2, type: 'phase', phase: 'chaos' });
@@ -47,7 +47,7 @@ test('a phase is in the file after all that came before it', async () => {
   expect(linesNow().map((line) => JSON.parse(line).t)).toEqual([undefined, 1, 2, 3]);
 });
 
-test('what is written is what is read', async () => {
+test('a written history is read back unchanged', async () => {
   {
     await using file = createHistoryFile(path, header);
     file.record(log(1));
@@ -57,7 +57,7 @@ test('what is written is what is read', async () => {
   expect([...history.events]).toEqual([log(1)]);
 });
 
-test('a line that comes when the file is closed is let go', async () => {
+test('an event that arrives after closing is dropped', async () => {
   const file = createHistoryFile(path, header);
   await file[Symbol.asyncDispose]();
   file.record(log(1));
@@ -65,12 +65,12 @@ test('a line that comes when the file is closed is let go', async () => {
   expect((await readHistoryFile(path)).events.length).toBe(0);
 });
 
-test('an existing history is never written over', async () => {
+test('an existing history is never overwritten', async () => {
   await createHistoryFile(path, header)[Symbol.asyncDispose]();
   expect(() => createHistoryFile(path, header)).toThrow('EEXIST');
 });
 
-test('a file of many pieces is read whole, and one that was cut off up to there', async () => {
+test('a file of many chunks is read completely, and a truncated one up to the damage', async () => {
   const events = Array.from({ length: 30_000 }, (_, index) => ({
     ...log(index),
     line: 'ä'.repeat(30),

@@ -5,13 +5,13 @@ import { HistoryParser } from '../core/parse-history.ts';
 import { openAppendedFile } from './appended-file.ts';
 import { withGatheredWrites } from './gathered-writes.ts';
 
-/** A recorder that keeps a file: what was recorded a tenth of a second ago is on its way. */
+/** A recorder that writes to a file. An event is buffered for at most 100 ms. */
 export interface HistoryFile extends Recorder, AsyncDisposable {}
 
-/** Events after which the file is synced to its disk: the ones a measure can't do without. */
+/** Events after which the file is synced, because the measures cannot do without them. */
 const synced: ReadonlySet<HistoryEvent['type']> = new Set(['phase', 'injected', 'healed', 'end']);
 
-/** Creates a history file. Whatever kills the harness, all but its last moments can be read. */
+/** Creates a history file. If the harness is killed, only the last few events are lost. */
 export function createHistoryFile(path: string, header: Header): HistoryFile {
   const opened = openAppendedFile(path, { flags: 'wx' });
   opened.append(lineOf(header));
@@ -25,7 +25,7 @@ export function createHistoryFile(path: string, header: Header): HistoryFile {
       if (!synced.has(event.type)) return file.append(lineOf(event));
       const sync = file.appendAndSync(lineOf(event));
       syncing.add(sync);
-      // What fails is told at the end.
+      // A failure is thrown when the file is closed.
       sync.then(
         () => syncing.delete(sync),
         () => undefined,
@@ -45,14 +45,14 @@ const lineOf = (line: Header | HistoryEvent): string => `${JSON.stringify(line)}
 const CHUNK_BYTES = 2 ** 20;
 const LINE_END = 0x0a;
 
-/** Reads a history file piece by piece; see `HistoryParser` for damaged ones. */
+/** Reads a history file in chunks. See `HistoryParser` for damaged files. */
 export async function readHistoryFile(path: string): Promise<History> {
   const parser = new HistoryParser(path);
   for await (const text of wholeLines(path)) parser.push(text);
   return parser.finish();
 }
 
-/** Pieces of the file that end where a line ends; the last one where the file does. */
+/** Yields chunks that end at a line end. The last chunk ends at the end of the file. */
 async function* wholeLines(path: string): AsyncGenerator<string> {
   let begun: Buffer[] = [];
   for await (const chunk of chunksOf(path)) {
@@ -74,7 +74,7 @@ async function* chunksOf(path: string): AsyncGenerator<Buffer> {
     for await (const chunk of stream) yield chunk;
   } catch (cause) {
     throw new UsageError(`${path}: expected a readable history file, found none`, {
-      hint: 'Give the history.jsonl of a run; `ls reports` shows the runs there are.',
+      hint: 'Use the history.jsonl of a run. `ls reports` shows all runs.',
       cause,
     });
   }

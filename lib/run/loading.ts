@@ -10,19 +10,22 @@ export interface LoadingOptions {
   readonly recorder: Recorder;
 }
 
-/** What is asked of a cluster: workloads that begin, end and go on again while a run goes on. */
+/** Controls the load on a cluster. Workloads can be started, stopped and resumed during a run. */
 export interface Loading extends AsyncDisposable {
-  /** Those under way, at the moment of asking. */
+  /** The workloads that are running now. */
   readonly operators: readonly Operator[];
-  /** All that were ever asked for: each is read in the end. */
+  /** All workloads that were ever started. Each gets a final read. */
   readonly loads: readonly Load[];
-  /** Those that begin together keep in step: waking up costs the harness more than an operation. */
+  /**
+   * Workloads that start together share their timing, because a wake-up costs the harness more than
+   * an operation.
+   */
   begin(...loads: readonly Load[]): void;
-  /** Issues nothing more of it, and waits for what is under way. */
+  /** Stops issuing a workload's operations, and waits for those in flight. */
   end(workload: string): Promise<void>;
 }
 
-/** Nothing is asked yet. */
+/** Creates a controller with no workload running. */
 export function startLoading(options: LoadingOptions): Loading {
   const operators: Operator[] = [];
   const loads = new Map<string, Load>();

@@ -9,7 +9,7 @@ export interface PlacedSystem {
   readonly machines: readonly Machine[];
 }
 
-/** A workload with the words and the machines that carry it out. */
+/** A workload with the data model and the machines that it runs on. */
 export interface Load {
   readonly workload: Workload;
   readonly vocabulary: Vocabulary;
@@ -21,7 +21,7 @@ export interface Loads {
   readonly loads: readonly Load[];
 }
 
-/** Brings workloads, systems and machines together. Rejects names that match nothing. */
+/** Matches workloads with their systems and machines. Rejects unknown names. */
 export function loadsOf(
   workloads: readonly Workload[],
   systems: readonly System[],
@@ -41,7 +41,7 @@ export function loadsOf(
   return { systems: placed, loads };
 }
 
-/** The system, with the redundancy that it can have under these workloads. */
+/** The system, using `redundancyWithoutLoad` if none of these workloads runs on it. */
 export function asLoaded(placed: PlacedSystem, workloads: readonly Workload[]): PlacedSystem {
   const { name, redundancyWithoutLoad: redundancy } = placed.system;
   if (redundancy === undefined || workloads.some(({ system }) => system === name)) return placed;

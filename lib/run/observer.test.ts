@@ -12,7 +12,7 @@ const primary = (name: string): Observation => ({
   ...{ reachable: true, role: 'primary', members: [name], state: {} },
 });
 
-/** Three machines that answer after 30, 20 and 10 ms. */
+/** Three machines that respond after 30, 20 and 10 ms. */
 async function observed(more: Partial<System> = {}) {
   const clock = virtualClock();
   const [toy] = toyTopology(new ToyCluster(['a', 'b', 'c'], clock, soundDials)).systems;
@@ -45,7 +45,7 @@ async function observed(more: Partial<System> = {}) {
   return events;
 }
 
-test('redundancy is told of machines in their order, whoever answers first', async () => {
+test('redundancy gets the machines in topology order, regardless of which responds first', async () => {
   const events = await observed();
   const details = events.flatMap((event) => (event.type === 'redundancy' ? event.detail : []));
   expect(new Set(details)).toEqual(new Set(['a and b and c']));
@@ -54,7 +54,7 @@ test('redundancy is told of machines in their order, whoever answers first', asy
 test.each([
   [{}, [10, 20, 30, 110, 120, 130, 210, 220, 230]],
   [{ looksApartMs: 250 }, [10, 20, 30, 260, 270, 280]],
-])('machines are asked in step, no more often than their system says: %j', async (more, times) => {
+])('polls are aligned, and no more frequent than the system allows: %j', async (more, times) => {
   const looks = (await observed(more)).filter(({ type }) => type === 'observation');
   expect(looks.map(({ t }) => t)).toEqual(times);
 });

@@ -4,7 +4,7 @@ import type { Machine } from '../core/machine.ts';
 import type { Observation, Redundancy, System, Watcher } from '../core/system.ts';
 import type { Timeline } from '../core/timeline.ts';
 
-/** A redundancy that has not changed is said again after this, so that its duration is known. */
+/** An unchanged redundancy is recorded again after this time, so that its duration is known. */
 const REPEAT_MS = 500;
 
 export interface ObserverOptions {
@@ -15,25 +15,25 @@ export interface ObserverOptions {
   readonly machines: readonly Machine[];
   /** The machines of all systems. */
   readonly everybody?: readonly Machine[];
-  /** From one look at a machine to the next, where it answers within that; ms. */
+  /** The poll interval in ms, if the machine responds within it. */
   readonly everyMs: number;
 }
 
-/** Observation under way. */
+/** Polls the machines of one system. */
 export interface Observer extends AsyncDisposable {
   /** The name of the system that it watches. */
   readonly system: string;
-  /** What each machine last said of itself. */
+  /** The state that each machine last reported. */
   readonly latest: ReadonlyMap<string, Observation>;
-  /** Since when a machine has not answered, or has been without the role that it had; a clock time. */
+  /** The clock time since which a machine has been unreachable, or has lost its role. */
   downSince(machine: string): number | undefined;
   /** For how long redundancy has been full, in ms; 0 while it is not. */
   fullForMs(): number;
-  /** What it last found the redundancy to be, in words; undefined until every machine was looked at. */
+  /** A description of the latest redundancy. Undefined until every machine has been polled. */
   detail(): string | undefined;
 }
 
-/** What machines say of themselves in the order of the topology, whoever was the first to answer. */
+/** Sorts observations in the order of the topology, regardless of which machine responded first. */
 const inOrder = (
   machines: readonly Machine[],
   latest: ReadonlyMap<string, Observation>,
@@ -46,8 +46,9 @@ const inOrder = (
   );
 
 /**
- * Watches every machine of a system: its role, and what that makes of the whole's redundancy. Every look at a
- * machine is recorded, changed or not: two primaries are measured by how long each is known to have claimed it.
+ * Polls every machine of a system for its role, and derives the system's redundancy. Every poll is
+ * recorded, even without a change, because split brain is measured by how long each machine is
+ * known to have reported the primary role.
  */
 export function startObserver(options: ObserverOptions): Observer {
   const { clock, timeline, recorder, system, machines } = options;
@@ -96,7 +97,7 @@ export function startObserver(options: ObserverOptions): Observer {
         state: { ...state },
       });
       report();
-      // In step with the others: the harness wakes once for all of them.
+      // Polls are aligned, so that the harness wakes once for all machines.
       const sinceMs = clock.now() - startedAt;
       beat = Math.max(beat + 1, Math.ceil(sinceMs / everyMs));
       await clock.sleep(beat * everyMs - sinceMs, stopping.signal).catch((error: unknown) => {
@@ -116,7 +117,8 @@ export function startObserver(options: ObserverOptions): Observer {
     downSince: (machine) => downSince.get(machine),
     fullForMs: () => {
       if (reported?.full !== true) return 0;
-      // Where looks are seldom, the recording must not end before one of them has shown it.
+      // With infrequent polls, count only confirmed time, so that the recording does not end before
+      // a poll has shown it.
       return (system.looksApartMs === undefined ? clock.now() : reported.saidAt) - reported.since;
     },
     detail: () => reported?.detail,

@@ -8,7 +8,7 @@ import { startOperator } from './operator.ts';
 const noAnswer: Outcome = { type: 'info', error: { code: 'NO_ANSWER', message: 'no answer' } };
 const refused: Outcome = { type: 'fail', error: { code: '25006', message: 'a standby' } };
 
-/** What is told of the errors of a load whose operations come to these, one after another. */
+/** The last errors of a load whose operations have these outcomes, in order. */
 async function errorsOf(outcomeOf: (id: number) => Outcome): Promise<readonly string[]> {
   const clock = virtualClock();
   let id = 0;
@@ -31,19 +31,19 @@ async function errorsOf(outcomeOf: (id: number) => Outcome): Promise<readonly st
   });
 }
 
-test('an operation without an answer is told beside refusals, which are often normal', async () => {
+test('a timeout is reported next to refusals, which are often normal', async () => {
   expect(await errorsOf((id) => (id % 2 === 0 ? noAnswer : refused))).toEqual([
     'no answer',
     'a standby',
   ]);
 });
 
-test('what is long over is not told', async () => {
+test('old errors are not reported', async () => {
   expect(await errorsOf((id) => (id < 10 ? noAnswer : refused))).toEqual(['a standby']);
   expect(await errorsOf(() => ({ type: 'ok', machine: 'toy-1' }))).toEqual([]);
 });
 
-test('the silence between two seldom probes that fail is no good time', async () => {
+test('the gap between two infrequent failed probes does not count as healthy time', async () => {
   const clock = virtualClock();
   const client = {
     invoke: async (): Promise<Outcome> =>

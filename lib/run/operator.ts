@@ -5,7 +5,9 @@ import type { Client, Vocabulary } from '../core/system.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { Workload } from '../core/workload.ts';
 
-/** Probes that are further apart don't fit into the margin with which a recovery is waited for (health.ts). */
+/**
+ * Longer probe intervals do not fit into the margin of the wait for recovery (lib/run/health.ts).
+ */
 const SELDOM_MS = 1_000;
 
 export interface OperatorOptions {
@@ -15,33 +17,37 @@ export interface OperatorOptions {
   readonly workload: Workload;
   readonly vocabulary: Vocabulary;
   readonly machines: readonly Machine[];
-  /** Where it goes on from, if it was stopped before: ids are asked for once each. */
+  /** The first operation id when a stopped workload resumes. Each id is used once. */
   readonly firstId?: number;
-  /** When its first operation is due; now, if it is not given. */
+  /** When its first operation is due. The default is now. */
   readonly startedAt?: number;
 }
 
-/** Load under way. */
+/** Generates the load of one running workload. */
 export interface Operator extends AsyncDisposable {
   readonly workload: string;
-  /** The id that comes after those that were asked for. */
+  /** The first unused operation id. */
   nextId(): number;
   /** For how long every probe has been good, in ms; 0 while one is overdue. */
   goodForMs(): number;
   /**
-   * What operations were told of late that did not succeed: the last one that may have been done all the same, as one
-   * without an answer, and the last one that was refused. A refusal is often normal, and would hide the other.
+   * The messages of recent errors: the last `info` (unknown outcome, such as a timeout) and the
+   * last `fail` (refused). Both are kept, because refusals are often normal and would hide the
+   * other error.
    */
   lastErrors(): readonly string[];
-  /** The latest start of an operation after its due time since the last call, in ms. */
+  /**
+   * The longest delay between the due time and the start of an operation since the last call, in
+   * ms.
+   */
   takeLatenessMs(): number;
-  /** Issues nothing more and waits for what is under way. */
+  /** Stops issuing operations, and waits for those in flight. */
   stop(): Promise<void>;
 }
 
 /**
- * Acts on a workload's schedule in open arrival: operations start when they are due, whether or
- * not earlier ones have been answered, so that an outage is asked about for as long as it lasts.
+ * Generates open-loop load. Operations start when they are due, whether or not earlier ones have
+ * completed, so an outage is probed for as long as it lasts.
  */
 export function startOperator(options: OperatorOptions): Operator {
   const { clock, timeline, recorder, workload, vocabulary, machines, firstId = 0 } = options;
@@ -109,7 +115,8 @@ export function startOperator(options: OperatorOptions): Operator {
       const now = clock.now();
       if (oldest !== undefined && now - oldest.due > deadlineMs) return 0;
       if (intervalMs <= SELDOM_MS) return now - notGoodAt;
-      // Silence between two probes is no good answer: only the time from the first good one to the last counts.
+      // The gap between two probes proves nothing. Only the time from the first good probe to the
+      // last counts.
       return Math.max(0, (oldest?.due ?? now) - notGoodAt - 2 * intervalMs);
     },
     lastErrors: () => {

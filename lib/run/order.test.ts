@@ -18,7 +18,7 @@ const placed = (name: string, after?: readonly string[]): PlacedSystem => ({
   machines: [],
 });
 
-/** What begins (+) and ends (-), where each act takes one turn. */
+/** The starts (+) and ends (-) of actions that each take one turn of the event loop. */
 async function traced(
   inOrder: typeof forward,
   systems: readonly PlacedSystem[],
@@ -32,13 +32,13 @@ async function traced(
   return trace;
 }
 
-test('systems follow each other where they say nothing else', async () => {
+test('systems go one after another by default', async () => {
   const systems = [placed('a'), placed('b')];
   expect(await traced(forward, systems)).toEqual(['+a', '-a', '+b', '-b']);
   expect(await traced(backward, systems)).toEqual(['+b', '-b', '+a', '-a']);
 });
 
-test('what does not build on each other goes side by side, and what does waits', async () => {
+test('independent systems go in parallel, and dependent ones wait', async () => {
   const systems = [placed('database', []), placed('queue', []), placed('edge', ['database'])];
   const formed = await traced(forward, systems);
   expect(formed.slice(0, 2)).toEqual(['+database', '+queue']);
@@ -48,7 +48,7 @@ test('what does not build on each other goes side by side, and what does waits',
   expect(stopped.indexOf('+database')).toBeGreaterThan(stopped.indexOf('-edge'));
 });
 
-test('one that fails takes along what waits for it, and the others come to their end', async () => {
+test('a failure cancels the dependent systems, and the others run to their end', async () => {
   const ended: string[] = [];
   const systems = [placed('database', []), placed('queue', []), placed('edge', ['database'])];
   const formed = forward(systems, async ({ system: { name } }) => {
@@ -60,7 +60,7 @@ test('one that fails takes along what waits for it, and the others come to their
   expect(ended).toEqual(['queue']);
 });
 
-test('what failed first is told, and the others are asked to give up', async () => {
+test('the first failure is thrown, and the other actions are aborted', async () => {
   const systems = [placed('slow', []), placed('broken', [])];
   const formed = forward(systems, async ({ system: { name } }, failing) => {
     if (name === 'broken') throw new Error('it ended');
@@ -69,7 +69,7 @@ test('what failed first is told, and the others are asked to give up', async () 
   await expect(formed).rejects.toThrow('it ended');
 });
 
-test('a system that builds on one that comes later, or is none, is refused', async () => {
+test('a dependency on a later or unknown system is rejected', async () => {
   const systems = [placed('edge', ['database']), placed('database')];
   await expect(forward(systems, async () => undefined)).rejects.toThrow(
     /edge comes after database/,

@@ -1,18 +1,18 @@
 import { allEnded } from '../core/all-ended.ts';
 import type { PlacedSystem } from './loads.ts';
 
-/** What is done with each; aborted as soon as another one has failed. */
+/** The action for each system. The signal aborts as soon as another system's action has failed. */
 type Act = (placed: PlacedSystem, failing: AbortSignal) => Promise<void>;
 
-/** Each system as soon as those stand that it builds on; what does not wait for each other, side by side. */
+/** Acts on each system after the systems that it depends on. Independent systems go in parallel. */
 export const forward = (systems: readonly PlacedSystem[], act: Act): Promise<void> =>
   eachAfter(systems, (name) => before(name, systems), act);
 
-/** Each system as soon as those that build on it are through. */
+/** Acts on each system after the systems that depend on it. */
 export const backward = (systems: readonly PlacedSystem[], act: Act): Promise<void> =>
   eachAfter(systems.toReversed(), (name) => following(name, systems), act);
 
-/** The systems that one builds on. */
+/** The systems that a system depends on. */
 function before(name: string, systems: readonly PlacedSystem[]): readonly string[] {
   const names = systems.map(({ system }) => system.name);
   const earlier = names.slice(0, names.indexOf(name));
@@ -27,7 +27,10 @@ function before(name: string, systems: readonly PlacedSystem[]): readonly string
 const following = (name: string, systems: readonly PlacedSystem[]): readonly string[] =>
   systems.map(({ system }) => system.name).filter((other) => before(other, systems).includes(name));
 
-/** One that fails is what is told; those that have begun are waited for, so that nothing goes on behind. */
+/**
+ * Throws the first failure, but only after all started actions have ended, so that nothing
+ * continues in the background.
+ */
 async function eachAfter(
   systems: readonly PlacedSystem[],
   awaited: (name: string) => readonly string[],

@@ -22,7 +22,7 @@ function chaosOf(schedule: readonly Blow[], jitters: readonly number[] = []) {
   return phaseSpans(scenario, jitters);
 }
 
-test('a scenario without blows waits to be steady, and to be well', () => {
+test('a scenario without faults has only the steady and settle waits', () => {
   expect(chaosOf([])).toEqual({
     steady: { leastMs: 2_000, mostMs: 90_000 },
     chaos: { leastMs: 0, mostMs: 0 },
@@ -30,7 +30,7 @@ test('a scenario without blows waits to be steady, and to be well', () => {
   });
 });
 
-test('blows at a time overlap', () => {
+test('faults at fixed times overlap', () => {
   const { chaos } = chaosOf(
     [at(seconds(5), fault, one()), at(seconds(1), fault, one())],
     [200, 300],
@@ -38,12 +38,12 @@ test('blows at a time overlap', () => {
   expect(chaos).toEqual({ leastMs: 15_200, mostMs: 15_200 });
 });
 
-test('one after recovery waits for the others, and then as long as it may', () => {
+test('a fault after recovery waits for the earlier ones, and then up to its timeout', () => {
   const blows = [at(0, fault, one()), afterRecovery(fault, one(), { withinMs: seconds(20) })];
   expect(chaosOf(blows).chaos).toEqual({ leastMs: 25_000, mostMs: 40_000 });
 });
 
-test('machines in turn take as many times as long, or their pauses', () => {
+test('a rolling fault takes its duration for each machine, and a staggered one adds its intervals', () => {
   expect(chaosOf([at(0, fault, rolling(all()))]).chaos.leastMs).toBe(30_000);
   expect(chaosOf([at(0, fault, staggered(all(), seconds(1)))]).chaos.leastMs).toBe(12_000);
 });

@@ -2,13 +2,13 @@ import { type Scenario, type Timing, timingOf } from '../core/scenario.ts';
 import type { Blow } from '../core/schedule.ts';
 import { steadyAtMostMs, wellForMs } from './health.ts';
 
-/** How long something takes, at least and at most. */
+/** The minimum and maximum of a duration. */
 export interface Span {
   readonly leastMs: number;
   readonly mostMs: number;
 }
 
-/** How long the phases between forming and the final reads take, as the scenario itself says. */
+/** The durations of the phases between forming and the final reads, according to the scenario. */
 export interface PhaseSpans {
   readonly steady: Span;
   readonly chaos: Span;
@@ -16,8 +16,8 @@ export interface PhaseSpans {
 }
 
 /**
- * From timing and schedule alone: what faults themselves take, and proofs, is not in it. Blows after
- * recovery fall at the earliest when all has been well for the stability window.
+ * Uses only the timing and the schedule, so the time for injecting and proving faults is not
+ * included. A fault after recovery is injected at the earliest after one healthy stability window.
  */
 export function phaseSpans(scenario: Scenario, jitters: readonly number[]): PhaseSpans {
   const timing = timingOf(scenario);
@@ -52,7 +52,7 @@ const beginOf = ({ when }: Blow, before: Span, well: number): Span =>
         mostMs: before.mostMs + when.recoveredWithinMs,
       };
 
-/** From its first harm to its last cure. */
+/** The time from a fault's first injection to its last heal. */
 function lastsFor({ fault, target: { selection, order } }: Blow, machines: number): number {
   if (order.order === 'together') return fault.lastsMs;
   const steps = stepsOf(selection, machines);

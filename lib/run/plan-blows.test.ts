@@ -28,7 +28,7 @@ const targets = [
   role('replica'),
 ];
 
-/** Blows at times in any order, then some after recovery. */
+/** Faults at fixed times in any order, then some after recovery. */
 const schedules = fc
   .tuple(
     fc.array(fc.tuple(fc.constantFrom(...targets), fc.integer({ min: 0, max: 5_000 })), {
@@ -41,7 +41,7 @@ const schedules = fc
     ...recovered.map((target) => afterRecovery(calm, target)),
   ]);
 
-test('who is foreseen by name or by the seed is who is met', async () => {
+test('targets that are planned by name or by the seed are those of the run', async () => {
   await fc.assert(
     fc.asyncProperty(schedules, fc.nat(), async (schedule, seed) => {
       const { history } = await runInMemory({ schedule, seed, expect: [] });
@@ -56,7 +56,7 @@ test('who is foreseen by name or by the seed is who is met', async () => {
   );
 });
 
-test('a time is foreseen with what the seed adds', async () => {
+test('the planned time includes the seeded jitter', async () => {
   const schedule = [at(seconds(1), calm, one()), at(seconds(3), calm, one(), { jitterMs: 900 })];
   const { history } = await runInMemory({ schedule, seed: 5, expect: [] });
   const chaos = history.events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? Number.NaN;
@@ -68,17 +68,17 @@ test('a time is foreseen with what the seed adds', async () => {
   );
 });
 
-test('a role is told by its system alone, when the blow falls', () => {
+test('a role is known only at the injection, when its system reports it', () => {
   const [blow] = plan([at(0, calm, role('primary'))]);
   expect(blow?.whom).toEqual({ by: 'role', among: names });
 });
 
-test('where a blow at a time may fall before or after one after recovery, nothing is foreseen', () => {
+test('targets are not planned if a fault at a fixed time may come before or after a fault after recovery', () => {
   const [, blow] = plan([afterRecovery(calm, one()), at(seconds(9), calm, one())]);
   expect(blow?.whom).toEqual({ by: 'seed-and-order', among: names });
 });
 
-test('nor where two fall at one time', () => {
+test('targets are not planned if two faults are due at the same time', () => {
   const tight = { jitterMs: 10 };
   const [blow] = plan([at(0, calm, one(), tight), at(0, calm, one(), tight)]);
   expect(blow?.whom).toMatchObject({ by: 'seed-and-order' });

@@ -4,21 +4,21 @@ import type { Observation } from '../core/system.ts';
 import { machinesFor, type Observations, resolveTarget, type Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 
-/** Whom a blow will meet, as far as that can be known before anything runs. */
+/** The machines that a fault will target, as far as that is known before the run. */
 export type Foreseen =
-  /** These, whatever happens. */
+  /** These machines, in any case. */
   | { readonly by: 'name'; readonly machines: readonly string[] }
-  /** These: the seed decides, and nothing that happens before the blow. */
+  /** These machines. They depend only on the seed, not on events before the fault. */
   | { readonly by: 'seed'; readonly machines: readonly string[] }
-  /** Whoever says that it has the role then. */
+  /** The machine that reports the role at the injection. */
   | { readonly by: 'role'; readonly among: readonly string[] }
-  /** The seed decides, and the order in which blows fall, which is not known. */
+  /** It depends on the seed and on the order of the injections, which is not known. */
   | { readonly by: 'seed-and-order'; readonly among: readonly string[] };
 
-/** A blow, and what is known of it before a run. */
+/** A scheduled fault, and what is known about it before a run. */
 export interface PlannedBlow {
   readonly blow: Blow;
-  /** By the seed. */
+  /** Determined by the seed. */
   readonly jitterMs: number;
   readonly whom: Foreseen;
 }
@@ -42,10 +42,13 @@ export function planBlows(
   }));
 }
 
-/** Blows that are due sooner than that after each other may fall in either order. */
+/** Faults that are due closer together than this may be injected in either order. */
 const APART_MS = 50;
 
-/** Whether choices are made in an order that is known: those at a time first, and then the others. */
+/**
+ * Whether targets are chosen in a known order: first for the faults at fixed times, then for the
+ * others.
+ */
 function hasKnownOrder(schedule: readonly Blow[], jitters: readonly number[]): boolean {
   const first = schedule.findIndex(({ when }) => 'recoveredWithinMs' in when);
   const isMixed = first >= 0 && schedule.slice(first).some(({ when }) => 'atMs' in when);
@@ -68,7 +71,10 @@ const inOrder = (schedule: readonly Blow[], jitters: readonly number[]): readonl
     )
     .map(({ blow }) => blow);
 
-/** As the blow will choose if somebody has the role it wants: who that is changes no later choice. */
+/**
+ * Chooses as the run will, assuming that some machine has the wanted role. Which one has it does
+ * not affect later choices.
+ */
 function choose(target: Target, topology: Topology, random: Random): readonly string[] {
   const { selection } = target;
   const wanted = selection.select === 'role' && selection.role !== 'any' ? selection.role : 'none';
@@ -112,6 +118,8 @@ function foresee(
   return isOrdered ? { by: 'seed', machines: chosen } : { by: 'seed-and-order', among };
 }
 
-/** What is added to the time of each blow: what the seed decides first of all. */
+/**
+ * The delay that is added to each fault. These are the first values that are drawn from the seed.
+ */
 export const jittersOf = (schedule: readonly Blow[], random: Random): readonly number[] =>
   schedule.map(({ jitterMs }) => jitterMs * random.next());

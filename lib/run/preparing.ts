@@ -1,15 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Load } from './loads.ts';
 
-/** Makes what loads need before they begin: tables, queues. */
+/** Creates what workloads need before they start, such as tables and queues. */
 export interface Preparing {
-  /** Of one that nobody asks for yet. */
+  /** Prepares a workload that is not started yet. */
   ahead(load: Load): Promise<void>;
-  /** Of one that begins next; what was made ahead for the same is not made again. */
+  /** Prepares a workload that is about to start, unless `ahead` has already done so. */
   now(load: Load): Promise<void>;
 }
 
-/** Nothing is made yet. */
 export function startPreparing(): Preparing {
   const ahead: Load[] = [];
   return {

@@ -12,7 +12,7 @@ const said = (role: Observation['role'], reachable = true): Observation => ({
   ...{ reachable, role, members: [], state: {} },
 });
 
-/** Node a runs as the process that it was. The observer has found it down; b is its peer. */
+/** Node a was never restarted, but the observer has found it down. Node b is its peer. */
 async function statesOf(a: Observation, b: Observation, fencing?: Fencing) {
   const service = {
     ...{ machine: 'a', name: 'db', system: 'db' },
@@ -28,7 +28,7 @@ async function statesOf(a: Observation, b: Observation, fencing?: Fencing) {
   return (await downAmong(new Map([[service, running]]), options)).map(({ state }) => state);
 }
 
-test('a process that was never restarted is down if it does not answer', async () => {
+test('a process that was never restarted is down if it does not respond', async () => {
   expect(await statesOf(said('none', false), said('primary'))).toEqual(['silent']);
 });
 
@@ -37,7 +37,7 @@ test('a node that has lost its role is down only if no node is primary', async (
   expect(await statesOf(said('none'), said('primary'))).toEqual([]);
 });
 
-test('a node that the cluster keeps fenced is not down by its own fault', async () => {
+test('a node that the cluster keeps fenced does not count as down', async () => {
   const fencing = { keepsOff: () => true } as Partial<Fencing> as Fencing;
   expect(await statesOf(said('none', false), said('primary'), fencing)).toEqual([]);
 });

@@ -15,7 +15,7 @@ export interface RollCallOptions {
   readonly fencing?: Fencing | undefined;
 }
 
-/** A service that is expected to run, and how it was before the faults or the restart. */
+/** The services that are expected to run, with their states before the faults or the restart. */
 export type Roll = ReadonlyMap<Service, ServiceState>;
 
 const LAST_LINES = 5;
@@ -30,7 +30,7 @@ export async function rollOf(machines: readonly Machine[]): Promise<Roll> {
   return new Map(all.filter(([, { running }]) => running));
 }
 
-/** The services of the roll that are down now, with their last log lines. */
+/** The expected services that are down now, with their last log lines. */
 export async function downAmong(
   roll: Roll,
   options: RollCallOptions,
@@ -52,7 +52,8 @@ export async function downAmong(
     const troubled = services.flatMap(({ service, found }) =>
       found === undefined ? [] : [{ service, ...found, since: observed?.since ?? found.since }],
     );
-    // An observer sees a system on a machine as a whole. Its first service stands for it.
+    // An observer sees a system on a machine as a whole, so the problem is attributed to its first
+    // service.
     return troubled.length > 0 || observed === undefined
       ? troubled
       : [{ service: first.service, ...observed }];
@@ -96,7 +97,7 @@ function observedTrouble({ latest, downSince }: Observer, machine: string): Trou
   const since = downSince(machine);
   if (since === undefined) return undefined;
   if (latest.get(machine)?.reachable !== true) return { state: 'silent', since };
-  // Beside a primary, a node without a role may be a spare.
+  // If there is a primary, a node without a role may be a spare.
   const hasPrimary = [...latest.values()].some(({ role }) => role === 'primary');
   return hasPrimary ? undefined : { state: 'no-primary', since };
 }

@@ -4,14 +4,14 @@ import { jittersOf } from './plan-blows.ts';
 import { type StrikeOptions, strike, whomNow } from './strike.ts';
 
 export interface SaboteurOptions extends StrikeOptions {
-  /** Waits until everything is well again, as it was before the first blow. */
+  /** Waits until the cluster is as healthy as it was before the first fault. */
   readonly recovered: (withinMs: number, signal: AbortSignal) => Promise<Health>;
 }
 
 /**
- * Carries a schedule out: each blow when it is due, proven, healed after its time, and proven again.
- * Resolves when all are healed. Blows may overlap. When one of them breaks the harness, the others
- * are waited for, so that nothing is done any more while everything is undone.
+ * Runs a schedule. Each fault is injected when it is due, proven, healed after its duration, and
+ * proven to be healed. Faults may overlap. Resolves when all are healed. If one causes a harness
+ * failure, it waits for the others, so that none is still acting during the cleanup.
  */
 export async function sabotage(
   schedule: readonly CheckedBlow[],
@@ -28,8 +28,8 @@ export async function sabotage(
   const struck: Promise<void>[] = [];
   let lost: Health | undefined;
   const isRecovered = async (index: number, withinMs: number): Promise<boolean> => {
-    options.progress(`waiting for everything to be well again before blow ${index + 1}`);
-    // What did not return for one blow is not waited for again by the next.
+    options.progress(`waiting for the cluster to recover before fault ${index + 1}`);
+    // If the cluster did not recover before one fault, later faults do not wait for it again.
     const health = lost ?? (await options.recovered(withinMs, signal));
     if (!health.steady) lost = health;
     options.recorder.record({ t: options.timeline.now(), type: 'steadiness', index, ...health });

@@ -7,7 +7,7 @@ import { startSelfWatch } from './self-watch.ts';
 
 const SECOND = 1_000;
 
-/** What the harness says of itself where each sleep of a second takes as long as is told here. */
+/** The samples that the harness records if each one-second sleep takes the given time. */
 async function watched(sleepsMs: readonly number[]) {
   let now = 0;
   const left = [...sleepsMs];
@@ -48,6 +48,6 @@ async function watched(sleepsMs: readonly number[]) {
   return looks.slice(0, sleepsMs.length).map(({ loopDelayMaxMs }) => loopDelayMaxMs);
 }
 
-test('a delay that ends with the look itself is seen, though no histogram has it', async () => {
+test('a delay that ends with the sample itself is recorded, although the histogram misses it', async () => {
   expect(await watched([SECOND + 1, SECOND + 923, SECOND + 2])).toEqual([6, 923, 6]);
 });

@@ -12,7 +12,7 @@ export interface SelfWatchOptions {
   readonly operators: readonly Operator[];
 }
 
-/** Records how the harness itself is doing: a slow one could feign an outage, or hide one. */
+/** Records the health of the harness itself, because a stall could fake an outage or hide one. */
 export function startSelfWatch(options: SelfWatchOptions): AsyncDisposable {
   const { platform, timeline, recorder, operators } = options;
   const stopping = new AbortController();
@@ -20,7 +20,7 @@ export function startSelfWatch(options: SelfWatchOptions): AsyncDisposable {
   const look = (): void => {
     const latenessMaxMs = Math.max(0, ...operators.map((operator) => operator.takeLatenessMs()));
     const vitals = platform.vitals();
-    // A delay that ends with this very look is in no histogram: that one begins anew.
+    // The histogram misses a delay that ends with this sample, because the sample resets it.
     const ownMs = Math.round((platform.clock.now() - due) * 100) / 100;
     const loopDelayMaxMs = Math.max(vitals.loopDelayMaxMs, ownMs);
     recorder.record({
@@ -32,7 +32,7 @@ export function startSelfWatch(options: SelfWatchOptions): AsyncDisposable {
     });
     due = platform.clock.now() + EVERY_MS;
   };
-  // What was before the load is nobody's outage.
+  // Discard delays from before the load, which cannot affect any measurement.
   platform.vitals();
   const watch = async (): Promise<void> => {
     while (!stopping.signal.aborted) {

@@ -6,24 +6,24 @@ import type { Observer } from './observer.ts';
 import type { Operator } from './operator.ts';
 import type { StrikeOptions } from './strike.ts';
 
-/** A cluster that stands, under load and watched: what the chaos phase has to do with. */
+/** A running cluster under load and observation, as the chaos phase gets it. */
 export interface Stage {
-  /** Whether it was steady, as the first blow of a schedule wants it. */
+  /** Whether it reached the steady state that the first fault of a schedule requires. */
   readonly steady: Health;
-  /** What carries blows out. */
+  /** The options for injecting faults. */
   readonly striking: StrikeOptions;
   readonly loading: Loading;
-  /** Makes what a workload needs, once, so that its load can begin. */
+  /** Creates what a workload needs, once, so that it can start. */
   prepare(workload: Workload): Promise<Load>;
 }
 
 /**
- * What happens on a stage in place of a schedule. Everything is healed when it resolves: with for how long
- * nothing has been in force by then, in ms, as the cluster has had so much of its time to recover.
+ * Drives the chaos phase instead of a schedule. Everything is healed when it resolves. It resolves
+ * to the time in ms since the last fault was healed, which counts against the wait for recovery.
  */
 export type Act = (stage: Stage) => Promise<number>;
 
-/** A steady cluster, for code that chooses its faults while the run goes on. */
+/** A steady cluster, for code that chooses its faults during the run. */
 export interface SteadyStage extends StrikeOptions {
   readonly operators: readonly Operator[];
   readonly observers: readonly Observer[];

@@ -36,23 +36,23 @@ export interface StrikeOptions {
   readonly progress: Progress;
   readonly random: Random;
   readonly cluster: Cluster;
-  /** What each system's machines last said of themselves, at the moment of asking. */
+  /** Returns the latest observations of each system's machines. */
   readonly observations: () => Candidates['observations'];
   readonly fencing?: Fencing | undefined;
-  /** The timers that blows wait for. */
+  /** The timers that faults wait for. */
   readonly rhythms?: readonly SystemRhythm[] | undefined;
   readonly undo: UndoStack;
   readonly signal?: AbortSignal | undefined;
-  /** Ends the harm before its time: it is cured, and proven to be over, as at its end. */
+  /** Ends the fault early. It is healed and proven to be over, as at its planned end. */
   readonly cure?: AbortSignal | undefined;
   /** If given, a timer that was not seen to tick is reported here, and does not make the fault unproven. */
   readonly onMissedTick?: (() => void) | undefined;
 }
 
-/** Names of the machines that are met, step by step; empty where nobody matches. */
+/** The names of the target machines, grouped by step. Empty if no machine matches. */
 export type Steps = readonly (readonly string[])[];
 
-/** Whom a target means now. */
+/** Resolves a target with the current observations. */
 export const whomNow = (
   target: Target,
   { cluster, observations, random }: Pick<StrikeOptions, 'cluster' | 'observations' | 'random'>,
@@ -63,7 +63,7 @@ export const whomNow = (
     random,
   });
 
-/** Carries one blow out, from its first harm to the proof that the last one is over. */
+/** Runs one scheduled fault, from its first injection to the proof that its last step is healed. */
 export async function strike(
   checked: CheckedBlow,
   index: number,
@@ -84,7 +84,7 @@ export async function strike(
     const hitting = hit(checked, { index, step, chosen }, options);
     if (order.order === 'rolling') await hitting;
     else if (order.order === 'staggered') {
-      hitting.catch(() => 'told by the wait for all of them');
+      hitting.catch(() => 'thrown by Promise.all below');
       under.push(hitting);
       if (step + 1 < steps.length) {
         await untilCured(startedAt + (step + 1) * order.everyMs - clock.now(), options);
@@ -94,7 +94,7 @@ export async function strike(
   await Promise.all(under);
 }
 
-/** Until so much time has passed, or somebody wants the harm to end. */
+/** Sleeps for `ms`, or until the fault is ended early. */
 async function untilCured(
   ms: number,
   { clock, signal, cure }: Pick<StrikeOptions, 'clock' | 'signal' | 'cure'>,
@@ -108,13 +108,13 @@ async function untilCured(
 
 interface Hit {
   readonly index: number;
-  /** Undefined where all machines are met at once. */
+  /** Undefined if all machines are targeted at once. */
   readonly step: number | undefined;
   /** Names of the machines. */
   readonly chosen: readonly string[];
 }
 
-/** One harm, from its journal entry to the proof that it is over. */
+/** Runs one step of a fault, from its journal entry to the proof that it is healed. */
 async function hit(
   { blow, fault }: CheckedBlow,
   { index, step, chosen }: Hit,
@@ -162,11 +162,13 @@ async function hit(
   const missing = await looked(() => missingDataOf(context.machines, fault.needs));
   const injectedAt = clock.wallTime();
   const harm = await fault.inject(context).catch(async (error: unknown) => {
-    // A run ends here, and undoes everything. By hand it goes on, without half a harm; a cure that
-    // fails is tried again, and told, in the end.
+    // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
+    // fault must be healed now. If that fails, it is retried and reported at the end.
     if (options.cure !== undefined) {
-      const proofs = [notSo('the harm had been done before', error)];
-      await heal().catch((cause: unknown) => proofs.push(notSo('nothing is left of it', cause)));
+      const proofs = [notSo('the fault had been injected', error)];
+      await heal().catch((cause: unknown) =>
+        proofs.push(notSo('the partial fault was healed', cause)),
+      );
       recorder.record({ t: timeline.now(), type: 'healed', ...place, proofs });
     }
     throw error;
@@ -222,13 +224,16 @@ const notSo = (claim: string, error: unknown): Proof => ({
 
 const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
 
-/** Services that do not run, by another blow or their own fault: no harm can be done to those. */
+/**
+ * The services that are not running, after another fault or their own failure. A fault cannot
+ * affect them.
+ */
 async function idleAmong(services: readonly Service[]): Promise<readonly Service[]> {
   const states = await Promise.all(services.map((service) => service.state()));
   return services.filter((_, index) => states[index]?.running === false);
 }
 
-/** A fault of disks that hold nothing harms nobody, and must not pass for one that was survived. */
+/** A fault on disks without data has no effect, and must not count as survived. */
 async function missingDataOf(
   machines: readonly Machine[],
   needs: readonly Capability[],
@@ -238,14 +243,14 @@ async function missingDataOf(
 }
 
 const proofOfIdleness = (service: Service): Proof => ({
-  claim: `${nameOf(service)} ran, so that there was something to harm`,
+  claim: `${nameOf(service)} was running when the fault was due`,
   vantage: 'engine',
-  observed: 'it did not run',
+  observed: 'it was not running',
   holds: false,
   alreadyDown: true,
 });
 
-/** Targets with something to harm on them; a machine without the service that is meant is none. */
+/** The context of a fault. A chosen machine that lacks the targeted service is not a target. */
 function contextOf(
   { service }: Target,
   chosen: readonly string[],
@@ -275,11 +280,13 @@ function contextOf(
   };
 }
 
-/** What can't be looked at is not proven; it does not break the harness. */
+/** Turns an error while checking into a failed proof, so that it does not fail the harness. */
 async function looked(look: () => Promise<readonly Proof[]>): Promise<readonly Proof[]> {
   return look().catch((error: unknown) => {
     if (error instanceof HarnessError) throw error;
-    const observed = `could not be looked at: ${messageOf(error)}`;
-    return [{ claim: 'it is as the fault claims', vantage: 'harness', observed, holds: false }];
+    const observed = `the check failed: ${messageOf(error)}`;
+    return [
+      { claim: 'the fault has its intended effect', vantage: 'harness', observed, holds: false },
+    ];
   });
 }

@@ -10,14 +10,18 @@ import { checkWorkloads } from './vocabulary-of.ts';
 const topology = toyTopology(new ToyCluster(['a'], virtualClock(), soundDials));
 
 test.each([
-  ['a system that is not there', set(), /expected one for toy, found one for galera/],
-  ['what its system does not know', register({ on: 'toy' }), /toy can't be asked for 'register'/],
-])('a workload for %s is refused before anything is started', (_, workload, words) => {
+  ['a system that is not there', set(), /expected a system of the topology \(toy\), found galera/],
+  [
+    'a data model that its system lacks',
+    register({ on: 'toy' }),
+    /toy does not support the data model 'register'/,
+  ],
+])('a workload for %s is rejected before anything is started', (_, workload, words) => {
   const check = () => checkWorkloads({ topology, workloads: [workload] });
   expect(check).toThrow(UsageError);
   expect(check).toThrow(words);
 });
 
-test('one that its system knows is let through', () => {
+test('a workload that its system supports is accepted', () => {
   expect(() => checkWorkloads({ topology, workloads: [set({ on: 'toy' })] })).not.toThrow();
 });

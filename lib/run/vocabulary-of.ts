@@ -3,7 +3,7 @@ import type { Scenario } from '../core/scenario.ts';
 import type { System, Vocabulary } from '../core/system.ts';
 import type { Workload } from '../core/workload.ts';
 
-/** Rejects workloads that nobody in the topology could be asked, before anything is started. */
+/** Rejects workloads that no system of the topology supports, before anything is started. */
 export function checkWorkloads({
   workloads,
   topology,
@@ -12,9 +12,9 @@ export function checkWorkloads({
 }
 
 /**
- * How the system that a workload is meant for carries it out.
+ * Finds the data model with which a workload's system runs it.
  *
- * @throws UsageError that says who can be asked, or what
+ * @throws UsageError that lists the available systems or data models
  */
 export function vocabularyOf(
   { name, system: on, vocabulary }: Workload,
@@ -26,13 +26,13 @@ export function vocabularyOf(
   if (system === undefined) {
     const there = systems.map((one) => one.name);
     throw new UsageError(
-      `workload ${name}: expected one for ${there.join(' or ')}, found one for ${on}`,
-      { hint: `Say whom it asks: on: '${there[0]}'.` },
+      `workload ${name}: expected a system of the topology (${there.join(' or ')}), found ${on}`,
+      { hint: `Set the system of the workload, for example on: '${there[0]}'.` },
     );
   }
   const known = Object.keys(system.vocabularies);
   throw new UsageError(
-    `workload ${name}: ${on} can't be asked for '${vocabulary}', only for ${known.join(', ') || 'nothing'}`,
+    `workload ${name}: ${on} does not support the data model '${vocabulary}' (supported: ${known.join(', ') || 'none'})`,
     { hint: `A product of your own needs vocabularies.${vocabulary} in its definition for that.` },
   );
 }

@@ -12,18 +12,21 @@ export interface Claim {
   readonly isNot: boolean;
 }
 
-/** Why a claim does not hold: verdict, findings with the events they rest on, doubts, the way back. */
+/**
+ * The failure message of a matcher: the verdict, the findings with their events, the reasons for an
+ * inconclusive run, and the replay command.
+ */
 export function explain({ report, page }: Judged, { claim, verdict, isNot }: Claim): string {
   const { history } = report;
   const { header } = history;
   return [
     `${header.scenario}: expected${isNot ? ' not' : ''} ${claim}`,
     `${symbols[verdict.kind]} ${verdict.kind}: ${verdict.because}`,
-    ...(isStatement(verdict) ? [] : ['  which proves neither the claim nor its opposite']),
+    ...(isStatement(verdict) ? [] : ['  this proves neither the assertion nor its negation']),
     '',
     ...telling(verdict).flatMap((judgement) => findingLines(history, judgement)),
     ...downLines(history),
-    ...doubtsOf(verdict).map((doubt) => `in doubt: ${doubt}`),
+    ...doubtsOf(verdict).map((doubt) => `inconclusive: ${doubt}`),
     ...(verdict.hint === undefined ? [] : [`next:   ${verdict.hint}`]),
     `again:  ${header.replay}`,
     ...(page === undefined ? [] : [`report: ${page}`]),
@@ -33,7 +36,7 @@ export function explain({ report, page }: Judged, { claim, verdict, isNot }: Cla
 /** Whether a verdict says anything about the system under test. */
 export const isStatement = ({ kind }: Verdict): boolean => kind === 'pass' || kind === 'fail';
 
-/** The judgements that made the verdict; none where nothing was judged. */
+/** The judgements that determined the verdict. Empty if nothing was judged. */
 const telling = ({ kind, judgements }: Verdict): readonly Judgement[] =>
   judgements.filter(({ verdict }) => verdict === kind);
 

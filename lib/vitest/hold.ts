@@ -3,7 +3,7 @@ import type { Subject } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { judge, type Verdict } from '../core/verdict.ts';
 
-/** The verdict of a report on one expectation, about the subjects that are meant. */
+/** Judges a report against one assertion, for the selected subjects. */
 export function hold(
   { history, measurements, verdict: { doubts } }: Report,
   expectation: Expectation,

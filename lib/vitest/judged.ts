@@ -2,20 +2,20 @@ import { UsageError } from '../core/errors.ts';
 import type { Report } from '../core/report.ts';
 import type { RunResult } from '../harness/run-scenario.ts';
 
-/** What a matcher looks at. */
+/** The input of a matcher. */
 export interface Judged {
   readonly report: Report;
-  /** The report's page, where one was written. */
+  /** The path of the HTML report, if one was written. */
   readonly page: string | undefined;
 }
 
-/** Takes what `runScenario` or `judgeFile` gave; throws a UsageError for anything else. */
+/** Accepts the result of `runScenario` or `judgeFile`. Throws a UsageError for anything else. */
 export function judgedFrom(received: unknown): Judged {
   if (isRunResult(received)) return { report: received.report, page: received.files.html };
   if (isReport(received)) return { report: received, page: undefined };
   const found = received instanceof Promise ? 'a promise' : `a value of type ${typeof received}`;
   throw new UsageError(`expected a RunResult or a Report, found ${found}`, {
-    hint: 'Give what runScenario or judgeFile resolves to: expect(await runScenario(...)).',
+    hint: 'Pass the awaited result of runScenario or judgeFile: expect(await runScenario(...)).',
   });
 }
 

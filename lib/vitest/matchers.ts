@@ -18,21 +18,24 @@ import { meantBy, type RecoveryOptions } from './recovery.ts';
 export type { RecoveryOptions };
 
 /**
- * Claims about a run, on what `runScenario` or `judgeFile` resolves to. A run that is not evidence
- * enough (unknown, skipped, error) fails each of them and its `.not`, with the reason.
+ * Matchers for the result of `runScenario` or `judgeFile`. A run without enough evidence (unknown,
+ * skipped, error) fails each matcher and its `.not`, with the reason.
  */
 export interface BlackstartMatchers<Result> {
-  /** All that the scenario expects holds, beyond doubt. */
+  /** All assertions of the scenario hold, and the run is conclusive. */
   toPass(): Result;
-  /** Service came back at most so many ms after each blow: the RTO, on one of its clocks. */
+  /**
+   * Service was restored within `ms` after each fault (RTO). `options.clock` selects the kind of
+   * recovery.
+   */
   toRecoverWithin(ms: number, options?: RecoveryOptions): Result;
-  /** Every acknowledged write is on every node in the end. */
+  /** Every acknowledged write is on every node at the end (RPO 0). */
   toLoseNothing(): Result;
-  /** Nothing is there in the end that failed or was never sent. */
+  /** The final reads contain no write that failed or was never sent. */
   toHaveNoPhantoms(): Result;
-  /** At no time did two machines act as primary. */
+  /** There was no split brain: at no time did two machines act as primary. */
   toNeverHaveTwoPrimaries(): Result;
-  /** At least so many percent of operations, since blows began, were answered in time. */
+  /** At least this percentage of the operations since the first fault succeeded in time. */
   toStayAvailable(percent: number): Result;
 }
 
@@ -73,7 +76,7 @@ export const matchers = {
   },
 };
 
-/** A bound that no number can meet would make `.not` hold for whatever happened. */
+/** Rejects an impossible limit, with which `.not` would always pass. */
 function demand(holds: boolean, what: string, found: number): void {
   if (holds) return;
   throw new UsageError(`expected ${what}, found ${found}`, {
@@ -91,7 +94,7 @@ function answerFor(
   return answer(state, judged, claim, hold(judged.report, expectation));
 }
 
-/** What proves nothing is the opposite of what is wanted, either way. */
+/** An inconclusive verdict fails the matcher, with or without `.not`. */
 function answer({ isNot }: State, judged: Judged, claim: string, verdict: Verdict): MatcherResult {
   return {
     pass: isStatement(verdict) ? verdict.kind === 'pass' : isNot,

@@ -23,9 +23,9 @@ const subjects: readonly Subject[] = [
 ];
 
 test.each([
-  ['everything, where nothing is said', {}, subjects],
+  ['everything by default', {}, subjects],
   ['a workload and its system', { workload: 'rows' }, [subjects[0], subjects[2]]],
-  ['a blow with all its steps', { blow: 1 }, subjects.slice(0, 3)],
+  ['a fault with all its steps', { blow: 1 }, subjects.slice(0, 3)],
   ['both', { workload: 'keys', blow: 1 }, [subjects[1]]],
 ])('%s', (_, options, meant) => {
   expect(subjects.filter(meantBy(header, options))).toEqual(meant);

@@ -2,17 +2,22 @@ import { UsageError } from '../core/errors.ts';
 import type { Header } from '../core/history.ts';
 import type { Subject } from '../core/measure.ts';
 
-/** Which recoveries are meant; all of them where nothing is said. */
+/** Selects recoveries. By default, all of them. */
 export interface RecoveryOptions {
-  /** Clock of recovery, `all` by default: until every client is served again, for good. */
+  /**
+   * The kind of recovery. The default is `all`: until every client is served again and stays so.
+   */
   readonly clock?: 'any' | 'all' | 'performance' | 'redundancy';
-  /** That of this workload; on the clock `redundancy`, that of its system. */
+  /** Only this workload. With the clock `redundancy`, only its system. */
   readonly workload?: string;
-  /** That after this blow of the schedule, counted from 1, as reports count. */
+  /** Only this fault of the schedule, numbered from 1 as in reports. */
   readonly blow?: number;
 }
 
-/** Whether a finding's subject is meant; throws a UsageError for what the scenario does not have. */
+/**
+ * Returns a filter for the selected subjects. Throws a UsageError for a workload or fault that the
+ * scenario does not have.
+ */
 export function meantBy(
   { workloads, schedule }: Header,
   { workload: name, blow }: RecoveryOptions,
@@ -20,11 +25,11 @@ export function meantBy(
   const workload = workloads.find((candidate) => candidate.name === name);
   if (name !== undefined && workload === undefined) {
     throw new UsageError(`expected the name of a workload, found '${name}'`, {
-      hint: `There are: ${workloads.map((one) => one.name).join(', ')}.`,
+      hint: `Known workloads: ${workloads.map((one) => one.name).join(', ')}.`,
     });
   }
   if (blow !== undefined && schedule[blow - 1] === undefined) {
-    throw new UsageError(`expected the number of a blow, found ${blow}`, {
+    throw new UsageError(`expected the number of a fault, found ${blow}`, {
       hint: `The schedule has ${schedule.length}, counted from 1.`,
     });
   }

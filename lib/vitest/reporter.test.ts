@@ -30,7 +30,7 @@ async function run(electionMs: number): Promise<void> {
   announceRun({ folder, files }, { env: process.env, progress: () => undefined });
 }
 
-test('ends with the matrix of the runs that were made meanwhile, and of no others', async () => {
+test('prints the matrix of only the runs from this test run', async () => {
   await run(500);
   const reporter = new BlackstartReporter();
   reporter.onInit();
@@ -40,7 +40,7 @@ test('ends with the matrix of the runs that were made meanwhile, and of no other
   expect(said).toEqual([expect.stringMatching(/✕ 1 fail +│ toy-kill[\s\S]*1 run: ✕ 1 fail/)]);
 });
 
-test('says nothing where nothing was run', () => {
+test('prints nothing if there were no runs', () => {
   const reporter = new BlackstartReporter();
   reporter.onInit();
   reporter.onTestRunStart();

@@ -7,16 +7,17 @@ import { matrixReport } from '../reporters/matrix.ts';
 import { type Results, resultsSchema } from '../reporters/results-schema.ts';
 
 /**
- * A reporter for vitest that ends with the matrix of all runs: `reporters: ['default', new
- * BlackstartReporter()]`. What it shows is what was written: each run's results.json.
+ * A vitest reporter that prints the matrix of all runs at the end: `reporters: ['default', new
+ * BlackstartReporter()]`. It reads each run's results.json.
  *
- * It has a door of its own: `blackstart/vitest` brings matchers, which only a test can load.
+ * It has its own entry point, because `blackstart/vitest` registers matchers, which only a test can
+ * load.
  */
 export class BlackstartReporter implements Reporter {
   #path = '';
   #seen = 0;
 
-  /** Before any worker starts, so that each of them inherits where runs are to be listed. */
+  /** Runs before any worker starts, so that all workers inherit the path of the run list. */
   onInit(): void {
     process.env[RUN_LIST] ??= join(mkdtempSync(join(tmpdir(), 'blackstart-runs-')), 'list');
     this.#path = process.env[RUN_LIST];
