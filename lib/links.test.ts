@@ -5,12 +5,12 @@ import { packageFolder } from './core/package-folder.ts';
 
 const read = (path: string): string => readFileSync(join(packageFolder, path), 'utf8');
 
-/** Runs write others below reports. */
+/** Runs write more Markdown files below reports/; those are not checked. */
 const pages = globSync('{*,{docs,examples,fixtures}/**/*,reports/{,sample/}*}.md', {
   cwd: packageFolder,
 });
 
-/** As GitHub makes them of headings. */
+/** The anchors that GitHub makes from a page's headings. */
 const anchorsIn = (page: string): readonly string[] =>
   [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) =>
     title
@@ -19,14 +19,14 @@ const anchorsIn = (page: string): readonly string[] =>
       .replaceAll(' ', '-'),
   );
 
-/** Whether a path is there, and has that heading if it is a page. */
+/** Whether a path exists and, if the link has an anchor, whether the page has that heading. */
 function isThere(target: string): boolean {
   const [path = '', anchor] = target.split('#');
   if (!existsSync(join(packageFolder, path))) return false;
   return anchor === undefined || anchorsIn(path).includes(anchor);
 }
 
-test('links of pages lead to what is there', () => {
+test('every link in a page has a target', () => {
   const dead = pages.flatMap((page) =>
     [...read(page).matchAll(/\]\(([^)\s]+)\)/g)]
       .map(([, link = '']) => link)
@@ -40,7 +40,7 @@ test('links of pages lead to what is there', () => {
   expect(dead).toEqual([]);
 });
 
-test('pages that code and messages name are there', () => {
+test('every page that is named in code or in a message exists', () => {
   const sources = globSync('{lib,suites,bin,images,fixtures/mutations}/**/*', {
     cwd: packageFolder,
   }).filter((path) => statSync(join(packageFolder, path)).isFile());

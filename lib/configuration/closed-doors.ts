@@ -31,9 +31,7 @@ export function closedDoors(file: LayerFile, { files, earlier }: Among): readonl
       const [first] = at;
       if (first?.setting.file !== name) return [];
       const who = `${productOf(kind)}${of === undefined ? '' : ` (${of})`}`;
-      const reason =
-        why ??
-        `address).join(', ')} alone => it listens only on ${at.map(({ address }) => address).join(', ')} => address).join(', ')} alone`;
+      const reason = why ?? `it listens only on ${at.map(({ address }) => address).join(', ')}`;
       return [{ setting: first.setting, words: `no other machine can reach ${who}: ${reason}` }];
     });
 }

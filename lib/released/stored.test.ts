@@ -16,7 +16,9 @@ import { jsonReport } from '../reporters/json.ts';
 import { trendJson } from '../reporters/trend/json.ts';
 import { readHistoryFile } from '../run/history-file.ts';
 
-/** Whatever a release stored opens, whole: fixtures/released. */
+/**
+ * Everything that a release stored can still be read in full. The files are in fixtures/released.
+ */
 const released = fixtureFolder('released');
 const releases = globSync('*/runs.jsonl', { cwd: released }).map(dirname);
 
@@ -28,6 +30,13 @@ afterEach(() => rmSync(reports, { recursive: true }));
 
 const readJson = (...path: readonly string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
 
+/** Sentences for people may be reworded, but the numbers in a reason or a note must stay. */
+const withoutWording = (json: string) =>
+  JSON.parse(json, (key, value) => {
+    if (key === 'summary') return typeof value;
+    return ['because', 'note'].includes(key) ? value.match(/\d[\d.,]*\d|\d/g) : value;
+  });
+
 test('both releases are tested', () => {
   expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9']));
 });
@@ -35,22 +44,24 @@ test('both releases are tested', () => {
 describe.each(releases)('%s', (name) => {
   const release = join(released, name);
 
-  test('a history judged again gives what was found then', async () => {
+  test('a stored history gets the same findings as at the release', async () => {
     const history = await readHistoryFile(join(release, 'run', 'history.jsonl'));
-    const results = JSON.parse(JSON.stringify(jsonReport(reportOf(history, measures))));
-    expect(results).toMatchObject(readJson(release, 'run', 'results.json'));
+    const today = JSON.stringify(jsonReport(reportOf(history, measures)));
+    const then = readFileSync(join(release, 'run', 'results.json'), 'utf8');
+    expect(withoutWording(today)).toMatchObject(withoutWording(then));
   });
 
-  test('the folder of a run gets a page of today', async () => {
+  test('the page of a stored run can be generated again', async () => {
     const folder = join(reports, 'run');
     cpSync(join(release, 'run'), folder, { recursive: true });
-    const { run, summary, verdict } = readJson(release, 'run', 'results.json');
+    const { run, title, verdict } = readJson(release, 'run', 'results.json');
     const { html, report } = await reportAgain(folder);
     expect(report?.verdict.kind).toBe(verdict);
-    for (const words of [run, summary]) expect(readFileSync(html, 'utf8')).toContain(words);
+    for (const words of [run, title, 'was killed for'])
+      expect(readFileSync(html, 'utf8')).toContain(words);
   });
 
-  test('the scenario of a run can be planned, and is the one that ran', async () => {
+  test('the scenario of a stored run can be planned, and matches the run', async () => {
     const [scenario, ...more] = await namedScenarios(
       [join(release, 'run', 'scenario.yaml')],
       undefined,
@@ -71,7 +82,7 @@ describe.each(releases)('%s', (name) => {
     });
   });
 
-  test('the store of all runs is read whole, listed on the page, and made anew', () => {
+  test('the store of all runs is read in full, listed on the trend page, and can be rebuilt', () => {
     cpSync(join(release, 'runs.jsonl'), join(reports, 'runs.jsonl'));
     const store = readStore(reports);
     const lines = readFileSync(join(release, 'runs.jsonl'), 'utf8').trim().split('\n');
@@ -86,7 +97,7 @@ describe.each(releases)('%s', (name) => {
     expect(rebuildStore(reports).runs).toEqual(store.runs);
   });
 
-  test('who reads what a gate found then can read what one finds today', () => {
+  test('a program that reads a released gate.json can read the current one', () => {
     const has = fieldsOf(JSON.parse(JSON.stringify(gateJson(gateWithEveryField()))));
     const gone = [...fieldsOf(readJson(release, 'gate.json'))].filter(
       ([path, type]) => !has.has(path) || !isSame(type, has.get(path)),

@@ -7,7 +7,7 @@ import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
 import { planRun } from '../harness/plan-run.ts';
 import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
 
-/** Whatever was written against a release goes on working: fixtures/released. */
+/** Programs written against a release keep working. The files are in fixtures/released. */
 const released = fixtureFolder('released');
 const releasesWith = (file: string) => globSync(`*/${file}`, { cwd: released }).map(dirname);
 const releases = releasesWith('exports.json');
@@ -23,7 +23,7 @@ const readJson = (...path: readonly string[]) => JSON.parse(readFileSync(join(..
 describe.each(releases)('%s', (name) => {
   const release = join(released, name);
 
-  test('every name is exported by the same door', async () => {
+  test('every name is exported by the same entry point', async () => {
     const { exports: doors } = readJson(packageFolder, 'package.json');
     const missing: string[] = [];
     for (const [door, names] of Object.entries<string[]>(readJson(release, 'exports.json'))) {
@@ -74,11 +74,11 @@ describe.each(releasesWith('etcd'))('%s', (name) => {
   }, 60_000);
 });
 
-/** `run --seed` and all others, as the command line tells a shell. */
+/** Every option of every command, as `run --seed`, taken from the shell completion. */
 function optionsToday(): readonly string[] {
   const args = [program, 'completion', 'fish'];
   const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   const told = stdout.matchAll(/__fish_seen_subcommand_from (\w+)' -l ([\w-]+)/g);
-  // Words that are no command are answered with the help of the whole program.
+  // An unknown command prints the help of the whole program.
   return ['connect --help', ...[...told].map(([, command, option]) => `${command} --${option}`)];
 }

@@ -2,32 +2,34 @@ import { formatMs } from '../core/duration.ts';
 import type { EventOf, Fact, History, Proof } from '../core/history.ts';
 import { faultWords } from './wording.ts';
 
-/** A blow of the schedule with all that the history tells of it. */
+/** A scheduled fault, with everything that the history records about it. */
 export interface BlowFacts {
   readonly index: number;
   readonly step: number | undefined;
-  /** `2`, or `2.1` for the first machine of a blow that meets them one after another. */
+  /** `2`, or `2.1` for the first machine of a rolling fault. */
   readonly number: string;
   readonly fault: string;
   readonly target: string;
   readonly settings: Readonly<Record<string, Fact>>;
-  /** Empty for a blow that did not fall. */
+  /** Empty if the fault was not injected. */
   readonly machines: readonly string[];
   /** Says that the fault affected more than the service that its target names. */
   readonly note: string | undefined;
   /** `kill galera-1, healed after 10.09 s`. */
   readonly label: string;
-  /** The instant of the harm; undefined for a blow that did not fall. */
+  /** When the fault took effect; undefined if it was not injected. */
   readonly from: number | undefined;
-  /** The instant of its removal; undefined where nobody saw it. */
+  /** When the fault was healed; undefined if that was not observed. */
   readonly to: number | undefined;
-  /** For how long it was to last, until its cure was begun. */
+  /** The planned time from injection to the start of healing. */
   readonly lastsMs: number;
   readonly injectedProofs: readonly Proof[];
   readonly healedProofs: readonly Proof[];
 }
 
-/** Every blow of the schedule, fallen or not, in order; one that meets machines in turn, in turn. */
+/**
+ * Every scheduled fault in order, injected or not. A rolling fault has one entry for each machine.
+ */
 export function blowsOf({ header, events }: History): readonly BlowFacts[] {
   const all = [...events.of('blow'), ...events.of('injected'), ...events.of('healed')];
   return header.schedule.flatMap((planned, index) => {

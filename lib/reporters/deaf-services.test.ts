@@ -7,10 +7,10 @@ const of = (machine: string, ms: number) => ({
   subject: { system: 'nova-compute', machine },
 });
 
-test('the sentence names who went deaf, the longest first, and nobody else', () => {
+test('the summary names only the processes that were deaf, longest first', () => {
   const deaf = [of('a', 0), of('b', 4_000), of('c', 61_000)];
   expect(deafClauses(literalReport({ findings: { deaf } }))).toEqual([
-    'nova-compute on c (61.00 s), nova-compute on b (4.00 s) went deaf',
+    'nova-compute on c (61.00 s), nova-compute on b (4.00 s) stopped answering RPC pings',
   ]);
   expect(deafClauses(literalReport({ findings: { deaf: [of('a', 0)] } }))).toEqual([]);
 });

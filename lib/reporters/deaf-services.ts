@@ -7,7 +7,10 @@ import { findingsOf } from './findings.ts';
 /** `nova-compute on compute-1`. */
 export const whoIs = ({ subject }: Finding): string => `${subject.system} on ${subject.machine}`;
 
-/** Those that were deaf, for the sentence of a report: a service behind an API has no workload that would name it. */
+/**
+ * Names the processes that stopped answering RPC pings. The summary would miss them otherwise,
+ * because a service behind an API has no workload of its own.
+ */
 export function deafClauses(report: Report): readonly string[] {
   const deaf = findingsOf(report, 'deaf')
     .flatMap((finding) =>
@@ -18,5 +21,5 @@ export function deafClauses(report: Report): readonly string[] {
     .filter(({ ms }) => ms > 0)
     .toSorted((one, other) => other.ms - one.ms)
     .map(({ who, ms }) => `${who} (${formatMs(ms)})`);
-  return deaf.length === 0 ? [] : [`${shortList(deaf, 3)} went deaf`];
+  return deaf.length === 0 ? [] : [`${shortList(deaf, 3)} stopped answering RPC pings`];
 }

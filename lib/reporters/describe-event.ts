@@ -1,7 +1,7 @@
 import { formatMs } from '../core/duration.ts';
 import type { Completion, EventOf, Events, HistoryEvent } from '../core/history.ts';
 
-/** An event as a sentence for people. */
+/** An event as one line of text. */
 export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocation'>): string {
   switch (event.type) {
     case 'phase':
@@ -13,27 +13,27 @@ export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocat
     case 'info':
       return completion(event, events.invocation(event.workload, event.id));
     case 'blow':
-      return `blow ${event.index + 1}: ${event.fault} at ${event.target}, that is ${event.machines.join(', ')}`;
+      return `fault ${event.index + 1}: ${event.fault} targets ${event.target} (${event.machines.join(', ')})`;
     case 'ordered':
-      return `blow ${event.index + 1} is ordered: ${event.blow.fault} at ${event.blow.target}`;
+      return `fault ${event.index + 1} is requested: ${event.blow.fault} on ${event.blow.target}`;
     case 'load':
       return `${event.workload}: the load ${event.stage}`;
     case 'injected':
-      return `blow ${event.index + 1} is in effect, ± ${formatMs(event.uncertaintyMs)}`;
+      return `fault ${event.index + 1} is in effect, ± ${formatMs(event.uncertaintyMs)}`;
     case 'healed':
-      return `blow ${event.index + 1} is healed`;
+      return `fault ${event.index + 1} is healed`;
     case 'fence':
       return `${event.machine}, fenced by ${event.by}, is switched ${event.power}`;
     case 'observation':
-      return `${event.system} on ${event.machine}: ${event.reachable ? `role ${event.role}, with ${event.members.join(', ') || 'nobody'}, ${JSON.stringify(event.state)}` : 'unreachable'}`;
+      return `${event.system} on ${event.machine}: ${event.reachable ? `role ${event.role}, members ${event.members.join(', ') || 'none'}, ${JSON.stringify(event.state)}` : 'unreachable'}`;
     case 'redundancy':
       return `${event.system}: redundancy ${event.full ? 'full' : 'reduced'}, ${event.detail}`;
     case 'steadiness':
-      return `${event.index === undefined ? '' : `before blow ${event.index + 1}: `}${event.steady ? 'steady' : 'not steady'}: ${event.detail}`;
+      return `${event.index === undefined ? '' : `before fault ${event.index + 1}: `}${event.steady ? 'steady' : 'not steady'}: ${event.detail}`;
     case 'log':
       return `${event.machine}/${event.service}: ${event.line}`;
     case 'harness':
-      return `harness: latest start ${formatMs(event.latenessMaxMs)}, loop delay ${formatMs(event.loopDelayMaxMs)}`;
+      return `harness: operations started up to ${formatMs(event.latenessMaxMs)} late, event-loop delay ${formatMs(event.loopDelayMaxMs)}`;
     case 'final-read':
       return finalRead(event);
     case 'end':
@@ -42,9 +42,9 @@ export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocat
 }
 
 const operation = ({ workload, id, lane, f, value }: EventOf<'invoke'>): string =>
-  `${workload} #${id}, lane ${lane}, ${f} ${JSON.stringify(value)}`;
+  `${workload} #${id}, client ${lane}, ${f} ${JSON.stringify(value)}`;
 
-const meanings = { ok: 'ok', fail: 'failed for certain', info: 'of unknown fate' } as const;
+const meanings = { ok: 'ok', fail: 'failed', info: 'outcome unknown' } as const;
 
 function completion(
   { type, t, workload, id, machine, error }: Completion,

@@ -2,7 +2,7 @@ import { describeDown, downNodesIn } from '../core/down-nodes.ts';
 import type { History } from '../core/history.ts';
 import { shortLine } from '../core/short-line.ts';
 
-/** A whole control plane may be down. The page and results.json list all of it. */
+/** A whole control plane may be down. The page and results.json list every node. */
 const SHOWN = 9;
 
 /** Which nodes did not come back and since when, each with its last log lines, as plain text. */

@@ -5,7 +5,7 @@ import { measures } from '../measures/index.ts';
 
 type Outcome = EventOf<'end'>['outcome'];
 
-/** A run as if it had ended otherwise, for tests: broken, interrupted, or skipped from the start. */
+/** The report of a run with another outcome: error, interrupted, or skipped before it started. */
 export function endedAs(outcome: Outcome, { header, events }: History): Report {
   const error = { code: 'X', message: 'no <engine> | answered', hint: 'start one' };
   const end = { t: 0, type: 'end', outcome, error } as const;

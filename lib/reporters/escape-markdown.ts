@@ -1,9 +1,9 @@
-/** Joins a word to what follows without being seen: there is no mention and no reference then. */
+/** An invisible character. After `@` or `#` it prevents a mention or a link to an issue. */
 const WORD_JOINER = '\u2060';
 
 /**
- * Text as it is, in Markdown as GitHub and GitLab read it: on one line, no markup, no HTML, and nobody
- * is called by an @ or an issue linked to by a # in a log line.
+ * Escapes text for the Markdown of GitHub and GitLab. The result is one line without markup, HTML,
+ * mentions or links.
  */
 export const escapeMarkdown = (text: string): string =>
   text
@@ -13,7 +13,7 @@ export const escapeMarkdown = (text: string): string =>
     .replaceAll(/(https?|www)(?=[:.])/gi, `$1${WORD_JOINER}`)
     .trim();
 
-/** A command in a block of its own, fenced by more backticks than it holds in a row. */
+/** A code block whose fence is longer than any run of backticks in the code. */
 export function fenced(code: string, language = ''): string {
   const longest = Math.max(2, ...(code.match(/`+/g) ?? []).map(({ length }) => length));
   const fence = '`'.repeat(longest + 1);

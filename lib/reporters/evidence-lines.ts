@@ -4,7 +4,10 @@ import { formatTime } from './time.ts';
 
 const SHOWN = 10;
 
-/** The events at these positions in their order, one a line: the first and the last, if many. */
+/**
+ * The events at these positions, in order and one to a line. If there are many, only the first and
+ * last few are shown.
+ */
 export function evidenceLines(history: History, evidence: readonly number[]): readonly string[] {
   const positions = [...new Set(evidence)].sort((one, other) => one - other);
   const lines = positions.flatMap((position) => line(history, position));
@@ -21,11 +24,11 @@ function line(history: History, position: number): readonly string[] {
   ];
 }
 
-/** What a blow that took effect was, and whom it met. */
+/** The kind and the machines of an injected fault. */
 function victims({ events }: History, event: HistoryEvent): string {
   if (event.type !== 'injected') return '';
   const blow = events
     .of('blow')
     .find(({ index, step }) => index === event.index && step === event.step);
-  return blow === undefined ? '' : `: ${blow.fault} at ${blow.machines.join(', ')}`;
+  return blow === undefined ? '' : `: ${blow.fault} on ${blow.machines.join(', ')}`;
 }

@@ -1,13 +1,15 @@
 import type { History, Proof } from '../core/history.ts';
 import { shortList } from '../core/short-list.ts';
 
-/** A power cut that the cluster ordered, with all that the history tells of it. */
+/**
+ * A power cut that the cluster itself ordered, with everything that the history records about it.
+ */
 export interface FenceFacts {
   readonly machine: string;
   readonly by: string;
   readonly orderedAt: number;
   readonly from: number;
-  /** Undefined where the run ended before it was switched on. */
+  /** Undefined if the run ended before the machine was switched on. */
   readonly to: number | undefined;
   readonly injectedProofs: readonly Proof[];
   readonly healedProofs: readonly Proof[];
@@ -31,7 +33,7 @@ export function fencesOf({ events }: History): readonly FenceFacts[] {
     });
 }
 
-/** Who shot whom, for the sentence of a report. */
+/** Which node fenced which, for the summary of a run. */
 export const fenceClauses = (history: History): readonly string[] =>
   [...Map.groupBy(fencesOf(history), ({ by }) => by)].map(([by, own]) => {
     const shot = [...Map.groupBy(own, ({ machine }) => machine)].map(([machine, { length }]) =>

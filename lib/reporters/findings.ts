@@ -2,12 +2,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Finding, Measure } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 
-/** The findings of one measure, whether or not anything is expected of it. */
+/** The findings of one measure, whether or not it has an assertion. */
 export function findingsOf({ measurements }: Report, name: string): readonly Finding[] {
   return measurements.find(({ measure }) => measure.name === name)?.findings ?? [];
 }
 
-/** The tightest bound that a finding of this measure is held against, if any. */
+/** The tightest limit that this finding is checked against, if any. */
 export function boundOf(
   { verdict }: Report,
   name: string,
@@ -21,17 +21,44 @@ export function boundOf(
     : Math.min(...own.map(({ expectation }) => expectation.atMost));
 }
 
-/** With the resolution that it has under a slow harness, where anything was expected of it. */
+/**
+ * The finding as it was judged, if it has an assertion. A slow harness may have widened its
+ * resolution.
+ */
 export const asJudged = ({ verdict }: Report, { name }: Measure, finding: Finding): Finding =>
   verdict.judgements.find(
     (one) => one.measure.name === name && isDeepStrictEqual(one.finding.subject, finding.subject),
   )?.finding ?? finding;
 
-/** As much of a finding as it takes to say which is worse. */
+/**
+ * The finding that represents several faults: the worst of those that failed an assertion, or else
+ * the worst of all. Each fault may have its own limit, so the longest outage need not be the one
+ * that failed.
+ */
+export function shownFinding(
+  { verdict }: Report,
+  name: string,
+  findings: readonly Finding[],
+): Finding | undefined {
+  const hasFailed = ({ subject }: Finding): boolean =>
+    verdict.judgements.some(
+      (one) =>
+        one.verdict === 'fail' &&
+        one.measure.name === name &&
+        isDeepStrictEqual(one.finding.subject, subject),
+    );
+  const worst = worstOf(findings);
+  return worst?.status === 'known' ? (worstOf(findings.filter(hasFailed)) ?? worst) : worst;
+}
+
+/** The fields that are needed to rank findings. */
 type Comparable = { readonly status: 'known'; readonly value: number } | Open;
 type Open = { readonly status: 'censored' | 'unknown' };
 
-/** Unknown is worse than censored, and censored than any number: nothing hides what is missing. */
+/**
+ * The worst finding. Unknown ranks above censored, and censored above any number, so that missing
+ * evidence is never hidden.
+ */
 export function worstOf<Found extends Comparable>(findings: readonly Found[]): Found | undefined {
   return (
     findings.find(({ status }) => status === 'unknown') ??

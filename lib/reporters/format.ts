@@ -5,7 +5,7 @@ import type { NotApplicable, VerdictKind } from '../core/verdict.ts';
 
 export { formatSubject };
 
-/** The sign beside a verdict's word, for who cannot tell the colours apart. */
+/** The symbol beside a verdict, so that colour is never the only signal. */
 export const symbols: Readonly<Record<VerdictKind, string>> = {
   pass: '✓',
   fail: '✕',
@@ -14,13 +14,13 @@ export const symbols: Readonly<Record<VerdictKind, string>> = {
   error: '!',
 };
 
-/** What of a finding is read: its number, or why there is none. */
+/** The value of a finding, or the reason why it has none. */
 type Reading =
   | Pick<Known, 'status' | 'value' | 'resolution' | 'notApplicable'>
   | Pick<Censored, 'status' | 'atLeast'>
   | Pick<Unknown, 'status' | 'reason'>;
 
-/** A finding as a person reads it: `6.16 s ± 11 ms`, `> 73.7 s`, `unknown: no final read of ...`. */
+/** A finding as text: `6.16 s ± 11 ms`, `> 73.7 s`, `unknown: no final read of ...`. */
 export function formatFinding(measure: Pick<Measure, 'unit'>, finding: Reading): string {
   switch (finding.status) {
     case 'known':

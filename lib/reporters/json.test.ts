@@ -18,7 +18,7 @@ async function reportIn(options: Options = {}): Promise<Report> {
   return reportOf(history, measures);
 }
 
-test('docs/results.schema.json is the schema that results are written by', async () => {
+test('docs/results.schema.json is the schema that results are written with', async () => {
   const schema = `${JSON.stringify(publishedResultsSchema(), null, 2)}\n`;
   await expect(schema).toMatchFileSnapshot(join(packageFolder, 'docs', 'results.schema.json'));
 });
@@ -45,7 +45,7 @@ const kinds: readonly (readonly [string, () => Promise<Report>])[] = [
 ];
 
 describe.each(kinds)('a run whose verdict is %s', (kind, made) => {
-  test('has results that fit the schema, and nothing that the schema does not name', async () => {
+  test('has results that fit the schema, with no other field', async () => {
     const value = JSON.parse(JSON.stringify(jsonReport(await made())));
     expect(value).toMatchObject({ version: 1, verdict: kind });
     expect(resultsSchema.parse(value)).toEqual(value);
@@ -58,7 +58,7 @@ test('each of several trials fits the schema by itself', async () => {
   expect(values.map((value) => resultsSchema.parse(value).seed)).toEqual([1, 2, 3]);
 });
 
-test('a machine gets the verdict, its exit code, and every number with its resolution', async () => {
+test('results.json has the verdict, its exit code, and every number with its resolution', async () => {
   const value = jsonReport(await reportIn());
   expect(value).toMatchObject({
     format: 'blackstart-results',
@@ -73,7 +73,7 @@ test('a machine gets the verdict, its exit code, and every number with its resol
   );
 });
 
-test('a blow that did nothing is not proven, and one that never fell met nobody', async () => {
+test('a fault without effect is not proven, and one that was not injected has no machines', async () => {
   const ignored = jsonReport(await reportIn({ dials: { harms: 'ignored' } }));
   expect(ignored.blows).toMatchObject([{ machines: ['toy-1'], proven: false }]);
   const skipped = jsonReport(endedAs('skipped', (await runInMemory()).history));
@@ -83,14 +83,14 @@ test('a blow that did nothing is not proven, and one that never fell met nobody'
   expect(skipped).toMatchObject({ hint: 'start one', doubts: [] });
 });
 
-test('what never came back, and what nobody saw, has no value', async () => {
+test('a recovery that never came or was not observed has no value', async () => {
   const { measurements } = jsonReport(await reportIn({ dials: { recovery: 'never' } }));
   const open = measurements.filter(({ status }) => status !== 'known');
   expect(open.map(({ measure }) => measure)).toContain('rto.all');
   for (const one of open) expect(one).not.toHaveProperty('value');
 });
 
-test('an unknown finding has nothing that looks like a number, though its measure put one there', () => {
+test('an unknown finding has no value, even if its measure set one', () => {
   const more = { resolution: 5, value: 0 };
   const finding = {
     status: 'unknown',
@@ -120,7 +120,7 @@ interface Property {
   readonly schema: object;
 }
 
-/** The properties below a JSON Schema, of whatever depth. */
+/** All properties of a JSON Schema, at any depth. */
 function propertiesOf(schema: unknown, path = ''): readonly Property[] {
   if (typeof schema !== 'object' || schema === null) return [];
   return Object.entries(schema).flatMap(([key, value]) => {

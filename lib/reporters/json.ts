@@ -11,7 +11,7 @@ import { overrun } from './phases.ts';
 import { RESULTS_VERSION, type Results } from './results-schema.ts';
 import { sentenceOf } from './sentence.ts';
 
-/** What a machine wants to know of a run, as a JSON value. Times in ms, counts as counts. */
+/** The contents of results.json. Times are in milliseconds. */
 export function jsonReport(report: Report): Results {
   const { history, measurements, verdict } = report;
   const { header, events } = history;
@@ -75,8 +75,8 @@ export function jsonReport(report: Report): Results {
 }
 
 /**
- * What the schema names of a finding, whatever else a measure has put into it. The evidence stays in
- * the history: here is only how much of it there is.
+ * Copies only the fields that the schema has, whatever else a measure added. The evidence stays in
+ * the history; only its size is given here.
  */
 function findingValue(finding: Finding): Results['expectations'][number]['finding'] {
   const { status, subject, note, evidence, notApplicable } = finding;

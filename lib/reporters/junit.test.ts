@@ -11,14 +11,14 @@ async function junitOf(dials: NonNullable<Parameters<typeof runInMemory>[0]>['di
   return junitReport(reportOf(history, measures));
 }
 
-test('a run that passes has a case an expectation and one for the run, all green', async () => {
+test('a run that passes has a green case for each assertion and one for the run', async () => {
   const xml = await junitOf();
   expect(xml).toContain('tests="8" failures="0" errors="0"');
   expect(xml).toContain('<property name="verdict" value="pass"/>');
   expect(xml).not.toMatch(/<(failure|error|skipped)\b/);
 });
 
-test('a violated expectation is a failure that says by how much', async () => {
+test('a violated assertion is a failure that gives the value and the limit', async () => {
   const xml = await junitOf({ electionMs: 4_000 });
   expect(xml).toContain('failures="2" errors="0"');
   expect(xml).toMatch(
@@ -26,10 +26,10 @@ test('a violated expectation is a failure that says by how much', async () => {
   );
 });
 
-test('inside a failure is all that GitLab shows: the reason, what was found, the way back', async () => {
+test('the body of a failure, which is all that GitLab shows, has the reason, the value and the replay command', async () => {
   const xml = await junitOf({ electionMs: 4_000 });
   expect(xml).toMatch(
-    /<failure [^>]*>rto\.all is 4\.\d+ s, expected at most 2\.00 s\n4\.\d+ s ± 11 ms; away from .*\nagain: npx blackstart run toy-kill --seed 1<\/failure>/,
+    /<failure [^>]*>rto\.all is 4\.\d+ s, expected at most 2\.00 s\n4\.\d+ s ± 11 ms; down from .*\nagain: npx blackstart run toy-kill --seed 1<\/failure>/,
   );
 });
 
@@ -49,22 +49,22 @@ test('each case has the run, the seed, the versions, and its own numbers', async
   }
 });
 
-test('the run as a whole has every clock of recovery and what was lost', async () => {
+test('the case of the whole run has every recovery time and the lost writes', async () => {
   const [whole = ''] = (await junitOf()).match(/<testcase [^>]*beyond doubt[\s\S]*/) ?? [];
-  expect(whole).toMatch(/name="rto.any set, blow 1" value="\d+/);
-  expect(whole).toMatch(/name="rto.all set, blow 1" value="\d+/);
-  expect(whole).toMatch(/name="rto.performance set, blow 1" value="\d+/);
-  expect(whole).toMatch(/name="rto.redundancy toy, blow 1" value="\d+/);
+  expect(whole).toMatch(/name="rto.any set, fault 1" value="\d+/);
+  expect(whole).toMatch(/name="rto.all set, fault 1" value="\d+/);
+  expect(whole).toMatch(/name="rto.performance set, fault 1" value="\d+/);
+  expect(whole).toMatch(/name="rto.redundancy toy, fault 1" value="\d+/);
   expect(whole).toContain('name="lost-writes set" value="0"');
 });
 
-test('what is not known is an error, so that nothing shows it as green', async () => {
+test('an unknown result is an error, so that no tool shows it as green', async () => {
   const xml = await junitOf({ harms: 'ignored' });
   expect(xml).toContain('failures="0" errors="8"');
-  expect(xml).toContain('fault not proven');
+  expect(xml).toContain('injection not proven');
 });
 
-test('what never came back has no value that could be drawn as one', async () => {
+test('a service that never recovered has no value that could be plotted', async () => {
   const [rto = ''] =
     (await junitOf({ recovery: 'never' })).match(/<testcase [^>]*rto.all[\s\S]*?<\/testcase>/) ??
     [];
@@ -80,7 +80,7 @@ test('a skipped run is skipped, and one that broke is an error', async () => {
   expect(junitReport(endedAs('error', history))).toContain('<error type="error"');
 });
 
-test('whatever a product says, the file can be read', () => {
+test('the file is valid XML whatever a product logged', () => {
   const words = 'it said "<&>\u0000\u001b[31m]]>\uFFFF"';
   const xml = junitReport(
     literalReport({

@@ -9,7 +9,7 @@ import { formatFinding, formatSubject } from './format.ts';
 import { overrun, phaseWords } from './phases.ts';
 import { sentenceOf } from './sentence.ts';
 
-/** What went wrong with a test case; `error` is JUnit's word for: it could not be judged. */
+/** Why a test case did not pass. JUnit's `error` means that it could not be judged. */
 interface Problem {
   readonly element: 'failure' | 'error' | 'skipped';
   readonly type: string;
@@ -27,11 +27,11 @@ interface TestCase {
 }
 
 /**
- * A run as JUnit XML: a suite a run, a case an expectation, and one for the run as a whole. What
- * is not known is an error: JUnit has no other word for it, and it must not be green.
+ * A run as JUnit XML: one suite, with a case for each assertion and one for the whole run. An
+ * unknown result is an `error`, because JUnit has no better word for it and it must not be green.
  *
- * Properties are on the suite, where most look for them, and on each case, where Jenkins keeps them.
- * GitLab shows neither, nor messages, only what is inside a failure: so that says all there is to say.
+ * Properties are on the suite, where most tools read them, and on each case, where Jenkins reads
+ * them. GitLab shows only the body of a failure, so the body repeats everything.
  */
 export function junitReport(report: Report): string {
   const { header, events } = report.history;
@@ -89,7 +89,7 @@ function runProperties({ history: { header }, verdict }: Report): Properties {
   ];
 }
 
-/** All that was measured, as people read it: what is unknown says so, in place of a number. */
+/** Every measurement as text. An unknown one gives its reason instead of a number. */
 const costs = (report: Report): Properties => [
   ...report.measurements.flatMap(({ measure, findings }) =>
     findings.map((finding) => [nameOf(measure, finding), formatFinding(measure, finding)] as const),
@@ -103,7 +103,7 @@ const costs = (report: Report): Properties => [
   ),
 ];
 
-/** `rto.all set, blow 1`. */
+/** `rto.all set, fault 1`. */
 const nameOf = ({ name }: Measure, { subject }: Finding): string =>
   [name, formatSubject(subject)].filter((word) => word !== '').join(' ');
 
@@ -142,7 +142,7 @@ function notApplicableCase(
 const caseName = ({ name, unit }: Measure, { atMost }: Expectation, subject: Subject): string =>
   `${name} at most ${atMost} ${unit} (${formatSubject(subject) || 'the run'})`;
 
-/** What was found as plain numbers, for who draws them: a value only where there is one. */
+/** The finding as plain numbers, for plots. There is a `value` only if it is known. */
 function numbersOf({ measure, expectation, finding }: Judgement): Properties {
   const base: Properties = [
     ['measure', measure.name],
@@ -163,7 +163,7 @@ function numbersOf({ measure, expectation, finding }: Judgement): Properties {
 function wholeCase(report: Report): TestCase {
   const { because, hint } = report.verdict;
   return {
-    name: 'the run is complete and beyond doubt',
+    name: 'the run is complete and conclusive',
     seconds: report.history.events.endMs / 1_000,
     properties: [...runProperties(report), ...costs(report)],
     output: [sentenceOf(report), because, ...(hint === undefined ? [] : [hint])].join('\n'),

@@ -16,15 +16,15 @@ const textsOf = (service: string) => {
   return [consoleReport(report, { colour: 'no' }), markdownReport(report), htmlReport(report)];
 };
 
-test('a clean restart that was none is told in the terminal, the summary and the page', () => {
+test('an unclean final restart is reported in the terminal, the summary and the page', () => {
   const [terminal, summary, page] = textsOf('blackstart');
   expect(terminal?.split('\n')).toContain(`  restart: ${line}`);
   expect(summary?.replaceAll('\\', '')).toContain(
-    `**Not clean in the last restart:**\n\n- ${line}`,
+    `**Problems in the final restart:**\n\n- ${line}`,
   );
-  expect(page).toMatch(/Not clean in the last restart:.*had to be killed/s);
+  expect(page).toMatch(/Problems in the final restart:.*had to be killed/s);
 });
 
-test('what services log is not told there', () => {
+test('log lines of services are not reported as problems of the restart', () => {
   for (const text of textsOf('mine')) expect(text).not.toMatch(/ restart: |last restart/);
 });

@@ -1,7 +1,7 @@
 import type { History } from '../core/history.ts';
 import { OWN_LINES } from '../core/own-lines.ts';
 
-/** What was not clean about the clean restart of everything in the end, each in a sentence without its full stop. */
+/** The problems of the final restart of all services, each as a sentence without a full stop. */
 export const lastRestart = ({ events }: History): readonly string[] =>
   events
     .of('log')

@@ -13,7 +13,7 @@ export interface LiteralReport {
   readonly kind?: VerdictKind;
 }
 
-/** A report written down by hand, for tests: what is not given is a small sound run. */
+/** A report built from literal values, for tests. The defaults describe a small run that passes. */
 export function literalReport({
   header = {},
   events = [],
@@ -49,7 +49,7 @@ export function literalReport({
   };
 }
 
-/** A finding that is known, about the first blow on the workload `set` of the system `toy`. */
+/** A known finding about the first fault, for the workload `set` of the system `toy`. */
 export function known(value: number, note = ''): Finding {
   const subject = { blow: 0, workload: 'set', system: 'toy' };
   return { status: 'known', subject, evidence: [], note, value, resolution: 0 };

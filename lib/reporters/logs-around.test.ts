@@ -10,7 +10,7 @@ const said = (t: number, line = `at ${t}`): EventOf<'log'> => ({
   line,
 });
 
-test('what was logged within a second of any moment is kept in its order, and nothing else', () => {
+test('only lines within a second of a given time are kept, in order', () => {
   const logs = [said(100), said(1_000), said(2_900, ' '), said(3_000), said(5_001)];
   expect(logsAround(logs, [4_000, 0])).toEqual({
     lines: [said(100), said(1_000), said(3_000)],
@@ -18,14 +18,14 @@ test('what was logged within a second of any moment is kept in its order, and no
   });
 });
 
-test('of too many lines those nearest to a moment stay, and the others are counted', () => {
+test('if there are too many lines, the nearest are kept and the others are counted', () => {
   const logs = Array.from({ length: 101 }, (_, i) => said(i * 10));
   const { lines, leftOut } = logsAround(logs, [500]);
   expect(lines.map(({ t }) => t)).toEqual(logs.slice(30, 70).map(({ t }) => t));
   expect(leftOut).toBe(61);
 });
 
-test('of lines that differ in numbers alone the nearest one is enough, if that is wanted', () => {
+test('lines that differ only in numbers can be reduced to the nearest one', () => {
   const logs = [
     said(10, 'aborted 51'),
     said(20, 'view 7'),
@@ -38,6 +38,6 @@ test('of lines that differ in numbers alone the nearest one is enough, if that i
   });
 });
 
-test('without a moment there is nothing to show', () => {
+test('without a time there are no lines', () => {
   expect(logsAround([said(1)], [])).toEqual({ lines: [], leftOut: 0 });
 });

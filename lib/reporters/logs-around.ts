@@ -1,22 +1,22 @@
 import type { EventOf } from '../core/history.ts';
 
-/** Service log lines near some moments. */
+/** Service log lines near given times. */
 export interface LogsAround {
   readonly lines: readonly EventOf<'log'>[];
   readonly leftOut: number;
 }
 
 const AROUND_MS = 1_000;
-/** Of too many, those nearest to one of the moments are kept: the others stand in the logs themselves. */
+/** If there are more lines than this, those nearest to one of the times are kept. */
 const SHOWN = 40;
 
 export interface Shown {
   readonly most?: number;
-  /** Of lines of a service that differ in numbers alone only the nearest one. */
+  /** `one` keeps only the nearest of a service's lines that differ in numbers alone. */
   readonly alike?: 'all' | 'one';
 }
 
-/** Those within a second of any of these moments; of too many, those nearest to one. */
+/** The log lines within a second of any of these times. */
 export function logsAround(
   logs: readonly EventOf<'log'>[],
   moments: readonly number[],

@@ -3,7 +3,7 @@ import { operationEvents } from '../measures/literal-history.ts';
 import { literalReport } from './literal-report.ts';
 import { lossClauses } from './losses.ts';
 
-test('a loss is told also where a node was not read, among all orders that were accepted', () => {
+test('a loss is reported out of all accepted orders, even if a node could not be read', () => {
   const order = { f: 'order', value: 0, type: 'info' } as const;
   const accepted = { ...order, answer: { acceptedAfterMs: 1 } };
   const load = {
@@ -30,5 +30,5 @@ test('a loss is told also where a node was not read, among all orders that were 
       ],
     },
   });
-  expect(lossClauses(report)).toEqual(['at least 1 of 2 acknowledged orders lost']);
+  expect(lossClauses(report)).toEqual(['At least 1 of 2 acknowledged orders was lost']);
 });

@@ -1,10 +1,14 @@
+import { formatMs } from '../core/duration.ts';
 import type { Finding } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { type Probe, probesOf } from '../measures/probes.ts';
-import { findingsOf } from './findings.ts';
+import { findingsOf, worstOf } from './findings.ts';
 import { listed, operationWords } from './wording.ts';
 
-/** One clause for all workloads of which it is known: the sum; and one for the others. */
+/**
+ * The acknowledged writes that were lost, summed over all workloads, as sentences without a full
+ * stop. Workloads whose loss is unknown get a sentence of their own.
+ */
 export function lossClauses(report: Report): readonly string[] {
   const { history } = report;
   const findings = findingsOf(report, 'lost-writes');
@@ -16,19 +20,25 @@ export function lossClauses(report: Report): readonly string[] {
   const words = workloads.length === 1 && first ? operationWords(first.vocabulary) : 'writes';
   const unseen = namesOf(findings.filter((one) => one.status !== 'known' && value(one) === 0));
   const seen = workloads.filter(({ name }) => !unseen.includes(name));
-  const whether = `whether acknowledged ${words} were lost is unknown`;
+  const whether = `It is unknown whether acknowledged ${words} were lost`;
   if (seen.length === 0) return [whether];
   const acknowledged = seen
     .flatMap((workload) => probesOf(history, workload))
     .filter(isAcknowledged).length;
-  if (acknowledged === 0) return [`no ${words} were acknowledged`];
+  if (acknowledged === 0) return [`No ${words} were acknowledged`];
   const losing = findings.filter((finding) => value(finding) > 0);
   const lost = losing.reduce((sum, finding) => sum + value(finding), 0);
-  const whose = workloads.length > 1 && lost > 0 ? ` (${listed(namesOf(losing))})` : '';
-  const least = losing.some(({ status }) => status === 'censored') ? 'at least ' : '';
+  const whose = workloads.length > 1 && lost > 0 ? ` in ${listed(namesOf(losing))}` : '';
+  const least = losing.some(({ status }) => status === 'censored') ? 'At least ' : '';
+  const total = `${acknowledged.toLocaleString('en')} acknowledged ${words}`;
+  const rpo = worstOf(findingsOf(report, 'rpo'));
+  const distance =
+    rpo?.status === 'known' ? ` (RPO ${rpo.value === 0 ? 0 : formatMs(rpo.value)})` : '';
   return [
-    `${least}${lost.toLocaleString('en')} of ${acknowledged.toLocaleString('en')} acknowledged ${words} lost${whose}`,
-    ...(unseen.length > 0 ? [`whether ${listed(unseen)} lost any is unknown`] : []),
+    lost === 0
+      ? `None of ${total} was lost${distance}`
+      : `${least}${lost.toLocaleString('en')} of ${total} ${lost === 1 ? 'was' : 'were'} lost${whose}${distance}`,
+    ...(unseen.length > 0 ? [`It is unknown whether ${listed(unseen)} lost any`] : []),
   ];
 }
 
@@ -36,10 +46,10 @@ const namesOf = (findings: readonly Finding[]): readonly string[] => [
   ...new Set(findings.flatMap(({ subject }) => subject.workload ?? [])),
 ];
 
-/** Verbs that change nothing. */
+/** Operations that change nothing. */
 const READS: ReadonlySet<string> = new Set(['read', 'receive', 'get']);
 
-/** An order has its answer when it is accepted, whether or not it gets done. */
+/** An order counts as acknowledged when the API accepts it, whether or not it completes. */
 const isAcknowledged = ({ f, outcome, answer }: Probe): boolean =>
   f === 'order' ? answer !== undefined : !READS.has(f) && outcome === 'ok';
 

@@ -25,7 +25,7 @@ const rowsOf = (markdown: string): readonly string[][] =>
         .map((cell) => cell.trim()),
     );
 
-test('a run is told by its verdict, a sentence, a row a service, and the way to do it again', () => {
+test('a run has its verdict, a summary, a row for each service, and the replay command', () => {
   const report = literalReport({
     events: oneKill,
     findings: {
@@ -37,13 +37,13 @@ test('a run is told by its verdict, a sentence, a row a service, and the way to 
   });
   expect(markdownReport(report)).toBe(`### ✓ pass: A toy cluster loses a node (toy-kill)
 
-toy-1 was killed for 5.00 s: writes were away for at most 6.00 s (bound 7.50 s), full redundancy was back after 13.10 s, no writes were acknowledged.
+toy-1 was killed for 5.00 s. Writes were down for up to 6.00 s (RTO limit 7.50 s). No writes were acknowledged.
 
-| Service | All clients served | Full redundancy | Acknowledged writes lost |
+| Service | RTO | Lost writes | Full redundancy |
 | --- | --- | --- | --- |
-| set (toy) | ✓ at most 6.00 s (bound 7.50 s) | 13.10 s | ✓ 0 (none allowed) |
+| set (toy) | ✓ up to 6.00 s (limit 7.50 s) | ✓ 0 (none allowed) | 13.10 s |
 
-Again:
+To run it again:
 
 \`\`\`sh
 npx blackstart run toy-kill --seed 1
@@ -53,28 +53,28 @@ Run a-run, seed 1, 2026-01-01T00:00:00.000Z
 `);
 });
 
-test('each expectation that does not hold is told with its reason', async () => {
+test('each failed assertion is listed with its reason', async () => {
   const markdown = markdownReport(await toyReport({ electionMs: 4_000 }));
   expect(markdown).toMatch(/^### ✕ fail: /);
   expect(markdown).toMatch(
-    /\*\*Failed:\*\*\n\n- set, blow 1: rto.any is 4.\d\d s, expected at most 2.00 s; away .*\n- set, blow 1: rto.all/,
+    /\*\*Failed:\*\*\n\n- set, fault 1: rto.any is 4.\d\d s, expected at most 2.00 s; down .*\n- set, fault 1: rto.all/,
   );
-  expect(rowsOf(markdown)[2]).toContainEqual(expect.stringMatching(/^✕ 4.\d\d s .*bound 2.00 s/));
+  expect(rowsOf(markdown)[2]).toContainEqual(expect.stringMatching(/^✕ 4.\d\d s .*limit 2.00 s/));
 });
 
-test('what never came back reads as longer than the recording, never as a time', async () => {
+test('a service that never recovered is shown as longer than the recording, never as a time', async () => {
   const [, , row = []] = rowsOf(markdownReport(await toyReport({ recovery: 'never' })));
-  expect(row[2]).toMatch(/^✕ \\> \d/);
+  expect(row[1]).toMatch(/^✕ \\> \d/);
 });
 
-test('a run in doubt says why, and no cell of it is a tick', async () => {
+test('an inconclusive run says why, and has no tick in any cell', async () => {
   const markdown = markdownReport(await toyReport({ harms: 'ignored' }));
   expect(markdown).toMatch(/^### \? unknown: /);
-  expect(markdown).toMatch(/\*\*In doubt:\*\*\n\n- blow 1 .* fault not proven/);
+  expect(markdown).toMatch(/\*\*Inconclusive:\*\*\n\n- fault 1 .* injection not proven/);
   expect(markdown).not.toContain('✓');
 });
 
-test('a run that was skipped or broke says what to do, and measures nothing that was not run', async () => {
+test('a run that was skipped or ended in an error says what to do, and shows no measurements', async () => {
   const { history } = await runInMemory();
   const skipped = markdownReport(endedAs('skipped', history));
   expect(skipped).toMatch(/^### – skipped: /);
@@ -84,7 +84,7 @@ test('a run that was skipped or broke says what to do, and measures nothing that
   expect(markdownReport(endedAs('error', history))).toContain('**error:** no \\<engine\\>');
 });
 
-test('no text of a run becomes markup, breaks the table or calls somebody', () => {
+test('no text of a run becomes markup or a mention, or breaks the table', () => {
   const words = 'a|b\n<img src=x> `c` *d* [e](f) @someone #12 https://example.org';
   const report = literalReport({
     header: { title: words },
@@ -102,7 +102,7 @@ test('no text of a run becomes markup, breaks the table or calls somebody', () =
   for (const row of rowsOf(markdown)) expect(row).toHaveLength(2);
 });
 
-test('a hundred reasons are ten and a count', () => {
+test('a hundred reasons are shortened to ten and a count', () => {
   const findings = Array.from({ length: 100 }, (_, blow) => ({
     ...known(9_000),
     subject: { blow, workload: 'set' },
@@ -112,11 +112,11 @@ test('a hundred reasons are ten and a count', () => {
     bounds: { 'rto.all': 1 },
     kind: 'fail',
   });
-  expect(markdownReport(report).match(/^- set, blow/gm)).toHaveLength(10);
+  expect(markdownReport(report).match(/^- set, fault/gm)).toHaveLength(10);
   expect(markdownReport(report)).toContain('- and 90 more');
 });
 
-test('escaped text keeps its characters, and a fence is longer than what it holds', () => {
+test('escaped text keeps its characters, and a fence is longer than the backticks inside it', () => {
   expect(escapeMarkdown('rto.all is 4.2 s (bound 2 s)')).toBe('rto.all is 4.2 s (bound 2 s)');
   expect(escapeMarkdown('a\u001b[31m')).toBe('a \\[31m');
   expect(fenced('a ``` b')).toBe('````\na ``` b\n````');

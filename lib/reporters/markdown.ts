@@ -10,20 +10,24 @@ import { otherSettings } from './other-settings.ts';
 import { sentenceOf } from './sentence.ts';
 import { type ServiceCell, type ServiceRow, servicesOf } from './services.ts';
 
-/** Columns of the table: what is asked of each service. */
+/** The measures that the table shows for each service. */
 const columns: readonly (readonly [measure: string, title: string])[] = [
-  ['rto.any', 'First client served'],
-  ['rto.all', 'All clients served'],
-  ['rto.performance', 'As fast as before'],
+  ['rto.all', 'RTO'],
+  ['rpo', 'RPO'],
+  ['lost-writes', 'Lost writes'],
+  ['rto.any', 'First success'],
+  ['rto.performance', 'Normal latency'],
   ['rto.redundancy', 'Full redundancy'],
-  ['lost-writes', 'Acknowledged writes lost'],
-  ['two-primaries', 'Two primaries'],
+  ['two-primaries', 'Split brain'],
 ];
 
-/** More than this, and the page or results.json is the place to read on. */
+/** The page and results.json have the reasons beyond this number. */
 const REASONS_SHOWN = 10;
 
-/** A run as a comment on a change request: the verdict, one row a service, what failed and why. */
+/**
+ * A run as a comment on a pull request: the verdict, one row for each service, and the reasons for
+ * a failure.
+ */
 export function markdownReport(report: Report): string {
   const { history, verdict } = report;
   const { header } = history;
@@ -40,15 +44,15 @@ export function markdownReport(report: Report): string {
     ...reasons(report),
     ...(down.length === 0 ? [] : [`**Did not come back:**\n\n${fenced(down.join('\n'))}`]),
     ...(settings.length === 0 ? [] : [listed('Settings not in effect', settings)]),
-    ...(restart.length === 0 ? [] : [listed('Not clean in the last restart', restart)]),
-    `Again:\n\n${fenced(header.replay, 'sh')}`,
+    ...(restart.length === 0 ? [] : [listed('Problems in the final restart', restart)]),
+    `To run it again:\n\n${fenced(header.replay, 'sh')}`,
     `Run ${escapeMarkdown(header.run)}, seed ${header.seed}, ${escapeMarkdown(header.startedAt)}\n`,
   ].join('\n\n');
 }
 
 const mark = (kind: VerdictKind): string => `${symbols[kind]} ${kind}`;
 
-/** Why it is no pass, where no failed expectation says so. */
+/** Why the run did not pass, unless a failed assertion says so below. */
 function because({ verdict }: Report): readonly string[] {
   const { kind, doubts, hint } = verdict;
   if (kind === 'pass') return [];
@@ -60,11 +64,11 @@ function because({ verdict }: Report): readonly string[] {
       ? []
       : [`**${kind}:** ${escapeMarkdown(verdict.because)}`]),
     ...(hint === undefined ? [] : [`**What to do:** ${escapeMarkdown(hint)}`]),
-    ...(inDoubt.length === 0 ? [] : [listed('In doubt', inDoubt)]),
+    ...(inDoubt.length === 0 ? [] : [listed('Inconclusive', inDoubt)]),
   ];
 }
 
-/** Columns of which nothing was found are left out. */
+/** Columns without any finding are left out. */
 function table(report: Report): readonly string[] {
   const rows = servicesOf(
     report,
@@ -89,7 +93,7 @@ const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 const service = ({ workload, system }: ServiceRow): string =>
   escapeMarkdown(workload === system ? workload : `${workload} (${system})`);
 
-/** `✓ 6.16 s ± 11 ms of 8.00 s`; of several blows the worst. */
+/** `✓ 6.16 s ± 11 ms (limit 8.00 s)`. With several faults, the worst is shown. */
 function cell(found: ServiceCell | undefined): string {
   if (found === undefined) return '';
   const { measure, worst, bound, verdict, findings } = found;
@@ -99,7 +103,9 @@ function cell(found: ServiceCell | undefined): string {
   const isDuration = measure.unit === 'ms';
   const words = [
     ...(verdict === undefined ? [] : [symbols[verdict]]),
-    ...(findings > 1 && worst.status === 'known' && isDuration ? ['at most'] : []),
+    ...(findings > 1 && worst.status === 'known' && isDuration && verdict !== 'fail'
+      ? ['up to']
+      : []),
     value,
     ...(bound === undefined ? [] : [`(${allowed(found, bound)})`]),
   ];
@@ -107,9 +113,9 @@ function cell(found: ServiceCell | undefined): string {
 }
 
 const allowed = ({ measure }: ServiceCell, bound: number): string =>
-  bound === 0 ? 'none allowed' : `bound ${formatValue(measure, bound)}`;
+  bound === 0 ? 'none allowed' : `limit ${formatValue(measure, bound)}`;
 
-/** What does not hold first, then what is not known. */
+/** The assertions that failed, then those that are unknown. */
 function reasons({ verdict }: Report): readonly string[] {
   if (verdict.kind === 'skipped') return [];
   const of = (kind: Judgement['verdict']) =>
@@ -118,7 +124,7 @@ function reasons({ verdict }: Report): readonly string[] {
   const [failed, unknown] = [of('fail'), of('unknown')];
   return [
     ...(failed.length === 0 ? [] : [listed('Failed', failed)]),
-    ...(unknown.length === 0 ? [] : [listed('Not known', unknown)]),
+    ...(unknown.length === 0 ? [] : [listed('Unknown', unknown)]),
     ...(uncounted.length === 0 ? [] : [listed('Not applicable', uncounted)]),
   ];
 }

@@ -14,7 +14,7 @@ async function resultsOf(dials: Partial<Dials> = {}): Promise<Results> {
 
 const named = (scenario: string, results: Results): Results => ({ ...results, scenario });
 
-test('several runs of a scenario are one row, with the worst of what they cost', async () => {
+test('several runs of a scenario are one row, with their worst results', async () => {
   const matrix = matrixReport([
     await resultsOf(),
     await resultsOf({ electionMs: 4_000 }),
@@ -33,7 +33,7 @@ test('a recovery that never came is worse than any number', async () => {
   expect(matrix).toMatch(/toy-kill +│ toy +│ > \d/);
 });
 
-test('what a run in doubt has measured is marked', async () => {
+test('the values of an inconclusive run are marked', async () => {
   const matrix = matrixReport([await resultsOf({ harms: 'ignored' })]);
-  expect(matrix).toMatch(/\? 1 unknown +│ toy-kill .*\(in doubt\)/);
+  expect(matrix).toMatch(/\? 1 unknown +│ toy-kill .*\(inconclusive\)/);
 });

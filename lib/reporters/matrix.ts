@@ -4,14 +4,14 @@ import { worstOf } from './findings.ts';
 import { formatFinding, symbols } from './format.ts';
 import type { Results } from './results-schema.ts';
 
-/** What is shown of each scenario: the worst of all its runs, blows and workloads. */
+/** The columns of a scenario. Each shows the worst of all its runs, faults and workloads. */
 const columns: readonly (readonly [measure: string, title: string])[] = [
-  ['rto.all', 'all clients served'],
+  ['rto.all', 'RTO'],
   ['rto.redundancy', 'full redundancy'],
-  ['lost-writes', 'lost'],
+  ['lost-writes', 'lost writes'],
 ];
 
-/** Several runs at a glance: one row a scenario, with its verdicts and the worst of what it cost. */
+/** Several runs at a glance: one row for each scenario, with its verdicts and its worst results. */
 export function matrixReport(runs: readonly Results[]): string {
   const table = new Table({
     head: ['', 'scenario', 'topology', ...columns.map(([, title]) => title)],
@@ -46,7 +46,7 @@ function countsOf(runs: readonly Results[]): string {
   return [...verdicts].map(([kind, all]) => `${symbols[kind]} ${all.length} ${kind}`).join(', ');
 }
 
-/** A run that is in doubt has measured nothing that its cell could stand for. */
+/** The value is marked if any of the runs was inconclusive. */
 function worstCell(runs: readonly Results[], name: string): string {
   const found = runs.flatMap(({ measurements }) =>
     measurements.filter(({ measure }) => measure === name),
@@ -55,5 +55,5 @@ function worstCell(runs: readonly Results[], name: string): string {
   if (worst === undefined) return '';
   if (worst.status === 'unknown') return 'unknown';
   const inDoubt = runs.some(({ doubts }) => doubts.length > 0);
-  return `${formatFinding(worst, worst)}${inDoubt ? ' (in doubt)' : ''}`;
+  return `${formatFinding(worst, worst)}${inDoubt ? ' (inconclusive)' : ''}`;
 }

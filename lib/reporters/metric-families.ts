@@ -1,4 +1,4 @@
-/** Labels of a sample; what is undefined is left out. */
+/** The labels of a sample. Undefined labels are left out. */
 export type Labels = Readonly<Record<string, string | undefined>>;
 
 export interface Sample {
@@ -6,9 +6,9 @@ export interface Sample {
   readonly value: number;
 }
 
-/** A gauge: all that a run has are values of one moment. */
+/** A gauge. A run has no counters or histograms. */
 export interface MetricFamily {
-  /** Ends in `_` and the unit, where there is one. */
+  /** Ends in `_` and the unit, if there is one. */
   readonly name: string;
   readonly unit?: 'seconds';
   /** One sentence without quotation marks: the two text formats disagree on how to escape them. */
@@ -17,9 +17,9 @@ export interface MetricFamily {
 }
 
 /**
- * Families as OpenMetrics text that is Prometheus text as well: the textfile collector refuses the
- * types of OpenMetrics (state sets, infos) and timestamps, so that there are gauges alone, of the
- * same shape. A family without samples is left out.
+ * Writes text that is valid both as OpenMetrics and as Prometheus text. The textfile collector
+ * refuses timestamps and the types that only OpenMetrics has (state sets, infos), so every family
+ * is a gauge. A family without samples is left out.
  */
 export function metricsText(families: readonly MetricFamily[]): string {
   const lines = families.filter(({ samples }) => samples.length > 0).flatMap(familyLines);

@@ -4,13 +4,13 @@ import type { Report } from '../core/report.ts';
 import { asJudged, boundOf } from './findings.ts';
 import type { Labels } from './metric-families.ts';
 
-/** A quantity that is worth watching from run to run. */
+/** A quantity that is exported as a metric. */
 export interface Quantity {
   /** Without the unit. */
   readonly name: string;
   readonly unit?: 'seconds';
   readonly meaning: string;
-  /** Measures, each with the label that tells it from the others. */
+  /** Its measures, each with the labels that distinguish it from the others. */
   readonly measures: Readonly<Record<string, Labels>>;
 }
 
@@ -25,7 +25,7 @@ export interface Reading {
   readonly bound: number | undefined;
 }
 
-/** What was found of a quantity, of whatever it is about. */
+/** The findings of a quantity, for all of its subjects. */
 export function readingsOf(report: Report, { measures }: Quantity): readonly Reading[] {
   const { scenario } = report.history.header;
   return report.measurements.flatMap(({ measure, findings }) => {
@@ -45,11 +45,13 @@ export function readingsOf(report: Report, { measures }: Quantity): readonly Rea
   });
 }
 
-/** Blows and steps count from 1, as in every report. */
+/** Faults and steps are counted from 1, as in every report. */
 const counted = (position: number | undefined): string | undefined =>
   position === undefined ? undefined : `${position + 1}`;
 
-/** Doubt excuses timing, and a 0 that it could have made; a loss is evidence in itself. */
+/**
+ * A time or a count of 0 cannot be trusted in an inconclusive run. A loss is evidence in any run.
+ */
 function isDoubtful(report: Report, measure: Measure, finding: Finding): boolean {
   if (finding.status !== 'known') return false;
   if (measure.kind === 'safety' && finding.value > 0) return false;

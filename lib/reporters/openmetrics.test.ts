@@ -23,7 +23,7 @@ const samplesOf = (report: Report, family: string) =>
 
 const onToy = 'scenario="toy-kill",clock="all",workload="set",blow="1"';
 
-test('a run has its verdict, its recovery times in seconds, its bounds and its losses', async () => {
+test('a run has its verdict, its recovery times in seconds, its limits and its losses', async () => {
   const report = await toyReport();
   expect(samplesOf(report, 'blackstart_verdict')).toEqual({
     'scenario="toy-kill",verdict="pass"': 1,
@@ -45,7 +45,7 @@ test('a run has its verdict, its recovery times in seconds, its bounds and its l
   });
 });
 
-test('each clock is a label, and redundancy is that of a system', async () => {
+test('each clock is a label, and redundancy is labelled with a system', async () => {
   const clocks = Object.keys(samplesOf(await toyReport(), 'blackstart_rto_seconds'));
   expect(clocks.map((labels) => /clock="(\w+)"/.exec(labels)?.[1])).toEqual([
     'any',
@@ -56,7 +56,7 @@ test('each clock is a label, and redundancy is that of a system', async () => {
   expect(clocks.at(-1)).toBe('scenario="toy-kill",clock="redundancy",system="toy",blow="1"');
 });
 
-test('seconds are declared where a name ends in them', async () => {
+test('the unit is declared if a name ends in seconds', async () => {
   for (const [name, { unit }] of read(await toyReport())) {
     expect(unit, name).toBe(name.endsWith('_seconds') ? 'seconds' : undefined);
   }
@@ -70,8 +70,8 @@ test('docs/results.md names every metric', async () => {
   expect(quantities.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
 
-describe('what has no value never looks like a 0', () => {
-  test('a recovery that never came is what it exceeds, and no recovery time', async () => {
+describe('a missing value is never exported as 0', () => {
+  test('a recovery that never came has a lower bound and no recovery time', async () => {
     const report = await toyReport({ recovery: 'never' });
     expect(samplesOf(report, 'blackstart_rto_seconds')).not.toHaveProperty([onToy]);
     expect(samplesOf(report, 'blackstart_rto_at_least_seconds')[onToy]).toBeGreaterThan(2);
@@ -80,7 +80,7 @@ describe('what has no value never looks like a 0', () => {
     });
   });
 
-  test('a fault that did nothing cost nothing that anyone knows', async () => {
+  test('a fault without effect has no recovery time', async () => {
     const report = await toyReport({ harms: 'ignored' });
     expect(samplesOf(report, 'blackstart_rto_seconds')).toEqual({});
     expect(samplesOf(report, 'blackstart_acknowledged_writes_lost')).toEqual({});
@@ -90,7 +90,7 @@ describe('what has no value never looks like a 0', () => {
     });
   });
 
-  test('a loss in a run that is in doubt is a loss', async () => {
+  test('a loss is exported even if the run is inconclusive', async () => {
     const { header, events } = (await toyReport({ replicas: 'skips' })).history;
     const cut = historyOf(
       header,
@@ -103,7 +103,7 @@ describe('what has no value never looks like a 0', () => {
     expect(samplesOf(report, 'blackstart_rto_seconds')).toEqual({});
   });
 
-  test('a final read that nobody made leaves losses unknown', async () => {
+  test('a missing final read leaves losses unknown', async () => {
     const { header, events } = (await toyReport()).history;
     const unread = historyOf(
       header,

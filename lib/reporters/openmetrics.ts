@@ -8,7 +8,7 @@ const quantities: readonly Quantity[] = [
   {
     name: 'blackstart_rto',
     unit: 'seconds',
-    meaning: 'Recovery time after a blow, by clock (any, all, performance, redundancy)',
+    meaning: 'Recovery time after a fault, by clock (any, all, performance, redundancy)',
     measures: {
       'rto.any': { clock: 'any' },
       'rto.all': { clock: 'all' },
@@ -19,25 +19,26 @@ const quantities: readonly Quantity[] = [
   {
     name: 'blackstart_rpo',
     unit: 'seconds',
-    meaning: 'Distance from the blow to the farthest acknowledgement that was lost',
+    meaning: 'Time between the fault and the most distant acknowledged write that was lost',
     measures: { rpo: {} },
   },
   {
     name: 'blackstart_acknowledged_writes_lost',
-    meaning: 'Acknowledged writes that at least one final read lacks',
+    meaning: 'Acknowledged writes that are missing from at least one final read',
     measures: { 'lost-writes': {} },
   },
   {
     name: 'blackstart_two_primaries',
     unit: 'seconds',
-    meaning: 'Time during which two machines claimed to be primary for disjoint groups',
+    meaning:
+      'Split brain: time during which two machines reported being primary of disjoint groups',
     measures: { 'two-primaries': {} },
   },
 ];
 
 /**
- * A run for Prometheus' textfile collector, in base units. What is unknown, censored or in doubt has
- * no value at all, and is named by `blackstart_without_value`: it must never look like a 0.
+ * A run for Prometheus' textfile collector, in base units. An unknown, censored or inconclusive
+ * finding has no value, so that it is never read as 0. `blackstart_without_value` lists those.
  */
 export function openMetricsReport(report: Report): string {
   const { header } = report.history;
@@ -51,7 +52,7 @@ export function openMetricsReport(report: Report): string {
     phaseMetrics(report),
     {
       name: 'blackstart_without_value',
-      help: '1 for what has no value: status is unknown, censored (it lasted longer than was recorded) or doubtful.',
+      help: '1 for a finding without a value: status is unknown, censored (longer than the recording) or doubtful (the run was inconclusive).',
       samples: found.flatMap(({ readings }) =>
         readings
           .filter(({ status }) => status !== 'known')
@@ -64,14 +65,14 @@ export function openMetricsReport(report: Report): string {
   ]);
 }
 
-/** What is said of the run itself. */
+/** The metrics of the run as a whole. */
 function verdictFamilies({ history: { header, events }, verdict }: Report): MetricFamily[] {
   const { scenario, run, seed, topology } = header;
   const judged = (kind: string) => verdict.judgements.filter((one) => one.verdict === kind).length;
   return [
     {
       name: 'blackstart_verdict',
-      help: 'Verdict of the last run: 1 for the one that it has, 0 for the others.',
+      help: 'Verdict of the last run: 1 for its verdict, 0 for the others.',
       samples: Object.keys(exitCodes).map((kind) => ({
         labels: { scenario, verdict: kind },
         value: kind === verdict.kind ? 1 : 0,
@@ -79,7 +80,7 @@ function verdictFamilies({ history: { header, events }, verdict }: Report): Metr
     },
     {
       name: 'blackstart_expectations',
-      help: 'Expectations of the last run, by whether they hold.',
+      help: 'Number of assertions of the last run, by verdict.',
       samples: ['pass', 'fail', 'unknown'].map((kind) => ({
         labels: { scenario, verdict: kind },
         value: judged(kind),
@@ -99,13 +100,15 @@ function verdictFamilies({ history: { header, events }, verdict }: Report): Metr
     },
     {
       name: 'blackstart_run_info',
-      help: 'Always 1: which run the last one was.',
+      help: 'Always 1. The labels identify the last run.',
       samples: [{ labels: { scenario, run, seed: `${seed}`, topology: topology.name }, value: 1 }],
     },
   ];
 }
 
-/** A quantity's value, and beside it what it is known to exceed, its blur and its bound. */
+/**
+ * The families of a quantity: its value, its lower bound if censored, its resolution and its limit.
+ */
 function familiesOf(
   { name, unit, meaning }: Quantity,
   readings: readonly Reading[],
@@ -132,12 +135,14 @@ function familiesOf(
     family('', meaning, ({ status, finding }) =>
       status === 'known' && finding.status === 'known' ? finding.value : undefined,
     ),
-    family('_at_least', `${meaning}: exceeded this, and the recording ended`, ({ finding }) =>
-      finding.status === 'censored' ? finding.atLeast : undefined,
+    family(
+      '_at_least',
+      `${meaning}: lower bound, because the recording ended first`,
+      ({ finding }) => (finding.status === 'censored' ? finding.atLeast : undefined),
     ),
-    family('_resolution', `${meaning}: the value is right to within this`, ({ status, finding }) =>
+    family('_resolution', `${meaning}: resolution of the value`, ({ status, finding }) =>
       status === 'known' && finding.status === 'known' ? finding.resolution : undefined,
     ),
-    family('_bound', `${meaning}: at most this is expected`, ({ bound }) => bound),
+    family('_bound', `${meaning}: limit of its assertion`, ({ bound }) => bound),
   ];
 }

@@ -3,10 +3,10 @@ import type { Report } from '../core/report.ts';
 import { worstOf } from './findings.ts';
 import { formatFinding } from './format.ts';
 
-/** What the sentence tells of by itself. */
+/** Measures that have sentences of their own in the summary. */
 const TOLD: ReadonlySet<string> = new Set(['rto.all', 'lost-writes']);
 
-/** What else is out of bounds: a sentence that keeps silent about it would be a false one. */
+/** The other failed assertions. A summary that left them out would be misleading. */
 export function otherFailures({ verdict }: Report): readonly string[] {
   const failed = verdict.judgements.filter(
     (one) => one.verdict === 'fail' && !TOLD.has(one.measure.name),
@@ -19,7 +19,7 @@ export function otherFailures({ verdict }: Report): readonly string[] {
     const allowed =
       expectation.atMost === 0
         ? 'none allowed'
-        : `bound ${formatValue(measure, expectation.atMost)}`;
+        : `limit ${formatValue(measure, expectation.atMost)}`;
     return [`${measure.name} ${formatFinding(measure, worst)} (${allowed})`];
   });
 }

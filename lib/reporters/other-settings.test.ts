@@ -23,32 +23,32 @@ const settings = [
 ];
 const steady: HistoryEvent = { t: 1, type: 'phase', phase: 'steady', settings };
 const report = literalReport({ events: [steady] });
-const first = 'galera: max_connections is 214, not 10000 as its files say';
+const first = 'galera: max_connections is 214, but the files say 10000';
 
-test('a terminal has the first of them in a line, and how many more there are', () => {
+test('the terminal shows the first of them and counts the rest', () => {
   const lines = consoleReport(report, { colour: 'no' }).split('\n');
-  expect(lines).toContain(`  settings: ${first}; 2 more on the page`);
+  expect(lines).toContain(`  settings: ${first}; 2 more in the report`);
 });
 
-test('a page and a summary have them all', () => {
+test('the page and the Markdown summary list all of them', () => {
   const [page, summary] = [htmlReport(report), markdownReport(report).replaceAll('\\', '')];
   for (const words of [
     first,
-    'galera: loose_nonsense is passed over',
-    'galera: evs.suspect_timeout is PT9S, not PT5S as it is by default',
+    'galera: loose_nonsense is ignored',
+    'galera: evs.suspect_timeout is PT9S, but its default is PT5S',
   ]) {
     expect(page).toContain(words);
     expect(summary).toContain(words);
   }
-  expect(page).toContain('<dt>galera</dt><dd>19 in effect, 3 not</dd>');
-  expect(page).toMatch(/<dt>redis<\/dt><dd>can(&#39;|')t be told: ERR unknown command/);
+  expect(page).toContain('<dt>galera</dt><dd>19 in effect, 3 not in effect</dd>');
+  expect(page).toMatch(/<dt>redis<\/dt><dd>not available: ERR unknown command/);
 });
 
-test('programs get what the history has', () => {
+test('results.json has the settings of the history', () => {
   expect(jsonReport(report).settings).toEqual(settings);
 });
 
-test('where nobody was asked nothing is said', () => {
+test('nothing is shown if no system reported its settings', () => {
   const quiet = literalReport({ events: [{ t: 1, type: 'phase', phase: 'steady' }] });
   expect(jsonReport(quiet)).not.toHaveProperty('settings');
   for (const text of [

@@ -1,17 +1,19 @@
 import type { EffectiveSettings, History } from '../core/history.ts';
 
-/** What systems told of their settings, once they had formed. */
+/** The settings that each system reported after it had formed. */
 export const settingsTold = ({ events }: History): readonly EffectiveSettings[] =>
   events.of('phase').flatMap(({ settings = [] }) => settings);
 
-/** Settings that are not in effect as the files say, each in a sentence without its full stop. */
+/**
+ * Settings whose value in effect differs from the files, each as a sentence without a full stop.
+ */
 export const otherSettings = (history: History): readonly string[] =>
   settingsTold(history).flatMap(({ others }) => others.map(wordsOf));
 
 function wordsOf({ setting, inFiles, effective, byDefault }: Other): string {
-  if (effective === undefined) return `${setting} is passed over`;
-  const why = byDefault === true ? 'as it is by default' : 'as its files say';
-  return `${setting} is ${shown(effective)}, not ${shown(inFiles ?? '')} ${why}`;
+  if (effective === undefined) return `${setting} is ignored`;
+  const source = byDefault === true ? 'its default is' : 'the files say';
+  return `${setting} is ${shown(effective)}, but ${source} ${shown(inFiles ?? '')}`;
 }
 
 type Other = EffectiveSettings['others'][number];

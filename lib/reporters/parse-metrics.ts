@@ -1,4 +1,4 @@
-/** A family as it was read, with its samples by their labels as written. */
+/** A parsed family. Its samples are keyed by their labels as written. */
 export interface ReadFamily {
   readonly unit: string | undefined;
   readonly help: string;
@@ -13,8 +13,8 @@ const sample = new RegExp(
 );
 
 /**
- * Reads what is both OpenMetrics and Prometheus text, for tests; throws at the first line that one of
- * the two would refuse. Knows gauges alone, whose samples all have labels.
+ * Parses text that must be valid both as OpenMetrics and as Prometheus text, and throws at the
+ * first line that either would refuse. It supports only gauges whose samples have labels.
  */
 export function parseMetrics(text: string): ReadonlyMap<string, ReadFamily> {
   if (!text.endsWith('\n# EOF\n')) throw new Error('expected # EOF as the last line');

@@ -3,9 +3,12 @@ import { formatSubject } from '../core/format-subject.ts';
 import { OUTAGE_PHASES } from '../core/recovery.ts';
 import type { Report } from '../core/report.ts';
 import { outagePhases } from '../measures/outage-phases.ts';
-import { seenPhases } from './phases.ts';
+import { PHASE_NAMES, seenPhases } from './phases.ts';
 
-/** The phases of each outage over trials, one line each. Medians need not add up. */
+/**
+ * The median of each phase of each outage over several trials, one line for each outage. The
+ * medians need not add up.
+ */
 export function phaseMedians(reports: readonly Report[]): readonly string[] {
   const outages = Map.groupBy(reports.flatMap(outagePhases), ({ subject }) =>
     formatSubject(subject),
@@ -16,9 +19,9 @@ export function phaseMedians(reports: readonly Report[]): readonly string[] {
       const seen = trials.flatMap(seenPhases);
       const words = OUTAGE_PHASES.map((phase) => {
         const times = seen.filter((one) => one.phase === phase).map(({ ms }) => ms);
-        if (times.length === 0) return `${phase} not seen`;
+        if (times.length === 0) return `${PHASE_NAMES[phase]} not seen`;
         const part = times.length < trials.length ? ` (seen in ${times.length})` : '';
-        return `${phase} ${formatMs(median(times))}${part}`;
+        return `${PHASE_NAMES[phase]} ${formatMs(median(times))}${part}`;
       });
       return `  medians of ${trials.length} outages (${subject}): ${words.join(', ')}`;
     });

@@ -5,7 +5,7 @@ import type { MetricFamily } from './metric-families.ts';
 import { readingsOf } from './metric-readings.ts';
 import { seenPhases } from './phases.ts';
 
-/** The phases that were seen, of recovery times that are beyond doubt. */
+/** The observed phases of each recovery time, unless it is inconclusive. */
 export function phaseMetrics(report: Report): MetricFamily {
   const readings = readingsOf(report, { name: '', meaning: '', measures: { 'rto.all': {} } });
   const samples = outagePhases(report).flatMap((outage) => {
@@ -21,7 +21,7 @@ export function phaseMetrics(report: Report): MetricFamily {
   return {
     name: 'blackstart_outage_phase_seconds',
     unit: 'seconds',
-    help: 'Part of a recovery time, by phase; one that was not seen is part of the next.',
+    help: 'Part of a recovery time, by phase. A phase that was not observed is included in the next one.',
     samples,
   };
 }

@@ -22,7 +22,10 @@ const foretold: Foretold = {
   ],
 };
 
-/** The blow falls at 1 s, is noticed so long after that, and clients are back half a second later. */
+/**
+ * The fault is injected at 1 s and detected after the given time. Clients recover half a second
+ * later.
+ */
 function report(noticedMs: number) {
   const backAt = 1_000 + noticedMs + 500;
   const failed = goodProbes(1_000, backAt).map((probe) => ({ ...probe, type: 'fail' as const }));
@@ -36,30 +39,30 @@ function report(noticedMs: number) {
   return reportOf(literalHistory(events, { foretold: [foretold] }), [rtoAll]);
 }
 
-test('the terminal names the longest phase, and the line of the file that owns it', () => {
+test('the terminal names the longest phase, and the configuration line that determines it', () => {
   expect(whySoLong(report(2_000))).toEqual([
-    '  why 2.50 s (set, blow 1): 2.00 s until it was noticed: timeout = 2 (toy/toy.conf:7)',
-    '    noticed 2.00 s, decided not seen, moved not seen, served 505 ms, clients back 0 ms',
+    '  outage of 2.50 s (set, fault 1): detection took 2.00 s; see timeout = 2 (toy/toy.conf:7)',
+    '    detection 2.00 s, election not seen, failover not seen, first success 505 ms, full recovery 0 ms',
   ]);
 });
 
-test('what took longer than its files allow blames no setting, and says from which phase on', () => {
-  expect(whySoLong(report(4_000))[0]).toContain('no setting that is known here explains it');
+test('an outage that is longer than predicted blames no setting, and names the first late phase', () => {
+  expect(whySoLong(report(4_000))[0]).toContain('known settings explain only 2.50 s');
   expect(whySoLong(report(4_000)).at(-1)).toBe(
-    '  too long: set, blow 1 took 4.50 s, longer than its files allow (2.00 s to 3.00 s): it was late from noticed on, 4.00 s after the blow',
+    '  longer than predicted: set, fault 1 took 4.50 s, but its configuration predicts 2.00 s to 3.00 s. The first late phase was detection, which ended 4.00 s after the fault',
   );
 });
 
-test('machines get the same, and no number of what was not seen', () => {
+test('results.json has the same phases, and no time for one that was not observed', () => {
   const [outage] = resultsSchema.parse(jsonReport(report(2_000))).outages ?? [];
   expect(outage?.phases.slice(0, 2)).toEqual([
     expect.objectContaining({ ms: 2_000, proof: 'b/toyd: a is gone <b>' }),
     { phase: 'decided', status: 'not seen' },
   ]);
-  expect(junitReport(report(2_000))).toContain('value="noticed 2.00 s, decided not seen');
+  expect(junitReport(report(2_000))).toContain('value="detection 2.00 s, election not seen');
 });
 
-test('a recovery time that is in doubt has no phases among the metrics', () => {
+test('an inconclusive recovery time has no phases among the metrics', () => {
   expect(report(2_000).verdict.doubts).not.toEqual([]);
   expect(phaseMetrics(report(2_000)).samples).toEqual([]);
 });
@@ -68,8 +71,10 @@ test('a log line stays text on the page', () => {
   expect(htmlReport(report(2_000))).toMatch(/class="line">b\/toyd: a is gone &lt;b&gt;</);
 });
 
-test('trials are told by their medians', () => {
+test('several trials are reported with their medians', () => {
   expect(phaseMedians([report(1_000), report(2_000), report(9_000)])).toEqual([
-    expect.stringContaining('medians of 3 outages (set, blow 1): noticed 2.00 s, decided not seen'),
+    expect.stringContaining(
+      'medians of 3 outages (set, fault 1): detection 2.00 s, election not seen',
+    ),
   ]);
 });

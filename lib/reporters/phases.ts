@@ -4,7 +4,16 @@ import type { Foretold, ForetoldPart, OutagePhase } from '../core/recovery.ts';
 import type { Report } from '../core/report.ts';
 import { outagePhases, type SeenPhase, type SplitOutage } from '../measures/outage-phases.ts';
 
-/** Predictions know three parts: which of them holds each phase. */
+/** The names that users see. The keys are those of the stored formats. */
+export const PHASE_NAMES: Readonly<Record<OutagePhase, string>> = {
+  noticed: 'detection',
+  decided: 'election',
+  moved: 'failover',
+  served: 'first success',
+  'clients back': 'full recovery',
+};
+
+/** A prediction has only three parts. This is the part that contains each phase. */
 const PART_OF: Readonly<Record<OutagePhase, ForetoldPart['phase']>> = {
   noticed: 'noticed',
   decided: 'decided',
@@ -13,24 +22,30 @@ const PART_OF: Readonly<Record<OutagePhase, ForetoldPart['phase']>> = {
   'clients back': 'clients back',
 };
 
-/** Of an outage of which nothing was logged or foretold, its recovery times say all that is known. */
+/**
+ * The outages that have logged phases or a prediction. The others have only their recovery times.
+ */
 export const explainedOutages = (report: Report): readonly SplitOutage[] =>
   outagePhases(report).filter(({ way, foretold }) => (way ?? foretold) !== undefined);
 
 export const seenPhases = ({ phases }: SplitOutage): readonly SeenPhase[] =>
   phases.filter((phase) => phase.status === 'seen');
 
-/** A phase, with those before it that were not seen: `noticed to served`. */
+/**
+ * The name of a phase together with the unobserved phases before it: `detection to first success`.
+ */
 export function spanName({ phases }: SplitOutage, { phase }: SeenPhase): string {
   const upTo = phases.slice(
     0,
     phases.findIndex((one) => one.phase === phase),
   );
   const [first] = upTo.slice(upTo.findLastIndex(({ status }) => status === 'seen') + 1);
-  return first === undefined ? phase : `${first.phase} to ${phase}`;
+  return [...(first === undefined ? [] : [first.phase]), phase]
+    .map((one) => PHASE_NAMES[one])
+    .join(' to ');
 }
 
-/** What was foretold of the phase, and of those before it that were not seen. */
+/** The predicted parts of a phase, and of the unobserved phases before it. */
 export function partsOf(outage: SplitOutage, { phase }: SeenPhase): readonly ForetoldPart[] {
   if (isOfAnotherWay(outage)) return [];
   const seen = seenPhases(outage);
@@ -39,7 +54,10 @@ export function partsOf(outage: SplitOutage, { phase }: SeenPhase): readonly For
   return outage.foretold?.parts.filter((part) => firstSeen(part) === phase) ?? [];
 }
 
-/** Another recovery could have taken longest than the one that did: the parts of one are not those of the other. */
+/**
+ * Whether the prediction describes another recovery path than the observed one. Its parts do not
+ * apply then.
+ */
 export const isOfAnotherWay = ({ way, foretold }: SplitOutage): boolean =>
   way !== undefined && foretold?.way !== undefined && way !== foretold.way;
 
@@ -59,13 +77,19 @@ const sumOf = (
   end: 'minMs' | 'maxMs',
 ): number => parts.reduce((sum, part) => sum + (part[end] ?? Number.POSITIVE_INFINITY), 0);
 
-/** `net_ticktime = 6 (rabbitmq/rabbitmq.conf:15)`, or what else takes that time. */
+/**
+ * The settings that determine a part, as `net_ticktime = 6 (rabbitmq/rabbitmq.conf:15)`, or else
+ * its cause.
+ */
 export const ownerWords = ({ knob, settings }: ForetoldPart): string =>
   [...Map.groupBy(settings, ({ name, value, file }) => `${name} = ${value} (${file}`)]
     .map(([said, same]) => `${said}:${same.map(({ line }) => line).join(', ')})`)
     .join(', ') || knob;
 
-/** The longest phase, and the part of it that usually takes longest: the short answer to why it took so long. */
+/**
+ * The longest phase and the setting that usually takes most of it: the short explanation of an
+ * outage.
+ */
 export function mostly(outage: SplitOutage): string {
   const [longest] = seenPhases(outage).toSorted((one, other) => other.ms - one.ms);
   if (longest === undefined) return '';
@@ -74,21 +98,15 @@ export function mostly(outage: SplitOutage): string {
     .filter(({ phase }) => PART_OF[phase] === PART_OF[longest.phase])
     .flatMap((phase) => partsOf(outage, phase));
   const [owner] = parts.toSorted((one, other) => usual(other) - usual(one));
-  const what = `${formatMs(longest.ms)} until ${UNTIL[longest.phase]}`;
+  const what = `${PHASE_NAMES[longest.phase]} took ${formatMs(longest.ms)}`;
   if (owner === undefined) return what;
   const isExplained = longest.ms - longest.resolutionMs <= sumOf(parts, 'maxMs');
-  return `${what}: ${isExplained ? ownerWords(owner) : `no setting that is known here explains it beyond ${formatMs(sumOf(parts, 'maxMs'))}`}`;
+  return `${what}; ${isExplained ? `see ${ownerWords(owner)}` : `known settings explain only ${formatMs(sumOf(parts, 'maxMs'))}`}`;
 }
 
-const UNTIL: Readonly<Record<OutagePhase, string>> = {
-  noticed: 'it was noticed',
-  decided: 'it was decided',
-  moved: 'it had moved',
-  served: 'the first client was served',
-  'clients back': 'all clients were back',
-};
-
-/** Of an outage that took longer than its files allow: by how much, and from which phase on. */
+/**
+ * If an outage was longer than predicted: by how much, and which phase was the first to end late.
+ */
 export function overrun(outage: SplitOutage): string | undefined {
   const { foretold, outageMs, subject } = outage;
   const seen = seenPhases(outage);
@@ -100,11 +118,13 @@ export function overrun(outage: SplitOutage): string | undefined {
   if (foretold === undefined || first === undefined || last === undefined || !isLate(last)) {
     return undefined;
   }
-  return `${formatSubject(subject)} took ${formatMs(outageMs)}, longer than its files allow (${rangeWords([foretold])}): it was late from ${first.phase} on, ${formatMs(first.endsAtMs)} after the blow`;
+  return `${formatSubject(subject)} took ${formatMs(outageMs)}, but its configuration predicts ${rangeWords([foretold])}. The first late phase was ${PHASE_NAMES[first.phase]}, which ended ${formatMs(first.endsAtMs)} after the fault`;
 }
 
-/** `noticed 5.02 s, decided 1.00 s, …`; what was not seen is said so. */
+/** `detection 5.02 s, election not seen, …`. */
 export const phaseWords = (outage: SplitOutage): string =>
   outage.phases
-    .map((one) => `${one.phase} ${one.status === 'seen' ? formatMs(one.ms) : 'not seen'}`)
+    .map(
+      (one) => `${PHASE_NAMES[one.phase]} ${one.status === 'seen' ? formatMs(one.ms) : 'not seen'}`,
+    )
     .join(', ');

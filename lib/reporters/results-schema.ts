@@ -2,44 +2,44 @@ import { z } from 'zod';
 import { downSchema, effectiveSchema } from '../core/history.ts';
 import { foretoldSchema, OUTAGE_PHASES } from '../core/recovery.ts';
 
-/** The version of results.json; a field that goes, or changes its meaning, changes it. */
+/** The version of results.json. It changes if a field is removed or changes its meaning. */
 export const RESULTS_VERSION = 1;
 
 const verdictKind = z.enum(['pass', 'fail', 'unknown', 'skipped', 'error']);
 const unit = z.enum(['ms', 'count', 'percent']);
 
 const subject = z.object({
-  blow: z.int().nonnegative().optional().describe('Position in the schedule, from 0.'),
+  blow: z.int().nonnegative().optional().describe('Position of the fault in the schedule, from 0.'),
   step: z
     .int()
     .nonnegative()
     .optional()
-    .describe('Of a blow that meets machines one after another, which one, from 0.'),
+    .describe('For a rolling fault, the position of the machine, from 0.'),
   workload: z.string().optional().describe('Name of the workload.'),
   system: z.string().optional().describe('Name of the system.'),
   machine: z
     .string()
     .optional()
-    .describe('Name of the machine, of a measure that looks at each alone.'),
+    .describe('Name of the machine, if the measure has a finding for each machine.'),
 });
 
 const found = {
-  subject: subject.describe('What it is about; empty for the whole run.'),
-  note: z.string().describe('What the number does not say, for people; may be empty.'),
+  subject: subject.describe('What was measured; empty for the whole run.'),
+  note: z.string().describe('More detail as text; may be empty.'),
   evidenceCount: z
     .int()
     .nonnegative()
-    .describe('How many events of the history it rests on; history.jsonl has them.'),
+    .describe('Number of events in history.jsonl that are its evidence.'),
   notApplicable: z
     .string()
     .exactOptional()
-    .describe('Why nothing else could have been found; absent if something could.'),
+    .describe('Why the measure could not have found anything else; absent if it could.'),
 };
 
 const resolution = z
   .number()
   .nonnegative()
-  .describe('The value is right to within this much, in the unit of the measure.');
+  .describe('The value is accurate to within this, in the unit of the measure.');
 
 const known = z.object({
   ...found,
@@ -51,7 +51,7 @@ const known = z.object({
 const censored = z.object({
   ...found,
   status: z.literal('censored').describe('The recording ended first: there is no value.'),
-  atLeast: z.number().describe('The value is greater than this. It is never a value itself.'),
+  atLeast: z.number().describe('A lower bound. The true value is greater.'),
   resolution,
 });
 
@@ -63,27 +63,29 @@ const unknown = z.object({
 
 const measured = {
   measure: z.string().describe('Name of the measure, for example rto.all: docs/measures.md.'),
-  unit: unit.describe('Of values, bounds and resolutions: ms, a count, or percent.'),
+  unit: unit.describe('Unit of values, limits and resolutions: ms, count or percent.'),
 };
 
 const expectation = z.object({
   ...measured,
-  atMost: z.number().describe('The greatest value that is allowed, in that unit; 0 is none.'),
+  atMost: z.number().describe('The limit: the greatest value that is allowed, in that unit.'),
   verdict: z
     .enum(['pass', 'fail', 'unknown'])
-    .describe('Whether it holds; unknown where the evidence does not decide.'),
+    .describe('Whether the assertion holds; unknown if the evidence does not decide.'),
   because: z.string().describe('Why, in one sentence.'),
   finding: z
     .discriminatedUnion('status', [known, censored, unknown])
-    .describe('What was found, with the resolution that it has under the load of this run.'),
+    .describe('The finding, with the resolution that the harness achieved in this run.'),
 });
 
 const blow = z.object({
   blow: z.int().nonnegative().describe('Position in the schedule, from 0.'),
   step: subject.shape.step,
   fault: z.string().describe('Kind of the fault, for example kill.'),
-  target: z.string().describe('Whom the scenario names, for example role primary.'),
-  machines: z.array(z.string()).describe('Whom that was when the blow fell; empty if it did not.'),
+  target: z.string().describe('The target as the scenario names it, for example role primary.'),
+  machines: z
+    .array(z.string())
+    .describe('The machines that the target resolved to; empty if the fault was not injected.'),
   note: z
     .string()
     .optional()
@@ -91,46 +93,70 @@ const blow = z.object({
   fromMs: z
     .number()
     .optional()
-    .describe('Instant of the harm, since the run began; absent where none was seen.'),
-  toMs: z.number().optional().describe('Instant of its removal; absent where none was seen.'),
-  proven: z.boolean().describe('Whether harm and removal were both seen from somewhere else.'),
+    .describe('When the fault took effect, since the run began; absent if that was not observed.'),
+  toMs: z
+    .number()
+    .optional()
+    .describe('When the fault was healed; absent if that was not observed.'),
+  proven: z
+    .boolean()
+    .describe('Whether both the fault and its healing were observed independently.'),
 });
 
-const phase = z.enum(OUTAGE_PHASES).describe('Which phase of the outage.');
+const phase = z
+  .enum(OUTAGE_PHASES)
+  .describe(
+    'The phase: noticed is detection, decided is election, moved is failover, served is first success, clients back is full recovery.',
+  );
 
 const outage = z.object({
-  subject: subject.describe('Its blow and workload.'),
-  outageMs: z.number().describe('Its rto.all: the sum of the phases that were seen.'),
-  way: z.string().optional().describe('The recovery that clients waited for, if one was seen.'),
+  subject: subject.describe('Its fault and workload.'),
+  outageMs: z.number().describe('Its rto.all, which is the sum of the observed phases.'),
+  way: z
+    .string()
+    .optional()
+    .describe('The recovery path that clients waited for, if one was observed.'),
   phases: z
     .array(
       z.discriminatedUnion('status', [
         z.object({
           phase,
-          status: z.literal('seen').describe('A log line or an answer proves its end.'),
-          ms: z.number().describe('Since the end of the last phase that was seen, or the blow.'),
-          endsAtMs: z.number().describe('Since the blow.'),
-          resolutionMs: z.number().describe('Its end is right to within this much.'),
-          proof: z.string().describe('That line or answer.'),
+          status: z.literal('seen').describe('A log line or a response proves its end.'),
+          ms: z
+            .number()
+            .describe('Time since the end of the previous observed phase, or since the fault.'),
+          endsAtMs: z.number().describe('Time since the fault.'),
+          resolutionMs: z.number().describe('Its end is accurate to within this.'),
+          proof: z.string().describe('That log line or response.'),
         }),
         z.object({
           phase,
-          status: z.literal('not seen').describe('Its time is part of the next one that was seen.'),
+          status: z
+            .literal('not seen')
+            .describe('Its time is included in the next observed phase.'),
         }),
       ]),
     )
     .describe('All five, in their order.'),
-  foretold: foretoldSchema.optional().describe('What its files let expect, if that is known.'),
-  overrun: z.string().optional().describe('Where it took longer than those allow, in a sentence.'),
+  foretold: foretoldSchema
+    .optional()
+    .describe('The downtime predicted from the configuration, if there is a formula.'),
+  overrun: z
+    .string()
+    .optional()
+    .describe('A sentence that is present if the outage was longer than predicted.'),
 });
 
 const workload = z.object({
-  name: z.string().describe('Name of the workload, as subjects have it.'),
-  system: z.string().describe('The system that it asks.'),
-  vocabulary: z.string().describe('What it asks of it, for example set.'),
-  clients: z.int().positive().describe('Clients, each with a connection of its own.'),
+  name: z.string().describe('Name of the workload, as used in subjects.'),
+  system: z.string().describe('The system that it sends operations to.'),
+  vocabulary: z.string().describe('Its data model, for example set.'),
+  clients: z.int().positive().describe('Number of clients, each with its own connection.'),
   intervalMs: z.number().positive().describe('Time between two operations, over all clients.'),
-  deadlineMs: z.number().positive().describe('An operation is good if answered within this.'),
+  deadlineMs: z
+    .number()
+    .positive()
+    .describe('An operation counts as served if it succeeds within this time.'),
 });
 
 /** What results.json holds: the JSON Schema of docs/results.schema.json is made from this. */
@@ -139,45 +165,48 @@ export const resultsSchema = z
     format: z.literal('blackstart-results').describe('Which format this is.'),
     version: z
       .literal(RESULTS_VERSION)
-      .describe('Of the format. A later one of the same version may have fields beside these.'),
+      .describe('Version of the format. Later releases may add fields without changing it.'),
     run: z.string().describe('Run id, unique.'),
     scenario: z.string().describe('Name of the scenario.'),
     title: z.string().describe('The scenario in one sentence.'),
-    seed: z.int().describe('What decided every choice of the run.'),
+    seed: z.int().describe('The seed of every random choice in the run.'),
     startedAt: z.string().describe('Wall-clock time at which it began, ISO 8601, UTC.'),
-    durationMs: z.number().nonnegative().describe('From then to the last event recorded.'),
+    durationMs: z
+      .number()
+      .nonnegative()
+      .describe('Time from the start to the last recorded event.'),
     topology: z
       .object({
         name: z.string().describe('Name of the topology, for example galera.'),
         machines: z.array(z.string()).describe('Names of its machines.'),
       })
       .describe('What was started.'),
-    workloads: z.array(workload).describe('Who asked what of which system.'),
-    verdict: verdictKind.describe('The verdict of the run: README.md, Read a verdict.'),
+    workloads: z.array(workload).describe('The load that ran against each system.'),
+    verdict: verdictKind.describe('The verdict of the run: docs/concepts.md.'),
     because: z.string().describe('Why, in one sentence.'),
     hint: z
       .string()
       .optional()
-      .describe(
-        'What to do, where the run was skipped or broke, or this host was too slow for it.',
-      ),
+      .describe('What to do if the run was skipped, ended in an error, or the host was too slow.'),
     exitCode: z.int().describe('Exit code of the command line for that verdict.'),
     doubts: z
       .array(z.string())
-      .describe('What keeps the run from being believed: with any of these, nothing passes.'),
+      .describe('Reasons why the run is inconclusive. A run with any of them cannot pass.'),
     down: z
       .array(
         downSchema.extend({
           after: z
             .enum(['faults', 'restart'])
-            .describe('What it did not come back from: the faults, or the final restart.'),
+            .describe('Whether it stayed down after the faults or after the final restart.'),
           untilMs: z.number().describe('When the run stopped waiting for it, since the run began.'),
         }),
       )
       .optional()
       .describe('Services that did not come back; absent if all did.'),
-    summary: z.string().describe('What happened and what it cost, in one sentence for people.'),
-    expectations: z.array(expectation).describe('Each that was held against each of its findings.'),
+    summary: z.string().describe('What happened, with downtime and data loss, in a few sentences.'),
+    expectations: z
+      .array(expectation)
+      .describe('The assertions, with one entry for each finding that was checked.'),
     notApplicable: z
       .array(
         expectation
@@ -186,7 +215,7 @@ export const resultsSchema = z
       )
       .optional()
       .describe(
-        "Assertions that can't fail, and so are not among the expectations; absent if there are none.",
+        'Assertions that cannot fail and are therefore not counted; absent if there are none.',
       ),
     measurements: z
       .array(
@@ -196,25 +225,25 @@ export const resultsSchema = z
           unknown.extend(measured),
         ]),
       )
-      .describe('All that was measured, whether or not anything was expected of it.'),
-    blows: z.array(blow).describe('The blows of the schedule, fallen or not.'),
+      .describe('Everything that was measured, with or without an assertion.'),
+    blows: z.array(blow).describe('The faults of the schedule, injected or not.'),
     outages: z
       .array(outage)
       .optional()
-      .describe('Every outage that ended, in phases; absent where there was none.'),
+      .describe('Every outage that ended, split into phases; absent if there was none.'),
     settings: z
       .array(effectiveSchema)
       .optional()
-      .describe('What systems told of their settings once they had formed; absent where none did.'),
-    replay: z.string().describe('The command that does it again.'),
+      .describe('The settings that each system reported after it had formed; absent if none did.'),
+    replay: z.string().describe('The command that repeats the run.'),
     versions: z
       .record(z.string(), z.string())
-      .describe('Versions by name: this program, Node, the engine, the kernel, images.'),
+      .describe('Versions by name: Blackstart, Node, Docker, the kernel and the images.'),
   })
   .meta({ title: 'Blackstart results of one run' });
 
 /** The contents of results.json. */
 export type Results = z.infer<typeof resultsSchema>;
 
-/** As it is published. Consumers must not stumble over fields that a later release adds. */
+/** The published JSON Schema. It allows unknown fields, because later releases may add some. */
 export const publishedResultsSchema = (): object => z.toJSONSchema(resultsSchema, { io: 'input' });

@@ -25,10 +25,10 @@ const unknown: Finding = {
   subject: { blow: 0, workload: 'set', system: 'toy' },
   evidence: [],
   note: '',
-  reason: 'nobody looked',
+  reason: 'no status check',
 };
 
-test('one blow is told with what it cost and what it was allowed to', () => {
+test('one fault is summarised with its downtime and its limit', () => {
   const report = literalReport({
     events: [...acknowledged, ...oneKill],
     findings: {
@@ -39,56 +39,60 @@ test('one blow is told with what it cost and what it was allowed to', () => {
     bounds: { 'rto.all': 7_500 },
   });
   expect(sentenceOf(report)).toBe(
-    'toy-1 was killed for 5.00 s: writes were away for 5.43 s (bound 7.50 s), ' +
-      'full redundancy was back after 13.10 s, 0 of 1 acknowledged writes lost.',
+    'toy-1 was killed for 5.00 s. Writes were down for 5.43 s (RTO limit 7.50 s). ' +
+      'None of 1 acknowledged writes was lost.',
   );
 });
 
-test('the bound is that of the blow which took longest, not of another one', () => {
+test('the limit shown is that of the fault with the longest downtime', () => {
   const findings = { 'rto.all': [known(0), { ...known(5_430), subject: second }] };
   const report = literalReport({ events: oneKill, findings, bounds: { 'rto.all': 7_500 } });
   const { verdict } = report;
   const [first] = verdict.judgements;
   const judgements = first === undefined ? [] : [{ ...first, expectation: none }];
   const ofFirst = { ...report, verdict: { ...verdict, judgements } };
-  expect(sentenceOf(report)).toContain('away for at most 5.43 s (bound 7.50 s).');
-  expect(sentenceOf(ofFirst)).toContain('away for at most 5.43 s.');
+  expect(sentenceOf(report)).toContain('down for up to 5.43 s (RTO limit 7.50 s).');
+  expect(sentenceOf(ofFirst)).toContain('down for up to 5.43 s.');
 });
 
-test('what never came back has no number that looks like a recovery', () => {
+test('an outage that exceeds its limit is shown, even if another one was longer', () => {
+  const findings = { 'rto.all': [known(3_000), { ...known(5_430), subject: second }] };
+  const bounds = { 'rto.all': 2_000 };
+  const report = literalReport({ events: oneKill, findings, bounds, kind: 'fail' });
+  const verdict = { ...report.verdict, judgements: report.verdict.judgements.slice(0, 1) };
+  expect(sentenceOf({ ...report, verdict })).toContain('down for 3.00 s (RTO limit 2.00 s).');
+});
+
+test('a service that never recovered has no recovery time', () => {
   const findings = { 'rto.all': [known(10), censored], 'rto.redundancy': [censored] };
   expect(sentenceOf(literalReport({ events: oneKill, findings }))).toBe(
-    'toy-1 was killed for 5.00 s: writes were still away when the recording ended, 9.00 s on, ' +
-      'full redundancy was not seen again.',
+    'toy-1 was killed for 5.00 s. Writes were still down when the recording ended, 9.00 s later. Full redundancy of toy was not restored.',
   );
 });
 
-test('what is not known is said to be unknown', () => {
+test('an unknown value is reported as unknown', () => {
   const findings = { 'rto.all': [known(10), unknown], 'lost-writes': [unknown] };
   expect(sentenceOf(literalReport({ events: oneKill.slice(0, 2), findings }))).toBe(
-    'toy-1 was killed and never seen healed: how long writes were away after 1 of 2 blows ' +
-      'is unknown (nobody looked); after the other writes were away for 10 ms, whether acknowledged writes were lost is unknown.',
+    'toy-1 was killed, and no healing was observed. The downtime of writes is unknown for 1 of 2 faults: no status check. Writes were down for 10 ms after the other fault. It is unknown whether acknowledged writes were lost.',
   );
 });
 
-test('a blow that cost nothing says so', () => {
+test('a fault without downtime says so', () => {
   const findings = { 'rto.all': [known(0)], 'rto.redundancy': [known(0)] };
   expect(sentenceOf(literalReport({ events: oneKill, findings }))).toBe(
-    'toy-1 was killed for 5.00 s: writes never stopped, redundancy stayed full.',
+    'toy-1 was killed for 5.00 s. Writes had no downtime.',
   );
 });
 
-test('an empty history and one without blows are told as that', () => {
-  expect(sentenceOf(literalReport({}))).toBe('No blow fell.');
-  expect(sentenceOf(literalReport({ header: { schedule: [] } }))).toBe(
-    'Nothing was harmed, as planned.',
-  );
+test('an empty history and one without faults are reported as such', () => {
+  expect(sentenceOf(literalReport({}))).toBe('No fault was injected.');
+  expect(sentenceOf(literalReport({ header: { schedule: [] } }))).toBe('No fault was scheduled.');
 });
 
-test('a blow without an operation leaves its cost unknown, and no loss to boast of', () => {
+test('without any operation the downtime is unknown, and no zero loss is reported', () => {
   const findings = { 'lost-writes': [known(0)] };
   expect(sentenceOf(literalReport({ events: oneKill, findings }))).toBe(
-    'toy-1 was killed for 5.00 s: how long writes were away is unknown, no writes were acknowledged.',
+    'toy-1 was killed for 5.00 s. The downtime of writes is unknown. No writes were acknowledged.',
   );
 });
 
@@ -106,7 +110,7 @@ const of = (workload: string, finding: Finding): Finding => ({
   subject: { blow: 0, workload, system: 'toy' },
 });
 
-test('a machine that takes its time to start has not been without power for so long', () => {
+test('the boot time of a machine does not count as time without power', () => {
   const [planned] = literalReport({}).history.header.schedule;
   const report = literalReport({
     header: {
@@ -114,28 +118,27 @@ test('a machine that takes its time to start has not been without power for so l
     },
     events: oneKill,
   });
-  expect(sentenceOf(report)).toContain('toy-1 lost power for 2.00 s, back 3.00 s later:');
+  expect(sentenceOf(report)).toContain('toy-1 lost power for 2.00 s.');
 });
 
-test('many services are told from the first to the last that was back', () => {
+test('many services are summarised by the slowest one', () => {
   const findings = {
     'rto.all': services.map(({ name }, i) => of(name, known(i * 1_000))),
   };
   const report = literalReport({ header: { workloads: services }, events: oneKill, findings });
-  const bound = literalReport({
+  const limited = literalReport({
     header: { workloads: services },
     events: oneKill,
     findings,
     bounds: { 'rto.all': 9_000 },
   });
   expect(sentenceOf(report)).toBe(
-    'toy-1 was killed for 5.00 s: database never stopped, ' +
-      '4 services were away for 1.00 s (messages) to 4.00 s (tokens).',
+    'toy-1 was killed for 5.00 s. All 5 services recovered; the slowest was tokens (RTO 4.00 s).',
   );
-  expect(sentenceOf(bound)).toContain('to 4.00 s (tokens), within all 5 bounds.');
+  expect(sentenceOf(limited)).toContain('All 5 services recovered within their limits;');
 });
 
-test('among many services those come first that are late, still away or not known', () => {
+test('among many services, those that are late, still down or unknown come first', () => {
   const findings = {
     'rto.all': [
       of('database', known(9_500)),
@@ -152,13 +155,11 @@ test('among many services those come first that are late, still away or not know
     kind: 'fail',
   });
   expect(sentenceOf(report)).toBe(
-    'toy-1 was killed for 5.00 s: database was away for 9.50 s (bound 9.00 s), ' +
-      'messages was still away in the end, how long cache and tokens were away is unknown, ' +
-      'web was away for 2.00 s, within the bound.',
+    'toy-1 was killed for 5.00 s. The service database was down for 9.50 s (RTO limit 9.00 s). Still down when the recording ended: messages. The downtime of cache and tokens is unknown. The service web recovered in 2.00 s.',
   );
 });
 
-test('what failed is never left out', () => {
+test('a failed assertion is never left out', () => {
   const report = literalReport({
     events: oneKill,
     findings: { 'rto.all': [known(0)], 'bank-errors': [known(346)] },
@@ -166,11 +167,11 @@ test('what failed is never left out', () => {
     kind: 'fail',
   });
   expect(sentenceOf(report)).toBe(
-    'toy-1 was killed for 5.00 s: writes never stopped, bank-errors 346 (none allowed).',
+    'toy-1 was killed for 5.00 s. Writes had no downtime. Over the limit: bank-errors 346 (none allowed).',
   );
 });
 
-test('more kinds of blows than one can take in are counted', () => {
+test('many kinds of faults are counted, not listed', () => {
   const [planned] = literalReport({}).history.header.schedule;
   const faults = ['kill', 'stop', 'pause', 'reboot', 'restart', 'unplug'];
   const report = literalReport({
@@ -185,10 +186,10 @@ test('more kinds of blows than one can take in are counted', () => {
       proofs: [],
     })),
   });
-  expect(sentenceOf(report)).toContain('6 blows fell (of 6 kinds)');
+  expect(sentenceOf(report)).toContain('6 faults were injected (of 6 kinds)');
 });
 
-test('what is lost is told even where nobody knows whether that is all', () => {
+test('a known loss is reported even if the total is unknown', () => {
   const workloads = services.slice(0, 2).map((service) => ({ ...service, vocabulary: 'set' }));
   const report = literalReport({
     header: { workloads },
@@ -196,6 +197,6 @@ test('what is lost is told even where nobody knows whether that is all', () => {
     findings: { 'lost-writes': [of('database', known(1)), of('messages', unknown)] },
   });
   expect(sentenceOf(report)).toContain(
-    '1 of 1 acknowledged writes lost (database), whether messages lost any is unknown.',
+    '1 of 1 acknowledged writes was lost in database. It is unknown whether messages lost any.',
   );
 });

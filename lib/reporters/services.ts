@@ -2,32 +2,35 @@ import type { WorkloadFacts } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement } from '../core/verdict.ts';
-import { asJudged, boundOf, worstOf } from './findings.ts';
+import { asJudged, boundOf, shownFinding, worstOf } from './findings.ts';
 
-/** What one measure found of one service, over all blows. */
+/** The findings of one measure for one service, over all faults. */
 export interface ServiceCell {
   readonly measure: Measure;
-  /** The worst of its findings: what is unknown comes before any number. */
+  /** The finding that is shown: see `shownFinding`. */
   readonly worst: Finding;
   readonly findings: number;
-  /** Where the worst is unknown: how many are, and the worst of the others. */
+  /** The number of unknown findings, and the worst of the others. */
   readonly unknown: number;
   readonly worstSeen: Finding | undefined;
-  /** The tightest bound that the worst is held against. */
+  /** The tightest limit that the worst finding is checked against. */
   readonly bound: number | undefined;
-  /** The worst verdict on any of its findings; undefined where nothing was expected, nor is in doubt. */
+  /**
+   * The worst verdict of its findings; undefined if there is no assertion and the run is
+   * conclusive.
+   */
   readonly verdict: Judgement['verdict'] | undefined;
 }
 
-/** A service as its users know it: a workload, with the system that it asks. */
+/** A service as its users see it: a workload and the system that serves it. */
 export interface ServiceRow {
   readonly workload: string;
   readonly system: string;
-  /** By measure, as asked for; undefined where that measure found nothing of it. */
+  /** One for each requested measure; undefined if that measure has no finding for this service. */
   readonly cells: readonly (ServiceCell | undefined)[];
 }
 
-/** One row a service: each workload with what these measures found of it or of its system. */
+/** One row for each workload, with the findings of these measures for it or for its system. */
 export function servicesOf(report: Report, measures: readonly string[]): readonly ServiceRow[] {
   return report.history.header.workloads.map((workload) => ({
     workload: workload.name,
@@ -36,10 +39,24 @@ export function servicesOf(report: Report, measures: readonly string[]): readonl
   }));
 }
 
+/** The measures that every report shows first. */
+export const KEY_MEASURES: readonly string[] = ['rto.all', 'rpo', 'lost-writes'];
+
+/** The judgements of a service: those of its workload, of its system, and of the whole run. */
+export const judgementsOf = (
+  { verdict }: Report,
+  { workload, system }: ServiceRow,
+): readonly Judgement[] =>
+  verdict.judgements.filter(({ finding: { subject } }) =>
+    subject.workload === undefined
+      ? (subject.system ?? system) === system
+      : subject.workload === workload,
+  );
+
 function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceCell | undefined {
   const measurement = report.measurements.find(({ measure }) => measure.name === name);
   const findings = measurement?.findings.filter(({ subject }) => isOf(subject, workload)) ?? [];
-  const worst = worstOf(findings);
+  const worst = shownFinding(report, name, findings);
   if (measurement === undefined || worst === undefined) return undefined;
   const { measure } = measurement;
   const verdicts = report.verdict.judgements

@@ -1,6 +1,6 @@
 import type { Trial } from '../statistics/sample.ts';
 
-/** What a finding says, in a run's report or as it was stored. */
+/** A finding from a run's report or from the store of all runs. */
 type Found =
   | { readonly status: 'known'; readonly value: number; readonly resolution: number }
   | { readonly status: 'censored'; readonly atLeast: number }

@@ -7,7 +7,7 @@ import { trialsReport } from './trials.ts';
 
 const expectations = [{ measure: 'rto.all', atMost: 1_000 }];
 
-/** A run whose clients were away for so long after the blow. */
+/** A run with this much downtime after the fault. */
 function trial(awayMs: number, endsAt = 20_000) {
   const away = goodProbes(1_000, 1_000 + awayMs).map((probe) => ({
     ...probe,
@@ -38,19 +38,19 @@ function trial(awayMs: number, endsAt = 20_000) {
   return reportOf(literalHistory(events), measures, expectations);
 }
 
-test('several trials are shown with their spread, and with what so few of them prove', () => {
+test('several trials are shown with their spread and a confidence bound', () => {
   const text = trialsReport([trial(200), trial(400), trial(3_000)]).replaceAll(/\s+/g, ' ');
   expect(text).toContain('3 trials: 2 pass, 1 fail');
   expect(text).toContain('median 405 ms');
   expect(text).toContain('1 of 3 trials');
 });
 
-test('a trial that never recovered is counted as longer than it was recorded', () => {
+test('a trial that never recovered counts as longer than its recording', () => {
   const text = trialsReport([trial(200), trial(19_000), trial(19_000)]).replaceAll(/\s+/g, ' ');
   expect(text).toContain('median > 18.90 s');
   expect(text).toContain('2 censored');
 });
 
-test('no trial is no report', () => {
+test('no trials give an empty report', () => {
   expect(trialsReport([])).toBe('');
 });

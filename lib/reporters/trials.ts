@@ -12,14 +12,14 @@ import { phaseMedians } from './phase-medians.ts';
 import { trialOf } from './trial-of.ts';
 
 /**
- * What several trials of one scenario came to, together: of each expectation what was found with
- * its spread, and how often it was violated with the bound that so many trials give.
+ * A table of several trials of one scenario. Each assertion has its values with their spread, and
+ * its violation rate with a confidence bound.
  */
 export function trialsReport(reports: readonly Report[]): string {
   const [first] = reports;
   if (first === undefined) return '';
   const table = new Table({
-    head: ['measure', 'of', 'found', 'violated'],
+    head: ['measure', 'subject', 'value', 'violated'],
     style: { head: [], border: [], compact: true },
     wordWrap: true,
     colWidths: [17, 16, 44, 24],

@@ -7,7 +7,7 @@ test('a module of the client becomes part of one script', () => {
   expect(inlineModule(source)).toBe('\nconst c = a + b;\n');
 });
 
-test('the script is whole: it parses, holds every module once, and cannot close its element', () => {
+test('the script parses, contains every module once, and cannot close its element', () => {
   const { script } = readAssets();
   expect(() => new Script(script)).not.toThrow();
   expect(script).not.toMatch(/^(import|export)\b/m);

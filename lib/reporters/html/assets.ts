@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
-/** In the order in which they stand in the page: each uses only what came before it. */
+/** In the order in which they appear in the page. Each uses only the files before it. */
 const clientFiles = [
   'scale',
   'palette',
@@ -61,7 +61,7 @@ export function readAssets(): Assets {
   };
 }
 
-/** A module of the client as part of one script: without its imports, its exports plain names. */
+/** Turns a client module into part of one script, by removing its imports and `export` keywords. */
 export function inlineModule(source: string): string {
   return source.replace(/^import [^;]*;\n/gm, '').replace(/^export /gm, '');
 }

@@ -9,11 +9,11 @@ import { formatLogs, selectLogs } from './logs.ts';
 import { type Html, html } from './markup.ts';
 import { heldWord } from './verdict-words.ts';
 
-/** Every blow: what was done to whom, who else saw it, and what the services said meanwhile. */
+/** Every fault with its target, its proofs, and the service logs around it. */
 export function blowSection(report: Report): Html {
   const blows = blowsOf(report.history);
-  return html`<section id="blows"><h2>${blows.length === 1 ? 'The blow' : 'The blows'}</h2>
-${blows.length === 0 ? html`<p class="empty">No blow was planned.</p>` : undefined}
+  return html`<section id="blows"><h2>${blows.length === 1 ? 'Fault' : 'Faults'}</h2>
+${blows.length === 0 ? html`<p class="empty">No fault was scheduled.</p>` : undefined}
 ${blows.map(
   (blow) => html`<article class="blow">
 <h3><span class="number">${blow.number}</span> ${deed(blow)}</h3>
@@ -30,14 +30,14 @@ function fenceArticle(fence: FenceFacts): Html {
     to === undefined ? 'not switched on again' : `switched on ${formatMs(to - from)} later`;
   return html`<article class="blow">
 <h3>${by} fenced ${machine}</h3>
-<p class="soft">the cluster’s own doing · ordered at ${formatTime(orderedAt)} · switched off at ${formatTime(from)} · ${end}</p>
+<p class="soft">ordered by the cluster at ${formatTime(orderedAt)} · switched off at ${formatTime(from)} · ${end}</p>
 ${proofTable(fence)}
 </article>`;
 }
 
 function deed({ fault, machines, target, from }: BlowFacts): string {
   return from === undefined
-    ? `${faultWords(fault).noun} at ${target}: did not fall, or nobody saw it`
+    ? `${faultWords(fault).noun} on ${target}: not injected, or not observed`
     : faultWords(fault).done(machines);
 }
 
@@ -47,14 +47,14 @@ function facts({ target, fault, settings, lastsMs, from, to }: BlowFacts): strin
     `fault ${fault}`,
     `target ${target}`,
     ...chosen,
-    from === undefined ? undefined : `fell at ${formatTime(from)}`,
-    `to last ${formatMs(lastsMs)}`,
+    from === undefined ? undefined : `injected at ${formatTime(from)}`,
+    `planned for ${formatMs(lastsMs)}`,
     from === undefined || to === undefined ? undefined : `healed ${formatMs(to - from)} later`,
   ];
   return words.filter((word) => word !== undefined).join(' · ');
 }
 
-/** Proofs that all hold are told by their number; one that does not is seen at once. */
+/** The proofs are folded if all of them hold, and open otherwise. */
 function proofTable({ injectedProofs, healedProofs, from, to }: BlowFacts | FenceFacts): Html {
   const proofs = [...injectedProofs, ...healedProofs];
   const holding = proofs.filter(({ holds }) => holds).length;
@@ -64,19 +64,19 @@ function proofTable({ injectedProofs, healedProofs, from, to }: BlowFacts | Fenc
     ...proofRows('injected', from, injectedProofs),
     ...proofRows('healed', to, healedProofs),
   ];
-  return html`<details class="proofs"${isProven ? undefined : html` open`}><summary>${heldWord(isProven)} <span>${holding} of ${proofs.length} proofs hold</span> <span class="soft">that it fell, and that it was healed</span></summary>
-<table class="proofs"><thead><tr><th>Proof</th><th>Claim</th><th>Seen from</th><th>Observed</th><th>Holds</th></tr></thead><tbody>${rows}</tbody></table></details>`;
+  return html`<details class="proofs"${isProven ? undefined : html` open`}><summary>${heldWord(isProven)} <span>${holding} of ${proofs.length} proofs hold</span> <span class="soft">that the fault was injected and healed</span></summary>
+<table class="proofs"><thead><tr><th>Proof</th><th>Statement</th><th>Observed from</th><th>Observed</th><th>Holds</th></tr></thead><tbody>${rows}</tbody></table></details>`;
 }
 
 function proofRows(of: string, at: number | undefined, proofs: readonly Proof[]): readonly Html[] {
   if (proofs.length === 0) {
-    const why = at === undefined ? 'did not happen' : 'nobody looked';
+    const why = at === undefined ? 'did not happen' : 'not checked';
     return [
       html`<tr><td>${of}</td><td colspan="3" class="soft">${why}</td><td>${heldWord(false)}</td></tr>`,
     ];
   }
   return proofs.map(
     ({ claim, vantage, observed, holds }) =>
-      html`<tr><td>${of}</td><td>${claim}</td><td data-head="seen from">${vantage}</td><td data-head="observed">${observed}</td><td>${heldWord(holds)}</td></tr>`,
+      html`<tr><td>${of}</td><td>${claim}</td><td data-head="observed from">${vantage}</td><td data-head="observed">${observed}</td><td>${heldWord(holds)}</td></tr>`,
   );
 }

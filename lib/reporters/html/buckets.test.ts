@@ -20,7 +20,7 @@ const probe = (due: number, outcome: Probe['outcome'], tookMs: number, lane = 0)
   error: undefined,
 });
 
-test('operations count where they were due, not where they were answered', () => {
+test('operations are counted at their due time, not at their response', () => {
   const probes = [
     probe(0, 'ok', 2),
     probe(50, 'ok', 4),
@@ -43,7 +43,7 @@ test('operations count where they were due, not where they were answered', () =>
   });
 });
 
-test('a lane that was good again begins a new stretch with its next failure', () => {
+test('a client that recovered begins a new stretch with its next failure', () => {
   const probes = [probe(0, 'fail', 1), probe(100, 'ok', 1), probe(200, 'fail', 1)];
   expect(bucketsOf(probes, 250, 100).bad).toEqual([
     [0, 0, 1],
@@ -63,7 +63,7 @@ test('no operations leave empty buckets', () => {
   });
 });
 
-test('buckets are 100 ms wide for minutes, and widen for a night', () => {
+test('buckets are 100 ms wide for a run of minutes, and wider for a run of hours', () => {
   const workload: WorkloadFacts = {
     name: 'set',
     system: 'toy',

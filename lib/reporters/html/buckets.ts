@@ -1,25 +1,28 @@
 import type { WorkloadFacts } from '../../core/history.ts';
 import type { Probe } from '../../measures/probes.ts';
 
-/** A workload in equal steps of time, counted by due time; position i begins at i * bucketMs. */
+/** A workload in equal steps of time, counted by due time. Position i begins at i * bucketMs. */
 export interface Buckets {
   readonly ok: readonly number[];
   readonly fail: readonly number[];
-  /** `info` and never answered: may have happened. */
+  /** Operations with an unknown outcome: `info`, or never answered. */
   readonly info: readonly number[];
-  /** Latencies of what was ok, from the due time in ms; null where nothing was. */
+  /** Latencies of successful operations in ms, from their due time; null if there was none. */
   readonly p50: readonly (number | null)[];
   readonly p99: readonly (number | null)[];
   readonly max: readonly (number | null)[];
-  /** Per lane the buckets with a probe that was not good: `[lane, from, to]`, `to` exclusive. */
+  /**
+   * For each client, the buckets with an operation that was not served in time: `[client, from,
+   * to]`, `to` exclusive.
+   */
   readonly bad: readonly (readonly [lane: number, from: number, to: number])[];
 }
 
-/** A page holds about this many values of buckets: 1 MB. */
+/** The number of bucket values that a page may hold: about 1 MB. */
 const BUDGET = 200_000;
 const widthsMs = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
 
-/** 100 ms, or as much more as a long run needs for its page to stay below 3 MB. */
+/** 100 ms, or more if a long run needs it to keep its page below 3 MB. */
 export function bucketWidthMs(endMs: number, workloads: readonly WorkloadFacts[]): number {
   const valuesPerBucket = workloads.reduce((sum, { lanes }) => sum + 6 + lanes / 2, 0);
   const fits = (ms: number) => (endMs / ms) * valuesPerBucket <= BUDGET;
@@ -57,7 +60,7 @@ function nearestRank(sorted: readonly number[], share: number): number | null {
   return sorted[Math.ceil(sorted.length * share) - 1] ?? null;
 }
 
-/** A bucket without a probe of the lane neither ends nor begins a bad stretch. */
+/** A bucket in which a client has no operation neither ends nor begins a stretch of failures. */
 function badStretches(buckets: readonly (readonly Probe[])[]): [number, number, number][] {
   const stretches: [number, number, number][] = [];
   const open = new Map<number, [number, number, number]>();

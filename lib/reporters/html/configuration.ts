@@ -3,12 +3,12 @@ import type { Fact, History } from '../../core/history.ts';
 import type { Subject } from '../../core/measure.ts';
 import { type Html, html } from './markup.ts';
 
-/** What was configured of that which a finding is about: its system, and the load on it. */
+/** The configuration of the system and the workload that a finding is about. */
 export function configurationOf({ header }: History, subject: Subject): Html | undefined {
   const workload = header.workloads.find(({ name }) => name === subject.workload);
   const system = subject.system ?? workload?.system;
   const load = workload && {
-    'operations of a client': `${workload.lanes} clients, one every ${formatMs(workload.intervalMs)}`,
+    load: `${workload.lanes} clients, one operation every ${formatMs(workload.intervalMs)}`,
     deadline: formatMs(workload.deadlineMs),
     ...workload.settings,
   };
@@ -20,7 +20,7 @@ export function configurationOf({ header }: History, subject: Subject): Html | u
 ${lines.length > 0 ? html`<details class="rest"><summary>Files of ${system} <span class="soft">${lines.length} lines</span></summary><ol class="events files">${lines.map((line) => html`<li>${line}</li>`)}</ol></details>` : undefined}`;
 }
 
-/** Where several systems share the machines, a setting begins with the name of its own. */
+/** If several systems share the machines, each setting begins with the name of its system. */
 function settingsOf(
   settings: Readonly<Record<string, Fact>>,
   system: string | undefined,

@@ -7,7 +7,7 @@ import { formatFinding } from '../format.ts';
 import { type Html, html } from './markup.ts';
 import { lengthOf, markOf } from './service-cells.ts';
 
-/** One row for each process that is pinged through the broker; nothing where there is none. */
+/** One row for each process that is pinged through the broker; nothing if there is none. */
 export function deafSection(report: Report): Html | undefined {
   const found = report.measurements.find(({ measure }) => measure.name === 'deaf');
   if (found === undefined || found.findings.length === 0) return undefined;
@@ -19,13 +19,13 @@ export function deafSection(report: Report): Html | undefined {
     .map(
       (finding) => html`<tr><th scope="row">${whoIs(finding)}</th>
 <td data-head="Deaf for">${markOf(verdictOf(finding, report))}<b>${finding.status === 'unknown' ? 'unknown' : formatFinding(measure, asJudged(report, measure, finding))}</b></td>
-<td data-head="What was seen">${finding.status === 'unknown' ? finding.reason : finding.note}</td></tr>`,
+<td data-head="Details">${finding.status === 'unknown' ? finding.reason : finding.note}</td></tr>`,
     );
-  return html`<section id="deaf"><h2>Who went deaf</h2>
+  return html`<section id="deaf"><h2>Deaf processes</h2>
 <table class="services">
-<thead><tr><th scope="col">Process</th><th scope="col">Deaf for</th><th scope="col">What was seen</th></tr></thead>
+<thead><tr><th scope="col">Process</th><th scope="col">Deaf for</th><th scope="col">Details</th></tr></thead>
 <tbody>${rows}</tbody></table>
-<p class="hint soft">Deaf: the process lived, the broker was whole and carried the answers of others, and this one answered no ping.</p>
+<p class="hint soft">A process is deaf if it is running but answers no RPC ping, while the broker is healthy and delivers the replies of other processes.</p>
 </section>`;
 }
 

@@ -4,17 +4,18 @@ import { type Html, html, trusted } from './markup.ts';
 export interface DocumentParts {
   readonly title: string;
   readonly style: string;
-  /** The only one that may run. */
+  /** The only script that may run. */
   readonly script?: string;
-  /** The drawings that `body` refers to. */
+  /** SVG shapes that `body` refers to. */
   readonly shapes?: Html;
   readonly body: Html;
-  /** What the script reads. */
+  /** Data for the script. */
   readonly data?: Html | undefined;
 }
 
 /**
- * A page that loads nothing, and whose own policy forbids it to; a log line cannot become a script.
+ * A self-contained page. Its Content Security Policy forbids loading anything, so a log line cannot
+ * become a script.
  */
 export function documentOf({ title, style, script, shapes, body, data }: DocumentParts): string {
   return html`<!doctype html>
@@ -39,7 +40,7 @@ ${script === undefined ? undefined : html`<script>${trusted(script)}</script>`}
 `.markup;
 }
 
-/** Only the page's own script may run, known by its hash. */
+/** Allows only the page's own script, identified by its hash. */
 function policy(script: string | undefined): string {
   const scripts =
     script === undefined

@@ -8,7 +8,7 @@ const phases = Array.from({ length: 100 }, (_, t): HistoryEvent => {
 });
 const { events } = literalHistory(phases);
 
-test('a single piece of evidence is shown with what happened around it', () => {
+test('a single event is shown with its neighbours', () => {
   expect(selectEvidence({ events }, [50])).toEqual({
     shown: [
       { position: 48, isEvidence: false },
@@ -21,7 +21,7 @@ test('a single piece of evidence is shown with what happened around it', () => {
   });
 });
 
-test('of much evidence the first and the last is shown, and how much was left out', () => {
+test('of many events the first and last are shown, and the rest are counted', () => {
   const { shown, leftOut } = selectEvidence({ events }, [...phases.keys()]);
   expect(shown.map(({ position }) => position)).toEqual([
     0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99,

@@ -8,14 +8,14 @@ import { configurationOf } from './configuration.ts';
 import { formatLogsAround } from './logs.ts';
 import { type Html, html } from './markup.ts';
 
-/** A failed expectation shows at most this many events. */
+/** A failed assertion shows at most this many events. */
 const SHOWN = 20;
 
-/** The events that failed expectations rest on, so that nobody has to take them on trust. */
+/** The events that prove each failed assertion, so that the reader can check the verdict. */
 export function evidence({ history, verdict }: Report): Html | undefined {
   const failed = verdict.judgements.filter((judgement) => judgement.verdict === 'fail');
   if (failed.length === 0) return undefined;
-  return html`<section id="evidence"><h2>Evidence of what failed</h2>
+  return html`<section id="evidence"><h2>Evidence for the failed assertions</h2>
 ${failed.map(({ measure, finding, because }, i) => {
   const { shown, leftOut } = selectEvidence(history, finding.evidence);
   const times = shown.flatMap(({ position, isEvidence }) =>
@@ -37,7 +37,7 @@ interface Row {
   readonly isEvidence: boolean;
 }
 
-/** Few pieces of evidence get their neighbours, many are cut to the first and the last of them. */
+/** A few events are shown with their neighbours. Many are cut to the first and last few. */
 export function selectEvidence(
   { events }: Pick<History, 'events'>,
   evidence: readonly number[],

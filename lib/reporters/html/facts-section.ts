@@ -4,35 +4,35 @@ import type { Report } from '../../core/report.ts';
 import { settingsTold } from '../other-settings.ts';
 import { type Html, html } from './markup.ts';
 
-/** How to do it again, on what it ran, and what the harness says of itself. */
+/** The replay command, the set-up of the run, and the harness's own delays. */
 export function factsSection(report: Report): Html {
   const { header } = report.history;
   const told = settingsTold(report.history);
-  return html`<section id="facts"><h2>Do it again</h2>
+  return html`<section id="facts"><h2>Repeat this run</h2>
 <p class="replay"><code id="replay">${header.replay}</code><button type="button" data-copy="replay">Copy</button></p>
 <div class="facts">
 ${list('Topology', { name: header.topology.name, ...header.topology.settings, machines: header.topology.machines.join(', ') })}
 ${header.workloads.map((workload) =>
   list(`Workload ${workload.name}`, {
     system: workload.system,
-    vocabulary: workload.vocabulary,
+    'data model': workload.vocabulary,
     clients: workload.lanes,
     'one operation every': formatMs(workload.intervalMs),
     deadline: formatMs(workload.deadlineMs),
   }),
 )}
-${list('Settings', { seed: header.seed, 'stable means good for': formatMs(header.stabilityMs), 'machines asked every': formatMs(header.observeEveryMs), 'history format': header.version })}
-${told.length === 0 ? undefined : list('Settings of files, as each system told them', Object.fromEntries(told.map((one) => [one.system, toldWords(one)])))}
+${list('Settings', { seed: header.seed, 'recovery must last': formatMs(header.stabilityMs), 'machines polled every': formatMs(header.observeEveryMs), 'history format': header.version })}
+${told.length === 0 ? undefined : list('Configured settings, as each system reported them', Object.fromEntries(told.map((one) => [one.system, toldWords(one)])))}
 ${list('Versions', header.versions)}
-${list('The harness itself', selfWatch(report))}
+${list('Harness delays', selfWatch(report))}
 </div></section>`;
 }
 
 function toldWords({ asInFiles, untold, others }: EffectiveSettings): string {
   return [
-    ...(untold === undefined ? [] : [`can't be told: ${untold}`]),
+    ...(untold === undefined ? [] : [`not available: ${untold}`]),
     ...(asInFiles === undefined ? [] : [`${asInFiles} in effect`]),
-    ...(others.length === 0 ? [] : [`${others.length} not`]),
+    ...(others.length === 0 ? [] : [`${others.length} not in effect`]),
   ].join(', ');
 }
 
@@ -42,10 +42,10 @@ function list(title: string, facts: Readonly<Record<string, unknown>>): Html {
   )}</dl></div>`;
 }
 
-/** The worst of what the harness saw of itself; a slow harness can feign an outage. */
+/** The worst delays that the harness measured in itself. A slow harness can look like an outage. */
 export function selfWatch({ history: { events } }: Report): Readonly<Record<string, string>> {
   const watched = events.of('harness');
-  if (watched.length === 0) return { watched: 'never' };
+  if (watched.length === 0) return { measured: 'no' };
   const worst = (values: readonly (number | null)[]): number | undefined => {
     const seen = values.filter((value) => value !== null);
     return seen.length > 0 ? Math.max(...seen) : undefined;
@@ -53,7 +53,7 @@ export function selfWatch({ history: { events } }: Report): Readonly<Record<stri
   const ms = (value: number | undefined) => (value === undefined ? 'unknown' : formatMs(value));
   const percent = (value: number | undefined) => (value === undefined ? 'unknown' : `${value} %`);
   return {
-    'latest start of an operation': ms(worst(watched.map((each) => each.latenessMaxMs))),
+    'longest delay in starting an operation': ms(worst(watched.map((each) => each.latenessMaxMs))),
     'longest event-loop delay': ms(worst(watched.map((each) => each.loopDelayMaxMs))),
     'CPU steal, at most': percent(worst(watched.map((each) => each.cpuStealPercent))),
     'CPU pressure, at most': percent(worst(watched.map((each) => each.cpuPressurePercent))),

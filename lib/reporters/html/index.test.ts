@@ -9,7 +9,7 @@ const said = (t: number, line: string): HistoryEvent => {
   return { t, type: 'log', machine: 'toy-1', service: 'toyd', line };
 };
 
-test('the page loads nothing and forbids itself to', () => {
+test('the page loads nothing, and its policy forbids it', () => {
   const page = htmlReport(literalReport({ events: oneKill }));
   expect(page).toContain('default-src &#39;none&#39;');
   expect(page).not.toMatch(/<(link|img|iframe)\b|\ssrc=|@import|url\(/);
@@ -34,7 +34,7 @@ test('a damaged history says so before anything else', () => {
   expect(notice).toBeLessThan(verdict);
 });
 
-test('a run that broke shows the error and what to do', () => {
+test('a run that ended in an error shows the error and what to do', () => {
   const error = { code: 'NOT_READY', message: 'toy-2 not ready', hint: 'see toy-2.log' };
   const page = htmlReport(
     literalReport({ kind: 'error', events: [{ t: 9, type: 'end', outcome: 'error', error }] }),
@@ -43,18 +43,18 @@ test('a run that broke shows the error and what to do', () => {
   expect(page).toContain('see toy-2.log');
 });
 
-test('a history of nothing is a page, with no timeline', () => {
+test('an empty history gives a page without a timeline', () => {
   const page = htmlReport(literalReport({ header: { schedule: [], workloads: [] } }));
   expect(page).toContain('The history holds no event to draw.');
 });
 
-test('log lines are those from 1 s before the blow to 1 s after the last client was back', () => {
+test('log lines run from 1 s before the fault to 1 s after the last client recovered', () => {
   const events = [...oneKill, ...[-1, 0, 3_000, 3_001, 9_000].map((t) => said(t, `said at ${t}`))];
   const report = literalReport({ events, findings: { 'rto.all': [known(1_000)] } });
   expect(htmlReport(report).match(/said at -?\d+/g)).toEqual(['said at 0', 'said at 3000']);
 });
 
-test('the timeline starts at steady and shows what each machine said of itself', () => {
+test('the timeline starts at the steady phase and shows the state that each machine reported', () => {
   const observation = { type: 'observation', system: 'toy', machine: 'toy-1' } as const;
   const up = { ...observation, reachable: true, role: 'primary', members: ['toy-1'] };
   const { view, machines } = timelineData(

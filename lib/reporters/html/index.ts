@@ -9,12 +9,14 @@ import { factsSection } from './facts-section.ts';
 import { expectations } from './judgements.ts';
 import { html, jsonMarkup } from './markup.ts';
 import { phasesSection } from './phases-section.ts';
-import { servicesSection } from './services-section.ts';
+import { recoverySection, servicesSection } from './services-section.ts';
 import { summary } from './summary.ts';
 import { timelineData } from './timeline-data.ts';
 import { timelineSection } from './timeline-section.ts';
 
-/** A run as one self-contained HTML page: verdict, services, timeline, evidence, the way to do it again. */
+/**
+ * A run as one self-contained HTML page. The verdict and the services come first, then the details.
+ */
 export function htmlReport(report: Report): string {
   const { header } = report.history;
   const { kind } = report.verdict;
@@ -23,9 +25,9 @@ export function htmlReport(report: Report): string {
     ...readAssets(),
     title: `${symbols[kind]} ${kind}: ${header.title} (seed ${header.seed})`,
     body: html`${summary(report)}
-${servicesSection(report)}${phasesSection(report)}${deafSection(report)}
-${evidence(report)}
-${timelineSection(data)}
+${servicesSection(report)}${evidence(report)}
+${phasesSection(report)}${deafSection(report)}
+${timelineSection(data)}${recoverySection(report)}
 ${expectations(report)}
 ${blowSection(report)}
 ${factsSection(report)}`,

@@ -6,23 +6,23 @@ import { formatFinding, formatNotApplicable, formatSubject } from '../format.ts'
 import { type Html, html } from './markup.ts';
 import { verdictWord } from './verdict-words.ts';
 
-/** All that was expected and found; what does not hold is in sight, the rest is folded. */
+/** All assertions. Those that did not pass are visible, and the rest are folded. */
 export function expectations(report: Report): Html {
   const { judgements, notApplicable = [] } = report.verdict;
   const bad = judgements.filter(({ verdict }) => verdict !== 'pass');
   const held = judgements.filter(({ verdict }) => verdict === 'pass');
-  return html`<section id="verdict"><h2>Expectations</h2>
-${judgements.length + notApplicable.length === 0 ? html`<p class="empty">Nothing was expected.</p>` : undefined}
+  return html`<section id="verdict"><h2>Assertions</h2>
+${judgements.length + notApplicable.length === 0 ? html`<p class="empty">The scenario has no assertions.</p>` : undefined}
 ${bad.length > 0 ? judgementTable(bad) : undefined}
-${held.length > 0 ? html`<details><summary>${held.length} ${held.length === 1 ? 'expectation holds' : 'expectations hold'}</summary>${judgementTable(held)}</details>` : undefined}${notApplicable.length > 0 ? html`<details><summary>${notApplicable.length} not applicable, and not counted</summary><ul>${notApplicable.map((one) => html`<li>${formatNotApplicable(one)}</li>`)}</ul></details>` : undefined}
+${held.length > 0 ? html`<details><summary>${held.length} ${held.length === 1 ? 'assertion holds' : 'assertions hold'}</summary>${judgementTable(held)}</details>` : undefined}${notApplicable.length > 0 ? html`<details><summary>${notApplicable.length} not applicable, and not counted</summary><ul>${notApplicable.map((one) => html`<li>${formatNotApplicable(one)}</li>`)}</ul></details>` : undefined}
 ${otherMeasures(report)}
 </section>`;
 }
 
-/** What was expected, what was found, and whether it fits: one row a judgement. */
+/** One row for each judgement, with its verdict, value and limit. */
 function judgementTable(judgements: readonly Judgement[]): Html {
   return html`<table class="judgements">
-<thead><tr><th>Verdict</th><th>Measure</th><th>Of</th><th>Found</th><th>Bound</th></tr></thead>
+<thead><tr><th>Verdict</th><th>Measure</th><th>Subject</th><th>Value</th><th>Limit</th></tr></thead>
 <tbody>${judgements.map((judgement, i) => row(judgement, judgements[i - 1]))}</tbody>
 </table>`;
 }
@@ -33,16 +33,16 @@ function row(judgement: Judgement, above: Judgement | undefined): Html {
   return html`<tr class="${verdict}">
 <td>${verdictWord(verdict)}</td>
 ${measureCells(measure, finding, above?.measure)}
-<td data-head="bound" class="number">${atMost === 0 ? 'none' : `≤ ${formatValue(measure, atMost)}`}${bar(judgement)}</td>
+<td data-head="limit" class="number">${atMost === 0 ? 'none' : `≤ ${formatValue(measure, atMost)}`}${bar(judgement)}</td>
 </tr>`;
 }
 
-/** What a measure means is said once, in the first of its rows. */
+/** A measure is explained once, in the first of its rows. */
 function measureCells(measure: Measure, finding: Finding, above: Measure | undefined): Html {
   const isSaid = measure.name === above?.name;
   return html`<td><b class="name">${measure.name}</b>${isSaid ? undefined : html`<span class="meaning">${measure.meaning}</span>`}</td>
-<td data-head="of" class="subject">${formatSubject(finding.subject) || 'the run'}</td>
-<td data-head="found" class="number">${found(measure, finding)}</td>`;
+<td data-head="subject" class="subject">${formatSubject(finding.subject) || 'the run'}</td>
+<td data-head="value" class="number">${found(measure, finding)}</td>`;
 }
 
 function found(measure: Measure, finding: Finding): Html {
@@ -52,16 +52,16 @@ function found(measure: Measure, finding: Finding): Html {
   return html`<b>${number}</b>${words.map((text) => html`<span class="meaning">${text}</span>`)}`;
 }
 
-/** A duration against its bound: the bar is what was found, the line across it what was allowed. */
+/** A duration as a bar, with a line across it at the limit. */
 function bar({ measure, finding, expectation: { atMost }, verdict }: Judgement): Html | undefined {
   if (measure.unit !== 'ms' || atMost === 0 || finding.status === 'unknown') return undefined;
   const value = finding.status === 'known' ? finding.value : finding.atLeast;
   const full = Math.max(atMost * 1.25, value * 1.08);
   const share = (ms: number) => `${((ms / full) * 100).toFixed(2)}%`;
-  return html`<span class="bar ${verdict} ${finding.status}" role="img" aria-label="${Math.round((value / atMost) * 100)} % of the bound"><i class="found" style="width:${share(value)}"></i><s style="left:${share(atMost)}"></s></span>`;
+  return html`<span class="bar ${verdict} ${finding.status}" role="img" aria-label="${Math.round((value / atMost) * 100)} % of the limit"><i class="found" style="width:${share(value)}"></i><s style="left:${share(atMost)}"></s></span>`;
 }
 
-/** Measures that nothing was expected of; what they found is worth knowing all the same. */
+/** The measures without an assertion. */
 function otherMeasures({ measurements, verdict }: Report): Html | undefined {
   const expected = new Set(
     [...verdict.judgements, ...(verdict.notApplicable ?? [])].map(({ measure }) => measure.name),
@@ -71,9 +71,9 @@ function otherMeasures({ measurements, verdict }: Report): Html | undefined {
   );
   if (others.length === 0) return undefined;
   const count = others.reduce((sum, { findings }) => sum + findings.length, 0);
-  return html`<details class="rest"><summary>${count} more ${count === 1 ? 'finding' : 'findings'}, of which nothing was expected</summary>
+  return html`<details class="rest"><summary>${count} more ${count === 1 ? 'measurement' : 'measurements'} without an assertion</summary>
 <table class="judgements others">
-<thead><tr><th>Measure</th><th>Of</th><th>Found</th></tr></thead>
+<thead><tr><th>Measure</th><th>Subject</th><th>Value</th></tr></thead>
 <tbody>${others.map(({ measure, findings }) => findings.map((finding, i) => html`<tr>${measureCells(measure, finding, i > 0 ? measure : undefined)}</tr>`))}</tbody>
 </table></details>`;
 }

@@ -4,7 +4,7 @@ import { blowsOf } from '../blows.ts';
 import { known, literalReport, oneKill } from '../literal-report.ts';
 import { selectLogs } from './logs.ts';
 
-test('of a flood of lines the first and the last 200 are shown, and how many were left out', () => {
+test('of very many lines the first and last 200 are shown, and the rest are counted', () => {
   const flood = Array.from({ length: 1_000 }, (_, i): HistoryEvent => {
     return { t: 1_000 + i, type: 'log', machine: 'toy-1', service: 'toyd', line: `line ${i}` };
   });

@@ -6,9 +6,9 @@ import { formatOffset, formatTime } from '../time.ts';
 import { type Html, html } from './markup.ts';
 import { recoveriesOf } from './recoveries.ts';
 
-/** Service log lines around one blow. */
+/** Service log lines around one fault. */
 export interface LogExcerpt {
-  /** Where 0 of their times lies. */
+  /** The time of the fault. The times of the lines are shown relative to it. */
   readonly blowAt: number;
   readonly lines: readonly EventOf<'log'>[];
   /** How many lines after the first half of `lines` are not shown. */
@@ -16,14 +16,19 @@ export interface LogExcerpt {
 }
 
 const AROUND_MS = 1_000;
-/** Where no recovery time says how long the story is. */
+/** The length of the excerpt if there is no recovery time. */
 const UNTOLD_MS = 10_000;
-/** Lines that one blow shows, and that all blows of a page share: it stays below 3 MB. */
+/**
+ * The number of lines for one fault, and for all faults together. They keep the page below 3 MB.
+ */
 const SHOWN = 400;
 const SHOWN_IN_ALL = 3_000;
 const LINE_LENGTH = 600;
 
-/** The lines from 1 s before a blow to 1 s after the last client was back, the middle cut out. */
+/**
+ * The lines from 1 s before a fault to 1 s after the last client recovered. If there are too many,
+ * the middle is left out.
+ */
 export function selectLogs(report: Report, blow: BlowFacts): LogExcerpt | undefined {
   const { header, events } = report.history;
   const { from } = blow;
@@ -44,17 +49,17 @@ export function selectLogs(report: Report, blow: BlowFacts): LogExcerpt | undefi
   return { blowAt: from, lines: shown, leftOut: lines.length - shown.length };
 }
 
-/** The lines with times counted from the blow, folded, with a filter. */
+/** The lines with times relative to the fault, folded, with a filter. */
 export function formatLogs(excerpt: LogExcerpt | undefined): Html | undefined {
   if (excerpt === undefined) return undefined;
   const { blowAt, lines, leftOut } = excerpt;
   if (lines.length === 0) {
-    return html`<p class="soft">The services logged nothing around this blow.</p>`;
+    return html`<p class="soft">The services logged nothing around this fault.</p>`;
   }
   const rows = lines.map((line) => logLine(line, blowAt));
   const gap = html`<li class="gap">${leftOut.toLocaleString('en')} lines left out; the history has them all</li>`;
   const half = leftOut > 0 ? rows.length / 2 : rows.length;
-  return html`<details class="logs"><summary>Service logs around the blow <span class="soft">${(lines.length + leftOut).toLocaleString('en')} lines, times from the blow</span></summary>
+  return html`<details class="logs"><summary>Service logs around the fault <span class="soft">${(lines.length + leftOut).toLocaleString('en')} lines, with times relative to the fault</span></summary>
 <label class="filter">Show lines with <input type="search" spellcheck="false"></label>
 <ol tabindex="0" aria-label="Log lines">${rows.slice(0, half)}${leftOut > 0 ? gap : undefined}${rows.slice(half)}</ol>
 </details>`;
@@ -63,7 +68,7 @@ export function formatLogs(excerpt: LogExcerpt | undefined): Html | undefined {
 const logLine = (event: EventOf<'log'>, blowAt: number): Html =>
   logRow(event, formatOffset(event.t - blowAt));
 
-/** A line as it stands in a list of lines; `at` says when. */
+/** One log line as a list item; `at` is its formatted time. */
 export function logRow({ machine, service, line }: EventOf<'log'>, at: string): Html {
   const text = line.length > LINE_LENGTH ? `${line.slice(0, LINE_LENGTH)} …` : line;
   return html`<li class="${severity(line)}"><span class="at">${at}</span><span class="who">${machine} ${service}</span><code>${text}</code></li>`;
@@ -74,12 +79,12 @@ function severity(line: string): string {
   return /\bwarn(ing)?\b/i.test(line) ? 'warned' : 'said';
 }
 
-/** The lines with the time of the run, as the evidence above them has it. */
+/** The lines with times since the start of the run, like the evidence above them. */
 export function formatLogsAround({ lines, leftOut }: LogsAround): Html {
   if (lines.length === 0) {
-    return html`<p class="soft">The services logged nothing within a second of that.</p>`;
+    return html`<p class="soft">The services logged nothing within a second of these events.</p>`;
   }
-  return html`<h3>What the services logged within a second of that</h3>
+  return html`<h3>Service logs within a second of these events</h3>
 <div class="logs"><ol tabindex="0" aria-label="Log lines">${lines.map((event) => logRow(event, formatTime(event.t)))}</ol></div>
 ${leftOut > 0 ? html`<p class="soft">${leftOut.toLocaleString('en')} more lines in the history.</p>` : undefined}`;
 }

@@ -1,7 +1,7 @@
 import type { EventOf, Fact, History } from '../../core/history.ts';
 import { type Span, spansOf } from './spans.ts';
 
-/** What one system said of itself on one machine, over time. */
+/** The state that one system reported on one machine, over time. */
 export interface MachineLane {
   readonly system: string;
   readonly machine: string;
@@ -10,10 +10,10 @@ export interface MachineLane {
 
 type Observation = EventOf<'observation'>;
 
-/** A word that takes more values than this in a run is a counter in disguise, not a state. */
+/** A field with more values than this in a run is a counter, not a state. */
 const STATE_WORDS = 12;
 
-/** One lane a machine and system, in the order of the topology. */
+/** One row for each machine and system, in the order of the topology. */
 export function machineLanes({ header, events }: History, shortestMs: number): MachineLane[] {
   const observations = events.of('observation');
   const place = ({ machine }: Observation) => header.topology.machines.indexOf(machine);
@@ -39,7 +39,7 @@ export function machineLanes({ header, events }: History, shortestMs: number): M
 }
 
 interface Words {
-  /** Names of the facts that say in what state a machine is. */
+  /** Names of the fields that describe a machine's state. */
   readonly states: ReadonlySet<string>;
   readonly machines: ReadonlySet<string>;
   /** Whether there is any role in this system. */
@@ -52,7 +52,7 @@ function look({ reachable, role }: Observation, { hasRoles }: Words): Span['look
   return role === 'primary' || role === 'replica' ? role : 'neither';
 }
 
-/** `primary, Synced`: the role, then the product's own words, each once. */
+/** `primary, Synced`: the role, then the product's own state names, each once. */
 function label({ reachable, role, state }: Observation, words: Words): string {
   if (!reachable) return 'unreachable';
   const said = Object.entries(state).flatMap(([name, fact]) =>
@@ -60,12 +60,12 @@ function label({ reachable, role, state }: Observation, words: Words): string {
       ? [stateText(name, fact, words)]
       : [],
   );
-  const claim = words.hasRoles ? (role === 'none' ? 'no role' : role) : 'answers';
-  const news = said.filter((word) => word.toLowerCase() !== claim.toLowerCase());
-  return [claim, ...new Set(news)].join(', ');
+  const shownRole = words.hasRoles ? (role === 'none' ? 'no role' : role) : 'reachable';
+  const others = said.filter((word) => word.toLowerCase() !== shownRole.toLowerCase());
+  return [shownRole, ...new Set(others)].join(', ');
 }
 
-/** A list of machines says nothing without the name of the fact. */
+/** A list of machines is prefixed with the name of its field, because it is unclear without one. */
 function stateText(name: string, fact: string, { machines }: Words): string {
   const listed = new Set(fact.split(' '));
   if (![...listed].every((word) => machines.has(word))) return fact;

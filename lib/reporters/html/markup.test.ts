@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { html, jsonMarkup } from './markup.ts';
 
-test('what a log line says cannot become markup', () => {
+test('a log line cannot become markup', () => {
   const line = `<img src=x onerror="alert('1')"> & more`;
   expect(html`<code title="${line}">${line}</code>`.markup).toBe(
     '<code title="&lt;img src=x onerror=&quot;alert(&#39;1&#39;)&quot;&gt; &amp; more">' +

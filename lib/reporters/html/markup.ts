@@ -1,4 +1,4 @@
-/** A piece of HTML: what `html` made, and nothing else. */
+/** HTML that is safe to insert, because `html` made it. */
 export class Html {
   readonly markup: string;
 
@@ -9,18 +9,20 @@ export class Html {
 
 type Part = Html | string | number | readonly Part[] | undefined;
 
-/** A template whose every value is escaped, save what is itself Html. Undefined leaves nothing. */
+/** A template that escapes every value that is not already Html. Undefined inserts nothing. */
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Html {
   const markup = strings.reduce((before, text, i) => `${before}${render(parts[i - 1])}${text}`);
   return new Html(markup);
 }
 
-/** Text that this folder wrote itself, such as its style sheet; never a string of a history. */
+/** Marks our own text, such as the style sheet, as safe. Never pass it a string from a history. */
 export function trusted(markup: string): Html {
   return new Html(markup);
 }
 
-/** A value as JSON inside a script element: no `<`, so that nothing in it can close the element. */
+/**
+ * A value as JSON for a script element. `<` is escaped, so that no string can close the element.
+ */
 export function jsonMarkup(value: unknown): Html {
   return new Html(JSON.stringify(value).replaceAll('<', '\\u003c'));
 }
@@ -41,7 +43,7 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Fit for text and for quoted attributes. Control characters, which logs hold, become visible. */
+/** Escapes for text and for quoted attributes. Control characters from logs become visible. */
 function escapeText(text: string): string {
   return text
     .replace(/[&<>"']/g, (character) => entities[character] ?? '')

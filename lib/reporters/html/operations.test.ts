@@ -24,7 +24,7 @@ const error = { code: 'GONE', message: 'nobody there' };
 const failed = { outcome: 'fail', settledAt: 15, machine: undefined, error, good: false } as const;
 const open = { outcome: 'open', settledAt: Infinity, machine: undefined, good: false } as const;
 
-test('operations that fit are all there, and words that they share once', () => {
+test('all operations are kept if they fit, and shared strings are stored once', () => {
   expect(operationsOf([probe(0), probe(1, failed), probe(2, open)], 3)).toEqual({
     rows: [
       [0, 0, 0, 0, 0, 2, 1, -1, '0'],
@@ -36,7 +36,7 @@ test('operations that fit are all there, and words that they share once', () => 
   });
 });
 
-test('of too many, each stretch of time keeps its slowest answer and its first bad one', () => {
+test('if there are too many, each stretch of time keeps its slowest success and its first failure', () => {
   const probes = Array.from({ length: 10_000 }, (_, id) => {
     if (id === 4_321) return probe(id, { settledAt: id * 10 + 900 });
     if (id === 8_765) return probe(id, { ...failed, settledAt: id * 10 + 1 });
@@ -49,7 +49,7 @@ test('of too many, each stretch of time keeps its slowest answer and its first b
   expect(rows.map(([due]) => due)).toEqual(rows.map(([due]) => due).toSorted((a, b) => a - b));
 });
 
-test('what is long is cut, and a verb is never lost to errors that are all different', () => {
+test('long values are cut, and many different errors never displace the name of an operation', () => {
   const probes = Array.from({ length: 500 }, (_, id) =>
     probe(id, { ...failed, error: { code: 'E', message: `${id}`.repeat(200) } }),
   );

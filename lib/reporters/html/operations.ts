@@ -1,38 +1,46 @@
 import type { Probe } from '../../measures/probes.ts';
 
-/** One operation as the page carries it; words stand in a list of their own, -1 for none. */
+/**
+ * One operation as it is stored in the page. Strings are indexes into a shared list, and -1 means
+ * none.
+ */
 export type OperationRow = readonly [
   due: number,
   id: number,
   lane: number,
   f: number,
   outcome: number,
-  /** From the due time to the answer in ms; -1 where there was none. */
+  /** Time from the due time to the response in ms; -1 if there was none. */
   tookMs: number,
   machine: number,
   error: number,
   value: string,
 ];
 
-/** Operations to be read one by one, with the words that they share. */
+/** The operations that the tooltip can show, with their shared strings. */
 export interface Operations {
   readonly rows: readonly OperationRow[];
   readonly words: readonly string[];
-  /** How many there were; more than there are rows where only the extremes are kept. */
+  /**
+   * The number of operations in the run. It exceeds the number of rows if only the extremes are
+   * kept.
+   */
   readonly total: number;
 }
 
-/** In the order of their numbers. */
+/** A row stores its outcome as an index into this list. */
 export const outcomes = ['ok', 'fail', 'info', 'open'] as const;
 
 const VALUE_LENGTH = 60;
 const ERROR_LENGTH = 160;
-/** Errors that hold a number of their own each would make a page of words. */
+/**
+ * Limits the shared strings, because errors that each contain another number would fill the page.
+ */
 const WORDS = 400;
 
 /**
- * As many operations as `budget` allows, in order of due time. Of more than that, each stretch of
- * time keeps its slowest answer and its first operation that was not answered well.
+ * At most `budget` operations, in order of due time. If there are more, each stretch of time keeps
+ * its slowest success and its first operation that was not served in time.
  */
 export function operationsOf(probes: readonly Probe[], budget: number): Operations {
   const kept = probes.length <= budget ? probes : extremesOf(probes, Math.floor(budget / 2));
@@ -49,7 +57,7 @@ export function operationsOf(probes: readonly Probe[], budget: number): Operatio
   return { rows, words: [...numbers.keys()], total: probes.length };
 }
 
-/** The number of a word; -1 for none, and for a new one where there are `most` already. */
+/** The index of a string. It is -1 for none, and for a new string if there are `most` already. */
 type NumberOf = (word: string | undefined, most?: number) => number;
 
 function rowOf(probe: Probe, wordNumber: NumberOf): OperationRow {

@@ -22,7 +22,7 @@ const looks = (['light', 'dark'] as const).flatMap((colorScheme) =>
   (['desktop', 'phone'] as const).map((screen) => ({ colorScheme, screen })),
 );
 
-/** For eyes: what the last run of these tests saw. */
+/** Screenshots from the last run of these tests, for a manual check. */
 const pictures = join(packageFolder, 'reports', '.tests', 'pages');
 
 let pages: ReportPages;
@@ -66,7 +66,7 @@ describe.skipIf(executable === undefined)(`the report page in Chromium${reason}`
     expect(await evidence.innerText()).toMatch(/lost-writes[\s\S]*▸ set #\d+/);
   });
 
-  test('paper shows what is folded, in dark ink', async () => {
+  test('the printed page shows folded sections, in dark ink', async () => {
     const page = await pages.open(kinds['sound'] ?? '', { colorScheme: 'dark' });
     await page.evaluate("dispatchEvent(new Event('beforeprint'))");
     await page.emulateMedia({ media: 'print' });
@@ -97,7 +97,7 @@ describe.skipIf(executable === undefined)(`the report page in Chromium${reason}`
     ]);
   });
 
-  test('the line that does it again can be copied', async () => {
+  test('the replay command can be copied', async () => {
     const page = await pages.open(kinds['sound'] ?? '', {
       permissions: ['clipboard-read', 'clipboard-write'],
     });
@@ -111,7 +111,7 @@ describe.skipIf(executable === undefined)(`the report page in Chromium${reason}`
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
-/** What axe finds against WCAG 2.2 AA and its own best practices, as `rule: where`. */
+/** The violations of WCAG 2.2 AA and of axe's best practices, as `rule: where`. */
 async function violations(page: Page): Promise<readonly string[]> {
   const session = await page.context().newCDPSession(page);
   const { result } = await session.send('Runtime.evaluate', {

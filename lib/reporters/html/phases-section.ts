@@ -11,6 +11,7 @@ import {
   mostly,
   overrun,
   ownerWords,
+  PHASE_NAMES,
   partsOf,
   rangeWords,
   seenPhases,
@@ -18,17 +19,17 @@ import {
 } from '../phases.ts';
 import { type Html, html } from './markup.ts';
 
-/** A piece of a bar has room for its name from this share of the longest outage on. */
+/** A segment of a bar has room for its name if it is at least this share of the longest outage. */
 const NAMED_FROM = 0.09;
 
-/** Each outage as a bar of its phases, with what proves them and what the files foretold. */
+/** Each outage as a bar of its phases, with their proofs and their predicted times. */
 export function phasesSection(report: Report): Html | undefined {
   const outages = explainedOutages(report);
   if (outages.length === 0) return undefined;
   const endMs = Math.max(...outages.map(({ outageMs }) => outageMs));
-  return html`<section id="phases"><h2>Why it took so long</h2>
+  return html`<section id="phases"><h2>Phases of each outage</h2>
 ${outages.map((outage) => outageDetails(outage, report.history, endMs))}
-<p class="hint soft">An outage ends in five steps: the loss is noticed, a successor is decided, the service has moved, a first client is served, and all clients are back. The bars share a scale. Open one for its proofs and settings.</p>
+<p class="hint soft">An outage has five phases: detection of the failure, election of a successor, failover to it, the first success of a client, and full recovery of all clients. The bars share one scale. Open a bar to see its proofs and settings.</p>
 </section>`;
 }
 
@@ -36,8 +37,8 @@ function outageDetails(outage: SplitOutage, history: History, endMs: number): Ht
   const late = overrun(outage);
   return html`<details class="outage"><summary><span class="whose"><b>${formatSubject(outage.subject)}</b>: ${formatMs(outage.outageMs)}</span>
 <span class="phases" aria-hidden="true">${pieces(outage, endMs)}</span>
-<span class="why">${mostly(outage)}${late === undefined ? undefined : html`<br><b class="late">Too long:</b> ${late}`}</span></summary>
-<table class="proofs"><thead><tr><th>Phase${outage.way === undefined ? '' : ` of ${outage.way}`}</th><th>Found</th><th>Foretold</th><th>Ended by</th></tr></thead>
+<span class="why">${mostly(outage)}${late === undefined ? undefined : html`<br><b class="late">Longer than predicted:</b> ${late}`}</span></summary>
+<table class="proofs"><thead><tr><th>Phase${outage.way === undefined ? '' : ` of ${outage.way}`}</th><th>Measured</th><th>Predicted</th><th>Ended by</th></tr></thead>
 <tbody>${outage.phases.map((phase) => phaseRow(outage, phase, history))}</tbody></table></details>`;
 }
 
@@ -50,20 +51,20 @@ const pieces = (outage: SplitOutage, endMs: number): readonly Html[] =>
 
 function phaseRow(outage: SplitOutage, one: SplitPhase, history: History): Html {
   if (one.status === 'not seen') {
-    return html`<tr><td>${one.phase}</td><td colspan="3" class="soft">not seen: its time is part of the next phase</td></tr>`;
+    return html`<tr><td>${PHASE_NAMES[one.phase]}</td><td colspan="3" class="soft">not seen: its time is part of the next phase</td></tr>`;
   }
   const parts = partsOf(outage, one);
   const foretold =
     parts.length > 0
       ? html`<b>${rangeWords(parts)}</b>${parts.map((part) => html`<span class="meaning">${rangeWords([part])}: ${ownerWords(part)}</span>`)}`
       : html`<span class="soft">${whyNotForetold(outage)}</span>`;
-  return html`<tr><td>${one.phase}</td><td data-head="found"><b>${formatMs(one.ms)}</b> <small class="give">± ${formatMs(one.resolutionMs)}</small></td><td data-head="foretold">${foretold}</td><td data-head="ended by" class="line">${phaseProof(history, one)}</td></tr>`;
+  return html`<tr><td>${PHASE_NAMES[one.phase]}</td><td data-head="measured"><b>${formatMs(one.ms)}</b> <small class="give">± ${formatMs(one.resolutionMs)}</small></td><td data-head="predicted">${foretold}</td><td data-head="ended by" class="line">${phaseProof(history, one)}</td></tr>`;
 }
 
 function whyNotForetold(outage: SplitOutage): string {
   const { foretold } = outage;
   if (foretold === undefined) return 'no formula is known';
   return isOfAnotherWay(outage)
-    ? `${rangeWords([foretold])} in all, by ${foretold.way}`
-    : 'with the phase before';
+    ? `${rangeWords([foretold])} in total, for ${foretold.way}`
+    : 'included in the previous phase';
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { literalReport, oneKill } from '../literal-report.ts';
 import { powerLanes } from './power-lanes.ts';
 
-test('a machine without power is told from one whose services were killed, and from the others', () => {
+test('a machine without power is drawn differently from one whose services were killed, and from the others', () => {
   const [planned] = literalReport({}).history.header.schedule;
   const schedule =
     planned === undefined ? [] : [{ ...planned, fault: 'power-cycle', lastsMs: 4_000 }];
@@ -24,7 +24,7 @@ test('a machine without power is told from one whose services were killed, and f
   ]);
 });
 
-test('a harm that was never seen healed lasts to the end of the recording', () => {
+test('a fault that was never observed as healed lasts to the end of the recording', () => {
   const { history } = literalReport({
     events: [...oneKill.slice(0, 2), { t: 3_000, type: 'end', outcome: 'interrupted' }],
   });

@@ -4,16 +4,16 @@ import { fencesOf } from '../fences.ts';
 import { faultWords } from '../wording.ts';
 import type { Span } from './spans.ts';
 
-/** A machine with the blows that it took; where there is no span, it had power and was left alone. */
+/** A machine with the faults that hit it. Outside the spans it had power and no fault. */
 export interface PowerLane {
   readonly machine: string;
   readonly spans: readonly Span[];
 }
 
-/** Faults that take a machine's power away. */
+/** Faults that cut a machine's power. */
 const POWER: Readonly<Record<string, string>> = { 'power-cycle': 'no power', reboot: 'reboots' };
 
-/** One lane a machine, in the order of the topology. */
+/** One row for each machine, in the order of the topology. */
 export function powerLanes(history: History): readonly PowerLane[] {
   const blows = blowsOf(history);
   return history.header.topology.machines.map((machine) => ({
@@ -36,7 +36,7 @@ export function powerLanes(history: History): readonly PowerLane[] {
   }));
 }
 
-/** The harm until its cure is begun, then the cure until it is done. */
+/** One span for the fault until healing starts, and one for the healing. */
 function spansOf({ fault, from, to, lastsMs }: BlowFacts, endMs: number): readonly Span[] {
   if (from === undefined) return [];
   const label = POWER[fault] ?? faultWords(fault).noun;

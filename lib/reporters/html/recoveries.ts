@@ -7,13 +7,16 @@ export interface Recovery {
   readonly blow: number;
   readonly step: number | undefined;
   readonly from: number;
-  /** Undefined where the recording ended first. */
+  /** Undefined if the recording ended first. */
   readonly to: number | undefined;
-  /** How long, as a person reads it: `6.47 s`, `> 11.1 s`. */
+  /** The duration as text: `6.47 s`, `> 11.1 s`. */
   readonly length: string;
 }
 
-/** Where on the time axis a recovery measure found something away; 0 is nowhere. */
+/**
+ * The stretches of time in which a recovery measure found a service down. Findings of 0 are left
+ * out.
+ */
 export function recoveriesOf(
   report: Report,
   name: string,

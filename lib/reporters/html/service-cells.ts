@@ -4,7 +4,7 @@ import { formatFinding, symbols } from '../format.ts';
 import type { ServiceCell } from '../services.ts';
 import { type Html, html } from './markup.ts';
 
-/** How long a finding is where it is drawn; what is unknown has no length. */
+/** The length of a finding's bar. An unknown finding has none. */
 export function lengthOf(finding: Finding): number {
   switch (finding.status) {
     case 'known':
@@ -16,25 +16,25 @@ export function lengthOf(finding: Finding): number {
   }
 }
 
-/** A verdict as its sign; who cannot see it hears the word. */
+/** A verdict as its symbol, with the word for screen readers. */
 export function markOf(verdict: ServiceCell['verdict']): Html | undefined {
   if (verdict === undefined) return undefined;
   return html`<span class="word ${verdict}"><b role="img" aria-label="${verdict}">${symbols[verdict]}</b></span>`;
 }
 
-/** `at most 6.34 s ± 21 ms`; `> 73.7 s`; `unknown`. */
-export function figureOf({ measure, worst, findings }: ServiceCell): Html {
+/** `up to 6.34 s ± 21 ms`; `> 73.7 s`; `unknown`. */
+export function figureOf({ measure, worst, findings, verdict }: ServiceCell): Html {
   if (worst.status === 'unknown') return html`<b>unknown</b>`;
   const value = formatValue(measure, lengthOf(worst));
   if (worst.status === 'censored') {
     return html`<b>${measure.unit === 'ms' ? '>' : 'at least'} ${value}</b>`;
   }
-  const isWorst = measure.unit === 'ms' && findings > 1;
+  const isWorst = measure.unit === 'ms' && findings > 1 && verdict !== 'fail';
   const blur = worst.resolution > 0 ? formatValue(measure, worst.resolution) : undefined;
-  return html`${isWorst ? 'at most ' : undefined}<b>${value}</b>${blur === undefined ? undefined : html` <small class="give">± ${blur}</small>`}`;
+  return html`${isWorst ? 'up to ' : undefined}<b>${value}</b>${blur === undefined ? undefined : html` <small class="give">± ${blur}</small>`}`;
 }
 
-/** Why it is not known, of how many blows, and what is known of the others. */
+/** Why the value is unknown, for how many faults, and the worst value of the other faults. */
 export function unknownWords({
   measure,
   worst,
@@ -44,16 +44,16 @@ export function unknownWords({
 }: ServiceCell): string {
   if (worst.status !== 'unknown') return '';
   if (worstSeen === undefined || worstSeen.status === 'unknown') return worst.reason;
-  return `${worst.reason} (${unknown} of ${findings} blows); of the others at most ${formatFinding(measure, worstSeen)}`;
+  return `${worst.reason} (${unknown} of ${findings} faults); the worst of the others is ${formatFinding(measure, worstSeen)}`;
 }
 
-/** What was allowed; nothing where nothing was expected. */
+/** The limit as text; empty if there is no assertion. */
 export function boundWords({ measure, bound }: ServiceCell): string {
   if (bound === undefined) return '';
-  return bound === 0 ? 'none allowed' : `bound ${formatValue(measure, bound)}`;
+  return bound === 0 ? 'none allowed' : `limit ${formatValue(measure, bound)}`;
 }
 
-/** What was found, its resolution as a whisker, and its bound as a line across. */
+/** The value as a bar, its resolution as a whisker, and its limit as a line across. */
 export function clockBar({ worst, bound, verdict }: ServiceCell, end: number): Html | undefined {
   if (worst.status === 'unknown') return undefined;
   const length = lengthOf(worst);

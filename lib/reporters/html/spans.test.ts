@@ -5,7 +5,7 @@ const everyMs = 100;
 const primary = (t: number): Sample => ({ t, look: 'primary', label: 'primary' });
 const gone = (t: number): Sample => ({ t, look: 'unreachable', label: 'unreachable' });
 
-test('samples that say the same are one stretch, which holds until the next says otherwise', () => {
+test('equal samples form one stretch, which lasts until a different sample', () => {
   const samples = [primary(0), primary(100), gone(250), gone(350), primary(400)];
   expect(spansOf(samples, { everyMs, shortestMs: 0 })).toEqual([
     { from: 0, to: 250, look: 'primary', label: 'primary' },
@@ -14,7 +14,7 @@ test('samples that say the same are one stretch, which holds until the next says
   ]);
 });
 
-test('a long silence is not observed, and not what was said before it', () => {
+test('a long gap is shown as not observed, and not as the state before it', () => {
   expect(spansOf([primary(0), primary(9_000)], { everyMs, shortestMs: 0 })).toEqual([
     { from: 0, to: 100, look: 'primary', label: 'primary' },
     { from: 9_000, to: 9_100, look: 'primary', label: 'primary' },

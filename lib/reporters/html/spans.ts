@@ -10,7 +10,7 @@ type Look =
   | 'blow'
   | 'cure';
 
-/** A stretch of time in which one thing was said; `look` decides how it is drawn. */
+/** A stretch of time with one state; `look` decides how it is drawn. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -21,16 +21,16 @@ export interface Span {
 export type Sample = Omit<Span, 'from' | 'to'> & { readonly t: number };
 
 export interface SpanOptions {
-  /** Pause between two samples. */
+  /** The interval between two samples. */
   readonly everyMs: number;
-  /** A healthy stretch shorter than this is left out: no pixel of a long run would show it. */
+  /** A healthy stretch shorter than this is left out, because it would be narrower than a pixel. */
   readonly shortestMs: number;
 }
 
-/** Longer silence than this is shown as not observed. */
+/** A longer gap between samples is shown as not observed. */
 const SILENCE_MS = 5_000;
 
-/** Samples in order of time, joined while they say the same; each holds until the next. */
+/** Joins consecutive samples with the same label. Each sample holds until the next one. */
 export function spansOf(samples: readonly Sample[], options: SpanOptions): readonly Span[] {
   const silenceMs = Math.max(SILENCE_MS, 3 * options.everyMs);
   const each = samples.map(({ t, look, label }, i) => {
@@ -46,7 +46,7 @@ function isBrief({ from, to, look }: Span, { shortestMs }: SpanOptions): boolean
   return to - from < shortestMs && look !== 'unreachable' && look !== 'reduced';
 }
 
-/** Lets a span go on over the next one where they touch and `absorbs` says so. */
+/** Extends a span over the next one if they touch and `absorbs` allows it. */
 function join(spans: readonly Span[], absorbs: (last: Span, next: Span) => boolean): Span[] {
   const joined: Span[] = [];
   for (const next of spans) {

@@ -7,7 +7,7 @@ import { otherSettings } from '../other-settings.ts';
 import { sentenceOf } from '../sentence.ts';
 import { type Html, html } from './markup.ts';
 
-/** The top of the page: the verdict, one sentence, and why it is not a pass. */
+/** The top of the page: the verdict, a short summary, and the reasons if the run did not pass. */
 export function summary(report: Report): Html {
   const { history, verdict } = report;
   const { header, events } = history;
@@ -17,23 +17,23 @@ ${incompleteness(report)}
 <div class="badge"><b aria-hidden="true">${symbols[verdict.kind]}</b><span>${verdict.kind}</span></div>
 <div class="story">
 <h1>${header.title}</h1>
-<p class="sentence">${verdict.kind === 'skipped' ? 'This host lacks what the scenario needs: nothing was run, and nothing is said about the system.' : sentenceOf(report)}</p>
+<p class="sentence">${verdict.kind === 'skipped' ? 'This host lacks something that the scenario needs, so nothing was tested.' : sentenceOf(report)}</p>
 ${reasons(report)}${downNodes(report)}
 ${listed('Settings not in effect:', otherSettings(history))}
-${listed('Not clean in the last restart:', lastRestart(history))}
+${listed('Problems in the final restart:', lastRestart(history))}
 <ul class="meta"><li><b>${header.scenario}</b></li><li>run ${header.run}</li><li>seed ${header.seed}</li><li><time datetime="${header.startedAt}">${header.startedAt.replace('T', ' ').replace(/\.\d+Z$/, ' UTC')}</time></li><li>${formatMs(endMs)} long</li></ul>
 </div>
 </header>`;
 }
 
-/** What is missing of the history itself comes before anything that was read from the rest. */
+/** A damaged or incomplete history is reported above everything else. */
 function incompleteness({ history: { damage, events } }: Report): Html | undefined {
-  const rest = 'The page below shows only what came before.';
+  const rest = 'The page shows only the events before that point.';
   if (damage !== undefined) {
     return html`<p class="notice"><b>This history is damaged:</b> ${damage}. ${rest}</p>`;
   }
   if (events.of('end').length > 0) return undefined;
-  return html`<p class="notice"><b>This history was cut off:</b> it has no end. ${rest}</p>`;
+  return html`<p class="notice"><b>This history is incomplete:</b> the end of the run is missing. ${rest}</p>`;
 }
 
 function reasons({ verdict }: Report): Html | undefined {
@@ -41,7 +41,7 @@ function reasons({ verdict }: Report): Html | undefined {
   const others = verdict.doubts.filter((doubt) => doubt !== verdict.because);
   return html`<p class="because"><b>${titles[verdict.kind]}</b> ${verdict.because}</p>
 ${verdict.hint === undefined ? undefined : html`<p class="because"><b>What to do:</b> ${verdict.hint}</p>`}
-${listed('In doubt:', others)}`;
+${listed('Inconclusive:', others)}`;
 }
 
 function downNodes({ history }: Report): Html | undefined {
@@ -50,7 +50,7 @@ function downNodes({ history }: Report): Html | undefined {
   return html`<p class="because"><b>Did not come back:</b></p><ul class="doubts">${nodes.map((node) => html`<li>${describeDown(node)}<pre class="last-lines">${node.lastLines.join('\n')}</pre></li>`)}</ul>`;
 }
 
-/** The first few in sight: a control plane may have dozens of doubts. */
+/** Shows the first few and folds the rest, because a control plane may have dozens. */
 function listed(title: string, all: readonly string[]): Html | undefined {
   if (all.length === 0) return undefined;
   const list = (some: readonly string[]) =>
@@ -63,9 +63,9 @@ const IN_SIGHT = 3;
 
 const titles = {
   fail: 'Failed:',
-  unknown: 'Not known:',
+  unknown: 'Unknown:',
   skipped: 'Not run:',
-  error: 'The run broke:',
+  error: 'Harness error:',
 } as const;
 
 const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;

@@ -18,12 +18,12 @@ export interface TimelineWorkload extends Buckets {
   readonly operations: Operations;
 }
 
-/** What the browser's side draws: all times in ms since the run began. */
+/** The data that the browser draws. All times are in ms since the run began. */
 export interface TimelineData {
   readonly startedAt: string;
   readonly endMs: number;
   readonly bucketMs: number;
-  /** What is worth seeing first: from steady to the end of settling. */
+  /** The default view: from the steady phase to the end of settling. */
   readonly view: readonly [from: number, to: number];
   readonly phases: readonly { readonly name: string; readonly from: number; readonly to: number }[];
   readonly blows: readonly Pick<
@@ -40,7 +40,7 @@ export interface TimelineData {
   }[];
 }
 
-/** A page carries at most this many operations one by one: 0.8 MB. */
+/** A page holds at most this many single operations: 0.8 MB. */
 const OPERATIONS = 20_000;
 
 /** A report's history, reduced to what fits a screen. */

@@ -1,7 +1,7 @@
 import { type Html, html } from './markup.ts';
 import type { TimelineData } from './timeline-data.ts';
 
-/** The frame of the timeline; the browser's side draws into it. */
+/** The frame of the timeline. The script in the browser draws into it. */
 export function timelineSection({ blows, bucketMs, endMs, workloads }: TimelineData): Html {
   if (endMs === 0) {
     return html`<section id="timeline"><h2>Timeline</h2><p class="empty">The history holds no event to draw.</p></section>`;
@@ -16,26 +16,26 @@ ${workloads.length > 1 ? serviceButtons(workloads) : undefined}
 <div class="plot" id="plot" tabindex="0" role="slider" aria-label="Time in the run" aria-valuenow="0"></div>
 <noscript><p class="empty">The timeline needs JavaScript; everything else on this page does not.</p></noscript>
 <ul class="legend">
-<li><i class="ok"></i>ok</li><li><i class="info"></i>unknown fate</li><li><i class="fail"></i>failed</li>
+<li><i class="ok"></i>ok</li><li><i class="info"></i>outcome unknown</li><li><i class="fail"></i>failed</li>
 <li><i class="away"></i>not yet recovered</li>
 <li><i class="p50"></i>p50</li><li><i class="p99"></i>p99</li><li><i class="max"></i>max</li>
-<li><i class="primary"></i>primary</li><li><i class="replica"></i>replica</li><li><i class="neither"></i>no role</li><li><i class="up"></i>answers, has power</li><li><i class="unreachable"></i>unreachable</li>
-<li><i class="blow"></i>blow</li><li><i class="cure"></i>being cured</li>
+<li><i class="primary"></i>primary</li><li><i class="replica"></i>replica</li><li><i class="neither"></i>no role</li><li><i class="up"></i>reachable, has power</li><li><i class="unreachable"></i>unreachable</li>
+<li><i class="blow"></i>fault</li><li><i class="cure"></i>healing</li>
 <li><i class="reduced"></i>redundancy reduced</li>
 </ul>
-<p class="soft hint">Counts are per ${bucketMs} ms by the time an operation was due; latency is that of what was ok, from its due time. ${kept < total ? `Of ${total.toLocaleString('en')} operations the ${kept.toLocaleString('en')} slowest and worst can be read one by one. ` : ''}Point at a service to read an operation, click to hold on to it; drag to zoom, double-click for the whole run; Ctrl and wheel zoom, Shift and wheel move along. Keyboard: arrows, Shift and arrows, + and −, 0; N and P for the next and the previous operation that was not ok, Enter to hold, Escape to let go.</p>
+<p class="soft hint">Operations are counted per ${bucketMs} ms, at the time when they were due. Latency is that of successful operations, from their due time. ${kept < total ? `Details are kept for the ${kept.toLocaleString('en')} slowest and failed ones of ${total.toLocaleString('en')} operations. ` : ''}Point at a service to see an operation, and click to pin it. Drag to zoom, and double-click to see the whole run. Ctrl+wheel zooms, and Shift+wheel scrolls. Keyboard: arrows move the cursor, Shift+arrows scroll, + and − zoom, 0 resets, N and P jump to the next and previous failure, Enter pins, and Escape unpins.</p>
 </section>`;
 }
 
-/** More blows than this are a list to choose from. */
+/** More faults than this are shown as a list instead of buttons. */
 const BUTTONS = 4;
 
 function blowChoice(blows: TimelineData['blows']): Html | undefined {
   const fallen = blows.flatMap((blow, at) => (blow.from === undefined ? [] : [{ ...blow, at }]));
   if (fallen.length <= BUTTONS) {
-    return html`${fallen.map(({ number, at }) => html`<button type="button" data-blow="${at}">Blow ${number}</button>`)}`;
+    return html`${fallen.map(({ number, at }) => html`<button type="button" data-blow="${at}">Fault ${number}</button>`)}`;
   }
-  return html`<select id="blow" aria-label="Blow to show"><option value="">Go to a blow</option>${fallen.map(
+  return html`<select id="blow" aria-label="Fault to show"><option value="">Go to a fault</option>${fallen.map(
     ({ number, label, at }) => html`<option value="${at}">${number}: ${label}</option>`,
   )}</select>`;
 }

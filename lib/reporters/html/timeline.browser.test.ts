@@ -27,7 +27,7 @@ describe.skipIf(executable === undefined)(`the timeline in Chromium${reason}`, (
   afterEach(() => expect(pages.complaints).toEqual([]));
   afterAll(() => pages[Symbol.asyncDispose]());
 
-  test('pointing at a service reads the operation that is nearest', async () => {
+  test('pointing at a service shows the nearest operation', async () => {
     const page = await pages.open(one);
     await pointAt(page, 1, 0.9);
     const text = await page.locator('.tooltip').innerText();
@@ -37,15 +37,15 @@ describe.skipIf(executable === undefined)(`the timeline in Chromium${reason}`, (
     expect(await page.locator('.spot').isVisible()).toBe(true);
   });
 
-  test('pointing into the outage reads an operation that failed, and why', async () => {
+  test('pointing into the outage shows an operation that failed, and why', async () => {
     const page = await pages.open(one);
     await page.locator('#plot').focus();
     await page.keyboard.press('n');
-    expect(await readout(page)).toMatch(/(failed for certain|of unknown fate).*due at/s);
-    expect(await readout(page)).toMatch(/blow 1: \+/);
+    expect(await readout(page)).toMatch(/(failed|outcome unknown).*due at/s);
+    expect(await readout(page)).toMatch(/fault 1: \+/);
   });
 
-  test('pointing at a machine reads what it says of itself', async () => {
+  test('pointing at a machine shows the state that it reported', async () => {
     const page = await pages.open(two);
     const plot = await boxOf(page, '#plot');
     await page.mouse.move(plot.x + plot.width * 0.9, plot.y + plot.height - 40);
@@ -106,10 +106,10 @@ describe.skipIf(executable === undefined)(`the timeline in Chromium${reason}`, (
     expect((await boxOf(page, '#timeline')).y).toBeLessThan(100);
   });
 
-  test('a click holds on to a moment, and its address shows the same elsewhere', async () => {
+  test('a click pins a time, and its URL shows the same view in another tab', async () => {
     const page = await pages.open(two);
     await page.getByRole('button', { name: 'web', exact: true }).click();
-    await page.getByRole('button', { name: 'Blow 1', exact: true }).click();
+    await page.getByRole('button', { name: 'Fault 1', exact: true }).click();
     await pointAt(page, 0, 0.4);
     await page.mouse.down();
     await page.mouse.up();
@@ -126,20 +126,20 @@ describe.skipIf(executable === undefined)(`the timeline in Chromium${reason}`, (
     expect((await hashOf(elsewhere)).has('at')).toBe(false);
   });
 
-  test('of many blows each can be chosen from a list, and each by itself', async () => {
+  test('with many faults, each can be chosen from a list and is shown alone', async () => {
     const schedule = [2, 10, 18, 26, 34].map((second) =>
       at(seconds(second), kill({ downFor: seconds(1) }), role('primary')),
     );
     const page = await pages.open(await toyPage({ schedule, expect: [] }));
-    await page.getByLabel('Blow to show').selectOption({ index: 2 });
+    await page.getByLabel('Fault to show').selectOption({ index: 2 });
     const second = await hashOf(page);
-    await page.getByLabel('Blow to show').selectOption({ index: 4 });
+    await page.getByLabel('Fault to show').selectOption({ index: 4 });
     const fourth = await hashOf(page);
     expect(Number(fourth.get('from')) - Number(second.get('from'))).toBeGreaterThan(10);
     expect(lengthOf(fourth)).toBeLessThan(8);
   });
 
-  test('an address that names a moment of calm rings its operation in the chart', async () => {
+  test('a URL that names a time outside an outage marks its operation in the chart', async () => {
     const page = await pages.open(two, { hash: '#at=2.5&service=web' });
     const ring = page.locator('.spot');
     await expect.poll(() => ring.isVisible()).toBe(true);
@@ -149,7 +149,7 @@ describe.skipIf(executable === undefined)(`the timeline in Chromium${reason}`, (
     expect(await place()).toBeLessThan(chart.height);
   });
 
-  test('an address of nonsense shows the page as it opens', async () => {
+  test('an invalid URL fragment shows the default view', async () => {
     const page = await pages.open(two, { hash: '#from=x&to=-3&at=&service=%3Cb%3E' });
     expect(await page.locator('.chart').count()).toBe(4);
   });
@@ -185,7 +185,7 @@ describe.skipIf(executable === undefined)(`the timeline in Chromium${reason}`, (
     expect((await hashOf(page)).has('at')).toBe(false);
   });
 
-  test('what was drawn changes with the colour scheme and the width of the window', async () => {
+  test('the drawing follows the colour scheme and the width of the window', async () => {
     const page = await pages.open(two, { colorScheme: 'light' });
     const light = await page.locator('#plot').screenshot();
     await page.emulateMedia({ colorScheme: 'dark' });
@@ -220,7 +220,7 @@ async function boxOf(page: Page, selector: string) {
 const readout = async (page: Page): Promise<string> =>
   (await page.locator('#plot').getAttribute('aria-valuetext')) ?? '';
 
-/** The moment with which a readout begins, in seconds. */
+/** The time at the start of a readout, in seconds. */
 const timeOf = (text: string): number => Number.parseFloat(text);
 
 const hashOf = async (page: Page): Promise<URLSearchParams> =>

@@ -11,7 +11,7 @@ export interface WithoutHistory {
   readonly files: readonly { readonly name: string; readonly bytes: number }[];
 }
 
-/** The page of a run whose history is missing or can't be read: it says so, and claims nothing. */
+/** The page of a run whose history is missing or unreadable. It says so, and reports no result. */
 export function pageWithoutHistory({ run, because, files }: WithoutHistory): string {
   return documentOf({
     ...readAssets(),
@@ -22,10 +22,10 @@ export function pageWithoutHistory({ run, because, files }: WithoutHistory): str
 <div class="story">
 <h1>${run}</h1>
 <p class="sentence">What happened in this run is not known.</p>
-<p class="because">A report is made from <code>history.jsonl</code> alone, and nothing is guessed from what else is there. Was the file moved or removed? With it in its place, <code>blackstart report</code> makes this page anew.</p>
+<p class="because">A report is made from <code>history.jsonl</code> alone, so no result can be shown. If the file was moved, put it back and run <code>blackstart report</code>.</p>
 </div>
 </header>
-<section id="files"><h2>What the folder holds</h2>
+<section id="files"><h2>Files in the folder</h2>
 ${files.length === 0 ? html`<p class="empty">Nothing.</p>` : fileTable(files)}
 </section>`,
   });

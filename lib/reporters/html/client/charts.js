@@ -13,7 +13,7 @@ import { durationText, ticksOf } from './scale.js';
 /** @type {typeof import('uplot')} */
 const Plot = Reflect.get(window, 'uPlot') ?? Reflect.get(globalThis, 'uPlot');
 
-/** Above and below the drawn area, so that the outermost labels are whole. */
+/** Space above and below the plot, so that the outermost labels are not cut off. */
 export const CHART_PADDING_PX = 7;
 
 /** Labels nearer to each other than this can't be read. */
@@ -22,7 +22,7 @@ const LABEL_PX = 16;
 const font = '11px system-ui, sans-serif';
 
 /**
- * Operations per bucket: ok below, of unknown fate above it, failed on top.
+ * Operations per bucket: ok below, unknown outcomes above it, failed on top.
  *
  * @param {HTMLElement} host @param {Row} row @param {Workload} workload
  * @param {{ frame: Frame, palette: Palette, bucketMs: number }} options
@@ -52,7 +52,7 @@ export function rateChart(host, row, workload, { frame, palette, bucketMs }) {
 }
 
 /**
- * Latency of what was ok, from the due time, on a logarithmic axis.
+ * Latency of successful operations, from the due time, on a logarithmic axis.
  *
  * @param {HTMLElement} host @param {Row} row @param {Workload} workload
  * @param {{ frame: Frame, palette: Palette, bucketMs: number }} options
@@ -93,7 +93,7 @@ export function latencyChart(host, row, workload, { frame, palette, bucketMs }) 
   });
 }
 
-/** Points only where no line could show them. @param {string} fill @returns {import('uplot').Series.Points} */
+/** Draws a point only if it has no neighbour to draw a line to. @param {string} fill @returns {import('uplot').Series.Points} */
 function alone(fill) {
   return {
     show: true,

@@ -3,7 +3,7 @@ import { linesAt, showLines } from './readout.js';
 import { xOf } from './scale.js';
 
 /**
- * The line at a moment, the ring round an operation, and the words beside them.
+ * The cursor line, the ring around an operation, and the tooltip.
  *
  * @typedef {import('./readout.js').Focus} Focus
  * @typedef {{ frame: import('./scale.js').Frame, charts: readonly import('./marks.js').Chart[] }} Drawn
@@ -16,7 +16,7 @@ export function makeCursor(host, data) {
   const tooltip = element('tooltip');
   host.append(line, ring, tooltip);
 
-  /** Shows what was so at a moment, and says it. @param {Drawn} drawn @param {number} ms @param {Focus} focus */
+  /** Shows the state at a time, also to screen readers. @param {Drawn} drawn @param {number} ms @param {Focus} focus */
   function read({ frame, charts }, ms, focus) {
     const x = xOf(frame, ms);
     const lines = linesAt(data, ms, focus);
@@ -36,7 +36,7 @@ export function makeCursor(host, data) {
   }
 
   /**
-   * Rings the operation that is read, where the chart shows it: latency is that of what was ok.
+   * Draws a ring around the operation if it succeeded. The latency chart shows no others.
    *
    * @param {Drawn} drawn @param {Focus} focus
    */
@@ -54,7 +54,7 @@ export function makeCursor(host, data) {
 
   return {
     read,
-    /** Puts the words at this height, as far as they fit. @param {number} y */
+    /** Moves the tooltip to this height, if it fits. @param {number} y */
     moveTo: (y) => {
       const lowest = host.clientHeight - tooltip.offsetHeight - 8;
       tooltip.style.top = `${Math.max(0, Math.min(y, lowest))}px`;

@@ -2,7 +2,7 @@ import { nearestOperation } from './operations.js';
 import { timeAt, xOf } from './scale.js';
 
 /**
- * What one points at.
+ * Finds what the pointer is on.
  *
  * @typedef {import('./rows.js').Row} Row
  * @typedef {import('./rows.js').TimelineData} TimelineData
@@ -13,7 +13,7 @@ import { timeAt, xOf } from './scale.js';
 export const rowAt = (rows, y) => rows.find((row) => row.y <= y && y < row.y + row.height);
 
 /**
- * A workload's row means the operation that is nearest; a machine's lane its system.
+ * A workload's row selects the nearest operation, and a machine's row selects its system.
  *
  * @param {import('./scale.js').Frame} frame @param {readonly import('./marks.js').Chart[]} charts
  * @param {Row | undefined} row @param {{ x: number, y: number }} point @returns {Focus}
@@ -33,7 +33,7 @@ export function focusAt(frame, charts, row, { x, y }) {
   return { workload, operation: nearestOperation(workload, ms, options) };
 }
 
-/** Where on the sheet a latency lies. @param {Row} row @param {import('uplot')} plot @param {number} tookMs */
+/** The y coordinate of a latency. @param {Row} row @param {import('uplot')} plot @param {number} tookMs */
 export function heightOf(row, plot, tookMs) {
   const { min = tookMs, max = tookMs } = plot.scales['y'] ?? {};
   return (

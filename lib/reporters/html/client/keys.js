@@ -1,6 +1,6 @@
 /**
  * Arrows move the cursor, with Shift the view; plus and minus zoom about it, 0 shows the whole run;
- * N and P jump to what was not ok, Enter holds on to a moment, Escape lets go.
+ * N and P jump between failures, Enter pins a time, and Escape unpins it.
  *
  * @param {HTMLElement} host @param {number} bucketMs
  * @param {{ at(): number, view(): { min: number, max: number }, point(ms: number): void,

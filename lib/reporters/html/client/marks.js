@@ -3,14 +3,14 @@ import { durationText, xOf } from './scale.js';
 import { small, widthOf, write } from './write.js';
 
 /**
- * What runs across the rows: the blows, and what was away meanwhile.
+ * Marks that span several rows: the faults and the downtime after them.
  *
  * @typedef {import('./write.js').Pen} Pen
  * @typedef {import('./rows.js').Row} Row
  * @typedef {{ row: Row, plot: import('uplot') }} Chart
  */
 
-/** Closer to its blow than this, a healing needs no line of its own. */
+/** A healing that is closer to its fault than this gets no line of its own. */
 const APART_PX = 6;
 
 /** @param {Pen} pen @param {readonly Row[]} rows */
@@ -38,7 +38,7 @@ export function drawBlowLines({ context, palette, frame, data }, rows) {
   }
 }
 
-/** Shades a workload's charts from the blow to the recovery. @param {Pen} pen @param {Row} row */
+/** Shades a workload's charts from the fault to the recovery. @param {Pen} pen @param {Row} row */
 export function drawAwayShade({ context, palette, frame, data }, row) {
   if (row.kind !== 'rate' && row.kind !== 'latency') return;
   context.fillStyle = palette.away;
@@ -56,7 +56,7 @@ export function drawAwayShade({ context, palette, frame, data }, row) {
   }
 }
 
-/** The deadline, above which an answer is too late. @param {Pen} pen @param {Chart} chart */
+/** The deadline, above which a response is too late. @param {Pen} pen @param {Chart} chart */
 export function drawDeadline(pen, { row, plot }) {
   if (row.kind !== 'latency') return;
   const { context, palette, frame } = pen;

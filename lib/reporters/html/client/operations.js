@@ -1,7 +1,7 @@
 import { durationText } from './scale.js';
 
 /**
- * Single operations: which one is meant, and how it reads.
+ * Finds the operation at a position, and describes it.
  *
  * @typedef {import('./rows.js').Workload} Workload
  * @typedef {{ due: number, id: number, lane: number, f: string, outcome: string,
@@ -9,9 +9,9 @@ import { durationText } from './scale.js';
  *   value: string }} Operation
  */
 
-const outcomeNames = ['ok', 'failed for certain', 'of unknown fate', 'never answered'];
+const outcomeNames = ['ok', 'failed', 'outcome unknown', 'never answered'];
 
-/** Operations due within this much of a moment are what it may mean. */
+/** Operations within this distance of the pointer can be selected. */
 const REACH_PX = 24;
 
 /** @param {Workload} workload @param {number} index @returns {Operation | undefined} */
@@ -33,11 +33,11 @@ export function operationAt({ operations: { rows, words } }, index) {
 }
 
 /**
- * The operation nearest to a point, as far as there is one in reach.
+ * The operation nearest to a point, if there is one in reach.
  *
  * @param {Workload} workload @param {number} ms
  * @param {{ msPerPx: number, distance?: (due: number, tookMs: number) => number }} options
- *   a distance in px, where a point has a height as well
+ *   a distance in px, if the point has a height as well
  */
 export function nearestOperation(workload, ms, { msPerPx, distance }) {
   const { rows } = workload.operations;
@@ -55,7 +55,7 @@ export function nearestOperation(workload, ms, { msPerPx, distance }) {
 }
 
 /**
- * The next operation after a moment that was not ok, or the last one before it.
+ * The next operation after a time that did not succeed, or the last one before it.
  *
  * @param {readonly Workload[]} workloads @param {number} ms @param {1 | -1} direction
  */

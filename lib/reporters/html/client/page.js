@@ -1,7 +1,7 @@
 import { readPlace, writePlace } from './permalink.js';
 import { startTimeline } from './timeline.js';
 
-/** Starts what moves on the page. */
+/** Starts the interactive parts of the page. */
 const host = document.getElementById('plot');
 const block = document.getElementById('timeline-data')?.textContent;
 /** @type {import('./rows.js').TimelineData | undefined} */

@@ -1,5 +1,5 @@
 /**
- * The style sheet's colours, and patterns that tell the same apart without colour.
+ * The style sheet's colours, and patterns that make the same distinctions without colour.
  *
  * @typedef {Record<'paper' | 'ink' | 'soft' | 'line' | 'grid' | 'ok' | 'served' | 'fail' | 'info' | 'primary' |
  *   'replica' | 'neither' | 'unreachable' | 'full' | 'reduced' | 'away' | 'p99' | 'max' | 'dark' |
@@ -40,7 +40,7 @@ export function readPalette() {
   return Object.fromEntries(colours);
 }
 
-/** How each look is filled; what is not named here is plain. @type {Record<string, Texture>} */
+/** The texture of each style. The others are plain. @type {Record<string, Texture>} */
 const textures = {
   fail: 'stripes',
   info: 'dots',
@@ -51,7 +51,7 @@ const textures = {
 };
 
 /**
- * The fill of a look: its colour, with its texture cut out of it.
+ * The fill of a style: its colour, with its texture cut out of it.
  *
  * @param {CanvasRenderingContext2D} context @param {Palette} palette @param {keyof Palette} look
  */

@@ -1,5 +1,5 @@
 /**
- * The part of the run, the moment and the service that the address of the page names.
+ * The time range, the pinned time and the service in the URL of the page.
  *
  * @typedef {{ from?: number | undefined, to?: number | undefined, at?: number | undefined,
  *   service?: string | undefined }} Place  times in ms
@@ -21,7 +21,7 @@ export function readPlace(hash) {
   };
 }
 
-/** Empty where it is the page as it opens. @param {Place} place */
+/** Empty for the default view. @param {Place} place */
 export function placeHash({ from, to, at, service }) {
   const words = new URLSearchParams();
   const put = (/** @type {string} */ name, /** @type {number | undefined} */ ms) => {
@@ -34,7 +34,7 @@ export function placeHash({ from, to, at, service }) {
   return words.size === 0 ? '' : `#${words}`;
 }
 
-/** The address bar follows, without a step back for each move. @param {Place} place */
+/** Updates the URL without adding to the browser's history. @param {Place} place */
 export function writePlace(place) {
   const hash = placeHash(place);
   if (hash === location.hash) return;

@@ -1,5 +1,5 @@
 /**
- * Hover reads, a click holds on to a moment, drag zooms, double-click shows the whole run; a wheel
+ * Hover shows details, a click pins a time, drag zooms, double-click shows the whole run; a wheel
  * zooms with Ctrl and moves along the time axis with Shift.
  *
  * @param {HTMLElement} host @param {HTMLElement} selection

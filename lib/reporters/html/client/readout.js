@@ -2,7 +2,7 @@ import { operationLines } from './operations.js';
 import { durationText } from './scale.js';
 
 /**
- * What was so at one instant, in words: of that at which one points, everything.
+ * The state at one instant as text, with full detail for the row under the pointer.
  *
  * @typedef {import('./rows.js').TimelineData} TimelineData
  * @typedef {import('./rows.js').Workload} Workload
@@ -11,7 +11,7 @@ import { durationText } from './scale.js';
  *   operation?: import('./operations.js').Operation | undefined }} Focus
  */
 
-/** A control plane has more lanes than a tooltip has room. */
+/** A control plane has more rows than fit into a tooltip. */
 const LANES = 12;
 
 /** @param {TimelineData} data @param {number} ms @param {Focus} focus @returns {Line[]} */
@@ -51,7 +51,7 @@ function lanesAt({ machines, redundancy, power }, ms, system) {
 function sinceBlow({ blows }, ms) {
   const last = blows.findLast(({ from }) => from !== undefined && from <= ms);
   if (last?.from === undefined) return [];
-  return [{ name: `blow ${last.number}`, text: `+${((ms - last.from) / 1e3).toFixed(3)} s` }];
+  return [{ name: `fault ${last.number}`, text: `+${((ms - last.from) / 1e3).toFixed(3)} s` }];
 }
 
 /** @param {Workload} workload @param {number} i @param {boolean} isFocus @returns {Line[]} */

@@ -18,7 +18,7 @@
  * )} Row
  */
 
-/** Rows of one service are tall, those of many low. */
+/** Rows are tall if one service is shown, and low if there are many. */
 const TALL = { rate: 132, latency: 132, lane: 20 };
 const LOW = { rate: 62, latency: 62, lane: 17 };
 
@@ -40,15 +40,15 @@ export function rowsOf({ workloads, machines, redundancy, power, bucketMs, blows
       caption(`${workload.name}: operations`, `due per ${bucketMs} ms`, { workload }),
       ...away(workload.away, 'until every client was served', { workload }),
       { kind: 'rate', height: size.rate, workload },
-      caption(`${workload.name}: latency`, 'of what was ok', { workload }),
+      caption(`${workload.name}: latency`, 'of successful operations', { workload }),
       { kind: 'latency', height: size.latency, workload },
       ...(shown.length > 1 ? [] : clients(workload)),
     ]),
     ...(shown.length > 1 ? [{ kind: 'axis', height: 30 }] : []),
-    caption('machines', 'power, and what was done to them'),
+    caption('machines', 'power and faults'),
     ...power.map((lane) => ({ kind: 'power', height: size.lane, lane })),
     ...systems.flatMap((system) => [
-      caption(`${system}: machines`, 'what each says of itself', { system }),
+      caption(`${system}: machines`, 'the state that each one reports', { system }),
       ...machines
         .filter((lane) => lane.system === system)
         .map((lane) => ({ kind: 'machine', height: size.lane, lane, system })),

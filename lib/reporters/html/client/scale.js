@@ -1,5 +1,5 @@
 /**
- * The time axis that all rows share: which part of the run is seen, and where it lies.
+ * The time axis that all rows share: the visible part of the run and its position.
  *
  * @typedef {object} View
  * @property {number} min ms since the run began
@@ -33,7 +33,7 @@ export function ticksOf({ view, width }) {
   return { step, ticks };
 }
 
-/** `12.5 s`, and where the axis passes ten minutes `12:30`. @param {Frame} frame @param {number} ms */
+/** `12.5 s`, or `12:30` if the axis is longer than ten minutes. @param {Frame} frame @param {number} ms */
 export function tickText(frame, ms) {
   const { step } = ticksOf(frame);
   if (frame.view.max < 6e5) return `${(ms / 1e3).toFixed(step < 100 ? 2 : step < 1e3 ? 1 : 0)} s`;
@@ -44,7 +44,7 @@ export function tickText(frame, ms) {
   return `${hours > 0 ? `${hours}:` : ''}${two(minutes)}:${two(total % 60)}`;
 }
 
-/** As the rest of the page writes durations. @param {number} ms */
+/** A duration in the format of the rest of the page. @param {number} ms */
 export function durationText(ms) {
   if (ms < 10) return `${Number(ms.toFixed(1))} ms`;
   if (ms < 1e3) return `${Math.round(ms)} ms`;

@@ -3,7 +3,7 @@ import { ticksOf, tickText, xOf } from './scale.js';
 import { boxOf, small, strong, widthOf, write } from './write.js';
 
 /**
- * The rows that are no charts: stretches of time with words in them.
+ * The rows that are not charts: labelled stretches of time.
  *
  * @typedef {import('./rows.js').Row} Row
  * @typedef {import('./rows.js').TimelineData} TimelineData
@@ -72,7 +72,7 @@ function drawCaption(pen, { y, height, text, remark }) {
 }
 
 /**
- * A bracket from a blow to the recovery; open where the recording ended first.
+ * A bracket from a fault to the recovery. It is open if the recording ended first.
  *
  * @param {Pen} pen @param {Extract<Row, { kind: 'away' }>} row @param {number} i
  */
@@ -90,7 +90,7 @@ function drawAway(pen, { y, height, away, words }, i) {
   }
   const next = xOf(frame, away[i + 1]?.from ?? Infinity);
   const room = Math.min(frame.left + frame.width, next) - box.x - 8;
-  const full = to === undefined ? `${length}, not seen back` : `${length} ${words}`;
+  const full = to === undefined ? `${length}, no recovery observed` : `${length} ${words}`;
   const text = widthOf(pen, full, strong) < room ? full : length;
   write(pen, text, { x: box.x + 5, y: y + 5, room, font: strong, halo: palette.paper });
 }
@@ -109,7 +109,7 @@ function drawClients({ context, palette, frame, data }, { y, height }, { bad, la
   }
 }
 
-/** Under power, but where a blow says otherwise. @param {Pen} pen @param {Row} row @param {import('./rows.js').PowerLane} lane */
+/** A machine has power except during a fault that cuts it. @param {Pen} pen @param {Row} row @param {import('./rows.js').PowerLane} lane */
 function drawPower(pen, row, { machine, spans }) {
   drawSpan(pen, row, { from: 0, to: pen.data.endMs, look: 'up', label: '' });
   drawLane(pen, row, machine, spans);

@@ -25,7 +25,7 @@ const GUTTER_SHARE = 0.28;
 
 /**
  * @param {HTMLElement} host @param {TimelineData} data
- * @param {(place: Place) => void} moved  told of every part, moment and service that is shown
+ * @param {(place: Place) => void} moved  called whenever the range, pinned time or service changes
  */
 export function startTimeline(host, data, moved) {
   const sheet = document.createElement('canvas');
@@ -94,7 +94,7 @@ export function startTimeline(host, data, moved) {
     tell();
   }
 
-  /** @param {number} factor @param {number} ms  what stays in its place */
+  /** @param {number} factor @param {number} ms  the time that stays in place */
   function zoomBy(factor, ms) {
     const { min, max } = frame.view;
     zoom(ms - (ms - min) * factor, ms + (max - ms) * factor);
@@ -114,7 +114,7 @@ export function startTimeline(host, data, moved) {
     tell();
   }
 
-  /** Reads a moment where no pointer says of what. @param {number} ms */
+  /** Shows the state at a time that was not chosen with the pointer. @param {number} ms */
   function pointAt(ms) {
     cursorMs = Math.max(frame.view.min, Math.min(frame.view.max, ms));
     const workload =
@@ -167,7 +167,7 @@ export function startTimeline(host, data, moved) {
     pointAt(ms);
   }
 
-  /** Shows what an address names. @param {Place} place */
+  /** Shows the view that a URL names. @param {Place} place */
   function goTo({ from, to, at, service: name }) {
     release();
     if (name !== service) select(name);

@@ -1,7 +1,7 @@
 import { xOf } from './scale.js';
 
 /**
- * Words and boxes on the sheet.
+ * Draws text and boxes on the canvas.
  *
  * @typedef {object} Pen
  * @property {CanvasRenderingContext2D} context
@@ -28,7 +28,7 @@ export function widthOf({ context }, text, font) {
 }
 
 /**
- * Writes what fits, and an ellipsis for the rest; nothing where not even that would help.
+ * Writes what fits, and an ellipsis for the rest; nothing if there is no room at all.
  *
  * @param {Pen} pen @param {string} text
  * @param {{ x: number, y: number, room?: number, font?: string, colour?: string,
