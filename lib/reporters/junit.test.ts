@@ -50,7 +50,7 @@ test('each case has the run, the seed, the versions, and its own numbers', async
 });
 
 test('the case of the whole run has every recovery time and the lost writes', async () => {
-  const [whole = ''] = (await junitOf()).match(/<testcase [^>]*beyond doubt[\s\S]*/) ?? [];
+  const [whole = ''] = (await junitOf()).match(/<testcase [^>]*and conclusive[\s\S]*/) ?? [];
   expect(whole).toMatch(/name="rto.any set, fault 1" value="\d+/);
   expect(whole).toMatch(/name="rto.all set, fault 1" value="\d+/);
   expect(whole).toMatch(/name="rto.performance set, fault 1" value="\d+/);
