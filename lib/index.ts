@@ -2,9 +2,9 @@ import './core/old-node.ts';
 
 export { chaos } from './core/chaos.ts';
 export { milliseconds, seconds } from './core/duration.ts';
-export { ofBlow, ofSystem, ofWorkload } from './core/expectation-of.ts';
+export { ofFault, ofSystem, ofWorkload } from './core/expectation-of.ts';
 export { heldUpByHost } from './core/held-up.ts';
-export type { Expectation } from './core/history.ts';
+export type { Assertion } from './core/history.ts';
 export type { Host } from './core/machine.ts';
 export { CLIENTS } from './core/network.ts';
 export { fixtureFolder } from './core/package-folder.ts';
@@ -110,9 +110,9 @@ export { type MessagingOptions, messaging } from './systems/messaging/index.ts';
 export { defineProduct } from './systems/own/define-product.ts';
 export type {
   Answer,
-  Asking,
+  DataModelClient,
+  NodeStatus,
   ProductDefinition,
-  Said,
   SettingOf,
   Survival,
   Wait,

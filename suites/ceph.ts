@@ -15,7 +15,7 @@ import {
   nothingDiverged,
   nothingLost,
   objects,
-  ofBlow,
+  ofFault,
   partition,
   pause,
   powerCycle,
@@ -65,13 +65,13 @@ export const cephCrash = chaos('ceph-crash', {
   expect: [
     // The control.
     ...[rto.any.atMost(0), rto.all.atMost(0), rto.redundancy.atMost(0)].map((nothing) =>
-      ofBlow(1, nothing),
+      ofFault(1, nothing),
     ),
-    ofBlow(2, longestOutage.atMost(osdKilled)),
-    ofBlow(2, rto.redundancy.atMost(seconds(6) + backWithinMs)),
-    ofBlow(3, longestOutage.atMost(osdKilled)),
-    ofBlow(4, rto.all.atMost(machineKilled)),
-    ofBlow(4, rto.redundancy.atMost(seconds(14) + backWithinMs)),
+    ofFault(2, longestOutage.atMost(osdKilled)),
+    ofFault(2, rto.redundancy.atMost(seconds(6) + backWithinMs)),
+    ofFault(3, longestOutage.atMost(osdKilled)),
+    ofFault(4, rto.all.atMost(machineKilled)),
+    ofFault(4, rto.redundancy.atMost(seconds(14) + backWithinMs)),
     ...soundData,
   ],
 });
@@ -90,11 +90,11 @@ export const cephSilence = chaos('ceph-silence', {
   ],
   expect: [
     // Shorter than the grace period: the OSD is not marked down, and serves again when it resumes.
-    ofBlow(1, rto.all.atMost(seconds(3) + osdKilled)),
-    ofBlow(2, rto.all.atMost(silent)),
-    ofBlow(3, rto.all.atMost(silent)),
-    ofBlow(4, rto.all.atMost(silent)),
-    ofBlow(4, rto.redundancy.atMost(seconds(18) + backWithinMs)),
+    ofFault(1, rto.all.atMost(seconds(3) + osdKilled)),
+    ofFault(2, rto.all.atMost(silent)),
+    ofFault(3, rto.all.atMost(silent)),
+    ofFault(4, rto.all.atMost(silent)),
+    ofFault(4, rto.redundancy.atMost(seconds(18) + backWithinMs)),
     ...soundData,
   ],
 });
@@ -113,9 +113,9 @@ export const cephCuts = chaos('ceph-cuts', {
     afterRecovery(partition({ lasts: seconds(18), direction: 'in' }), role('replica')),
   ],
   expect: [
-    ofBlow(1, rto.all.atMost(seconds(8) + backWithinMs)),
-    ofBlow(2, rto.all.atMost(silent)),
-    ofBlow(2, rto.redundancy.atMost(seconds(18) + backWithinMs)),
+    ofFault(1, rto.all.atMost(seconds(8) + backWithinMs)),
+    ofFault(2, rto.all.atMost(silent)),
+    ofFault(2, rto.redundancy.atMost(seconds(18) + backWithinMs)),
     noStaleReads,
     ...soundData,
   ],
@@ -134,11 +134,11 @@ export const cephBlackout = chaos('ceph-blackout', {
     afterRecovery(restart(), service('mon', rolling(cephNodes()))),
   ],
   expect: [
-    ofBlow(1, rto.all.atMost(seconds(8) + backWithinMs)),
-    ofBlow(2, rto.all.atMost(seconds(3) + backWithinMs)),
-    ofBlow(3, rto.all.atMost(backWithinMs)),
+    ofFault(1, rto.all.atMost(seconds(8) + backWithinMs)),
+    ofFault(2, rto.all.atMost(seconds(3) + backWithinMs)),
+    ofFault(3, rto.all.atMost(backWithinMs)),
     // A client that has the map needs no monitor.
-    ofBlow(4, rto.all.atMost(0)),
+    ofFault(4, rto.all.atMost(0)),
     ...soundData,
   ],
 });

@@ -23,10 +23,10 @@ const lostOfRedis = ({ history, measurements }: Report): readonly number[] =>
 
 /** The time (ms) of the first Sentinel failover after the power cut. Infinity if there was none. */
 function replacedAt({ history }: Report): number {
-  const [blow] = history.events.of('injected');
+  const [injection] = history.events.of('injected');
   const begun = history.events
     .of('log')
-    .filter(({ line, t }) => line.includes('+try-failover') && t > (blow?.t ?? Infinity));
+    .filter(({ line, t }) => line.includes('+try-failover') && t > (injection?.t ?? Infinity));
   return Math.min(...begun.map(({ t }) => t));
 }
 
@@ -36,7 +36,7 @@ function replacedAt({ history }: Report): number {
  * acknowledges before it learns of that are lost. The run still fails if a write from before the
  * power cut is lost, if another service loses one, or if the run is inconclusive.
  */
-function sentinelReplacedOneThatWasBack(report: Report, { skip }: TestContext): boolean {
+function sentinelReplacedReturningPrimary(report: Report, { skip }: TestContext): boolean {
   const { kind, doubts, judgements } = report.verdict;
   const words = consoleReport(report, { colour: 'no' });
   const lost = lostOfRedis(report);
@@ -57,11 +57,11 @@ function sentinelReplacedOneThatWasBack(report: Report, { skip }: TestContext): 
 
 test(
   'all controllers lose power at once: nothing that was acknowledged is lost',
-  passes(controlPlaneBlackStart, { unless: sentinelReplacedOneThatWasBack }),
+  passes(controlPlaneBlackStart, { unless: sentinelReplacedReturningPrimary }),
 );
 
 /** Other failures vary from run to run. The lost writes must include database rows. */
-function moreGoesWrong(report: Report): boolean {
+function databaseLostRows(report: Report): boolean {
   const lost = report.verdict.judgements.filter(
     ({ measure, verdict }) => measure.name === 'lost-writes' && verdict === 'fail',
   );
@@ -72,5 +72,5 @@ function moreGoesWrong(report: Report): boolean {
 
 test(
   'a Kolla-Ansible control plane that flushes once a second loses acknowledged rows in a black start',
-  fails(controlPlaneKollaBlackStart, ['lost-writes'], { unless: moreGoesWrong }),
+  fails(controlPlaneKollaBlackStart, ['lost-writes'], { unless: databaseLostRows }),
 );

@@ -1,4 +1,5 @@
 import {
+  type Assertion,
   afterRecovery,
   all,
   at,
@@ -6,7 +7,6 @@ import {
   chaos,
   controlPlane,
   type EdgeLoss,
-  type Expectation,
   fixtureFolder,
   hashClient,
   kill,
@@ -15,7 +15,7 @@ import {
   noPhantoms,
   nothingDiverged,
   nothingLost,
-  ofBlow,
+  ofFault,
   ofWorkload,
   partition,
   powerCycle,
@@ -67,16 +67,16 @@ const edgeFolders = [fixtureFolder('edge'), fixtureFolder('control-plane')];
 const loss = (what: EdgeLoss): number => predictEdgeLoss(what, { folders: edgeFolders }).maxMs;
 
 /** The VRRP master goes silent. VRRP and HAProxy each detect that independently. */
-const holder = loss('holder-silent');
+const masterLossMs = loss('holder-silent');
 
 /** The database is behind the load balancer, so the slower of the two counts. */
-const database = Math.max(holder, predictGaleraSilence().maxMs);
+const database = Math.max(masterLossMs, predictGaleraSilence().maxMs);
 
 /**
  * A cache client sends a request every 120 ms, and rarely skips one of three hosts eight times in a
  * row.
  */
-const PACE_MS = milliseconds(1_000);
+const REQUEST_GAP_MS = milliseconds(1_000);
 
 /**
  * The allowed downtime of each service when a controller goes silent, predicted from its
@@ -86,12 +86,12 @@ const predicted = {
   database,
   messages: predictRabbitmqSilence().maxMs,
   coordination: predictRedisLoss().maxMs,
-  cache: predictMemcachedLoss(hashClient, { host: 'silent', askedEveryMs: PACE_MS }).maxMs,
-  web: holder,
+  cache: predictMemcachedLoss(hashClient, { host: 'silent', askedEveryMs: REQUEST_GAP_MS }).maxMs,
+  web: masterLossMs,
 };
 
 /** The allowed downtime for logins. The hardened profile gives Keystone's queries a timeout. */
-const logins = predictKeystoneSilence({ databaseMs: database, addressMs: holder }, [
+const logins = predictKeystoneSilence({ databaseMs: database, addressMs: masterLossMs }, [
   fixtureFolder('keystone'),
   fixtureFolder('profiles/hardened/keystone'),
 ]).maxMs;
@@ -101,8 +101,8 @@ const logins = predictKeystoneSilence({ databaseMs: database, addressMs: holder 
  * reported but has no limit, because no setting determines how much CPU time it takes to start all
  * services at once.
  */
-const inTime = (bounds: Readonly<Record<string, number>>): readonly Expectation[] =>
-  Object.entries(bounds).map(([name, maxMs]) => ofWorkload(name, rto.all.atMost(maxMs)));
+const inTime = (limits: Readonly<Record<string, number>>): readonly Assertion[] =>
+  Object.entries(limits).map(([name, maxMs]) => ofWorkload(name, rto.all.atMost(maxMs)));
 
 const soundData = [nothingLost, noPhantoms, nothingDiverged];
 
@@ -137,7 +137,7 @@ export const controlPlaneRolling = chaos('control-plane-rolling', {
   ),
   expect: [
     ...inTime(ofEachController),
-    ofBlow(1, ofWorkload('cache', rto.all.atMost(firstLossOfCache))),
+    ofFault(1, ofWorkload('cache', rto.all.atMost(firstLossOfCache))),
     ...soundData,
     twoPrimaries.never,
   ],
@@ -162,17 +162,17 @@ export const controlPlaneKills = chaos('control-plane-kills', {
     afterRecovery(kill({ downFor: seconds(4) }), killed('nginx', 'edge')),
   ],
   expect: [
-    ofBlow(
+    ofFault(
       1,
       ofWorkload(
         'database',
         rto.all.atMost(Math.max(loss('backend-killed'), predictGaleraLoss().maxMs)),
       ),
     ),
-    ofBlow(2, ofWorkload('messages', rto.all.atMost(predictRabbitmqKill().maxMs))),
-    ofBlow(3, ofWorkload('coordination', rto.all.atMost(predictRedisLoss().maxMs))),
-    ofBlow(4, ofWorkload('web', rto.all.atMost(loss('haproxy-killed')))),
-    ofBlow(5, ofWorkload('web', rto.all.atMost(loss('backend-killed')))),
+    ofFault(2, ofWorkload('messages', rto.all.atMost(predictRabbitmqKill().maxMs))),
+    ofFault(3, ofWorkload('coordination', rto.all.atMost(predictRedisLoss().maxMs))),
+    ofFault(4, ofWorkload('web', rto.all.atMost(loss('haproxy-killed')))),
+    ofFault(5, ofWorkload('web', rto.all.atMost(loss('backend-killed')))),
     ...soundData,
     twoPrimaries.never,
   ],
@@ -242,7 +242,7 @@ const AGAIN_AFTER_MS = seconds(35);
  * it for 5 s. With a 4 s interval it would return just as they replace it, and the result would be
  * random. See docs/systems/control-plane.md.
  */
-const darkness = [
+const fullPowerCut = [
   powerCycle({ offFor: seconds(5), backEveryMs: seconds(2), backIn: 'reverse' }),
   all({ of: 'edge' }),
 ] as const;
@@ -257,7 +257,7 @@ export const controlPlaneBlackStart = chaos('control-plane-black-start', {
     'All controllers of a control plane lose power at once, and come back one by one in reverse order',
   topology: controlPlane({ profile: 'hardened' }),
   workloads: withoutCache,
-  schedule: [at(0, ...darkness)],
+  schedule: [at(0, ...fullPowerCut)],
   expect: soundData,
   timing,
 });
@@ -289,8 +289,8 @@ export const controlPlaneGate = chaos('control-plane-gate', {
     ...controlPlaneAllPower.schedule.map(({ fault, target }) => afterRecovery(fault, target)),
   ],
   expect: [
-    ...inTime({ database, web: holder }).map((limit) => ofBlow(1, limit)),
-    ...inTime({ web: loss('haproxy-killed') }).map((limit) => ofBlow(2, limit)),
+    ...inTime({ database, web: masterLossMs }).map((limit) => ofFault(1, limit)),
+    ...inTime({ web: loss('haproxy-killed') }).map((limit) => ofFault(2, limit)),
     ...soundData,
   ],
 });
@@ -309,7 +309,7 @@ export const controlPlaneKollaBlackStart = chaos('control-plane-kolla-black-star
     profile: 'kolla',
     overlays: { galera: [fixtureFolder('variants/galera-flush-0')] },
   }),
-  schedule: [at(0, ...darkness), at(AGAIN_AFTER_MS, ...darkness)],
+  schedule: [at(0, ...fullPowerCut), at(AGAIN_AFTER_MS, ...fullPowerCut)],
   // A high rate, so that some write has been acknowledged since the last flush of any node.
   workloads: [...withoutCache.slice(1), set({ name: 'database', ratePerSecond: 200 })],
   // Its Redis never recovers. Everything else recovers about 10 s after the last controller.

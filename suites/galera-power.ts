@@ -43,14 +43,14 @@ export const galeraBlackStart = chaos('galera-black-start', {
 });
 
 /** A high rate, so that some write has usually been acknowledged since the last flush. */
-const often = [set({ ratePerSecond: 300 })];
+const highRate = [set({ ratePerSecond: 300 })];
 
 /**
  * Two power cuts. If one node flushed in the last few milliseconds, no row is lost. With three
  * nodes that flush once a second, that happens in about one cut in thirty, and twice in a row in
  * about one run in a thousand.
  */
-const darkTwice = [
+const twoPowerCuts = [
   at(seconds(1), powerCycle({ offFor: seconds(5) }), all()),
   afterRecovery(powerCycle({ offFor: seconds(5) }), all()),
 ];
@@ -59,8 +59,8 @@ const darkTwice = [
 export const galeraFlush0BlackStart = chaos('galera-flush-0-black-start', {
   ...galeraBlackStart,
   title: 'All Galera machines, flushing once a second, lose power at once, twice',
-  workloads: often,
-  schedule: darkTwice,
+  workloads: highRate,
+  schedule: twoPowerCuts,
   topology: galera({ nodes: 3, overlays: [variant('flush-0')] }),
 });
 
@@ -69,8 +69,8 @@ export const galeraFlush2BlackStart = chaos('galera-flush-2-black-start', {
   ...galeraBlackStart,
   title:
     'All Galera machines, writing at each commit and flushing once a second, lose power at once, twice',
-  workloads: often,
-  schedule: darkTwice,
+  workloads: highRate,
+  schedule: twoPowerCuts,
   topology: galera({ nodes: 3, overlays: [variant('flush-2')] }),
 });
 
@@ -83,7 +83,7 @@ export const galeraFlush0PowerCut = chaos('galera-flush-0-power-cut', {
   expect: [nothingLost, noPhantoms, nothingDiverged],
 });
 
-/** Twice, for the same reason as `darkTwice`. */
+/** Twice, for the same reason as `twoPowerCuts`. */
 const allKilled = {
   workloads: [set({ ratePerSecond: 300 })],
   schedule: [

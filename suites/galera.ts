@@ -15,7 +15,7 @@ import {
   noPhantoms,
   nothingDiverged,
   nothingLost,
-  ofBlow,
+  ofFault,
   one,
   partition,
   pause,
@@ -39,7 +39,7 @@ const joining = predictGaleraJoin();
 /**
  * Longer than an eviction may take, so that a node that is never evicted cannot pass by returning.
  */
-const AWAY_MS = seconds(15);
+const DOWN_MS = seconds(15);
 const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
 
 /** A killed node costs at most its predicted recovery time, and no acknowledged row. */
@@ -47,7 +47,7 @@ export const galeraKill = chaos('galera-kill', {
   title: 'A Galera node is killed and comes back after 15 s',
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
-  schedule: [at(seconds(1), kill({ downFor: AWAY_MS }), role('primary'))],
+  schedule: [at(seconds(1), kill({ downFor: DOWN_MS }), role('primary'))],
   expect: [
     rto.any.atMost(predicted.maxMs),
     rto.all.atMost(predicted.maxMs),
@@ -67,17 +67,17 @@ export const galeraOneNode = chaos('galera-one-node', {
   schedule: [
     at(seconds(1), stop({ downFor: seconds(5) }), one()),
     afterRecovery(pause({ lasts: SHORT_PAUSE_MS }), one()),
-    afterRecovery(pause({ lasts: AWAY_MS }), one()),
-    afterRecovery(powerCycle({ offFor: AWAY_MS }), role('primary')),
-    afterRecovery(partition({ lasts: AWAY_MS }), one()),
-    afterRecovery(partition({ lasts: AWAY_MS, clients: 'with-targets' }), one()),
+    afterRecovery(pause({ lasts: DOWN_MS }), one()),
+    afterRecovery(powerCycle({ offFor: DOWN_MS }), role('primary')),
+    afterRecovery(partition({ lasts: DOWN_MS }), one()),
+    afterRecovery(partition({ lasts: DOWN_MS, clients: 'with-targets' }), one()),
   ],
   expect: [
     // A graceful leave causes no relevant downtime. The return costs the time of a join.
-    ofBlow(1, longestOutage.atMost(joining.maxMs)),
-    ofBlow(2, rto.all.atMost(SHORT_PAUSE_MS + 1_000)),
+    ofFault(1, longestOutage.atMost(joining.maxMs)),
+    ofFault(2, rto.all.atMost(SHORT_PAUSE_MS + 1_000)),
     // A partitioned node still accepts clients, and keeps them waiting.
-    ...[3, 4, 5].map((blow) => ofBlow(blow, rto.all.atMost(silent.maxMs))),
+    ...[3, 4, 5].map((injection) => ofFault(injection, rto.all.atMost(silent.maxMs))),
     ...soundData,
   ],
 });
@@ -88,11 +88,11 @@ export const galeraCuts = chaos('galera-cuts', {
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [
-    at(seconds(1), partition({ lasts: AWAY_MS, shape: 'halves' }), all()),
+    at(seconds(1), partition({ lasts: DOWN_MS, shape: 'halves' }), all()),
     afterRecovery(partition({ lasts: seconds(12), shape: 'bridge' }), all()),
     afterRecovery(partition({ lasts: seconds(12), direction: 'in' }), one()),
   ],
-  expect: [ofBlow(1, rto.all.atMost(predicted.maxMs)), ...soundData],
+  expect: [ofFault(1, rto.all.atMost(predicted.maxMs)), ...soundData],
 });
 
 /** Maintenance: each node in turn, the next one when the last is back. */
@@ -111,7 +111,7 @@ export const galeraArbitrated = chaos('galera-arbitrated', {
   title: 'One of two Galera nodes with an arbitrator is killed for 15 s',
   topology: galera({ nodes: 2, arbitrators: 1 }),
   workloads: [set({ ratePerSecond: 100 })],
-  schedule: [at(seconds(1), kill({ downFor: AWAY_MS }), machine(1))],
+  schedule: [at(seconds(1), kill({ downFor: DOWN_MS }), machine(1))],
   expect: [rto.all.atMost(predicted.maxMs), ...soundData],
 });
 

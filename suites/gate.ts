@@ -14,7 +14,7 @@ import {
   nothingCorrupt,
   nothingDiverged,
   nothingLost,
-  ofBlow,
+  ofFault,
   one,
   partition,
   pause,
@@ -62,7 +62,7 @@ const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never]
 
 /** Limits for the first faults of a scenario, in their order. */
 const failovers = (...predicted: readonly { readonly maxMs: number }[]) =>
-  predicted.map(({ maxMs }, index) => ofBlow(index + 1, rto.all.atMost(maxMs)));
+  predicted.map(({ maxMs }, index) => ofFault(index + 1, rto.all.atMost(maxMs)));
 
 export const galeraGate = chaos('galera-gate', {
   title:
@@ -115,7 +115,7 @@ export const rabbitmqQuorumGate = chaos('rabbitmq-quorum-gate', {
 });
 
 const replaced = predictRedisLoss();
-const awayMs = replaced.maxMs + seconds(2);
+const downMs = replaced.maxMs + seconds(2);
 
 export const redisGate = chaos('redis-gate', {
   title: 'The primary of a Redis group is killed, loses power and hangs; all machines lose power',
@@ -125,9 +125,9 @@ export const redisGate = chaos('redis-gate', {
   }),
   workloads: [set({ on: 'redis' })],
   schedule: [
-    afterRecovery(kill({ downFor: awayMs }), service('redis', role('primary'))),
-    afterRecovery(powerCycle({ offFor: awayMs }), role('primary')),
-    afterRecovery(pause({ lasts: awayMs }), service('redis', role('primary'))),
+    afterRecovery(kill({ downFor: downMs }), service('redis', role('primary'))),
+    afterRecovery(powerCycle({ offFor: downMs }), role('primary')),
+    afterRecovery(pause({ lasts: downMs }), service('redis', role('primary'))),
     afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
   ],
   expect: [...failovers(replaced, replaced, replaced), nothingLost, noPhantoms, nothingDiverged],

@@ -22,8 +22,8 @@ test(
   'every kind of fault is injected, verified, healed, and verified to be over',
   passes(ledgerEverything),
   ({ history }) => {
-    const blows = history.events.of('healed');
-    expect(blows).toHaveLength(ledgerEverything.schedule.length);
+    const injections = history.events.of('healed');
+    expect(injections).toHaveLength(ledgerEverything.schedule.length);
   },
 );
 

@@ -13,7 +13,7 @@ import {
   none,
   noPhantoms,
   noStaleReads,
-  ofBlow,
+  ofFault,
   partition,
   powerCycle,
   predictMemcachedLoss,
@@ -30,10 +30,10 @@ const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
  * A client sends a request every 60 ms, and never skips one of three hosts more than seven times in
  * a row.
  */
-const pace = { askedEveryMs: milliseconds(500) };
-const refused = predictMemcachedLoss(hashClient, { host: 'refuses', ...pace });
-const silent = predictMemcachedLoss(hashClient, { host: 'silent', ...pace });
-const silentToPool = predictMemcachedLoss(memcachePool, { host: 'silent', ...pace });
+const requestGap = { askedEveryMs: milliseconds(500) };
+const refused = predictMemcachedLoss(hashClient, { host: 'refuses', ...requestGap });
+const silent = predictMemcachedLoss(hashClient, { host: 'silent', ...requestGap });
+const silentToPool = predictMemcachedLoss(memcachePool, { host: 'silent', ...requestGap });
 
 /**
  * Longer than any client needs to remove a host. If the host returned sooner, clients would
@@ -51,8 +51,8 @@ export const memcachedLosses = chaos('memcached-losses', {
     afterRecovery(powerCycle({ offFor: beyond(silent) }), machine(2)),
   ],
   expect: [
-    ofBlow(1, rto.all.atMost(refused.maxMs)),
-    ofBlow(2, rto.all.atMost(silent.maxMs)),
+    ofFault(1, rto.all.atMost(refused.maxMs)),
+    ofFault(2, rto.all.atMost(silent.maxMs)),
     // Each entry of a lost host is missed once. The second host also has the entries of the first.
     cacheMisses.atMost(2 * KEYS),
     noStaleReads,
@@ -83,7 +83,7 @@ export const memcachedReturns = chaos('memcached-returns', {
     // By then every client uses it again, which takes 4 to 8 s.
     at(seconds(11), none({ lasts: seconds(1) }), machine(1)),
   ],
-  expect: [ofBlow(1, rto.all.atMost(silentToPool.maxMs)), noStaleReads, noPhantoms],
+  expect: [ofFault(1, rto.all.atMost(silentToPool.maxMs)), noStaleReads, noPhantoms],
   timing,
 });
 

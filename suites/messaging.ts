@@ -9,7 +9,7 @@ import {
   named,
   noPhantoms,
   nothingLost,
-  ofBlow,
+  ofFault,
   partition,
   powerCycle,
   reset,
@@ -41,9 +41,9 @@ const SILENT_MS = seconds(45);
  * A consumer notices a reset at its next heartbeat, and must then reach another node. That fits
  * into this time with the settings of `messaging-prompt`, but not always without them.
  */
-const TOLD_MS = seconds(15);
+const AFTER_RESET_MS = seconds(15);
 /** Longer than that limit, so a server that waits for the node to return fails. */
-const AWAY_MS = seconds(20);
+const DOWN_MS = seconds(20);
 
 /** The broker node that the first server uses. */
 const itsNode = named('rpc-1.broker');
@@ -80,7 +80,7 @@ export const messagingSynRetries = chaos('messaging-syn-retries', {
     at(seconds(1), silence(seconds(65)), named('rpc-1')),
     afterRecovery(powerCycle({ offFor: SILENT_MS + seconds(5) }), itsNode),
   ],
-  expect: [deaf.atMost(SILENT_MS), ofBlow(2, rto.servers.atMost(SILENT_MS)), ...sound],
+  expect: [deaf.atMost(SILENT_MS), ofFault(2, rto.servers.atMost(SILENT_MS)), ...sound],
 });
 
 /**
@@ -96,7 +96,7 @@ export const messagingNotMissed = chaos('messaging-not-missed', {
 });
 
 const durable = [...variant('messaging-durable'), ...variant('messaging-prompt')];
-const itsNodeDies = kill({ downFor: AWAY_MS });
+const itsNodeDies = kill({ downFor: DOWN_MS });
 
 /** Expected to fail: an unmirrored durable queue is down with its node, and so is its server. */
 export const messagingDurable = chaos('messaging-durable', {
@@ -104,7 +104,7 @@ export const messagingDurable = chaos('messaging-durable', {
   title: 'The broker node that has an RPC server’s durable queue is killed for 20 s',
   topology: messaging({ overlays: { messaging: durable } }),
   schedule: [at(seconds(1), itsNodeDies, service('rabbitmq', itsNode))],
-  expect: [rto.servers.atMost(TOLD_MS), ...sound],
+  expect: [rto.servers.atMost(AFTER_RESET_MS), ...sound],
 });
 
 /** The same with a mirroring policy. Afterwards a running node resets all connections. */
@@ -120,7 +120,7 @@ export const messagingMirrored = chaos('messaging-mirrored', {
   }),
   schedule: [
     at(seconds(1), itsNodeDies, service('rabbitmq', itsNode)),
-    afterRecovery(reset({ lasts: AWAY_MS }), service('rabbitmq', itsNode)),
+    afterRecovery(reset({ lasts: DOWN_MS }), service('rabbitmq', itsNode)),
   ],
-  expect: [rto.servers.atMost(TOLD_MS), ...sound],
+  expect: [rto.servers.atMost(AFTER_RESET_MS), ...sound],
 });

@@ -22,7 +22,7 @@ import {
   nothingDiverged,
   nothingLost,
   objects,
-  ofBlow,
+  ofFault,
   partition,
   pause,
   powerCycle,
@@ -128,7 +128,7 @@ export const edgeHaproxyKilled = chaos('edge-haproxy-killed', {
   expect: [within('haproxy-killed'), twoPrimaries.never],
 });
 
-export const edgeHolderPower = chaos('edge-holder-power', {
+export const edgeMasterPower = chaos('edge-holder-power', {
   ...throughEdge,
   title: 'The VRRP master loses power for 8 s',
   schedule: [at(0, powerCycle({ offFor: seconds(8) }), role('primary'))],
@@ -213,7 +213,7 @@ export const cephOsdKilled = chaos('ceph-osd-killed', {
   topology: ceph(),
   workloads: inCeph,
   schedule: [at(0, kill({ downFor: seconds(8) }), service('osd', role('replica')))],
-  expect: [ofBlow(1, longestOutage.atMost(predictCephLoss('osd-killed').maxMs)), ...soundData],
+  expect: [ofFault(1, longestOutage.atMost(predictCephLoss('osd-killed').maxMs)), ...soundData],
 });
 
 export const cephOsdHangs = chaos('ceph-osd-hangs', {
@@ -237,8 +237,8 @@ const KEYS = 25;
  * A client sends a request every 60 ms, and never skips one of three hosts more than seven times in
  * a row.
  */
-const pace = { askedEveryMs: milliseconds(500) };
-const silentHost = predictMemcachedLoss(hashClient, { host: 'silent', ...pace });
+const requestGap = { askedEveryMs: milliseconds(500) };
+const silentHost = predictMemcachedLoss(hashClient, { host: 'silent', ...requestGap });
 
 export const memcachedHostPower = chaos('memcached-host-power', {
   title: 'One of three memcached machines loses power until every client has marked it dead',

@@ -19,7 +19,7 @@ import {
   twoPrimaries,
 } from '../lib/index.ts';
 import {
-  eachForItsTime,
+  limitedByDuration,
   lossyLink,
   slowDisk,
   stall,
@@ -32,7 +32,7 @@ const cluster = { topology: ceph(), workloads: [objects({ ratePerSecond: 20 })],
 const soundData = [nothingLost, nothingCorrupt, noPhantoms, nothingDiverged, twoPrimaries.never];
 const node = role('replica');
 
-const stalls = eachForItsTime([[stall(10), node]]);
+const stalls = limitedByDuration([[stall(10), node]]);
 
 export const cephStall = chaos('ceph-stall', {
   ...cluster,
@@ -41,17 +41,17 @@ export const cephStall = chaos('ceph-stall', {
   expect: [...stalls.expect, ...soundData],
 });
 
-const ills = eachForItsTime([
+const greyFailures = limitedByDuration([
   ...[stall(1), lossyLink, wrongClock, slowDisk].map((fault) => [fault, node] as const),
   [starved, service('osd', node)],
 ]);
 
 export const cephHalfIll = chaos('ceph-half-ill', {
   ...cluster,
-  ...ills,
+  ...greyFailures,
   title:
     'One Ceph machine has a short disk stall, a lossy link, a wrong clock, a slow disk and CPU starvation',
-  expect: [...ills.expect, ...soundData],
+  expect: [...greyFailures.expect, ...soundData],
 });
 
 /**

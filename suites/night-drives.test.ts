@@ -3,7 +3,7 @@ import { ledgerHundredCuts, ledgerHundredCutsBattery } from './night-drives.ts';
 import { passes, test } from './support/claims.ts';
 
 test('flushed writes survive a hundred power cuts', passes(ledgerHundredCuts), ({ history }) => {
-  const proofs = history.events.of('injected').flatMap((blow) => blow.proofs);
+  const proofs = history.events.of('injected').flatMap((injection) => injection.proofs);
   const fates = proofs.filter(({ vantage }) => vantage === 'drive').map(({ claim }) => claim);
   expect([fates.length, new Set(fates).size]).toEqual([100, 3]);
 });

@@ -7,7 +7,7 @@ import {
   memorySqueeze,
   noMisrouted,
   none,
-  ofBlow,
+  ofFault,
   powerCycle,
   predictEdgeLoss,
   requests,
@@ -18,32 +18,32 @@ import {
   stop,
   twoPrimaries,
 } from '../lib/index.ts';
-import { eachForItsTime, lossyLink, starved, timing, wrongClock } from './support/half-ill.ts';
+import { limitedByDuration, lossyLink, starved, timing, wrongClock } from './support/half-ill.ts';
 
-const holder = role('primary');
+const vrrpMaster = role('primary');
 
-const ills = eachForItsTime([
-  [lossyLink, holder],
-  [wrongClock, holder],
+const greyFailures = limitedByDuration([
+  [lossyLink, vrrpMaster],
+  [wrongClock, vrrpMaster],
   [starved, service('nginx', machine(3))],
-  [starved, service('haproxy', holder)],
-  [memorySqueeze({ lasts: seconds(5), memoryMiB: 8 }), service('haproxy', holder)],
+  [starved, service('haproxy', vrrpMaster)],
+  [memorySqueeze({ lasts: seconds(5), memoryMiB: 8 }), service('haproxy', vrrpMaster)],
 ]);
 
 export const edgeHalfIll = chaos('edge-half-ill', {
-  ...ills,
+  ...greyFailures,
   title:
     'The VRRP master has a lossy link and a wrong clock; nginx and HAProxy are starved of CPU, and HAProxy of memory',
   topology: edge({ preempt: false }),
   workloads: [requests({ ratePerSecond: 50 })],
-  expect: [...ills.expect, ofBlow(2, rto.all.atMost(0)), noMisrouted, twoPrimaries.never],
+  expect: [...greyFailures.expect, ofFault(2, rto.all.atMost(0)), noMisrouted, twoPrimaries.never],
 });
 
 export const edgeStorm = chaos('edge-storm', {
   title: 'The VRRP master loses power with 500 clients connected',
   topology: edge({ preempt: false }),
   workloads: [requests({ ratePerSecond: 500, lanes: 500 })],
-  schedule: [at(0, powerCycle({ offFor: seconds(8) }), holder)],
+  schedule: [at(0, powerCycle({ offFor: seconds(8) }), vrrpMaster)],
   // Each client sends one request per second, and only then notices that it must reconnect.
   expect: [rto.all.atMost(predictEdgeLoss('holder-silent').maxMs + seconds(1))],
   timing,
@@ -56,7 +56,7 @@ const GIVES_UP_MS = seconds(3);
 
 const addressLeaves = {
   workloads: [requests({ ...pooled, ratePerSecond: 15 })],
-  schedule: [at(0, stop({ downFor: seconds(3) }), service('keepalived', holder))],
+  schedule: [at(0, stop({ downFor: seconds(3) }), service('keepalived', vrrpMaster))],
   expect: [rto.all.atMost(predictEdgeLoss('holder-stopped').maxMs + GIVES_UP_MS)],
   timing,
 };
@@ -96,5 +96,5 @@ export const edgeIdlePool = chaos('edge-idle-pool', {
   ...edgeOwnSource,
   title: 'The virtual IP moves while clients keep connections that they use every 9 s',
   workloads: [requests({ ...pooled, ratePerSecond: 1 / 3 })],
-  schedule: [...addressLeaves.schedule, at(seconds(12), none({ lasts: 0 }), holder)],
+  schedule: [...addressLeaves.schedule, at(seconds(12), none({ lasts: 0 }), vrrpMaster)],
 });

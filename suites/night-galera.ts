@@ -13,7 +13,7 @@ import {
   noPhantoms,
   nothingDiverged,
   nothingLost,
-  ofBlow,
+  ofFault,
   predictGaleraLoss,
   predictGaleraSilence,
   restart,
@@ -23,7 +23,7 @@ import {
   twoPrimaries,
 } from '../lib/index.ts';
 import {
-  eachForItsTime,
+  limitedByDuration,
   lossyLink,
   slowDisk,
   stall,
@@ -40,7 +40,7 @@ const cluster = {
 const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
 const node = machine(2);
 
-const stalls = eachForItsTime([[stall(10), node]]);
+const stalls = limitedByDuration([[stall(10), node]]);
 
 export const galeraStall = chaos('galera-stall', {
   ...cluster,
@@ -49,16 +49,16 @@ export const galeraStall = chaos('galera-stall', {
   expect: [...stalls.expect, ...soundData],
 });
 
-const ills = eachForItsTime(
+const greyFailures = limitedByDuration(
   [stall(1), lossyLink, wrongClock, starved, slowDisk].map((fault) => [fault, node]),
 );
 
 export const galeraHalfIll = chaos('galera-half-ill', {
   ...cluster,
-  ...ills,
+  ...greyFailures,
   title:
     'One Galera node has a short disk stall, a lossy link, a wrong clock, CPU starvation and a slow disk',
-  expect: [...ills.expect, ...soundData],
+  expect: [...greyFailures.expect, ...soundData],
 });
 
 /**
@@ -80,7 +80,7 @@ export const galeraDiskFull = chaos('galera-disk-full', {
   ...cluster,
   title: 'The disk of one Galera node is full for 10 s, and the node is restarted 20 s later',
   schedule: [at(0, diskFull({ lasts: seconds(10) }), node), at(seconds(30), restart(), node)],
-  expect: [ofBlow(1, rto.redundancy.atMost(seconds(20))), ...soundData],
+  expect: [ofFault(1, rto.redundancy.atMost(seconds(20))), ...soundData],
 });
 
 export const galeraDiskFails = chaos('galera-disk-fails', {

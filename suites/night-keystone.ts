@@ -15,7 +15,7 @@ import {
   service,
   tokens,
 } from '../lib/index.ts';
-import { eachForItsTime, lossyLink, stall, timing } from './support/half-ill.ts';
+import { limitedByDuration, lossyLink, stall, timing } from './support/half-ill.ts';
 
 const plane = {
   topology: controlPlane({ profile: 'hardened' }),
@@ -24,14 +24,14 @@ const plane = {
 
 const keystone = service('keystone', machine(2));
 
-const ills = eachForItsTime([
+const greyFailures = limitedByDuration([
   [stall(10), machine(2)],
   [lossyLink, machine(2)],
   [cpuStarve({ lasts: seconds(14), cpus: 0.02 }), keystone],
 ]);
 
 export const keystoneHalfIll = chaos('keystone-half-ill', {
-  ...ills,
+  ...greyFailures,
   ...plane,
   title: 'One controller has a stalled disk and a lossy link, and its Keystone is starved of CPU',
   workloads: [projects({ ratePerSecond: 1, lanes: 1 }), tokens({ ratePerSecond: 2, lanes: 2 })],

@@ -7,18 +7,18 @@ import {
   noPhantoms,
   seconds,
 } from '../lib/index.ts';
-import { eachForItsTime, lossyLink, starved, wrongClock } from './support/half-ill.ts';
+import { limitedByDuration, lossyLink, starved, wrongClock } from './support/half-ill.ts';
 
-const ills = eachForItsTime(
+const greyFailures = limitedByDuration(
   [lossyLink, wrongClock, starved, memorySqueeze({ lasts: seconds(5), memoryMiB: 8 })].map(
     (fault) => [fault, machine(1)],
   ),
 );
 
 export const memcachedHalfIll = chaos('memcached-half-ill', {
-  ...ills,
+  ...greyFailures,
   title: 'One memcached has a lossy link, a wrong clock, CPU starvation and too little memory',
   topology: memcached(),
   workloads: [cache({ keys: 25 })],
-  expect: [...ills.expect, noPhantoms],
+  expect: [...greyFailures.expect, noPhantoms],
 });

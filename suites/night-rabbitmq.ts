@@ -16,7 +16,7 @@ import {
   seconds,
 } from '../lib/index.ts';
 import {
-  eachForItsTime,
+  limitedByDuration,
   lossyLink,
   stall,
   starved,
@@ -28,7 +28,7 @@ import { messages, soundData } from './support/rabbitmq.ts';
 const mirrored = { topology: rabbitmq(), workloads: [messages], timing };
 const replica = role('replica');
 
-const stalls = eachForItsTime([[stall(10), replica]]);
+const stalls = limitedByDuration([[stall(10), replica]]);
 
 export const rabbitmqStall = chaos('rabbitmq-stall', {
   ...mirrored,
@@ -37,7 +37,7 @@ export const rabbitmqStall = chaos('rabbitmq-stall', {
   expect: [...stalls.expect, ...soundData],
 });
 
-const ills = eachForItsTime([
+const greyFailures = limitedByDuration([
   [stall(1), replica],
   [lossyLink, role('primary')],
   [wrongClock, role('primary')],
@@ -46,10 +46,10 @@ const ills = eachForItsTime([
 
 export const rabbitmqHalfIll = chaos('rabbitmq-half-ill', {
   ...mirrored,
-  ...ills,
+  ...greyFailures,
   title:
     'Nodes of a mirrored queue have a short disk stall, a lossy link, a wrong clock and CPU starvation',
-  expect: [...ills.expect, ...soundData],
+  expect: [...greyFailures.expect, ...soundData],
 });
 
 const longStall = {

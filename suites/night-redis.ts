@@ -6,7 +6,7 @@ import {
   noPhantoms,
   nothingDiverged,
   nothingLost,
-  ofBlow,
+  ofFault,
   predictRedisLoss,
   redisSentinel,
   role,
@@ -16,7 +16,7 @@ import {
   set,
   twoPrimaries,
 } from '../lib/index.ts';
-import { eachForItsTime, lossyLink, stall, starved, timing } from './support/half-ill.ts';
+import { limitedByDuration, lossyLink, stall, starved, timing } from './support/half-ill.ts';
 
 const group = {
   topology: redisSentinel({ rejoin: 'ask-sentinels' }),
@@ -26,7 +26,7 @@ const group = {
 const soundData = [nothingLost, noPhantoms, nothingDiverged];
 const primary = role('primary');
 
-const ills = eachForItsTime([
+const greyFailures = limitedByDuration([
   [stall(1), primary],
   [stall(10), role('replica')],
   [stall(10), primary],
@@ -36,10 +36,10 @@ const ills = eachForItsTime([
 
 export const redisHalfIll = chaos('redis-half-ill', {
   ...group,
-  ...ills,
+  ...greyFailures,
   title:
     'Disks of a Redis group stall, the primary has a lossy link, and a replica is starved of CPU',
-  expect: [...ills.expect, ofBlow(2, rto.all.atMost(0)), ...soundData],
+  expect: [...greyFailures.expect, ofFault(2, rto.all.atMost(0)), ...soundData],
 });
 
 /**

@@ -9,7 +9,7 @@ import {
   openstackIdlePoolsBounded,
 } from './openstack.ts';
 import { fails, passes, test } from './support/claims.ts';
-import { ordersWereOnTheirWay as unless } from './support/orders.ts';
+import { ordersWereInFlight as unless } from './support/orders.ts';
 
 test(
   'after a controller loses power, users are served again, no service stays unresponsive, and no row is lost',

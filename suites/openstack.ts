@@ -68,31 +68,31 @@ const DEAF_MS = seconds(45);
  * After that, a lost call waits 60 s for its reply (rpc_response_timeout), and blocks the request
  * that made it.
  */
-const AWAY_MS = DEAF_MS + seconds(60);
+const DOWN_MS = DEAF_MS + seconds(60);
 
-const nothingStrange = [noPhantoms, noDuplicates];
+const noExtraResources = [noPhantoms, noDuplicates];
 
 /**
  * What users expect of a cloud. OpenStack does not meet this for orders whose messages are lost
  * with a node.
  */
-const owed = [
-  rto.all.atMost(AWAY_MS),
-  longestOutage.atMost(AWAY_MS),
+const cloudAssertions = [
+  rto.all.atMost(DOWN_MS),
+  longestOutage.atMost(DOWN_MS),
   deaf.atMost(DEAF_MS),
   nothingLost,
-  ...nothingStrange,
+  ...noExtraResources,
 ];
 
-const holder = role('primary', { of: 'edge' });
+const vrrpMaster = role('primary', { of: 'edge' });
 
 /** `control-plane-power` with all services. */
 export const controlPlanePowerServices = chaos('control-plane-power-services', {
   ...users,
   title: 'The controller that owns the virtual IPs of a full OpenStack loses power for 20 s',
   topology: prompt,
-  schedule: [at(0, powerCycle({ offFor: seconds(20) }), holder)],
-  expect: owed,
+  schedule: [at(0, powerCycle({ offFor: seconds(20) }), vrrpMaster)],
+  expect: cloudAssertions,
 });
 
 const itsBroker = named('compute-1.broker');
@@ -102,7 +102,7 @@ export const openstackBrokerSilent = chaos('openstack-broker-silent', {
   title: 'The broker node that a compute host uses hangs for 30 s',
   topology: prompt,
   schedule: [at(0, pause({ lasts: seconds(30) }), service('rabbitmq', itsBroker))],
-  expect: owed,
+  expect: cloudAssertions,
 });
 
 export const openstackBrokerRestart = chaos('openstack-broker-restart', {
@@ -110,7 +110,7 @@ export const openstackBrokerRestart = chaos('openstack-broker-restart', {
   title: 'All broker nodes are restarted at once',
   topology: prompt,
   schedule: [at(0, restart(), service('rabbitmq', all({ of: 'rabbitmq' })))],
-  expect: owed,
+  expect: cloudAssertions,
 });
 
 /**
@@ -125,7 +125,7 @@ export const openstackHastyRestart = chaos('openstack-hasty-restart', {
   schedule: ['rabbitmq', 'nova-conductor', 'nova-scheduler', 'nova-api'].map((name, turn) =>
     at(seconds(6 * turn), restart(), staggered(service(name, all({ of: name })), seconds(2))),
   ),
-  expect: owed,
+  expect: cloudAssertions,
 });
 
 /** Expected to fail: `messaging-deaf` with nova-compute. */
@@ -146,7 +146,7 @@ export const openstackDeaf = chaos('openstack-deaf', {
       named('compute-1'),
     ),
   ],
-  expect: [ofSystem('nova-compute', deaf.atMost(DEAF_MS)), ...nothingStrange],
+  expect: [ofSystem('nova-compute', deaf.atMost(DEAF_MS)), ...noExtraResources],
 });
 
 const withOldConnections = {
@@ -164,8 +164,8 @@ export const openstackIdlePools = chaos('openstack-idle-pools', {
   title: 'The database virtual IP moves while services have idle connections to it',
   topology: controlPlane(withOldConnections),
   timing: { ...users.timing, recoverWithinMs: seconds(90) },
-  schedule: [at(0, stop({ downFor: seconds(5) }), service('keepalived', holder))],
-  expect: [ofSystem('nova-api', rto.redundancy.atMost(seconds(75))), ...nothingStrange],
+  schedule: [at(0, stop({ downFor: seconds(5) }), service('keepalived', vrrpMaster))],
+  expect: [ofSystem('nova-api', rto.redundancy.atMost(seconds(75))), ...noExtraResources],
 });
 
 export const openstackIdlePoolsBounded = chaos('openstack-idle-pools-bounded', {

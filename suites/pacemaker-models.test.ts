@@ -9,11 +9,11 @@ import {
   pacemakerNToN,
 } from './pacemaker-models.ts';
 import { fails, passes, test } from './support/claims.ts';
-import { holders } from './support/pacemaker.ts';
+import { addressOwners } from './support/pacemaker.ts';
 
 /** Where each service ran while node-1 and node-2 were down. */
 const withoutTwo = (report: Report) =>
-  report.history.header.workloads.map((_, index) => holders(report, 2, index + 1).join());
+  report.history.header.workloads.map((_, index) => addressOwners(report, 2, index + 1).join());
 
 /**
  * Asserts that the cluster survives the first loss, and that the second takes this service down.
@@ -40,7 +40,7 @@ test(
   fails(pacemakerNPlus1, ['longest-outage']),
   (report) => {
     expectSecondCosts(report, 'service-2');
-    expect(holders(report, 'in the end')).toEqual(['node-3']);
+    expect(addressOwners(report, 'in the end')).toEqual(['node-3']);
   },
 );
 
@@ -50,7 +50,7 @@ test('N+M has a spare for each service', passes(pacemakerNPlusM), (report) =>
 
 test('N-to-1 is N+1 with failback', fails(pacemakerNTo1, ['longest-outage']), (report) => {
   expectSecondCosts(report, 'service-2');
-  expect(holders(report, 'in the end')).toEqual(['node-1']);
+  expect(addressOwners(report, 'in the end')).toEqual(['node-1']);
 });
 
 test('N-to-N puts all services on the last node', passes(pacemakerNToN), (report) =>

@@ -9,7 +9,7 @@ import {
   type Scenario,
   twoPrimaries,
 } from '../lib/index.ts';
-import { pace, takeoverMs, timing, variants } from './support/pacemaker.ts';
+import { clientLoad, takeoverMs, timing, variants } from './support/pacemaker.ts';
 
 interface Model {
   readonly nodes: number;
@@ -30,7 +30,7 @@ function twoLosses({ nodes, services, files }: Model): Omit<Scenario, 'name' | '
   return {
     topology: pacemaker(options),
     workloads: addresses.map((address) =>
-      requests({ ...pace, ratePerSecond: 10, lanes: 1, address, name: `service-${address}` }),
+      requests({ ...clientLoad, ratePerSecond: 10, lanes: 1, address, name: `service-${address}` }),
     ),
     schedule: [
       at(0, powerCycle({ offFor: 2 * apartMs }), machine(1)),

@@ -3,20 +3,20 @@ import { pacemakerCut } from './pacemaker.ts';
 import { pacemakerPingTarget, pacemakerPlainPair } from './pacemaker-pairs.ts';
 import { pacemakerDevice2 } from './pacemaker-sizes.ts';
 import { fails, firstValue, passes, test } from './support/claims.ts';
-import { holders, shot } from './support/pacemaker.ts';
+import { addressOwners, fencedMachines } from './support/pacemaker.ts';
 
 test(
   'without a tie-breaker both nodes stop, and neither is fenced',
   fails(pacemakerPlainPair, ['longest-outage']),
-  (report) => expect(holders(report, 1)).toEqual([]),
+  (report) => expect(addressOwners(report, 1)).toEqual([]),
 );
 
 test(
   'a ping target moves the service to the node that reaches the router, but is no tie-breaker',
   fails(pacemakerPingTarget, ['two-primaries']),
   (report) => {
-    expect(holders(report, 1)).toEqual(['node-2']);
-    expect(holders(report, 2)).toEqual(['node-1', 'node-2']);
+    expect(addressOwners(report, 1)).toEqual(['node-2']);
+    expect(addressOwners(report, 2)).toEqual(['node-1', 'node-2']);
   },
 );
 
@@ -24,7 +24,7 @@ test(
   'with a delay the active node wins the fence race, and clients see no downtime',
   passes(pacemakerCut),
   (report) => {
-    expect(shot(report)).toEqual(['node-2']);
+    expect(fencedMachines(report)).toEqual(['node-2']);
     expect(firstValue(report, 'rto.all')).toBe(0);
   },
 );
@@ -32,5 +32,5 @@ test(
 test(
   'with a quorum device the node that reaches it serves, and the other one is fenced',
   passes(pacemakerDevice2),
-  (report) => expect(shot(report)).toEqual(['node-1', 'node-2']),
+  (report) => expect(fencedMachines(report)).toEqual(['node-1', 'node-2']),
 );

@@ -5,7 +5,7 @@ import {
   fenced,
   longestOutage,
   machine,
-  ofBlow,
+  ofFault,
   pacemaker,
   partition,
   rto,
@@ -35,5 +35,5 @@ export const pacemakerPingTarget = chaos('pacemaker-ping-target', {
     ),
     afterRecovery(partition({ lasts: seconds(8) }), active),
   ],
-  expect: [ofBlow(1, rto.all.atMost(seconds(9))), twoPrimaries.never],
+  expect: [ofFault(1, rto.all.atMost(seconds(9))), twoPrimaries.never],
 });

@@ -1,26 +1,26 @@
 import { expect } from 'vitest';
 import { pacemakerIgnoresQuorum, pacemakerSeven, pacemakerSlowStop } from './pacemaker-quorum.ts';
 import { fails, passes, test } from './support/claims.ts';
-import { holders, shot } from './support/pacemaker.ts';
+import { addressOwners, fencedMachines } from './support/pacemaker.ts';
 
 test(
   'four of seven nodes fence the other three and serve; three nodes alone stop',
   passes(pacemakerSeven),
   (report) => {
-    expect(shot(report).slice(0, 3).toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
-    expect(holders(report, 1)).toEqual([expect.stringMatching(/[4-7]/)]);
-    expect(holders(report, 2)).toEqual([]);
+    expect(fencedMachines(report).slice(0, 3).toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
+    expect(addressOwners(report, 1)).toEqual([expect.stringMatching(/[4-7]/)]);
+    expect(addressOwners(report, 2)).toEqual([]);
   },
 );
 
 test(
   'without fencing, a minority stays active until its stop completes',
   fails(pacemakerSlowStop, ['two-primaries']),
-  (report) => expect(holders(report, 1)).toEqual([expect.stringMatching(/[23]/)]),
+  (report) => expect(addressOwners(report, 1)).toEqual([expect.stringMatching(/[23]/)]),
 );
 
 test(
   'a minority that ignores quorum stays active',
   fails(pacemakerIgnoresQuorum, ['two-primaries']),
-  (report) => expect(holders(report, 1)).toHaveLength(2),
+  (report) => expect(addressOwners(report, 1)).toHaveLength(2),
 );

@@ -3,7 +3,7 @@ import {
   at,
   chaos,
   named,
-  ofBlow,
+  ofFault,
   pacemaker,
   partition,
   powerCycle,
@@ -45,5 +45,5 @@ export const pacemakerSeven = chaos('pacemaker-seven', {
       named('node-1', 'node-2', 'node-3', 'node-7'),
     ),
   ],
-  expect: [ofBlow(1, rto.all.atMost(takeoverMs(seven))), oneActive],
+  expect: [ofFault(1, rto.all.atMost(takeoverMs(seven))), oneActive],
 });

@@ -14,7 +14,7 @@ const expectMountedTwice = (report: Report) =>
  * The order of the last writes decides whether rows are lost, the disk is damaged, or both. One of
  * them is enough.
  */
-function showsOneHarm(report: Report): boolean {
+function showsOneKindOfDamage(report: Report): boolean {
   expect(report.verdict.doubts).toEqual([]);
   return ['lost-writes', 'damaged-disks'].filter((name) => firstValue(report, name)).length === 1;
 }
@@ -22,7 +22,7 @@ function showsOneHarm(report: Report): boolean {
 test(
   'without fencing, a partition mounts the disk twice and destroys its data',
   fails(pacemakerMountedTwice, ['two-primaries', 'lost-writes', 'damaged-disks'], {
-    unless: showsOneHarm,
+    unless: showsOneKindOfDamage,
   }),
   expectMountedTwice,
 );

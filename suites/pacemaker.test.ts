@@ -7,7 +7,7 @@ import {
   pacemakerUnmonitored,
 } from './pacemaker.ts';
 import { fails, passes, test } from './support/claims.ts';
-import { holders } from './support/pacemaker.ts';
+import { addressOwners } from './support/pacemaker.ts';
 
 test(
   'without a monitor, a crashed service is not restarted',
@@ -17,13 +17,13 @@ test(
 test(
   'a monitor that is too strict moves a service that was only slow',
   fails(pacemakerStrictMonitor, ['rto.all']),
-  (report) => expect(holders(report, 'in the end')).toEqual(['node-2']),
+  (report) => expect(addressOwners(report, 'in the end')).toEqual(['node-2']),
 );
 
 test(
   'resources keep running after Corosync crashes, and without fencing they are started a second time',
   fails(pacemakerCorosyncDies, ['two-primaries']),
-  (report) => expect(holders(report, 'in the end')).toEqual(['node-1', 'node-2']),
+  (report) => expect(addressOwners(report, 'in the end')).toEqual(['node-1', 'node-2']),
 );
 
 test(

@@ -5,7 +5,7 @@ import {
   cpuStarve,
   crash,
   fenced,
-  ofBlow,
+  ofFault,
   pacemaker,
   partition,
   powerCycle,
@@ -50,7 +50,7 @@ export const pacemakerUnmonitored = chaos('pacemaker-unmonitored', {
   title: 'nginx crashes and has no monitor, and its node is restarted 12 s later',
   topology: pacemaker(variants('unmonitored')),
   schedule: [...pacemakerCrash.schedule, at(seconds(12), restart(), active)],
-  expect: [ofBlow(1, rto.all.atMost(restartMs))],
+  expect: [ofFault(1, rto.all.atMost(restartMs))],
 });
 
 export const pacemakerStrictMonitor = chaos('pacemaker-strict-monitor', {

@@ -4,7 +4,7 @@ import {
   chaos,
   kill,
   none,
-  ofBlow,
+  ofFault,
   partition,
   powerCycle,
   predictRabbitmqKill,
@@ -39,11 +39,11 @@ export const rabbitmq4Quorum = chaos('rabbitmq-4-quorum', {
   expect: [
     // The control.
     ...[rto.any.atMost(0), rto.all.atMost(0), rto.redundancy.atMost(0)].map((nothing) =>
-      ofBlow(1, nothing),
+      ofFault(1, nothing),
     ),
-    ofBlow(2, rto.all.atMost(killed.maxMs)),
-    ofBlow(3, rto.all.atMost(silent.maxMs)),
-    ofBlow(4, rto.all.atMost(silent.maxMs)),
+    ofFault(2, rto.all.atMost(killed.maxMs)),
+    ofFault(3, rto.all.atMost(silent.maxMs)),
+    ofFault(4, rto.all.atMost(silent.maxMs)),
     ...soundData,
   ],
 });

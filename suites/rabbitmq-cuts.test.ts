@@ -10,13 +10,13 @@ import {
   rabbitmqQuorumCuts,
 } from './rabbitmq-cuts.ts';
 import { fails, passes, test } from './support/claims.ts';
-import { aNodeStayedAway } from './support/rabbitmq-defects.ts';
+import { aNodeStayedDown } from './support/rabbitmq-defects.ts';
 
 /** The time until all clients were served again after a fault, which is numbered from 1. */
-function allServed({ measurements }: Report, blow: number): number | undefined {
+function allServed({ measurements }: Report, injection: number): number | undefined {
   const found = measurements
     .find(({ measure }) => measure.name === 'rto.all')
-    ?.findings.find(({ subject }) => subject.blow === blow - 1);
+    ?.findings.find(({ subject }) => subject.blow === injection - 1);
   return found?.status === 'known' ? found.value : undefined;
 }
 
@@ -36,7 +36,7 @@ function servedByBridge({ history }: Report): number {
 
 test(
   'a mirrored queue loses no message in any partition',
-  passes(rabbitmqMirroredCuts, { unless: aNodeStayedAway }),
+  passes(rabbitmqMirroredCuts, { unless: aNodeStayedDown }),
   (report) => {
     // The leader has paused, and its clients reach no other node.
     expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
@@ -46,7 +46,7 @@ test(
 
 test(
   'a quorum queue loses no message in any partition, but is unavailable during a bridge',
-  passes(rabbitmqQuorumCuts, { unless: aNodeStayedAway }),
+  passes(rabbitmqQuorumCuts, { unless: aNodeStayedDown }),
   (report) => {
     expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
     expect(servedByBridge(report)).toBe(0);

@@ -4,7 +4,7 @@ import {
   at,
   chaos,
   fixtureFolder,
-  ofBlow,
+  ofFault,
   partition,
   pause,
   predictRabbitmqKill,
@@ -59,10 +59,10 @@ const cuts = (replacedMs: number) => ({
  * partition to end.
  */
 const oneSideServes = (replacedMs: number) => [
-  ofBlow(1, rto.all.atMost(replacedMs)),
-  ofBlow(2, rto.all.atMost(replacedMs)),
-  ofBlow(3, rto.all.atMost(cutFor(replacedMs) + killed.maxMs)),
-  ofBlow(4, rto.redundancy.atMost(BRIDGE_MS + returned.maxMs)),
+  ofFault(1, rto.all.atMost(replacedMs)),
+  ofFault(2, rto.all.atMost(replacedMs)),
+  ofFault(3, rto.all.atMost(cutFor(replacedMs) + killed.maxMs)),
+  ofFault(4, rto.redundancy.atMost(BRIDGE_MS + returned.maxMs)),
   ...soundData,
 ];
 
@@ -72,7 +72,7 @@ export const rabbitmqMirroredCuts = chaos('rabbitmq-mirrored-cuts', {
   title:
     'The nodes of a mirrored queue are partitioned into halves, in one direction, together with clients, and as a bridge',
   topology: rabbitmq(),
-  expect: [...oneSideServes(silent.maxMs), ofBlow(4, rto.all.atMost(silent.maxMs))],
+  expect: [...oneSideServes(silent.maxMs), ofFault(4, rto.all.atMost(silent.maxMs))],
 });
 
 /**

@@ -55,17 +55,17 @@ function returnOf({ history: { events }, measurements }: Report) {
   const since = events.of('redundancy').filter(({ t }) => t > timeOf('injected'));
   const reducedAt = since.findIndex(({ full }) => !full);
   const wholeAt = since.slice(reducedAt).find(({ full }) => full)?.t ?? Number.NaN;
-  const away = measurements
+  const downtime = measurements
     .find(({ measure }) => measure.name === 'rto.all')
     ?.findings.find(({ subject }) => subject.blow === BLACKOUT);
-  const awayMs = away?.status === 'known' ? away.value : Number.NaN;
+  const downtimeMs = downtime?.status === 'known' ? downtime.value : Number.NaN;
   const reads = events.of('final-read');
   const live = reads.findLast(({ pass }) => pass === 'live')?.t ?? Number.NaN;
   const restarted = reads.find(({ pass }) => pass === 'restarted')?.t ?? Number.NaN;
   return {
     startMs: wholeAt - timeOf('healed'),
     restartMs: restarted - live,
-    clientsMs: timeOf('injected') + awayMs - wholeAt,
+    clientsMs: timeOf('injected') + downtimeMs - wholeAt,
   };
 }
 

@@ -7,7 +7,7 @@ import {
   kill,
   majority,
   none,
-  ofBlow,
+  ofFault,
   pause,
   powerCycle,
   predictRabbitmqKill,
@@ -33,8 +33,8 @@ const backlog = queue({ ...load, receiveEvery: 1_000 });
 /**
  * Longer than a leader failover may take, so a cluster that waits for the leader to return fails.
  */
-const AWAY_MS = silent.maxMs + seconds(1);
-const BLINK_MS = seconds(2);
+const DOWN_MS = silent.maxMs + seconds(1);
+const BRIEF_MS = seconds(2);
 /**
  * Longer than its peers take to detect a lost machine. A node that returns earlier may hang at its
  * start.
@@ -59,23 +59,23 @@ export const rabbitmqMirrored = chaos('rabbitmq-mirrored', {
   schedule: [
     at(seconds(1), none({ lasts: seconds(3) }), role('primary')),
     afterRecovery(pause({ lasts: SHORT_PAUSE_MS }), role('primary')),
-    afterRecovery(kill({ downFor: BLINK_MS }), role('primary')),
-    afterRecovery(powerCycle({ offFor: AWAY_MS }), role('primary')),
+    afterRecovery(kill({ downFor: BRIEF_MS }), role('primary')),
+    afterRecovery(powerCycle({ offFor: DOWN_MS }), role('primary')),
     afterRecovery(restart(), rolling(all())),
     afterRecovery(powerCycle({ offFor: MISSED_MS }), majority()),
-    afterRecovery(powerCycle({ offFor: BLINK_MS }), all()),
+    afterRecovery(powerCycle({ offFor: BRIEF_MS }), all()),
   ],
   expect: [
     ...[rto.any.atMost(0), rto.all.atMost(0), rto.redundancy.atMost(0)].map((nothing) =>
-      ofBlow(1, nothing),
+      ofFault(1, nothing),
     ),
-    ofBlow(2, rto.all.atMost(SHORT_PAUSE_MS + killed.maxMs)),
-    ofBlow(3, rto.all.atMost(killed.maxMs)),
-    ofBlow(4, rto.all.atMost(silent.maxMs)),
+    ofFault(2, rto.all.atMost(SHORT_PAUSE_MS + killed.maxMs)),
+    ofFault(3, rto.all.atMost(killed.maxMs)),
+    ofFault(4, rto.all.atMost(silent.maxMs)),
     // The surviving node may have paused itself, and the other two wait for it. After a full power
     // cut, no node has paused.
-    ofBlow(6, rto.all.atMost(MISSED_MS + BOOT_MS + returned.maxMs)),
-    ofBlow(7, rto.all.atMost(BLINK_MS + BOOT_MS + killed.maxMs)),
+    ofFault(6, rto.all.atMost(MISSED_MS + BOOT_MS + returned.maxMs)),
+    ofFault(7, rto.all.atMost(BRIEF_MS + BOOT_MS + killed.maxMs)),
     ...soundData,
   ],
   timing,
@@ -90,13 +90,13 @@ export const rabbitmqQuorum = chaos('rabbitmq-quorum', {
   workloads: [messages],
   schedule: [
     at(seconds(1), pause({ lasts: SHORT_PAUSE_MS }), role('primary')),
-    afterRecovery(kill({ downFor: BLINK_MS }), role('primary')),
+    afterRecovery(kill({ downFor: BRIEF_MS }), role('primary')),
     afterRecovery(powerCycle({ offFor: elected.maxMs + seconds(1) }), role('primary')),
   ],
   expect: [
-    ofBlow(1, rto.all.atMost(SHORT_PAUSE_MS + killed.maxMs)),
-    ofBlow(2, rto.all.atMost(killed.maxMs)),
-    ofBlow(3, rto.all.atMost(elected.maxMs)),
+    ofFault(1, rto.all.atMost(SHORT_PAUSE_MS + killed.maxMs)),
+    ofFault(2, rto.all.atMost(killed.maxMs)),
+    ofFault(3, rto.all.atMost(elected.maxMs)),
     ...soundData,
   ],
   timing,

@@ -13,7 +13,7 @@ import {
   noPhantoms,
   nothingDiverged,
   nothingLost,
-  ofBlow,
+  ofFault,
   partition,
   pause,
   powerCycle,
@@ -45,7 +45,7 @@ const soundData = [nothingLost, noPhantoms, nothingDiverged];
 const primary = service('redis', role('primary'));
 
 /** Longer than a failover may take, so a group that waits for the primary to return fails. */
-const AWAY_MS = predicted.maxMs + seconds(2);
+const DOWN_MS = predicted.maxMs + seconds(2);
 /** Sentinel marks a server down after 5 s. Clients wait out a shorter pause. */
 const SHORT_PAUSE_MS = seconds(3);
 /**
@@ -64,16 +64,16 @@ export const redisProcess = chaos('redis-process', {
   topology: redisSentinel({ rejoin: 'ask-sentinels' }),
   workloads: load,
   schedule: [
-    at(seconds(1), kill({ downFor: AWAY_MS }), primary),
-    afterRecovery(stop({ downFor: AWAY_MS }), primary),
+    at(seconds(1), kill({ downFor: DOWN_MS }), primary),
+    afterRecovery(stop({ downFor: DOWN_MS }), primary),
     afterRecovery(pause({ lasts: SHORT_PAUSE_MS }), primary),
-    afterRecovery(pause({ lasts: AWAY_MS }), primary),
+    afterRecovery(pause({ lasts: DOWN_MS }), primary),
   ],
   expect: [
-    ofBlow(1, rto.all.atMost(predicted.maxMs)),
-    ofBlow(2, rto.all.atMost(predicted.maxMs)),
-    ofBlow(3, rto.all.atMost(SHORT_PAUSE_MS + 1_000)),
-    ofBlow(4, rto.all.atMost(predicted.maxMs)),
+    ofFault(1, rto.all.atMost(predicted.maxMs)),
+    ofFault(2, rto.all.atMost(predicted.maxMs)),
+    ofFault(3, rto.all.atMost(SHORT_PAUSE_MS + 1_000)),
+    ofFault(4, rto.all.atMost(predicted.maxMs)),
     ...soundData,
   ],
   timing,
@@ -86,16 +86,16 @@ export const redisPower = chaos('redis-power', {
   topology: redisSentinel({ rejoin: 'ask-sentinels', overlays: [variant('fsync-always')] }),
   workloads: load,
   schedule: [
-    at(seconds(1), powerCycle({ offFor: AWAY_MS }), role('primary')),
+    at(seconds(1), powerCycle({ offFor: DOWN_MS }), role('primary')),
     afterRecovery(powerCycle({ offFor: seconds(2) }), majority()),
     afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
     afterRecovery(powerCycle({ offFor: seconds(2) }), role('replica')),
     afterRecovery(restart(), rolling(service('redis', all()))),
   ],
   expect: [
-    ofBlow(1, rto.all.atMost(predicted.maxMs)),
-    ofBlow(3, rto.all.atMost(seconds(2) + BOOT_MS)),
-    ofBlow(5, rto.all.atMost(ROLLING_RESTART_MS)),
+    ofFault(1, rto.all.atMost(predicted.maxMs)),
+    ofFault(3, rto.all.atMost(seconds(2) + BOOT_MS)),
+    ofFault(5, rto.all.atMost(ROLLING_RESTART_MS)),
     ...soundData,
     twoPrimaries.never,
   ],
@@ -145,8 +145,8 @@ export const redisMinReplicas = chaos('redis-min-replicas', {
     afterRecovery(partition({ lasts: seconds(13), clients: 'with-targets' }), role('primary')),
   ],
   expect: [
-    ofBlow(1, rpo.atMost(0)),
-    ofBlow(3, rpo.atMost(lossWindow.maxMs)),
+    ofFault(1, rpo.atMost(0)),
+    ofFault(3, rpo.atMost(lossWindow.maxMs)),
     noPhantoms,
     nothingDiverged,
   ],

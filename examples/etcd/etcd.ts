@@ -3,9 +3,9 @@ import {
   defineProduct,
   type Host,
   linearizable,
+  type NodeStatus,
   type Operation,
   register,
-  type Said,
   twoPrimaries,
 } from 'blackstart';
 
@@ -45,7 +45,7 @@ export const etcd = defineProduct({
 });
 
 /** The response fields that are used here. Numbers arrive as strings. */
-interface Told {
+interface EtcdResponse {
   readonly error?: string;
   readonly header: { readonly member_id: string };
   readonly leader?: string;
@@ -55,10 +55,15 @@ interface Told {
   readonly succeeded?: boolean;
 }
 
-async function ask(node: Host, path: string, question: object, signal: AbortSignal): Promise<Told> {
+async function post(
+  node: Host,
+  path: string,
+  question: object,
+  signal: AbortSignal,
+): Promise<EtcdResponse> {
   const url = `http://${node.address}:${CLIENTS}/v3/${path}`;
   const response = await fetch(url, { method: 'POST', body: JSON.stringify(question), signal });
-  const answer = (await response.json()) as Told;
+  const answer = (await response.json()) as EtcdResponse;
   if (!response.ok) throw new Error(answer.error);
   return answer;
 }
@@ -67,8 +72,13 @@ async function ask(node: Host, path: string, question: object, signal: AbortSign
  * The role that this node reports. A partitioned leader still reports itself as leader until its
  * timeout.
  */
-async function look(node: Host, all: readonly Host[], signal: AbortSignal): Promise<Said> {
-  const { header, leader, raftTerm, raftIndex } = await ask(node, 'maintenance/status', {}, signal);
+async function look(node: Host, all: readonly Host[], signal: AbortSignal): Promise<NodeStatus> {
+  const { header, leader, raftTerm, raftIndex } = await post(
+    node,
+    'maintenance/status',
+    {},
+    signal,
+  );
   if (leader === undefined) return { role: 'replica', state: { leader: 'none' } };
   return {
     role: leader === header.member_id ? 'primary' : 'replica',
@@ -88,12 +98,12 @@ async function execute({ f, value }: Operation, node: Host, signal: AbortSignal)
   const [register, second, third] = value as readonly (number | null)[];
   const key = encoded(`register/${register}`);
   if (f === 'read') {
-    const { kvs } = await ask(node, 'kv/range', { key }, signal);
+    const { kvs } = await post(node, 'kv/range', { key }, signal);
     const written = kvs?.[0]?.value;
     return { type: 'ok', value: written === undefined ? null : decoded(written) };
   }
   if (f === 'write') {
-    await ask(node, 'kv/put', { key, value: encoded(second) }, signal);
+    await post(node, 'kv/put', { key, value: encoded(second) }, signal);
     return { type: 'ok' };
   }
   const compare =
@@ -101,7 +111,7 @@ async function execute({ f, value }: Operation, node: Host, signal: AbortSignal)
       ? { key, target: 'CREATE', result: 'EQUAL', create_revision: 0 }
       : { key, target: 'VALUE', result: 'EQUAL', value: encoded(second) };
   const success = { request_put: { key, value: encoded(third) } };
-  const { succeeded } = await ask(
+  const { succeeded } = await post(
     node,
     'kv/txn',
     { compare: [compare], success: [success] },

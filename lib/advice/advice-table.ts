@@ -8,7 +8,7 @@ export function adviceTable(): string {
         ? []
         : `| ${system} | \`${name}\` (${program}) | ${advice.values.join(', then ')} | ${advice.risk} | ${advice.source} |`,
     ),
-    ...(recovery?.obstacles ?? []).map(
+    ...(recovery?.blockers ?? []).map(
       ({ setting, what, risk, source }) =>
         `| ${system} | \`${setting}\` | ${what} | ${risk} | ${source} |`,
     ),

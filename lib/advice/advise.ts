@@ -1,55 +1,55 @@
 import { configTexts } from '../core/config-texts.ts';
 import { UsageError } from '../core/errors.ts';
-import type { Texts } from '../core/found-setting.ts';
+import type { ConfigTexts } from '../core/found-setting.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { ownLayers } from '../predictions/of-blow.ts';
 import { withTopologyOptions } from '../scenarios/changed-scenario.ts';
 import { productNamed } from '../systems/index.ts';
 import { type Change, changesOf } from './changes-of.ts';
-import type { FoundOutage } from './found-outages.ts';
-import { type Changed, type Saving, savingsOf, wasHeldUp } from './savings-of.ts';
+import type { MeasuredOutage } from './found-outages.ts';
+import { type ChangedSystem, type Saving, savingsOf, wasFailoverBlocked } from './savings-of.ts';
 
-export type OtherValue = Pick<Change, 'setting' | 'from' | 'to'>;
+export type SettingChange = Pick<Change, 'setting' | 'from' | 'to'>;
 
-export interface Advice extends OtherValue, Pick<Change, 'risk' | 'source' | 'options'> {
+export interface Advice extends SettingChange, Pick<Change, 'risk' | 'source' | 'options'> {
   readonly system: string;
   /** A second setting to change, if neither helps alone. */
-  readonly together?: OtherValue;
+  readonly together?: SettingChange;
   /** The system's files that change: their current text (`before`) and their new text (`after`). */
-  readonly before: Texts;
-  readonly after: Texts;
+  readonly before: ConfigTexts;
+  readonly after: ConfigTexts;
   /** Largest saving first. */
   readonly savings: readonly Saving[];
 }
 
 /** The parts of a run that advice is based on. */
-export interface Advised {
+export interface AdviceInput {
   /** The scenario as the user gave it, before the run's profile and files are applied. */
   readonly scenario: Scenario;
   /** Applies the run's profile and configuration files to a scenario. */
   readonly configured: (scenario: Scenario) => Scenario;
-  readonly outages: readonly FoundOutage[];
+  readonly outages: readonly MeasuredOutage[];
 }
 
-interface Helpful extends Changed {
-  readonly before: Texts;
+interface HelpfulChange extends ChangedSystem {
+  readonly before: ConfigTexts;
   readonly savings: readonly Saving[];
 }
 
-const AT_MOST = 3;
+const MAX_ADVICE = 3;
 
 /**
  * Configuration changes that should shorten the outages of a run. The most conservative change
  * comes first: returning to a usual value ranks before going beyond it. Ties are ordered by the
  * time saved.
  */
-export function advise(run: Advised): readonly Advice[] {
+export function advise(run: AdviceInput): readonly Advice[] {
   const scenario = run.configured(run.scenario);
-  const steps = ({ changes }: Helpful) => changes.reduce((sum, { step }) => sum + step, 0);
-  const most = ({ savings }: Helpful) => savings[0]?.savesMs ?? 0;
+  const steps = ({ changes }: HelpfulChange) => changes.reduce((sum, { step }) => sum + step, 0);
+  const most = ({ savings }: HelpfulChange) => savings[0]?.savesMs ?? 0;
   const inOrder = scenario.topology.systems
     .filter(({ name }) => productNamed(name)?.recovery !== undefined)
-    .flatMap(({ name }) => helpfulFor(name, scenario, run))
+    .flatMap(({ name }) => helpfulChanges(name, scenario, run))
     .toSorted((one, other) => steps(one) - steps(other) || most(other) - most(one));
   const bySetting = Map.groupBy(
     inOrder,
@@ -57,33 +57,37 @@ export function advise(run: Advised): readonly Advice[] {
   );
   return [...bySetting.values()]
     .flatMap((same) => same.slice(0, 1))
-    .slice(0, AT_MOST)
+    .slice(0, MAX_ADVICE)
     .flatMap(adviceOf);
 }
 
-function helpfulFor(system: string, scenario: Scenario, run: Advised): readonly Helpful[] {
+function helpfulChanges(
+  system: string,
+  scenario: Scenario,
+  run: AdviceInput,
+): readonly HelpfulChange[] {
   const before = configTexts(ownLayers(scenario.topology, system));
-  const singles = oneMore({ system, changes: [], texts: before, scenario }, run);
-  const helpful = (changed: Changed): readonly Helpful[] => {
+  const singles = withOneMoreChange({ system, changes: [], texts: before, scenario }, run);
+  const helpful = (changed: ChangedSystem): readonly HelpfulChange[] => {
     // While a setting blocks the failover, a shorter timer does not help.
-    const isInTheWay = (outage: FoundOutage) =>
-      !wasHeldUp(outage, changed, scenario) &&
-      singles.some((one) => wasHeldUp(outage, one, scenario));
-    const savings = savingsOf(changed, scenario, run.outages).filter((one) => !isInTheWay(one));
+    const isBlocked = (outage: MeasuredOutage) =>
+      !wasFailoverBlocked(outage, changed, scenario) &&
+      singles.some((one) => wasFailoverBlocked(outage, one, scenario));
+    const savings = savingsOf(changed, scenario, run.outages).filter((one) => !isBlocked(one));
     return savings.length === 0 ? [] : [{ ...changed, before, savings }];
   };
   const alone = singles.flatMap(helpful);
   if (alone.length > 0) return alone;
-  const isUsual = ({ changes }: Changed) =>
+  const isUsual = ({ changes }: ChangedSystem) =>
     changes.every(({ step, texts }) => step === 0 && texts !== undefined);
   return singles
     .filter(isUsual)
-    .flatMap((one) => oneMore(one, run))
+    .flatMap((one) => withOneMoreChange(one, run))
     .filter(isUsual)
     .flatMap(helpful);
 }
 
-function oneMore(changed: Changed, run: Advised): readonly Changed[] {
+function withOneMoreChange(changed: ChangedSystem, run: AdviceInput): readonly ChangedSystem[] {
   const { system, changes } = changed;
   return changesOf(system, changed.texts, changed.scenario.topology).flatMap((change) => {
     const { texts = changed.texts, options } = change;
@@ -99,7 +103,7 @@ function oneMore(changed: Changed, run: Advised): readonly Changed[] {
  * if the scenario cannot be written as a file.
  */
 function withOptions(
-  { scenario, configured }: Advised,
+  { scenario, configured }: AdviceInput,
   options: NonNullable<Change['options']>,
 ): Scenario | undefined {
   try {
@@ -110,7 +114,7 @@ function withOptions(
   }
 }
 
-function adviceOf({ system, changes, before, texts, savings }: Helpful): readonly Advice[] {
+function adviceOf({ system, changes, before, texts, savings }: HelpfulChange): readonly Advice[] {
   const [first, together] = changes.map(({ setting, from, to }) => ({ setting, from, to }));
   if (first === undefined) return [];
   const options = changes[0]?.options;
@@ -125,5 +129,5 @@ function adviceOf({ system, changes, before, texts, savings }: Helpful): readonl
   ];
 }
 
-const differing = (texts: Texts, other: Texts): Texts =>
+const differing = (texts: ConfigTexts, other: ConfigTexts): ConfigTexts =>
   new Map([...texts].filter(([name, text]) => other.get(name) !== text));

@@ -1,13 +1,13 @@
-import type { Texts } from '../core/found-setting.ts';
-import type { Cure, Obstacle } from '../core/obstacle.ts';
-import type { Timer } from '../core/recovery.ts';
+import type { ConfigTexts } from '../core/found-setting.ts';
+import type { Blocker, BlockerFix } from '../core/obstacle.ts';
+import type { TimerSetting } from '../core/recovery.ts';
 import type { Topology } from '../core/topology.ts';
 import { timersIn } from '../predictions/timers-in.ts';
 import { productNamed } from '../systems/index.ts';
 import { withValue } from './with-value.ts';
 
 /** A new value for one setting of a system. */
-export interface Change extends Cure, Omit<Obstacle, 'cure' | 'what'> {
+export interface Change extends BlockerFix, Omit<Blocker, 'cure' | 'what'> {
   /** The number of more conservative values for this setting; 0 for the most conservative one. */
   readonly step: number;
 }
@@ -16,25 +16,31 @@ export interface Change extends Cure, Omit<Obstacle, 'cure' | 'what'> {
  * Every known change that shortens some recovery of a system. For each setting, the most
  * conservative value comes first.
  */
-export const changesOf = (system: string, texts: Texts, topology: Topology): readonly Change[] => [
-  ...(productNamed(system)?.recovery?.obstacles ?? []).flatMap(({ cure, ...obstacle }) => {
-    const cured = cure(texts, topology);
-    return cured === undefined ? [] : [{ ...obstacle, ...cured, step: 0 }];
+export const changesOf = (
+  system: string,
+  texts: ConfigTexts,
+  topology: Topology,
+): readonly Change[] => [
+  ...(productNamed(system)?.recovery?.blockers ?? []).flatMap(({ cure, ...blocker }) => {
+    const fixed = cure(texts, topology);
+    return fixed === undefined ? [] : [{ ...blocker, ...fixed, step: 0 }];
   }),
-  ...otherValues(system, texts),
+  ...timerChanges(system, texts),
 ];
 
-function otherValues(system: string, texts: Texts): readonly Change[] {
+function timerChanges(system: string, texts: ConfigTexts): readonly Change[] {
   const timers = productNamed(system)?.recovery?.timers ?? [];
   return timers.flatMap((timer) => {
     if (timer.advice === undefined) return [];
     const { values, risk, source } = timer.advice;
-    const said = (files: Texts) =>
+    const said = (files: ConfigTexts) =>
       timersIn(system, files).flatMap((one) => (one.timer === timer ? one.setting.value : []));
     const before = said(texts);
     return values.flatMap((to, step): Change[] => {
       const changed =
-        before.length === 0 ? added(system, texts, timer, to) : set(system, texts, timer, to);
+        before.length === 0
+          ? addTimer(system, texts, timer, to)
+          : setTimer(system, texts, timer, to);
       const after = changed === undefined ? before : said(changed);
       if (changed === undefined || after.join() === before.join()) return [];
       const replaced = before.filter((value, index) => value !== after[index]);
@@ -46,7 +52,12 @@ function otherValues(system: string, texts: Texts): readonly Change[] {
 }
 
 /** Sets the timer everywhere it appears: on all servers of a proxy, in all VRRP instances. */
-function set(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
+function setTimer(
+  system: string,
+  texts: ConfigTexts,
+  timer: TimerSetting,
+  value: string,
+): ConfigTexts | undefined {
   const read = timer.read ?? kindOf(system, timer)?.read;
   return timersIn(system, texts)
     .filter((one) => one.timer === timer && !isShorter(one.setting.value, value))
@@ -72,7 +83,12 @@ function isShorter(said: string, advised: string): boolean {
  * Adds a setting that the files lack: at the place that the product defines, or else at the end of
  * the last file that is read.
  */
-function added(system: string, texts: Texts, timer: Timer, value: string): Texts | undefined {
+function addTimer(
+  system: string,
+  texts: ConfigTexts,
+  timer: TimerSetting,
+  value: string,
+): ConfigTexts | undefined {
   if (timer.advice?.add !== undefined) return timer.advice.add(texts, value);
   const line = timer.advice?.line?.(value);
   const file = kindOf(system, timer)?.read(texts).settings.at(-1)?.file;
@@ -80,5 +96,5 @@ function added(system: string, texts: Texts, timer: Timer, value: string): Texts
   return new Map(texts).set(file, `${texts.get(file)?.trimEnd()}\n${line}\n`);
 }
 
-const kindOf = (system: string, { program }: Timer) =>
+const kindOf = (system: string, { program }: TimerSetting) =>
   productNamed(system)?.files?.find((kind) => kind.program === program);

@@ -3,7 +3,7 @@ import type { Report } from '../core/report.ts';
 /**
  * The downtime of one workload after one fault. It is a lower bound if the outage had not ended.
  */
-export interface FoundOutage {
+export interface MeasuredOutage {
   readonly blow: number;
   readonly workload: string;
   readonly ms: number;
@@ -13,7 +13,7 @@ export interface FoundOutage {
  * The outages of a run, including those that had not ended. Faults that are injected in steps are
  * left out, because there is no prediction for them.
  */
-export const foundOutages = ({ measurements }: Report): readonly FoundOutage[] =>
+export const measuredOutages = ({ measurements }: Report): readonly MeasuredOutage[] =>
   (measurements.find(({ measure }) => measure.name === 'rto.all')?.findings ?? []).flatMap(
     (finding) => {
       const { blow, step, workload } = finding.subject;
@@ -29,5 +29,6 @@ export const foundOutages = ({ measurements }: Report): readonly FoundOutage[] =
  * Why the outages of this run may be unreliable; undefined if they are reliable. Even a failed run
  * can have such a reason.
  */
-export const doubtOf = ({ verdict: { kind, because, doubts } }: Report): string | undefined =>
-  kind === 'pass' || kind === 'fail' ? doubts[0] : because;
+export const inconclusiveReasonOf = ({
+  verdict: { kind, because, doubts },
+}: Report): string | undefined => (kind === 'pass' || kind === 'fail' ? doubts[0] : because);

@@ -1,55 +1,57 @@
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Texts } from '../core/found-setting.ts';
-import type { Extent } from '../core/prediction.ts';
+import type { ConfigTexts } from '../core/found-setting.ts';
+import type { DurationRange } from '../core/prediction.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { howGone } from '../predictions/how-gone.ts';
+import { singleLossOf } from '../predictions/how-gone.ts';
 import { type LayersOf, ownLayers } from '../predictions/of-blow.ts';
 import { predictOutage } from '../predictions/predict-outage.ts';
 import type { Change } from './changes-of.ts';
-import type { FoundOutage } from './found-outages.ts';
+import type { MeasuredOutage } from './found-outages.ts';
 import { writeFiles } from './write-files.ts';
 
 /** The predicted effect of a change on one outage. */
-export interface Saving extends FoundOutage {
-  readonly foretold: Extent;
+export interface Saving extends MeasuredOutage {
+  readonly foretold: DurationRange;
   readonly savesMs: number;
 }
 
 /** A system's configuration after some changes. */
-export interface Changed {
+export interface ChangedSystem {
   readonly system: string;
   readonly changes: readonly Change[];
-  readonly texts: Texts;
+  readonly texts: ConfigTexts;
   readonly scenario: Scenario;
 }
 
 /** The smallest saving that is worth a change, in ms and as a share of the outage. */
-const WORTH = { ms: 500, share: 0.1 };
+const MIN_SAVING = { ms: 500, share: 0.1 };
 
 /**
  * An outage that lasts this share of its fault's duration ended because the fault was healed, not
  * because of a failover.
  */
-const AS_LONG = { from: 0.9, to: 1.5 };
-const NEVER: Extent = { minMs: Infinity, maxMs: Infinity };
+const WHOLE_FAULT_SHARE = { from: 0.9, to: 1.5 };
+const NEVER: DurationRange = { minMs: Infinity, maxMs: Infinity };
 
 /**
  * The predicted savings of a change, largest first. Empty if the change would make any outage
  * longer. Predictions read folders, so the changed files are written to a temporary one.
  */
 export function savingsOf(
-  changed: Changed,
+  changed: ChangedSystem,
   scenario: Scenario,
-  outages: readonly FoundOutage[],
+  outages: readonly MeasuredOutage[],
 ): readonly Saving[] {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-advice-'));
   writeFiles(folder.path, changed.texts);
   const today: LayersOf = (system) => ownLayers(scenario.topology, system);
   const then: LayersOf = (system) => (system === changed.system ? folder.path : today(system));
   const all = outages.flatMap((outage) => {
-    const before = wasHeldUp(outage, changed, scenario) ? NEVER : timeOf(outage, scenario, today);
+    const before = wasFailoverBlocked(outage, changed, scenario)
+      ? NEVER
+      : timeOf(outage, scenario, today);
     const after = timeOf(outage, changed.scenario, then);
     return before && after ? [{ ...outage, before, after }] : [];
   });
@@ -60,7 +62,7 @@ export function savingsOf(
       foretold: { minMs, maxMs },
       savesMs: outage.ms - likelyMs(outage, { before, after: { minMs, maxMs }, scenario }),
     }))
-    .filter(({ ms, savesMs }) => savesMs >= Math.max(WORTH.ms, WORTH.share * ms))
+    .filter(({ ms, savesMs }) => savesMs >= Math.max(MIN_SAVING.ms, MIN_SAVING.share * ms))
     .toSorted((one, other) => other.savesMs - one.savesMs);
 }
 
@@ -70,28 +72,34 @@ export function savingsOf(
  * or higher.
  */
 function likelyMs(
-  { blow, ms: foundMs }: FoundOutage,
+  { blow, ms: foundMs }: MeasuredOutage,
   {
     before,
     after,
     scenario,
-  }: { readonly before: Extent; readonly after: Extent; readonly scenario: Scenario },
+  }: { readonly before: DurationRange; readonly after: DurationRange; readonly scenario: Scenario },
 ): number {
   if (!(after.maxMs < before.maxMs)) return foundMs;
   const place = (foundMs - before.minMs) / (before.maxMs - before.minMs);
   // Time beyond the predicted range has another cause, so the change does not remove it.
   if (foundMs > before.maxMs) return after.maxMs + foundMs - before.maxMs;
-  const ofBlow = foundMs / (scenario.schedule[blow]?.fault.lastsMs ?? 0);
-  const isCutShort = !(place > 0) || (ofBlow >= AS_LONG.from && ofBlow <= AS_LONG.to);
+  const ofFault = foundMs / (scenario.schedule[blow]?.fault.lastsMs ?? 0);
+  const isCutShort =
+    !(place > 0) || (ofFault >= WHOLE_FAULT_SHARE.from && ofFault <= WHOLE_FAULT_SHARE.to);
   return (
     after.minMs + (isCutShort ? Math.max(0.5, place || 0) : place) * (after.maxMs - after.minMs)
   );
 }
 
-function timeOf(outage: FoundOutage, scenario: Scenario, layersOf: LayersOf): Extent | undefined {
-  const blow = scenario.schedule[outage.blow];
+function timeOf(
+  outage: MeasuredOutage,
+  scenario: Scenario,
+  layersOf: LayersOf,
+): DurationRange | undefined {
+  const injection = scenario.schedule[outage.blow];
   const workload = scenario.workloads.find(({ name }) => name === outage.workload);
-  const found = blow && workload && predictOutage({ blow, workload, scenario }, layersOf);
+  const found =
+    injection && workload && predictOutage({ blow: injection, workload, scenario }, layersOf);
   return found !== undefined && 'why' in found ? found.else : found;
 }
 
@@ -99,14 +107,19 @@ function timeOf(outage: FoundOutage, scenario: Scenario, layersOf: LayersOf): Ex
  * Whether no failover happened, after a kind of failure for which one of these changes removes the
  * failover blocker.
  */
-export function wasHeldUp(
-  outage: FoundOutage,
-  { system, changes }: Pick<Changed, 'system' | 'changes'>,
+export function wasFailoverBlocked(
+  outage: MeasuredOutage,
+  { system, changes }: Pick<ChangedSystem, 'system' | 'changes'>,
   { schedule, workloads, topology }: Scenario,
 ): boolean {
-  const blow = schedule[outage.blow];
+  const injection = schedule[outage.blow];
   const isOwn = workloads.some((one) => one.name === outage.workload && one.system === system);
-  if (blow === undefined || !isOwn || outage.ms < AS_LONG.from * blow.fault.lastsMs) return false;
-  const loss = howGone(blow, topology);
+  if (
+    injection === undefined ||
+    !isOwn ||
+    outage.ms < WHOLE_FAULT_SHARE.from * injection.fault.lastsMs
+  )
+    return false;
+  const loss = singleLossOf(injection, topology);
   return loss !== undefined && changes.some(({ holdsUp }) => holdsUp?.(loss));
 }

@@ -1,5 +1,5 @@
 import type { FileKind } from '../core/file-kind.ts';
-import type { FoundSetting, Texts } from '../core/found-setting.ts';
+import type { ConfigTexts, ParsedSetting } from '../core/found-setting.ts';
 
 /** A crm statement can span several lines, and is reported with the number of its first line. */
 const LINES_OF_STATEMENT = 6;
@@ -13,15 +13,15 @@ const VALUE = /[^\s=:;,"'<>/\\]*\d[^\s=:;,"'<>/\\]*/g;
  * another, until the product's parser reports that this setting, and no other, has changed.
  */
 export function withValue(
-  texts: Texts,
+  texts: ConfigTexts,
   { read }: Pick<FileKind, 'read'>,
-  setting: FoundSetting,
+  setting: ParsedSetting,
   value: string,
-): Texts | undefined {
+): ConfigTexts | undefined {
   const { file, line, name, section } = setting;
   const lines = texts.get(file)?.split('\n') ?? [];
   const before = read(texts);
-  const isWanted = (changed: Texts): boolean => {
+  const isWanted = (changed: ConfigTexts): boolean => {
     const { settings, notUnderstood } = read(changed);
     const differ = settings.filter(
       (one, index) => JSON.stringify(one) !== JSON.stringify(before.settings[index]),

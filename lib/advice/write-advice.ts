@@ -8,7 +8,7 @@ import type { Advice } from './advise.ts';
 import { writeFiles } from './write-files.ts';
 
 /** The result of testing one piece of advice with the gate. */
-export interface Proven {
+export interface AdviceTestResult {
   /** Whether the gate passed and showed that an outage is shorter. */
   readonly holds: boolean;
   readonly because: string;
@@ -21,7 +21,7 @@ export interface WrittenAdvice extends Advice {
   readonly folder: string;
   /** The lines that change, without secrets. */
   readonly patch: string;
-  readonly proven?: Proven;
+  readonly proven?: AdviceTestResult;
 }
 
 /** Writes each change to its own folder, and deletes earlier advice. */

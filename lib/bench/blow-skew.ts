@@ -3,7 +3,7 @@ import type { Instant } from '../core/instant.ts';
 import type { Machine } from '../core/machine.ts';
 import type { ImposeOptions } from '../core/network.ts';
 import { helperRun } from '../engine/labels.ts';
-import { atOnce } from '../faults/blow-time.ts';
+import { simultaneously } from '../faults/blow-time.ts';
 import { repeated, type Timing, timingOf } from './median.ts';
 
 /** The skew between machines when a network rule is applied to all of them at once. */
@@ -42,7 +42,7 @@ async function spreadOf(
   act: (machine: Machine, when: ImposeOptions) => Promise<Instant>,
 ): Promise<number> {
   const instants: Instant[] = [];
-  await atOnce(machines, monotonicClock, async (machine, when) => {
+  await simultaneously(machines, monotonicClock, async (machine, when) => {
     const instant = await act(machine, when);
     instants.push(instant);
     return instant;

@@ -12,17 +12,17 @@ import { type Timing, timingOf } from './median.ts';
 import { type PlainContainers, plainContainers } from './plain-containers.ts';
 import { plainLatency, plainSkew } from './plain-latency.ts';
 import {
+  type Baseline,
   dockerExec,
   dockerKill,
   dockerPause,
   networkDisconnect,
-  type PlainWay,
   sidecar,
 } from './plain-ways.ts';
 import { ruleLatency } from './rule-latency.ts';
 import type { Comparison } from './tables.ts';
 
-export interface BlowsOptions {
+export interface FaultTimingOptions {
   readonly ready: Ready;
   readonly platform: Platform;
   /** The capabilities that this kernel lacks, each with the reason. */
@@ -30,19 +30,19 @@ export interface BlowsOptions {
   readonly note: Progress;
 }
 
-export interface Blows extends Ours {
+export interface FaultTimings extends HarnessTimings {
   readonly comparisons: readonly Comparison[];
 }
 
 /**
  * Measures the latency and skew of fault injection, and compares them with plain Docker commands.
  */
-export async function measureBlows(options: BlowsOptions): Promise<Blows> {
+export async function measureInjections(options: FaultTimingOptions): Promise<FaultTimings> {
   const ours = await measureOurs(options);
   return { ...ours, comparisons: await compare(ours, options) };
 }
 
-interface Ours {
+interface HarnessTimings {
   readonly rule: Timing;
   readonly ruleSkew: Timing;
   readonly powerSkew: Timing;
@@ -51,7 +51,11 @@ interface Ours {
   readonly remarks: readonly string[];
 }
 
-async function measureOurs({ platform, lacking, note }: BlowsOptions): Promise<Ours> {
+async function measureOurs({
+  platform,
+  lacking,
+  note,
+}: FaultTimingOptions): Promise<HarnessTimings> {
   const possible = faults.filter(({ needs }) => !needs.some((need) => lacking.has(need)));
   const [plain, dialled] = byDisks(possible);
   note('three machines with a ledger');
@@ -73,12 +77,12 @@ async function measureOurs({ platform, lacking, note }: BlowsOptions): Promise<O
   const second = await withCluster(platform, dialled, (cluster) =>
     measureFaults(dialled, cluster, note),
   );
-  const { measured, ...blows } = first;
+  const { measured, ...injections } = first;
   const all = [...measured, ...second];
   return {
-    ...blows,
+    ...injections,
     faults: all,
-    remarks: [...remarksOn(possible), ...all.flatMap(doubtsAbout)],
+    remarks: [...remarksOn(possible), ...all.flatMap(problemsOf)],
   };
 }
 
@@ -124,9 +128,9 @@ function remarksOn(possible: readonly AnyFault[]): readonly string[] {
   });
 }
 
-function doubtsAbout({ kind, fromOrder, unproven, failed }: FaultLatency): readonly string[] {
+function problemsOf({ kind, fromOrder, unproven, failed }: FaultLatency): readonly string[] {
   const [first] = unproven;
-  const doubt =
+  const unverified =
     first === undefined
       ? []
       : [
@@ -134,17 +138,20 @@ function doubtsAbout({ kind, fromOrder, unproven, failed }: FaultLatency): reado
         ];
   const [reason] = failed;
   return reason === undefined
-    ? doubt
-    : [...doubt, `${kind}: ${failed.length} rounds failed, the first: ${reason}`];
+    ? unverified
+    : [...unverified, `${kind}: ${failed.length} rounds failed, the first: ${reason}`];
 }
 
-async function compare(ours: Ours, { ready, note }: BlowsOptions): Promise<readonly Comparison[]> {
+async function compare(
+  ours: HarnessTimings,
+  { ready, note }: FaultTimingOptions,
+): Promise<readonly Comparison[]> {
   const comparisons: Comparison[] = [];
   const beside = async (
     effect: string,
     found: Pick<FaultLatency, 'fromOrder' | 'uncertainty'> | undefined,
-    ways: readonly PlainWay[],
-    measure: (way: PlainWay, plain: PlainContainers) => Promise<Timing>,
+    ways: readonly Baseline[],
+    measure: (way: Baseline, plain: PlainContainers) => Promise<Timing>,
   ) => {
     if (found === undefined) return;
     const { fromOrder, uncertainty } = found;
@@ -156,8 +163,8 @@ async function compare(ours: Ours, { ready, note }: BlowsOptions): Promise<reado
       comparisons.push({ ...mine, way: way.name, plain: await measure(way, plain) });
     }
   };
-  const soon = (way: PlainWay, plain: PlainContainers) => plainLatency(way, plain, 10);
-  const apart = (way: PlainWay, plain: PlainContainers) => plainSkew(way, plain, 5);
+  const soon = (way: Baseline, plain: PlainContainers) => plainLatency(way, plain, 10);
+  const apart = (way: Baseline, plain: PlainContainers) => plainSkew(way, plain, 5);
   const of = (kind: string) => ours.faults.find((one) => one.kind === kind);
   const sure = (timing: Timing) => ({ fromOrder: timing, uncertainty: timingOf([0]) });
   const cuts = [dockerExec, sidecar, networkDisconnect];

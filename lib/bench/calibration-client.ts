@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Clock } from '../core/clock.ts';
-import { openLane, type Session } from '../core/lane.ts';
+import { openFailoverClient, type Session } from '../core/lane.ts';
 import type { Host } from '../core/machine.ts';
-import type { Operation, Outcome, Vocabulary } from '../core/system.ts';
+import type { DataModel, Operation, Outcome } from '../core/system.ts';
 import { within } from '../core/within.ts';
 import { METRONOME_PORT } from './calibration-servers.ts';
 
@@ -15,11 +15,11 @@ export interface BeatsOptions {
 }
 
 /** Clients of a metronome, with the same connection handling as the clients of every system. */
-export function beats({ backOffMs, onConnected }: BeatsOptions): Vocabulary {
+export function beats({ backOffMs, onConnected }: BeatsOptions): DataModel {
   return {
     prepare: async () => undefined,
     open: (machines, { clock, timeoutMs }) =>
-      openLane({
+      openFailoverClient({
         clock,
         timeoutMs,
         machines,

@@ -2,7 +2,7 @@ import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { monotonicClock } from '../core/clock.ts';
 import type { Host } from '../core/machine.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import type { Script } from './calibration-script.ts';
 import { CONTROL_PORT } from './calibration-servers.ts';
 
@@ -15,23 +15,23 @@ export async function arm(host: Host, script: Script, startAt: number): Promise<
   const steps = script.map(
     ({ atMs, mode, delayMs = 0 }) => `${inNs(startAt + atMs)} ${mode} ${inNs(delayMs)}`,
   );
-  const answer = await order(host, `script ${steps.join(' ')}`);
+  const answer = await sendCommand(host, `script ${steps.join(' ')}`);
   if (answer !== 'armed') throw new Error(`${host.name} did not accept its script: ${answer}`);
 }
 
 /** The clock times (ms) at which the steps so far took effect, as reported by the metronome. */
-export async function keptBy(host: Host): Promise<readonly number[]> {
-  const [word, ...instants] = (await order(host, 'kept')).split(' ');
+export async function stepTimesOf(host: Host): Promise<readonly number[]> {
+  const [word, ...instants] = (await sendCommand(host, 'kept')).split(' ');
   if (word !== 'kept') throw new Error(`${host.name} did not report the times of its steps`);
   return instants.map((ns) => Number(BigInt(ns) / 1_000n) / 1_000);
 }
 
-async function order(host: Host, text: string): Promise<string> {
+async function sendCommand(host: Host, text: string): Promise<string> {
   const socket: Socket = createSocket('udp4');
   try {
     const answered = once(socket, 'message');
     socket.send(text, CONTROL_PORT, host.address);
-    const [answer] = await inTime(monotonicClock, answered, ANSWERS_WITHIN_MS, `${host.name}`);
+    const [answer] = await withTimeout(monotonicClock, answered, ANSWERS_WITHIN_MS, `${host.name}`);
     return String(answer);
   } finally {
     socket.close();

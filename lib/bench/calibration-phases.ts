@@ -3,7 +3,7 @@ import {
   LOGGED_PHASES,
   OUTAGE_PHASES,
   type OutagePhase,
-  type RecoveryWay,
+  type RecoveryPath,
 } from '../core/recovery.ts';
 import { reportOf } from '../core/report.ts';
 import { outagePhases } from '../measures/outage-phases.ts';
@@ -19,7 +19,7 @@ export interface PhaseReading {
   readonly resolutionMs: number;
 }
 
-export const metronomeWay: RecoveryWay = {
+export const metronomeWay: RecoveryPath = {
   ...{ name: 'the script', holdsUp: [METRONOME] },
   ...{ noticed: /3 before the end/, decided: /2 before the end/, moved: /1 before the end/ },
 };

@@ -7,7 +7,7 @@ import { kinds } from './calibration-script.ts';
 import { INTERVAL_MS } from './calibration-trial.ts';
 
 /** The allowed error of a reported RTO: one probe interval, plus 5 ms for everything else. */
-const BOUND_MS = INTERVAL_MS + 5;
+const ALLOWED_ERROR_MS = INTERVAL_MS + 5;
 
 /** The error distribution, how many trials are within the limit, and why the others are not. */
 export function calibrationReport({ readings, vitals }: Calibration): string {
@@ -21,15 +21,15 @@ export function calibrationReport({ readings, vitals }: Calibration): string {
     `  probe start near the recovery: ${spread(readings, ({ lateAtReturnMs }) => lateAtReturnMs)}`,
     `  server recovery: ${spread(readings, ({ serverLateMs }) => serverLateMs)}`,
     `  this process: event loop delay ${formatMs(vitals.loopDelayMaxMs)} at most; CPU pressure: ${vitals.cpuPressurePercent ?? '?'} % of the last 10 s; CPU steal: ${vitals.cpuStealPercent ?? '?'} %`,
-    `An RTO is within one probe interval + 5 ms of the truth (${BOUND_MS} ms): ${held(readings.filter(isWithin).length, readings.length)}`,
-    ...readings.filter((reading) => !isWithin(reading)).map(story),
+    `An RTO is within one probe interval + 5 ms of the truth (${ALLOWED_ERROR_MS} ms): ${formatCount(readings.filter(isWithin).length, readings.length)}`,
+    ...readings.filter((reading) => !isWithin(reading)).map(describeOutlier),
     phaseVerdict(readings),
   ].join('\n');
 }
 
 /** Whether both RTOs of a reading are within the allowed error. */
 function isWithin({ all, any, truthMs }: Reading): boolean {
-  return [all, any].every((finding) => Math.abs(errorOf(finding, truthMs)) <= BOUND_MS);
+  return [all, any].every((finding) => Math.abs(errorOf(finding, truthMs)) <= ALLOWED_ERROR_MS);
 }
 
 /** The error of a measure in ms. Infinity if it has no value. */
@@ -40,13 +40,13 @@ function errorOf(finding: Finding, truthMs: number): number {
 const allError = ({ all, truthMs }: Reading): number => errorOf(all, truthMs);
 const anyError = ({ any, truthMs }: Reading): number => errorOf(any, truthMs);
 
-const held = (within: number, all: number): string =>
+const formatCount = (within: number, all: number): string =>
   `${within} of ${all}${within === all ? '' : ', NOT ALL'}`;
 
 function phaseVerdict(readings: readonly Reading[]): string {
   const phases = readings.flatMap((reading) => reading.phases);
   const within = phases.filter(({ errorMs, resolutionMs }) => Math.abs(errorMs) <= resolutionMs);
-  return `A phase is within its own resolution of the truth: ${held(within.length, phases.length)}`;
+  return `A phase is within its own resolution of the truth: ${formatCount(within.length, phases.length)}`;
 }
 
 function errorTable(readings: readonly Reading[]): string {
@@ -73,7 +73,7 @@ function errorTable(readings: readonly Reading[]): string {
 function distribution(errors: readonly number[]): readonly string[] {
   const sorted = errors.toSorted((one, other) => one - other);
   const at = (p: number) => sorted[Math.max(1, Math.ceil(sorted.length * p)) - 1] ?? Number.NaN;
-  const within = errors.filter((error) => Math.abs(error) <= BOUND_MS).length;
+  const within = errors.filter((error) => Math.abs(error) <= ALLOWED_ERROR_MS).length;
   return [
     String(errors.length),
     String(within),
@@ -87,19 +87,19 @@ function spread(readings: readonly Reading[], of: (reading: Reading) => number):
   return `median ${formatMs(median)}, at most ${formatMs(sorted.at(-1) ?? Number.NaN)}`;
 }
 
-function story(reading: Reading): string {
+function describeOutlier(reading: Reading): string {
   const { trial, truthMs, reconnectedMs, lateAtReturnMs, serverLateMs, answers } = reading;
   const counts = Object.entries(answers).map(([what, count]) => `${count} ${what}`);
   return [
     `  #${trial.index} ${trial.kind}, ${formatMs(trial.lengthMs)}: truth ${truthMs.toFixed(1)} ms;`,
-    `all ${told(reading.all, truthMs)}, any ${told(reading.any, truthMs)};`,
+    `all ${formatError(reading.all, truthMs)}, any ${formatError(reading.any, truthMs)};`,
     `server back ${formatMs(serverLateMs)} late, probes then late by up to ${formatMs(lateAtReturnMs)};`,
     ...(reconnectedMs === undefined ? [] : [`connected again after ${formatMs(reconnectedMs)};`]),
     `probes: ${counts.join(', ')}`,
   ].join(' ');
 }
 
-function told(finding: Finding, truthMs: number): string {
+function formatError(finding: Finding, truthMs: number): string {
   switch (finding.status) {
     case 'known':
       return `${(finding.value - truthMs).toFixed(2)} ms off`;

@@ -38,9 +38,9 @@ const FLAP_MS = { shortest: 50, longest: 150 };
 export function scriptOf({ kind, lengthMs, lateByMs }: Shape, random: Random): Script {
   switch (kind) {
     case 'refused':
-      return awayFor('refuse', 0, lengthMs);
+      return downFor('refuse', 0, lengthMs);
     case 'silent':
-      return awayFor('silent', 0, lengthMs);
+      return downFor('silent', 0, lengthMs);
     case 'late answers':
       return [
         { atMs: 0, mode: 'late', delayMs: lateByMs },
@@ -61,13 +61,13 @@ function flapping(lengthMs: number, random: Random): Script {
   const some = () => FLAP_MS.shortest + random.next() * (FLAP_MS.longest - FLAP_MS.shortest);
   const [one, pause, two, otherPause] = [some(), some(), some(), some()];
   return [
-    ...awayFor('refuse', 0, one),
-    ...awayFor('refuse', one + pause, two),
-    ...awayFor('refuse', one + pause + two + otherPause, lengthMs),
+    ...downFor('refuse', 0, one),
+    ...downFor('refuse', one + pause, two),
+    ...downFor('refuse', one + pause + two + otherPause, lengthMs),
   ];
 }
 
-const awayFor = (mode: Mode, atMs: number, lengthMs: number): Script => [
+const downFor = (mode: Mode, atMs: number, lengthMs: number): Script => [
   { atMs, mode },
   { atMs: atMs + lengthMs, mode: 'serve' },
 ];

@@ -1,4 +1,4 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { monotonicClock } from '../core/clock.ts';
 import { eventually } from '../core/eventually.ts';
 import { serviceOf } from '../core/machine.ts';
@@ -54,7 +54,7 @@ export async function startMetronomes(
       onLog,
     }),
   );
-  await allEnded(
+  await allAfterSettled(
     cluster.machines.map(async (machine) => {
       const service = serviceOf(machine, METRONOME);
       await service.start();

@@ -5,15 +5,15 @@ import { eventually } from '../core/eventually.ts';
 import type { Header, History, HistoryEvent } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
 import type { LogLine } from '../core/platform.ts';
-import { signsIn } from '../core/recovery.ts';
+import { phaseMarkersIn } from '../core/recovery.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { startTimeline } from '../core/timeline.ts';
 import type { Topology } from '../core/topology.ts';
 import type { Workload } from '../core/workload.ts';
 import { headerOf } from '../run/header.ts';
-import { type Operator, startOperator } from '../run/operator.ts';
+import { type LoadGenerator, startLoadGenerator } from '../run/operator.ts';
 import { beats } from './calibration-client.ts';
-import { arm, keptBy } from './calibration-control.ts';
+import { arm, stepTimesOf } from './calibration-control.ts';
 import { metronomeWay } from './calibration-phases.ts';
 import type { Kind, Script } from './calibration-script.ts';
 import { METRONOME } from './calibration-servers.ts';
@@ -24,7 +24,7 @@ export const INTERVAL_MS = 10;
 
 /** Stability window W. */
 const STABILITY_MS = 1_000;
-const LANES = 2;
+const CLIENTS = 2;
 const STEADY_MS = 200;
 /** The time between sending a script and its start. */
 const AHEAD_MS = 50;
@@ -87,12 +87,12 @@ export async function recordTrial(
       t: timeline.now(),
       type: 'log',
       ...log,
-      signs: signsIn(log.line, [metronomeWay]),
+      signs: phaseMarkersIn(log.line, [metronomeWay]),
     }),
   );
   const connectedAt: number[] = [];
   const workload = workloadOf(trial);
-  await using operator = startOperator({
+  await using operator = startLoadGenerator({
     clock: monotonicClock,
     timeline,
     recorder: { record: (event) => keep(events, event) },
@@ -130,7 +130,7 @@ function keep(events: EventLog, event: HistoryEvent): void {
   if (complaint !== undefined) throw new Error(complaint);
 }
 
-async function goodFor(ms: number, operator: Operator): Promise<void> {
+async function goodFor(ms: number, operator: LoadGenerator): Promise<void> {
   const look = async () => {
     const goodForMs = operator.goodForMs();
     if (goodForMs >= ms) return { done: true as const };
@@ -153,7 +153,7 @@ const workloadOf = ({ deadlineMs, timeoutMs }: Trial): Workload => ({
   system: METRONOME,
   vocabulary: 'beats',
   ratePerSecond: 1_000 / INTERVAL_MS,
-  lanes: LANES,
+  lanes: CLIENTS,
   deadlineMs,
   timeoutMs,
   operation: (id) => ({ f: 'beat', value: id }),
@@ -184,7 +184,7 @@ function headerFor({ kind, index }: Trial, topology: Topology, workload: Workloa
 
 /** The clock time at which the server entered the last mode of its script. */
 async function returnOf(machine: Machine, script: Script): Promise<number> {
-  const kept = await keptBy(machine);
+  const kept = await stepTimesOf(machine);
   const last = kept[script.length - 1];
   if (last !== undefined) return last;
   throw new Error(`${machine.name} took ${kept.length} of ${script.length} steps`);

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../core/history.ts';
 import { seededRandom } from '../core/random.ts';
-import { blowAt, literalHistory, probeEvents } from '../measures/literal-history.ts';
+import { faultAt, literalHistory, probeEvents } from '../measures/literal-history.ts';
 import { rtoAll, rtoAny } from '../measures/rto.ts';
 import { kinds, type Script, scriptOf } from './calibration-script.ts';
-import { expectedRto, type Terms } from './calibration-truth.ts';
+import { expectedRto, type RecoveryParameters } from './calibration-truth.ts';
 
-const terms: Terms = { intervalMs: 10, deadlineMs: 100, stabilityMs: 1_000 };
+const terms: RecoveryParameters = { intervalMs: 10, deadlineMs: 100, stabilityMs: 1_000 };
 
 /** The response time of a healthy server. */
 const RTT_MS = 0.3;
@@ -64,7 +64,7 @@ function idealHistory(script: Script, phaseMs: number, rttMs: number) {
     const answered = Math.max(due, servesFrom(script, due - start) + start);
     return { due, lane: id % 2, after: answered + rttMs - due };
   });
-  const events: readonly HistoryEvent[] = [blowAt(start), ...probeEvents(probes)];
+  const events: readonly HistoryEvent[] = [faultAt(start), ...probeEvents(probes)];
   const [header] = literalHistory([]).header.workloads;
   if (header === undefined) throw new RangeError('a literal history has a workload');
   return literalHistory(events, {

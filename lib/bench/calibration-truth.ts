@@ -1,7 +1,7 @@
 import type { Script } from './calibration-script.ts';
 
 /** The parameters that define recovery, all in ms. */
-export interface Terms {
+export interface RecoveryParameters {
   /** Probe interval d. */
   readonly intervalMs: number;
   /** Deadline D. */
@@ -21,7 +21,7 @@ export interface Terms {
  */
 export function expectedRto(
   script: Script,
-  { intervalMs, deadlineMs, stabilityMs }: Terms,
+  { intervalMs, deadlineMs, stabilityMs }: RecoveryParameters,
 ): number {
   const [first, ...later] = outagesOf(script);
   if (first === undefined) return 0;
@@ -39,13 +39,13 @@ export function expectedRto(
   return last.until;
 }
 
-interface Away {
+interface Outage {
   readonly from: number;
   readonly until: number;
 }
 
 /** The periods without a timely response. `until` is Infinity if one never ends. */
-function outagesOf(script: Script): readonly Away[] {
+function outagesOf(script: Script): readonly Outage[] {
   const ends = script.filter(({ mode }) => mode === 'serve').map(({ atMs }) => atMs);
   const begins = script.filter(
     ({ mode }, index) => mode !== 'serve' && (script[index - 1]?.mode ?? 'serve') === 'serve',

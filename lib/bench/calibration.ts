@@ -1,4 +1,4 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Machine } from '../core/machine.ts';
 import type { Platform, Vitals } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
@@ -62,7 +62,7 @@ export async function calibrate(options: CalibrationOptions): Promise<Calibratio
       if (recordings.length % 25 === 0) note(`${recordings.length} of ${planned.length} outages`);
     }
   };
-  await allEnded(cluster.machines.map(work));
+  await allAfterSettled(cluster.machines.map(work));
   const vitals = platform.vitals();
   recordings.sort((one, other) => one.trial.index - other.trial.index);
   return { readings: recordings.map(readingOf), vitals };

@@ -9,7 +9,7 @@ import { formedAtOnce } from './formed-at-once.ts';
 import { elapsed, type Timing, timed } from './median.ts';
 
 /** The start time of a cluster, with our start sequence and with the standard one. */
-export interface Start extends Pick<PlainStart, 'what' | 'way' | 'prepared' | 'boundMs'> {
+export interface Start extends Pick<PlainStart, 'what' | 'way' | 'prepared' | 'limitMs'> {
   readonly ours: Timing;
   readonly plain: Timing;
 }

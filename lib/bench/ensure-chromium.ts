@@ -1,6 +1,6 @@
 import { messageOf } from '../core/errors.ts';
 import { aptInstall } from '../engine/apt-install.ts';
-import { planEngine } from '../engine/engine-plan.ts';
+import { planDockerSetup } from '../engine/engine-plan.ts';
 import { installerFacts } from '../engine/ensure-engine.ts';
 import { findChromium, HEADLESS } from './chromium.ts';
 
@@ -13,7 +13,7 @@ export async function setup(): Promise<void> {
   const { env } = process;
   // An empty value means that the user disabled Chromium.
   if (findChromium(env) !== undefined || env['BLACKSTART_CHROMIUM'] === '') return;
-  const plan = planEngine({
+  const plan = planDockerSetup({
     ...installerFacts(env),
     ...{ answers: false, explicit: false, installed: false, terminal: false },
   });

@@ -1,6 +1,6 @@
 import { monotonicClock } from '../core/clock.ts';
 import { messageOf } from '../core/errors.ts';
-import type { AnyFault, BoundFault, FaultContext } from '../core/fault.ts';
+import type { AnyFault, ConfiguredFault, FaultContext } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import type { Cluster } from '../core/platform.ts';
 import { seededRandom } from '../core/random.ts';
@@ -8,7 +8,7 @@ import { awaitStartup } from '../core/running.ts';
 import { helperRun } from '../engine/labels.ts';
 import type { FaultTrial } from './fault-trials.ts';
 import { repeated, type Timing, timingOf } from './median.ts';
-import { watchOrders } from './order-watch.ts';
+import { watchCommands } from './order-watch.ts';
 
 export interface FaultLatency {
   readonly kind: string;
@@ -51,8 +51,8 @@ interface Round {
 }
 
 /** Injects and heals the fault once. Returns the error message if the injection fails. */
-async function once(fault: BoundFault, cluster: Cluster): Promise<Round | string> {
-  const orders = watchOrders(cluster.machines, monotonicClock);
+async function once(fault: ConfiguredFault, cluster: Cluster): Promise<Round | string> {
+  const orders = watchCommands(cluster.machines, monotonicClock);
   const context = contextOf(orders.machines, cluster);
   await using cure = new AsyncDisposableStack();
   cure.defer(() => fault.heal(context));
@@ -82,7 +82,7 @@ function contextOf(all: FaultContext['machines'], { clients }: Cluster): FaultCo
     others: all.filter((machine) => !machines.includes(machine)),
     services: machines.flatMap(({ services }) => services),
     clients,
-    saidBy: () => ({}),
+    reportedState: () => ({}),
     random: seededRandom(1, 'bench'),
   };
 }

@@ -1,7 +1,7 @@
 import { dockerDisk } from '../engine/docker-disk.ts';
 import { exec } from '../engine/exec.ts';
 import { helperRun } from '../engine/labels.ts';
-import { type RackOptions, startRack } from '../engine/rack.ts';
+import { type DiskStoreOptions, startDiskStore } from '../engine/rack.ts';
 import type { Ready } from '../engine/set-up.ts';
 import { removeRun } from '../engine/sweep.ts';
 import { elapsed, type Timing, timed } from './median.ts';
@@ -14,15 +14,15 @@ const write = ['dd', 'if=/dev/zero', 'of=/disk/flushed', 'bs=4K', `count=${FLUSH
  */
 export async function flushTime(
   { docker, images }: Ready,
-  disks: RackOptions['disks'],
+  disks: DiskStoreOptions['disks'],
 ): Promise<Timing> {
   const { run, labels } = helperRun('bench');
   const common = { docker, image: images.get('machine') ?? '', labels };
   await using made = new AsyncDisposableStack();
   made.defer(() => removeRun(docker, run));
-  const rack = made.use(await startRack({ ...common, run, medium: 'memory', disks }));
+  const diskStore = made.use(await startDiskStore({ ...common, run, medium: 'memory', disks }));
   const name = `blackstart-${run}-bench`;
-  await dockerDisk({ ...common, rack, machine: 'bench', name, folders: 0, barriers: 'on' });
+  await dockerDisk({ ...common, diskStore, machine: 'bench', name, folders: 0, barriers: 'on' });
   const flushAll = async (): Promise<void> => {
     const { exitCode, output } = await exec(docker, docker.getContainer(`${name}-keeper`), write);
     if (exitCode !== 0) throw new Error(`${write.join(' ')}: ${output.trim()}`);

@@ -1,5 +1,5 @@
-import { allEnded } from '../core/all-ended.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
+import { eventually, type PollResult } from '../core/eventually.ts';
 import type { Machine } from '../core/machine.ts';
 import type { FormOptions, System } from '../core/system.ts';
 import type { Topology } from '../core/topology.ts';
@@ -21,13 +21,15 @@ async function startAtOnce(
   machines: readonly Machine[],
   { clock, signal }: FormOptions,
 ): Promise<void> {
-  await allEnded(machines.flatMap(({ services }) => services).map((service) => service.start()));
+  await allAfterSettled(
+    machines.flatMap(({ services }) => services).map((service) => service.start()),
+  );
   await using cleanUp = new AsyncDisposableStack();
   const watchers = machines.map((machine) => ({
     name: machine.name,
     watcher: cleanUp.use(system.watch(machine, machines)),
   }));
-  const look = async (): Promise<Look<true>> => {
+  const look = async (): Promise<PollResult<true>> => {
     const observations = await Promise.all(
       watchers.map(async ({ name, watcher }) => [name, await watcher.observe()] as const),
     );

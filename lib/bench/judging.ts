@@ -3,12 +3,12 @@ import { historySpeed } from './history-speed.ts';
 import { listAppendSpeed } from './list-append-speed.ts';
 import { registerSpeed } from './register-speed.ts';
 import { setSpeed } from './set-speed.ts';
-import type { Claim } from './tables.ts';
+import type { PerformanceTarget } from './tables.ts';
 
 const MIB_ALLOWED = 2_048;
 
 /** Times the checkers on histories of the documented sizes, on a single thread. */
-export async function judgingClaims(note: Progress): Promise<readonly Claim[]> {
+export async function checkerTargets(note: Progress): Promise<readonly PerformanceTarget[]> {
   note('a set of 1,000,000 elements, read 200 times');
   const set = setSpeed({ elements: 1_000_000, reads: 200 });
   note('100,000 operations on 1,000 registers');

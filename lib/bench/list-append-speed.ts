@@ -13,7 +13,7 @@ import { timingOf } from './median.ts';
 const ACTIVE_KEYS = 10;
 const APPENDS_PER_KEY = 64;
 const OPS_PER_TRANSACTION = 4;
-const LANES = 16;
+const CLIENTS = 16;
 const CHECKS = 5;
 
 export interface ListAppendSpeed {
@@ -76,9 +76,9 @@ function serialHistory(count: number, random: Random): readonly Transaction[] {
       return { f: 'append', key: slot.key, value };
     });
     const [invokedAt, settledAt] = [
-      id - (LANES / 2) * random.next(),
-      id + (LANES / 2 - 1) * random.next(),
+      id - (CLIENTS / 2) * random.next(),
+      id + (CLIENTS / 2 - 1) * random.next(),
     ];
-    return { id, lane: id % LANES, invokedAt, settledAt, outcome: 'ok', ops };
+    return { id, lane: id % CLIENTS, invokedAt, settledAt, outcome: 'ok', ops };
   });
 }

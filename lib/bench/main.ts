@@ -9,7 +9,7 @@ import { setUp } from '../engine/set-up.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
 import { products } from '../systems/index.ts';
 import { LEDGER } from '../systems/ledger/index.ts';
-import { measureBlows } from './blows.ts';
+import { measureInjections } from './blows.ts';
 import { calibrate } from './calibration.ts';
 import { calibrationReport } from './calibration-report.ts';
 import { METRONOME } from './calibration-servers.ts';
@@ -17,19 +17,19 @@ import { findChromium, NO_CHROMIUM } from './chromium.ts';
 import { clustersReady } from './cluster-ready.ts';
 import { flushTime } from './flush-time.ts';
 import { gateTimes } from './gate-times.ts';
-import { judgingClaims } from './judging.ts';
+import { checkerTargets } from './judging.ts';
 import { liveCost } from './live-cost.ts';
 import { elapsed, timed } from './median.ts';
-import { processorReport } from './processor-report.ts';
+import { cpuReport } from './processor-report.ts';
 import { reportPages } from './report-pages.ts';
 import { reportSpeed } from './report-speed.ts';
 import { FILLED_MIB, snapshotTimes } from './snapshot-time.ts';
 import {
-  claimLine,
   comparisonTable,
   faultTable,
-  startClaims,
   startTable,
+  startTargets,
+  targetLine,
   timingTable,
 } from './tables.ts';
 import { trendSpeed } from './trend-speed.ts';
@@ -66,11 +66,11 @@ if (process.argv.some((word) => ['--help', '-h'].includes(word))) {
   process.exit();
 }
 if (part === 'processors') {
-  await processorReport({ chosen, note }).then(console.log, tell);
+  await cpuReport({ chosen, note }).then(console.log, printError);
   process.exit();
 }
 if (part === 'gate') {
-  await gateTimes(chosen, note).then(console.log, tell);
+  await gateTimes(chosen, note).then(console.log, printError);
   process.exit();
 }
 if (part !== undefined && !['calibration', 'flush'].includes(part)) {
@@ -89,7 +89,7 @@ const platform = dockerPlatform({ ...ready, keep: 'no', degrader });
 if (part === 'calibration') console.log(calibrationReport(await calibrated()));
 if (part === 'flush') {
   const { timings, claim } = await flushes();
-  console.log(`${timingTable(timings)}\n${claimLine(claim)}`);
+  console.log(`${timingTable(timings)}\n${targetLine(claim)}`);
 }
 if (part !== undefined) process.exit(0);
 
@@ -100,14 +100,14 @@ const toyRun = await timed(10, () => elapsed(() => runInMemory()));
 note('the live view of a control plane');
 const live = liveCost(60);
 const starts = await clustersReady({ platform, note, rounds: { ours: 7, plain: 3 } });
-const processors = await processorReport({ chosen: [], note });
+const cpus = await cpuReport({ chosen: [], note });
 note('snapshot of a disk');
 const snapshot = await snapshotTimes(ready);
 const flush = await flushes();
-const blows = await measureBlows({ ready, platform, lacking, note });
+const injections = await measureInjections({ ready, platform, lacking, note });
 const calibration = await calibrated();
 // Runs last: its garbage on the heap would delay the probes of other measurements.
-const judging = await judgingClaims(note);
+const judging = await checkerTargets(note);
 note('a store of 1,000 runs, and its trend page');
 const trend = await trendSpeed(1_000);
 const page = await openedReport();
@@ -132,7 +132,7 @@ async function flushes() {
 }
 
 /** Prints a usage error or a harness error with its hint. */
-function tell(error: unknown): void {
+function printError(error: unknown): void {
   if (!(error instanceof HarnessError)) throw error;
   process.exitCode = error instanceof UsageError ? 64 : 3;
   console.error(`bench: ${error.message}\n  next: ${error.hint}`);
@@ -152,7 +152,7 @@ async function openedReport() {
   return [{ what, foundMs: opened.p95Ms, atMostMs: 2_000 }];
 }
 
-const { rule, ruleSkew, powerSkew } = blows;
+const { rule, ruleSkew, powerSkew } = injections;
 console.log(
   timingTable([
     { what: 'set-up of a warm machine', timing: setUpTime },
@@ -167,17 +167,17 @@ console.log(
 );
 console.log('\nFrom provisioning to full redundancy, on disks that support power cuts:');
 console.log(startTable(starts));
-console.log(`\n${processors}`);
+console.log(`\n${cpus}`);
 console.log('\nFault latency from command to effect, and including the checks before the command:');
-console.log(faultTable(blows.faults));
+console.log(faultTable(injections.faults));
 console.log(
   'partition takes effect on all machines at one scheduled time, shortly after its command.',
 );
-for (const remark of blows.remarks) console.log(remark);
+for (const remark of injections.remarks) console.log(remark);
 console.log('\nCompared with plain Docker baselines (medians):');
 console.log(
   comparisonTable([
-    ...blows.comparisons,
+    ...injections.comparisons,
     {
       effect: 'snapshot of a disk',
       ours: snapshot.ours,
@@ -188,9 +188,9 @@ console.log(
   ]),
 );
 const claims = [
-  ...startClaims(starts),
+  ...startTargets(starts),
   { what: 'A network rule takes effect (p95)', foundMs: rule.p95Ms, atMostMs: 5 },
-  ...blows.faults
+  ...injections.faults
     .filter(({ kind }) => ['unplug', 'reset'].includes(kind))
     .map(({ kind, fromOrder: { p95Ms } }) => ({
       what: `The rule of ${kind} takes effect (p95)`,
@@ -205,7 +205,7 @@ const claims = [
   { what: 'The trend page of 1,000 stored runs', foundMs: trend.ms, atMostMs: 2_000 },
 ];
 console.log('');
-for (const claim of [...claims, ...judging, ...page]) console.log(claimLine(claim));
+for (const claim of [...claims, ...judging, ...page]) console.log(targetLine(claim));
 const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`;
 console.log(
   `1,000 runs: a store of ${megabytes(trend.storeBytes)}, a page of ${megabytes(trend.pageBytes)}`,

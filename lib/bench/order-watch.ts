@@ -8,7 +8,7 @@ import type { Service } from '../core/service.ts';
  * Machines that record the time of the first disruptive command. A fault runs checks before it
  * sends one.
  */
-export interface OrderWatch {
+export interface CommandWatch {
   readonly machines: readonly Machine[];
   /** The clock time of the first command to any machine. Undefined if there was none. */
   orderedAt(): number | undefined;
@@ -19,7 +19,7 @@ const ofNetwork: readonly (keyof MachineNetwork)[] = ['impose'];
 const ofDisk: readonly (keyof MachineDisk)[] = ['turn', 'fill', 'failFileSystem'];
 const ofMachine: readonly (keyof Machine)[] = ['powerOff', 'shutDown', 'skew'];
 
-export function watchOrders(machines: readonly Machine[], clock: Clock): OrderWatch {
+export function watchCommands(machines: readonly Machine[], clock: Clock): CommandWatch {
   let orderedAt: number | undefined;
   const note = () => {
     orderedAt ??= clock.now();

@@ -2,19 +2,19 @@ import { monotonicClock } from '../core/clock.ts';
 import { watchBeats } from './beats.ts';
 import { repeated, type Timing, timingOf } from './median.ts';
 import type { PlainContainers } from './plain-containers.ts';
-import type { PlainWay } from './plain-ways.ts';
+import type { Baseline } from './plain-ways.ts';
 
 /** The last heartbeat has arrived through Docker after this time. */
 const HEARD_AFTER_MS = 100;
 
 /** The latency of a baseline fault on one container, from command to effect. */
 export async function plainLatency(
-  way: PlainWay,
+  way: Baseline,
   plain: PlainContainers,
   repeats: number,
 ): Promise<Timing> {
   const times = await repeated(repeats, async () => {
-    const { orderedAt, effects } = await harmed(way, plain, plain.names.slice(0, 1));
+    const { orderedAt, effects } = await injectBaseline(way, plain, plain.names.slice(0, 1));
     return Math.min(...effects) - orderedAt;
   });
   return timingOf(times);
@@ -22,28 +22,28 @@ export async function plainLatency(
 
 /** The skew between containers when a baseline fault is applied to all of them concurrently. */
 export async function plainSkew(
-  way: PlainWay,
+  way: Baseline,
   plain: PlainContainers,
   repeats: number,
 ): Promise<Timing> {
   const spreads = await repeated(repeats, async () => {
-    const { effects } = await harmed(way, plain, plain.names);
+    const { effects } = await injectBaseline(way, plain, plain.names);
     return Math.max(...effects) - Math.min(...effects);
   });
   return timingOf(spreads);
 }
 
 /** Wall times, ms. */
-interface Harmed {
+interface BaselineResult {
   readonly orderedAt: number;
   readonly effects: readonly number[];
 }
 
-async function harmed(
-  way: PlainWay,
+async function injectBaseline(
+  way: Baseline,
   plain: PlainContainers,
   containers: readonly string[],
-): Promise<Harmed> {
+): Promise<BaselineResult> {
   await using cure = new AsyncDisposableStack();
   cure.defer(async () => {
     await Promise.all(containers.map((container) => way.heal(plain, container)));

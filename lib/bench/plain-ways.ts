@@ -5,21 +5,21 @@ import { wallTimeOf } from './beats.ts';
 import type { PlainContainers } from './plain-containers.ts';
 
 /** A baseline: a way to inject a fault into a container with Docker alone. */
-export type PlainWay = TellingWay | SilentWay;
+export type Baseline = SelfTimedBaseline | HeartbeatBaseline;
 
-interface Way {
+interface BaselineBase {
   readonly name: string;
   heal(plain: PlainContainers, container: string): Promise<void>;
 }
 
 /** The injection returns the wall time (ms) at which it took effect. */
-export interface TellingWay extends Way {
+export interface SelfTimedBaseline extends BaselineBase {
   readonly tells: 'itself';
   harm(plain: PlainContainers, container: string): Promise<number>;
 }
 
 /** The time of the effect is the last heartbeat from the container. */
-export interface SilentWay extends Way {
+export interface HeartbeatBaseline extends BaselineBase {
   readonly tells: 'last beat';
   harm(plain: PlainContainers, container: string): Promise<unknown>;
 }
@@ -36,7 +36,7 @@ async function liftRule({ docker }: PlainContainers, container: string): Promise
   if (exitCode !== 0) throw new Error(`the rule could not be removed: ${output.trim()}`);
 }
 
-export const dockerExec: PlainWay = {
+export const dockerExec: Baseline = {
   name: 'docker exec',
   tells: 'itself',
   harm: async ({ docker }, container) => {
@@ -46,7 +46,7 @@ export const dockerExec: PlainWay = {
   heal: liftRule,
 };
 
-export const sidecar: PlainWay = {
+export const sidecar: Baseline = {
   name: 'a sidecar container',
   tells: 'itself',
   harm: async ({ docker, image, labels }, container) => {
@@ -65,7 +65,7 @@ export const sidecar: PlainWay = {
   heal: liftRule,
 };
 
-export const networkDisconnect: PlainWay = {
+export const networkDisconnect: Baseline = {
   name: 'docker network disconnect',
   tells: 'last beat',
   harm: ({ docker, network }, container) =>
@@ -74,7 +74,7 @@ export const networkDisconnect: PlainWay = {
     docker.getNetwork(network).connect({ Container: container }),
 };
 
-export const dockerKill: PlainWay = {
+export const dockerKill: Baseline = {
   name: 'docker kill',
   tells: 'last beat',
   harm: ({ docker }, container) => docker.getContainer(container).kill({ signal: 'SIGKILL' }),
@@ -86,7 +86,7 @@ export const dockerKill: PlainWay = {
 
 const FREEZES = 5;
 
-export const dockerPause: PlainWay = {
+export const dockerPause: Baseline = {
   name: 'docker pause',
   tells: 'last beat',
   // The kernel may refuse to freeze processes that are just starting, so this retries.

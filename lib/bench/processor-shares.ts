@@ -11,7 +11,7 @@ export const HARNESS = 'the harness';
 const MACHINES = 'machines';
 
 /** The CPU usage of everything in a run over `forMs`. */
-export async function processorShares(
+export async function cpuShares(
   docker: Ready['docker'],
   run: string,
   forMs: number,

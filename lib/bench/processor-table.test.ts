@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { processorClaims, processorTable } from './processor-table.ts';
+import { cpuTable, cpuTargets } from './processor-table.ts';
 
 const measured = (topology: string, dearest: number) => ({
   topology,
@@ -16,7 +16,7 @@ const measured = (topology: string, dearest: number) => ({
 });
 
 test('the service with the highest idle usage comes first, below the total', () => {
-  const rows = processorTable([measured('control-plane', 20)])
+  const rows = cpuTable([measured('control-plane', 20)])
     .split('\n')
     .filter((line) => line.includes('%'))
     .map((line) => line.split('│').map((cell) => cell.trim()));
@@ -29,11 +29,11 @@ test('the service with the highest idle usage comes first, below the total', () 
 });
 
 test('an idle control plane over its limit is reported, and clusters without a limit are skipped', () => {
-  const [holds, broken, ...more] = processorClaims(
+  const [holds, broken, ...more] = cpuTargets(
     [20, 40].map((dearest) => measured('control-plane', dearest)),
   );
   expect(holds).toBe('An idle control-plane: 26 % of a core (target: at most 40 %) met');
   expect(broken).toMatch(/^An idle control-plane: 46 % .* NOT MET$/);
   expect(more).toEqual([]);
-  expect(processorClaims([measured('galera', 90)])).toEqual([]);
+  expect(cpuTargets([measured('galera', 90)])).toEqual([]);
 });

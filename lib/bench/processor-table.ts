@@ -1,10 +1,10 @@
-import { processorNeeds } from '../systems/index.ts';
+import { cpuNeeds } from '../systems/index.ts';
 import type { Shares } from './processor-shares.ts';
-import type { ProcessorTime } from './processor-time.ts';
+import type { CpuTime } from './processor-time.ts';
 import { table } from './tables.ts';
 
 /** A row for each cluster, followed by one for each service, highest usage first. */
-export function processorTable(measured: readonly ProcessorTime[]): string {
+export function cpuTable(measured: readonly CpuTime[]): string {
   return table(
     ['cluster', 'service', 'idle', 'under load'],
     measured.flatMap(({ topology, idle, underLoad }) => [
@@ -22,9 +22,9 @@ export function processorTable(measured: readonly ProcessorTime[]): string {
 /**
  * Checks the CPU usage of idle clusters against their limits. Clusters without a limit are skipped.
  */
-export function processorClaims(measured: readonly ProcessorTime[]): readonly string[] {
+export function cpuTargets(measured: readonly CpuTime[]): readonly string[] {
   return measured.flatMap(({ topology, idle }) => {
-    const atMost = processorNeeds().get(topology)?.idleAtMostPercent;
+    const atMost = cpuNeeds().get(topology)?.idleAtMostPercent;
     if (atMost === undefined) return [];
     const found = sumOf(idle);
     const verdict = found <= atMost ? 'met' : 'NOT MET';
@@ -34,7 +34,7 @@ export function processorClaims(measured: readonly ProcessorTime[]): readonly st
   });
 }
 
-const byCost = ({ idle, underLoad }: Omit<ProcessorTime, 'topology'>): readonly string[] => {
+const byCost = ({ idle, underLoad }: Omit<CpuTime, 'topology'>): readonly string[] => {
   const cost = (service: string) => idle.get(service) ?? underLoad.get(service) ?? 0;
   return [...new Set([...idle.keys(), ...underLoad.keys()])].toSorted(
     (one, other) => cost(other) - cost(one),

@@ -2,7 +2,7 @@ import { monotonicClock } from '../core/clock.ts';
 import { dockerDisk, type PoweredDisk } from '../engine/docker-disk.ts';
 import { exec } from '../engine/exec.ts';
 import { helperRun } from '../engine/labels.ts';
-import { startRack } from '../engine/rack.ts';
+import { startDiskStore } from '../engine/rack.ts';
 import type { Ready } from '../engine/set-up.ts';
 import { removeRun } from '../engine/sweep.ts';
 import { elapsed, repeated, type Timing, timed, timingOf } from './median.ts';
@@ -28,13 +28,13 @@ export async function snapshotTimes({ docker, images }: Ready): Promise<Snapshot
   const image = images.get('machine') ?? '';
   await using made = new AsyncDisposableStack();
   made.defer(() => removeRun(docker, run));
-  const rack = made.use(
-    await startRack({ docker, run, image, labels, medium: 'memory', disks: 'faulty' }),
+  const diskStore = made.use(
+    await startDiskStore({ docker, run, image, labels, medium: 'memory', disks: 'faulty' }),
   );
   const name = `blackstart-${run}-${MACHINE}`;
   const disk = await dockerDisk({
     docker,
-    rack,
+    diskStore,
     machine: MACHINE,
     image,
     name,

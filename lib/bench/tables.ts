@@ -20,7 +20,7 @@ export interface Comparison {
 }
 
 /** A performance target, in ms. */
-export interface Claim {
+export interface PerformanceTarget {
   readonly what: string;
   readonly foundMs: number;
   readonly atMostMs: number;
@@ -60,18 +60,18 @@ export function startTable(starts: readonly Start[]): string {
  * The start time targets. A cluster whose image has prepared data may take three times as long
  * without it.
  */
-export const startClaims = (starts: readonly Start[]): readonly Claim[] => [
-  ...starts.map(({ what, ours, boundMs }) => ({
+export const startTargets = (starts: readonly Start[]): readonly PerformanceTarget[] => [
+  ...starts.map(({ what, ours, limitMs }) => ({
     what: `${what} ready (median)`,
     foundMs: ours.medianMs,
-    atMostMs: boundMs,
+    atMostMs: limitMs,
   })),
   ...starts
     .filter(({ prepared }) => prepared === 'in the image')
-    .map(({ what, plain, boundMs }) => ({
+    .map(({ what, plain, limitMs }) => ({
       what: `${what} ready from scratch (median)`,
       foundMs: plain.medianMs,
-      atMostMs: 3 * boundMs,
+      atMostMs: 3 * limitMs,
     })),
 ];
 
@@ -104,7 +104,7 @@ export function comparisonTable(rows: readonly Comparison[]): string {
   );
 }
 
-export const claimLine = ({ what, foundMs, atMostMs }: Claim): string =>
+export const targetLine = ({ what, foundMs, atMostMs }: PerformanceTarget): string =>
   `${what}: ${inMs(foundMs)} (target: at most ${inMs(atMostMs)}) ${foundMs <= atMostMs ? 'met' : 'NOT MET'}`;
 
 const cells = ({ medianMs, p95Ms, minMs, maxMs, repeats }: Timing): readonly string[] => [

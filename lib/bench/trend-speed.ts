@@ -23,7 +23,7 @@ export interface TrendSpeed {
 
 /** About as many scenarios as `npm test` has, each with as many faults as a rolling restart. */
 const SCENARIOS = 60;
-const BLOWS = 3;
+const FAULTS = 3;
 
 /** The size and speed of a store with this many runs, using realistic results. */
 export async function trendSpeed(runs: number): Promise<TrendSpeed> {
@@ -62,9 +62,10 @@ function varied(results: Results, index: number): Results {
   const random = seededRandom(index, 'trend');
   const startedAt = new Date(Date.UTC(2026, 0, 1) + index * 600_000).toISOString();
   const run = `${startedAt.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')}-aaaa`;
-  const measurements = Array.from({ length: BLOWS }, (_, blow) =>
+  const measurements = Array.from({ length: FAULTS }, (_, injection) =>
     results.measurements.map((one): Results['measurements'][number] => {
-      const subject = one.subject.blow === undefined ? one.subject : { ...one.subject, blow };
+      const subject =
+        one.subject.blow === undefined ? one.subject : { ...one.subject, blow: injection };
       return one.status === 'known'
         ? { ...one, subject, value: one.value * (0.9 + 0.2 * random.next()) }
         : { ...one, subject };

@@ -153,17 +153,17 @@ async function containerOf(service: string): Promise<Docker.Container> {
 const SERVICES = ['web', 'side', 'db', 'worker'];
 
 /** The container state that must be preserved: status, process, start time, limits and ports. */
-async function lookOf(service: string) {
+async function containerState(service: string) {
   const { State, HostConfig, NetworkSettings } = await (await containerOf(service)).inspect();
   const { Status, Pid, StartedAt } = State;
   const { Memory, NanoCpus, CpuQuota } = HostConfig;
   return { Status, Pid, StartedAt, Memory, NanoCpus, CpuQuota, Ports: NetworkSettings.Ports };
 }
 
-const statusOf = async (service: string) => (await lookOf(service)).Status;
+const statusOf = async (service: string) => (await containerState(service)).Status;
 
 /** Whether one service can open a TCP connection to another. */
-async function hears(from: string, to: string, port: number): Promise<boolean> {
+async function canConnect(from: string, to: string, port: number): Promise<boolean> {
   const { NetworkSettings } = await (await containerOf(to)).inspect();
   const own = await (await containerOf(from)).inspect();
   const shared = Object.keys(own.NetworkSettings.Networks).find(
@@ -176,15 +176,15 @@ async function hears(from: string, to: string, port: number): Promise<boolean> {
   return exitCode === 0;
 }
 
-const soon = (what: string, look: () => Promise<boolean>) =>
-  eventually(what, async () => ((await look()) ? { done: true } : { state: 'not yet' }), {
+const soon = (what: string, check: () => Promise<boolean>) =>
+  eventually(what, async () => ((await check()) ? { done: true } : { state: 'not yet' }), {
     clock: monotonicClock,
     withinMs: 10_000,
   });
 
 const accepts = (service: string) =>
   soon(`${service} accepts`, () =>
-    hears(service === 'web' ? 'db' : 'worker', service, service === 'web' ? 8080 : 7000),
+    canConnect(service === 'web' ? 'db' : 'worker', service, service === 'web' ? 8080 : 7000),
   );
 
 /** Blackstart's nftables tables and netem queues at a service, read by an independent helper. */
@@ -209,7 +209,7 @@ async function rulesAt(service: string): Promise<string> {
   }
 }
 
-async function keeperPid(): Promise<number> {
+async function daemonPid(): Promise<number> {
   const [, , pid = ''] = (clusters(env())[0]?.keeper?.owner ?? '').split('/');
   expect(pid).not.toBe('');
   return Number(pid);
@@ -229,13 +229,13 @@ function lastReport(): Promise<Report> {
 const findingsOf = ({ measurements }: Report, measure: string): readonly Finding[] =>
   measurements.find((one) => one.measure.name === measure)?.findings ?? [];
 
-const recoveryOf = (report: Report, workload: string, blow: number) =>
+const recoveryOf = (report: Report, workload: string, injection: number) =>
   findingsOf(report, 'rto.all').find(
-    ({ subject }) => subject.workload === workload && subject.blow === blow - 1,
+    ({ subject }) => subject.workload === workload && subject.blow === injection - 1,
   );
 
 /** Matches a known downtime, as seen by clients, of more than `ms`. */
-const away = (ms: number) => ({
+const downLongerThan = (ms: number) => ({
   status: 'known',
   value: expect.toSatisfy((value: number) => value > ms, `more than ${ms} ms`),
 });
@@ -252,12 +252,12 @@ test('attach requires a project name and refuses Blackstart’s own containers',
   await own.start();
   await refused(['attach', '--project', run], run, "Blackstart's own");
   await removeRun(docker, run);
-  const before = await Promise.all(SERVICES.map(lookOf));
+  const before = await Promise.all(SERVICES.map(containerState));
   const shown = await done('attach', '--project', project, '--dry-run');
   for (const words of [...SERVICES, 'front', 'back', 'not available: power-cycle']) {
     expect(shown).toContain(words);
   }
-  expect(await Promise.all(SERVICES.map(lookOf))).toEqual(before);
+  expect(await Promise.all(SERVICES.map(containerState))).toEqual(before);
   expect(await helpers()).toEqual([]);
   expect(clusters(env())).toEqual([]);
 });
@@ -266,7 +266,7 @@ test('faults in a project are verified, measured and healed, and the project is 
   skip,
 }) => {
   if (compose === undefined) return skip(lacking);
-  const before = await Promise.all(SERVICES.map(lookOf));
+  const before = await Promise.all(SERVICES.map(containerState));
   await attach();
   await done('load', 'start', 'tcp', 'port=db:7000');
   await done('load', 'start', 'requests', 'url=http://web:8080/');
@@ -281,10 +281,10 @@ test('faults in a project are verified, measured and healed, and the project is 
   await monotonicClock.sleep(3_500);
 
   expect(await done('fault', 'kill', 'db', '--for', '2s')).toContain('was ended by SIGKILL');
-  await soon('db is back', () => hears('worker', 'db', 7000));
+  await soon('db is back', () => canConnect('worker', 'db', 7000));
   await monotonicClock.sleep(4_000);
   expect(await done('fault', 'stop', 'db', '--for', '2s')).toContain('has ended');
-  await soon('db is back', () => hears('worker', 'db', 7000));
+  await soon('db is back', () => canConnect('worker', 'db', 7000));
   await monotonicClock.sleep(4_000);
   await done('fault', 'pause', 'web');
   expect(await statusOf('web')).toBe('paused');
@@ -294,10 +294,10 @@ test('faults in a project are verified, measured and healed, and the project is 
   await monotonicClock.sleep(4_000);
 
   await done('fault', 'partition', 'db', '/', 'worker');
-  expect(await hears('worker', 'db', 7000)).toBe(false);
-  expect(await hears('web', 'db', 7000)).toBe(true);
+  expect(await canConnect('worker', 'db', 7000)).toBe(false);
+  expect(await canConnect('web', 'db', 7000)).toBe(true);
   await done('heal');
-  expect(await hears('worker', 'db', 7000)).toBe(true);
+  expect(await canConnect('worker', 'db', 7000)).toBe(true);
   expect(await done('fault', 'degrade', 'db', 'delayMs=80ms')).toContain('delay of 80');
   expect(await done('heal')).toContain('as it was before');
   await done('fault', 'partition', 'db', 'clients=with-others', '--for', '2s');
@@ -306,7 +306,7 @@ test('faults in a project are verified, measured and healed, and the project is 
 
   const down = await done('down');
   expect(down).toContain(`${project} was detached and restored: db, web, worker`);
-  const after = await Promise.all(SERVICES.map(lookOf));
+  const after = await Promise.all(SERVICES.map(containerState));
   // Services that were not killed or stopped still have the same process and settings.
   const ofDb = SERVICES.indexOf('db');
   expect(after.filter((_, index) => index !== ofDb)).toEqual(
@@ -320,14 +320,15 @@ test('faults in a project are verified, measured and healed, and the project is 
   const report = await lastReport();
   expect(report.verdict).toMatchObject({ kind: 'unknown', doubts: [] });
   expect(report.history.events.of('end')).toMatchObject([{ outcome: 'complete' }]);
-  for (const blow of [1, 2]) expect(recoveryOf(report, 'tcp', blow)).toMatchObject(away(1_900));
+  for (const injection of [1, 2])
+    expect(recoveryOf(report, 'tcp', injection)).toMatchObject(downLongerThan(1_900));
   for (const load of ['requests', 'out']) {
     expect(recoveryOf(report, load, 1)).toMatchObject({ status: 'known', value: 0 });
-    expect(recoveryOf(report, load, 3)).toMatchObject(away(1_500));
+    expect(recoveryOf(report, load, 3)).toMatchObject(downLongerThan(1_500));
   }
   // Clients do not notice a partition between other services, only one that cuts them off.
   expect(recoveryOf(report, 'tcp', 4)).toMatchObject({ status: 'known', value: 0 });
-  expect(recoveryOf(report, 'tcp', 6)).toMatchObject(away(1_500));
+  expect(recoveryOf(report, 'tcp', 6)).toMatchObject(downLongerThan(1_500));
   // A value that cannot be measured is not reported as known.
   expect(findingsOf(report, 'two-primaries')).toMatchObject([{ status: 'unknown' }]);
   for (const measure of ['rto.redundancy', 'lost-writes']) {
@@ -338,7 +339,7 @@ test('faults in a project are verified, measured and healed, and the project is 
 test('an impossible request is refused with a reason and changes nothing', async ({ skip }) => {
   if (compose === undefined) return skip(lacking);
   await attach();
-  const before = await Promise.all(SERVICES.map(lookOf));
+  const before = await Promise.all(SERVICES.map(containerState));
   await refused(['attach', '--project', project, '--name', 'second'], 'attached already');
   await refused(['fault', 'power-cycle', 'web'], 'not started by Blackstart', 'their disks');
   await refused(['fault', 'kill', 'none-such'], 'db, web, worker', "found 'none-such'");
@@ -346,7 +347,7 @@ test('an impossible request is refused with a reason and changes nothing', async
   await refused(['fault', 'partition', 'web', '/', 'worker'], 'shares no network');
   await refused(['load', 'start', 'requests', 'url=http://192.0.2.1/'], 'expected a service of');
   await refused(['scenario', 'save', 'mine'], 'the attached project');
-  expect(await Promise.all(SERVICES.map(lookOf))).toEqual(before);
+  expect(await Promise.all(SERVICES.map(containerState))).toEqual(before);
   await done('down');
   expect((await lastReport()).history.header.schedule).toEqual([]);
 });
@@ -357,14 +358,14 @@ test('a partition survives a restart of the partitioned container', async ({ ski
   await done('fault', 'partition', 'db', '/', 'worker');
   await (await containerOf('db')).restart({ t: 1 });
   await soon('it is cut off again', async () => (await rulesAt('db')) !== '');
-  expect(await hears('worker', 'db', 7000)).toBe(false);
-  expect(await hears('web', 'db', 7000)).toBe(true);
+  expect(await canConnect('worker', 'db', 7000)).toBe(false);
+  expect(await canConnect('web', 'db', 7000)).toBe(true);
   // A container that exits while the project is attached is also started again.
   await (await containerOf('side')).kill();
   expect(await done('down')).toContain('side: it had exited with code 137: it was started again');
   expect(await Promise.all(SERVICES.map(statusOf))).toEqual(SERVICES.map(() => 'running'));
   expect(await rulesAt('db')).toBe('');
-  expect(await hears('worker', 'db', 7000)).toBe(true);
+  expect(await canConnect('worker', 'db', 7000)).toBe(true);
   const notes = (await lastReport()).history.events
     .of('log')
     .filter(({ service }) => service === 'blackstart');
@@ -378,26 +379,26 @@ test('network rules disappear when the daemon is killed, without any further com
   await attach();
   await done('fault', 'partition', 'db', '/', 'worker');
   await done('fault', 'degrade', 'web', 'loss=0.5');
-  expect(await hears('worker', 'db', 7000)).toBe(false);
-  process.kill(await keeperPid(), 'SIGKILL');
+  expect(await canConnect('worker', 'db', 7000)).toBe(false);
+  process.kill(await daemonPid(), 'SIGKILL');
   for (const service of ['db', 'worker', 'web']) {
     await soon(`${service} has no rule`, async () => (await rulesAt(service)) === '');
   }
-  expect(await hears('worker', 'db', 7000)).toBe(true);
+  expect(await canConnect('worker', 'db', 7000)).toBe(true);
 });
 
 test('the next command heals the faults that a killed daemon left active', async ({ skip }) => {
   if (compose === undefined) return skip(lacking);
-  const before = await Promise.all(SERVICES.map(lookOf));
+  const before = await Promise.all(SERVICES.map(containerState));
   await attach();
   await done('fault', 'partition', 'db', '/', 'worker');
   await done('fault', 'pause', 'web');
   await done('fault', 'stop', 'worker');
   await done('fault', 'memory-squeeze', 'db', 'memoryMiB=64');
   // Kill its helpers too, so that they cannot remove the rules.
-  process.kill(await keeperPid(), 'SIGSTOP');
+  process.kill(await daemonPid(), 'SIGSTOP');
   for (const { Id } of await helpers()) await docker.getContainer(Id).kill();
-  process.kill(await keeperPid(), 'SIGKILL');
+  process.kill(await daemonPid(), 'SIGKILL');
   expect(await rulesAt('db')).not.toBe('');
   expect(await Promise.all(SERVICES.map(statusOf))).toEqual([
     'paused',
@@ -410,8 +411,8 @@ test('the next command heals the faults that a killed daemon left active', async
   expect(cleaned).toContain('worker/worker: it had exited');
   expect(await Promise.all(SERVICES.map(statusOf))).toEqual(SERVICES.map(() => 'running'));
   for (const service of ['web', 'db', 'worker']) expect(await rulesAt(service), service).toBe('');
-  expect(await hears('worker', 'db', 7000)).toBe(true);
-  const after = await Promise.all(SERVICES.map(lookOf));
+  expect(await canConnect('worker', 'db', 7000)).toBe(true);
+  const after = await Promise.all(SERVICES.map(containerState));
   expect(after[SERVICES.indexOf('web')]).toEqual(before[SERVICES.indexOf('web')]);
   expect(clusters(env())).toEqual([]);
   expect(await leftBehind(docker)).toEqual([]);

@@ -5,9 +5,9 @@ import { UsageError } from '../core/errors.ts';
 import { composeProjects, findProject } from '../engine/attached/find-project.ts';
 import { newSeed } from '../harness/run-id.ts';
 import { assertName } from './bring-up.ts';
-import type { Claim } from './clusters.ts';
+import type { ClusterSpec } from './clusters.ts';
 
-export interface AttachWanted {
+export interface AttachOptions {
   /** The Compose project. It must be named: Blackstart never picks one itself. */
   readonly project: string | undefined;
   /** The cluster name that other commands use. Defaults to the project's name. */
@@ -19,12 +19,12 @@ export interface AttachWanted {
 /** Finds the project's containers and builds the request for the daemon. Changes nothing. */
 export async function planAttach(
   docker: Docker,
-  { project: wanted, name: called, seed = newSeed(), reports }: AttachWanted,
+  { project: wanted, name: called, seed = newSeed(), reports }: AttachOptions,
 ): Promise<{
-  readonly asked: Omit<Claim, 'protocol' | 'owner'>;
+  readonly asked: Omit<ClusterSpec, 'protocol' | 'owner'>;
   readonly project: AttachedProject;
 }> {
-  if (wanted === undefined) throw await unnamed(docker);
+  if (wanted === undefined) throw await missingProjectError(docker);
   const project = await findProject(docker, wanted);
   const name = called ?? wanted.replaceAll('_', '-');
   assertName(name);
@@ -37,7 +37,7 @@ export async function planAttach(
   };
 }
 
-async function unnamed(docker: Docker): Promise<UsageError> {
+async function missingProjectError(docker: Docker): Promise<UsageError> {
   const names = await composeProjects(docker);
   const there = names.length === 0 ? 'Docker has none' : names.join(', ');
   return new UsageError(`expected --project with the name of a Compose project: ${there}`, {

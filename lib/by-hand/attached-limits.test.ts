@@ -10,7 +10,7 @@ import { partition } from '../faults/partition.ts';
 import { pause } from '../faults/pause.ts';
 import { reset } from '../faults/reset.ts';
 import { unplug } from '../faults/unplug.ts';
-import { kindsOf, refusalAt, withheldOf } from './attached-limits.ts';
+import { kindsOf, missingInProject, refusalAt } from './attached-limits.ts';
 
 const project = literalProject(
   literalMachine('proxy', { networks: ['front'] }),
@@ -34,7 +34,7 @@ function why(fault: FaultSpec, machines: readonly string[], service?: string): s
 }
 
 test('every fault kind is either supported or refused with a reason and a hint', () => {
-  const withheld = withheldOf(project, new Map());
+  const withheld = missingInProject(project, new Map());
   for (const { kind, needs } of faults.filter((one) => one.kind !== 'none')) {
     const reasons = needs.flatMap((need) => withheld.get(need) ?? []);
     expect(kindsOf(reasons.length === 0 ? 'here' : 'never'), kind).toContain(kind);
@@ -56,7 +56,7 @@ test('a capability that the kernel lacks is unavailable, as it is in a normal ru
     ['link-quality', 'no netem'],
     ['disks', 'no loop devices'],
   ] as const);
-  const withheld = withheldOf(project, lacking);
+  const withheld = missingInProject(project, lacking);
   expect(withheld.get('link-quality')?.because).toContain('no netem');
   expect(withheld.get('disks')?.because).not.toContain('no loop devices');
 });

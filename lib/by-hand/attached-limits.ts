@@ -5,18 +5,21 @@ import type { FaultSpec } from '../core/fault.ts';
 import { CLIENTS } from '../core/network.ts';
 import { faults } from '../faults/index.ts';
 import { cutOf, partitionSettings } from '../faults/partition.ts';
-import type { Refusal, Withheld } from './blows-by-hand.ts';
-import type { Meant } from './harm.ts';
-import { withheldBy } from './offer.ts';
+import type { MissingCapability, Refusal } from './blows-by-hand.ts';
+import type { TargetedFault } from './harm.ts';
+import { missingInKernel } from './offer.ts';
 
 /** What containers that Blackstart did not start support, if the Docker host's kernel allows it. */
-export const ATTACHED_OFFER: ReadonlySet<Capability> = new Set(['network-rules', 'link-quality']);
+export const ATTACHED_CAPABILITIES: ReadonlySet<Capability> = new Set([
+  'network-rules',
+  'link-quality',
+]);
 
 const DISKS =
   'Blackstart does not manage their disks, so it cannot cut their power, fill them or make them fail';
 
 /** Capabilities that only machines built by Blackstart have, each with the reason. */
-const NOT_THERE: ReadonlyMap<Capability, string> = new Map([
+const UNSUPPORTED: ReadonlyMap<Capability, string> = new Map([
   ['disks', DISKS],
   ['faulty-disks', DISKS],
   [
@@ -28,7 +31,7 @@ const NOT_THERE: ReadonlyMap<Capability, string> = new Map([
 /** Fault kinds, grouped by whether an attached project supports them. */
 export const attachedFaults = Map.groupBy(
   faults.filter(({ kind }) => kind !== 'none'),
-  ({ needs }) => (needs.some((need) => NOT_THERE.has(need)) ? 'never' : 'here'),
+  ({ needs }) => (needs.some((need) => UNSUPPORTED.has(need)) ? 'never' : 'here'),
 );
 
 /** Names of the fault kinds that an attached project supports (`here`) or does not (`never`). */
@@ -36,20 +39,20 @@ export const kindsOf = (which: 'here' | 'never'): readonly string[] =>
   (attachedFaults.get(which) ?? []).map(({ kind }) => kind);
 
 /** The capabilities that a project's containers lack, each with the reason. */
-export function withheldOf(
+export function missingInProject(
   { project }: Pick<AttachedProject, 'project'>,
   lacking: ReadonlyMap<Capability, string>,
-): ReadonlyMap<Capability, Withheld> {
+): ReadonlyMap<Capability, MissingCapability> {
   const cure = `Available faults: ${kindsOf('here').join(', ')}. For the others, start a cluster with blackstart up.`;
-  const notThere = [...NOT_THERE].map(
+  const notThere = [...UNSUPPORTED].map(
     ([capability, why]) =>
       [
         capability,
         { because: `the containers of ${project} were not started by Blackstart: ${why}`, cure },
       ] as const,
   );
-  const short = [...lacking].filter(([capability]) => ATTACHED_OFFER.has(capability));
-  return new Map([...notThere, ...withheldBy(new Map(short))]);
+  const short = [...lacking].filter(([capability]) => ATTACHED_CAPABILITIES.has(capability));
+  return new Map([...notThere, ...missingInKernel(new Map(short))]);
 }
 
 /**
@@ -58,25 +61,25 @@ export function withheldOf(
 export const refusalAt =
   (project: AttachedProject): Refusal =>
   (fault, meant) =>
-    withoutNetwork(fault, meant, project) ??
-    ofSharedNetwork(fault, meant, project) ??
-    ofNothingToCut(fault, meant, project);
+    checkOwnNetwork(fault, meant, project) ??
+    checkSharedNetwork(fault, meant, project) ??
+    checkPartitionSides(fault, meant, project);
 
-const whoseNetwork: Readonly<Record<Exclude<AttachedMachine['network'], 'own'>, string>> = {
+const networkReasons: Readonly<Record<Exclude<AttachedMachine['network'], 'own'>, string>> = {
   host: 'it uses the host network, so a rule would affect the whole host',
   none: 'it has no network',
   foreign: 'it shares the network of a container that is outside the project or is not running',
 };
 
-function withoutNetwork(
+function checkOwnNetwork(
   { kind }: FaultSpec,
-  { machines: names }: Meant,
+  { machines: names }: TargetedFault,
   { machines }: AttachedProject,
 ): UsageError | undefined {
   const needs = faults.find((fault) => fault.kind === kind)?.needs ?? [];
   if (!needs.includes('network-rules')) return undefined;
   for (const { name, network } of machines.filter((one) => names.includes(one.name))) {
-    if (network !== 'own') return refused(kind, name, whoseNetwork[network]);
+    if (network !== 'own') return refused(kind, name, networkReasons[network]);
   }
   return undefined;
 }
@@ -88,9 +91,9 @@ const ENDING: readonly string[] = ['kill', 'stop', 'restart', 'memory-squeeze'];
  * Refuses to end only the container that owns a shared network namespace. The containers that
  * joined it would have no network until they are restarted too.
  */
-function ofSharedNetwork(
+function checkSharedNetwork(
   { kind }: FaultSpec,
-  { machines: names, service }: Meant,
+  { machines: names, service }: TargetedFault,
   { machines }: AttachedProject,
 ): UsageError | undefined {
   if (!ENDING.includes(kind) || service === undefined) return undefined;
@@ -109,9 +112,9 @@ function ofSharedNetwork(
   );
 }
 
-function ofNothingToCut(
+function checkPartitionSides(
   { kind, settings }: FaultSpec,
-  { machines: names }: Meant,
+  { machines: names }: TargetedFault,
   { machines }: AttachedProject,
 ): UsageError | undefined {
   if (kind !== 'partition') return undefined;

@@ -5,21 +5,33 @@ import { scopeOf } from '../core/fault-scope.ts';
 import type { HistoryEvent, Json, Proof } from '../core/history.ts';
 import { describeTarget, type Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
-import { type CheckedBlow, checkSchedule } from '../run/check-schedule.ts';
-import { plannedBlow } from '../run/header.ts';
+import { type CheckedFault, checkSchedule } from '../run/check-schedule.ts';
+import { plannedFault } from '../run/header.ts';
 import type { Stage } from '../run/stage.ts';
-import { type Steps, type StrikeOptions, strike, whomNow } from '../run/strike.ts';
-import { type Harm, isCalled, type Meant, overlapping, whomOf, wordsOfHarm } from './harm.ts';
+import {
+  type InjectAndHealOptions,
+  injectAndHeal,
+  resolveTargetNow,
+  type Steps,
+} from '../run/strike.ts';
+import {
+  type ActiveFault,
+  describeActiveFault,
+  describeTargets,
+  matchesFault,
+  overlapping,
+  type TargetedFault,
+} from './harm.ts';
 
 /** A request to inject a fault. `words` is the same in scenario file syntax, for the history. */
-export interface BlowOrder {
+export interface FaultRequest {
   readonly fault: FaultSpec;
   readonly target: Target;
   readonly words: Json;
 }
 
 /** The current state of an injected fault, as plain data. */
-export interface Struck {
+export interface FaultStatus {
   /** Counted from 1, as shown to the user. */
   readonly number: number;
   readonly fault: string;
@@ -31,11 +43,11 @@ export interface Struck {
 }
 
 /** Injects and heals faults while a cluster is running. */
-export interface Blows {
+export interface ManualFaults {
   /** Resolves when the fault is injected and verified. The fault stays active. */
-  strike(order: BlowOrder): Promise<Struck>;
+  strike(order: FaultRequest): Promise<FaultStatus>;
   /** Heals the faults that match a number, a kind or a machine, or all active faults. */
-  heal(what: string | undefined): Promise<readonly Struck[]>;
+  heal(what: string | undefined): Promise<readonly FaultStatus[]>;
   /** Heals all faults and waits until they are gone. Never rejects. */
   end(): Promise<void>;
   /**
@@ -45,88 +57,93 @@ export interface Blows {
 }
 
 /** Why the machines lack a capability, and how to get it. */
-export interface Withheld {
+export interface MissingCapability {
   readonly because: string;
   readonly cure: string;
 }
 
 /** Returns why a fault cannot be injected into its targets, or undefined if it can. */
-export type Refusal = (fault: FaultSpec, meant: Meant) => UsageError | undefined;
+export type Refusal = (fault: FaultSpec, meant: TargetedFault) => UsageError | undefined;
 
-export interface BlowsOptions {
+export interface ManualFaultsOptions {
   readonly topology: Topology;
   readonly faults: readonly AnyFault[];
-  readonly withheld: ReadonlyMap<Capability, Withheld>;
+  readonly withheld: ReadonlyMap<Capability, MissingCapability>;
   readonly refusal?: Refusal;
 }
 
 /** Creates the fault control of a running cluster, with no active faults. */
-export function blowsByHand({ striking }: Stage, options: BlowsOptions): Blows {
+export function manualFaults({ striking }: Stage, options: ManualFaultsOptions): ManualFaults {
   const { clock, timeline, recorder } = striking;
   const beganAt = clock.now();
-  const harms = new Set<Harm>();
+  const activeFaults = new Set<ActiveFault>();
   let count = 0;
   let lastOverAt = beganAt;
 
-  const begin = ({ fault, target, words }: BlowOrder): Harm => {
+  const begin = ({ fault, target, words }: FaultRequest): ActiveFault => {
     const when = { atMs: Math.round(clock.now() - beganAt) };
-    const checked = checkedAlone({ when, jitterMs: 0, fault, target }, options);
-    const steps = whomNow(target, striking);
-    if (steps.length === 0) throw nobody(target, striking);
+    const checked = checkSingleFault({ when, jitterMs: 0, fault, target }, options);
+    const steps = resolveTargetNow(target, striking);
+    if (steps.length === 0) throw noSuchRoleError(target, striking);
     const { service, note } = scopeOf(checked.fault, target);
     const meant = { fault: fault.kind, machines: steps.flat(), service, note };
     const refused = options.refusal?.(fault, meant);
     if (refused !== undefined) throw refused;
-    const other = overlapping(meant, [...harms]);
+    const other = overlapping(meant, [...activeFaults]);
     if (other !== undefined) {
-      throw new UsageError(`this fault is already active: ${wordsOfHarm(other, clock.now())}`, {
-        hint: `blackstart heal ${other.number} heals it.`,
-      });
+      throw new UsageError(
+        `this fault is already active: ${describeActiveFault(other, clock.now())}`,
+        {
+          hint: `blackstart heal ${other.number} heals it.`,
+        },
+      );
     }
     const index = count;
     count += 1;
-    const blow = plannedBlow(checked.blow);
-    recorder.record({ t: timeline.now(), type: 'ordered', index, blow, words });
+    const injection = plannedFault(checked.blow);
+    recorder.record({ t: timeline.now(), type: 'ordered', index, blow: injection, words });
     const cure = new AbortController();
-    const harm: Harm = {
+    const active: ActiveFault = {
       ...{ ...meant, number: index + 1, lastsMs: fault.lastsMs, since: clock.now() },
-      ...watched(checked, index, steps, { ...striking, cure: cure.signal }),
+      ...injectAndTrack(checked, index, steps, { ...striking, cure: cure.signal }),
       cure: () => cure.abort(),
     };
-    harms.add(harm);
+    activeFaults.add(active);
     const forget = () => {
-      harms.delete(harm);
+      activeFaults.delete(active);
       lastOverAt = clock.now();
     };
-    harm.over.then(forget, forget);
-    return harm;
+    active.over.then(forget, forget);
+    return active;
   };
   return {
     strike: async (order) => {
-      const harm = begin(order);
-      return told(harm, await harm.injected);
+      const active = begin(order);
+      return statusOf(active, await active.injected);
     },
     heal: async (what) => {
-      const chosen = [...harms].filter((harm) => what === undefined || isCalled(harm, what));
-      if (chosen.length === 0) throw nothingToHeal(what, [...harms], clock.now());
-      for (const harm of chosen) harm.cure();
-      return Promise.all(chosen.map(async (harm) => told(harm, await harm.over)));
+      const chosen = [...activeFaults].filter(
+        (active) => what === undefined || matchesFault(active, what),
+      );
+      if (chosen.length === 0) throw nothingToHeal(what, [...activeFaults], clock.now());
+      for (const active of chosen) active.cure();
+      return Promise.all(chosen.map(async (active) => statusOf(active, await active.over)));
     },
     end: async () => {
-      for (const harm of harms) harm.cure();
-      await Promise.allSettled([...harms].map(({ over }) => over));
+      for (const active of activeFaults) active.cure();
+      await Promise.allSettled([...activeFaults].map(({ over }) => over));
     },
-    calmForMs: () => (harms.size === 0 ? clock.now() - lastOverAt : 0),
+    calmForMs: () => (activeFaults.size === 0 ? clock.now() - lastOverAt : 0),
   };
 }
 
 /** Injects a fault and follows its progress through the events that it records. */
-function watched(
-  checked: CheckedBlow,
+function injectAndTrack(
+  checked: CheckedFault,
   index: number,
   steps: Steps,
-  options: StrikeOptions,
-): Pick<Harm, 'injected' | 'over'> {
+  options: InjectAndHealOptions,
+): Pick<ActiveFault, 'injected' | 'over'> {
   const injected = Promise.withResolvers<readonly Proof[]>();
   const healed: Proof[] = [];
   const record = (event: HistoryEvent): void => {
@@ -134,31 +151,33 @@ function watched(
     if (event.type === 'injected') injected.resolve(event.proofs);
     if (event.type === 'healed') healed.push(...event.proofs);
   };
-  const over = strike(checked, index, steps, { ...options, recorder: { record } }).then(() => {
-    injected.resolve([]);
-    return healed;
-  });
+  const over = injectAndHeal(checked, index, steps, { ...options, recorder: { record } }).then(
+    () => {
+      injected.resolve([]);
+      return healed;
+    },
+  );
   over.catch(injected.reject);
   injected.promise.catch(() => 'reported to the caller that injected the fault');
   return { injected: injected.promise, over };
 }
 
-const told = (harm: Harm, proofs: readonly Proof[]): Struck => ({
-  number: harm.number,
-  fault: harm.fault,
-  whom: whomOf(harm),
-  ...(harm.note === undefined ? {} : { note: harm.note }),
-  lastsMs: harm.lastsMs,
+const statusOf = (active: ActiveFault, proofs: readonly Proof[]): FaultStatus => ({
+  number: active.number,
+  fault: active.fault,
+  whom: describeTargets(active),
+  ...(active.note === undefined ? {} : { note: active.note }),
+  lastsMs: active.lastsMs,
   proofs,
 });
 
 /** Validates a single fault. Errors omit its position, because there is no schedule here. */
-function checkedAlone(
-  blow: CheckedBlow['blow'],
-  { topology, faults, withheld }: BlowsOptions,
-): CheckedBlow {
+function checkSingleFault(
+  injection: CheckedFault['blow'],
+  { topology, faults, withheld }: ManualFaultsOptions,
+): CheckedFault {
   try {
-    const [checked] = checkSchedule({ schedule: [blow], topology }, faults);
+    const [checked] = checkSchedule({ schedule: [injection], topology }, faults);
     if (checked === undefined) throw new RangeError('the checked schedule is empty');
     assertOffered(checked, withheld);
     return checked;
@@ -169,7 +188,10 @@ function checkedAlone(
   }
 }
 
-function assertOffered({ fault }: CheckedBlow, withheld: ReadonlyMap<Capability, Withheld>): void {
+function assertOffered(
+  { fault }: CheckedFault,
+  withheld: ReadonlyMap<Capability, MissingCapability>,
+): void {
   const missing = fault.needs.flatMap((need) => withheld.get(need) ?? []);
   if (missing.length === 0) return;
   const why = new Set(missing.map(({ because }) => because));
@@ -179,30 +201,34 @@ function assertOffered({ fault }: CheckedBlow, withheld: ReadonlyMap<Capability,
 }
 
 /** The error for a role that no machine currently has. */
-function nobody(target: Target, { observations }: StrikeOptions): UsageError {
-  const claims = [...observations()].flatMap(([system, seen]) =>
+function noSuchRoleError(target: Target, { observations }: InjectAndHealOptions): UsageError {
+  const roles = [...observations()].flatMap(([system, seen]) =>
     [...seen].map(
       ([machine, { reachable, role }]) =>
-        `${machine} ${reachable ? wordOf(role) : 'unreachable'}${observations().size > 1 ? ` in ${system}` : ''}`,
+        `${machine} ${reachable ? describeRole(role) : 'unreachable'}${observations().size > 1 ? ` in ${system}` : ''}`,
     ),
   );
   return new UsageError(
     `${describeTarget(target)}: expected a machine that has this role now, found none`,
     {
-      hint: `Current roles: ${claims.join(', ')}.`,
+      hint: `Current roles: ${roles.join(', ')}.`,
     },
   );
 }
 
-const wordOf = (role: string): string => (role === 'unknown' ? 'with an unknown role' : role);
+const describeRole = (role: string): string => (role === 'unknown' ? 'with an unknown role' : role);
 
-function nothingToHeal(what: string | undefined, harms: readonly Harm[], now: number): UsageError {
-  if (harms.length === 0) {
+function nothingToHeal(
+  what: string | undefined,
+  activeFaults: readonly ActiveFault[],
+  now: number,
+): UsageError {
+  if (activeFaults.length === 0) {
     return new UsageError('there is no active fault to heal', {
       hint: 'blackstart status shows the earlier faults.',
     });
   }
   return new UsageError(`expected an active fault, found '${what}'`, {
-    hint: `Active faults: ${harms.map((harm) => wordsOfHarm(harm, now)).join('; ')}.`,
+    hint: `Active faults: ${activeFaults.map((active) => describeActiveFault(active, now)).join('; ')}.`,
   });
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { configFiles } from '../core/config-files.ts';
-import { planCluster, type Wanted } from './bring-up.ts';
+import { planCluster, type UpOptions } from './bring-up.ts';
 import { topologyOf } from './topology-of.ts';
 
 let folder = '';
@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-const wanted = (more: Partial<Wanted>): Wanted => ({
+const wanted = (more: Partial<UpOptions>): UpOptions => ({
   ...{ what: 'galera', settings: {}, name: undefined, load: 'usual', clock: 'plain', seed: 7 },
   ...{ config: {}, profile: undefined, reports: 'reports' },
   ...more,

@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { join, resolve } from 'node:path';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, UsageError } from '../core/errors.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { eventually, type PollResult } from '../core/eventually.ts';
 import type { Json } from '../core/history.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { withProfile } from '../core/profile.ts';
@@ -14,21 +14,21 @@ import type { Environment } from '../engine/endpoint.ts';
 import { newSeed } from '../harness/run-id.ts';
 import type { WrittenDocument } from '../scenarios/document.ts';
 import { documentOf } from '../scenarios/document-of.ts';
-import { scenarioInWords, topologyInWords } from '../scenarios/in-words.ts';
+import { parseScenario, parseTopology } from '../scenarios/in-words.ts';
 import type { Named } from '../scenarios/named.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
-import { written } from '../scenarios/write-scenario.ts';
-import { type Claim, keeperLogIn, socketIn } from './clusters.ts';
-import { usualLoad } from './usual-load.ts';
+import { encodeDocument } from '../scenarios/write-scenario.ts';
+import { type ClusterSpec, daemonLogIn, socketIn } from './clusters.ts';
+import { defaultLoad } from './usual-load.ts';
 
 /** The cluster to start, as given on the command line. */
-export interface Wanted {
+export interface UpOptions {
   /** A topology name or a scenario file. A file's schedule and assertions are ignored. */
   readonly what: string;
   readonly settings: Readonly<Record<string, unknown>>;
   readonly name: string | undefined;
-  readonly load: Claim['load'];
-  readonly clock: Claim['clock'];
+  readonly load: ClusterSpec['load'];
+  readonly clock: ClusterSpec['clock'];
   readonly seed: number | undefined;
   readonly config: Configs;
   readonly profile: string | undefined;
@@ -36,16 +36,16 @@ export interface Wanted {
 }
 
 /** Builds the request for the daemon and its scenario. Rejects a cluster that could not start. */
-export function planCluster(wanted: Wanted): {
-  readonly asked: Omit<Claim, 'protocol' | 'owner'>;
+export function planCluster(wanted: UpOptions): {
+  readonly asked: Omit<ClusterSpec, 'protocol' | 'owner'>;
   readonly scenario: Scenario;
 } {
   const { load, clock, seed = newSeed(), profile, reports, config } = wanted;
-  const { usually, ...told } = said(wanted);
+  const { usually, ...definition } = definitionOf(wanted);
   const name = wanted.name ?? usually;
   assertName(name);
-  const { document, scenario } = scenarioInWords({
-    ...{ name: `${name}-by-hand`, title: `${usually}, by hand`, ...told },
+  const { document, scenario } = parseScenario({
+    ...{ name: `${name}-by-hand`, title: `${usually}, by hand`, ...definition },
     ...{ schedule: [], expect: [] },
   });
   assertConfigurable([scenario], config);
@@ -62,7 +62,7 @@ export function planCluster(wanted: Wanted): {
         config: Object.fromEntries(folders),
       },
       ...(profile === undefined ? {} : { profile }),
-      document: written(document, '/') as Json,
+      document: encodeDocument(document, '/') as Json,
     },
     scenario,
   };
@@ -76,7 +76,7 @@ export function assertName(name: string): void {
   });
 }
 
-interface Said {
+interface ClusterDefinition {
   readonly topology: Named;
   readonly workloads: readonly Named[];
   readonly timing?: WrittenDocument['timing'];
@@ -84,10 +84,10 @@ interface Said {
   readonly usually: string;
 }
 
-function said({ what, settings }: Wanted): Said {
+function definitionOf({ what, settings }: UpOptions): ClusterDefinition {
   if (!/\.(ya?ml|json)$/.test(what)) {
     const topology = { [what]: settings };
-    return { topology, workloads: usualLoad(topologyInWords(topology)), usually: what };
+    return { topology, workloads: defaultLoad(parseTopology(topology)), usually: what };
   }
   if (Object.keys(settings).length > 0) {
     throw new UsageError(
@@ -101,7 +101,7 @@ function said({ what, settings }: Wanted): Said {
   const document = documentOf(scenario);
   if ('because' in document) throw new RangeError(`${what}: ${document.because.join('; ')}`);
   // Make folders relative to the working directory, because they are resolved against it later.
-  const { topology, workloads, timing } = written(document, process.cwd());
+  const { topology, workloads, timing } = encodeDocument(document, process.cwd());
   return {
     ...{ topology, workloads, usually: scenario.name },
     ...(timing === undefined ? {} : { timing }),
@@ -117,43 +117,43 @@ const LISTENS_WITHIN_MS = 30_000;
  * Starts the cluster's daemon as a detached process. On resolving, the daemon either accepts
  * requests or has already exited and stored the reason, which `tell` then reports.
  */
-export async function startKeeper(place: string, env: Environment): Promise<void> {
-  const log = openSync(keeperLogIn(place), 'a', 0o600);
-  const keeper = spawn(
+export async function startDaemon(place: string, env: Environment): Promise<void> {
+  const log = openSync(daemonLogIn(place), 'a', 0o600);
+  const daemon = spawn(
     process.execPath,
     [join(packageFolder, 'bin', 'blackstart.js'), 'keeper', place],
     { detached: true, env: { ...env }, stdio: ['ignore', log, log] },
   );
   closeSync(log);
   let ended: string | undefined;
-  keeper.once('error', ({ message }) => {
+  daemon.once('error', ({ message }) => {
     ended = message;
   });
   let isOver = false;
-  keeper.once('exit', (code, signal) => {
+  daemon.once('exit', (code, signal) => {
     isOver = code === 0;
     ended = `it exited with ${signal ?? `code ${code}`}`;
   });
-  const look = async (): Promise<Look<true>> => {
+  const poll = async (): Promise<PollResult<true>> => {
     if (isOver || (await listens(socketIn(place)))) return { done: true };
     if (ended === undefined) return { state: 'the socket is not open yet' };
-    const words = readFileSync(keeperLogIn(place), 'utf8').trim();
+    const words = readFileSync(daemonLogIn(place), 'utf8').trim();
     throw new HarnessError('KEEPER', `the cluster's daemon did not start: ${ended}`, {
       hint: words === '' ? 'Its log is empty.' : `Its log:\n${words}`,
     });
   };
   try {
-    await eventually('the daemon accepts requests', look, {
+    await eventually('the daemon accepts requests', poll, {
       clock: monotonicClock,
       withinMs: LISTENS_WITHIN_MS,
       hint: 'This host is too busy for reliable measurements.',
     });
   } catch (error) {
     // Otherwise the daemon would keep running unnoticed.
-    keeper.kill();
+    daemon.kill();
     throw error;
   }
-  keeper.unref();
+  daemon.unref();
 }
 
 const listens = (path: string): Promise<boolean> =>

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import type { Progress } from '../core/progress.ts';
 import type { Environment } from '../engine/endpoint.ts';
-import { type Remains, sweep } from '../engine/sweep.ts';
-import { type CuredProject, cureAttached } from '../harness/cure-attached.ts';
+import { type Leftovers, removeAbandonedRuns } from '../engine/sweep.ts';
+import { type HealedProject, healAttached } from '../harness/cure-attached.ts';
 import { journalFolder, removeDeadJournals } from '../harness/journal-file.ts';
 import type { RunResult } from '../harness/report-run.ts';
-import { type Cluster, clusters, forget } from './clusters.ts';
+import { type Cluster, clusters, removeClusterState } from './clusters.ts';
 
 /** A cluster whose daemon is gone, with a report if anything was recorded. */
 export interface DeadCluster {
@@ -18,8 +18,8 @@ export interface DeadCluster {
 /** The result of cleaning up after dead processes. */
 export interface CleanedUp {
   /** Attached projects in which their faults were healed. */
-  readonly cured: readonly CuredProject[];
-  readonly removed: readonly Remains[];
+  readonly cured: readonly HealedProject[];
+  readonly removed: readonly Leftovers[];
   readonly reported: readonly DeadCluster[];
 }
 
@@ -31,13 +31,13 @@ export async function cleanUpDead(
   docker: Docker,
   { env, progress, kept }: CleanUpOptions,
 ): Promise<CleanedUp> {
-  const cured = await cureAttached(docker, journalFolder(env));
-  const removed = await sweep(docker, { kept });
+  const cured = await healAttached(docker, journalFolder(env));
+  const removed = await removeAbandonedRuns(docker, { kept });
   removeDeadJournals(journalFolder(env));
   const reported: DeadCluster[] = [];
   for (const cluster of clusters(env).filter(({ state }) => state === 'dead')) {
     reported.push({ cluster, result: await reportOfDead(cluster, { env, progress }) });
-    forget(cluster.place);
+    removeClusterState(cluster.place);
   }
   return { cured, removed, reported };
 }

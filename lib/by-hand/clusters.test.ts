@@ -7,19 +7,19 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { UsageError } from '../core/errors.ts';
 import { thisProcess } from '../engine/owner.ts';
 import {
-  claimName,
   clusters,
   findCluster,
-  forget,
-  livingCluster,
   readCluster,
+  removeClusterState,
+  reserveName,
+  runningCluster,
   socketIn,
+  writeDaemon,
   writeEnded,
-  writeKeeper,
 } from './clusters.ts';
-import type { Order } from './protocol.ts';
-import { serveOrders } from './serve.ts';
-import { tell } from './tell.ts';
+import type { DaemonRequest } from './protocol.ts';
+import { serveRequests } from './serve.ts';
+import { sendRequest } from './tell.ts';
 
 let state = '';
 let env: Readonly<Record<string, string>> = {};
@@ -42,7 +42,7 @@ function claim(name: string): string {
     reports: '/reports',
     document: {},
   } as const;
-  return claimName({ ...asked, name }, env);
+  return reserveName({ ...asked, name }, env);
 }
 
 test('a name can be reserved only once, and the second attempt gets a hint', () => {
@@ -74,21 +74,21 @@ test('a cluster is found by name, or without a name if it is the only one', () =
 
 test('every command reports a dead daemon, and the name stays reserved', () => {
   const place = claim('galera');
-  writeKeeper(place, { owner: gone, run: 'x', folder: '/reports/x' });
+  writeDaemon(place, { owner: gone, run: 'x', folder: '/reports/x' });
   expect(readCluster(place)?.state).toBe('dead');
-  expect(() => livingCluster(undefined, env)).toThrow(
+  expect(() => runningCluster(undefined, env)).toThrow(
     'the daemon of galera is gone: it was killed or it crashed; its recorded data is in /reports/x',
   );
   expect(() => claim('galera')).toThrow("'galera' was left behind by a process that is gone");
-  forget(place);
+  removeClusterState(place);
   expect(clusters(env)).toEqual([]);
 });
 
 test('the next command reports why a run ended by itself', () => {
   const place = claim('galera');
-  writeKeeper(place, { owner: gone });
+  writeDaemon(place, { owner: gone });
   writeEnded(place, { message: 'Docker is gone', hint: 'Start it.' });
-  expect(() => livingCluster('galera', env)).toThrow('galera is not up any more: Docker is gone');
+  expect(() => runningCluster('galera', env)).toThrow('galera is not up any more: Docker is gone');
 });
 
 test('a partly written state folder is not a cluster', () => {
@@ -99,15 +99,17 @@ test('a partly written state folder is not a cluster', () => {
 
 test('a request is executed, and its progress and response are delivered', async () => {
   const place = claim('galera');
-  const orders: Order[] = [];
-  await using _ = await serveOrders(socketIn(place), async (order, progress) => {
+  const orders: DaemonRequest[] = [];
+  await using _ = await serveRequests(socketIn(place), async (order, progress) => {
     orders.push(order);
     progress('stopping');
     return ['set'];
   });
   const heard: string[] = [];
   const cluster = { place, name: 'galera' };
-  const answer = await tell(cluster, { order: 'load-stop', name: 'set' }, (w) => heard.push(w));
+  const answer = await sendRequest(cluster, { order: 'load-stop', name: 'set' }, (w) =>
+    heard.push(w),
+  );
   expect(answer).toEqual(['set']);
   expect(heard).toEqual(['stopping']);
   expect(orders).toEqual([{ order: 'load-stop', name: 'set' }]);
@@ -116,10 +118,10 @@ test('a request is executed, and its progress and response are delivered', async
 
 test('a refusal reaches the caller unchanged, and an invalid request is refused', async () => {
   const place = claim('galera');
-  await using _ = await serveOrders(socketIn(place), async () => {
+  await using _ = await serveRequests(socketIn(place), async () => {
     throw new UsageError('nothing is in force', { hint: 'Strike.' });
   });
-  const refused = tell({ place, name: 'galera' }, { order: 'heal' });
+  const refused = sendRequest({ place, name: 'galera' }, { order: 'heal' });
   await expect(refused).rejects.toThrow(UsageError);
   await expect(refused).rejects.toMatchObject({ message: 'nothing is in force', hint: 'Strike.' });
   const socket = connect(socketIn(place));
@@ -130,7 +132,7 @@ test('a refusal reaches the caller unchanged, and an invalid request is refused'
 
 test('a client that sends or reads nothing does not block the shutdown of the daemon', async () => {
   const place = claim('galera');
-  const serving = await serveOrders(socketIn(place), async () => ['set']);
+  const serving = await serveRequests(socketIn(place), async () => ['set']);
   const mute = connect(socketIn(place));
   await once(mute, 'connect');
   const deaf = connect({ path: socketIn(place), allowHalfOpen: true });
@@ -144,21 +146,21 @@ test('a client that sends or reads nothing does not block the shutdown of the da
 
 test('a cluster that is taken down during a request is reported as taken down', async () => {
   const place = claim('galera');
-  forget(place);
-  await expect(tell({ place, name: 'galera' }, { order: 'status' })).rejects.toThrow(
+  removeClusterState(place);
+  await expect(sendRequest({ place, name: 'galera' }, { order: 'status' })).rejects.toThrow(
     'galera is not up any more: it was taken down',
   );
 });
 
 test('a daemon that dies during a request is reported as gone', async () => {
   const place = claim('galera');
-  const dying = await serveOrders(socketIn(place), async () => new Promise(() => undefined));
-  const asking = tell({ place, name: 'galera' }, { order: 'status' });
+  const dying = await serveRequests(socketIn(place), async () => new Promise(() => undefined));
+  const asking = sendRequest({ place, name: 'galera' }, { order: 'status' });
   asking.catch(() => 'checked below');
-  writeKeeper(place, { owner: gone });
+  writeDaemon(place, { owner: gone });
   expect(dying).toBeDefined();
   rmSync(socketIn(place));
-  await expect(tell({ place, name: 'galera' }, { order: 'status' })).rejects.toMatchObject({
+  await expect(sendRequest({ place, name: 'galera' }, { order: 'status' })).rejects.toMatchObject({
     code: 'KEEPER_GONE',
   });
 });

@@ -12,7 +12,7 @@ import { replaceFile } from '../harness/replace-file.ts';
 export const PROTOCOL = 1;
 
 /** The requested cluster, as stored by the command that reserves its name. */
-const claimSchema = z.object({
+const clusterSpecSchema = z.object({
   protocol: z.int(),
   name: z.string(),
   /** The process that reserved the name and starts the daemon. */
@@ -29,7 +29,7 @@ const claimSchema = z.object({
 });
 
 /** The cluster's daemon. `run` and `folder` are set when the run starts. */
-const keeperSchema = z.object({
+const daemonSchema = z.object({
   owner: z.string(),
   run: z.string().optional(),
   folder: z.string().optional(),
@@ -38,8 +38,8 @@ const keeperSchema = z.object({
 /** Why a run ended while no command was waiting for it. */
 const endedSchema = z.object({ message: z.string(), hint: z.string() });
 
-export type Claim = z.infer<typeof claimSchema>;
-export type Keeper = z.infer<typeof keeperSchema>;
+export type ClusterSpec = z.infer<typeof clusterSpecSchema>;
+export type Daemon = z.infer<typeof daemonSchema>;
 export type Ended = z.infer<typeof endedSchema>;
 
 /** The stored state of a cluster, whether or not its daemon is running. */
@@ -47,22 +47,22 @@ export interface Cluster {
   readonly name: string;
   /** The cluster's state folder. */
   readonly place: string;
-  readonly claim: Claim;
-  readonly keeper: Keeper | undefined;
+  readonly claim: ClusterSpec;
+  readonly keeper: Daemon | undefined;
   readonly ended: Ended | undefined;
   /** `dead`: the daemon is gone and stored no reason. */
   readonly state: 'alive' | 'dead' | 'ended';
 }
 
-const CLAIM = 'claim.json';
-const KEEPER = 'keeper.json';
+const SPEC_FILE = 'claim.json';
+const DAEMON = 'keeper.json';
 const ENDED = 'ended.json';
 
 /** The socket on which the daemon accepts requests. */
 export const socketIn = (place: string): string => join(place, 'socket');
 
 /** The file that receives the daemon's output. */
-export const keeperLogIn = (place: string): string => join(place, 'keeper.log');
+export const daemonLogIn = (place: string): string => join(place, 'keeper.log');
 
 /** The maximum length of a Unix socket path, without the terminating zero: see unix(7). */
 const SOCKET_PATH_BYTES = 107;
@@ -75,20 +75,23 @@ export const clusters = (env: Environment): readonly Cluster[] =>
 
 /** Reads a cluster's state folder. Returns undefined if the folder holds no cluster. */
 export function readCluster(place: string): Cluster | undefined {
-  const claim = readJson(join(place, CLAIM), claimSchema);
+  const claim = readJson(join(place, SPEC_FILE), clusterSpecSchema);
   if (claim === undefined) return undefined;
-  const keeper = readJson(join(place, KEEPER), keeperSchema);
+  const daemon = readJson(join(place, DAEMON), daemonSchema);
   const ended = readJson(join(place, ENDED), endedSchema);
-  const isAlive = ownerState((keeper ?? claim).owner) === 'alive';
+  const isAlive = ownerState((daemon ?? claim).owner) === 'alive';
   const state = ended !== undefined ? 'ended' : isAlive ? 'alive' : 'dead';
-  return { name: claim.name, place, claim, keeper, ended, state };
+  return { name: claim.name, place, claim, keeper: daemon, ended, state };
 }
 
 /**
  * Reserves a cluster name and stores the request in a new folder that only this user can read. If
  * two processes ask for the same name, exactly one gets it.
  */
-export function claimName(asked: Omit<Claim, 'protocol' | 'owner'>, env: Environment): string {
+export function reserveName(
+  asked: Omit<ClusterSpec, 'protocol' | 'owner'>,
+  env: Environment,
+): string {
   const parent = journalFolder(env);
   const place = join(parent, asked.name);
   const hint = 'Set XDG_STATE_HOME to another folder.';
@@ -103,19 +106,19 @@ export function claimName(asked: Omit<Claim, 'protocol' | 'owner'>, env: Environ
     mkdirSync(place, { mode: 0o700 });
   } catch (cause) {
     if (cause instanceof Error && 'code' in cause && cause.code === 'EEXIST') {
-      throw taken(asked.name, readCluster(place));
+      throw nameTakenError(asked.name, readCluster(place));
     }
     throw new UsageError(`${place}: expected a folder that can be created, ${messageOf(cause)}`, {
       hint,
       cause,
     });
   }
-  const claim: Claim = { ...asked, protocol: PROTOCOL, owner: thisProcess() };
-  replaceFile(join(place, CLAIM), JSON.stringify(claim));
+  const claim: ClusterSpec = { ...asked, protocol: PROTOCOL, owner: thisProcess() };
+  replaceFile(join(place, SPEC_FILE), JSON.stringify(claim));
   return place;
 }
 
-function taken(name: string, cluster: Cluster | undefined): UsageError {
+function nameTakenError(name: string, cluster: Cluster | undefined): UsageError {
   if (cluster === undefined || cluster.state === 'alive') {
     return new UsageError(`a cluster named '${name}' is up already`, {
       hint: `blackstart status --name ${name} shows it. To start a second cluster, use another --name.`,
@@ -127,15 +130,16 @@ function taken(name: string, cluster: Cluster | undefined): UsageError {
 }
 
 /** Stores the daemon's process and its run. */
-export const writeKeeper = (place: string, keeper: Keeper): void =>
-  replaceFile(join(place, KEEPER), JSON.stringify(keeper));
+export const writeDaemon = (place: string, daemon: Daemon): void =>
+  replaceFile(join(place, DAEMON), JSON.stringify(daemon));
 
 /** Stores why the run ended, for the next command to report. */
 export const writeEnded = (place: string, ended: Ended): void =>
   replaceFile(join(place, ENDED), JSON.stringify(ended));
 
 /** Deletes a cluster's state folder, which frees its name. */
-export const forget = (place: string): void => rmSync(place, { recursive: true, force: true });
+export const removeClusterState = (place: string): void =>
+  rmSync(place, { recursive: true, force: true });
 
 /** Finds a cluster by name. Without a name, there must be exactly one cluster. */
 export function findCluster(name: string | undefined, env: Environment): Cluster {
@@ -162,9 +166,9 @@ export function findCluster(name: string | undefined, env: Environment): Cluster
 }
 
 /** Like `findCluster`, but also requires a running daemon of this release. */
-export function livingCluster(name: string | undefined, env: Environment): Cluster {
+export function runningCluster(name: string | undefined, env: Environment): Cluster {
   const cluster = findCluster(name, env);
-  if (cluster.state !== 'alive') throw departed(cluster);
+  if (cluster.state !== 'alive') throw clusterGoneError(cluster);
   if (cluster.claim.protocol === PROTOCOL) return cluster;
   throw new HarnessError(
     'RELEASE',
@@ -174,7 +178,7 @@ export function livingCluster(name: string | undefined, env: Environment): Clust
 }
 
 /** The error for a cluster whose daemon no longer runs. */
-export function departed({ name, ended, keeper }: Cluster): HarnessError {
+export function clusterGoneError({ name, ended, keeper }: Cluster): HarnessError {
   const report = `blackstart down --name ${name}`;
   if (ended !== undefined) {
     return new HarnessError('ENDED', `${name} is not up any more: ${ended.message}`, {

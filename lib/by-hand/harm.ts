@@ -3,7 +3,7 @@ import { UNTIL_HEALED_MS } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 
 /** A fault with its target resolved to machines. */
-export interface Meant {
+export interface TargetedFault {
   readonly fault: string;
   readonly machines: readonly string[];
   /** If set, only this service on those machines. */
@@ -13,7 +13,7 @@ export interface Meant {
 }
 
 /** A fault that was requested and is not over yet. */
-export interface Harm extends Meant {
+export interface ActiveFault extends TargetedFault {
   /** Counted from 1, as shown to the user. */
   readonly number: number;
   readonly lastsMs: number;
@@ -28,8 +28,11 @@ export interface Harm extends Meant {
 }
 
 /** Finds an active fault of the same kind on at least one of the same targets. */
-export const overlapping = (meant: Meant, harms: readonly Harm[]): Harm | undefined =>
-  harms.find(
+export const overlapping = (
+  meant: TargetedFault,
+  activeFaults: readonly ActiveFault[],
+): ActiveFault | undefined =>
+  activeFaults.find(
     ({ fault, machines, service }) =>
       fault === meant.fault &&
       machines.some((name) => meant.machines.includes(name)) &&
@@ -37,18 +40,18 @@ export const overlapping = (meant: Meant, harms: readonly Harm[]): Harm | undefi
   );
 
 /** Whether `what` is the fault's number, its kind or one of its machines. */
-export const isCalled = ({ number, fault, machines }: Harm, what: string): boolean =>
+export const matchesFault = ({ number, fault, machines }: ActiveFault, what: string): boolean =>
   what === String(number) || what === fault || machines.includes(what);
 
 /** `2: pause at galera-1, for another 12.00 s`. */
-export function wordsOfHarm(harm: Harm, now: number): string {
-  const { number, fault, lastsMs, since } = harm;
+export function describeActiveFault(active: ActiveFault, now: number): string {
+  const { number, fault, lastsMs, since } = active;
   const leftMs = Math.max(0, since + lastsMs - now);
   const until =
     lastsMs >= UNTIL_HEALED_MS ? 'until it is healed' : `for another ${formatMs(leftMs)}`;
-  return `${number}: ${fault} at ${whomOf(harm)}, ${until}`;
+  return `${number}: ${fault} at ${describeTargets(active)}, ${until}`;
 }
 
 /** `galera-1, galera-2`, or `galera-1/galera` if one service is targeted. */
-export const whomOf = ({ machines, service }: Meant): string =>
+export const describeTargets = ({ machines, service }: TargetedFault): string =>
   machines.map((name) => (service === undefined ? name : `${name}/${service}`)).join(', ');

@@ -7,31 +7,31 @@ import type { Environment } from '../engine/endpoint.ts';
 import { thisProcess } from '../engine/owner.ts';
 import { faults } from '../faults/index.ts';
 import { prepareRun } from '../harness/prepare-run.ts';
-import { type Attended, recordRun } from '../harness/record-run.ts';
+import { type InteractiveRun, recordRun } from '../harness/record-run.ts';
 import { type RunResult, reportRun } from '../harness/report-run.ts';
-import { scenarioInWords } from '../scenarios/in-words.ts';
-import { written, yamlOf } from '../scenarios/write-scenario.ts';
-import { ATTACHED_OFFER, refusalAt, withheldOf } from './attached-limits.ts';
+import { parseScenario } from '../scenarios/in-words.ts';
+import { encodeDocument, yamlOf } from '../scenarios/write-scenario.ts';
+import { ATTACHED_CAPABILITIES, missingInProject, refusalAt } from './attached-limits.ts';
 import {
-  type Claim,
+  type ClusterSpec,
   type Ended,
-  forget,
   readCluster,
+  removeClusterState,
   socketIn,
+  writeDaemon,
   writeEnded,
-  writeKeeper,
 } from './clusters.ts';
 import { type ManualControl, manualControl } from './manual-control.ts';
-import { obey } from './obey.ts';
-import { offerOf, withheldFrom } from './offer.ts';
-import { serveOrders } from './serve.ts';
-import { scenarioOfClaim } from './topology-of.ts';
+import { handleRequest } from './obey.ts';
+import { capabilitiesFor, missingCapabilities } from './offer.ts';
+import { serveRequests } from './serve.ts';
+import { scenarioOfSpec } from './topology-of.ts';
 import { type WatchedRun, watchedRun } from './watched-run.ts';
 
 /** The file in a run's folder that describes the started cluster: a scenario without a schedule. */
 export const BROUGHT_UP = 'brought-up.yaml';
 
-export interface KeepOptions {
+export interface DaemonOptions {
   readonly env: Environment;
   readonly progress: Progress;
   /** Ends the run, undoes everything and writes a report. */
@@ -45,60 +45,60 @@ export interface KeepOptions {
  * As in a normal run, one process owns the clock, the load and the faults. Separate commands would
  * have to synchronise their clocks.
  */
-export async function keepCluster(place: string, options: KeepOptions): Promise<void> {
+export async function runDaemon(place: string, options: DaemonOptions): Promise<void> {
   const claim = readCluster(place)?.claim;
   if (claim === undefined) {
     throw new UsageError(`${place}: expected the state folder of a cluster, found none`, {
       hint: 'blackstart up galera starts a cluster and its daemon.',
     });
   }
-  writeKeeper(place, { owner: thisProcess() });
+  writeDaemon(place, { owner: thisProcess() });
   // A command that is waiting when the run ends gets the result. Otherwise it is stored for later.
-  const kept = beginKeeping(claim, place, options);
+  const kept = startSession(claim, place, options);
   {
-    await using _ = await serveOrders(socketIn(place), kept.answer);
+    await using _ = await serveRequests(socketIn(place), kept.answer);
     await kept.over;
   }
-  if (kept.wasTold()) forget(place);
+  if (kept.wasReported()) removeClusterState(place);
   else writeEnded(place, await kept.ending);
 }
 
-interface Kept {
-  readonly answer: Parameters<typeof serveOrders>[1];
+interface Session {
+  readonly answer: Parameters<typeof serveRequests>[1];
   /** Settles when the run has ended. Never rejects. */
   readonly over: Promise<unknown>;
   /** Why the run ended, as a message. */
   readonly ending: Promise<Ended>;
   /** Whether a command has received that message. */
-  wasTold(): boolean;
+  wasReported(): boolean;
 }
 
-function beginKeeping(
-  claim: Claim,
+function startSession(
+  claim: ClusterSpec,
   place: string,
-  { env, progress, interruption }: KeepOptions,
-): Kept {
+  { env, progress, interruption }: DaemonOptions,
+): Session {
   const { project } = claim;
-  const scenario = scenarioOfClaim(claim);
-  const offer = project === undefined ? offerOf(claim.clock) : ATTACHED_OFFER;
+  const scenario = scenarioOfSpec(claim);
+  const offer = project === undefined ? capabilitiesFor(claim.clock) : ATTACHED_CAPABILITIES;
   const watched = watchedRun(claim.name, scenario.title);
   const calledOff = new AbortController();
   const listeners = new Set<Progress>([progress, watched.progress]);
   const opened = Promise.withResolvers<ManualControl>();
   let control: ManualControl | undefined;
   let folder = '';
-  let isTold = false;
+  let isReported = false;
 
-  const attend = ({ run, folder: made, lacking }: Attended) => {
+  const attend = ({ run, folder: made, lacking }: InteractiveRun) => {
     folder = made;
-    writeKeeper(place, { owner: thisProcess(), run, folder });
+    writeDaemon(place, { owner: thisProcess(), run, folder });
     const { topology } = scenario;
     if (project === undefined) {
-      const { document } = relativeTo('/', () => scenarioInWords(claim.document));
-      writeFileSync(join(folder, BROUGHT_UP), yamlOf(written(document, folder)));
-      control = manualControl({ topology, faults, withheld: withheldFrom(offer, lacking) });
+      const { document } = relativeTo('/', () => parseScenario(claim.document));
+      writeFileSync(join(folder, BROUGHT_UP), yamlOf(encodeDocument(document, folder)));
+      control = manualControl({ topology, faults, withheld: missingCapabilities(offer, lacking) });
     } else {
-      const withheld = withheldOf(project, lacking);
+      const withheld = missingInProject(project, lacking);
       control = manualControl({ topology, faults, withheld, refusal: refusalAt(project) });
     }
     opened.resolve(control);
@@ -106,13 +106,13 @@ function beginKeeping(
   };
   const [workloads, idle] =
     claim.load === 'none' ? [[], scenario.workloads] : [scenario.workloads, []];
-  const tellAll: Progress = (words) => {
+  const broadcast: Progress = (words) => {
     for (const listener of listeners) listener(words);
   };
   const run = async (): Promise<RunResult> => {
     const common = {
       env,
-      progress: tellAll,
+      progress: broadcast,
       signal: AbortSignal.any([interruption, calledOff.signal]),
     };
     const { config, profile, seed, reports } = claim;
@@ -135,21 +135,21 @@ function beginKeeping(
   const stand = async () => {
     const standing = opened.promise.then((one) => one.standing());
     const failed = ending.then(({ code, message, hint }) => {
-      isTold = true;
+      isReported = true;
       throw new HarnessError(code, message, { hint });
     });
     return Promise.race([standing, failed]);
   };
   const down = async () => {
-    if (watched.isStanding()) control?.end();
-    else calledOff.abort(calledOffEarly(claim.name));
+    if (watched.isRunning()) control?.end();
+    else calledOff.abort(cancelledError(claim.name));
     await ending;
-    isTold = true;
+    isReported = true;
     return { folder: (await running).folder };
   };
   return {
-    answer: async (order, tell) => {
-      listeners.add(tell);
+    answer: async (order, onProgress) => {
+      listeners.add(onProgress);
       try {
         switch (order.order) {
           case 'stand':
@@ -159,13 +159,17 @@ function beginKeeping(
           case 'down':
             return await down();
           default:
-            return await obey(order, control ?? notYet(claim.name, watched), scenario.topology);
+            return await handleRequest(
+              order,
+              control ?? notYet(claim.name, watched),
+              scenario.topology,
+            );
         }
       } finally {
-        listeners.delete(tell);
+        listeners.delete(onProgress);
       }
     },
-    ...{ over: ending, ending, wasTold: () => isTold },
+    ...{ over: ending, ending, wasReported: () => isReported },
   };
 }
 
@@ -175,7 +179,7 @@ function notYet(name: string, watched: WatchedRun): never {
   });
 }
 
-const calledOffEarly = (name: string): HarnessError =>
+const cancelledError = (name: string): HarnessError =>
   new HarnessError('INTERRUPTED', `${name} was taken down before it was ready`, {
     hint: 'Start it again; nothing was left behind.',
   });

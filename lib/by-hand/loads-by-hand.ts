@@ -7,16 +7,16 @@ import type { Load } from '../run/loads.ts';
 import type { Stage } from '../run/stage.ts';
 
 /** A request to start a workload. `words` is the same in scenario file syntax, for the history. */
-export interface LoadOrder {
+export interface LoadRequest {
   readonly workload: Workload;
   readonly words: Json;
 }
 
 /** Starts and stops workloads while a cluster is running. */
-export interface LoadsByHand {
+export interface ManualLoads {
   underWay(): readonly string[];
   /** Starts a workload. A stopped one resumes where it stopped, with the same settings. */
-  begin(order: LoadOrder): Promise<void>;
+  begin(order: LoadRequest): Promise<void>;
   /** Resumes all stopped workloads and returns their names. */
   resume(): Promise<readonly string[]>;
   /** Stops one workload, or all, and returns their names. */
@@ -24,10 +24,10 @@ export interface LoadsByHand {
 }
 
 /** Creates the load control of a running cluster. The stage's workloads are already running. */
-export function loadsByHand(
+export function manualLoads(
   { loading, prepare, striking: { timeline, recorder } }: Stage,
   topology: Topology,
-): LoadsByHand {
+): ManualLoads {
   const underWay = () => loading.operators.map(({ workload }) => workload);
   const note = (workload: string, stage: 'begins' | 'ends', more: object = {}) =>
     recorder.record({ t: timeline.now(), type: 'load', workload, stage, ...more });
@@ -42,8 +42,8 @@ export function loadsByHand(
         });
       }
       const known = loading.loads.find((load) => load.workload.name === name);
-      if (known !== undefined && isTold(words)) throw asItWas(name);
-      assertAlone(workload, loading.loads, topology);
+      if (known !== undefined && hasSettings(words)) throw resumeOnlyError(name);
+      assertNoSharedData(workload, loading.loads, topology);
       const load = known ?? (await prepare(workload));
       note(
         name,
@@ -78,9 +78,9 @@ export function loadsByHand(
 }
 
 /** Whether the request has settings in addition to the workload's name. */
-const isTold = (words: Json): boolean => typeof words !== 'string';
+const hasSettings = (words: Json): boolean => typeof words !== 'string';
 
-const asItWas = (name: string): UsageError =>
+const resumeOnlyError = (name: string): UsageError =>
   new UsageError(`${name} was stopped and can only resume unchanged: expected no settings for it`, {
     hint: `blackstart load start ${name} resumes it. For other settings, run blackstart down, then up with --no-load.`,
   });
@@ -89,7 +89,7 @@ const asItWas = (name: string): UsageError =>
  * Refuses a second workload on the same stored data. The final read could not attribute an element
  * to either of them.
  */
-function assertAlone(
+function assertNoSharedData(
   { name, system, vocabulary }: Workload,
   loads: readonly Load[],
   { systems }: Topology,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Capability } from '../core/capability.ts';
-import { doubtsOf } from '../core/doubts.ts';
+import { inconclusiveReasonsOf } from '../core/doubts.ts';
 import { seconds } from '../core/duration.ts';
 import { UsageError } from '../core/errors.ts';
 import { historyOf } from '../core/event-log.ts';
@@ -19,26 +19,26 @@ import { partition } from '../faults/partition.ts';
 import { pause } from '../faults/pause.ts';
 import { restart } from '../faults/restart.ts';
 import { unplug } from '../faults/unplug.ts';
-import { trackBlows } from '../live/track-blows.ts';
+import { trackFaults } from '../live/track-blows.ts';
 import { noStaleReads, nothingLost } from '../measures/expectations.ts';
 import { longestOutage } from '../measures/longest-outage.ts';
 import { lostWrites } from '../measures/lost-writes.ts';
 import { rtoAll } from '../measures/rto.ts';
 import { rtoRedundancy } from '../measures/rto-redundancy.ts';
-import { type Dials, soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster, type ToySettings } from '../memory/toy-cluster.ts';
 import { toyPlatform } from '../memory/toy-platform.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
-import { conduct } from '../run/conductor.ts';
+import { runPhases } from '../run/conductor.ts';
 import { factsOf, headerOf } from '../run/header.ts';
 import { documentOf } from '../scenarios/document-of.ts';
 import { galera } from '../systems/galera/index.ts';
 import { ledger } from '../systems/ledger/index.ts';
 import { bank } from '../workloads/bank.ts';
 import { set } from '../workloads/set.ts';
-import type { Refusal, Withheld } from './blows-by-hand.ts';
+import type { MissingCapability, Refusal } from './blows-by-hand.ts';
 import { type ManualControl, manualControl } from './manual-control.ts';
-import { offerOf, withheldFrom } from './offer.ts';
+import { capabilitiesFor, missingCapabilities } from './offer.ts';
 import { recordedScenario } from './recorded-scenario.ts';
 
 interface Hands {
@@ -50,16 +50,16 @@ interface Setting {
   /** Attached machines, whose redundancy cannot be determined. */
   readonly borrowed?: true;
   readonly refusal?: Refusal;
-  readonly withheld?: ReadonlyMap<Capability, Withheld>;
+  readonly withheld?: ReadonlyMap<Capability, MissingCapability>;
   readonly load?: 'from the start' | 'none';
   readonly signal?: AbortSignal;
-  readonly dials?: Dials;
+  readonly dials?: ToySettings;
   /** Called for each system that is prepared for a workload. */
   readonly onPrepare?: (system: string) => void;
 }
 
 const toy = () =>
-  toyTopology(new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), soundDials));
+  toyTopology(new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), healthySettings));
 
 const toyLoad = set({ on: 'toy', readEvery: 99 });
 
@@ -70,7 +70,7 @@ async function byHand(
     withheld = new Map(),
     load = 'from the start',
     signal,
-    dials = soundDials,
+    dials = healthySettings,
     onPrepare = () => undefined,
     borrowed,
     refusal,
@@ -100,7 +100,7 @@ async function byHand(
   await clock.run(async () => {
     const run = { run: 'memory', seed: 1, platform, faults, recorder, progress: silent, signal };
     const idle = load === 'none' ? [toyLoad] : [];
-    const running = conduct(scenario, { ...run, act: control.act, idle });
+    const running = runPhases(scenario, { ...run, act: control.act, idle });
     const acting = control.standing().then(() => act({ control, sleep: (ms) => clock.sleep(ms) }));
     await acting.finally(() => control.end());
     await running;
@@ -112,12 +112,12 @@ async function byHand(
 const noticing = (topology: Topology, notice: (system: string) => void): Topology => ({
   ...topology,
   systems: topology.systems.map((system) => {
-    const noticed = Object.entries(system.vocabularies).map(([name, vocabulary]) => {
-      const prepare: typeof vocabulary.prepare = (machines, settings) => {
+    const noticed = Object.entries(system.vocabularies).map(([name, dataModel]) => {
+      const prepare: typeof dataModel.prepare = (machines, settings) => {
         notice(system.name);
-        return vocabulary.prepare(machines, settings);
+        return dataModel.prepare(machines, settings);
       };
-      return [name, { ...vocabulary, prepare }] as const;
+      return [name, { ...dataModel, prepare }] as const;
     });
     return { ...system, vocabularies: Object.fromEntries(noticed) };
   }),
@@ -142,8 +142,8 @@ const strike = ({ control }: Hands, fault: ReturnType<typeof kill>, target = rol
 
 /** In scenario file syntax. */
 function wordsOf(fault: FaultSpec, target: Target): Json {
-  const [document] = [at(0, fault, target)].map((blow) =>
-    documentOf({ ...nothing, workloads: [toyLoad], schedule: [blow] }),
+  const [document] = [at(0, fault, target)].map((injection) =>
+    documentOf({ ...nothing, workloads: [toyLoad], schedule: [injection] }),
   );
   if (document === undefined || 'because' in document) throw new Error('no words');
   const [{ fault: said, target: aimed } = {}] = document.schedule;
@@ -202,7 +202,7 @@ test('a fault that a machine does not support is refused before it is recorded',
     },
   );
   expect(history.header.schedule.map(({ target }) => target)).toEqual(['toy-3']);
-  expect(doubtsOf(history)).toEqual([]);
+  expect(inconclusiveReasonsOf(history)).toEqual([]);
 });
 
 test('a manual session produces a history that is measured like any other', async () => {
@@ -213,7 +213,7 @@ test('a manual session produces a history that is measured like any other', asyn
   expect(history.header.schedule).toMatchObject([
     { fault: 'kill', lastsMs: 5_000, target: 'role primary', jitterMs: 0 },
   ]);
-  expect(doubtsOf(history)).toEqual([]);
+  expect(inconclusiveReasonsOf(history)).toEqual([]);
   expect(history.events.of('end')).toMatchObject([{ outcome: 'complete' }]);
   const [recovery] = rtoAll.of(history);
   expect(recovery).toMatchObject({ status: 'known', subject: { blow: 0, workload: 'set' } });
@@ -247,7 +247,7 @@ test('faults are healed early by number, kind or machine, or all at once', async
     return Math.round((t - (history.events.of('injected')[place]?.t ?? 0)) / 1_000);
   });
   expect(lasted).toEqual([1, 1, 1, 1]);
-  expect(doubtsOf(history)).toEqual([]);
+  expect(inconclusiveReasonsOf(history)).toEqual([]);
 });
 
 test('a healed rolling fault does not continue to further machines', async () => {
@@ -258,7 +258,7 @@ test('a healed rolling fault does not continue to further machines', async () =>
     await hands.sleep(seconds(60));
   });
   expect(history.events.of('blow').map(({ machines }) => machines)).toEqual([['toy-1']]);
-  expect(doubtsOf(history)).toEqual([]);
+  expect(inconclusiveReasonsOf(history)).toEqual([]);
 });
 
 test('taking the cluster down heals the active faults and verifies it', async () => {
@@ -268,7 +268,7 @@ test('taking the cluster down heals the active faults and verifies it', async ()
   });
   expect(history.events.of('healed').map(({ index }) => index)).toEqual([0, 1]);
   expect(history.events.of('final-read')).toHaveLength(6);
-  expect(doubtsOf(history)).toEqual([]);
+  expect(inconclusiveReasonsOf(history)).toEqual([]);
 });
 
 test.each([
@@ -292,7 +292,10 @@ test.each([
     'without skewable clocks',
   ],
 ])('%s is refused, and nothing is changed', async (_, fault, target, words) => {
-  const withheld = withheldFrom(offerOf('plain'), new Map([['network-rules', 'no nftables']]));
+  const withheld = missingCapabilities(
+    capabilitiesFor('plain'),
+    new Map([['network-rules', 'no nftables']]),
+  );
   const history = await byHand(
     async (hands) => {
       await strike(hands, pause({ lasts: seconds(30) }), named('toy-2'));
@@ -332,7 +335,7 @@ test('a fault that cannot be injected is undone and reported, and the session co
     { index: 1 },
   ]);
   // What `status` shows.
-  const live = trackBlows([]);
+  const live = trackFaults([]);
   for (const event of history.events.of('ordered')) live.order(event.blow);
   for (const type of ['blow', 'injected', 'healed'] as const) {
     for (const event of history.events.of(type)) live.record(event);
@@ -391,7 +394,7 @@ test.each([
 ])(
   'a cluster that is unhealthy %i s after the last heal gets another %i s',
   async (looked, left) => {
-    const never: Dials = { ...soundDials, recovery: 'never' };
+    const never: ToySettings = { ...healthySettings, recovery: 'never' };
     const history = await byHand(
       async (hands) => {
         await strike(hands, kill({ downFor: seconds(1) }));

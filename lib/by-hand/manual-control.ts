@@ -3,15 +3,20 @@ import { UsageError } from '../core/errors.ts';
 import type { AnyFault } from '../core/fault.ts';
 import type { Topology } from '../core/topology.ts';
 import type { Health } from '../run/health.ts';
-import type { Act, Stage } from '../run/stage.ts';
-import { type Blows, blowsByHand, type Refusal, type Withheld } from './blows-by-hand.ts';
-import { type LoadsByHand, loadsByHand } from './loads-by-hand.ts';
+import type { InteractiveDriver, Stage } from '../run/stage.ts';
+import {
+  type ManualFaults,
+  type MissingCapability,
+  manualFaults,
+  type Refusal,
+} from './blows-by-hand.ts';
+import { type ManualLoads, manualLoads } from './loads-by-hand.ts';
 
 export interface ManualControlOptions {
   readonly topology: Topology;
   readonly faults: readonly AnyFault[];
   /** The capabilities that the machines lack. */
-  readonly withheld: ReadonlyMap<Capability, Withheld>;
+  readonly withheld: ReadonlyMap<Capability, MissingCapability>;
   /** An additional check that can refuse a fault for particular machines. */
   readonly refusal?: Refusal;
 }
@@ -22,13 +27,13 @@ export interface ManualControlOptions {
  */
 export interface ManualControl {
   /** Replaces the schedule. Runs until `end` is called, then heals the active faults. */
-  readonly act: Act;
+  readonly act: InteractiveDriver;
   /** Resolves when the cluster is ready. Rejects if it never will be. */
   standing(): Promise<Health>;
   /** Available only while the cluster is running. */
-  blows(): Blows;
+  blows(): ManualFaults;
   /** Available only while the cluster is running. */
-  loads(): LoadsByHand;
+  loads(): ManualLoads;
   end(): void;
 }
 
@@ -37,7 +42,7 @@ export function manualControl(options: ManualControlOptions): ManualControl {
   const { topology } = options;
   const standing = Promise.withResolvers<Health>();
   const ending = Promise.withResolvers<void>();
-  let hands: { readonly blows: Blows; readonly loads: LoadsByHand } | undefined;
+  let hands: { readonly blows: ManualFaults; readonly loads: ManualLoads } | undefined;
 
   const now = () => {
     if (hands !== undefined) return hands;
@@ -47,16 +52,16 @@ export function manualControl(options: ManualControlOptions): ManualControl {
   };
   return {
     act: async (stage) => {
-      const blows = blowsByHand(stage, options);
-      hands = { blows, loads: loadsByHand(stage, topology) };
+      const injections = manualFaults(stage, options);
+      hands = { blows: injections, loads: manualLoads(stage, topology) };
       standing.resolve(stage.steady);
       try {
         await endedOr(ending.promise, stage);
       } finally {
         hands = undefined;
-        await blows.end();
+        await injections.end();
       }
-      return blows.calmForMs();
+      return injections.calmForMs();
     },
     standing: () => standing.promise,
     blows: () => now().blows,

@@ -1,21 +1,25 @@
 import { UsageError } from '../core/errors.ts';
 import type { Json } from '../core/history.ts';
 import type { Topology } from '../core/topology.ts';
-import { blowInWords, workloadInWords } from '../scenarios/in-words.ts';
+import { parseFaultAndTarget, parseWorkload } from '../scenarios/in-words.ts';
 import type { ManualControl } from './manual-control.ts';
-import type { Order } from './protocol.ts';
-import { usualLoad } from './usual-load.ts';
+import type { DaemonRequest } from './protocol.ts';
+import { defaultLoad } from './usual-load.ts';
 
 /** The requests that act on a running cluster: all except `stand`, `status` and `down`. */
-export type Deed = Exclude<Order, { readonly order: 'stand' | 'status' | 'down' }>;
+export type ActionRequest = Exclude<DaemonRequest, { readonly order: 'stand' | 'status' | 'down' }>;
 
 /** Parses a request's fault or workload and executes the request. */
-export function obey(order: Deed, control: ManualControl, topology: Topology): Promise<unknown> {
+export function handleRequest(
+  order: ActionRequest,
+  control: ManualControl,
+  topology: Topology,
+): Promise<unknown> {
   switch (order.order) {
     case 'fault': {
       const { fault, target } = order;
-      const blow = blowInWords({ fault, target }, topology);
-      return control.blows().strike({ ...blow, words: { fault, target } });
+      const injection = parseFaultAndTarget({ fault, target }, topology);
+      return control.blows().strike({ ...injection, words: { fault, target } });
     }
     case 'heal':
       return control.blows().heal(order.what);
@@ -45,13 +49,13 @@ async function startLoad(
     });
   }
   const begun: string[] = [];
-  for (const words of usualLoad(topology))
+  for (const words of defaultLoad(topology))
     begun.push(await begin(words as Json, control, topology));
   return begun;
 }
 
 async function begin(words: Json, control: ManualControl, topology: Topology): Promise<string> {
-  const workload = workloadInWords(words, topology);
+  const workload = parseWorkload(words, topology);
   await control.loads().begin({ workload, words });
   return workload.name;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { UNTIL_HEALED_MS } from '../core/fault.ts';
-import { blowFromWords, type FaultFlags } from './plain-words.ts';
+import { type FaultFlags, parseFaultArguments } from './plain-words.ts';
 
-const said = (line: string, flags: FaultFlags = {}) => blowFromWords(line.split(' '), flags);
+const said = (line: string, flags: FaultFlags = {}) => parseFaultArguments(line.split(' '), flags);
 
 describe('command-line arguments are converted to scenario file syntax', () => {
   test.each<[string, FaultFlags, unknown, unknown]>([
@@ -58,7 +58,7 @@ describe('command-line arguments are converted to scenario file syntax', () => {
 
 test('an attached machine that is named like a role is targeted by name', () => {
   const names = ['primary', 'replica', 'all'];
-  const target = (word: string) => blowFromWords(['restart', word], {}, names).target;
+  const target = (word: string) => parseFaultArguments(['restart', word], {}, names).target;
   expect(names.map(target)).toEqual(names.map((name) => ({ named: [name] })));
   expect(target('primary/redis')).toEqual({ named: ['primary'], service: 'redis' });
   expect(target('one')).toEqual({ role: 'any' });

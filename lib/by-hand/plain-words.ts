@@ -16,12 +16,12 @@ export interface FaultFlags {
 }
 
 /** A fault and its target in scenario file syntax. */
-export interface SaidBlow {
+export interface FaultAndTarget {
   readonly fault: unknown;
   readonly target: unknown;
 }
 
-type Told = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * Converts the arguments of `blackstart fault` to scenario file syntax. Examples: `pause controller-2`,
@@ -30,11 +30,11 @@ type Told = Readonly<Record<string, unknown>>;
  *
  * @param names machine names of an attached project; they take precedence over roles and groups
  */
-export function blowFromWords(
+export function parseFaultArguments(
   words: readonly string[],
   flags: FaultFlags,
   names: readonly string[] = [],
-): SaidBlow {
+): FaultAndTarget {
   const [kind = '', ...rest] = words;
   const recipe = recipeOf(kind);
   const settings = settingsIn(rest);
@@ -46,11 +46,11 @@ export function blowFromWords(
     });
   }
   const cut = sides.length > 1 ? { shape: 'custom', cuts: cutsBetween(sides) } : {};
-  const told = { ...timeOf(recipe, flags.for), ...cut, ...settings };
+  const fields = { ...timeOf(recipe, flags.for), ...cut, ...settings };
   const target = sides.length > 1 ? { named: sides.flat() } : targetOf(said.join(' '), kind, names);
   return {
-    fault: Object.keys(told).length === 0 ? kind : { [kind]: told },
-    target: { ...further(target, flags) },
+    fault: Object.keys(fields).length === 0 ? kind : { [kind]: fields },
+    target: { ...withTargetFlags(target, flags) },
   };
 }
 
@@ -70,7 +70,7 @@ function recipeOf(kind: string): Recipe<object> {
 export const isSetting = (word: string): boolean => /^[A-Za-z][\w-]*=/.test(word);
 
 /** The settings among the arguments, by name. Values are parsed as YAML. */
-export const settingsIn = (words: readonly string[]): Told =>
+export const settingsIn = (words: readonly string[]): Fields =>
   Object.fromEntries(
     words.filter(isSetting).map((word) => {
       const [name = '', text = ''] = word.split(/=(.*)/s);
@@ -81,7 +81,7 @@ export const settingsIn = (words: readonly string[]): Told =>
 /** The keys that faults use for their duration. */
 const LASTS = ['lasts', 'downFor', 'offFor'];
 
-function timeOf({ word, options }: Recipe<object>, lasts: string | undefined): Told {
+function timeOf({ word, options }: Recipe<object>, lasts: string | undefined): Fields {
   const key = keysAt(options, []).find((one) => LASTS.includes(one));
   if (key !== undefined) return { [key]: lasts ?? UNTIL_HEALED_MS };
   if (lasts === undefined) return {};
@@ -113,7 +113,7 @@ const cutsBetween = (sides: readonly (readonly string[])[]): string =>
 
 const groups = ['all', 'minority', 'majority', 'primaries', 'replicas'];
 
-function targetOf(text: string, kind: string, given: readonly string[]): Told {
+function targetOf(text: string, kind: string, given: readonly string[]): Fields {
   if (text === '') {
     throw new UsageError(`${kind}: expected a target, found none`, {
       hint: 'A target is a machine (galera-1), several machines (galera-1,galera-2), a service on a machine (controller-2/haproxy), primary, replica, one, all, minority, majority, primaries or replicas.',
@@ -138,7 +138,7 @@ function targetOf(text: string, kind: string, given: readonly string[]): Told {
   return { ...(role ?? names), ...(service === undefined ? {} : { service }) };
 }
 
-const further = (target: Told, { of, rolling, every }: FaultFlags): Told => ({
+const withTargetFlags = (target: Fields, { of, rolling, every }: FaultFlags): Fields => ({
   ...target,
   ...(of === undefined ? {} : { of }),
   ...(rolling === true ? { order: 'rolling' } : {}),

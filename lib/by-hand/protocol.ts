@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 /** The requests that the daemon accepts. Each connection carries one request, as a line of JSON. */
-export const orderSchema = z.discriminatedUnion('order', [
+export const requestSchema = z.discriminatedUnion('order', [
   z.strictObject({ order: z.literal('stand') }).describe('Answered when the cluster is ready.'),
   z.strictObject({ order: z.literal('status') }),
   z.strictObject({ order: z.literal('fault'), fault: z.json(), target: z.json() }),
@@ -11,7 +11,7 @@ export const orderSchema = z.discriminatedUnion('order', [
   z.strictObject({ order: z.literal('down') }),
 ]);
 
-export type Order = z.infer<typeof orderSchema>;
+export type DaemonRequest = z.infer<typeof requestSchema>;
 
 /** The daemon's replies: any number of progress messages, then one response. */
 export const replySchema = z.union([
@@ -31,7 +31,7 @@ const proof = z.object({
   holds: z.boolean(),
 });
 
-const struck = z.object({
+const faultStatus = z.object({
   number: z.number(),
   fault: z.string(),
   whom: z.string(),
@@ -41,14 +41,16 @@ const struck = z.object({
 });
 
 /** The response to each request. */
-export const answerSchemas = {
+export const responseSchemas = {
   stand: z.object({ steady: z.boolean(), detail: z.string() }),
   status: z.object({ folder: z.string(), live: z.looseObject({ activity: z.string() }) }),
-  fault: struck,
-  heal: z.array(struck),
+  fault: faultStatus,
+  heal: z.array(faultStatus),
   'load-start': z.array(z.string()),
   'load-stop': z.array(z.string()),
   down: z.object({ folder: z.string() }),
-} satisfies Readonly<Record<Order['order'], z.ZodType>>;
+} satisfies Readonly<Record<DaemonRequest['order'], z.ZodType>>;
 
-export type Answer<Name extends Order['order']> = z.infer<(typeof answerSchemas)[Name]>;
+export type DaemonResponse<Name extends DaemonRequest['order']> = z.infer<
+  (typeof responseSchemas)[Name]
+>;

@@ -1,13 +1,13 @@
 import { UNTIL_HEALED_MS } from '../core/fault.ts';
-import type { EventOf, Expectation, History } from '../core/history.ts';
+import type { Assertion, EventOf, History } from '../core/history.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { at, type Blow } from '../core/schedule.ts';
+import { at, type Injection } from '../core/schedule.ts';
 import { named, type Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 import type { Workload } from '../core/workload.ts';
 import { measures } from '../measures/index.ts';
-import { wordedExpectations } from '../scenarios/expectation-words.ts';
-import { blowInWords, workloadInWords } from '../scenarios/in-words.ts';
+import { namedAssertions } from '../scenarios/expectation-words.ts';
+import { parseFaultAndTarget, parseWorkload } from '../scenarios/in-words.ts';
 
 /** The time of the first fault. The user's wait before it is not reproduced. */
 const FIRST_AT_MS = 1_000;
@@ -32,8 +32,8 @@ export function recordedScenario(
     ...kept,
     ...{ name, title },
     workloads: workloadsOf(history, broughtUp),
-    schedule: blowsOf(history, topology),
-    expect: soundData(history),
+    schedule: faultsOf(history, topology),
+    expect: dataSafetyAssertions(history),
   };
 }
 
@@ -47,7 +47,7 @@ function workloadsOf(
 ): readonly Workload[] {
   const begun = events
     .of('load')
-    .flatMap(({ words }) => (words === undefined ? [] : [workloadInWords(words, topology)]));
+    .flatMap(({ words }) => (words === undefined ? [] : [parseWorkload(words, topology)]));
   const byHand = new Set(begun.map(({ name }) => name));
   const asked = header.workloads.map(({ name }) => name).filter((name) => !byHand.has(name));
   const fromTheStart = workloads.filter(({ name }) => asked.includes(name));
@@ -55,7 +55,7 @@ function workloadsOf(
   return all.length === 0 ? workloads : all;
 }
 
-function blowsOf(history: History, topology: Topology): readonly Blow[] {
+function faultsOf(history: History, topology: Topology): readonly Injection[] {
   const { events } = history;
   const injected = events.of('injected');
   const first = Math.min(...injected.map(({ t }) => t));
@@ -63,14 +63,14 @@ function blowsOf(history: History, topology: Topology): readonly Blow[] {
     const own = injected.filter((event) => event.index === index);
     const from = own[0]?.t;
     // Skip faults that were never injected.
-    if (from === undefined || !isSaid(words)) return [];
-    const { fault, target } = blowInWords(words, topology);
+    if (from === undefined || !isFaultAndTarget(words)) return [];
+    const { fault, target } = parseFaultAndTarget(words, topology);
     const lastsMs = lastedMs(history, index) ?? blow.lastsMs;
     return [
       at(
         FIRST_AT_MS + rounded(from - first),
         { ...fault, lastsMs },
-        metBy(
+        pinRandomTarget(
           target,
           events.of('blow').filter((event) => event.index === index),
         ),
@@ -80,7 +80,9 @@ function blowsOf(history: History, topology: Topology): readonly Blow[] {
   });
 }
 
-const isSaid = (words: unknown): words is { readonly fault: unknown; readonly target: unknown } =>
+const isFaultAndTarget = (
+  words: unknown,
+): words is { readonly fault: unknown; readonly target: unknown } =>
   typeof words === 'object' && words !== null && 'fault' in words && 'target' in words;
 
 /** How long a fault was active, or undefined if that matches the requested duration. */
@@ -99,17 +101,17 @@ function lastedMs({ events, header }: History, index: number): number | undefine
   return isCutShort || orderedMs >= UNTIL_HEALED_MS ? lasted : undefined;
 }
 
-const byChance = ['some', 'minority', 'majority'];
+const randomSelections = ['some', 'minority', 'majority'];
 
 /** Keeps a target as it is, but replaces a random selection with the machines that were chosen. */
-function metBy(target: Target, blows: readonly EventOf<'blow'>[]): Target {
+function pinRandomTarget(target: Target, injections: readonly EventOf<'blow'>[]): Target {
   const { selection } = target;
   const isChance =
-    byChance.includes(selection.select) ||
+    randomSelections.includes(selection.select) ||
     (selection.select === 'role' && selection.role !== 'primary');
   if (!isChance) return target;
   const { system: _, ...kept } = target;
-  const { selection: machines } = named(...blows.flatMap((blow) => blow.machines));
+  const { selection: machines } = named(...injections.flatMap((injection) => injection.machines));
   return { ...kept, selection: machines };
 }
 
@@ -118,7 +120,7 @@ function metBy(target: Target, blows: readonly EventOf<'blow'>[]): Target {
  * example, a queue delivers at least once, and a replica may serve stale reads. Users whose product
  * guarantees more can add the assertion themselves.
  */
-const seldomPromised: ReadonlyMap<string, readonly string[]> = new Map([
+const optionalGuarantees: ReadonlyMap<string, readonly string[]> = new Map([
   ['duplicates', []],
   ['out-of-order', []],
   ['flicker', []],
@@ -131,12 +133,12 @@ const seldomPromised: ReadonlyMap<string, readonly string[]> = new Map([
  * included even if the incident prevented the final read, so that the scenario works as a
  * regression test.
  */
-function soundData(history: History): readonly Expectation[] {
+function dataSafetyAssertions(history: History): readonly Assertion[] {
   const { workloads } = history.header;
-  return [...wordedExpectations.values()].filter(({ measure: name, atMost }) => {
+  return [...namedAssertions.values()].filter(({ measure: name, atMost }) => {
     const measure = measures.find((one) => one.name === name);
     if (measure?.kind !== 'safety' || atMost !== 0) return false;
-    const promisedBy = seldomPromised.get(name);
+    const promisedBy = optionalGuarantees.get(name);
     return measure.of(history).some(({ subject, notApplicable }) => {
       if (notApplicable !== undefined) return false;
       const asked = workloads.find((workload) => workload.name === subject.workload);

@@ -4,14 +4,14 @@ import { ATTACHED_SETTING } from '../core/attached-project.ts';
 import { chaos } from '../core/chaos.ts';
 import { messageOf, UsageError } from '../core/errors.ts';
 import type { History } from '../core/history.ts';
-import { inShell } from '../core/in-shell.ts';
+import { shellQuote } from '../core/in-shell.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { configsIn } from '../core/with-config.ts';
 import type { Environment } from '../engine/endpoint.ts';
 import { readHistoryFile } from '../run/history-file.ts';
 import { documentOf } from '../scenarios/document-of.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
-import { written, yamlOf } from '../scenarios/write-scenario.ts';
+import { encodeDocument, yamlOf } from '../scenarios/write-scenario.ts';
 import { clusters } from './clusters.ts';
 import { BROUGHT_UP } from './keep-cluster.ts';
 import { recordedScenario } from './recorded-scenario.ts';
@@ -65,13 +65,13 @@ export async function saveScenario({
   const document = documentOf(scenario);
   if ('because' in document) throw new RangeError(document.because.join('; '));
   const file = `${name}.yaml`;
-  writeNew(file, yamlOf(written(document, dirname(resolve(file)))));
-  const options = optionsBeside(history, asked);
+  writeNew(file, yamlOf(encodeDocument(document, dirname(resolve(file)))));
+  const options = extraRunOptions(history, asked);
   return { file, blows: scenario.schedule.length, options };
 }
 
 /** The `--profile` and `--config` options, with paths as typed in the working directory. */
-function optionsBeside({ header }: History, { topology }: Scenario): readonly string[] {
+function extraRunOptions({ header }: History, { topology }: Scenario): readonly string[] {
   const { settings } = header.topology;
   const { profile } = settings;
   const isSaid = profile === undefined || topology.settings['profile'] === profile;
@@ -79,7 +79,7 @@ function optionsBeside({ header }: History, { topology }: Scenario): readonly st
     ...(isSaid ? [] : ['--profile', `${profile}`]),
     ...Object.entries(configsIn(settings)).flatMap(([system, path]) => {
       const here = relative(process.cwd(), path);
-      return ['--config', inShell(`${system}=${here.startsWith('..') ? path : here}`)];
+      return ['--config', shellQuote(`${system}=${here.startsWith('..') ? path : here}`)];
     }),
   ];
 }

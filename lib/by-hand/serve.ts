@@ -3,20 +3,20 @@ import { chmodSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
 import type { Progress } from '../core/progress.ts';
-import { type Order, orderSchema, type Reply } from './protocol.ts';
+import { type DaemonRequest, type Reply, requestSchema } from './protocol.ts';
 
 /** Executes a request. The result must be serialisable as JSON. */
-export type Obey = (order: Order, progress: Progress) => Promise<unknown>;
+export type RequestHandler = (order: DaemonRequest, progress: Progress) => Promise<unknown>;
 
 /** Serves requests from this user only. On disposal, requests in progress are still answered. */
-export async function serveOrders(path: string, obey: Obey): Promise<AsyncDisposable> {
+export async function serveRequests(path: string, obey: RequestHandler): Promise<AsyncDisposable> {
   const underWay = new Set<Promise<void>>();
   const silent = new Set<Socket>();
   const server = createServer((socket) => {
     // If the client disconnects, it gets no more replies, but its request is still executed.
     socket.on('error', () => socket.destroy());
     silent.add(socket);
-    const heard = (order: Order, progress: Progress) => {
+    const heard = (order: DaemonRequest, progress: Progress) => {
       silent.delete(socket);
       return obey(order, progress);
     };
@@ -39,14 +39,14 @@ export async function serveOrders(path: string, obey: Obey): Promise<AsyncDispos
   };
 }
 
-async function answer(socket: Socket, obey: Obey): Promise<void> {
+async function answer(socket: Socket, obey: RequestHandler): Promise<void> {
   const say = (reply: Reply) => {
     if (!socket.destroyed) socket.write(`${JSON.stringify(reply)}\n`);
   };
   try {
     const line = await firstLine(socket);
     if (line === undefined) return;
-    const done = await obey(orderIn(line), (progress) => say({ progress }));
+    const done = await obey(parseRequest(line), (progress) => say({ progress }));
     say({ done: JSON.parse(JSON.stringify(done ?? null)) });
   } catch (error) {
     const [code, hint] =
@@ -72,8 +72,8 @@ async function firstLine(socket: Socket): Promise<string | undefined> {
   return undefined;
 }
 
-function orderIn(line: string): Order {
-  const order = orderSchema.safeParse(parsed(line));
+function parseRequest(line: string): DaemonRequest {
+  const order = requestSchema.safeParse(parsed(line));
   if (order.success) return order.data;
   throw new UsageError(`expected a request, found ${line.slice(0, 80)}`, {
     hint: 'Use the commands of the same Blackstart release, such as blackstart status.',

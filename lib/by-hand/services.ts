@@ -2,7 +2,7 @@ import { UsageError } from '../core/errors.ts';
 import type { Topology } from '../core/topology.ts';
 
 /** One service of one machine. */
-export interface Placed {
+export interface MachineService {
   readonly machine: string;
   readonly service: string;
 }
@@ -10,16 +10,16 @@ export interface Placed {
 /**
  * Finds a service by `galera-1/galera`, or by the machine or service name alone if that is unique.
  */
-export function serviceNamed(text: string, { machines }: Topology): Placed {
+export function serviceNamed(text: string, { machines }: Topology): MachineService {
   const all = machines.flatMap(({ name, services }) =>
-    services.map((service): Placed => ({ machine: name, service: service.name })),
+    services.map((service): MachineService => ({ machine: name, service: service.name })),
   );
   const found = all.filter(({ machine, service }) =>
     [`${machine}/${service}`, machine, service].includes(text),
   );
   const [only] = found;
   if (only !== undefined && found.length === 1) return only;
-  const names = (some: readonly Placed[]) =>
+  const names = (some: readonly MachineService[]) =>
     some.map(({ machine, service }) => `${machine}/${service}`).join(', ');
   throw only === undefined
     ? new UsageError(`expected a service, found '${text}'`, { hint: `There are: ${names(all)}.` })

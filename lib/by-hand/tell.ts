@@ -4,18 +4,23 @@ import { createInterface } from 'node:readline';
 import type { z } from 'zod';
 import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
 import { type Progress, silent } from '../core/progress.ts';
-import { type Cluster, departed, readCluster, socketIn } from './clusters.ts';
-import { type Answer, answerSchemas, type Order, replySchema } from './protocol.ts';
+import { type Cluster, clusterGoneError, readCluster, socketIn } from './clusters.ts';
+import {
+  type DaemonRequest,
+  type DaemonResponse,
+  replySchema,
+  responseSchemas,
+} from './protocol.ts';
 
 /**
  * Sends a request to a cluster's daemon and waits for the response. Rejects with the daemon's
  * error, or with the reason why the daemon is gone.
  */
-export async function tell<Name extends Order['order']>(
+export async function sendRequest<Name extends DaemonRequest['order']>(
   cluster: Pick<Cluster, 'place' | 'name'>,
-  order: Extract<Order, { order: Name }>,
+  order: Extract<DaemonRequest, { order: Name }>,
   progress: Progress = silent,
-): Promise<Answer<Name>> {
+): Promise<DaemonResponse<Name>> {
   const { place, name } = cluster;
   const socket = connect(socketIn(place));
   try {
@@ -25,7 +30,7 @@ export async function tell<Name extends Order['order']>(
       const reply = replySchema.parse(JSON.parse(line));
       if ('progress' in reply) progress(reply.progress);
       else if ('refused' in reply) throw refusal(reply.refused);
-      else return answerOf(order.order, reply.done) as Answer<Name>;
+      else return parseResponse(order.order, reply.done) as DaemonResponse<Name>;
     }
   } catch (error) {
     if (error instanceof HarnessError || !isLost(error)) throw error;
@@ -38,14 +43,14 @@ export async function tell<Name extends Order['order']>(
       hint: 'blackstart up starts a new cluster.',
     });
   }
-  if (now.state !== 'alive') throw departed(now);
+  if (now.state !== 'alive') throw clusterGoneError(now);
   throw new HarnessError('NO_ANSWER', `the daemon of ${name} did not respond`, {
     hint: `See ${place}/keeper.log.`,
   });
 }
 
-const answerOf = (order: Order['order'], done: unknown): unknown => {
-  const schema: z.ZodType = answerSchemas[order];
+const parseResponse = (order: DaemonRequest['order'], done: unknown): unknown => {
+  const schema: z.ZodType = responseSchemas[order];
   return schema.parse(done);
 };
 

@@ -1,17 +1,17 @@
 import { relativeTo } from '../core/folder-schema.ts';
 import type { Scenario } from '../core/scenario.ts';
 import type { Topology } from '../core/topology.ts';
-import { scenarioInWords } from '../scenarios/in-words.ts';
+import { parseScenario } from '../scenarios/in-words.ts';
 import { attachedTopology } from '../systems/attached/topology.ts';
-import type { Claim } from './clusters.ts';
+import type { ClusterSpec } from './clusters.ts';
 
 /** The topology of a requested cluster, for callers that need only its machines and services. */
-export const topologyOf = (claim: Claim): Topology => scenarioOfClaim(claim).topology;
+export const topologyOf = (claim: ClusterSpec): Topology => scenarioOfSpec(claim).topology;
 
 /** The scenario of a requested cluster. It has no schedule. */
-export const scenarioOfClaim = ({ name, document, project }: Claim): Scenario =>
+export const scenarioOfSpec = ({ name, document, project }: ClusterSpec): Scenario =>
   project === undefined
-    ? relativeTo('/', () => scenarioInWords(document)).scenario
+    ? relativeTo('/', () => parseScenario(document)).scenario
     : {
         name: `${name}-attached`,
         title: `${project.project}, attached`,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { controlPlane } from '../systems/control-plane/index.ts';
 import { galera } from '../systems/galera/index.ts';
-import { usualLoad } from './usual-load.ts';
+import { defaultLoad } from './usual-load.ts';
 
 test('a single system gets the default rate of its workload', () => {
-  expect(usualLoad(galera())).toEqual(['set']);
+  expect(defaultLoad(galera())).toEqual(['set']);
 });
 
 test('a product that supports only registers gets the register workload', () => {
@@ -12,11 +12,11 @@ test('a product that supports only registers gets the register workload', () => 
     const [register] = Object.values(system.vocabularies);
     return { ...system, name: 'own', vocabularies: register === undefined ? {} : { register } };
   });
-  expect(usualLoad({ ...galera(), systems })).toEqual([{ register: { on: 'own' } }]);
+  expect(defaultLoad({ ...galera(), systems })).toEqual([{ register: { on: 'own' } }]);
 });
 
 test('several systems share the rate, and workloads of the same kind get distinct names', () => {
-  expect(usualLoad(controlPlane({ storage: 'ceph' }))).toEqual([
+  expect(defaultLoad(controlPlane({ storage: 'ceph' }))).toEqual([
     { set: { ratePerSecond: 15 } },
     { queue: { ratePerSecond: 15 } },
     { set: { on: 'redis', name: 'redis', ratePerSecond: 15 } },

@@ -5,7 +5,7 @@ import { type Named, nameOf } from '../scenarios/named.ts';
 import { workloads } from '../workloads/index.ts';
 
 /** The default workloads in order of preference. Those that can detect data loss come first. */
-const USUALLY = [
+const DEFAULT_WORKLOADS = [
   ...['set', 'queue', 'objects', 'cache', 'projects', 'requests', 'rpc'],
   ...['servers', 'volumes', 'ports', 'images', 'guests'],
   ...['register', 'list-append', 'bank'],
@@ -15,15 +15,15 @@ const USUALLY = [
  * One workload for each system of a topology, in scenario file syntax. Several workloads divide
  * their default rates by their number, because they share the CPUs.
  */
-export function usualLoad({ name, systems }: Topology): readonly [Named, ...Named[]] {
+export function defaultLoad({ name, systems }: Topology): readonly [Named, ...Named[]] {
   const loads = systems.flatMap((system) => loadFor(system) ?? []);
   const taken = new Set<string>();
   const [first, ...more] = loads.map(({ word, system, told, made }) => {
     const own = taken.has(made.name) ? { name: system } : {};
     taken.add(made.name);
-    const pace =
+    const rate =
       loads.length === 1 ? {} : { ratePerSecond: shareOf(made.ratePerSecond, loads.length) };
-    return nameOf(word, { ...told, ...own, ...pace });
+    return nameOf(word, { ...told, ...own, ...rate });
   });
   if (first !== undefined) return [first, ...more];
   throw new UsageError(`${name}: there is no default workload for this topology`, {
@@ -36,13 +36,13 @@ const shareOf = (ratePerSecond: number, loads: number): number =>
   Math.min(ratePerSecond, Math.ceil(ratePerSecond / loads));
 
 function loadFor({ name, vocabularies }: System) {
-  const usual = USUALLY.flatMap((word) => workloads.filter((recipe) => recipe.word === word)).map(
-    (recipe) => ({ word: recipe.word, made: recipe.make({}) }),
-  );
+  const usual = DEFAULT_WORKLOADS.flatMap((word) =>
+    workloads.filter((recipe) => recipe.word === word),
+  ).map((recipe) => ({ word: recipe.word, made: recipe.make({}) }));
   const own = usual.find(({ made }) => made.system === name);
   const other = usual.find(({ made }) => vocabularies[made.vocabulary] !== undefined);
   const found = own ?? other;
   if (found === undefined) return undefined;
-  const told = own === undefined ? { on: name } : {};
-  return { ...found, system: name, told };
+  const settings = own === undefined ? { on: name } : {};
+  return { ...found, system: name, told: settings };
 }

@@ -9,7 +9,7 @@ export interface WatchedRun {
   readonly progress: Progress;
   readonly watch: (header: Header) => Recorder;
   /** Whether the run is in the phase that accepts manual faults and loads. */
-  isStanding(): boolean;
+  isRunning(): boolean;
   state(): LiveState;
 }
 
@@ -19,7 +19,7 @@ export function watchedRun(name: string, title: string): WatchedRun {
   const startedAt = now();
   let activity = 'starting';
   let runAt: (() => RunState) | undefined;
-  const isStanding = (): boolean =>
+  const isRunning = (): boolean =>
     runAt?.().phases.some(({ phase, stage }) => phase === 'chaos' && stage === 'under way') ===
     true;
   return {
@@ -39,9 +39,9 @@ export function watchedRun(name: string, title: string): WatchedRun {
         },
       };
     },
-    isStanding,
+    isRunning,
     state: () => ({
-      ...{ scenario: name, title, activity: isStanding() ? 'running' : activity },
+      ...{ scenario: name, title, activity: isRunning() ? 'running' : activity },
       place: { scenario: 1, scenarios: 1, trial: 1, trials: 1 },
       forMs: now() - startedAt,
       notice: undefined,

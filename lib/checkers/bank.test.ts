@@ -165,7 +165,7 @@ const correct = fc
   });
 
 /** Each function puts one error into the last read. */
-const harms: Readonly<Record<string, (balances: readonly number[]) => readonly number[]>> = {
+const corruptions: Readonly<Record<string, (balances: readonly number[]) => readonly number[]>> = {
   'wrong-total': ([first = 0, ...others]) => [first + 1, ...others],
   'negative-balance': ([first = 0, second = 0, ...others]) => [-1, second + first + 1, ...others],
   'missing-account': (balances) => balances.slice(1),
@@ -177,11 +177,11 @@ describe('any bank', () => {
     fc.assert(fc.property(correct, (history) => checkBank(history).verdict === 'valid'));
   });
 
-  test.each(Object.entries(harms))('with one %s is invalid at that read', (kind, harm) => {
+  test.each(Object.entries(corruptions))('with one %s is invalid at that read', (kind, corrupt) => {
     fc.assert(
       fc.property(correct, (history) => {
         const [last] = history.finalReads;
-        const wrong = { id: 1_000, settledAt: 1_000, balances: harm(last?.balances ?? []) };
+        const wrong = { id: 1_000, settledAt: 1_000, balances: corrupt(last?.balances ?? []) };
         const { verdict, findings } = checkBank({ ...history, reads: [wrong, ...history.reads] });
         expect(verdict).toBe('invalid');
         expect(findings).toMatchObject([{ kind, reads: [{ id: 1_000 }] }]);

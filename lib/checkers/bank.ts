@@ -23,12 +23,12 @@ export interface BankHistory {
 }
 
 /** A read, with the details of its error. */
-type Wrong<Detail> = Pick<BankRead, 'id' | 'settledAt' | 'machine'> & Detail;
+type InvalidRead<Detail> = Pick<BankRead, 'id' | 'settledAt' | 'machine'> & Detail;
 
 interface Finding<Kind extends string, Detail> {
   readonly kind: Kind;
   /** Every read that shows this error, in time order. Their ids are the evidence. */
-  readonly reads: readonly Wrong<Detail>[];
+  readonly reads: readonly InvalidRead<Detail>[];
   /** The times of the first and the last read that show this error, in ms. */
   readonly firstAt: number;
   readonly lastAt: number;
@@ -68,7 +68,7 @@ export interface BankResult {
   readonly explanation: string;
 }
 
-type Answer = BankRead & { readonly balances: readonly number[] };
+type CompletedRead = BankRead & { readonly balances: readonly number[] };
 
 /**
  * Checks that every read shows the correct total. Under snapshot isolation and stronger levels,
@@ -78,7 +78,7 @@ type Answer = BankRead & { readonly balances: readonly number[] };
  * is reported. The total is checked only if the read returned exactly the known accounts.
  */
 export function checkBank(history: BankHistory): BankResult {
-  const answers = [...history.reads, ...history.finalReads].filter(isAnswer).sort(byTime);
+  const answers = [...history.reads, ...history.finalReads].filter(isCompleted).sort(byTime);
   const findings = [
     wrongTotals(history, answers),
     negativeBalances(history, answers),
@@ -86,7 +86,7 @@ export function checkBank(history: BankHistory): BankResult {
     unknownAccounts(history, answers),
   ].filter((finding) => finding !== undefined);
   const finals = history.finalReads.toSorted(byTime);
-  const unread = finals.filter((read) => !isAnswer(read));
+  const unread = finals.filter((read) => !isCompleted(read));
   const isSettled = finals.length > 0 && unread.length === 0;
   return {
     verdict: findings.length > 0 ? 'invalid' : isSettled ? 'valid' : 'unknown',
@@ -96,24 +96,27 @@ export function checkBank(history: BankHistory): BankResult {
     explanation: [
       ...findings.map(({ explanation }) => explanation),
       ...(findings.length === 0 ? [`No errors in ${answers.length} reads.`] : []),
-      ...(isSettled ? [] : [unsettled(unread)]),
+      ...(isSettled ? [] : [describeMissingReads(unread)]),
     ].join(' '),
   };
 }
 
-const isAnswer = (read: BankRead): read is Answer => read.balances !== undefined;
+const isCompleted = (read: BankRead): read is CompletedRead => read.balances !== undefined;
 
 const byTime = (one: BankRead, other: BankRead): number =>
   one.settledAt - other.settledAt || one.id - other.id;
 
-function wrongTotals(history: BankHistory, answers: readonly Answer[]): WrongTotal | undefined {
+function wrongTotals(
+  history: BankHistory,
+  answers: readonly CompletedRead[],
+): WrongTotal | undefined {
   const reads = answers.flatMap((answer) => {
     const total = totalOf(history, answer);
     if (total === undefined || total === history.total) return [];
-    return [{ ...placeOf(answer), total, offBy: total - history.total }];
+    return [{ ...readReference(answer), total, offBy: total - history.total }];
   });
   const totals = reads.map(({ total }) => total);
-  const [low, high] = [least(totals), -least(totals.map((total) => -total))];
+  const [low, high] = [minOf(totals), -minOf(totals.map((total) => -total))];
   const range = low === high ? `always ${low}` : `from ${low} to ${high}`;
   return finding('wrong-total', reads, answers, {
     shown: `The total was not ${history.total} (${range})`,
@@ -123,11 +126,11 @@ function wrongTotals(history: BankHistory, answers: readonly Answer[]): WrongTot
 
 function negativeBalances(
   { negativeAllowed }: BankHistory,
-  answers: readonly Answer[],
+  answers: readonly CompletedRead[],
 ): NegativeBalance | undefined {
   if (negativeAllowed) return undefined;
   const reads = answers
-    .map((answer) => ({ ...placeOf(answer), overdrawn: overdrawnIn(answer) }))
+    .map((answer) => ({ ...readReference(answer), overdrawn: overdrawnIn(answer) }))
     .filter(({ overdrawn }) => overdrawn.length > 0);
   return finding('negative-balance', reads, answers, {
     shown: 'A balance was negative',
@@ -136,27 +139,27 @@ function negativeBalances(
   });
 }
 
-const overdrawnIn = ({ balances }: Answer) =>
+const overdrawnIn = ({ balances }: CompletedRead) =>
   balances.map((balance, account) => ({ account, balance })).filter(({ balance }) => balance < 0);
 
-function missingAccounts({ accounts }: BankHistory, answers: readonly Answer[]) {
-  const missing = ({ balances }: Answer) =>
-    numbered(accounts).filter((account) => !Number.isFinite(balances[account]));
+function missingAccounts({ accounts }: BankHistory, answers: readonly CompletedRead[]) {
+  const missing = ({ balances }: CompletedRead) =>
+    accountNumbers(accounts).filter((account) => !Number.isFinite(balances[account]));
   return wrongAccounts('missing-account', answers, missing);
 }
 
-function unknownAccounts({ accounts }: BankHistory, answers: readonly Answer[]) {
-  const unknown = ({ balances }: Answer) => numbered(balances.length).slice(accounts);
+function unknownAccounts({ accounts }: BankHistory, answers: readonly CompletedRead[]) {
+  const unknown = ({ balances }: CompletedRead) => accountNumbers(balances.length).slice(accounts);
   return wrongAccounts('unknown-account', answers, unknown);
 }
 
 function wrongAccounts(
   kind: WrongAccounts['kind'],
-  answers: readonly Answer[],
-  wrong: (answer: Answer) => readonly number[],
+  answers: readonly CompletedRead[],
+  wrong: (answer: CompletedRead) => readonly number[],
 ): WrongAccounts | undefined {
   const reads = answers
-    .map((answer) => ({ ...placeOf(answer), accounts: wrong(answer) }))
+    .map((answer) => ({ ...readReference(answer), accounts: wrong(answer) }))
     .filter(({ accounts }) => accounts.length > 0);
   return finding(kind, reads, answers, {
     shown: kind === 'missing-account' ? 'Accounts were missing' : 'Unknown accounts appeared',
@@ -164,23 +167,23 @@ function wrongAccounts(
   });
 }
 
-interface Words<Detail> {
+interface Wording<Detail> {
   readonly shown: string;
-  readonly detail: (read: Wrong<Detail>) => string;
+  readonly detail: (read: InvalidRead<Detail>) => string;
 }
 
 /** Builds a finding, or returns undefined if `reads` is empty. `reads` must be in time order. */
 function finding<Kind extends string, Detail>(
   kind: Kind,
-  reads: readonly Wrong<Detail>[],
-  { length }: readonly Answer[],
-  { shown, detail }: Words<Detail>,
+  reads: readonly InvalidRead<Detail>[],
+  { length }: readonly CompletedRead[],
+  { shown, detail }: Wording<Detail>,
 ): Finding<Kind, Detail> | undefined {
   const [first, last] = [reads[0], reads.at(-1)];
   if (first === undefined || last === undefined) return undefined;
-  const name = ({ id, machine }: Wrong<Detail>) =>
+  const name = ({ id, machine }: InvalidRead<Detail>) =>
     machine === undefined ? `read ${id}` : `read ${id} on ${machine}`;
-  const place = (read: Wrong<Detail>) =>
+  const place = (read: InvalidRead<Detail>) =>
     `at ${formatMs(read.settledAt)} (${name(read)}: ${detail(read)})`;
   const times = first === last ? place(first) : `first ${place(first)}, last ${place(last)}`;
   return {
@@ -192,7 +195,7 @@ function finding<Kind extends string, Detail>(
   };
 }
 
-const placeOf = ({ id, settledAt, machine }: BankRead) =>
+const readReference = ({ id, settledAt, machine }: BankRead) =>
   machine === undefined ? { id, settledAt } : { id, settledAt, machine };
 
 /** The sum of all balances. Undefined if an account is missing or an unknown account appears. */
@@ -203,19 +206,19 @@ function totalOf({ accounts }: BankHistory, { balances }: BankRead): number | un
 }
 
 function finalTotal(history: BankHistory, read: BankRead): FinalTotal {
-  const { settledAt: _, ...place } = placeOf(read);
+  const { settledAt: _, ...place } = readReference(read);
   const total = totalOf(history, read);
   return total === undefined ? place : { ...place, total };
 }
 
-function unsettled(unread: readonly BankRead[]): string {
+function describeMissingReads(unread: readonly BankRead[]): string {
   if (unread.length === 0) return 'There is no final read.';
   const names = unread.map(({ id, machine }) => machine ?? `read ${id}`);
   return `No final read of ${names.join(', ')}.`;
 }
 
-const numbered = (count: number): readonly number[] => [...Array(count).keys()];
+const accountNumbers = (count: number): readonly number[] => [...Array(count).keys()];
 
 /** Avoids `Math.min(...values)`: a history can exceed V8's limit on the number of arguments. */
-const least = (values: readonly number[]): number =>
+const minOf = (values: readonly number[]): number =>
   values.reduce((low, value) => Math.min(low, value), Number.POSITIVE_INFINITY);

@@ -1,5 +1,5 @@
 import { counted } from './examples.ts';
-import { type AnyRead, type Judgement, judge } from './objects/judge.ts';
+import { type AnyRead, type Judgement, judgeReads } from './objects/judge.ts';
 import type { Origin } from './objects/timeline.ts';
 import type {
   FinalObjectRead,
@@ -46,26 +46,27 @@ export function checkObjects(history: ObjectsHistory): ObjectsResult {
 export function judgeObjects({ writes, reads, finalReads }: ObjectsHistory): readonly Judged[] {
   const written = Map.groupBy(writes, ({ name }) => name);
   const read = Map.groupBy(
-    [...reads.map(duringRun), ...finalReads.map(inTheEnd)],
+    [...reads.map(readDuringRun), ...finalReads.map(finalRead)],
     ({ name }) => name,
   );
   return [...read.keys()]
     .sort()
     .flatMap((name) =>
-      judge(written.get(name)?.toSorted(byId) ?? [], read.get(name)?.toSorted(byPlace) ?? []).map(
-        (judgement) => ({ name, ...judgement }),
-      ),
+      judgeReads(
+        written.get(name)?.toSorted(byId) ?? [],
+        read.get(name)?.toSorted(byPlace) ?? [],
+      ).map((judgement) => ({ name, ...judgement })),
     );
 }
 
 type NamedRead = AnyRead & { readonly name: string; readonly place: number };
 
-function duringRun({ id, name, checksum, invokedAt, settledAt }: ObjectRead): NamedRead {
+function readDuringRun({ id, name, checksum, invokedAt, settledAt }: ObjectRead): NamedRead {
   const seen = { read: id };
   return { name, checksum, invokedAt, settledAt, seen, isFinal: false, place: id };
 }
 
-function inTheEnd({ machine, pass, name, checksum, evidence }: FinalObjectRead): NamedRead {
+function finalRead({ machine, pass, name, checksum, evidence }: FinalObjectRead): NamedRead {
   const seen = { machine, pass, evidence };
   const end = { invokedAt: Number.POSITIVE_INFINITY, settledAt: Number.POSITIVE_INFINITY };
   return { name, checksum, ...end, seen, isFinal: true, place: evidence };

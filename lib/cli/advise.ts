@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Command } from 'commander';
 import { advise } from '../advice/advise.ts';
-import { doubtOf, foundOutages } from '../advice/found-outages.ts';
+import { inconclusiveReasonOf, measuredOutages } from '../advice/found-outages.ts';
 import { adviceConsole } from '../advice/report/console.ts';
 import { adviceHtml } from '../advice/report/html.ts';
 import { adviceJson } from '../advice/report/json.ts';
@@ -38,8 +38,8 @@ export function adviseCommand(): Command {
       const stored = await readStoredRun(findRun(wanted, flags.reports));
       const scenario = fullScenario(stored);
       assertSameFiles(stored, configurationOf(scenario.topology).versions);
-      const outages = foundOutages(stored.report);
-      if (outages.length === 0) assertJudged(stored);
+      const outages = measuredOutages(stored.report);
+      if (outages.length === 0) assertConclusive(stored);
       const below = join(stored.folder, 'advice');
       const configured = (one: Scenario) => fullScenario({ ...stored, scenario: one });
       const found = advise({ scenario: stored.scenario, configured, outages });
@@ -50,7 +50,7 @@ export function adviseCommand(): Command {
         run,
         scenario: scenario.name,
         outages,
-        doubt: doubtOf(stored.report),
+        doubt: inconclusiveReasonOf(stored.report),
         advice,
       };
       const page = join(stored.folder, 'advice.html');
@@ -66,7 +66,7 @@ Examples:
   blackstart advise reports/latest --prove    test each with the gate (minutes per change)`;
 
 /** Rejects a run without a pass or fail verdict. Finding no outages in it proves nothing. */
-function assertJudged({ report: { verdict, history } }: StoredRun): void {
+function assertConclusive({ report: { verdict, history } }: StoredRun): void {
   if (verdict.kind === 'pass' || verdict.kind === 'fail') return;
   throw new UsageError(
     `expected a run with measured outages, found ${verdict.kind}: ${verdict.because}`,

@@ -1,12 +1,12 @@
 import { Command } from 'commander';
 import { planAttach } from '../by-hand/attach.ts';
-import { cureAttached } from '../harness/cure-attached.ts';
+import { healAttached } from '../harness/cure-attached.ts';
 import { journalFolder } from '../harness/journal-file.ts';
-import { attachedAsJson, attachedLines, firstWords } from './attached-lines.ts';
+import { attachedAsJson, attachedLines, nextSteps } from './attached-lines.ts';
 import { connect } from './connect.ts';
-import { curedLines } from './cure-lines.ts';
+import { healedProjectLines } from './cure-lines.ts';
 import { wholeNumber } from './numbers.ts';
-import { standUp } from './stand-up.ts';
+import { startCluster } from './stand-up.ts';
 
 interface AttachFlags {
   readonly project?: string;
@@ -32,17 +32,17 @@ export function attachCommand(): Command {
       const { docker } = await connect();
       // Heal faults that a dead process left active, so that they are not taken as the original
       // state.
-      const cured = await cureAttached(docker, journalFolder(process.env));
+      const cured = await healAttached(docker, journalFolder(process.env));
       const { asked, project } = await planAttach(docker, { project: wanted, name, seed, reports });
       if (json !== true) {
-        console.log([...curedLines(cured), ...attachedLines(project)].join('\n'));
+        console.log([...healedProjectLines(cured), ...attachedLines(project)].join('\n'));
       }
       if (dryRun === true) {
         if (json === true) console.log(JSON.stringify(attachedAsJson(project), null, 2));
         return;
       }
       // Only the image of the helper containers is needed.
-      const { steady, detail } = await standUp(asked, ['machine']);
+      const { steady, detail } = await startCluster(asked, ['machine']);
       if (json === true) {
         const all = { name: asked.name, ...attachedAsJson(project), steady, detail };
         console.log(JSON.stringify(all, null, 2));
@@ -50,7 +50,7 @@ export function attachCommand(): Command {
       }
       console.log(`attached to ${project.project} as ${asked.name}`);
       if (!steady) console.log(`  warning: not all containers are running: ${detail}`);
-      for (const words of firstWords(project)) console.log(`  ${words}`);
+      for (const words of nextSteps(project)) console.log(`  ${words}`);
     });
 }
 

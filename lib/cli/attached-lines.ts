@@ -1,13 +1,13 @@
 import { kindsOf } from '../by-hand/attached-limits.ts';
-import { type AttachedProject, placesOf } from '../core/attached-project.ts';
+import { type AttachedProject, servicesWithMachines } from '../core/attached-project.ts';
 
 /** The containers that Blackstart may touch, and the faults that are and are not available. */
 export function attachedLines(project: AttachedProject): readonly string[] {
-  const rows = placesOf(project).map(({ machine, service }) => [
+  const rows = servicesWithMachines(project).map(({ machine, service }) => [
     machine.services.length === 1 ? machine.name : `${machine.name}/${service.name}`,
     service.containerName,
     service.image,
-    [whereOf(machine), ...service.published.map(publishedWords)].join('; '),
+    [describeNetwork(machine), ...service.published.map(describePublishedPort)].join('; '),
   ]);
   const widths = [0, 1, 2].map((column) =>
     Math.max(...rows.map((row) => row[column]?.length ?? 0)),
@@ -22,7 +22,7 @@ export function attachedLines(project: AttachedProject): readonly string[] {
   ];
 }
 
-const whereOf = ({ network, networks }: AttachedProject['machines'][number]): string => {
+const describeNetwork = ({ network, networks }: AttachedProject['machines'][number]): string => {
   switch (network) {
     case 'own':
       return `in ${networks.join(', ')}`;
@@ -35,7 +35,8 @@ const whereOf = ({ network, networks }: AttachedProject['machines'][number]): st
   }
 };
 
-const publishedWords = ({ address, port, to }: Published): string => `${address}:${port} → ${to}`;
+const describePublishedPort = ({ address, port, to }: Published): string =>
+  `${address}:${port} → ${to}`;
 
 type Published = AttachedProject['machines'][number]['services'][number]['published'][number];
 
@@ -53,8 +54,8 @@ export const attachedAsJson = ({ project, machines, leftAlone }: AttachedProject
 });
 
 /** Suggests the next commands. */
-export function firstWords(project: AttachedProject): readonly string[] {
-  const places = placesOf(project);
+export function nextSteps(project: AttachedProject): readonly string[] {
+  const places = servicesWithMachines(project);
   const published = places.flatMap(({ service }) =>
     service.published.map(({ to }) => `${service.name}:${to}`),
   );

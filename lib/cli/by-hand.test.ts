@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { claimName, writeKeeper } from '../by-hand/clusters.ts';
+import { reserveName, writeDaemon } from '../by-hand/clusters.ts';
 import { thisProcess } from '../engine/owner.ts';
 import { runInProcess } from './run-in-process.ts';
 
@@ -91,9 +91,9 @@ test('every command reports a killed daemon as an error, not as a verdict', asyn
     reports: state,
     document: {},
   } as const;
-  const place = claimName({ ...asked, name: 'galera' }, { XDG_STATE_HOME: folder });
+  const place = reserveName({ ...asked, name: 'galera' }, { XDG_STATE_HOME: folder });
   // This process's id with another start time, so it counts as dead.
-  writeKeeper(place, { owner: thisProcess().replace(/[^/]*$/, '1') });
+  writeDaemon(place, { owner: thisProcess().replace(/[^/]*$/, '1') });
   for (const args of [['status'], ['fault', 'kill', 'galera-1']]) {
     const { status, stderr } = await blackstart(args, folder);
     expect(stderr).toContain('the daemon of galera is gone: it was killed or it crashed');

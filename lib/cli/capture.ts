@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { Command } from 'commander';
-import { livingCluster } from '../by-hand/clusters.ts';
+import { runningCluster } from '../by-hand/clusters.ts';
 import { machineNamed } from '../by-hand/services.ts';
 import { topologyOf } from '../by-hand/topology-of.ts';
 import { monotonicClock } from '../core/clock.ts';
@@ -9,9 +9,9 @@ import { messageOf, UsageError } from '../core/errors.ts';
 import { startCapture } from '../engine/capture.ts';
 import { countPackets } from '../engine/merge-pcap.ts';
 import { connect } from './connect.ts';
-import { nameOption, type OfCluster } from './of-cluster.ts';
+import { type ClusterFlags, nameOption } from './of-cluster.ts';
 
-interface CaptureFlags extends OfCluster {
+interface CaptureFlags extends ClusterFlags {
   readonly for?: string;
   readonly write?: string;
   readonly json?: true;
@@ -27,7 +27,7 @@ export function captureCommand(): Command {
     .option('--json', 'print the file name and the packet count as JSON')
     .addHelpText('after', '\nExamples:\n  blackstart capture galera-1 --for 10s')
     .action(async (text: string, flags: CaptureFlags) => {
-      const cluster = livingCluster(flags.name, process.env);
+      const cluster = runningCluster(flags.name, process.env);
       if (cluster.claim.project !== undefined) {
         throw new UsageError(
           `capture: expected a cluster that Blackstart started, found the attached project ${cluster.name}`,
@@ -45,7 +45,7 @@ export function captureCommand(): Command {
           hint: 'Start a topology with several machines, and wait until blackstart status shows it running.',
         });
       }
-      const forMs = lasting(flags.for);
+      const forMs = parseCaptureDuration(flags.for);
       const file = flags.write ?? `${machine}.pcap`;
       // Create the file first, so that an unwritable path fails before the capture.
       write(file, Buffer.alloc(0));
@@ -54,7 +54,7 @@ export function captureCommand(): Command {
       console.error(
         `capturing ${machine} at ${peers.join(', ')}${forMs === undefined ? '; Ctrl-C stops it' : ''}`,
       );
-      await enough(forMs);
+      await waitOrInterrupt(forMs);
       const captured = await capture.stop();
       write(file, captured);
       const packets = countPackets(captured);
@@ -64,7 +64,7 @@ export function captureCommand(): Command {
     });
 }
 
-function lasting(text: string | undefined): number | undefined {
+function parseCaptureDuration(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const read = duration.safeParse(text);
   if (read.success) return read.data;
@@ -83,7 +83,7 @@ function write(file: string, bytes: Buffer): void {
 }
 
 /** Waits for the given time, or until Ctrl-C. */
-async function enough(forMs: number | undefined): Promise<void> {
+async function waitOrInterrupt(forMs: number | undefined): Promise<void> {
   const stopping = new AbortController();
   const stop = () => stopping.abort();
   process.once('SIGINT', stop);

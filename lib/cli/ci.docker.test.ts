@@ -44,13 +44,13 @@ const GIT = 'git -c user.name=a -c user.email=a@example.org';
 beforeAll(() => {
   for (const folder of [join(origin, 'production'), workspace])
     mkdirSync(folder, { recursive: true });
-  demand(home, 'node "$BUILD" package', { BUILD: join(packageFolder, 'bin', 'build.js') });
-  const tarball = demand(home, 'npm pack --silent ./package').trim();
+  mustRun(home, 'node "$BUILD" package', { BUILD: join(packageFolder, 'bin', 'build.js') });
+  const tarball = mustRun(home, 'npm pack --silent ./package').trim();
   writeFileSync(join(origin, 'package.json'), JSON.stringify(userManifest));
-  demand(origin, `npm install --package-lock-only ../${tarball}`);
+  mustRun(origin, `npm install --package-lock-only ../${tarball}`);
   cpSync(join(fixtureFolder('memcached'), 'memcached.conf'), join(origin, CONFIG));
-  demand(origin, `git init -q -b main && git add . && ${GIT} commit -qm start`);
-  demand(workspace, 'git init -q && git remote add origin "$URL"', {
+  mustRun(origin, `git init -q -b main && git add . && ${GIT} commit -qm start`);
+  mustRun(workspace, 'git init -q && git remote add origin "$URL"', {
     URL: pathToFileURL(origin).href,
   });
 });
@@ -78,7 +78,7 @@ const services = [
     name: 'GitHub',
     template: githubTemplate(),
     checkedOut: () => {
-      demand(origin, `git checkout -qB merge target && ${GIT} merge -q --no-edit source`);
+      mustRun(origin, `git checkout -qB merge target && ${GIT} merge -q --no-edit source`);
       // The target moves once more before the job starts, or before it is run again.
       commit('target', ['-c 5000', '-c 6000']);
       return 'merge';
@@ -95,7 +95,7 @@ const mergeRequest = {
 describe.each(services)('$name', ({ template, checkedOut }) => {
   function gate(branches: Branches) {
     diverge(branches);
-    const baseline = demand(origin, `git show target:${CONFIG}`);
+    const baseline = mustRun(origin, `git show target:${CONFIG}`);
     checkOut(checkedOut(), template.gate);
     const result = runJob(template.gate, mergeRequest);
     expect(readFileSync(join(workspace, 'before', CONFIG), 'utf8'), result.output).toBe(baseline);
@@ -228,18 +228,18 @@ describe('the snippet of docs/mcp.md', () => {
 
 /** Creates the branches `target` and `source` anew. */
 function diverge({ common, target, source }: Branches): void {
-  demand(origin, 'git checkout -qB target main');
+  mustRun(origin, 'git checkout -qB target main');
   if (common !== undefined) commit('target', common);
-  demand(origin, 'git branch -f source target');
+  mustRun(origin, 'git branch -f source target');
   commit('source', source);
   commit('target', target);
 }
 
 function commit(branch: string, [from, to]: Edit): void {
-  demand(origin, `git checkout -q ${branch}`);
+  mustRun(origin, `git checkout -q ${branch}`);
   const path = join(origin, CONFIG);
   writeFileSync(path, readFileSync(path, 'utf8').replace(`\n${from}\n`, `\n${to}\n`));
-  demand(origin, `${GIT} commit -qam ${branch}`);
+  mustRun(origin, `${GIT} commit -qam ${branch}`);
 }
 
 /** What a runner does before a job: fetch one commit with some history, and remove all untracked files. */
@@ -248,15 +248,15 @@ function checkOut(branch: string, { depth }: CiJob): void {
   if (existsSync(modules)) renameSync(modules, join(home, 'installed'));
   const isShallow = existsSync(join(workspace, '.git', 'shallow'));
   const history = depth > 0 ? `--depth=${depth}` : isShallow ? '--unshallow' : '';
-  demand(workspace, `git fetch -q ${history} origin ${branch}`);
-  demand(workspace, 'git checkout -qf --detach FETCH_HEAD && git clean -ffdxq');
+  mustRun(workspace, `git fetch -q ${history} origin ${branch}`);
+  mustRun(workspace, 'git checkout -qf --detach FETCH_HEAD && git clean -ffdxq');
 }
 
 /** `npm ci` really runs once. Later jobs get back what it installed, because each run would give the same. */
 function install(): void {
   const installed = join(home, 'installed');
   if (existsSync(installed)) renameSync(installed, join(workspace, 'node_modules'));
-  else demand(workspace, 'npm ci');
+  else mustRun(workspace, 'npm ci');
 }
 
 /** Runs a job's commands until one fails. */
@@ -273,7 +273,7 @@ function runJob({ commands, afterwards }: CiJob, variables: Variables = {}) {
     status = result.status;
     if (status !== 0) break;
   }
-  for (const command of afterwards) output += demand(workspace, command, variables);
+  for (const command of afterwards) output += mustRun(workspace, command, variables);
   return { status, output };
 }
 
@@ -290,7 +290,7 @@ function shell(cwd: string, command: string, variables: Variables) {
   return { status, stdout, output: `${stdout}${stderr}` };
 }
 
-function demand(cwd: string, command: string, variables: Variables = {}): string {
+function mustRun(cwd: string, command: string, variables: Variables = {}): string {
   const { status, stdout, output } = shell(cwd, command, variables);
   expect(status, `${command}: ${output}`).toBe(0);
   return stdout;

@@ -2,9 +2,9 @@ import { Command } from 'commander';
 import { cleanUpDead } from '../by-hand/clean-up-dead.ts';
 import { silent } from '../core/progress.ts';
 import { removeAbandonedBases } from '../engine/home-made-base.ts';
-import { findRemains } from '../engine/sweep.ts';
+import { findLeftovers } from '../engine/sweep.ts';
 import { connectOrStart } from './connect.ts';
-import { curedLines, isCured } from './cure-lines.ts';
+import { allHealed, healedProjectLines } from './cure-lines.ts';
 
 const ERROR = 3;
 
@@ -22,13 +22,13 @@ export function cleanCommand(exit: (code: number) => void): Command {
       const { cured, removed, reported } = await cleanUpDead(docker, {
         ...{ env: process.env, progress: silent, kept: 'remove' },
       });
-      const left = await findRemains(docker);
-      exit(isCured(cured) ? 0 : ERROR);
+      const left = await findLeftovers(docker);
+      exit(allHealed(cured) ? 0 : ERROR);
       if (json === true) {
         console.log(JSON.stringify({ cured, removed, left }, null, 2));
         return;
       }
-      for (const line of curedLines(cured)) console.log(line);
+      for (const line of healedProjectLines(cured)) console.log(line);
       for (const { run, containers, racks, networks, loops } of removed) {
         const count = containers.length + racks.length;
         console.log(

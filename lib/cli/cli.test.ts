@@ -205,13 +205,13 @@ test.each([
 });
 
 test('a gate that needs no run still writes its reports, but its dry run writes none', async () => {
-  const site = (name: string, address: string) => {
+  const deployment = (name: string, address: string) => {
     mkdirSync(join(folder, name));
     writeFileSync(join(folder, name, 'redis.conf'), `protected-mode no\nbind ${address}\n`);
     return [`--${name}`, join(folder, name)];
   };
   const [reports, summary] = [join(folder, 'without-runs'), join(folder, 'job.md')];
-  const sides = [...site('baseline', '10.0.0.1'), ...site('candidate', '127.0.0.1')];
+  const sides = [...deployment('baseline', '10.0.0.1'), ...deployment('candidate', '127.0.0.1')];
   const args = ['gate', ...sides, '--reports', reports];
   const env = { ...noEngine, GITHUB_STEP_SUMMARY: summary };
   expect((await blackstart([...args, '--dry-run'], env)).status).toBe(1);
@@ -276,9 +276,9 @@ describe('judge', () => {
 
 describe('judge --expect', () => {
   test('checks a history against other assertions than its own', async () => {
-    const expectations = historyFile('strict.yaml', ['- { measure: rto.all, atMost: 1 }']);
+    const assertions = historyFile('strict.yaml', ['- { measure: rto.all, atMost: 1 }']);
     const path = historyFile('judged.jsonl', historyLines);
-    const { status, stdout } = await blackstart(['judge', path, '--expect', expectations]);
+    const { status, stdout } = await blackstart(['judge', path, '--expect', assertions]);
     expect(status).toBe(1);
     expect(stdout).toContain('at most 1 ms');
   });
@@ -436,10 +436,10 @@ expect: [nothing-lost]
   test('a workload that no system supports is refused, also in a dry run', async () => {
     const suites = join(folder, 'unasked');
     mkdirSync(suites);
-    const door = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
+    const indexUrl = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
     writeFileSync(
       join(suites, 'unasked.ts'),
-      `import { chaos, ledger, queue } from '${door}';
+      `import { chaos, ledger, queue } from '${indexUrl}';
 const common = { title: 'x', topology: ledger({ flush: 'before' }), schedule: [], expect: [] };
 export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
 `,
@@ -498,10 +498,10 @@ export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
   test('a scenario that a file cannot express is refused with the reason', async () => {
     const suites = join(folder, 'suites');
     mkdirSync(suites);
-    const door = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
+    const indexUrl = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
     writeFileSync(
       join(suites, 'own.ts'),
-      `import { chaos, galera, set } from '${door}';
+      `import { chaos, galera, set } from '${indexUrl}';
 const topology = galera({ through: { name: 'proxy', address: () => '198.18.0.1' } });
 const workloads = [{ ...set(), lanes: 1 }];
 export const own = chaos('own', { title: 'x', topology, workloads, schedule: [], expect: [] });

@@ -9,7 +9,7 @@ import { withVersion } from './version.ts';
 const USAGE = 64;
 const ERROR = 3;
 /** The maximum length of a message line. Any path fits, but the content of a file may be cut. */
-const LONGEST = 5_000;
+const MAX_LINE_LENGTH = 5_000;
 /** The width of the top-level help if it is not printed to a terminal. */
 const HELP_COLUMNS = 100;
 
@@ -37,7 +37,7 @@ export async function commandLine(argv: readonly string[]): Promise<number> {
     await program.parseAsync([...argv], { from: 'user' });
     return code;
   } catch (error) {
-    return complain(error, argv.includes('--json'));
+    return reportError(error, argv.includes('--json'));
   }
 }
 
@@ -61,7 +61,7 @@ Examples:
 Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage.`;
 
 /** Prints an error with the next step, as text or as one JSON value. Returns the exit code. */
-export function complain(error: unknown, json: boolean): number {
+export function reportError(error: unknown, json: boolean): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : USAGE;
   const known = error instanceof HarnessError;
   const code = known ? error.code : 'UNEXPECTED';
@@ -69,7 +69,7 @@ export function complain(error: unknown, json: boolean): number {
   const message = withoutSecrets(messageOf(error)).text;
   if (json) console.log(JSON.stringify({ error: { code, message, hint } }, null, 2));
   else {
-    console.error(`blackstart: ${shortLines(message, LONGEST)}\n  next: ${hint}`);
+    console.error(`blackstart: ${shortLines(message, MAX_LINE_LENGTH)}\n  next: ${hint}`);
     if (!known && error instanceof Error) console.error(error.stack);
   }
   return error instanceof UsageError ? USAGE : ERROR;

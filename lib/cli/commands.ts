@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 
 /** A command's entry in the top-level help, and how to load the command. */
-interface Listed {
+interface CommandEntry {
   /** One line that fits in 100 columns. Absent for internal commands, which are hidden. */
   readonly description?: string;
   readonly load: (exit: (code: number) => void, program: Command) => Promise<Command>;
@@ -18,7 +18,7 @@ export async function addCommands(
 ): Promise<void> {
   for (const [heading, commands] of Object.entries(groups)) {
     for (const [name, { description, load }] of Object.entries(commands)) {
-      const isUsed = argv.includes(name) || argv.includes(NAMES_ALL);
+      const isUsed = argv.includes(name) || argv.includes(COMPLETION);
       const command = isUsed ? await load(exit, program) : new Command(name);
       program.addCommand(command.description(description ?? '').helpGroup(heading), {
         hidden: description === undefined,
@@ -32,12 +32,12 @@ export async function addCommands(
 }
 
 /** This command needs all others loaded, because it prints their options. */
-const NAMES_ALL = 'completion';
+const COMPLETION = 'completion';
 
 const SET_UP = 'Set up and maintain:';
 
 /** The commands by task, under their headings in the top-level help. */
-const groups: Readonly<Record<string, Readonly<Record<string, Listed>>>> = {
+const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> = {
   'Run scenarios:': {
     list: {
       description: 'list the scenarios that can be run',
@@ -107,7 +107,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, Listed>>>> = {
       load: async (exit) => (await import('./down.ts')).downCommand(exit),
     },
     keeper: {
-      load: async () => (await import('./keeper.ts')).keeperCommand(),
+      load: async () => (await import('./keeper.ts')).daemonCommand(),
     },
   },
   'Find and reproduce failures:': {
@@ -163,7 +163,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, Listed>>>> = {
       description: 'serve Blackstart to AI assistants and other MCP clients (docs/mcp.md)',
       load: async () => (await import('./mcp.ts')).mcpCommand(),
     },
-    [NAMES_ALL]: {
+    [COMPLETION]: {
       description: 'print a completion script for bash, zsh or fish',
       load: async (_, program) => (await import('./completion.ts')).completionCommand(program),
     },

@@ -12,11 +12,11 @@ export function completionCommand(program: Command): Command {
       new Argument('<shell>', 'the shell to print the script for').choices(Object.keys(shells)),
     )
     .addHelpText('after', EXAMPLES)
-    .action((shell: keyof typeof shells) => console.log(shells[shell](placesIn(program))));
+    .action((shell: keyof typeof shells) => console.log(shells[shell](completionsOf(program))));
 }
 
 /** The completions that are available after one command. */
-interface Place {
+interface Completions {
   /** For example `load start`. Empty at the top level. */
   readonly path: string;
   readonly words: readonly Word[];
@@ -29,14 +29,14 @@ interface Word {
 }
 
 /** The argument values to complete after a command, in addition to its options and subcommands. */
-const further = (): Readonly<Record<string, readonly string[]>> => ({
+const argumentValues = (): Readonly<Record<string, readonly string[]>> => ({
   fault: faults.map(({ kind }) => kind),
   up: topologies.map(({ word }) => word),
   'load start': workloads.map(({ word }) => word),
   completion: Object.keys(shells),
 });
 
-function placesIn(command: Command, path = ''): readonly Place[] {
+function completionsOf(command: Command, path = ''): readonly Completions[] {
   const inner = command.createHelp().visibleCommands(command).filter(isOwn);
   const options = command.options.filter(({ hidden }) => !hidden);
   return [
@@ -44,20 +44,22 @@ function placesIn(command: Command, path = ''): readonly Place[] {
       path,
       words: [
         ...inner.map((one) => ({ word: one.name(), description: one.description() })),
-        ...(further()[path] ?? []).map((word) => ({ word, description: '' })),
+        ...(argumentValues()[path] ?? []).map((word) => ({ word, description: '' })),
       ],
       options: [...options, new Option('--help', 'show help and examples')].flatMap(
         ({ long, description }) => (long ? [{ word: long, description }] : []),
       ),
     },
-    ...inner.flatMap((one) => placesIn(one, path === '' ? one.name() : `${path} ${one.name()}`)),
+    ...inner.flatMap((one) =>
+      completionsOf(one, path === '' ? one.name() : `${path} ${one.name()}`),
+    ),
   ];
 }
 
 /** Excludes commander's built-in `help` command. */
 const isOwn = (command: Command): boolean => command.name() !== 'help';
 
-function bash(places: readonly Place[]): string {
+function bash(places: readonly Completions[]): string {
   const paths = places.filter(({ path }) => path !== '').map(({ path }) => `"${path}"`);
   const cases = places.map(
     ({ path, words, options }) =>
@@ -79,11 +81,11 @@ complete -o default -F _blackstart blackstart`;
 }
 
 /** zsh reuses the bash script through bashcompinit. */
-function zsh(places: readonly Place[]): string {
+function zsh(places: readonly Completions[]): string {
   return `autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n${bash(places)}`;
 }
 
-function fish(places: readonly Place[]): string {
+function fish(places: readonly Completions[]): string {
   const quoted = (text: string) => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`;
   return places
     .flatMap(({ path, words, options }) => {

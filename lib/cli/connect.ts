@@ -3,7 +3,7 @@ import { HarnessError } from '../core/errors.ts';
 import { silent } from '../core/progress.ts';
 import { connectDocker, ping } from '../engine/docker.ts';
 import { type Endpoint, resolveEndpoint } from '../engine/endpoint.ts';
-import { ensureEngine, isEngineInstalled } from '../engine/ensure-engine.ts';
+import { ensureDocker, isDockerInstalled } from '../engine/ensure-engine.ts';
 
 export interface Connection {
   readonly docker: Docker;
@@ -30,6 +30,6 @@ export async function connect(): Promise<Connection> {
  * can remove what a run left in it. Installs nothing.
  */
 export async function connectOrStart(): Promise<Connection> {
-  if (!isEngineInstalled(process.env)) return connect();
-  return ensureEngine({ env: process.env, progress: silent });
+  if (!isDockerInstalled(process.env)) return connect();
+  return ensureDocker({ env: process.env, progress: silent });
 }

@@ -10,8 +10,8 @@ import { findImage, type ImageRef } from '../engine/find-image.ts';
 import { measureHost } from '../engine/host-work.ts';
 import { imageTag } from '../engine/images.ts';
 import { assess, type Check, gatherFacts, needsOf } from '../engine/preflight.ts';
-import { checkProcessors } from '../harness/processor-needs.ts';
-import { beginnersTopology } from '../systems/index.ts';
+import { checkCpus } from '../harness/processor-needs.ts';
+import { defaultTopology } from '../systems/index.ts';
 import { connect } from './connect.ts';
 
 /** `blackstart doctor`: checks whether this host can run scenarios. Changes nothing. */
@@ -24,8 +24,8 @@ export function doctorCommand(exit: (code: number) => void): Command {
       const base = await findBaseImage(docker, process.env);
       const checks: readonly Check[] = [
         { name: 'endpoint', status: 'ok', found: `${endpoint.host} (${endpoint.source})` },
-        ...assess(await gatherFacts(docker), needsOf(beginnersTopology())),
-        checkProcessors(await measureHost()),
+        ...assess(await gatherFacts(docker), needsOf(defaultTopology())),
+        checkCpus(await measureHost()),
         ...(await capabilityChecks(docker, base)),
         ...(await imageChecks(docker, base)),
       ];

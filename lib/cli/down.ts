@@ -1,22 +1,26 @@
 import { relative } from 'node:path';
 import { Command } from 'commander';
 import { cleanUpDead } from '../by-hand/clean-up-dead.ts';
-import { type Cluster, findCluster, forget } from '../by-hand/clusters.ts';
-import { tell } from '../by-hand/tell.ts';
-import { type AttachedProject, NOTES, placesOf } from '../core/attached-project.ts';
+import { type Cluster, findCluster, removeClusterState } from '../by-hand/clusters.ts';
+import { sendRequest } from '../by-hand/tell.ts';
+import {
+  type AttachedProject,
+  NOTES_SERVICE,
+  servicesWithMachines,
+} from '../core/attached-project.ts';
 import { silent } from '../core/progress.ts';
 import type { Report } from '../core/report.ts';
-import { unlikeFound } from '../engine/attached/restore.ts';
+import { changesSinceAttach } from '../engine/attached/restore.ts';
 import { judgeFile } from '../harness/judge-file.ts';
 import { consoleReport } from '../reporters/console.ts';
 import { jsonReport } from '../reporters/json.ts';
 import { showActivity } from './activity.ts';
 import { useColour } from './colour.ts';
 import { connectOrStart } from './connect.ts';
-import { curedLines } from './cure-lines.ts';
-import { nameOption, type OfCluster } from './of-cluster.ts';
+import { healedProjectLines } from './cure-lines.ts';
+import { type ClusterFlags, nameOption } from './of-cluster.ts';
 
-interface DownFlags extends OfCluster {
+interface DownFlags extends ClusterFlags {
   readonly json?: true;
 }
 
@@ -32,7 +36,7 @@ export function downCommand(exit: (code: number) => void): Command {
       const cluster = findCluster(name, process.env);
       const folder = await takeDown(cluster);
       const { project } = cluster.claim;
-      const left = project === undefined ? [] : await unlikeBefore(project);
+      const left = project === undefined ? [] : await differencesFromOriginal(project);
       const isLeft = left.length > 0;
       if (folder === undefined) {
         console.log(`${cluster.name} was removed; nothing had been recorded`);
@@ -43,7 +47,7 @@ export function downCommand(exit: (code: number) => void): Command {
         if (project !== undefined) for (const note of notesOf(report)) console.error(`  ${note}`);
         exit(report.verdict.kind === 'error' ? ERROR : 0);
       }
-      if (project !== undefined) tellOfProject(project, left);
+      if (project !== undefined) printDetached(project, left);
       if (isLeft) exit(ERROR);
     });
 }
@@ -53,23 +57,25 @@ function notesOf({ history: { events } }: Report): readonly string[] {
   const final = events.of('phase').find(({ phase }) => phase === 'final');
   return events
     .of('log')
-    .filter(({ t, service }) => service === NOTES && final !== undefined && t >= final.t)
+    .filter(({ t, service }) => service === NOTES_SERVICE && final !== undefined && t >= final.t)
     .map(({ machine, line }) => `${machine}: ${line}`);
 }
 
 /** How a project's containers differ from their state at attach time. */
-async function unlikeBefore(project: AttachedProject): Promise<readonly string[]> {
+async function differencesFromOriginal(project: AttachedProject): Promise<readonly string[]> {
   const { docker } = await connectOrStart();
   const all = await Promise.all(
-    placesOf(project).map(async ({ service }) =>
-      (await unlikeFound(docker, service)).map((what) => `${service.containerName}: ${what}`),
+    servicesWithMachines(project).map(async ({ service }) =>
+      (await changesSinceAttach(docker, service)).map(
+        (what) => `${service.containerName}: ${what}`,
+      ),
     ),
   );
   return all.flat();
 }
 
 /** Prints to standard error, because standard output may have to hold only the report. */
-function tellOfProject({ project, machines }: AttachedProject, left: readonly string[]): void {
+function printDetached({ project, machines }: AttachedProject, left: readonly string[]): void {
   const names = machines.map(({ name }) => name).join(', ');
   console.error(
     left.length === 0
@@ -83,16 +89,16 @@ async function takeDown(cluster: Cluster): Promise<string | undefined> {
   using activity = showActivity();
   switch (cluster.state) {
     case 'alive':
-      return (await tell(cluster, { order: 'down' }, activity.progress)).folder;
+      return (await sendRequest(cluster, { order: 'down' }, activity.progress)).folder;
     case 'ended':
-      forget(cluster.place);
+      removeClusterState(cluster.place);
       return cluster.keeper?.folder;
     case 'dead': {
       activity.progress(`the daemon of ${cluster.name} is gone: removing its leftovers`);
       const { docker } = await connectOrStart();
       const surroundings = { env: process.env, progress: silent, kept: 'leave' } as const;
       const { reported, cured } = await cleanUpDead(docker, surroundings);
-      for (const line of curedLines(cured)) console.error(line);
+      for (const line of healedProjectLines(cured)) console.error(line);
       return reported.find((one) => one.cluster.name === cluster.name)?.result?.folder;
     }
   }

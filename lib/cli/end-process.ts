@@ -11,7 +11,7 @@ export async function endProcess(code: number): Promise<never> {
 }
 
 /** Ignores write errors, because a reader that exits early (`| head`) is not a failure. */
-export function outliveReaders(): void {
+export function ignoreClosedPipes(): void {
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
 }
 

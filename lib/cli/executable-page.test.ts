@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brokenPromise, sectionsOf } from './executable-page.ts';
+import { firstMissingText, sectionsOf } from './executable-page.ts';
 
 const page = `# A page
 
@@ -84,5 +84,5 @@ test.each<[string[], string | undefined]>([
   // Only … is a wildcard.
   [['of 91.. │'], 'of 91.. │'],
 ])('%j: the first missing text is %s', (promises, broken) => {
-  expect(brokenPromise(promises, output)).toBe(broken);
+  expect(firstMissingText(promises, output)).toBe(broken);
 });

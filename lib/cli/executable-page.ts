@@ -33,7 +33,7 @@ export function sectionsOf(page: string): readonly PageSection[] {
       sections.push({ title: line.slice(3), commands: [] });
     else if (!isShell || line.trim() === '') continue;
     else if (commands === undefined) throw mistake(at, 'a command before the first ## heading');
-    else if (line.startsWith('#')) promise(commands, line, at);
+    else if (line.startsWith('#')) addExpectedResult(commands, line, at);
     else {
       const end = endOf(lines, at);
       const text = lines.slice(at, end + 1).join('\n');
@@ -53,7 +53,7 @@ function endOf(lines: readonly string[], at: number): number {
   return end;
 }
 
-function promise(commands: PageCommand[], line: string, at: number): void {
+function addExpectedResult(commands: PageCommand[], line: string, at: number): void {
   const command = commands.pop();
   if (command === undefined) throw mistake(at, 'a promise without a command before it');
   const [, code] = EXITS.exec(line) ?? [];
@@ -67,7 +67,7 @@ function promise(commands: PageCommand[], line: string, at: number): void {
 const mistake = (at: number, what: string): RangeError => new RangeError(`line ${at + 1}: ${what}`);
 
 /** The first expected text that is missing from the output, or undefined if all appear in order. */
-export function brokenPromise(promises: readonly string[], output: string): string | undefined {
+export function firstMissingText(promises: readonly string[], output: string): string | undefined {
   const lines = output.split('\n').map(withSingleSpaces);
   let from = 0;
   return promises.find((promised) => {

@@ -107,7 +107,7 @@ async function exploration(name: string, flags: ExploreFlags): Promise<Explorati
     ...result,
     ...{ topology: topology.name, seed, machines, atOnce, limit, without },
     folder: relative(process.cwd(), folder) || folder,
-    again: againOf(name, flags, seed),
+    again: repeatCommand(name, flags, seed),
   };
 }
 
@@ -121,7 +121,7 @@ function assertUsable(
   withConfig(profile === undefined ? scenario : withProfile(scenario, profile), config);
 }
 
-const againOf = (name: string, flags: ExploreFlags, seed: number): string =>
+const repeatCommand = (name: string, flags: ExploreFlags, seed: number): string =>
   [
     `npx blackstart explore ${name} --for ${flags.for / 1_000}s --seed ${seed}`,
     ...(flags.beyond === true ? ['--beyond'] : []),

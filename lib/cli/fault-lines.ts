@@ -1,12 +1,12 @@
-import type { Answer } from '../by-hand/protocol.ts';
+import type { DaemonResponse } from '../by-hand/protocol.ts';
 import { formatMs } from '../core/duration.ts';
 import { UNTIL_HEALED_MS } from '../core/fault.ts';
 
-type Blow = Answer<'fault'>;
+type Injection = DaemonResponse<'fault'>;
 
 /** The lines that describe an injected fault and its verification. */
-export function faultLines(blow: Blow): readonly string[] {
-  const { number, fault, whom, lastsMs, note, proofs } = blow;
+export function faultLines(injection: Injection): readonly string[] {
+  const { number, fault, whom, lastsMs, note, proofs } = injection;
   const until =
     lastsMs === 0
       ? ''
@@ -20,16 +20,16 @@ export function faultLines(blow: Blow): readonly string[] {
   ];
 }
 
-export const healedLines = ({ number, fault, whom, proofs }: Blow): readonly string[] => [
+export const healedLines = ({ number, fault, whom, proofs }: Injection): readonly string[] => [
   `${number}: ${fault} at ${whom} is healed`,
   ...proofs.map(proofLine),
 ];
 
-const proofLine = ({ claim, observed, holds }: Blow['proofs'][number]): string =>
+const proofLine = ({ claim, observed, holds }: Injection['proofs'][number]): string =>
   holds
     ? `  ✓ ${claim}: ${observed}`
     : `  ? not verified: expected that ${claim}, observed: ${observed}`;
 
 /** Whether the fault has at least one check, and all of its checks hold. */
-export const isProven = ({ proofs }: Blow): boolean =>
+export const isProven = ({ proofs }: Injection): boolean =>
   proofs.length > 0 && proofs.every(({ holds }) => holds);

@@ -1,12 +1,12 @@
 import { Command } from 'commander';
-import { livingCluster } from '../by-hand/clusters.ts';
-import { blowFromWords } from '../by-hand/plain-words.ts';
-import { tell } from '../by-hand/tell.ts';
+import { runningCluster } from '../by-hand/clusters.ts';
+import { parseFaultArguments } from '../by-hand/plain-words.ts';
+import { sendRequest } from '../by-hand/tell.ts';
 import type { Json } from '../core/history.ts';
 import { faultLines, isProven } from './fault-lines.ts';
-import { nameOption, type OfCluster } from './of-cluster.ts';
+import { type ClusterFlags, nameOption } from './of-cluster.ts';
 
-interface FaultFlags extends OfCluster {
+interface FaultFlags extends ClusterFlags {
   readonly for?: string;
   readonly of?: string;
   readonly rolling?: true;
@@ -36,10 +36,10 @@ export function faultCommand(exit: (code: number) => void): Command {
     .option('--json', 'print the injected fault as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (kind: string, words: readonly string[], flags: FaultFlags) => {
-      const cluster = livingCluster(flags.name, process.env);
+      const cluster = runningCluster(flags.name, process.env);
       const names = (cluster.claim.project?.machines ?? []).map(({ name }) => name);
-      const { fault, target } = blowFromWords([kind, ...words], flags, names);
-      const struck = await tell(cluster, {
+      const { fault, target } = parseFaultArguments([kind, ...words], flags, names);
+      const struck = await sendRequest(cluster, {
         order: 'fault',
         fault: fault as Json,
         target: target as Json,

@@ -4,10 +4,10 @@ import { catchConsole } from '../gate/mutations/catch-console.ts';
 import { catchExitCode, catchJson } from '../gate/mutations/catch-json.ts';
 import { catchMarkdown } from '../gate/mutations/catch-markdown.ts';
 import { type CatchTable, catchTable } from '../gate/mutations/catch-table.ts';
-import { type Held, holdMutation } from '../gate/mutations/hold-mutation.ts';
+import { type ResolvedMutation, resolveMutation } from '../gate/mutations/hold-mutation.ts';
 import { readMutations } from '../gate/mutations/read-mutations.ts';
 import { readResults } from '../gate/mutations/results-file.ts';
-import { runOpenMutations } from '../gate/mutations/run-open-mutations.ts';
+import { runPendingMutations } from '../gate/mutations/run-open-mutations.ts';
 import type { Margin } from '../gate/verdict/margin.ts';
 import { loadScenarios } from '../harness/scenarios.ts';
 import { showActivity } from './activity.ts';
@@ -50,7 +50,7 @@ export async function gateMutations(flags: MutationFlags): Promise<number> {
   const scenarios = await loadScenarios(flags.suites);
   const folder = flags.mutations === true ? undefined : flags.mutations;
   const held = chosen(
-    readMutations(folder).map((one) => holdMutation(one, scenarios)),
+    readMutations(folder).map((one) => resolveMutation(one, scenarios)),
     flags,
   );
   if (flags.tableOnly !== true) await runOpen(held, flags);
@@ -60,7 +60,10 @@ export async function gateMutations(flags: MutationFlags): Promise<number> {
 }
 
 /** The mutations selected by `--only` and `--system`. */
-function chosen(held: readonly Held[], { only, system }: MutationFlags): readonly Held[] {
+function chosen(
+  held: readonly ResolvedMutation[],
+  { only, system }: MutationFlags,
+): readonly ResolvedMutation[] {
   const names = held.map(({ mutation }) => mutation.name);
   const strange = only?.find((name) => !names.includes(name));
   if (strange !== undefined) {
@@ -83,13 +86,13 @@ function chosen(held: readonly Held[], { only, system }: MutationFlags): readonl
   );
 }
 
-async function runOpen(held: readonly Held[], flags: MutationFlags): Promise<void> {
+async function runOpen(held: readonly ResolvedMutation[], flags: MutationFlags): Promise<void> {
   const { budget: budgetMs, trials: pairs, margin, seed, suites, reports, results } = flags;
   using interruption = onInterruption((words) => console.error(`\n${words}`));
   using activity = showActivity();
   const { progress, confirm } = activity;
   const { signal } = interruption;
-  await runOpenMutations(held, {
+  await runPendingMutations(held, {
     ...{ results, pairs, margin, seed, budgetMs, reports },
     ...{ suites, progress, confirm, signal },
   });

@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { UsageError } from '../core/errors.ts';
-import { inShell } from '../core/in-shell.ts';
+import { shellQuote } from '../core/in-shell.ts';
 import type { Sandbox } from '../core/syntax-checker.ts';
 import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
-import { notJudgedWords } from '../gate/differences/summary.ts';
+import { describeNotJudged } from '../gate/differences/summary.ts';
 import type { GateReport } from '../gate/gate-report.ts';
 import { gateScenarios, loadGateSets } from '../gate/gate-sets.ts';
-import { harmBeyondRuns } from '../gate/harm-beyond-runs.ts';
-import { knownHarm, ofOtherVersions } from '../gate/known-harm.ts';
-import { NothingToTell, refusedSyntax } from '../gate/nothing-to-tell.ts';
+import { untestableRegression } from '../gate/harm-beyond-runs.ts';
+import { knownRegressions, versionSpecificProblems } from '../gate/known-harm.ts';
+import { refusedSyntax, VerdictWithoutRuns } from '../gate/nothing-to-tell.ts';
 import { expectedMs } from '../gate/plan/expected-time.ts';
 import { DEFAULT_PAIRS } from '../gate/plan/plan.ts';
 import { type PreparedGate, prepareGate } from '../gate/prepare-gate.ts';
@@ -25,11 +25,11 @@ import {
 import { gateHtml } from '../gate/report/html.ts';
 import { gateExitCodes, gateJson } from '../gate/report/json.ts';
 import { gateMarkdown } from '../gate/report/markdown.ts';
-import { outlookReport } from '../gate/report/outlook.ts';
+import { previewReport } from '../gate/report/outlook.ts';
 import { checkSyntax } from '../gate/syntax/check-syntax.ts';
 import type { SyntaxCheck } from '../gate/syntax/syntax-check.ts';
 import { defaultMargin, formatMargin, type Margin, parseMargin } from '../gate/verdict/margin.ts';
-import { withWiderSets } from '../gate/wider-sets.ts';
+import { withExtraSets } from '../gate/wider-sets.ts';
 import { announceRun, STEP_SUMMARY } from '../harness/announce-run.ts';
 import { newRunId, newSeed } from '../harness/run-id.ts';
 import { sandboxIfReady, sandboxWithSetUp } from '../harness/sandboxes.ts';
@@ -199,7 +199,7 @@ Exit codes with --dry-run:
 
 /** A verdict based on the files alone. */
 interface WithoutRuns {
-  readonly told: NothingToTell;
+  readonly told: VerdictWithoutRuns;
   readonly syntax: readonly SyntaxCheck[];
 }
 
@@ -212,7 +212,7 @@ async function prepareAndCheck(
   const { candidate, baseline } = folders;
   const today = baseline.kind === 'folder' ? baseline.layer : undefined;
   const prepared = await prepare(flags, folders).catch((error: unknown) => {
-    if (error instanceof NothingToTell || error instanceof UsageError) return error;
+    if (error instanceof VerdictWithoutRuns || error instanceof UsageError) return error;
     throw error;
   });
   if (prepared instanceof UsageError) {
@@ -224,7 +224,7 @@ async function prepareAndCheck(
     return { told, syntax };
   }
   const syntax = await checkSyntax(candidate, today, sandbox);
-  if (prepared instanceof NothingToTell) {
+  if (prepared instanceof VerdictWithoutRuns) {
     return { told: refusedSyntax(syntax, prepared.differences) ?? prepared, syntax };
   }
   const told = refusedSyntax(syntax, prepared.outlook.differences);
@@ -253,16 +253,16 @@ async function prepare(
       margin,
       budgetMs,
       reports,
-      again: againOf(flags, seed),
+      again: repeatCommand(flags, seed),
     },
     scenarios: isNamed
       ? chosen
-      : withWiderSets(chosen, await loadGateSets(flags.suites), { baseline, candidate, accept }),
+      : withExtraSets(chosen, await loadGateSets(flags.suites), { baseline, candidate, accept }),
   });
 }
 
 /** JSON cannot represent infinity. */
-const neverInWords = (_: string, value: unknown): unknown =>
+const infinityAsNever = (_: string, value: unknown): unknown =>
   value === Number.POSITIVE_INFINITY ? 'never' : value;
 
 /**
@@ -279,18 +279,18 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
     const colour = useColour(process.stdout);
     console.log(
       inWords
-        ? outlookReport(outlook, { colour })
-        : JSON.stringify({ ...outlook, expectedMs: expectedMs(outlook.plan) }, neverInWords, 2),
+        ? previewReport(outlook, { colour })
+        : JSON.stringify({ ...outlook, expectedMs: expectedMs(outlook.plan) }, infinityAsNever, 2),
     );
-    const harm = knownHarm(outlook);
-    if (harm.length > 0) {
-      console.error(`fail: the files alone show a regression:\n  ${harm.join('\n  ')}`);
+    const regressions = knownRegressions(outlook);
+    if (regressions.length > 0) {
+      console.error(`fail: the files alone show a regression:\n  ${regressions.join('\n  ')}`);
       return gateExitCodes.fail;
     }
-    const strange = ofOtherVersions(outlook);
+    const strange = versionSpecificProblems(outlook);
     const unknown =
       strange.length === 0
-        ? notJudgedWords(outlook.differences)
+        ? describeNotJudged(outlook.differences)
         : `these settings belong to another version, or are misspelt:\n  ${strange.join('\n  ')}`;
     if (unknown === undefined) return gateExitCodes.pass;
     console.error(`unknown: ${unknown}`);
@@ -302,17 +302,17 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
 
 async function gate(flags: CandidateFlags): Promise<number> {
   const { format, suites } = flags;
-  const prepared = await watched(({ progress, confirm, signal }) =>
+  const prepared = await withProgress(({ progress, confirm, signal }) =>
     prepareAndCheck(flags, sandboxWithSetUp({ env: process.env, progress, confirm, signal })),
   );
   if ('told' in prepared) return endWithoutRuns(prepared, flags);
   const { outlook, baseline } = prepared;
-  const said = outlookReport(outlook, { colour: useColour(process.stdout) });
+  const said = previewReport(outlook, { colour: useColour(process.stdout) });
   if (format === 'console') console.log(said);
   else console.error(said);
-  const told = baseline.kind === 'folder' ? harmBeyondRuns(outlook) : undefined;
+  const told = baseline.kind === 'folder' ? untestableRegression(outlook) : undefined;
   if (told !== undefined) return endWithoutRuns({ told, syntax: outlook.syntax ?? [] }, flags);
-  const { report, files } = await watched((options) =>
+  const { report, files } = await withProgress((options) =>
     compareConfigurations(prepared, { ...options, suites }),
   );
   console.log(formats[format](report));
@@ -321,24 +321,24 @@ async function gate(flags: CandidateFlags): Promise<number> {
 }
 
 /** Shows the progress of a step, and lets Ctrl-C end it. */
-async function watched<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
+async function withProgress<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
   using interruption = onInterruption((words) => console.error(`\n${words}`));
   using activity = showActivity();
   // Without `await`, the `using` resources would be disposed of before the step ends.
   return await step({ ...activity, signal: interruption.signal });
 }
 
-function againOf(flags: CandidateFlags, seed: number): string {
+function repeatCommand(flags: CandidateFlags, seed: number): string {
   const { baseline, candidate, topology, scenario, trials, suites, margin, budget } = flags;
   return [
     'npx blackstart gate',
-    ...(baseline === undefined ? [] : [`--baseline ${inShell(baseline)}`]),
-    `--candidate ${inShell(candidate)}`,
-    ...(flags.accept ?? []).map((pattern) => `--accept=${inShell(pattern)}`),
+    ...(baseline === undefined ? [] : [`--baseline ${shellQuote(baseline)}`]),
+    `--candidate ${shellQuote(candidate)}`,
+    ...(flags.accept ?? []).map((pattern) => `--accept=${shellQuote(pattern)}`),
     ...(topology === undefined ? [] : [`--topology ${topology}`]),
-    ...(scenario === undefined ? [] : [`--scenario ${scenario.map(inShell).join(' ')}`]),
+    ...(scenario === undefined ? [] : [`--scenario ${scenario.map(shellQuote).join(' ')}`]),
     `--trials ${trials} --margin ${formatMargin(margin)} --seed ${seed}`,
     ...(budget === undefined ? [] : [`--budget ${budget / 1_000}s`]),
-    ...(suites === undefined ? [] : [`--suites ${inShell(suites)}`]),
+    ...(suites === undefined ? [] : [`--suites ${shellQuote(suites)}`]),
   ].join(' ');
 }

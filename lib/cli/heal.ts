@@ -1,8 +1,8 @@
 import { Command } from 'commander';
-import { livingCluster } from '../by-hand/clusters.ts';
-import { tell } from '../by-hand/tell.ts';
+import { runningCluster } from '../by-hand/clusters.ts';
+import { sendRequest } from '../by-hand/tell.ts';
 import { healedLines, isProven } from './fault-lines.ts';
-import { nameOption, type OfCluster } from './of-cluster.ts';
+import { type ClusterFlags, nameOption } from './of-cluster.ts';
 
 const UNKNOWN = 2;
 
@@ -13,9 +13,9 @@ export function healCommand(exit: (code: number) => void): Command {
     .addOption(nameOption())
     .option('--json', 'print the healed faults as JSON')
     .addHelpText('after', '\nExamples:\n  blackstart heal\n  blackstart heal 2')
-    .action(async (what: string | undefined, { name, json }: OfCluster & { json?: true }) => {
-      const cluster = livingCluster(name, process.env);
-      const healed = await tell(cluster, {
+    .action(async (what: string | undefined, { name, json }: ClusterFlags & { json?: true }) => {
+      const cluster = runningCluster(name, process.env);
+      const healed = await sendRequest(cluster, {
         order: 'heal',
         ...(what === undefined ? {} : { what }),
       });

@@ -9,7 +9,7 @@ import { monotonicClock } from '../core/clock.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { connectDocker } from '../engine/docker.ts';
 import { resolveEndpoint } from '../engine/endpoint.ts';
-import { brokenPromise, type PageCommand, sectionsOf } from './executable-page.ts';
+import { firstMissingText, type PageCommand, sectionsOf } from './executable-page.ts';
 import { leftBehind } from './left-behind.ts';
 import { spawnBlackstart } from './spawn-blackstart.ts';
 
@@ -48,7 +48,7 @@ afterAll(async () => {
 });
 
 /** Runs a command in a shell. If it hangs, its whole process group is killed. */
-async function carriedOut({ text }: PageCommand, folder: string) {
+async function runInShell({ text }: PageCommand, folder: string) {
   const child = spawn('bash', ['-c', text], {
     cwd: folder,
     // npx must not download anything.
@@ -79,12 +79,12 @@ test.concurrent.each(sections.map((section) => [section.title, section] as const
     const folder = emptyFolder(title.replaceAll(/\W+/g, '-').slice(0, 20));
     for (const command of commands) {
       const startedAt = monotonicClock.now();
-      const { code, output } = await carriedOut(command, folder);
+      const { code, output } = await runInShell(command, folder);
       const tookMs = Math.round(monotonicClock.now() - startedAt);
       console.error(`${title}: ${command.text.split('\n')[0]} (${tookMs} ms)`);
       const where = `docs/incidents.md:${command.line}: ${command.text}\n${output}`;
       expect(code, where).toBe(command.exitCode);
-      expect(brokenPromise(command.promises, output), where).toBeUndefined();
+      expect(firstMissingText(command.promises, output), where).toBeUndefined();
     }
     const made = filesIn(folder);
     expect(made.filter((path) => path.endsWith('.yaml'))).toHaveLength(1);

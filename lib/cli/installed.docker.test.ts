@@ -17,7 +17,7 @@ import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
 import { reportOf } from '../core/report.ts';
 import { measures } from '../measures/index.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import type { Dials } from '../memory/toy-cluster.ts';
+import type { ToySettings } from '../memory/toy-cluster.ts';
 import { jsonReport } from '../reporters/json.ts';
 import { userEnv, userManifest } from './user-project.ts';
 
@@ -56,7 +56,7 @@ expect(undefined).toRecoverWithin(1, { clock: 'al' });
 `;
 
 /** A test that registers a stored run as if it had just run on this host. */
-const told = `import 'blackstart/vitest';
+const listedRunTest = `import 'blackstart/vitest';
 import { appendFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
@@ -97,17 +97,17 @@ beforeAll(async () => {
   write('suites/mine.ts', scenario);
   write('misuse.ts', misuse);
   write('page.mjs', page);
-  write('told/told.test.ts', told);
+  write('told/told.test.ts', listedRunTest);
   write('told/vitest.config.ts', config);
   await writeResults('stored');
   cpSync(fixtureFolder('released'), join(project, 'released'), { recursive: true });
-  demand('npm', ['install', ...quiet, `git+${pathToFileURL(repository())}`, 'vitest']);
+  mustRun('npm', ['install', ...quiet, `git+${pathToFileURL(repository())}`, 'vitest']);
 }, INSTALLS_WITHIN_MS);
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 const write = (name: string, text: string) => writeFileSync(join(project, name), text);
 
-async function writeHistory(name: string, dials: Partial<Dials>): Promise<void> {
+async function writeHistory(name: string, dials: Partial<ToySettings>): Promise<void> {
   const { history } = await runInMemory({ dials });
   const lines = [history.header, ...history.events].map((line) => JSON.stringify(line));
   write(`${name}.jsonl`, lines.join('\n'));
@@ -131,9 +131,9 @@ function repository(): string {
   };
   cpSync(packageFolder, folder, { recursive: true, filter });
   const author = ['-c', 'user.name=a', '-c', 'user.email=a@example.org'];
-  demand('git', ['-C', folder, 'init', '--quiet']);
-  demand('git', ['-C', folder, 'add', '.']);
-  demand('git', ['-C', folder, ...author, 'commit', '--quiet', '--message=all']);
+  mustRun('git', ['-C', folder, 'init', '--quiet']);
+  mustRun('git', ['-C', folder, 'add', '.']);
+  mustRun('git', ['-C', folder, ...author, 'commit', '--quiet', '--message=all']);
   return folder;
 }
 
@@ -150,7 +150,7 @@ function run(program: string, args: readonly string[]) {
   return { status, stdout, output: `${stdout}${stderr}` };
 }
 
-function demand(program: string, args: readonly string[]): string {
+function mustRun(program: string, args: readonly string[]): string {
   const { status, stdout, output } = run(program, args);
   expect(status, `${program} ${args.join(' ')}: ${output}`).toBe(0);
   return stdout;
@@ -159,15 +159,17 @@ function demand(program: string, args: readonly string[]): string {
 test(
   'installed from a git URL, it prints its commit and runs a scenario',
   () => {
-    const commit = demand('git', ['-C', join(home, 'repository'), 'rev-parse', 'HEAD']);
-    expect(demand('npx', ['blackstart', '--version'])).toContain(`(commit ${commit.slice(0, 12)})`);
+    const commit = mustRun('git', ['-C', join(home, 'repository'), 'rev-parse', 'HEAD']);
+    expect(mustRun('npx', ['blackstart', '--version'])).toContain(
+      `(commit ${commit.slice(0, 12)})`,
+    );
     runsLedgerKill();
   },
   ANSWERS_WITHIN_MS,
 );
 
 function runsLedgerKill(): void {
-  expect(demand('npx', ['blackstart', 'run', 'ledger-kill'])).toMatch(/pass: all \d+ assertions/);
+  expect(mustRun('npx', ['blackstart', 'run', 'ledger-kill'])).toMatch(/pass: all \d+ assertions/);
 }
 
 test(
@@ -186,7 +188,7 @@ test(
 test(
   'a run of its suites ends with the matrix',
   () => {
-    const output = demand('npx', ['vitest', 'run', '--config', 'told/vitest.config.ts']);
+    const output = mustRun('npx', ['vitest', 'run', '--config', 'told/vitest.config.ts']);
     expect(output).toMatch(/✓ 1 pass +│ toy-kill +│ toy[\s\S]*1 run: ✓ 1 pass/);
   },
   ANSWERS_WITHIN_MS,
@@ -195,8 +197,8 @@ test(
 test(
   'the command line finds its own suites, and those of the project',
   () => {
-    expect(demand('npx', ['blackstart', 'list'])).toContain('galera-kill');
-    const own = demand('npx', ['blackstart', 'list', '--suites', 'suites']);
+    expect(mustRun('npx', ['blackstart', 'list'])).toContain('galera-kill');
+    const own = mustRun('npx', ['blackstart', 'list', '--suites', 'suites']);
     expect(own).toMatch(/^ledger:\n {2}mine {2}A scenario of my own/);
     expect(run('npx', ['blackstart', 'judge', 'slow.jsonl']).status).toBe(1);
   },
@@ -208,7 +210,7 @@ test(
   () => {
     cpSync(join(packageFolder, 'examples', 'etcd'), join(project, 'etcd'), { recursive: true });
     const words = ['run', '--dry-run', '--suites', 'etcd', 'etcd-kill'];
-    expect(demand('npx', ['blackstart', ...words])).toContain('etcd-1, etcd-2, etcd-3');
+    expect(mustRun('npx', ['blackstart', ...words])).toContain('etcd-1, etcd-2, etcd-3');
   },
   ANSWERS_WITHIN_MS,
 );
@@ -222,7 +224,7 @@ test(
     ];
     const released = globSync('released/*/program/*.ts', { cwd: project });
     expect(released).toContain('released/fe39ce9/program/suite.ts');
-    demand(process.execPath, [...tsc, 'night.test.ts', 'suites/mine.ts', ...released]);
+    mustRun(process.execPath, [...tsc, 'night.test.ts', 'suites/mine.ts', ...released]);
     const { status, output } = run(process.execPath, [...tsc, 'misuse.ts']);
     expect(output).toMatch(/misuse.ts\(4,40\): error TS\d+: .*'"al"'/);
     expect(status).not.toBe(0);
@@ -233,7 +235,7 @@ test(
 test(
   'an HTML report is built from the packaged files',
   () => {
-    const html = demand(process.execPath, ['page.mjs']);
+    const html = mustRun(process.execPath, ['page.mjs']);
     expect(html).toMatch(/^<!doctype html>/i);
     expect(html).toContain('toy-kill');
   },
@@ -248,9 +250,9 @@ test(
   'the tarball of `npm run package` has the same files and runs too',
   () => {
     const fromGit = filesOf(installed);
-    demand(process.execPath, [join(packageFolder, 'bin', 'build.js'), join(home, 'package')]);
-    const [tarball = ''] = demand('npm', ['pack', '--silent', join(home, 'package')]).split('\n');
-    demand('npm', ['install', ...quiet, join(project, tarball)]);
+    mustRun(process.execPath, [join(packageFolder, 'bin', 'build.js'), join(home, 'package')]);
+    const [tarball = ''] = mustRun('npm', ['pack', '--silent', join(home, 'package')]).split('\n');
+    mustRun('npm', ['install', ...quiet, join(project, tarball)]);
     expect(filesOf(installed)).toEqual(fromGit);
     runsLedgerKill();
   },

@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { UsageError } from '../core/errors.ts';
 import { type Report, reportOf } from '../core/report.ts';
-import { readExpectations } from '../harness/expectations-file.ts';
+import { readAssertions } from '../harness/expectations-file.ts';
 import { measures } from '../measures/index.ts';
 import { concludeTrials } from '../reporters/conclude-trials.ts';
 import { consoleReport } from '../reporters/console.ts';
@@ -38,10 +38,10 @@ export function judgeCommand(exit: (code: number) => void): Command {
     .addHelpText('after', EXAMPLES)
     .action(async (paths: readonly string[], { json, expect, format }: JudgeFlags) => {
       assertOne(paths, format);
-      const expectations = expect === undefined ? undefined : readExpectations(expect);
+      const assertions = expect === undefined ? undefined : readAssertions(expect);
       const reports: Report[] = [];
       for (const path of paths) {
-        reports.push(reportOf(await readHistoryFile(path), measures, expectations));
+        reports.push(reportOf(await readHistoryFile(path), measures, assertions));
       }
       const print = formats[format ?? ''];
       if (print !== undefined) {

@@ -1,14 +1,14 @@
 import { Command } from 'commander';
-import { keepCluster } from '../by-hand/keep-cluster.ts';
+import { runDaemon } from '../by-hand/keep-cluster.ts';
 import { plainLines } from './activity.ts';
 import { onInterruption } from './interruption.ts';
 
 /** `blackstart keeper`: the daemon of a cluster. Internal: `up` and `attach` start it. */
-export function keeperCommand(): Command {
+export function daemonCommand(): Command {
   return new Command('keeper').argument('<place>').action(async (place: string) => {
     using interruption = onInterruption((words) => console.error(words));
     using activity = plainLines();
-    await keepCluster(place, {
+    await runDaemon(place, {
       env: process.env,
       progress: activity.progress,
       interruption: interruption.signal,

@@ -5,7 +5,7 @@ import { ownedLoops } from '../engine/loops.ts';
 import { ownerState } from '../engine/owner.ts';
 import { readIfThere } from '../engine/read-if-there.ts';
 
-interface Thing {
+interface Resource {
   readonly what: string;
   /** The owner from its label. Empty if that can no longer be determined. */
   readonly owner: string;
@@ -18,9 +18,9 @@ interface Thing {
  */
 export async function leftBehind(docker: Docker): Promise<readonly string[]> {
   // Other runs start and end meanwhile, so read the owners both before and after the search.
-  const before = await labelledThings(docker);
+  const before = await labelledResources(docker);
   const [loops, mounted, running] = [ownedLoops(), mounts(), programs()];
-  const labelled = [...before, ...(await labelledThings(docker))];
+  const labelled = [...before, ...(await labelledResources(docker))];
   const owners = new Map(labelled.map(({ run, owner }) => [run, owner]));
   const ownerOf = (run: string | undefined) => owners.get(run ?? '') ?? '';
   const ownerIn = (cgroup: string) => labelled.find(({ id }) => cgroup.includes(id))?.owner;
@@ -28,7 +28,7 @@ export async function leftBehind(docker: Docker): Promise<readonly string[]> {
   const runOfMount = (line: string) =>
     loops.find(({ number }) => line.startsWith(`/dev/loop${number} `))?.run ??
     runs.find((run) => line.includes(`blackstart-${run}-`));
-  const things: readonly Thing[] = [
+  const things: readonly Resource[] = [
     ...labelled,
     ...loops.map(({ number, file, run }) => ({
       what: `loop${number} on ${file}`,
@@ -47,12 +47,12 @@ export async function leftBehind(docker: Docker): Promise<readonly string[]> {
   return [...new Set(left.map(({ what }) => what))];
 }
 
-interface Labelled extends Thing {
+interface Labelled extends Resource {
   readonly id: string;
   readonly run: string;
 }
 
-async function labelledThings(docker: Docker): Promise<readonly Labelled[]> {
+async function labelledResources(docker: Docker): Promise<readonly Labelled[]> {
   const [containers, networks, { Volumes: volumes }] = await Promise.all([
     docker.listContainers({ all: true }),
     docker.listNetworks(),

@@ -1,11 +1,11 @@
 import { Command } from 'commander';
-import { livingCluster } from '../by-hand/clusters.ts';
+import { runningCluster } from '../by-hand/clusters.ts';
 import { settingsIn } from '../by-hand/plain-words.ts';
-import { tell } from '../by-hand/tell.ts';
+import { sendRequest } from '../by-hand/tell.ts';
 import type { Json } from '../core/history.ts';
-import { nameOption, type OfCluster } from './of-cluster.ts';
+import { type ClusterFlags, nameOption } from './of-cluster.ts';
 
-interface LoadFlags extends OfCluster {
+interface LoadFlags extends ClusterFlags {
   readonly json?: true;
 }
 
@@ -29,10 +29,10 @@ function startCommand(): Command {
     .option('--json', 'print the started workloads as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (workload: string | undefined, words: readonly string[], flags: LoadFlags) => {
-      const cluster = livingCluster(flags.name, process.env);
+      const cluster = runningCluster(flags.name, process.env);
       const settings = settingsIn(words);
       const named = Object.keys(settings).length === 0 ? workload : { [workload ?? '']: settings };
-      const begun = await tell(cluster, {
+      const begun = await sendRequest(cluster, {
         order: 'load-start',
         ...(named === undefined ? {} : { workload: named as Json }),
       });
@@ -49,8 +49,8 @@ function stopCommand(): Command {
     .option('--json', 'print the stopped workloads as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (workload: string | undefined, flags: LoadFlags) => {
-      const cluster = livingCluster(flags.name, process.env);
-      const stopped = await tell(cluster, {
+      const cluster = runningCluster(flags.name, process.env);
+      const stopped = await sendRequest(cluster, {
         order: 'load-stop',
         ...(workload === undefined ? {} : { name: workload }),
       });

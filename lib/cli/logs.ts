@@ -6,7 +6,7 @@ import { serviceNamed } from '../by-hand/services.ts';
 import { topologyOf } from '../by-hand/topology-of.ts';
 import { monotonicClock } from '../core/clock.ts';
 import { UsageError } from '../core/errors.ts';
-import { nameOption, type OfCluster } from './of-cluster.ts';
+import { type ClusterFlags, nameOption } from './of-cluster.ts';
 
 const EVERY_MS = 250;
 
@@ -20,7 +20,7 @@ export function logsCommand(): Command {
     .option('--follow', 'keep printing new lines until Ctrl-C')
     .addOption(nameOption())
     .addHelpText('after', '\nExamples:\n  blackstart logs galera-1 --follow')
-    .action(async (text: string, { name, follow }: OfCluster & { readonly follow?: true }) => {
+    .action(async (text: string, { name, follow }: ClusterFlags & { readonly follow?: true }) => {
       const cluster = findCluster(name, process.env);
       const { machine, service } = serviceNamed(text, topologyOf(cluster.claim));
       const folder = cluster.keeper?.folder;

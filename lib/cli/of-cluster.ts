@@ -4,6 +4,6 @@ import { Option } from 'commander';
 export const nameOption = (): Option =>
   new Option('--name <name>', 'the cluster to use; needed only if several are up');
 
-export interface OfCluster {
+export interface ClusterFlags {
   readonly name?: string;
 }

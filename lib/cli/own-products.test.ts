@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { topologyInWords } from '../scenarios/in-words.ts';
+import { parseTopology } from '../scenarios/in-words.ts';
 import { promiseFor, promiseNamed } from '../search/promises.ts';
 import { forgetOwnProducts } from '../systems/index.ts';
 import { runInProcess } from './run-in-process.ts';
@@ -61,7 +61,7 @@ test('a command run inside the project knows its products', async () => {
 
 test('a search may target one of two machines if the product declares that it survives this', () => {
   expect(promiseNamed('pair')).toMatchObject({ machines: ['pair-1', 'pair-2'], atOnce: 1 });
-  const topology = topologyInWords({ pair: { nodes: 5 } });
+  const topology = parseTopology({ pair: { nodes: 5 } });
   expect(promiseFor({ topology, workloads: [] }).atOnce).toBe(1);
 });
 

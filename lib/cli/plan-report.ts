@@ -1,10 +1,10 @@
 import { capabilities } from '../core/capability.ts';
 import { formatMs } from '../core/duration.ts';
 import { formatValue } from '../core/format-value.ts';
-import type { Expectation, Fact } from '../core/history.ts';
+import type { Assertion, Fact } from '../core/history.ts';
 import { shortLine } from '../core/short-line.ts';
-import type { Offer } from '../harness/offered.ts';
-import { type BlowPlan, estimateOf, type RunPlan } from '../harness/plan-run.ts';
+import type { CapabilityStatus } from '../harness/offered.ts';
+import { estimateOf, type FaultPlan, type RunPlan } from '../harness/plan-run.ts';
 import { measures } from '../measures/index.ts';
 
 /** A plan as text: the phases in order, and each fault with its target, limits and prediction. */
@@ -25,13 +25,13 @@ export function planReport(plan: RunPlan): string {
     ...asked.map((line, index) => `${index === 0 ? '  load    ' : '          '}${line}`),
     `  steady  until the cluster is healthy for ${formatMs(spans.steady.leastMs)}, within ${formatMs(spans.steady.mostMs)}`,
     `  chaos   ${blows.length === 1 ? '1 fault' : `${blows.length} faults`}`,
-    ...blows.flatMap(blowLines),
+    ...blows.flatMap(faultLines),
     ...conditionLines(blows),
     '  heal    all faults that are still active',
     `  settle  until the cluster is healthy again, within ${formatMs(spans.settle.mostMs)}`,
     '  final   read the data on every node, before and after restarting all nodes',
     '',
-    `  expected: ${expect.map(bound).join(', ') || 'nothing: the verdict will be unknown'}`,
+    `  expected: ${expect.map(describeLimit).join(', ') || 'nothing: the verdict will be unknown'}`,
     ...hostLines(plan),
     `  takes ${formatMs(leastMs)} to ${formatMs(mostMs)}: ${because}`,
     plan.refused === undefined
@@ -49,7 +49,7 @@ const factLines = (settings: Readonly<Record<string, Fact>>): readonly string[] 
       .map((line) => `          ${name}: ${line}`),
   );
 
-function blowLines({
+function faultLines({
   number,
   blow,
   jitterMs,
@@ -58,17 +58,17 @@ function blowLines({
   expected,
   predicted,
   unread,
-}: BlowPlan): string[] {
+}: FaultPlan): string[] {
   const settings = Object.entries(blow.settings).filter(
     ([, value]) => value !== null && value !== '',
   );
-  const told = settings.map(([name, value]) => ` ${name} ${value}`).join(',');
+  const settingsText = settings.map(([name, value]) => ` ${name} ${value}`).join(',');
   const lasts = blow.lastsMs > 0 ? ` for ${formatMs(blow.lastsMs)}` : '';
   return [
-    `    ${number}  ${time(blow, jitterMs)}${afterTick(blow)}: ${blow.fault}${lasts}${told === '' ? '' : ` (${told.trim()})`}`,
-    `       at ${blow.target}: ${whomInWords(whom)}`,
+    `    ${number}  ${time(blow, jitterMs)}${afterTick(blow)}: ${blow.fault}${lasts}${settingsText === '' ? '' : ` (${settingsText.trim()})`}`,
+    `       at ${blow.target}: ${describeTargets(whom)}`,
     ...(note === undefined ? [] : [`       note: ${note}`]),
-    ...expected.map((one) => `       expected: ${bound({ ...one, blow: undefined })}`),
+    ...expected.map((one) => `       expected: ${describeLimit({ ...one, blow: undefined })}`),
     ...predicted.map(
       ({ system, of, prediction: { minMs, maxMs } }) =>
         `       predicted: ${minMs === maxMs ? '' : `${formatMs(minMs)} to `}${formatMs(maxMs)} (${system}: ${of})`,
@@ -84,24 +84,24 @@ function blowLines({
 /**
  * Warns that a seeded choice depends on the earlier choices, and a vacant role skips its choice.
  */
-function conditionLines(blows: readonly BlowPlan[]): readonly string[] {
-  const role = blows.findIndex(({ whom }) => whom.by === 'role');
-  const isFollowed = role >= 0 && blows.slice(role).some(({ whom }) => whom.by === 'seed');
+function conditionLines(injections: readonly FaultPlan[]): readonly string[] {
+  const role = injections.findIndex(({ whom }) => whom.by === 'role');
+  const isFollowed = role >= 0 && injections.slice(role).some(({ whom }) => whom.by === 'seed');
   return isFollowed
     ? ['       the seed’s choices apply only if some machine has each targeted role']
     : [];
 }
 
-const afterTick = ({ tick }: BlowPlan['blow']): string =>
+const afterTick = ({ tick }: FaultPlan['blow']): string =>
   tick === undefined ? '' : `, and then ${formatMs(tick.afterMs)} after a tick of ${tick.of}`;
 
-function time({ atMs, recoveredWithinMs = 0 }: BlowPlan['blow'], jitterMs: number): string {
+function time({ atMs, recoveredWithinMs = 0 }: FaultPlan['blow'], jitterMs: number): string {
   return atMs === undefined
     ? `${formatMs(jitterMs)} after recovery, if that comes within ${formatMs(recoveredWithinMs)}`
     : `at ${formatMs(atMs + jitterMs)} (${formatMs(atMs)} + ${formatMs(jitterMs)} jitter)`;
 }
 
-function whomInWords(whom: BlowPlan['whom']): string {
+function describeTargets(whom: FaultPlan['whom']): string {
   switch (whom.by) {
     case 'name':
       return whom.machines.join(', ');
@@ -114,11 +114,11 @@ function whomInWords(whom: BlowPlan['whom']): string {
   }
 }
 
-type Bound = Pick<Expectation, 'measure' | 'atMost' | 'workload' | 'system'> & {
+type Limit = Pick<Assertion, 'measure' | 'atMost' | 'workload' | 'system'> & {
   readonly blow?: number | undefined;
 };
 
-function bound({ measure, atMost, blow, workload, system }: Bound): string {
+function describeLimit({ measure, atMost, blow, workload, system }: Limit): string {
   const found = measures.find(({ name }) => name === measure);
   const value = found === undefined ? String(atMost) : formatValue(found, atMost);
   const most = atMost === 0 ? 'none' : `at most ${value}`;
@@ -132,10 +132,10 @@ function bound({ measure, atMost, blow, workload, system }: Bound): string {
 
 function hostLines({ host }: RunPlan): readonly string[] {
   if (host.length === 0) return ['  this host: no special kernel features are needed'];
-  return host.map(offerInWords);
+  return host.map(describeCapability);
 }
 
-function offerInWords({ capability, status, because, cure }: Offer): string {
+function describeCapability({ capability, status, because, cure }: CapabilityStatus): string {
   const { needs } = capabilities[capability];
   switch (status) {
     case 'there':

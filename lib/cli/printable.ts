@@ -1,12 +1,15 @@
 import { useColour } from './colour.ts';
 
-const OBEYED = /(?![\t\n])\p{Cc}/gu;
+const CONTROL_CHARACTERS = /(?![\t\n])\p{Cc}/gu;
 const COLOUR = String.raw`\x1b\[[\d;]*m`;
-const OBEYED_BUT_COLOURS = new RegExp(`(?!${COLOUR})${OBEYED.source}`, 'gu');
+const CONTROL_CHARACTERS_EXCEPT_COLOURS = new RegExp(
+  `(?!${COLOUR})${CONTROL_CHARACTERS.source}`,
+  'gu',
+);
 
 /** Escapes control characters, except newlines, tabs and, if enabled, colour codes. */
 export function printable(text: string, { colour }: { readonly colour: 'yes' | 'no' }): string {
-  const obeyed = colour === 'yes' ? OBEYED_BUT_COLOURS : OBEYED;
+  const obeyed = colour === 'yes' ? CONTROL_CHARACTERS_EXCEPT_COLOURS : CONTROL_CHARACTERS;
   return text.replaceAll(obeyed, escaped);
 }
 
@@ -14,7 +17,7 @@ export function printable(text: string, { colour }: { readonly colour: 'yes' | '
 const escaped = (sign: string): string => `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`;
 
 /** Patches the console, so that printed titles, values and paths cannot control the terminal. */
-export function sayPrintable(): void {
+export function escapeConsoleOutput(): void {
   for (const [name, stream] of [
     ['log', process.stdout],
     ['error', process.stderr],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Comparison } from '../gate/verdict/comparison.ts';
 import type { TrialFinding } from '../statistics/trial-findings.ts';
-import { shownBy } from './prove-advice.ts';
+import { adviceOutcome } from './prove-advice.ts';
 
 const compared = (atMost: number, name = 'rto.all') =>
   ({
@@ -19,7 +19,7 @@ test.each([
 ] as const)(
   'advice is kept if the gate passes it and an outage is shorter: %#',
   (kind, one, holds) => {
-    expect(shownBy({ kind, because: '', comparisons: [one] }, []).holds).toBe(holds);
+    expect(adviceOutcome({ kind, because: '', comparisons: [one] }, []).holds).toBe(holds);
   },
 );
 
@@ -36,5 +36,5 @@ test.each([
   const findings = [
     { measure: { name: 'lost-writes' }, subject: { workload }, span } as TrialFinding,
   ];
-  expect(shownBy(faster, [{ arm, findings }]).holds).toBe(holds);
+  expect(adviceOutcome(faster, [{ arm, findings }]).holds).toBe(holds);
 });

@@ -1,11 +1,11 @@
 import { join, relative } from 'node:path';
-import type { Proven, WrittenAdvice } from '../advice/write-advice.ts';
+import type { AdviceTestResult, WrittenAdvice } from '../advice/write-advice.ts';
 import { writeFiles } from '../advice/write-files.ts';
 import { ownFiles } from '../configuration/files.ts';
 import { readLayer } from '../configuration/layer.ts';
 import { formatMs } from '../core/duration.ts';
 import { formatSubject } from '../core/format-subject.ts';
-import { inShell } from '../core/in-shell.ts';
+import { shellQuote } from '../core/in-shell.ts';
 import { type Baseline, readBaseline } from '../gate/baseline.ts';
 import { type CompareOptions, compareConfigurations } from '../gate/compare-configurations.ts';
 import { prepareGate } from '../gate/prepare-gate.ts';
@@ -29,14 +29,14 @@ export async function proveAdvice(
   advice: WrittenAdvice,
   stored: StoredRun,
   { pairs, below, ...options }: ProveOptions,
-): Promise<Proven> {
+): Promise<AdviceTestResult> {
   const { scenario, seed, asked, folder } = stored;
   const { profile, config, suites } = asked;
   const run = { ...options, suites };
   const plan = {
     ...{ scenarios: [scenario], seed, pairs, margin: defaultMargin, budgetMs: undefined },
     reports: below,
-    again: `npx blackstart advise ${inShell(relative(process.cwd(), folder))} --prove --trials ${pairs}`,
+    again: `npx blackstart advise ${shellQuote(relative(process.cwd(), folder))} --prove --trials ${pairs}`,
   };
   const prepared =
     advice.options === undefined
@@ -57,7 +57,7 @@ export async function proveAdvice(
   const goesOn = (judgement: GateJudgement): boolean => fasterIn(judgement).length === 0;
   const { report, files } = await compareConfigurations(prepared, { ...run, goesOn });
   const outcomes = report.trials.flatMap((trial) => [trial, ...trial.samples]);
-  return { ...shownBy(report.judgement, outcomes), page: files.html };
+  return { ...adviceOutcome(report.judgement, outcomes), page: files.html };
 }
 
 /** Builds the gate's baseline. The gate takes one folder for all systems; a run takes one each. */
@@ -73,10 +73,10 @@ function baselineOf(stored: StoredRun, below: string): Baseline {
  * Whether the gate's result confirms the advice. Passing is not enough: the change must be faster,
  * and must lose no writes even if the baseline does.
  */
-export function shownBy(
+export function adviceOutcome(
   { kind, because, comparisons }: Pick<GateJudgement, 'kind' | 'because' | 'comparisons'>,
   outcomes: readonly Pick<Outcome, 'arm' | 'findings'>[],
-): Omit<Proven, 'page'> {
+): Omit<AdviceTestResult, 'page'> {
   if (kind !== 'pass')
     return { holds: false, because: `the gate’s verdict is ${kind}: ${because}` };
   // A finding without a workload only means that nothing writes.

@@ -10,7 +10,7 @@ import { inexactIn } from '../replay/inexact.ts';
 import { type ReplayReport, replayOutlook, replayReport } from '../replay/report/console.ts';
 import { replayJson } from '../replay/report/json.ts';
 import { readStoredRun, type StoredRun } from '../replay/stored-run.ts';
-import { fullScenario, todaysSetUp } from '../replay/todays-set-up.ts';
+import { currentSetUp, fullScenario } from '../replay/todays-set-up.ts';
 import { onInterruption } from './interruption.ts';
 import { showTrial } from './show-trial.ts';
 
@@ -36,10 +36,10 @@ export function replayCommand(exit: (code: number) => void): Command {
     .action(async (wanted: string, flags: ReplayFlags) => {
       const stored = await readStoredRun(findRun(wanted, flags.reports));
       const outlook = outlookOf(stored);
-      if (flags.dryRun === true) return say(outlook, flags);
+      if (flags.dryRun === true) return print(outlook, flags);
       console.error(replayOutlook(outlook));
       const { report, code } = await replay(stored, outlook, flags);
-      say(report, flags);
+      print(report, flags);
       exit(code);
     });
 }
@@ -52,7 +52,7 @@ Examples:
 
 Exit codes, for the new run: 0 pass, 1 fail, 2 unknown, 3 error; 64 wrong usage.`;
 
-function say(report: ReplayReport, { json }: ReplayFlags): void {
+function print(report: ReplayReport, { json }: ReplayFlags): void {
   console.log(json === true ? JSON.stringify(replayJson(report), null, 2) : replayReport(report));
 }
 
@@ -63,7 +63,7 @@ function outlookOf(stored: StoredRun): ReplayReport {
   return {
     ...{ scenario: header.scenario, seed, from, is: undefined, comparison: undefined },
     was: { run: header.run, startedAt: header.startedAt, folder },
-    differences: differencesOf(header, todaysSetUp(stored), 'known'),
+    differences: differencesOf(header, currentSetUp(stored), 'known'),
     inexact: inexactIn(report.history, fullScenario(stored)),
   };
 }

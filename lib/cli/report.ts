@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { exitCodes, type VerdictKind, worst } from '../core/verdict.ts';
-import { reportAgain } from '../harness/report-again.ts';
+import { regenerateReports } from '../harness/report-again.ts';
 import { jsonReport } from '../reporters/json.ts';
 
 /** `blackstart report`: rebuilds the report files in a run's folder from its history. */
@@ -13,7 +13,7 @@ export function reportCommand(exit: (code: number) => void): Command {
       const kinds: VerdictKind[] = [];
       const results: unknown[] = [];
       for (const folder of folders) {
-        const { html, report, because } = await reportAgain(folder);
+        const { html, report, because } = await regenerateReports(folder);
         kinds.push(report?.verdict.kind ?? 'unknown');
         results.push(report === undefined ? { folder, unknown: because } : jsonReport(report));
         if (json === true) continue;

@@ -1,12 +1,12 @@
 import { Console } from 'node:console';
 import { commandLine } from './command-line.ts';
 
-interface Place {
+interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
 }
 
-interface Said {
+interface CommandResult {
   /** The exit code. */
   readonly status: number;
   readonly stdout: string;
@@ -20,11 +20,11 @@ interface Said {
  */
 export async function runInProcess(
   args: readonly string[],
-  { env = {}, cwd = process.cwd() }: Place = {},
-): Promise<Said> {
+  { env = {}, cwd = process.cwd() }: RunOptions = {},
+): Promise<CommandResult> {
   const before = { env: { ...process.env }, cwd: process.cwd(), console: globalThis.console };
-  using stdout = taken(process.stdout);
-  using stderr = taken(process.stderr);
+  using stdout = captureWrites(process.stdout);
+  using stderr = captureWrites(process.stderr);
   Object.assign(process.env, { NO_COLOR: '1', ...env });
   globalThis.console = new Console(process.stdout, process.stderr);
   process.chdir(cwd);
@@ -42,7 +42,7 @@ export async function runInProcess(
 }
 
 /** Captures what is written to a stream instead of writing it. */
-function taken(stream: NodeJS.WriteStream): Disposable & { readonly text: () => string } {
+function captureWrites(stream: NodeJS.WriteStream): Disposable & { readonly text: () => string } {
   const { write } = stream;
   const chunks: string[] = [];
   stream.write = (chunk: string | Uint8Array, ...more: unknown[]) => {

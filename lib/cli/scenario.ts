@@ -4,7 +4,7 @@ import { UsageError } from '../core/errors.ts';
 import { namedScenarios } from '../harness/named-scenarios.ts';
 import { publishedScenarioSchema } from '../scenarios/document.ts';
 import { documentOf } from '../scenarios/document-of.ts';
-import { written, yamlOf } from '../scenarios/write-scenario.ts';
+import { encodeDocument, yamlOf } from '../scenarios/write-scenario.ts';
 import { suiteOf } from '../scenarios/write-suite.ts';
 
 interface ExportFlags {
@@ -85,7 +85,7 @@ function exportCommand(): Command {
           },
         );
       }
-      const file = written(document, process.cwd());
+      const file = encodeDocument(document, process.cwd());
       if (typescript === true) process.stdout.write(suiteOf({ document, written: file }));
       else if (json === true) console.log(JSON.stringify(file, null, 2));
       else process.stdout.write(yamlOf(file));

@@ -1,14 +1,14 @@
 import { Command } from 'commander';
 import type Docker from 'dockerode';
-import { type Cluster, livingCluster } from '../by-hand/clusters.ts';
-import { type Placed, serviceNamed } from '../by-hand/services.ts';
+import { type Cluster, runningCluster } from '../by-hand/clusters.ts';
+import { type MachineService, serviceNamed } from '../by-hand/services.ts';
 import { topologyOf } from '../by-hand/topology-of.ts';
-import { placesOf } from '../core/attached-project.ts';
+import { servicesWithMachines } from '../core/attached-project.ts';
 import { UsageError } from '../core/errors.ts';
 import { serviceContainer } from '../engine/run-containers.ts';
 import { runShell } from '../engine/shell.ts';
 import { connect } from './connect.ts';
-import { nameOption, type OfCluster } from './of-cluster.ts';
+import { type ClusterFlags, nameOption } from './of-cluster.ts';
 
 const SHELL = ['sh', '-c', 'command -v bash >/dev/null && exec bash || exec sh'];
 
@@ -22,24 +22,28 @@ export function shellCommand(exit: (code: number) => void): Command {
     .argument('[command...]', 'a command to run instead of a shell; put -- before it')
     .addOption(nameOption())
     .addHelpText('after', EXAMPLES)
-    .action(async (text: string, command: readonly string[], { name }: OfCluster) => {
-      const cluster = livingCluster(name, process.env);
+    .action(async (text: string, command: readonly string[], { name }: ClusterFlags) => {
+      const cluster = runningCluster(name, process.env);
       const placed = serviceNamed(text, topologyOf(cluster.claim));
       const { docker } = await connect();
       const container = containerOf(cluster, placed, docker);
-      exit(await joined((streams) => runShell(container, wanted(command), streams)));
+      exit(
+        await withProcessStreams((streams) =>
+          runShell(container, commandOrShell(command), streams),
+        ),
+      );
     });
 }
 
 /** The service's container, in an attached project or in the cluster's run. */
 function containerOf(
   { name, claim: { project }, keeper }: Cluster,
-  placed: Placed,
+  placed: MachineService,
   docker: Docker,
 ): Docker.Container {
   const found =
     project &&
-    placesOf(project).find(
+    servicesWithMachines(project).find(
       ({ machine, service }) => machine.name === placed.machine && service.name === placed.service,
     );
   if (found !== undefined) return docker.getContainer(found.service.container);
@@ -49,11 +53,11 @@ function containerOf(
   });
 }
 
-const wanted = (command: readonly string[]): readonly string[] =>
+const commandOrShell = (command: readonly string[]): readonly string[] =>
   command.length === 0 ? SHELL : command;
 
 /** Runs `act` with this process's streams. A terminal is put in raw mode to forward every key. */
-async function joined(
+async function withProcessStreams(
   act: (streams: Parameters<typeof runShell>[2]) => Promise<number>,
 ): Promise<number> {
   const { stdin, stdout, stderr } = process;

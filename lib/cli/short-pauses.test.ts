@@ -28,17 +28,17 @@ test('the young generation stays small in a command and in a suite, although it 
   expect(youngMiB(...ofSuites)).toBeLessThanOrEqual(8);
 });
 
-const COLLECTS_AHEAD = `const { collectAhead, goFirst, shortPauses } = await import('${import.meta.resolve('../engine/punctuality.ts')}');
+const COLLECTS_AHEAD = `const { collectGarbageNow, useRealTimePriority, useShortGcPauses } = await import('${import.meta.resolve('../engine/punctuality.ts')}');
 async function collects() {
   const garbage = new WeakRef({});
   await new Promise(setImmediate);
-  collectAhead();
+  collectGarbageNow();
   return garbage.deref() === undefined;
 }
 const asLibrary = await collects();
-shortPauses();
+useShortGcPauses();
 const asCommand = await collects();
-goFirst();
+useRealTimePriority();
 console.log(JSON.stringify({ asLibrary, asCommand, besideCluster: await collects() }));`;
 
 test('only a command collects garbage in advance, and not while it measures', () => {

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { Command, Option } from 'commander';
 import { UsageError } from '../core/errors.ts';
 import { assertConfigurable, type Configs, parseConfig } from '../core/with-config.ts';
-import { keepScenario } from '../harness/keep-scenario.ts';
+import { saveScenario } from '../harness/keep-scenario.ts';
 import { newSeed } from '../harness/run-id.ts';
 import { findRun } from '../replay/find-run.ts';
 import { readStoredRun } from '../replay/stored-run.ts';
@@ -128,7 +128,7 @@ async function shrunk(subject: Subject, flags: ShrinkFlags): Promise<ShrinkRepor
     onStep: (step) => progress(stepLine(step)),
     // Save each step, so that the smallest scenario so far survives an interruption.
     onSmaller: (smaller) => {
-      isKept = keepScenario(path, smaller, [`Shrunk from ${scenario.name}, seed ${seed}.`]);
+      isKept = saveScenario(path, smaller, [`Shrunk from ${scenario.name}, seed ${seed}.`]);
     },
   });
   const file = isKept ? relative(process.cwd(), path) : undefined;

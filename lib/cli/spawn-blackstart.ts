@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError } from '../core/errors.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { eventually, type PollResult } from '../core/eventually.ts';
 import { packageFolder } from '../core/package-folder.ts';
 
 /** The command line as a child process, for tests that interrupt or kill it. */
@@ -20,7 +20,7 @@ export interface SpawnedBlackstart {
  */
 const environment = { ...process.env };
 
-const SAYS_WITHIN_MS = 120_000;
+const OUTPUT_WITHIN_MS = 120_000;
 const ENDS_WITHIN_MS = 300_000;
 
 /** Starts the command line; one that hangs is killed after five minutes. */
@@ -38,16 +38,16 @@ export function spawnBlackstart(
   child.stdout.on('data', (text) => said.push(String(text)));
   child.stderr.on('data', (text) => said.push(String(text)));
   const ended = once(child, 'exit').then(([code]) => ({ code, output: said.join('') }));
-  const look = async (words: string): Promise<Look<true>> => {
+  const poll = async (words: string): Promise<PollResult<true>> => {
     const output = said.join('');
     if (output.includes(words)) return { done: true };
     if (child.exitCode === null && child.signalCode === null) return { state: output };
     throw new HarnessError('ENDED', `blackstart ended without '${words}': ${output}`, { hint: '' });
   };
   const says = async (words: string) => {
-    await eventually(`blackstart prints '${words}'`, () => look(words), {
+    await eventually(`blackstart prints '${words}'`, () => poll(words), {
       clock: monotonicClock,
-      withinMs: SAYS_WITHIN_MS,
+      withinMs: OUTPUT_WITHIN_MS,
     });
   };
   return { child, ended, says };

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { startKeeper } from '../by-hand/bring-up.ts';
-import { claimName, forget } from '../by-hand/clusters.ts';
-import type { Answer } from '../by-hand/protocol.ts';
-import { tell } from '../by-hand/tell.ts';
+import { startDaemon } from '../by-hand/bring-up.ts';
+import { removeClusterState, reserveName } from '../by-hand/clusters.ts';
+import type { DaemonResponse } from '../by-hand/protocol.ts';
+import { sendRequest } from '../by-hand/tell.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { setUp } from '../engine/set-up.ts';
 import { showActivity } from './activity.ts';
@@ -14,11 +14,11 @@ import { onInterruption } from './interruption.ts';
  *
  * @param images the folders of images/ that the cluster needs
  */
-export async function standUp(
-  asked: Parameters<typeof claimName>[0],
+export async function startCluster(
+  asked: Parameters<typeof reserveName>[0],
   images: readonly string[],
-): Promise<Answer<'stand'>> {
-  const place = claimName(asked, process.env);
+): Promise<DaemonResponse<'stand'>> {
+  const place = reserveName(asked, process.env);
   using activity = showActivity();
   using interruption = onInterruption((said) => console.error(`\n${said}`));
   const { progress, confirm } = activity;
@@ -29,13 +29,14 @@ export async function standUp(
       ...{ progress, confirm, signal },
     });
     signal.throwIfAborted();
-    await startKeeper(place, process.env);
+    await startDaemon(place, process.env);
   } catch (error) {
-    forget(place);
+    removeClusterState(place);
     throw error;
   }
   const cluster = { place, name: asked.name };
-  const callOff = () => void tell(cluster, { order: 'down' }).catch(() => 'it has already ended');
+  const callOff = () =>
+    void sendRequest(cluster, { order: 'down' }).catch(() => 'it has already ended');
   signal.addEventListener('abort', callOff, { once: true });
-  return await tell(cluster, { order: 'stand' }, progress);
+  return await sendRequest(cluster, { order: 'stand' }, progress);
 }

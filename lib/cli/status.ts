@@ -1,16 +1,16 @@
 import { Command } from 'commander';
-import { type Cluster, clusters, departed, livingCluster } from '../by-hand/clusters.ts';
-import { tell } from '../by-hand/tell.ts';
+import { type Cluster, clusterGoneError, clusters, runningCluster } from '../by-hand/clusters.ts';
+import { sendRequest } from '../by-hand/tell.ts';
 import { monotonicClock } from '../core/clock.ts';
 import { render } from '../live/render.ts';
 import type { LiveState } from '../live/state.ts';
 import { useColour } from './colour.ts';
-import { nameOption, type OfCluster } from './of-cluster.ts';
+import { type ClusterFlags, nameOption } from './of-cluster.ts';
 import { painter } from './painter.ts';
 import { screenOf } from './screen.ts';
 import { mayRedraw } from './terminal.ts';
 
-interface StatusFlags extends OfCluster {
+interface StatusFlags extends ClusterFlags {
   readonly watch?: true;
   readonly json?: true;
 }
@@ -31,23 +31,23 @@ export function statusCommand(): Command {
       const all = clusters(process.env);
       if (name === undefined && all.length > 1 && watch !== true)
         return showAll(all, json === true);
-      const cluster = livingCluster(name, process.env);
-      if (watch === true) return goOn(cluster, json === true);
+      const cluster = runningCluster(name, process.env);
+      if (watch === true) return watchStatus(cluster, json === true);
       const state = await stateOf(cluster);
       console.log(json === true ? JSON.stringify(state, null, 2) : lines(state).join('\n'));
     });
 }
 
-interface Shown {
+interface ClusterStatus {
   readonly folder: string;
   readonly live: LiveState;
 }
 
 /** The daemon's status. The cast is safe because the daemon is of the same release. */
-const stateOf = async (cluster: Cluster): Promise<Shown> =>
-  (await tell(cluster, { order: 'status' })) as unknown as Shown;
+const stateOf = async (cluster: Cluster): Promise<ClusterStatus> =>
+  (await sendRequest(cluster, { order: 'status' })) as unknown as ClusterStatus;
 
-function lines({ folder, live }: Shown): readonly string[] {
+function lines({ folder, live }: ClusterStatus): readonly string[] {
   const colour = useColour(process.stdout);
   const columns = (process.stdout.columns ?? WIDTH) - 1;
   const text = render(live, { columns, rows: Number.MAX_SAFE_INTEGER, colour });
@@ -73,14 +73,14 @@ async function showAll(all: readonly Cluster[], json: boolean): Promise<void> {
   }
   const texts = shown.map(({ cluster, state }) =>
     state === undefined
-      ? `! ${departed(cluster).message}\n  next: ${departed(cluster).hint}`
+      ? `! ${clusterGoneError(cluster).message}\n  next: ${clusterGoneError(cluster).hint}`
       : lines(state).join('\n'),
   );
   console.log(texts.join('\n\n'));
 }
 
 /** Refreshes the status: in place on a terminal, otherwise by printing it again. */
-async function goOn(cluster: Cluster, json: boolean): Promise<void> {
+async function watchStatus(cluster: Cluster, json: boolean): Promise<void> {
   const isDrawn = !json && mayRedraw(process.stdout, process.env);
   const screen = screenOf(process.stdout);
   const paper = painter(screen);

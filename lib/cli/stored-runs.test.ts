@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { historyOf } from '../core/event-log.ts';
 import type { Header, HistoryEvent } from '../core/history.ts';
 import { configurationOf } from '../harness/configuration.ts';
-import { keepScenario, keptScenario } from '../harness/keep-scenario.ts';
+import { savedScenarioPath, saveScenario } from '../harness/keep-scenario.ts';
 import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
 import { setupVersions } from '../harness/setup-versions.ts';
 import { headerOf } from '../run/header.ts';
@@ -35,7 +35,7 @@ function runOf(told: Header): string {
   mkdirSync(folder);
   const lines = [told, ...historyOf(told, events).events].map((line) => JSON.stringify(line));
   writeFileSync(join(folder, 'history.jsonl'), `${lines.join('\n')}\n`);
-  if (scenario !== undefined) keepScenario(keptScenario(folder), scenario);
+  if (scenario !== undefined) saveScenario(savedScenarioPath(folder), scenario);
   return folder;
 }
 

@@ -7,7 +7,7 @@ import { assertConfigurable, parseConfig } from '../core/with-config.ts';
 import { namedScenarios } from '../harness/named-scenarios.ts';
 import { makeFolder } from '../harness/record-run.ts';
 import { newRunId, newSeed } from '../harness/run-id.ts';
-import type { Asked } from '../replay/parse-replay.ts';
+import type { RunArguments } from '../replay/parse-replay.ts';
 import { fullScenario } from '../replay/todays-set-up.ts';
 import { planSweep, type SweepOptions, type SweepPlan } from '../sweep/plan-sweep.ts';
 import { planConsole, sweepConsole } from '../sweep/report/console.ts';
@@ -20,7 +20,7 @@ import { onInterruption } from './interruption.ts';
 import { atLeastOne, wholeNumber } from './numbers.ts';
 import { timeSpan } from './time-span.ts';
 
-interface SweepFlags extends Omit<SweepOptions, 'seed'>, Omit<Asked, 'scenario'> {
+interface SweepFlags extends Omit<SweepOptions, 'seed'>, Omit<RunArguments, 'scenario'> {
   readonly seed?: number;
   readonly reports: string;
   readonly dryRun?: true;
@@ -78,7 +78,7 @@ export function sweepCommand(exit: (code: number) => void): Command {
       else if (flags.dryRun) console.log(JSON.stringify(planJson(plan), null, 2));
       if (flags.dryRun) return;
       const folder = resolve(flags.reports, `sweep-${newRunId(new Date())}`);
-      const report = await swept(plan, folder, flags);
+      const report = await runAndReport(plan, folder, flags);
       const [json, page] = [JSON.stringify(sweepJson(report), null, 2), join(folder, 'sweep.html')];
       writeFileSync(join(folder, 'sweep.json'), `${json}\n`);
       writeFileSync(page, sweepHtml(report, folder));
@@ -107,7 +107,7 @@ async function planned(name: string, flags: SweepFlags): Promise<SweepPlan> {
   return planSweep(scenario, topology, { ...flags, seed: flags.seed ?? newSeed() });
 }
 
-async function swept(
+async function runAndReport(
   plan: SweepPlan,
   folder: string,
   { config, profile, suites }: SweepFlags,

@@ -32,7 +32,7 @@ export function trendCommand(): Command {
     .addHelpText('after', EXAMPLES)
     .action((flags: TrendFlags) => {
       const { reports, keep, json } = flags;
-      assertSound(flags);
+      assertValidFlags(flags);
       const store = storeOf(flags);
       const mode = flags.dryRun === true ? 'find' : 'remove';
       const pruning = keep === undefined ? undefined : pruneRuns(reports, { keep, mode });
@@ -62,7 +62,7 @@ Examples:
 
 The results of removed runs stay in runs.jsonl and on the page.`;
 
-function assertSound({ reports, keep, dryRun }: TrendFlags): void {
+function assertValidFlags({ reports, keep, dryRun }: TrendFlags): void {
   if (dryRun === true && keep === undefined) {
     throw new UsageError('--dry-run: expected --keep as well, found none', {
       hint: 'For example blackstart trend --keep 30d --dry-run.',

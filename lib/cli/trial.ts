@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { Command } from 'commander';
 import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
-import type { Guide } from '../gate/run/guide.ts';
-import { obeyOrder } from '../gate/run/obey-order.ts';
-import type { TrialNext, TrialStart, TrialWord } from '../gate/run/trial-order.ts';
+import type { TrialControl } from '../gate/run/guide.ts';
+import { executeTrial } from '../gate/run/obey-order.ts';
+import type { TrialMessage, TrialNext, TrialStart } from '../gate/run/trial-order.ts';
 import { onInterruption } from './interruption.ts';
 
 /** `blackstart trial`: one run of a gate. Internal: `gate` starts it as a child process. */
@@ -21,16 +21,16 @@ export function trialCommand(): Command {
     const [order]: TrialStart[] = await once(process, 'message');
     if (order === undefined) return;
     const { signal } = interruption;
-    const last = await obeyOrder(order, parentAsGuide(order, signal), signal).then(
-      (trial): TrialWord => ({ says: 'ended', trial }),
+    const last = await executeTrial(order, parentAsGuide(order, signal), signal).then(
+      (trial): TrialMessage => ({ says: 'ended', trial }),
       failed,
     );
-    await say(last);
+    await sendToParent(last);
     process.off('disconnect', desert);
   });
 }
 
-const parentAsGuide = ({ repeats }: TrialStart, signal: AbortSignal): Guide => ({
+const parentAsGuide = ({ repeats }: TrialStart, signal: AbortSignal): TrialControl => ({
   repeats,
   next: async () => {
     const answered = once(process, 'message', { signal }).catch(() =>
@@ -38,22 +38,22 @@ const parentAsGuide = ({ repeats }: TrialStart, signal: AbortSignal): Guide => (
     );
     const [[answer]]: [TrialNext[], unknown] = await Promise.all([
       answered,
-      say({ says: 'ready' }),
+      sendToParent({ says: 'ready' }),
     ]);
     return answer?.next;
   },
-  onSample: (sample) => void say({ says: 'sample', sample }),
-  onRoom: () => void say({ says: 'room' }),
-  onActivity: (activity) => void say({ says: 'progress', activity }),
+  onSample: (sample) => void sendToParent({ says: 'sample', sample }),
+  onRoom: () => void sendToParent({ says: 'room' }),
+  onActivity: (activity) => void sendToParent({ says: 'progress', activity }),
 });
 
 /** Sends a message to the parent. Resolves when it is sent or the parent is gone. */
-const say = (word: TrialWord): Promise<void> =>
+const sendToParent = (word: TrialMessage): Promise<void> =>
   new Promise((resolve) => {
     process.send?.(word, undefined, undefined, () => resolve());
   });
 
-const failed = (error: unknown): TrialWord => ({
+const failed = (error: unknown): TrialMessage => ({
   ...{ says: 'failed', message: messageOf(error) },
   ...(error instanceof HarnessError
     ? { code: error.code, hint: error.hint }

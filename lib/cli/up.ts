@@ -3,7 +3,7 @@ import { planCluster } from '../by-hand/bring-up.ts';
 import { settingsIn } from '../by-hand/plain-words.ts';
 import { type Configs, parseConfig } from '../core/with-config.ts';
 import { wholeNumber } from './numbers.ts';
-import { standUp } from './stand-up.ts';
+import { startCluster } from './stand-up.ts';
 
 interface UpFlags {
   readonly name?: string;
@@ -51,7 +51,7 @@ export function upCommand(): Command {
       });
       const services = scenario.topology.machines.flatMap((machine) => machine.services);
       const images = ['machine', ...services.map(({ image }) => image)];
-      const { steady, detail } = await standUp(asked, [...new Set(images)]);
+      const { steady, detail } = await startCluster(asked, [...new Set(images)]);
       const machines = scenario.topology.machines.map((machine) => machine.name);
       if (json === true) {
         console.log(JSON.stringify({ name: asked.name, machines, steady, detail }, null, 2));

@@ -6,7 +6,7 @@ import { packageFolder } from '../core/package-folder.ts';
 import { planRun } from '../harness/plan-run.ts';
 import { documentOf } from '../scenarios/document-of.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
-import { written, yamlOf } from '../scenarios/write-scenario.ts';
+import { encodeDocument, yamlOf } from '../scenarios/write-scenario.ts';
 import { planReport } from './plan-report.ts';
 
 const page = readFileSync(join(packageFolder, 'docs', 'scenarios.md'), 'utf8');
@@ -36,5 +36,5 @@ test('its scenario file is formatted as an export would be', () => {
   writeFileSync('frozen-node.yaml', block('yaml'));
   const document = documentOf(readScenario('frozen-node.yaml'));
   if ('because' in document) throw new Error(document.because.join());
-  expect(yamlOf(written(document, folder))).toBe(block('yaml'));
+  expect(yamlOf(encodeDocument(document, folder))).toBe(block('yaml'));
 });

@@ -1,18 +1,18 @@
 import { isUnfilled } from '../core/as-if-deployed.ts';
 import type { Caveat } from '../core/caveat.ts';
-import type { NotUnderstood, Place } from '../core/found-setting.ts';
+import type { ParseProblem, SourceLocation } from '../core/found-setting.ts';
 import { shortList } from '../core/short-list.ts';
-import { closedDoors } from './closed-doors.ts';
-import { ofEachMachine, onMachineOf } from './each-machine.ts';
+import { unreachableListeners } from './closed-doors.ts';
+import { copyOnSameMachine, findPerMachine } from './each-machine.ts';
 import { isEmpty } from './empty-files.ts';
 import type { KnownFile } from './file-kinds.ts';
 import type { Layer, LayerFile } from './layer.ts';
-import { oddValuesIn } from './odd-values.ts';
-import { placeIn } from './place-in.ts';
+import { invalidValuesIn } from './odd-values.ts';
+import { lineLocation } from './place-in.ts';
 import { plainPortsIn } from './plain-ports.ts';
-import { productOf } from './product-of.ts';
+import { productNameOf } from './product-of.ts';
 import { textsLike } from './reading-order.ts';
-import { unendedLines } from './unended-lines.ts';
+import { linesMissingNewline } from './unended-lines.ts';
 import { unknownNamesIn } from './unknown-names.ts';
 
 /** A warning about a line that the product interprets differently than its author would expect. */
@@ -48,37 +48,37 @@ export const caveatsIn = (
   before: Pick<Layer, 'files'> = { files: [] },
 ): readonly FoundCaveat[] =>
   files.flatMap((file) =>
-    ofEachMachine(file, (one) =>
+    findPerMachine(file, (one) =>
       caveatsOf(one, {
         files: files.map((other) => (other === file ? one : other)),
-        earlier: before.files.map((other) => onMachineOf(one, other)),
+        earlier: before.files.map((other) => copyOnSameMachine(one, other)),
       }),
     ),
   );
 
-interface Among {
+interface FileSets {
   readonly files: readonly LayerFile[];
   /** The baseline files. */
   readonly earlier: readonly LayerFile[];
 }
 
-function caveatsOf(file: LayerFile, { files, earlier }: Among): readonly FoundCaveat[] {
+function caveatsOf(file: LayerFile, { files, earlier }: FileSets): readonly FoundCaveat[] {
   const { kind, name, text } = file;
   const lines = text.split('\n');
-  const isFilled = ({ line }: Place) => !isUnfilled(lines[line - 1]);
+  const isFilled = ({ line }: SourceLocation) => !isUnfilled(lines[line - 1]);
   const { settings, notUnderstood } = kind.read(new Map([[name, text]]));
   const found = [
     ...unknownNamesIn(kind, settings),
-    ...oddValuesIn(kind, settings),
-    ...[...ofAllTogether(file, files, earlier), ...ofOthersBeside(file, files)].filter(
-      ({ words }) => !isDoubtful(words, file, notUnderstood),
+    ...invalidValuesIn(kind, settings),
+    ...[...programCaveats(file, files, earlier), ...systemCaveats(file, files)].filter(
+      ({ words }) => !isParseSideEffect(words, file, notUnderstood),
     ),
   ];
   return [
-    ...savedOtherwise(file),
-    ...emptyIn(file),
-    ...unendedIn(file),
-    ...unreadIn(file, notUnderstood.filter(isFilled)),
+    ...encodingCaveats(file),
+    ...emptyFileCaveats(file),
+    ...missingNewlineCaveats(file),
+    ...parseErrorCaveats(file, notUnderstood.filter(isFilled)),
     ...found
       // An unfilled template value is unknown, so it cannot be called wrong.
       .filter(({ words }) => !isUnfilled(words))
@@ -88,36 +88,41 @@ function caveatsOf(file: LayerFile, { files, earlier }: Among): readonly FoundCa
           words,
           stops,
           meant,
-          isOfValue,
+          dependsOnValue,
           mayBeOfOtherVersion,
           isSlip,
           isBeyondRuns,
         }) => ({
-          ...{ where: placeIn(file, setting.line), words: asGiven(words, files) },
+          ...{ where: lineLocation(file, setting.line), words: withGivenPaths(words, files) },
           ...(stops && { stops }),
-          ...(stops && kind.isOneWhole && { unread: kind.program }),
+          ...(stops && kind.isInterdependent && { unread: kind.program }),
           ...(meant !== undefined && { meant }),
           ...(mayBeOfOtherVersion && { mayBeOfOtherVersion }),
           ...(isSlip && { isSlip }),
           ...(isBeyondRuns && { isBeyondRuns }),
-          ...(isOfValue && { value: setting.value }),
+          ...(dependsOnValue && { value: setting.value }),
         }),
       ),
-    ...closedDoors(file, { files, earlier }).map(({ setting, words }) => ({
-      ...({ where: placeIn(file, setting.line), words, stops: true, isReadHere: true } as const),
+    ...unreachableListeners(file, { files, earlier }).map(({ setting, words }) => ({
+      ...({
+        where: lineLocation(file, setting.line),
+        words,
+        stops: true,
+        isReadHere: true,
+      } as const),
     })),
   ];
 }
 
 /** A product that rejects unknown settings also rejects lines that it cannot parse. */
-const isStrict = ({ names, endsAtBadLine }: KnownFile): boolean =>
-  endsAtBadLine === true || names?.otherwise === 'refused';
+const isStrict = ({ names, failsOnBadLine }: KnownFile): boolean =>
+  failsOnBadLine === true || names?.otherwise === 'refused';
 
 /** Whether a warning may only be a side effect of a line that cannot be parsed. */
-function isDoubtful(
+function isParseSideEffect(
   words: string,
   { kind, text }: LayerFile,
-  unread: readonly NotUnderstood[],
+  unread: readonly ParseProblem[],
 ): boolean {
   if (unread.length === 0) return false;
   // In a block syntax, one bad line can change the meaning of all that follows.
@@ -133,29 +138,34 @@ function isDoubtful(
  * Warns about UTF-16 and byte order marks. No product here supports them, and editors do not show
  * them.
  */
-function savedOtherwise(file: LayerFile): readonly FoundCaveat[] {
+function encodingCaveats(file: LayerFile): readonly FoundCaveat[] {
   const { kind, saved } = file;
   if (saved === undefined || kind.isPrinted) return [];
   if (saved === 'UTF-16') {
     const outcome = isStrict(kind) ? 'does not start with it' : 'cannot parse any of its lines';
-    const words = `${productOf(kind)} does not support UTF-16, the encoding of this file, and ${outcome}; the harness converts it to UTF-8`;
-    return [{ where: placeIn(file, 1), words, stops: true, isReadHere: true }];
+    const words = `${productNameOf(kind)} does not support UTF-16, the encoding of this file, and ${outcome}; the harness converts it to UTF-8`;
+    return [{ where: lineLocation(file, 1), words, stops: true, isReadHere: true }];
   }
   const outcome = isStrict(kind) ? 'does not start with it' : 'cannot parse that line';
-  const words = `${productOf(kind)} reads the byte order mark as part of this line, and ${outcome}; the harness removes it`;
+  const words = `${productNameOf(kind)} reads the byte order mark as part of this line, and ${outcome}; the harness removes it`;
   return [
-    { where: placeIn(file, 1), words, isReadHere: true, ...(isStrict(kind) && { stops: true }) },
+    {
+      where: lineLocation(file, 1),
+      words,
+      isReadHere: true,
+      ...(isStrict(kind) && { stops: true }),
+    },
   ];
 }
 
 /** Warns about an empty file. The product's other files may still contain the settings. */
-const emptyIn = (file: LayerFile): readonly FoundCaveat[] =>
+const emptyFileCaveats = (file: LayerFile): readonly FoundCaveat[] =>
   file.saved !== undefined || file.kind.whenEmpty !== undefined || !isEmpty(file)
     ? []
     : [
         {
-          where: placeIn(file, 1),
-          words: `the file is empty: ${productOf(file.kind)} uses its defaults for all settings that no other file sets`,
+          where: lineLocation(file, 1),
+          words: `the file is empty: ${productNameOf(file.kind)} uses its defaults for all settings that no other file sets`,
           value: file.name,
         },
       ];
@@ -163,24 +173,27 @@ const emptyIn = (file: LayerFile): readonly FoundCaveat[] =>
 /**
  * Warns about a missing final newline. The file may be truncated, so nothing is predicted from it.
  */
-const unendedIn = (file: LayerFile): readonly FoundCaveat[] =>
-  unendedLines(file).map((line) => ({
-    where: placeIn(file, line),
-    words: `${productOf(file.kind)} does not start if the last line has no newline: the file may be truncated`,
+const missingNewlineCaveats = (file: LayerFile): readonly FoundCaveat[] =>
+  linesMissingNewline(file).map((line) => ({
+    where: lineLocation(file, line),
+    words: `${productNameOf(file.kind)} does not start if the last line has no newline: the file may be truncated`,
     stops: true,
     unread: file.kind.program,
   }));
 
 /** One warning for all unparsable lines of a file. A truncated or wrong file can have many. */
-function unreadIn(file: LayerFile, lines: readonly NotUnderstood[]): readonly FoundCaveat[] {
+function parseErrorCaveats(
+  file: LayerFile,
+  lines: readonly ParseProblem[],
+): readonly FoundCaveat[] {
   if (lines.length === 0) return [];
   const { kind } = file;
   const reasons = shortList([...new Set(lines.map(({ why }) => why))]);
   const outcome = isStrict(kind) ? 'does not start with' : 'cannot parse';
   return [
     {
-      where: shortList(lines.map(({ line }) => placeIn(file, line))),
-      words: `${productOf(kind)} ${outcome} ${lines.length === 1 ? 'this line' : 'these lines'}: ${reasons}`,
+      where: shortList(lines.map(({ line }) => lineLocation(file, line))),
+      words: `${productNameOf(kind)} ${outcome} ${lines.length === 1 ? 'this line' : 'these lines'}: ${reasons}`,
       unread: kind.program,
       ...(isStrict(kind) && { stops: true }),
     },
@@ -188,14 +201,14 @@ function unreadIn(file: LayerFile, lines: readonly NotUnderstood[]): readonly Fo
 }
 
 /** Replaces internal file names in a message with the paths that the user gave. */
-const asGiven = (words: string, files: readonly LayerFile[]): string =>
+const withGivenPaths = (words: string, files: readonly LayerFile[]): string =>
   files.reduce(
     (text, { name, given }) => (given === undefined ? text : text.replaceAll(name, given)),
     words,
   );
 
 /** Warnings that need all files of a program, because one file can override another. */
-function ofAllTogether(
+function programCaveats(
   file: LayerFile,
   files: readonly LayerFile[],
   earlier: readonly LayerFile[],
@@ -211,8 +224,9 @@ function ofAllTogether(
   return found.filter(({ setting }) => setting.file === file.name);
 }
 
-function ofOthersBeside({ system, name, kind }: LayerFile, files: readonly LayerFile[]) {
+function systemCaveats({ system, name, kind }: LayerFile, files: readonly LayerFile[]) {
   const beside = files.filter((one) => one.system === system);
-  const found = kind.caveatsBeside?.(new Map(beside.map((one) => [one.name, one.text]))) ?? [];
+  const found =
+    kind.crossProgramCaveats?.(new Map(beside.map((one) => [one.name, one.text]))) ?? [];
   return found.filter(({ setting }) => setting.file === name);
 }

@@ -1,12 +1,12 @@
 import type { Caveat } from '../core/caveat.ts';
-import { type Door, isLoopback } from '../core/door.ts';
-import type { Texts } from '../core/found-setting.ts';
+import { type ConfiguredListener, isLoopback } from '../core/door.ts';
+import type { ConfigTexts } from '../core/found-setting.ts';
 import type { KnownFile } from './file-kinds.ts';
 import type { LayerFile } from './layer.ts';
-import { productOf } from './product-of.ts';
+import { productNameOf } from './product-of.ts';
 import { textsLike } from './reading-order.ts';
 
-interface Among {
+interface FileSets {
   /** All given files. A client's configuration may name the address that it connects to. */
   readonly files: readonly LayerFile[];
   /** The baseline files. */
@@ -18,43 +18,51 @@ interface Among {
  * connections. Addresses are host-specific, so no run would show this. A listener with only local
  * clients, such as a service behind a proxy on the same machine, is not reported.
  */
-export function closedDoors(file: LayerFile, { files, earlier }: Among): readonly Caveat[] {
+export function unreachableListeners(
+  file: LayerFile,
+  { files, earlier }: FileSets,
+): readonly Caveat[] {
   const { kind, name } = file;
   const before = textsLike(file, earlier);
-  if (kind.doors === undefined || before.size === 0) return [];
-  const open = doorsIn(kind, before).filter((door) => !isClosed(door));
-  return doorsIn(kind, textsLike(file, files))
-    .filter((door) => isClosed(door) && door.isForAdmin !== true)
+  if (kind.listeners === undefined || before.size === 0) return [];
+  const open = listenersIn(kind, before).filter((listener) => !isLocalOnly(listener));
+  return listenersIn(kind, textsLike(file, files))
+    .filter((listener) => isLocalOnly(listener) && listener.isForAdmin !== true)
     .filter(({ of }) => open.some((one) => one.of === of))
-    .filter((door) => !isAskedHereAlone(door, kind, files))
+    .filter((listener) => !hasOnlyLocalClients(listener, kind, files))
     .flatMap(({ of, at, why }) => {
       const [first] = at;
       if (first?.setting.file !== name) return [];
-      const who = `${productOf(kind)}${of === undefined ? '' : ` (${of})`}`;
+      const who = `${productNameOf(kind)}${of === undefined ? '' : ` (${of})`}`;
       const reason = why ?? `it listens only on ${at.map(({ address }) => address).join(', ')}`;
       return [{ setting: first.setting, words: `no other machine can reach ${who}: ${reason}` }];
     });
 }
 
-const doorsIn = (kind: KnownFile, texts: Texts): readonly Door[] =>
-  kind.doors?.(kind.read(texts).settings, texts) ?? [];
+const listenersIn = (kind: KnownFile, texts: ConfigTexts): readonly ConfiguredListener[] =>
+  kind.listeners?.(kind.read(texts).settings, texts) ?? [];
 
-const isClosed = ({ at }: Door): boolean => at.length > 0 && at.every(({ isLocal }) => isLocal);
+const isLocalOnly = ({ at }: ConfiguredListener): boolean =>
+  at.length > 0 && at.every(({ isLocal }) => isLocal);
 
-const HERE = 'localhost';
+const LOCALHOST = 'localhost';
 
 /** `server a 10.0.0.1:80`, `http://localhost:80`, `user:password@10.0.0.1:3306/keystone`. */
-const ASKED = /(?<![\w.:-])(\[[\da-f:.]+\]|[\w.-]+):(\d{2,5})(?![\w.:])/gi;
+const HOST_AND_PORT = /(?<![\w.:-])(\[[\da-f:.]+\]|[\w.-]+):(\d{2,5})(?![\w.:])/gi;
 
 /** Whether the files name clients of this listener, and all of them connect locally. */
-function isAskedHereAlone({ at }: Door, kind: KnownFile, files: readonly LayerFile[]): boolean {
+function hasOnlyLocalClients(
+  { at }: ConfiguredListener,
+  kind: KnownFile,
+  files: readonly LayerFile[],
+): boolean {
   const ports = new Set(at.map(({ port }) => port));
   const paths = at.flatMap(({ address }) => /\/.+/.exec(address) ?? []);
   const hosts = files.flatMap((one) => {
-    const asked = valuesBesideDoors(one);
-    if (paths.some((path) => asked.some((value) => value.includes(path)))) return [HERE];
+    const asked = valuesExceptListeners(one);
+    if (paths.some((path) => asked.some((value) => value.includes(path)))) return [LOCALHOST];
     const found = asked
-      .flatMap((value) => [...value.matchAll(ASKED)])
+      .flatMap((value) => [...value.matchAll(HOST_AND_PORT)])
       .flatMap(([, host = '', port = '']) => (ports.has(port) ? [host] : []));
     // A proxy may use the same port on other servers. Only a loopback address refers to the proxy
     // itself.
@@ -64,10 +72,10 @@ function isAskedHereAlone({ at }: Door, kind: KnownFile, files: readonly LayerFi
 }
 
 /** The values in a file, except the addresses that its own program listens on. */
-function valuesBesideDoors({ kind, name, text }: LayerFile): readonly string[] {
+function valuesExceptListeners({ kind, name, text }: LayerFile): readonly string[] {
   const texts = new Map([[name, text]]);
   const own = new Set(
-    doorsIn(kind, texts).flatMap(({ at }) => at.map(({ setting }) => setting.line)),
+    listenersIn(kind, texts).flatMap(({ at }) => at.map(({ setting }) => setting.line)),
   );
   return kind
     .read(texts)

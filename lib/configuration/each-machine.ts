@@ -10,7 +10,7 @@ interface Found {
  * Runs `find` on each machine's copy of a file. A finding that only some copies have names those
  * copies.
  */
-export function ofEachMachine<T extends Found>(
+export function findPerMachine<T extends Found>(
   file: LayerFile,
   find: (one: LayerFile) => readonly T[],
 ): readonly T[] {
@@ -29,5 +29,5 @@ export function ofEachMachine<T extends Found>(
 }
 
 /** The copy of `other` on the machine that the first file belongs to. */
-export const onMachineOf = ({ home }: LayerFile, other: LayerFile): LayerFile =>
+export const copyOnSameMachine = ({ home }: LayerFile, other: LayerFile): LayerFile =>
   other.machines?.find((one) => home !== undefined && one.home === home) ?? other;

@@ -1,7 +1,7 @@
 import { fixtureFolder } from '../core/package-folder.ts';
 import { fileKinds } from './file-kinds.ts';
 import { readLayer } from './layer.ts';
-import { placeOf } from './place-of.ts';
+import { identifyFile } from './place-of.ts';
 import { type OwnTexts, type Translation, translated, translationWords } from './translate.ts';
 
 const HEAD = `# Your configuration files
@@ -20,7 +20,7 @@ A change to these settings passes without a run, because they only set the path 
 path, such as the format of nginx's \`access_log\`, is not harmless.
 `;
 
-const SITE = `## Host-specific lines
+const HOST_SPECIFIC = `## Host-specific lines
 
 The machines of a run have their own addresses, names, logins and folders, so such lines in your files are replaced or left out. A change to one of them is [not judged](gate.md#every-difference-is-judged). It fails
 if it makes a product unreachable from other machines, or moves data into memory. The tables below list all such lines in [fixtures/site](../fixtures/site).
@@ -57,11 +57,11 @@ export function filesPage(own: OwnTexts): string {
   const layer = readLayer('fixtures/site', fixtureFolder('site'));
   const { translations } = translated('fixtures/site', layer, own);
   const files = [...Map.groupBy(translations, fileOf)].map(([file, all]) => lines(file, all));
-  return `${[HEAD, names(), HARMLESS, harmless(), SITE, ...files].join('\n')}`;
+  return `${[HEAD, names(), HARMLESS, harmless(), HOST_SPECIFIC, ...files].join('\n')}`;
 }
 
 function names(): string {
-  const systemOf = (name: string) => placeOf(name.replace('*', 'site'))?.system ?? 'unknown';
+  const systemOf = (name: string) => identifyFile(name.replace('*', 'site'))?.system ?? 'unknown';
   const rows = [...Map.groupBy(NAMES, systemOf)]
     .toSorted(([one], [other]) => one.localeCompare(other))
     .map(([system, all]) => `| ${system} | ${all.map(code).join(', ')} |`);

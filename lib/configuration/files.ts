@@ -1,5 +1,5 @@
 import { configFiles } from '../core/config-files.ts';
-import { readBeside } from '../core/config-texts.ts';
+import { readFolderFile } from '../core/config-texts.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { configuredAs } from '../core/topology.ts';
 
@@ -17,7 +17,7 @@ export function ownFiles({ topology }: Scenario): Files {
       ]),
     ),
   );
-  return new Map([...sources].map(([path, source]) => [path, readBeside(source)]));
+  return new Map([...sources].map(([path, source]) => [path, readFolderFile(source)]));
 }
 
 /** The files of one system, without the system's name in their paths. */

@@ -1,18 +1,18 @@
 import { lstatSync, readlinkSync } from 'node:fs';
 import { dirname, join, matchesGlob, posix, relative } from 'node:path';
-import { lostLink, readConfig } from '../core/config-texts.ts';
-import { complain } from '../core/in-one-message.ts';
+import { brokenLink, readConfig } from '../core/config-texts.ts';
+import { reportProblem } from '../core/in-one-message.ts';
 import { readWithIncludes } from '../core/read-with-includes.ts';
-import { isThere } from './is-there.ts';
+import { isExistingFile } from './is-there.ts';
 import type { LayerFile } from './layer.ts';
 
-export interface Given {
+export interface GivenFolder {
   readonly folder: string;
   /** The paths of all files, relative to the folder. */
   readonly paths: readonly string[];
 }
 
-export interface WithInserted {
+export interface InlinedFile {
   readonly file: LayerFile;
   /** The paths of the files that were inlined. */
   readonly inserted: readonly string[];
@@ -27,7 +27,7 @@ interface Line {
  * Replaces include directives with the included files, if they were given. The machines of a run
  * get one file.
  */
-export function withInserted(file: LayerFile, { folder, paths }: Given): WithInserted {
+export function inlineIncludes(file: LayerFile, { folder, paths }: GivenFolder): InlinedFile {
   const { inserts } = file.kind;
   if (inserts === undefined) return { file, inserted: [] };
   const home = dirname(relative(folder, file.path));
@@ -79,7 +79,7 @@ function linesOf(name: string, text: string, from: number, to: number): readonly
     .map((line, index) => ({ text: line, origin: `${name} line ${first + index}` }));
 }
 
-interface Where {
+interface IncludeScope {
   readonly names: readonly string[];
   /** The folder of the including file. */
   readonly within: string;
@@ -87,7 +87,7 @@ interface Where {
 }
 
 /** The files that match an include path, sorted by name as glob(3) does. */
-function filesAt(path: string, { names, within, home }: Where): readonly string[] {
+function filesAt(path: string, { names, within, home }: IncludeScope): readonly string[] {
   const patterns = posix.isAbsolute(path)
     ? [posix.relative(home, path)]
     : [posix.normalize(path), posix.join(within, path)];
@@ -107,11 +107,12 @@ function filesAt(path: string, { names, within, home }: Where): readonly string[
 function textAt(folder: string, name: string, home: string): string {
   const path = join(folder, name);
   const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-  if (!isLink || isThere(folder, name)) return isThere(folder, name) ? readConfig(path) : '';
+  if (!isLink || isExistingFile(folder, name))
+    return isExistingFile(folder, name) ? readConfig(path) : '';
   const target = readlinkSync(path);
   const there = posix.isAbsolute(target) ? posix.relative(home, target) : join(name, '..', target);
-  if (there !== name && isThere(folder, there)) return readConfig(join(folder, there));
+  if (there !== name && isExistingFile(folder, there)) return readConfig(join(folder, there));
   // Files under /usr, such as nginx modules, come from packages and need not be given.
-  if (!target.startsWith('/usr/')) complain(lostLink(path));
+  if (!target.startsWith('/usr/')) reportProblem(brokenLink(path));
   return '';
 }

@@ -1,5 +1,5 @@
 import leven from 'leven';
-import type { FoundSetting } from '../core/found-setting.ts';
+import type { ParsedSetting } from '../core/found-setting.ts';
 import type { KnownNames } from '../core/known-names.ts';
 import { defaultsOf } from '../systems/index.ts';
 import type { KnownFile } from './file-kinds.ts';
@@ -7,9 +7,9 @@ import type { KnownFile } from './file-kinds.ts';
 interface NamesOfKind {
   /** The setting names in the product's dump of its defaults. */
   readonly told: ReadonlySet<string>;
-  readonly isKnown: (setting: FoundSetting) => boolean;
+  readonly isKnown: (setting: ParsedSetting) => boolean;
   /** Whether the product ignores the setting. */
-  readonly isPassedOver: (setting: FoundSetting) => boolean;
+  readonly isIgnored: (setting: ParsedSetting) => boolean;
 }
 
 const found = new Map<KnownNames, NamesOfKind>();
@@ -18,21 +18,23 @@ const found = new Map<KnownNames, NamesOfKind>();
 export function knownNamesOf({ system, read }: KnownFile, names: KnownNames): NamesOfKind {
   const known = found.get(names);
   if (known !== undefined) return known;
-  const told = new Set(read(defaultsOf(system)).settings.map(({ name }) => name));
-  const isKnown = (setting: FoundSetting) => names.has(setting, told);
-  const isPassedOver = (setting: FoundSetting) =>
-    !isKnown(setting) && (names.otherwise === 'ignored' || names.passesOver?.(setting) === true);
-  const named = { told, isKnown, isPassedOver };
+  const reported = new Set(read(defaultsOf(system)).settings.map(({ name }) => name));
+  const isKnown = (setting: ParsedSetting) => names.has(setting, reported);
+  const isIgnored = (setting: ParsedSetting) =>
+    !isKnown(setting) && (names.otherwise === 'ignored' || names.ignoredInLog?.(setting) === true);
+  const named = { told: reported, isKnown, isIgnored };
   found.set(names, named);
   return named;
 }
 
 /** A suggestion may differ by one letter for every this many letters. */
-const WRONG_AMONG = 5;
+const LETTERS_PER_TYPO = 5;
 
 /** The valid name that is closest to a misspelled one, if it is close enough. */
 export function nearest(name: string, names: readonly string[]): string | undefined {
   const far = (other: string) => leven(name, other);
   const [best] = names.toSorted((one, other) => far(one) - far(other));
-  return best !== undefined && far(best) <= Math.ceil(name.length / WRONG_AMONG) ? best : undefined;
+  return best !== undefined && far(best) <= Math.ceil(name.length / LETTERS_PER_TYPO)
+    ? best
+    : undefined;
 }

@@ -8,14 +8,19 @@ import {
   savedAs,
 } from '../core/config-texts.ts';
 import { UsageError } from '../core/errors.ts';
-import { inOneMessage } from '../core/in-one-message.ts';
+import { collectProblems } from '../core/in-one-message.ts';
 import type { KnownFile } from './file-kinds.ts';
-import { withInserted } from './inserted.ts';
+import { inlineIncludes } from './inserted.ts';
 import { pathsIn } from './paths-in.ts';
-import { isInCapitals, placeByText, placeOf } from './place-of.ts';
+import { hasWrongCase, identifyByContent, identifyFile } from './place-of.ts';
 import { readableFiles } from './readable-files.ts';
-import { ofOneMachine } from './several-machines.ts';
-import { complainOfContent, complainOfStrangers, hintOfNames, isMisplaced } from './strangers.ts';
+import { mergeMachineCopies } from './several-machines.ts';
+import {
+  fileNamesHint,
+  isMisplaced,
+  reportUnrecognizedFiles,
+  reportWrongContent,
+} from './strangers.ts';
 import { withIncluded } from './with-included.ts';
 
 /** One of the user's configuration files, and the system that it belongs to. */
@@ -64,30 +69,30 @@ export interface Layer {
  * @param what the name of the folder in error messages: `--candidate`
  */
 export const readLayer = (what: string, folder: string, needs: Needs = 'configuration'): Layer =>
-  inOneMessage(() => layerIn(what, folder, needs));
+  collectProblems(() => layerIn(what, folder, needs));
 
 /** `any file` is enough for a change that may only touch a script or a systemd unit. */
 type Needs = 'configuration' | 'any file';
 
 function layerIn(what: string, folder: string, needs: Needs): Layer {
-  const all = pathsIn(what, folder).filter((path) => !isAside(path));
-  const known = all.filter((path) => placeOf(path, all) !== undefined);
+  const all = pathsIn(what, folder).filter((path) => !isHiddenOrReadme(path));
+  const known = all.filter((path) => identifyFile(path, all) !== undefined);
   const paths = readableFiles(folder, known, all);
   assertFewFiles(folder, paths);
   assertFolderSize(folder, paths);
-  complainOfStrangers(
+  reportUnrecognizedFiles(
     what,
     folder,
-    known.length > 0 || needs === 'any file' ? all.filter(isInCapitals) : all,
+    known.length > 0 || needs === 'any file' ? all.filter(hasWrongCase) : all,
   );
   const named = paths.flatMap((path) => recognised(what, folder, path, all));
   const read = withIncluded(named, folder, all).map((file) =>
-    withInserted(file, { folder, paths: all }),
+    inlineIncludes(file, { folder, paths: all }),
   );
-  const files = ofOneMachine(what, folder, joined(read.map(({ file }) => file)));
+  const files = mergeMachineCopies(what, folder, mergeDropIns(read.map(({ file }) => file)));
   if (files.length === 0 && (needs === 'configuration' || all.length === 0)) {
     throw new UsageError(`${what}: expected configuration files, found none in ${folder}`, {
-      hint: hintOfNames(),
+      hint: fileNamesHint(),
     });
   }
   assertEachOnce(what, folder, files);
@@ -128,7 +133,7 @@ const isMain = ({ name, path }: LayerFile): boolean =>
  * Concatenates the files that a product reads as one. Files in sub-folders come after the main
  * file.
  */
-export function joined(files: readonly LayerFile[]): readonly LayerFile[] {
+export function mergeDropIns(files: readonly LayerFile[]): readonly LayerFile[] {
   const steps = ({ path }: LayerFile) => path.split(sep).length;
   const mainOf = (file: LayerFile): LayerFile =>
     files
@@ -156,7 +161,7 @@ export function joined(files: readonly LayerFile[]): readonly LayerFile[] {
   });
 }
 
-const isAside = (path: string): boolean =>
+const isHiddenOrReadme = (path: string): boolean =>
   path.split('/').some((part) => part.startsWith('.')) || /(^|\/)README[^/]*$/i.test(path);
 
 function recognised(
@@ -165,12 +170,12 @@ function recognised(
   path: string,
   all: readonly string[],
 ): readonly LayerFile[] {
-  const place = placeOf(path, all);
+  const place = identifyFile(path, all);
   if (place === undefined || isMisplaced(what, path)) return [];
   const full = join(folder, path);
   const text = readConfig(full);
-  complainOfContent(what, path, text, place.kind);
-  const found = placeByText(place, text);
+  reportWrongContent(what, path, text, place.kind);
+  const found = identifyByContent(place, text);
   // An unreadable file has already been reported.
   const saved = text === '' ? undefined : savedAs(full);
   return [

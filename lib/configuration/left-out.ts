@@ -7,7 +7,7 @@ import { isSameKind } from './reading-order.ts';
  * The baseline files that a newer folder lacks. They stay if it is partial, and count as deleted if
  * it is complete.
  */
-export interface LeftOut {
+export interface MissingFiles {
   readonly stay: readonly LayerFile[];
   readonly gone: readonly LayerFile[];
 }
@@ -17,7 +17,10 @@ export interface LeftOut {
  * product's files, and at least one of them unchanged. A folder with fewer files, or only changed
  * ones, is applied on top.
  */
-export function leftOut(older: readonly LayerFile[], newer: readonly LayerFile[]): LeftOut {
+export function missingFiles(
+  older: readonly LayerFile[],
+  newer: readonly LayerFile[],
+): MissingFiles {
   const again = (one: LayerFile): LayerFile | undefined =>
     newer.find(({ system, name }) => one.system === system && one.name === name);
   const isWhole = (kind: LayerFile): boolean => {

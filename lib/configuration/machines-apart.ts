@@ -1,15 +1,15 @@
-import type { FoundSetting } from '../core/found-setting.ts';
+import type { ParsedSetting } from '../core/found-setting.ts';
 import { valueWithoutSecrets } from '../core/secrets.ts';
 import { shortLine } from '../core/short-line.ts';
 import type { FoundCaveat } from './caveats.ts';
 import { knownNamesOf } from './known-names.ts';
 import type { LayerFile } from './layer.ts';
-import { placeIn } from './place-in.ts';
+import { lineLocation } from './place-in.ts';
 
 /** A line that not all machines have. */
-export interface Difference {
+export interface MachineDifference {
   readonly file: LayerFile;
-  readonly setting: FoundSetting;
+  readonly setting: ParsedSetting;
   /** The consequence of the difference, if known. */
   readonly harm: string | undefined;
 }
@@ -21,19 +21,19 @@ export interface OnMachine {
 }
 
 /** The settings that differ between machines, except per-machine settings and typos. */
-export function differencesIn(machines: readonly OnMachine[]): readonly Difference[] {
+export function differencesIn(machines: readonly OnMachine[]): readonly MachineDifference[] {
   if (machines.length < 2) return [];
-  const slips = slipsIn(machines);
-  const said = machines.map(({ file }) => ({ file, settings: sharedIn(file) }));
+  const slips = typosIn(machines);
+  const said = machines.map(({ file }) => ({ file, settings: sharedSettingsIn(file) }));
   const words = said.map(({ settings }) => new Set(settings.map(wordsOf)));
   const names = said.map(({ settings }) => new Set(settings.map(nameOf)));
   const slipped = new Set(
     said.flatMap(({ file, settings }) =>
-      settings.filter(({ line }) => slips.has(placeIn(file, line))).map(nameOf),
+      settings.filter(({ line }) => slips.has(lineLocation(file, line))).map(nameOf),
     ),
   );
-  const isSaidByAll = (one: FoundSetting) => names.every((all) => all.has(nameOf(one)));
-  const countOf = (one: FoundSetting) => words.filter((all) => all.has(wordsOf(one))).length;
+  const isSaidByAll = (one: ParsedSetting) => names.every((all) => all.has(nameOf(one)));
+  const countOf = (one: ParsedSetting) => words.filter((all) => all.has(wordsOf(one))).length;
   return said.flatMap(({ file, settings }) =>
     settings
       .filter((one) => countOf(one) < machines.length && !slipped.has(nameOf(one)))
@@ -41,15 +41,15 @@ export function differencesIn(machines: readonly OnMachine[]): readonly Differen
       .filter((one) => slips.size === 0 || isSaidByAll(one))
       // If a majority agrees, report only the minority.
       .filter((one) => !isSaidByAll(one) || countOf(one) <= machines.length / 2)
-      .map((setting) => ({ file, setting, harm: file.kind.whenApart?.(setting) })),
+      .map((setting) => ({ file, setting, harm: file.kind.whenNodesDiffer?.(setting) })),
   );
 }
 
-const nameOf = ({ section, name }: FoundSetting): string => `${section}: ${name}`;
-const wordsOf = (setting: FoundSetting): string => `${nameOf(setting)} ${setting.value}`;
+const nameOf = ({ section, name }: ParsedSetting): string => `${section}: ${name}`;
+const wordsOf = (setting: ParsedSetting): string => `${nameOf(setting)} ${setting.value}`;
 
 /** The lines that cause a warning on only some machines. */
-function slipsIn(machines: readonly OnMachine[]): ReadonlySet<string> {
+function typosIn(machines: readonly OnMachine[]): ReadonlySet<string> {
   const caveats = machines.map((one) => one.caveats);
   const isOfAll = (words: string) => caveats.every((all) => all.some((one) => one.words === words));
   return new Set(
@@ -61,35 +61,36 @@ function slipsIn(machines: readonly OnMachine[]): ReadonlySet<string> {
 }
 
 /** The settings that should be equal on all machines. Unknown settings are reported separately. */
-function sharedIn({ kind, name, text }: LayerFile): readonly FoundSetting[] {
+function sharedSettingsIn({ kind, name, text }: LayerFile): readonly ParsedSetting[] {
   const { names } = kind;
   const isKnown = names === undefined ? () => true : knownNamesOf(kind, names).isKnown;
-  const isOwned = (setting: FoundSetting) => {
+  const isOwned = (setting: ParsedSetting) => {
     const owned = kind.owned(setting);
     return owned !== undefined && owned.isLimit !== true;
   };
   const isOfMachine = kind.ofMachine ?? isOwned;
   return kind
     .read(new Map([[name, text]]))
-    .settings.filter((one) => !isOfMachine(one) || kind.whenApart?.(one) !== undefined)
+    .settings.filter((one) => !isOfMachine(one) || kind.whenNodesDiffer?.(one) !== undefined)
     .filter(isKnown);
 }
 
 /** One error for each known consequence, with its lines, then one for the remaining differences. */
-export const saidApart = (
-  differences: readonly Difference[],
+export const mismatchErrors = (
+  differences: readonly MachineDifference[],
 ): readonly { readonly message: string; readonly hint: string }[] =>
   [...Map.groupBy(differences, ({ harm }) => harm)]
     .toSorted(([one], [other]) => Number(one === undefined) - Number(other === undefined))
     .map(([harm, same]) => ({
-      message: `${harm ?? ONE}:\n  ${[...new Set(same.map(lineOf))].join('\n  ')}`,
-      hint: harm === undefined ? ONE_HINT : 'Use the same value on all machines.',
+      message: `${harm ?? MISMATCH_MESSAGE}:\n  ${[...new Set(same.map(lineOf))].join('\n  ')}`,
+      hint: harm === undefined ? MISMATCH_HINT : 'Use the same value on all machines.',
     }));
 
-const ONE = 'expected one configuration for all machines, found lines that not all of them have';
-const ONE_HINT = 'All machines of a run use the same files. Provide the files of one machine.';
+const MISMATCH_MESSAGE =
+  'expected one configuration for all machines, found lines that not all of them have';
+const MISMATCH_HINT = 'All machines of a run use the same files. Provide the files of one machine.';
 
-function lineOf({ file, setting: { line, written, name, value } }: Difference): string {
+function lineOf({ file, setting: { line, written, name, value } }: MachineDifference): string {
   const shown = valueWithoutSecrets({ [name]: value }).value[name] ?? '';
-  return `${placeIn(file, line)}: ${shortLine(`${written} ${shown}`).trim()}`;
+  return `${lineLocation(file, line)}: ${shortLine(`${written} ${shown}`).trim()}`;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Texts } from '../core/found-setting.ts';
+import type { ConfigTexts } from '../core/found-setting.ts';
 import { settingLines } from '../systems/ceph/effective.ts';
 import { optionFile } from '../systems/galera/effective.ts';
 import { optionLines } from '../systems/memcached/effective.ts';
@@ -7,7 +7,7 @@ import { termsFile } from '../systems/rabbitmq/effective.ts';
 import { serverFile } from '../systems/redis/effective.ts';
 import { notInEffect } from './not-in-effect.ts';
 
-const file = (name: string, text: string): Texts => new Map([[name, text]]);
+const file = (name: string, text: string): ConfigTexts => new Map([[name, text]]);
 
 /** The values that MariaDB 10.11 reported for the settings in these tests. */
 const mariadb = optionFile([

@@ -1,14 +1,14 @@
-import type { Texts } from '../core/found-setting.ts';
+import type { ConfigTexts } from '../core/found-setting.ts';
 import type { EffectiveSettings } from '../core/history.ts';
 import { shortLine } from '../core/short-line.ts';
 import { productNamed } from '../systems/index.ts';
 import {
   type ChangedSetting,
   keyOf,
-  ownDefaults,
-  saidFor,
+  maskedSettings,
+  productDefaults,
   settingsIn,
-  shownSettings,
+  valueFor,
 } from './settings-in.ts';
 
 export type NotInEffect = Pick<EffectiveSettings, 'asInFiles' | 'others'>;
@@ -19,23 +19,29 @@ export type NotInEffect = Pick<EffectiveSettings, 'asInFiles' | 'others'>;
  * @param files the user's files, by name in the system's folder
  * @param told the settings that the running product reports, in the same file format
  */
-export function notInEffect(system: string, files: Texts, told: Texts): NotInEffect {
+export function notInEffect(
+  system: string,
+  files: ConfigTexts,
+  reported: ConfigTexts,
+): NotInEffect {
   const said = settingsIn(ofSystem(system, files));
   const theirs = ownedIn(system, files);
-  const foretells = productNamed(system)?.effective?.foretells;
-  const compared = [...settingsIn(ofSystem(system, told))].flatMap(
+  const predictionInputs = productNamed(system)?.effective?.usedByPredictions;
+  const compared = [...settingsIn(ofSystem(system, reported))].flatMap(
     ([where, after]): readonly ChangedSetting[] => {
       if (theirs.has(where)) return [];
-      const before = saidFor(where, said);
+      const before = valueFor(where, said);
       if (before !== undefined) return [{ where, before, after }];
-      const known = isForetelling(foretells, where) ? saidFor(where, ownDefaults()) : undefined;
+      const known = affectsPredictions(predictionInputs, where)
+        ? valueFor(where, productDefaults())
+        : undefined;
       return known === undefined ? [] : [{ where, before: known, after, byDefault: 'before' }];
     },
   );
   const others = compared.filter(({ before = '', after = '' }) => !isSame(before, after));
   return {
     asInFiles: compared.filter((one) => !others.includes(one) && !one.byDefault).length,
-    others: shownSettings(others).map(({ where, before = '', after = '', byDefault }) => ({
+    others: maskedSettings(others).map(({ where, before = '', after = '', byDefault }) => ({
       setting: where,
       inFiles: shortLine(before),
       effective: shortLine(after),
@@ -44,11 +50,11 @@ export function notInEffect(system: string, files: Texts, told: Texts): NotInEff
   };
 }
 
-const ofSystem = (system: string, texts: Texts): Texts =>
+const ofSystem = (system: string, texts: ConfigTexts): ConfigTexts =>
   new Map([...texts].map(([name, text]) => [`${system}/${name}`, text]));
 
 /** The settings that the harness manages. Its startup options override the files. */
-function ownedIn(system: string, texts: Texts): ReadonlySet<string> {
+function ownedIn(system: string, texts: ConfigTexts): ReadonlySet<string> {
   const kinds = productNamed(system)?.files ?? [];
   return new Set(
     kinds.flatMap(({ program, read, owned }) =>
@@ -59,8 +65,8 @@ function ownedIn(system: string, texts: Texts): ReadonlySet<string> {
   );
 }
 
-const isForetelling = (foretells: RegExp | undefined, where: string): boolean =>
-  foretells?.test(where.split(': ').at(-1) ?? where) === true;
+const affectsPredictions = (predictionInputs: RegExp | undefined, where: string): boolean =>
+  predictionInputs?.test(where.split(': ').at(-1) ?? where) === true;
 
 /** Compares two normalized values. A file may give an enum value by its number. */
 const isSame = (inFiles: string, effective: string): boolean =>

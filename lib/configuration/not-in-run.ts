@@ -1,17 +1,17 @@
-import type { FoundSetting } from '../core/found-setting.ts';
+import type { ParsedSetting } from '../core/found-setting.ts';
 import { type Difference, HARMLESS, isHarmless } from './difference.ts';
 import type { Layer, LayerFile } from './layer.ts';
 import { originOf } from './place-in.ts';
 import { textsLike } from './reading-order.ts';
 import { valueWords } from './setting-words.ts';
-import { keyOf, shownSettings } from './settings-in.ts';
+import { keyOf, maskedSettings } from './settings-in.ts';
 
 /** Every setting of the user's files that the translated files of a run lack, or have with another value. */
 export function notInRun(given: Layer, translated: Layer): readonly Difference[] {
   const oneOfEachProgram = new Map(given.files.map((file) => [file.kind.program, file]));
   return [...oneOfEachProgram.values()].flatMap((like) => {
     const { kind } = like;
-    const settingsOf = ({ files }: Layer): readonly FoundSetting[] =>
+    const settingsOf = ({ files }: Layer): readonly ParsedSetting[] =>
       kind.read(textsLike(like, files)).settings;
     const inRun = Map.groupBy(settingsOf(translated), (one) => comparable(like, one));
     return settingsOf(given)
@@ -19,7 +19,7 @@ export function notInRun(given: Layer, translated: Layer): readonly Difference[]
       .map((one): Difference => {
         const file = given.files.find(({ name }) => name === one.file) ?? like;
         const where = keyOf(kind.program, one);
-        const [shown] = shownSettings([{ where, before: one.value, after: undefined }]);
+        const [shown] = maskedSettings([{ where, before: one.value, after: undefined }]);
         return {
           ...originOf(given.folder, file, one.line),
           setting: shown?.where.slice(`${kind.program}: `.length) ?? one.name,
@@ -36,7 +36,7 @@ export function notInRun(given: Layer, translated: Layer): readonly Difference[]
  * A key for comparing settings. It omits the names that translation changes: backend servers and
  * some sections.
  */
-const comparable = ({ kind }: LayerFile, { section, name, value }: FoundSetting): string =>
+const comparable = ({ kind }: LayerFile, { section, name, value }: ParsedSetting): string =>
   JSON.stringify([
     kind.renamesSections ? '' : section,
     name.replace(/^server \S+ /, 'server '),

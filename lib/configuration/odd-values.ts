@@ -1,17 +1,20 @@
 import type { Caveat } from '../core/caveat.ts';
-import type { FoundSetting } from '../core/found-setting.ts';
+import type { ParsedSetting } from '../core/found-setting.ts';
 import { valueWithoutSecrets } from '../core/secrets.ts';
 import { shortLine } from '../core/short-line.ts';
-import type { Outcome, ValueKind } from '../core/value-kind.ts';
+import type { InvalidValueEffect, ValueKind } from '../core/value-kind.ts';
 import { defaultsOf } from '../systems/index.ts';
 import type { KnownFile } from './file-kinds.ts';
-import { productOf } from './product-of.ts';
+import { productNameOf } from './product-of.ts';
 
 /** Warnings about invalid values, and what the product does with them. */
-export function oddValuesIn(kind: KnownFile, settings: readonly FoundSetting[]): readonly Caveat[] {
+export function invalidValuesIn(
+  kind: KnownFile,
+  settings: readonly ParsedSetting[],
+): readonly Caveat[] {
   const { values = [], owned } = kind;
   if (values.length === 0 || settings.length === 0) return [];
-  const defaults = defaultsAsTold(kind);
+  const defaults = printedDefaults(kind);
   return settings.flatMap((setting) => {
     const { section, name, value } = setting;
     // An empty value is not checked, and the value of a variable is unknown.
@@ -22,24 +25,24 @@ export function oddValuesIn(kind: KnownFile, settings: readonly FoundSetting[]):
     const outcome = found.otherwise(setting);
     // An invalid host-specific value is reported only if it prevents startup, because runs do not
     // use it.
-    if (outcome === 'taken' || (outcome !== 'refused' && isOfSite(owned(setting)))) return [];
-    return [oddValue(kind, setting, { outcome, expected: found.expected, byDefault })];
+    if (outcome === 'taken' || (outcome !== 'refused' && isHostSpecific(owned(setting)))) return [];
+    return [invalidValue(kind, setting, { outcome, expected: found.expected, byDefault })];
   });
 }
 
-const isOfSite = (owned: ReturnType<KnownFile['owned']>): boolean =>
+const isHostSpecific = (owned: ReturnType<KnownFile['owned']>): boolean =>
   owned !== undefined && owned.isLimit !== true;
 
-const toldByKind = new WeakMap<KnownFile, ReadonlyMap<string, string>>();
+const defaultsByKind = new WeakMap<KnownFile, ReadonlyMap<string, string>>();
 
 /**
  * Each setting's default as the product prints it: `TRUE` shows the type, the normalized 1 does
  * not.
  */
-function defaultsAsTold(kind: KnownFile): ReadonlyMap<string, string> {
-  const told = toldByKind.get(kind) ?? readDefaults(kind);
-  toldByKind.set(kind, told);
-  return told;
+function printedDefaults(kind: KnownFile): ReadonlyMap<string, string> {
+  const printed = defaultsByKind.get(kind) ?? readDefaults(kind);
+  defaultsByKind.set(kind, printed);
+  return printed;
 }
 
 function readDefaults({ read, system }: KnownFile): ReadonlyMap<string, string> {
@@ -48,27 +51,27 @@ function readDefaults({ read, system }: KnownFile): ReadonlyMap<string, string> 
   return new Map(
     read(texts).settings.map(({ file, line, section, written, name, value }) => {
       const text = lines.get(file)?.[line - 1] ?? '';
-      const told = text.startsWith(written)
+      const printed = text.startsWith(written)
         ? text.slice(written.length).replace(/^[\s=]+/, '')
         : value;
-      return [`${section}: ${name}`, told];
+      return [`${section}: ${name}`, printed];
     }),
   );
 }
 
-interface OddValue extends Pick<ValueKind, 'expected'> {
-  readonly outcome: Exclude<Outcome, 'taken'>;
+interface InvalidValue extends Pick<ValueKind, 'expected'> {
+  readonly outcome: Exclude<InvalidValueEffect, 'taken'>;
   readonly byDefault: string;
 }
 
-function oddValue(
+function invalidValue(
   kind: KnownFile,
-  setting: FoundSetting,
-  { outcome, expected, byDefault }: OddValue,
+  setting: ParsedSetting,
+  { outcome, expected, byDefault }: InvalidValue,
 ): Caveat {
   const { written, name, value } = setting;
   const said = `${written} '${shortLine(valueWithoutSecrets({ [name]: value }).value[name] ?? '')}'`;
-  const product = productOf(kind);
+  const product = productNameOf(kind);
   if (outcome === 'refused') {
     const words = `${product} does not start with ${said}: expected ${expected}`;
     return { setting, words, stops: true };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fileKinds } from './file-kinds.ts';
 import type { LayerFile } from './layer.ts';
-import { onTop, type Stack } from './on-top.ts';
+import { overlay, type Stack } from './on-top.ts';
 import { inReadingOrder } from './reading-order.ts';
 
 const kind = fileKinds().find(({ system }) => system === 'galera');
@@ -19,7 +19,7 @@ const inOrder = ({ files }: Stack) =>
     .flatMap(([, text]) => (text === '' ? [] : [text]));
 
 const put = (below: Stack, files: readonly LayerFile[], whole: readonly LayerFile[] = []) =>
-  onTop({ files, whole, order: inReadingOrder(files, filesAt(below)) }, below);
+  overlay({ files, whole, order: inReadingOrder(files, filesAt(below)) }, below);
 
 /** The user's files that were applied before. */
 const filesAt = ({ places }: Stack) => [...places.keys()].map((path) => file(path.slice(7), ''));

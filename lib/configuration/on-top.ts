@@ -9,7 +9,7 @@ export interface Stack {
   readonly places: ReadonlyMap<string, string>;
 }
 
-export interface Upper {
+export interface Overlay {
   readonly files: readonly LayerFile[];
   /** The files among them that are complete configurations. */
   readonly whole: readonly LayerFile[];
@@ -23,7 +23,7 @@ export interface Upper {
  * complete configuration replaces the other main files and profiles of its kind, but not the
  * settings that the scenario tests.
  */
-export function onTop({ files, whole, order }: Upper, below: Stack): Stack {
+export function overlay({ files, whole, order }: Overlay, below: Stack): Stack {
   const all = new Map(
     [...below.files].map(([path, text]) => [path, isReplaced(path, text, whole) ? '' : text]),
   );

@@ -12,26 +12,26 @@ import {
 import { homedir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { assertFewFiles, assertFolderSize, notReadable, readConfig } from '../core/config-texts.ts';
-import { complain, inOneMessage } from '../core/in-one-message.ts';
+import { collectProblems, reportProblem } from '../core/in-one-message.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { configuredAs, type Topology } from '../core/topology.ts';
 import { type Configs, withConfig } from '../core/with-config.ts';
 import { differenceLine } from './difference.ts';
 import { knownSystems } from './file-kinds.ts';
 import { filesOf, ownFiles } from './files.ts';
-import { withInserted } from './inserted.ts';
-import { isThere } from './is-there.ts';
-import { joined, type LayerFile } from './layer.ts';
+import { inlineIncludes } from './inserted.ts';
+import { isExistingFile } from './is-there.ts';
+import { type LayerFile, mergeDropIns } from './layer.ts';
 import { notInRun } from './not-in-run.ts';
-import { onTop } from './on-top.ts';
+import { overlay } from './on-top.ts';
 import { pathsIn } from './paths-in.ts';
-import { isInCapitals, type Place, placeByText, placeOf } from './place-of.ts';
+import { type FileIdentity, hasWrongCase, identifyByContent, identifyFile } from './place-of.ts';
 import { readByName } from './read-by-name.ts';
-import { isMisnamed, readableFiles } from './readable-files.ts';
+import { hasNonUtf8Name, readableFiles } from './readable-files.ts';
 import { inReadingOrder } from './reading-order.ts';
-import { ofOneMachine } from './several-machines.ts';
-import { complainOfStrangers } from './strangers.ts';
-import { asFarAsPossible } from './translate.ts';
+import { mergeMachineCopies } from './several-machines.ts';
+import { reportUnrecognizedFiles } from './strangers.ts';
+import { translateBestEffort } from './translate.ts';
 import { withIncluded } from './with-included.ts';
 
 /**
@@ -39,10 +39,10 @@ import { withIncluded } from './with-included.ts';
  * The rest is passed on unchanged, and the product reports any errors in it.
  */
 export const withOperatorsFiles = (scenario: Scenario, configs: Configs): Scenario =>
-  inOneMessage(() => withFiles(scenario, configs));
+  collectProblems(() => withFiles(scenario, configs));
 
 function withFiles(scenario: Scenario, configs: Configs): Scenario {
-  const told = new Map<string, string>();
+  const notes = new Map<string, string>();
   const configured = withConfig(scenario, configs, (system, folder) => {
     const services = scenario.topology.machines.flatMap((machine) => machine.services);
     const reads = services.find((one) => configuredAs(one) === system)?.config?.reads;
@@ -56,8 +56,8 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
           reason: 'no run uses this file',
         }),
       );
-      if (lines.length > 0) told.set(`${TRANSLATED}${system}`, lines.join('\n'));
-      return written(
+      if (lines.length > 0) notes.set(`${TRANSLATED}${system}`, lines.join('\n'));
+      return writeToCache(
         [...texts].map(([name, text]) => ({ name, bytes: Buffer.from(text), mode: READABLE })),
       );
     }
@@ -69,19 +69,19 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
     const named = known.flatMap((name) => recognised(join(folder, name), places.get(name)));
     const isOwn = (name: string) => own.has(`${system}/${name}`);
     const isNothing = named.length === 0 && knownSystems().includes(system) && !names.some(isOwn);
-    const isStrange = (name: string) => isNothing || isInCapitals(`${system}/${name}`);
-    complainOfStrangers(`--config ${system}`, folder, names.filter(isStrange));
+    const isStrange = (name: string) => isNothing || hasWrongCase(`${system}/${name}`);
+    reportUnrecognizedFiles(`--config ${system}`, folder, names.filter(isStrange));
     const read = withIncluded(named, folder, names).map(
-      (file) => withInserted(file, { folder, paths }).file,
+      (file) => inlineIncludes(file, { folder, paths }).file,
     );
     const given = {
       folder,
-      files: ofOneMachine('--config', folder, joined(read)),
+      files: mergeMachineCopies('--config', folder, mergeDropIns(read)),
       read: [],
       passedOver: [],
     };
-    const { layer, whole, translations } = asFarAsPossible(given, () => filesOf(own, system));
-    const stack = onTop(
+    const { layer, whole, translations } = translateBestEffort(given, () => filesOf(own, system));
+    const stack = overlay(
       { files: layer.files, whole, order: inReadingOrder(given.files) },
       { files: own, places: new Map() },
     );
@@ -98,13 +98,13 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
       );
     if (isAsItWas) return folder;
     const lines = notInRun(given, layer).map(differenceLine);
-    if (lines.length > 0) told.set(`${TRANSLATED}${system}`, lines.join('\n'));
+    if (lines.length > 0) notes.set(`${TRANSLATED}${system}`, lines.join('\n'));
     const sources = new Map(layer.files.map((file) => [stack.places.get(pathOf(file)), file.path]));
     // Leave out a file that the product would read but that is meant for something else, such as a
     // start script.
     const isMisread = (name: string) => read.some(({ kind }) => kind.readInOrder?.test(name));
     const unread = names.filter((name) => !read.some(({ path }) => path === join(folder, name)));
-    return written([
+    return writeToCache([
       ...[...stack.files]
         .filter(([path, text]) => own.get(path) !== text)
         .map(([path, text]) => ({
@@ -123,7 +123,7 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
     ]);
   });
   const { topology } = configured;
-  const settings = { ...topology.settings, ...Object.fromEntries(told) };
+  const settings = { ...topology.settings, ...Object.fromEntries(notes) };
   return { ...configured, topology: { ...topology, settings } };
 }
 
@@ -142,11 +142,11 @@ interface WrittenFile {
   readonly mode: number;
 }
 
-type Places = ReadonlyMap<string, Place | undefined>;
+type Places = ReadonlyMap<string, FileIdentity | undefined>;
 
 function placesOf(system: string, paths: readonly string[]): Places {
   const all = paths.map((path) => `${system}/${path}`);
-  return new Map(paths.map((path) => [path, placeOf(`${system}/${path}`, all)]));
+  return new Map(paths.map((path) => [path, identifyFile(`${system}/${path}`, all)]));
 }
 
 /**
@@ -154,13 +154,13 @@ function placesOf(system: string, paths: readonly string[]): Places {
  * given.
  */
 function readableIn(folder: string, paths: readonly string[], places: Places) {
-  for (const path of paths) if (path.endsWith('/')) complain(notReadable(join(folder, path)));
+  for (const path of paths) if (path.endsWith('/')) reportProblem(notReadable(join(folder, path)));
   const isKnown = (path: string) => places.get(path) !== undefined;
   const known = paths.filter(isKnown);
   assertFewFiles(folder, known);
   assertFolderSize(folder, known);
   const others = paths.filter(
-    (path) => !isKnown(path) && (isThere(folder, path) || isMisnamed(path)),
+    (path) => !isKnown(path) && (isExistingFile(folder, path) || hasNonUtf8Name(path)),
   );
   return {
     known: readableFiles(folder, known, paths),
@@ -177,10 +177,10 @@ const modeOf = (path: string | undefined): number =>
   path === undefined ? READABLE : statSync(path).mode;
 
 /** Reads a file if there is a parser for it. Other files go to the machines unchanged. */
-function recognised(path: string, place: Place | undefined): readonly LayerFile[] {
+function recognised(path: string, place: FileIdentity | undefined): readonly LayerFile[] {
   if (place === undefined) return [];
   const text = readConfig(path);
-  return [{ ...placeByText(place, text), path, text }];
+  return [{ ...identifyByContent(place, text), path, text }];
 }
 
 /** The folder for translated files. It is a cache, because they can be regenerated at any time. */
@@ -188,10 +188,10 @@ const cache = (): string =>
   join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'blackstart', 'files');
 
 /** How many cached folders are kept: more than are in use at one time. */
-const KEPT = 50;
+const MAX_CACHED_FOLDERS = 50;
 
 /** Writes files to a folder named after their hash, so the same files are written only once. */
-function written(files: readonly WrittenFile[]): string {
+function writeToCache(files: readonly WrittenFile[]): string {
   const hash = createHash('sha256');
   for (const { name, bytes, mode } of files) {
     hash.update(`${name}\n${mode}\n${bytes.length}\n`).update(bytes);
@@ -211,14 +211,15 @@ function written(files: readonly WrittenFile[]): string {
     // Another command wrote the same folder at the same time.
     if (!existsSync(folder)) throw error;
   }
-  forgetOldest();
+  evictOldest();
   return folder;
 }
 
-function forgetOldest(): void {
+function evictOldest(): void {
   const all = readdirSync(cache()).map((name) => join(cache(), name));
   // Another command may be deleting them too.
   const writtenAt = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const byAge = all.toSorted((one, other) => writtenAt(other) - writtenAt(one));
-  for (const folder of byAge.slice(KEPT)) rmSync(folder, { recursive: true, force: true });
+  for (const folder of byAge.slice(MAX_CACHED_FOLDERS))
+    rmSync(folder, { recursive: true, force: true });
 }

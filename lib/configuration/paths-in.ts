@@ -2,7 +2,7 @@ import { type Dirent, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { notReadable } from '../core/config-texts.ts';
 import { codeOf, messageOf, UsageError } from '../core/errors.ts';
-import { hintOfNames } from './strangers.ts';
+import { fileNamesHint } from './strangers.ts';
 
 /** The paths of all files in a folder, and of its unreadable sub-folders. */
 export function pathsIn(what: string, folder: string): readonly string[] {
@@ -11,7 +11,7 @@ export function pathsIn(what: string, folder: string): readonly string[] {
   } catch (cause) {
     if (codeOf(cause) === 'EACCES') throw notReadable(folder, cause);
     throw new UsageError(`${what}: expected a folder of files, ${messageOf(cause)}`, {
-      hint: hintOfNames(),
+      hint: fileNamesHint(),
       cause,
     });
   }

@@ -5,7 +5,7 @@ import type { LayerFile } from './layer.ts';
  * The location of a line in the user's original file, even after files were merged: `galera/my.cnf
  * line 3`.
  */
-export function placeIn(
+export function lineLocation(
   { system, name, path, given, home, origins }: LayerFile,
   line: number,
 ): string {

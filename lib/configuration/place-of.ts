@@ -2,14 +2,14 @@ import { fileKinds, type KnownFile, knownSystems } from './file-kinds.ts';
 import { productWithFile } from './own-names.ts';
 
 /** The system that a file belongs to, and its name in that system's folder. */
-export interface Place {
+export interface FileIdentity {
   readonly system: string;
   readonly name: string;
   readonly kind: KnownFile;
 }
 
 /** Identifies a file by its path and name, also in deeper folders such as /etc/kolla/haproxy. */
-export function placeOf(path: string, all: readonly string[] = []): Place | undefined {
+export function identifyFile(path: string, all: readonly string[] = []): FileIdentity | undefined {
   const steps = path.split('/');
   for (const [depth] of steps.entries()) {
     const above = steps
@@ -20,7 +20,7 @@ export function placeOf(path: string, all: readonly string[] = []): Place | unde
     const inner = path.slice(above.length);
     // A bare file name identifies a file only directly in the given folder or in an /etc.
     const isAlone = !inner.includes('/') && depth > 0 && steps[depth - 1] !== 'etc';
-    const place = isAlone ? undefined : placeAt(inner, beside);
+    const place = isAlone ? undefined : identifyAt(inner, beside);
     if (place !== undefined) return place;
   }
   return undefined;
@@ -40,7 +40,7 @@ function pathsBelow(folder: string, all: readonly string[]): readonly string[] {
 }
 
 /** Refines the result using the file's content: Kolla also calls a Sentinel file redis.conf. */
-export function placeByText(place: Place, text: string): Place {
+export function identifyByContent(place: FileIdentity, text: string): FileIdentity {
   for (const kind of fileKinds().filter(({ system }) => system === place.system)) {
     const name = kind.byText?.(place.name, text);
     if (name !== undefined) return { system: place.system, name, kind };
@@ -48,7 +48,7 @@ export function placeByText(place: Place, text: string): Place {
   return place;
 }
 
-function placeAt(path: string, all: readonly string[]): Place | undefined {
+function identifyAt(path: string, all: readonly string[]): FileIdentity | undefined {
   const [first = '', ...rest] = path.split('/');
   const inside = rest.join('/');
   const isOwn = rest.length > 0 && knownSystems().includes(first);
@@ -69,5 +69,5 @@ function placeAt(path: string, all: readonly string[]): Place | undefined {
  * Whether a file would be recognized in lower case. Products are case-sensitive, but Windows is
  * not.
  */
-export const isInCapitals = (path: string): boolean =>
-  placeOf(path) === undefined && placeOf(path.toLowerCase()) !== undefined;
+export const hasWrongCase = (path: string): boolean =>
+  identifyFile(path) === undefined && identifyFile(path.toLowerCase()) !== undefined;

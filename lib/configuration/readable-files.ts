@@ -1,8 +1,8 @@
 import { accessSync, constants, readlinkSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { lostLink, notReadable } from '../core/config-texts.ts';
+import { brokenLink, notReadable } from '../core/config-texts.ts';
 import { codeOf, UsageError } from '../core/errors.ts';
-import { complain } from '../core/in-one-message.ts';
+import { reportProblem } from '../core/in-one-message.ts';
 import { fileKinds, knownSystems } from './file-kinds.ts';
 
 /**
@@ -17,7 +17,7 @@ export function readableFiles(
   known: readonly string[],
   all: readonly string[],
 ): readonly string[] {
-  for (const path of all.filter(isOfSystem)) complain(notReadable(join(folder, path)));
+  for (const path of all.filter(isSystemFolder)) reportProblem(notReadable(join(folder, path)));
   return known.filter((path) => isReadable(folder, path, all));
 }
 
@@ -27,8 +27,8 @@ export function readableFiles(
  */
 export function isReadable(folder: string, path: string, all: readonly string[]): boolean {
   const full = join(folder, path);
-  if (isMisnamed(path)) {
-    complain(misnamed(full));
+  if (hasNonUtf8Name(path)) {
+    reportProblem(nonUtf8NameError(full));
     return false;
   }
   try {
@@ -36,8 +36,8 @@ export function isReadable(folder: string, path: string, all: readonly string[])
     accessSync(full, constants.R_OK);
     return true;
   } catch (error) {
-    if (codeOf(error) === 'EACCES') complain(notReadable(full, error));
-    else if (!leadsInside(folder, path, all)) complain(lostLink(full, error));
+    if (codeOf(error) === 'EACCES') reportProblem(notReadable(full, error));
+    else if (!linksToGivenFile(folder, path, all)) reportProblem(brokenLink(full, error));
     return false;
   }
 }
@@ -46,7 +46,7 @@ export function isReadable(folder: string, path: string, all: readonly string[])
  * Whether an unreadable folder belongs to a system. Others, such as certificate folders, are
  * unreadable on purpose.
  */
-function isOfSystem(path: string): boolean {
+function isSystemFolder(path: string): boolean {
   if (!path.endsWith('/')) return false;
   const homes = new Set([...knownSystems(), ...fileKinds().flatMap(({ homes = [] }) => homes)]);
   const steps = path.split('/').slice(0, -1);
@@ -55,25 +55,25 @@ function isOfSystem(path: string): boolean {
 }
 
 /** Whether a name is not UTF-8. Node then inserts U+FFFD and cannot open the file. */
-export const isMisnamed = (path: string): boolean => path.includes('\ufffd');
+export const hasNonUtf8Name = (path: string): boolean => path.includes('\ufffd');
 
 /** The error for a name that is not UTF-8, as found on old disks and in archives. */
-const misnamed = (path: string): UsageError =>
+const nonUtf8NameError = (path: string): UsageError =>
   new UsageError(`${path.replaceAll('\ufffd', '?')}: expected a file name in UTF-8`, {
     hint: 'Rename the file, or convert all names: convmv -r -f WINDOWS-1252 -t UTF-8 --notest FOLDER',
   });
 
 /** Debian's alternatives: a symlink into this folder selects one of the files next to the link. */
-const CHOICE = '/etc/alternatives/';
+const ALTERNATIVES = '/etc/alternatives/';
 
 /** Whether an absolute symlink points to another given file, which is read under its own name. */
-function leadsInside(folder: string, path: string, all: readonly string[]): boolean {
+function linksToGivenFile(folder: string, path: string, all: readonly string[]): boolean {
   const target = targetOf(join(folder, path));
   if (target === undefined || !isAbsolute(target)) return false;
   const others = all.filter((one) => one !== path);
   if (others.some((one) => target.endsWith(`/${one}`))) return true;
   const home = dirname(path);
-  return target.startsWith(CHOICE) && others.some((one) => dirname(one) === home);
+  return target.startsWith(ALTERNATIVES) && others.some((one) => dirname(one) === home);
 }
 
 function targetOf(path: string): string | undefined {

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { Texts } from '../core/found-setting.ts';
+import type { ConfigTexts } from '../core/found-setting.ts';
 import type { LayerFile } from './layer.ts';
 
 /**
@@ -27,7 +27,7 @@ export const isSameKind = (one: LayerFile, other: LayerFile): boolean =>
   one.system === other.system && one.kind.program === other.kind.program;
 
 /** The texts that its program reads as one configuration with this file, by name. */
-export const textsLike = (file: LayerFile, all: readonly LayerFile[]): Texts =>
+export const textsLike = (file: LayerFile, all: readonly LayerFile[]): ConfigTexts =>
   new Map(all.filter((one) => isSameKind(one, file)).map(({ name, text }) => [name, text]));
 
 const isSameFile = (one: LayerFile, other: LayerFile): boolean =>
@@ -42,7 +42,7 @@ function sorted(files: readonly LayerFile[]): readonly LayerFile[] {
     ]),
   );
   const turnOf = (file: LayerFile): number =>
-    file.kind.turnOf?.(file.name, texts.get(programOf(file)) ?? new Map()) ?? 0;
+    file.kind.readOrderOf?.(file.name, texts.get(programOf(file)) ?? new Map()) ?? 0;
   return files
     .map((file) => ({ file, turn: turnOf(file) }))
     .toSorted((one, other) => one.turn - other.turn || (one.file.name < other.file.name ? -1 : 1))

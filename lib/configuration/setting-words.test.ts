@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { changeWords } from './setting-words.ts';
-import { changedSettings, settingsIn, shownSettings } from './settings-in.ts';
+import { changedSettings, maskedSettings, settingsIn } from './settings-in.ts';
 
 test('a disabled command is distinguished from a renamed one, whose new name is masked', () => {
   const before = 'rename-command CONFIG TOPSECRET\n';
   const after = 'rename-command CONFIG TOPSECRET2\nrename-command DEBUG ""\n';
   const read = (text: string) => settingsIn(new Map([['redis/redis.conf', text]]));
-  const changed = shownSettings(changedSettings(read(before), read(after)));
+  const changed = maskedSettings(changedSettings(read(before), read(after)));
   expect(changed.map(changeWords)).toEqual([
     'renamed -> renamed (a different value)',
     'not set -> disabled',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { changedSettings, settingsIn, shownSettings } from './settings-in.ts';
+import { changedSettings, maskedSettings, settingsIn } from './settings-in.ts';
 
 /** What differs between two texts of one file. */
 const changes = (path: string, before: string, after: string) =>
@@ -143,7 +143,7 @@ test('secrets are masked in displayed settings', () => {
     ['rabbitmq/rabbitmq.conf', 'default_pass = TOPSECRET'],
     ['keystone/keystone.conf', '[database]\nconnection = mysql+pymysql://al:TOPSECRET@db/keystone'],
   ]);
-  const changed = shownSettings(changedSettings(new Map(), settingsIn(files)));
+  const changed = maskedSettings(changedSettings(new Map(), settingsIn(files)));
   expect(changed).toHaveLength(10);
   expect(JSON.stringify(changed)).not.toContain('TOPSECRET');
   expect(changed).toContainEqual({
@@ -170,7 +170,7 @@ test('secrets are also masked in misspelled settings, and if the name itself is 
     ],
     ['ceph/ceph.conf', '[client.admin]\nkey = TOPSECRET'],
   ]);
-  const changed = shownSettings(changedSettings(new Map(), settingsIn(files)));
+  const changed = maskedSettings(changedSettings(new Map(), settingsIn(files)));
   expect(JSON.stringify(changed)).not.toContain('TOPSECRET');
   expect(changed).toContainEqual({
     where: 'rabbitmq: rabbitmq.conf line 1, not understood',

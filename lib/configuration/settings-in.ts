@@ -1,4 +1,4 @@
-import type { FoundSetting, Place } from '../core/found-setting.ts';
+import type { ParsedSetting, SourceLocation } from '../core/found-setting.ts';
 import { MASK, valueWithoutSecrets, withoutSecrets } from '../core/secrets.ts';
 import { defaultsOf } from '../systems/index.ts';
 import { fileKinds, type KnownFile, knownSystems } from './file-kinds.ts';
@@ -18,8 +18,8 @@ export function settingsIn(files: Files): Settings {
       const texts = filesOf(files, system);
       const kinds = fileKinds().filter((kind) => kind.system === system);
       return [
-        ...kinds.flatMap((kind) => [...saidIn(kind, texts)]),
-        ...unread(system, texts, kinds),
+        ...kinds.flatMap((kind) => [...parsedSettings(kind, texts)]),
+        ...unparsedFiles(system, texts, kinds),
       ];
     }),
   );
@@ -31,13 +31,13 @@ const NOT_UNDERSTOOD = ', not understood';
 export const isNotUnderstood = ({ where }: Pick<ChangedSetting, 'where'>): boolean =>
   where.endsWith(NOT_UNDERSTOOD);
 
-function saidIn(kind: KnownFile, texts: Files): Settings {
+function parsedSettings(kind: KnownFile, texts: Files): Settings {
   const { program, read, names } = kind;
   const said = new Map<string, string>();
   const { settings, notUnderstood } = read(texts);
-  const isPassedOver = names && knownNamesOf(kind, names).isPassedOver;
+  const isIgnored = names && knownNamesOf(kind, names).isIgnored;
   for (const setting of settings) {
-    if (isPassedOver?.(setting)) continue;
+    if (isIgnored?.(setting)) continue;
     const key = keyOf(program, setting);
     // An empty value resets the earlier ones: `save ""`.
     const before = setting.adds && setting.value !== '' ? said.get(key) : undefined;
@@ -52,15 +52,15 @@ function saidIn(kind: KnownFile, texts: Files): Settings {
 }
 
 /** The key of a setting, unique in its system. */
-export const keyOf = (program: string, { section, name }: FoundSetting): string =>
+export const keyOf = (program: string, { section, name }: ParsedSetting): string =>
   [program, section, name].filter((part) => part !== '').join(': ');
 
 /** The key of a line that is not understood. */
-export const notUnderstoodKey = (program: string, { file, line }: Place): string =>
+export const notUnderstoodKey = (program: string, { file, line }: SourceLocation): string =>
   `${program}: ${file} line ${line}${NOT_UNDERSTOOD}`;
 
 /** Files without a parser, such as before-start, count as one setting each. */
-const unread = (
+const unparsedFiles = (
   system: string,
   texts: Files,
   kinds: readonly KnownFile[],
@@ -84,7 +84,7 @@ export interface ChangedSetting {
 export function changedSettings(before: Settings, after: Settings): readonly ChangedSetting[] {
   const keys = [...new Set([...before.keys(), ...after.keys()])];
   const changed = keys.flatMap((key): readonly ChangedSetting[] => {
-    const [was, is] = [saidFor(key, before), saidFor(key, after)];
+    const [was, is] = [valueFor(key, before), valueFor(key, after)];
     const own = was === undefined || is === undefined ? defaultOf(key) : undefined;
     if ((was ?? own) === (is ?? own)) return [];
     const where = forAnyMachine(key);
@@ -100,14 +100,15 @@ function defaultOf(key: string): string | undefined {
   const section = fileKinds().find((kind) => kind.program === program)?.defaultSection;
   const isInSection = section !== undefined && rest.length === 2;
   return (
-    saidFor(isInSection ? `${program}: ${section}: ${rest[1]}` : key, ownDefaults()) || undefined
+    valueFor(isInSection ? `${program}: ${section}: ${rest[1]}` : key, productDefaults()) ||
+    undefined
   );
 }
 
 let defaults: Settings | undefined;
 
 /** The default settings of all products. */
-export function ownDefaults(): Settings {
+export function productDefaults(): Settings {
   defaults ??= settingsIn(
     new Map(
       knownSystems().flatMap((system) =>
@@ -122,11 +123,11 @@ export function ownDefaults(): Settings {
  * The value that applies to a daemon: from its own section, its type's section or `global`, if the
  * product has that section.
  */
-export function saidFor(key: string, settings: Settings): string | undefined {
+export function valueFor(key: string, settings: Settings): string | undefined {
   const [program = '', section = '', ...rest] = key.split(': ');
   const forAll = `${program}: global: ${rest.at(-1)}`;
   const forKind = `${program}: ${section.split('.')[0]}: ${rest.at(-1)}`;
-  const places = ownDefaults().has(forAll) ? [key, forKind, forAll] : [key];
+  const places = productDefaults().has(forAll) ? [key, forKind, forAll] : [key];
   return places.map((place) => settings.get(place)).find((value) => value !== undefined);
 }
 
@@ -138,14 +139,14 @@ export const forAnyMachine = (key: string): string =>
  * The changed settings for display, with secrets masked. An unparsable line is masked completely,
  * because any part could be a secret.
  */
-export const shownSettings = (changed: readonly ChangedSetting[]): readonly ChangedSetting[] =>
+export const maskedSettings = (changed: readonly ChangedSetting[]): readonly ChangedSetting[] =>
   changed.map((one) => {
     const parts = one.where.split(': ');
     const name = parts.at(-1) ?? one.where;
     const { inWords } = fileKinds().find(({ program }) => program === parts[0]) ?? {};
     const show = (value: string | undefined) => {
       if (value === undefined) return undefined;
-      return isNotUnderstood(one) ? MASK : (inWords?.({ name, value }) ?? shown(name, value));
+      return isNotUnderstood(one) ? MASK : (inWords?.({ name, value }) ?? maskValue(name, value));
     };
     return {
       ...one,
@@ -156,7 +157,7 @@ export const shownSettings = (changed: readonly ChangedSetting[]): readonly Chan
   });
 
 /** Masks a value, fully or in part, depending on its name: a `user` line contains a password. */
-function shown(name: string, value: string | undefined): string | undefined {
+function maskValue(name: string, value: string | undefined): string | undefined {
   if (value === undefined) return undefined;
   // A repeatable setting has several lines, and each can contain a secret.
   const lines = withoutSecrets(value).text.split('\n');

@@ -1,16 +1,16 @@
 import { dirname, relative, sep } from 'node:path';
 import { UsageError } from '../core/errors.ts';
-import { complain } from '../core/in-one-message.ts';
+import { reportProblem } from '../core/in-one-message.ts';
 import { caveatsIn } from './caveats.ts';
 import type { LayerFile } from './layer.ts';
-import { differencesIn, type OnMachine, saidApart } from './machines-apart.ts';
+import { differencesIn, mismatchErrors, type OnMachine } from './machines-apart.ts';
 
 /**
  * Reduces the copies of a file from several machines to one: the first copy with the most warnings.
  * The copies may differ in per-machine settings, which runs do not use. Any other difference is
  * reported as an error.
  */
-export function ofOneMachine(
+export function mergeMachineCopies(
   what: string,
   folder: string,
   files: readonly LayerFile[],
@@ -35,8 +35,8 @@ export function ofOneMachine(
           .map((file) => ({ ...file, home: relative(folder, dirname(file.path)) }))
           .map((file) => ({ file, caveats: caveatsIn({ files: [file] }) })),
   );
-  for (const { message, hint } of saidApart(machines.flatMap(differencesIn))) {
-    complain(new UsageError(`${what}: ${message}`, { hint }));
+  for (const { message, hint } of mismatchErrors(machines.flatMap(differencesIn))) {
+    reportProblem(new UsageError(`${what}: ${message}`, { hint }));
   }
   return machines.flatMap((group) => {
     const [first] = group.toSorted((one, other) => other.caveats.length - one.caveats.length);

@@ -1,12 +1,12 @@
 import { UsageError } from '../core/errors.ts';
-import type { FileKind, ForAll, Owned } from '../core/file-kind.ts';
-import type { FoundSetting } from '../core/found-setting.ts';
+import type { FileKind, HostSpecificSetting, TranslatedFile } from '../core/file-kind.ts';
+import type { ParsedSetting } from '../core/found-setting.ts';
 import { valueWithoutSecrets, withoutSecrets } from '../core/secrets.ts';
 
 import { assertNoneEmpty } from './empty-files.ts';
 import type { Files } from './files.ts';
 import type { Layer, LayerFile } from './layer.ts';
-import { placeIn } from './place-in.ts';
+import { lineLocation } from './place-in.ts';
 
 /** The scenario's own files of a system, by name. */
 export type OwnTexts = (system: string) => Files;
@@ -54,7 +54,7 @@ export function translated(
   other?: Pick<Layer, 'files'>,
 ): Translated {
   assertNoneEmpty(what, given);
-  const { layer, missing, ...found } = asFarAsPossible(given, own, other);
+  const { layer, missing, ...found } = translateBestEffort(given, own, other);
   if (missing.length > 0) {
     throw new UsageError(
       `${what}: these lines need programs or modules that the machines of a run do not have:\n  ${missing.join('\n  ')}`,
@@ -64,16 +64,16 @@ export function translated(
     );
   }
   // The remaining host-specific settings cannot be removed, or are not on a line of their own.
-  refuse(
+  rejectHostSpecific(
     what,
-    layer.files.flatMap((file) => strangeIn(file, own(file.system))),
+    layer.files.flatMap((file) => hostSpecificIn(file, own(file.system))),
   );
   assertRequired(what, layer);
   return { layer, ...found };
 }
 
 /** Like `translated`, but keeps what cannot be translated. The product then reports any error. */
-export function asFarAsPossible(
+export function translateBestEffort(
   given: Layer,
   own: OwnTexts,
   other: Pick<Layer, 'files'> = { files: [] },
@@ -84,7 +84,7 @@ export function asFarAsPossible(
       new Map(files.map(({ name, text }) => [name, text])),
     ]),
   );
-  const files = given.files.map((one): Looked => {
+  const files = given.files.map((one): InspectedFile => {
     const same = other.files.findLast(
       ({ system, name }) => system === one.system && name === one.name,
     );
@@ -96,7 +96,7 @@ export function asFarAsPossible(
     );
     const file = all === undefined ? one : { ...one, text: all.text };
     const isByLine = one.kind.settingsAreLines === true;
-    return { file, all, strange: isByLine ? strangeIn(file, own(one.system)) : [] };
+    return { file, all, strange: isByLine ? hostSpecificIn(file, own(one.system)) : [] };
   });
   // Whether a file is a complete configuration is decided from its original text.
   const whole = given.files.filter(
@@ -107,40 +107,40 @@ export function asFarAsPossible(
     whole,
     layer: { ...given, files: files.map(({ file, strange }) => rewritten(file, strange)) },
     missing: files.flatMap(({ file, all }) =>
-      (all?.missing ?? []).map(({ line, what }) => `${placeIn(file, line)} runs ${what}`),
+      (all?.missing ?? []).map(({ line, what }) => `${lineLocation(file, line)} runs ${what}`),
     ),
     translations: files.flatMap(translationsOf),
   };
 }
 
 /** A file after its product's translator, if any, and the host-specific lines that remain. */
-interface Looked {
+interface InspectedFile {
   readonly file: LayerFile;
-  readonly all: ForAll | undefined;
-  readonly strange: readonly Strange[];
+  readonly all: TranslatedFile | undefined;
+  readonly strange: readonly ForeignSetting[];
 }
 
-const translationsOf = (looked: Looked | undefined): readonly Translation[] =>
-  looked === undefined
+const translationsOf = (entry: InspectedFile | undefined): readonly Translation[] =>
+  entry === undefined
     ? []
     : [
-        ...(looked.all?.changed ?? []).map(({ line, key, value, becomes }) => ({
-          where: placeIn(looked.file, line),
+        ...(entry.all?.changed ?? []).map(({ line, key, value, becomes }) => ({
+          where: lineLocation(entry.file, line),
           setting: key,
           said: shown({ key, value }),
           ...(becomes === undefined ? {} : { becomes: withoutSecrets(becomes).text }),
         })),
-        ...looked.strange.map(translationOf),
+        ...entry.strange.map(translationOf),
       ];
 
-interface Strange extends Owned {
+interface ForeignSetting extends HostSpecificSetting {
   readonly where: string;
-  readonly setting: FoundSetting;
+  readonly setting: ParsedSetting;
   /** The values that the scenario's own files have for this key. */
   readonly meant: readonly string[];
 }
 
-function strangeIn(file: LayerFile, own: Files): readonly Strange[] {
+function hostSpecificIn(file: LayerFile, own: Files): readonly ForeignSetting[] {
   const { name, text, kind } = file;
   const templates = ownedIn(kind, own);
   return ownedIn(kind, new Map([[name, text]])).flatMap(({ setting, ...owned }) => {
@@ -148,7 +148,7 @@ function strangeIn(file: LayerFile, own: Files): readonly Strange[] {
     const same = templates.filter((template) => template.key === key);
     if (same.some((template) => template.value === value)) return [];
     const meant = [...new Set(same.map((template) => template.value))];
-    return [{ ...owned, setting, meant, where: placeIn(file, setting.line) }];
+    return [{ ...owned, setting, meant, where: lineLocation(file, setting.line) }];
   });
 }
 
@@ -161,16 +161,16 @@ const ownedIn = ({ read, owned }: FileKind, texts: Files) =>
 /**
  * The replacement value, if there is exactly one. If there are several, each machine has its own.
  */
-const becomes = ({ meant }: Strange): string | undefined =>
+const becomes = ({ meant }: ForeignSetting): string | undefined =>
   meant.length === 1 ? meant[0] : undefined;
 
-function translationOf(strange: Strange): Translation {
-  const value = becomes(strange);
-  const { where, key: setting } = strange;
+function translationOf(hostSpecific: ForeignSetting): Translation {
+  const value = becomes(hostSpecific);
+  const { where, key: setting } = hostSpecific;
   return {
     where,
     setting,
-    said: shown(strange),
+    said: shown(hostSpecific),
     ...(value === undefined ? {} : { becomes: value }),
   };
 }
@@ -179,10 +179,10 @@ function translationOf(strange: Strange): Translation {
  * Rewrites host-specific lines. Line numbers stay the same, because the product's messages refer to
  * them.
  */
-function rewritten(file: LayerFile, strange: readonly Strange[]): LayerFile {
-  if (strange.length === 0) return file;
+function rewritten(file: LayerFile, hostSpecific: readonly ForeignSetting[]): LayerFile {
+  if (hostSpecific.length === 0) return file;
   const lines = file.text.split('\n');
-  for (const one of strange) {
+  for (const one of hostSpecific) {
     const at = one.setting.line - 1;
     lines[at] = rewrittenLine(lines[at] ?? '', one);
     for (let next = at + 1; file.kind.continues?.test(lines[next] ?? ''); next += 1)
@@ -191,28 +191,28 @@ function rewritten(file: LayerFile, strange: readonly Strange[]): LayerFile {
   return { ...file, text: lines.join('\n') };
 }
 
-function rewrittenLine(line: string, strange: Strange): string {
-  const { written } = strange.setting;
+function rewrittenLine(line: string, hostSpecific: ForeignSetting): string {
+  const { written } = hostSpecific.setting;
   const name = written.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&').replaceAll(/\s+/g, '\\s+');
   const begins = new RegExp(`^(\\s*${name}\\s*(?:[=:]\\s*|\\s|$))`, 'i').exec(line);
-  const value = becomes(strange);
+  const value = becomes(hostSpecific);
   if (begins !== null) return value === undefined ? '' : `${begins[1]}${value}`;
   // One of several options in a line: `evs.suspect_timeout=PT5S; base_port=5567`.
   const option = new RegExp(`\\s*${name}\\s*=\\s*[^;"']*;?`, 'i');
   return line.replace(option, value === undefined ? '' : ` ${written}=${value};`);
 }
 
-function refuse(what: string, strange: readonly Strange[]): void {
-  const [first, ...more] = strange;
+function rejectHostSpecific(what: string, hostSpecific: readonly ForeignSetting[]): void {
+  const [first, ...more] = hostSpecific;
   if (first === undefined) return;
-  const sets = (one: Strange) => `${one.where} sets ${one.key} to '${shown(one)}'`;
+  const sets = (one: ForeignSetting) => `${one.where} sets ${one.key} to '${shown(one)}'`;
   if (more.length === 0) {
     throw new UsageError(`${what}: ${sets(first)}, which the harness must set`, {
       hint: hintFor(first),
     });
   }
   throw new UsageError(
-    `${what}: ${strange.length} lines set values that the harness must set:\n${strange.map((one) => `  ${sets(one)}`).join('\n')}`,
+    `${what}: ${hostSpecific.length} lines set values that the harness must set:\n${hostSpecific.map((one) => `  ${sets(one)}`).join('\n')}`,
     {
       hint: 'Leave them out, or use the values from fixtures/. For host-specific settings, see docs/gate-files.md.',
     },
@@ -231,10 +231,10 @@ function assertRequired(what: string, { files }: Layer): void {
 }
 
 /** The value for display. It is masked if its key suggests a password. */
-const shown = ({ key, value }: Owned): string =>
+const shown = ({ key, value }: HostSpecificSetting): string =>
   valueWithoutSecrets({ [key]: value }).value[key] ?? '';
 
-const hintFor = ({ key, meant }: Strange): string =>
+const hintFor = ({ key, meant }: ForeignSetting): string =>
   meant.length === 0
     ? `Leave ${key} out: every machine gets its own. For host-specific settings, see docs/gate-files.md.`
     : `Leave ${key} out, or use the value from fixtures/: ${meant.join(' or ')}. For host-specific settings, see docs/gate-files.md.`;

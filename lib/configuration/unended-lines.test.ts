@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fileKinds } from './file-kinds.ts';
-import { unendedLines } from './unended-lines.ts';
+import { linesMissingNewline } from './unended-lines.ts';
 
 test('each of the files that HAProxy reads as one needs a final newline', () => {
   const kind = fileKinds().find(({ program }) => program === 'haproxy.cfg');
@@ -8,7 +8,7 @@ test('each of the files that HAProxy reads as one needs a final newline', () => 
   const file = { system: 'edge', name: 'haproxy.cfg', path: 'haproxy.cfg', kind };
   const origins = ['haproxy.cfg line 1', 'conf.d/a.cfg line 1', 'conf.d/b.cfg line 1'];
   const text = ['global', 'listen a', 'listen b', ''].join('\n');
-  expect(unendedLines({ ...file, text, origins: [...origins, 'conf.d/b.cfg line 2'] })).toEqual([
-    1, 2,
-  ]);
+  expect(
+    linesMissingNewline({ ...file, text, origins: [...origins, 'conf.d/b.cfg line 2'] }),
+  ).toEqual([1, 2]);
 });

@@ -1,11 +1,11 @@
 import leven from 'leven';
 import type { Caveat } from '../core/caveat.ts';
-import type { FoundSetting } from '../core/found-setting.ts';
+import type { ParsedSetting } from '../core/found-setting.ts';
 import type { KnownNames } from '../core/known-names.ts';
 import { withoutSecrets } from '../core/secrets.ts';
 import type { KnownFile } from './file-kinds.ts';
 import { knownNamesOf, nearest } from './known-names.ts';
-import { productOf } from './product-of.ts';
+import { productNameOf } from './product-of.ts';
 
 /**
  * Warnings about unknown settings. They are checked before translation, so a typo does not pass as
@@ -13,12 +13,12 @@ import { productOf } from './product-of.ts';
  */
 export function unknownNamesIn(
   kind: KnownFile,
-  settings: readonly FoundSetting[],
+  settings: readonly ParsedSetting[],
 ): readonly Caveat[] {
   const { names } = kind;
   if (names === undefined) return [];
-  const { told, isKnown, isPassedOver } = knownNamesOf(kind, names);
-  const product = productOf(kind);
+  const { told, isKnown, isIgnored } = knownNamesOf(kind, names);
+  const product = productNameOf(kind);
   return settings
     .filter((setting) => !isKnown(setting))
     .map((setting) => {
@@ -29,8 +29,8 @@ export function unknownNamesIn(
       const ending = meant === undefined ? '' : `; did you mean ${meant}?`;
       const said = `the tested version of ${product} has no setting ${withoutSecrets(setting.written).text}${isAstray ? ' in this section' : ''}`;
       const about = { setting, ...(meant !== undefined && { meant }) };
-      return isPassedOver(setting)
-        ? { ...about, words: `${said}, and ignores it${ending}`, isOfValue: true }
+      return isIgnored(setting)
+        ? { ...about, words: `${said}, and ignores it${ending}`, dependsOnValue: true }
         : {
             ...about,
             ...(isSlip ? { isSlip } : { mayBeOfOtherVersion: true }),
@@ -44,18 +44,18 @@ export function unknownNamesIn(
  * The most wrong letters in a typo. With more it may be a real name: MySQL's log_error_verbosity is
  * not a typo of log_slow_verbosity.
  */
-const LETTERS_OF_A_SLIP = 2;
+const MAX_TYPO_LETTERS = 2;
 
 interface Guess {
   readonly near: string | undefined;
   readonly isSlip: boolean;
 }
 
-function guessAt(setting: FoundSetting, names: KnownNames, told: ReadonlySet<string>): Guess {
+function guessAt(setting: ParsedSetting, names: KnownNames, reported: ReadonlySet<string>): Guess {
   const { name } = setting;
   if (names.ofOtherVersions?.includes(name)) return { near: undefined, isSlip: false };
   const meant = names.meant?.(setting);
   if (meant !== undefined) return { near: meant, isSlip: true };
-  const near = nearest(name, [...told, ...(names.more ?? [])]);
-  return { near, isSlip: near !== undefined && leven(name, near) <= LETTERS_OF_A_SLIP };
+  const near = nearest(name, [...reported, ...(names.more ?? [])]);
+  return { near, isSlip: near !== undefined && leven(name, near) <= MAX_TYPO_LETTERS };
 }

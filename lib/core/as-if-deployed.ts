@@ -1,4 +1,4 @@
-import { notDeployed, TEMPLATE } from './not-deployed.ts';
+import { TEMPLATE, undeployableProblems } from './not-deployed.ts';
 
 /** The placeholder for a template expression that was not rendered, so its value is unknown. */
 const UNFILLED = '$UNFILLED';
@@ -13,7 +13,7 @@ export const isUnfilled = (line = ''): boolean => line.includes(UNFILLED);
  * all becomes empty.
  */
 export function asIfDeployed(text: string): string {
-  const signs = notDeployed(text);
+  const signs = undeployableProblems(text);
   if (signs.length === 0) return text;
   if (signs.some(({ message }) => !/^lines? \d/.test(message))) return '';
   const all = new RegExp(TEMPLATE, 'g');

@@ -65,7 +65,7 @@ export const attachedProjectSchema = z.object({
 export type AttachedProject = z.infer<typeof attachedProjectSchema>;
 export type AttachedMachine = z.infer<typeof machine>;
 export type AttachedService = z.infer<typeof service>;
-export type FoundLimits = z.infer<typeof limits>;
+export type ContainerLimits = z.infer<typeof limits>;
 export type PublishedPort = z.infer<typeof published>;
 
 /**
@@ -75,13 +75,13 @@ export type PublishedPort = z.infer<typeof published>;
 export const ATTACHED_SYSTEM = 'project';
 
 /** The service name under which Blackstart's own notes appear in the logs of a machine. */
-export const NOTES = 'blackstart';
+export const NOTES_SERVICE = 'blackstart';
 
 /** The topology setting that names the project that the topology was built from. */
 export const ATTACHED_SETTING = 'project';
 
 /** Every service of a project with its machine. */
-export const placesOf = ({
+export const servicesWithMachines = ({
   machines,
 }: Pick<AttachedProject, 'machines'>): readonly {
   readonly machine: AttachedMachine;

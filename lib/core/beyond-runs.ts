@@ -1,7 +1,7 @@
 import type { FileKind } from './file-kind.ts';
 
 /** Settings that matter only in situations that a run does not have. */
-export interface BeyondRuns {
+export interface UntestableSetting {
   /** Matches their full names. */
   readonly names: RegExp;
   /** Matches their sections, if other sections have settings with the same names. */
@@ -13,8 +13,8 @@ export interface BeyondRuns {
 }
 
 /** Explains why no run can test a setting. The first matching entry is used. */
-export const whyBeyondRuns =
-  (all: readonly BeyondRuns[]): NonNullable<FileKind['beyondRuns']> =>
+export const whyUntestable =
+  (all: readonly UntestableSetting[]): NonNullable<FileKind['untestable']> =>
   (name, values, section) =>
     all.find(
       ({ names, sections, isRisky }) =>

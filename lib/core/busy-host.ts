@@ -1,5 +1,5 @@
-import type { EventOf, History, ProcessorUse } from './history.ts';
-import { slowStretchesOf } from './stalls.ts';
+import type { CpuUse, EventOf, History } from './history.ts';
+import { hostOverloadsOf } from './stalls.ts';
 
 /** A host that had too little CPU time for the run. */
 export interface BusyHost {
@@ -24,21 +24,21 @@ const always: Span = { from: Number.NEGATIVE_INFINITY, until: Number.POSITIVE_IN
 export function busyHostIn(history: History, span?: Span): BusyHost | undefined {
   const { from, until } = span ?? always;
   const isMeant = ({ t }: { readonly t: number }) => t >= from && t <= until;
-  const slow = slowStretchesOf(history).filter((stretch) => isMeant({ t: stretch.until }));
+  const slow = hostOverloadsOf(history).filter((stretch) => isMeant({ t: stretch.until }));
   const slowAt = new Set(slow.map((stretch) => stretch.until));
-  const looks = history.events.of('harness').filter(isMeant);
+  const samples = history.events.of('harness').filter(isMeant);
   const [first] = slow;
-  if (first === undefined || (span !== undefined && slowAt.size * 2 < looks.length)) return;
+  if (first === undefined || (span !== undefined && slowAt.size * 2 < samples.length)) return;
   const worst = slow.reduce((most, one) => (one.percent > most.percent ? one : most), first);
-  const takers = takersOf(looks.filter(({ t }) => slowAt.has(t)));
+  const takers = cpuConsumersOf(samples.filter(({ t }) => slowAt.has(t)));
   return {
-    because: [worst.because, ...wordsOf(takers)].join('. '),
+    because: [worst.because, ...describeConsumers(takers)].join('. '),
     hint: hintFor(takers, worst.taker),
   };
 }
 
 /** CPU use by consumer, in percent of one CPU, highest first. */
-interface Takers {
+interface CpuConsumers {
   readonly count: number;
   readonly others: number;
   readonly shares: readonly (readonly [name: string, percent: number])[];
@@ -47,11 +47,11 @@ interface Takers {
 const HARNESS = 'Blackstart itself';
 const OTHERS = 'other programs';
 
-function takersOf(looks: readonly EventOf<'harness'>[]): Takers | undefined {
-  const uses = looks.flatMap(({ processors }) => processors ?? []);
+function cpuConsumersOf(samples: readonly EventOf<'harness'>[]): CpuConsumers | undefined {
+  const uses = samples.flatMap(({ processors }) => processors ?? []);
   const [first] = uses;
   if (first === undefined) return undefined;
-  const mean = (of: (use: ProcessorUse) => number) =>
+  const mean = (of: (use: CpuUse) => number) =>
     uses.reduce((sum, use) => sum + of(use), 0) / uses.length;
   const services = new Map<string, number>();
   for (const place of new Set(uses.flatMap((use) => Object.keys(use.servicesPercent)))) {
@@ -71,15 +71,15 @@ function takersOf(looks: readonly EventOf<'harness'>[]): Takers | undefined {
 }
 
 /** Further consumers are reported as one sum. */
-const NAMED = 4;
+const MAX_NAMED = 4;
 
-function wordsOf(takers: Takers | undefined): readonly string[] {
+function describeConsumers(takers: CpuConsumers | undefined): readonly string[] {
   if (takers === undefined) return [];
   const { count, shares } = takers;
   const seen = shares.filter(([, taken]) => taken >= 1);
-  const rest = seen.slice(NAMED);
+  const rest = seen.slice(MAX_NAMED);
   const named = seen
-    .slice(0, NAMED)
+    .slice(0, MAX_NAMED)
     .map(([name, taken], place) => `${name}${place === 0 ? ' used' : ''} ${Math.round(taken)} %`);
   const sum = rest.reduce((all, [, taken]) => all + taken, 0);
   const all = [...named, ...(rest.length === 0 ? [] : [`the rest ${Math.round(sum)} %`])];
@@ -89,7 +89,7 @@ function wordsOf(takers: Takers | undefined): readonly string[] {
 /** Other programs count as the cause if they use at least a quarter of a CPU. */
 const BLAMED_PERCENT = 25;
 
-function hintFor(takers: Takers | undefined, taker: 'hypervisor' | 'programs'): string {
+function hintFor(takers: CpuConsumers | undefined, taker: 'hypervisor' | 'programs'): string {
   if (taker === 'hypervisor') {
     return 'Run it again when the other virtual machines are idle, or on a host with dedicated CPUs.';
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blowAt, literalHistory, probeEvents } from '../measures/literal-history.ts';
+import { faultAt, literalHistory, probeEvents } from '../measures/literal-history.ts';
 import type { EventOf, Header, HistoryEvent } from './history.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
 import { judge } from './verdict.ts';
@@ -7,7 +7,7 @@ import { judge } from './verdict.ts';
 // The literal workload has a deadline of 500 ms. A delay of 126 ms is a stall, and gives a margin
 // of error of 626 ms.
 const TOLERATED = 125;
-const BLOWS = [blowAt(3_000), { ...blowAt(20_000), index: 1 }];
+const FAULTS = [faultAt(3_000), { ...faultAt(20_000), index: 1 }];
 const BOUND = 6_000;
 
 const watched = (t: number, seen: Partial<EventOf<'harness'>>): EventOf<'harness'> => ({
@@ -39,7 +39,7 @@ function judged(
   };
   const measure: Measure = { ...terms, name: 'm', unit: 'ms', meaning: '', of: () => [finding] };
   const end: HistoryEvent = { t: 30_000, type: 'end', outcome: 'complete' };
-  const history = literalHistory([...BLOWS, ...stalls, end], header);
+  const history = literalHistory([...FAULTS, ...stalls, end], header);
   const expect = [{ measure: 'm', atMost: BOUND }];
   return judge({ history, doubts: [], measures: [measure], expect });
 }

@@ -2,10 +2,10 @@ import { downNodesIn, dueFrom, wasIdle } from './down-nodes.ts';
 import { formatMs } from './duration.ts';
 import type { History } from './history.ts';
 import type { Finding, Measure } from './measure.ts';
-import { diskStallsOf, type Stall, slowStretchesOf, stallsOf } from './stalls.ts';
+import { diskStallsOf, hostOverloadsOf, type Stall, stallsOf } from './stalls.ts';
 
 /** How stalls of the harness affect one finding. */
-export type Caution =
+export type StallEffect =
   | { readonly kind: 'none' }
   /** The true value may differ by up to `byMs`. */
   | { readonly kind: 'blurred'; readonly byMs: number; readonly because: string }
@@ -28,37 +28,41 @@ interface Span {
  * those are the writes that the fault can destroy. Delayed operations are still valid.
  * - Any stall makes every other finding inconclusive.
  */
-export function cautionOf(measure: Measure, finding: Finding, history: History): Caution {
+export function stallEffectOf(measure: Measure, finding: Finding, history: History): StallEffect {
   if (measure.stalls === 'none') return { kind: 'none' };
   const stalls = stallsOf(history);
   const { blow, workload } = finding.subject;
   const span = spanOf(measure, finding, history);
   if (blow !== undefined && span !== undefined) {
-    return blurred(stalls.filter(meets(span)), longestDeadline(history));
+    return blurred(stalls.filter(overlaps(span)), longestDeadline(history));
   }
   if (measure.stalls === 'pause' && stalls.length > 0) {
     const forMs = Math.max(...stalls.map(({ ms }) => ms));
-    return { kind: 'paused', forMs, because: wordsOf(stalls) };
+    return { kind: 'paused', forMs, because: describeStalls(stalls) };
   }
   if (measure.kind === 'safety' && workload !== undefined) {
-    const unloaded = stalls.length === 0 ? [] : blowsWithoutLoad(history, workload);
-    return doubtful(stalls.filter((stall) => unloaded.some((moment) => meets(moment)(stall))));
+    const unloaded = stalls.length === 0 ? [] : faultsWithoutLoad(history, workload);
+    return inconclusive(
+      stalls.filter((stall) => unloaded.some((moment) => overlaps(moment)(stall))),
+    );
   }
-  const slowBefore = measure.against === 'before' ? slowBeforeBlows(history) : undefined;
-  return slowBefore === undefined ? doubtful(stalls) : { kind: 'doubtful', because: slowBefore };
+  const slowBefore = measure.against === 'before' ? slowBeforeFaults(history) : undefined;
+  return slowBefore === undefined
+    ? inconclusive(stalls)
+    : { kind: 'doubtful', because: slowBefore };
 }
 
 /**
  * Why the time before the first fault is no valid baseline, if the host was already overloaded
  * then.
  */
-function slowBeforeBlows(history: History): string | undefined {
+function slowBeforeFaults(history: History): string | undefined {
   const first = Math.min(...history.events.of('injected').map(({ t }) => t));
-  return slowStretchesOf(history).find(({ from }) => from < first)?.because;
+  return hostOverloadsOf(history).find(({ from }) => from < first)?.because;
 }
 
 /** An overload of the host that may have made a measured time longer. */
-export interface Excuse {
+export interface HostDelay {
   /** A sentence. */
   readonly because: string;
   /** The largest possible delay. Infinite if the finding is not a duration after a fault. */
@@ -66,7 +70,11 @@ export interface Excuse {
 }
 
 /** Applies only to timing measures: an overloaded host cannot shorten a time or damage data. */
-export function excuseOf(measure: Measure, finding: Finding, history: History): Excuse | undefined {
+export function hostDelayOf(
+  measure: Measure,
+  finding: Finding,
+  history: History,
+): HostDelay | undefined {
   if (measure.kind !== 'timing') return undefined;
   if (measure.excuse !== undefined) {
     const because = measure.excuse(history);
@@ -74,11 +82,11 @@ export function excuseOf(measure: Measure, finding: Finding, history: History): 
   }
   const { blow } = finding.subject;
   const measured = spanOf(measure, finding, history);
-  const span = measured ?? (blow === undefined ? undefined : spanOfBlow(history, blow));
+  const span = measured ?? (blow === undefined ? undefined : spanOfFault(history, blow));
   const idleFrom = finding.status === 'censored' ? idleSince(history) : Number.POSITIVE_INFINITY;
-  const shortages = slowStretchesOf(history).filter(({ from }) => from < idleFrom);
+  const shortages = hostOverloadsOf(history).filter(({ from }) => from < idleFrom);
   const slow = [...shortages, ...diskStallsOf(history)];
-  const meant = span === undefined ? slow : slow.filter(meets(span));
+  const meant = span === undefined ? slow : slow.filter(overlaps(span));
   const [first] = meant;
   if (first === undefined) return undefined;
   if (measured === undefined) return { because: first.because, upToMs: Number.POSITIVE_INFINITY };
@@ -114,22 +122,22 @@ function coveredBy(spans: readonly Span[]): number {
  * that arrived during it may also have counted as timeouts. The clients then reconnect, which takes
  * up to one deadline.
  */
-function blurred(stalls: readonly Stall[], deadlineMs: number): Caution {
+function blurred(stalls: readonly Stall[], deadlineMs: number): StallEffect {
   if (stalls.length === 0) return { kind: 'none' };
   const byMs = stalls.reduce((sum, { ms }) => sum + ms + deadlineMs, 0);
-  return { kind: 'blurred', byMs, because: wordsOf(stalls) };
+  return { kind: 'blurred', byMs, because: describeStalls(stalls) };
 }
 
-const doubtful = (stalls: readonly Stall[]): Caution =>
-  stalls.length === 0 ? { kind: 'none' } : { kind: 'doubtful', because: wordsOf(stalls) };
+const inconclusive = (stalls: readonly Stall[]): StallEffect =>
+  stalls.length === 0 ? { kind: 'none' } : { kind: 'doubtful', because: describeStalls(stalls) };
 
-function wordsOf(stalls: readonly Stall[]): string {
+function describeStalls(stalls: readonly Stall[]): string {
   const worst = stalls.reduce((most, stall) => (stall.ms > most.ms ? stall : most));
   const often = stalls.length === 1 ? 'late, by' : `${stalls.length} times late, by up to`;
   return `the harness itself was slow: ${often} ${formatMs(worst.ms)}${worst.why}`;
 }
 
-const meets =
+const overlaps =
   ({ from, until }: Span) =>
   (other: Span): boolean =>
     other.from <= until && other.until >= from;
@@ -138,7 +146,7 @@ const meets =
 function spanOf({ stalls }: Measure, finding: Finding, history: History): Span | undefined {
   const { blow, step } = finding.subject;
   if (blow === undefined || (stalls !== 'blur' && stalls !== 'blur-until-recovered')) return;
-  const whole = spanOfBlow(history, blow);
+  const whole = spanOfFault(history, blow);
   // If no downtime was seen, a stall at any time may have hidden some.
   if (stalls === 'blur' || finding.status !== 'known' || finding.value === 0) return whole;
   const fellAt = history.events
@@ -149,17 +157,19 @@ function spanOf({ stalls }: Measure, finding: Finding, history: History): Span |
 }
 
 /** The time from the first step of a fault to the next fault. */
-function spanOfBlow({ events }: History, blow: number): Span {
+function spanOfFault({ events }: History, injection: number): Span {
   const injected = events.of('injected');
-  const own = injected.filter(({ index }) => index === blow).map(({ t }) => t);
+  const own = injected.filter(({ index }) => index === injection).map(({ t }) => t);
   const until = Math.min(
-    ...injected.filter(({ index, t }) => index !== blow && t > Math.max(...own)).map(({ t }) => t),
+    ...injected
+      .filter(({ index, t }) => index !== injection && t > Math.max(...own))
+      .map(({ t }) => t),
   );
   return { from: Math.min(...own), until };
 }
 
 /** The short periods just before faults in which no operation of a workload was acknowledged. */
-function blowsWithoutLoad({ header, events }: History, name: string): readonly Span[] {
+function faultsWithoutLoad({ header, events }: History, name: string): readonly Span[] {
   const workload = header.workloads.find((one) => one.name === name);
   if (workload === undefined) return [];
   const justBefore = Math.max(workload.deadlineMs / 4, 2 * workload.intervalMs);

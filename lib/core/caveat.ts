@@ -1,8 +1,8 @@
-import type { FoundSetting } from './found-setting.ts';
+import type { ParsedSetting } from './found-setting.ts';
 
 /** A warning that a product treats a setting differently from what its author probably expects. */
 export interface Caveat {
-  readonly setting: FoundSetting;
+  readonly setting: ParsedSetting;
   /** A sentence that names the setting. */
   readonly words: string;
   /** Set if the product does not start with the setting, or does not work at all. */
@@ -19,5 +19,5 @@ export interface Caveat {
    * Set if a different value counts as a different warning, because the effect of the setting is
    * unknown.
    */
-  readonly isOfValue?: true;
+  readonly dependsOnValue?: true;
 }

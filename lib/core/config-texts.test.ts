@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { configTexts, MOST_BYTES_A_FOLDER, MOST_LINES_A_FILE } from './config-texts.ts';
+import { configTexts, MAX_BYTES_PER_FOLDER, MAX_LINES_PER_FILE } from './config-texts.ts';
 
 const folderWith = (files: Readonly<Record<string, string | Buffer>>): string => {
   const folder = mkdtempSync(join(tmpdir(), 'config-texts-'));
@@ -25,9 +25,9 @@ test('files of a later folder replace files of the same name', () => {
 });
 
 test('a log file in the folder gives one error', () => {
-  const folder = folderWith({ 'error.log': 'x'.repeat(MOST_BYTES_A_FOLDER + 1) });
+  const folder = folderWith({ 'error.log': 'x'.repeat(MAX_BYTES_PER_FOLDER + 1) });
   expect(() => configTexts(folder)).toThrow('expected at most 4 MB of configuration, found 4.0 MB');
-  const long = folderWith({ 'a.conf': '\n'.repeat(MOST_LINES_A_FILE) });
+  const long = folderWith({ 'a.conf': '\n'.repeat(MAX_LINES_PER_FILE) });
   expect(() => configTexts(long)).toThrow('expected at most 10000 lines, found 10001');
 });
 

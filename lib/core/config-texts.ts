@@ -3,22 +3,27 @@ import { extname, join } from 'node:path';
 import { asIfDeployed } from './as-if-deployed.ts';
 import { decodeText, encodingOf } from './decode-text.ts';
 import { codeOf, UsageError } from './errors.ts';
-import type { Texts } from './found-setting.ts';
-import { complain, inOneMessage } from './in-one-message.ts';
-import { notDeployed } from './not-deployed.ts';
-import { controlSigns, type OddSigns, oddSigns, withPlainSigns } from './odd-signs.ts';
-import { withoutSlippedSecrets } from './slipped-secrets.ts';
+import type { ConfigTexts } from './found-setting.ts';
+import { collectProblems, reportProblem } from './in-one-message.ts';
+import { undeployableProblems } from './not-deployed.ts';
+import {
+  controlCharacters,
+  lookalikeCharacters,
+  type TextProblem,
+  withAsciiLookalikes,
+} from './odd-signs.ts';
+import { withoutWrappedSecrets } from './slipped-secrets.ts';
 
 /** Larger than any real configuration. Bigger input is probably a log or a dump. */
-export const MOST_BYTES_A_FOLDER = 4 * 1024 * 1024;
-export const MOST_LINES_A_FILE = 10_000;
-export const MOST_FILES_A_FOLDER = 1_000;
+export const MAX_BYTES_PER_FOLDER = 4 * 1024 * 1024;
+export const MAX_LINES_PER_FILE = 10_000;
+export const MAX_FILES_PER_FOLDER = 1_000;
 
 /**
  * Reads a folder of the user's configuration files, or several folders as layers. If two files have
  * the same path, the later one wins.
  */
-export function configTexts(layers: string | readonly string[]): Texts {
+export function configTexts(layers: string | readonly string[]): ConfigTexts {
   const paths = new Map(
     [layers].flat().flatMap((folder) => {
       const names = filesIn(folder);
@@ -26,7 +31,9 @@ export function configTexts(layers: string | readonly string[]): Texts {
       return names.map((name) => [name, join(folder, name)] as const);
     }),
   );
-  return inOneMessage(() => new Map([...paths].map(([name, path]) => [name, readBeside(path)])));
+  return collectProblems(
+    () => new Map([...paths].map(([name, path]) => [name, readFolderFile(path)])),
+  );
 }
 
 const SETTINGS = new Set(['.conf', '.cnf', '.cfg', '.config', '.ini']);
@@ -34,7 +41,7 @@ const SETTINGS = new Set(['.conf', '.cnf', '.cfg', '.config', '.ini']);
 /**
  * Reads a file of a configuration folder. Scripts and web pages may contain any Unicode character.
  */
-export const readBeside = (path: string): string =>
+export const readFolderFile = (path: string): string =>
   SETTINGS.has(extname(path)) ? readConfig(path) : readText(path);
 
 /**
@@ -44,26 +51,26 @@ export const readBeside = (path: string): string =>
  */
 export function readConfig(path: string): string {
   const text = readText(path);
-  const odd = oddSigns(text);
-  complainOf(path, [...notDeployed(text), ...odd]);
+  const odd = lookalikeCharacters(text);
+  reportBadCharacters(path, [...undeployableProblems(text), ...odd]);
   // Continue after reporting a problem, to find the remaining ones too.
-  const meant = asIfDeployed(odd.length === 0 ? text : withPlainSigns(text));
-  return withoutSlippedSecrets(meant);
+  const meant = asIfDeployed(odd.length === 0 ? text : withAsciiLookalikes(text));
+  return withoutWrappedSecrets(meant);
 }
 
 /** Reads a text file that the user wrote. */
 export function readText(path: string): string {
   const text = textOf(path);
   const lines = text.split('\n').length;
-  if (lines > MOST_LINES_A_FILE) {
-    complain(
-      new UsageError(`${path}: expected at most ${MOST_LINES_A_FILE} lines, found ${lines}`, {
+  if (lines > MAX_LINES_PER_FILE) {
+    reportProblem(
+      new UsageError(`${path}: expected at most ${MAX_LINES_PER_FILE} lines, found ${lines}`, {
         hint: 'Remove parts that your change does not affect from both configurations, such as some proxies, rules or lists.',
       }),
     );
     return '';
   }
-  complainOf(path, controlSigns(text));
+  reportBadCharacters(path, controlCharacters(text));
   return text;
 }
 
@@ -82,14 +89,14 @@ function textOf(path: string): string {
     return decodeText(bytesOf(path), path);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    complain(error);
+    reportProblem(error);
     return '';
   }
 }
 
-function complainOf(path: string, signs: readonly OddSigns[]): void {
+function reportBadCharacters(path: string, signs: readonly TextProblem[]): void {
   for (const { message, hint } of signs) {
-    complain(new UsageError(`${path} ${message}`, { hint }));
+    reportProblem(new UsageError(`${path} ${message}`, { hint }));
   }
 }
 
@@ -99,7 +106,7 @@ function bytesOf(path: string): Buffer {
     return readFileSync(path);
   } catch (cause) {
     if (codeOf(cause) === 'EACCES') throw notReadable(path, cause);
-    if (isLink(path)) throw lostLink(path, cause);
+    if (isLink(path)) throw brokenLink(path, cause);
     throw cause;
   }
 }
@@ -110,7 +117,7 @@ export const notReadable = (path: string, cause?: unknown): UsageError =>
     cause,
   });
 
-export const lostLink = (path: string, cause?: unknown): UsageError =>
+export const brokenLink = (path: string, cause?: unknown): UsageError =>
   new UsageError(`${path}: broken symbolic link`, {
     hint: 'Use the file itself (cp -L follows links when it copies), or remove the link.',
     cause,
@@ -127,16 +134,16 @@ const filesIn = (folder: string): readonly string[] =>
 /** Rejects a folder that is too large to be configuration, before any file is read. */
 export function assertFolderSize(folder: string, names: readonly string[]): void {
   const bytes = names.reduce((sum, name) => sum + sizeOf(join(folder, name)), 0);
-  if (bytes <= MOST_BYTES_A_FOLDER) return;
+  if (bytes <= MAX_BYTES_PER_FOLDER) return;
   const found = `${(bytes / 1024 / 1024).toFixed(1)} MB`;
   throw tooLarge(`${folder}: expected at most 4 MB of configuration, found ${found}`);
 }
 
 /** Rejects a folder that has too many files to be configuration, before any file is read. */
 export function assertFewFiles(folder: string, names: readonly string[]): void {
-  if (names.length <= MOST_FILES_A_FOLDER) return;
+  if (names.length <= MAX_FILES_PER_FOLDER) return;
   throw tooLarge(
-    `${folder}: expected at most ${MOST_FILES_A_FOLDER} configuration files, found ${names.length}`,
+    `${folder}: expected at most ${MAX_FILES_PER_FOLDER} configuration files, found ${names.length}`,
   );
 }
 

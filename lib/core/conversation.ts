@@ -8,7 +8,7 @@ import { within } from './within.ts';
  * A TCP connection for a line-based protocol: each request is one line, and its response is one or
  * more.
  */
-export interface Conversation {
+export interface LineConnection {
   readonly closed: boolean;
   /**
    * Sends a request, and passes each response line to `take` until it returns a value. Rejects if
@@ -19,11 +19,11 @@ export interface Conversation {
 }
 
 /** Connects, or rejects after `withinMs`. */
-export async function converse(
+export async function connectLines(
   { name, address }: Host,
   port: number,
   withinMs: number,
-): Promise<Conversation> {
+): Promise<LineConnection> {
   const socket = connect({ host: address, port, noDelay: true });
   let closed = false;
   let onLine: (line: string) => void = () => undefined;

@@ -1,6 +1,6 @@
 import { UsageError } from './errors.ts';
 import { lineNumbers } from './line-numbers.ts';
-import { packingOf } from './packed.ts';
+import { compressionOf } from './packed.ts';
 
 /**
  * Decodes UTF-8 or UTF-16, with or without a byte-order mark, and normalises line endings.
@@ -13,19 +13,22 @@ export function decodeText(bytes: Uint8Array, name: string): string {
   try {
     // The decoder removes a byte-order mark.
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return withPlainEnds(text);
+    return withUnixLineEndings(text);
   } catch (cause) {
-    const packing = packingOf(bytes);
+    const packing = compressionOf(bytes);
     if (packing !== undefined) {
       throw new UsageError(`${name} is compressed with ${packing.name}: expected plain text`, {
         hint: `Decompress it: ${packing.unpack}`,
         cause,
       });
     }
-    throw new UsageError(`${name} ${whereNot(bytes, encoding)}: expected text in UTF-8`, {
-      hint: `Convert it, for example: iconv --from-code=WINDOWS-1252 --to-code=UTF-8 FILE > converted. Remove it if it is not a text file.`,
-      cause,
-    });
+    throw new UsageError(
+      `${name} ${describeInvalidBytes(bytes, encoding)}: expected text in UTF-8`,
+      {
+        hint: `Convert it, for example: iconv --from-code=WINDOWS-1252 --to-code=UTF-8 FILE > converted. Remove it if it is not a text file.`,
+        cause,
+      },
+    );
   }
 }
 
@@ -47,11 +50,11 @@ export function encodingOf(bytes: Uint8Array): Encoding {
 }
 
 /** Windows ends lines with CR LF, and classic Mac OS with CR. */
-const withPlainEnds = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
+const withUnixLineEndings = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
 /** Describes where decoding fails. */
-function whereNot(bytes: Uint8Array, encoding: Encoding): string {
+function describeInvalidBytes(bytes: Uint8Array, encoding: Encoding): string {
   if (encoding !== 'utf-8') return 'seems to be UTF-16, but is truncated or damaged';
-  const lines = withPlainEnds(new TextDecoder(encoding).decode(bytes)).split('\n');
+  const lines = withUnixLineEndings(new TextDecoder(encoding).decode(bytes)).split('\n');
   return lineNumbers(lines.flatMap((line, index) => (line.includes('\ufffd') ? [index + 1] : [])));
 }

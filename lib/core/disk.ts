@@ -1,7 +1,7 @@
 import type { TickSource } from './rhythm.ts';
 
 /** The delay, throughput limit and errors that are injected into a disk. */
-export interface DiskDials {
+export interface DiskBehaviour {
   /** Every read, write and flush takes at least this much longer. */
   readonly delayMs: number;
   /** Undefined is unlimited. */
@@ -10,10 +10,10 @@ export interface DiskDials {
   readonly error: 'none' | 'read' | 'write' | 'all';
 }
 
-export const workingDisk: DiskDials = { delayMs: 0, kibPerSecond: undefined, error: 'none' };
+export const workingDisk: DiskBehaviour = { delayMs: 0, kibPerSecond: undefined, error: 'none' };
 
 /** What happens to unflushed writes in a drive's cache when the power is cut. */
-export interface CacheFate {
+export interface CacheLossPolicy {
   /**
    * The probability that a cached sector write reaches the disk: 0 loses all of them, 100 loses
    * none.
@@ -34,7 +34,7 @@ export const nothingCached: CacheLoss = { heldSectors: 0, lostSectors: 0 };
 export const NO_ANSWER = 'no answer';
 
 /** The result of a test read or write on a file system. */
-export interface DiskTrial {
+export interface DiskProbeResult {
   /** `ok`, or the name of the error: ENOSPC, EROFS, EIO ... */
   readonly outcome: string;
   readonly tookMs: number;
@@ -47,7 +47,7 @@ export interface MachineDisk {
    */
   readonly flushes?: TickSource;
   /** Changes how the disk behaves. Available only if the run requested `faulty-disks`. */
-  turn(dials: DiskDials): Promise<void>;
+  turn(dials: DiskBehaviour): Promise<void>;
   /** Uses up all free space. */
   fill(): Promise<void>;
   /** Frees the space that `fill` used. Does nothing if the disk was not filled. */
@@ -55,12 +55,12 @@ export interface MachineDisk {
   /** Triggers a file system error that makes it read-only, as with errors=remount-ro. */
   failFileSystem(): Promise<void>;
   /** Writes a file of `kib` KiB, flushes it through all caches, and removes it. */
-  tryWrite(options?: { readonly kib?: number }): Promise<DiskTrial>;
+  tryWrite(options?: { readonly kib?: number }): Promise<DiskProbeResult>;
   /**
    * Like `tryWrite`, with several sequential writes and no flush, so it does not wait for this
    * host's disk.
    */
-  tryWrites(options: { readonly kib: number; readonly writes: number }): Promise<DiskTrial>;
+  tryWrites(options: { readonly kib: number; readonly writes: number }): Promise<DiskProbeResult>;
   /** Reads a small file from the disk, bypassing all caches. Waits at most `withinMs`. */
-  tryRead(options?: { readonly withinMs: number }): Promise<DiskTrial>;
+  tryRead(options?: { readonly withinMs: number }): Promise<DiskProbeResult>;
 }

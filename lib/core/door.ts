@@ -1,7 +1,7 @@
-import type { FoundSetting } from './found-setting.ts';
+import type { ParsedSetting } from './found-setting.ts';
 
 /** A listener of a program, according to its configuration files. */
-export interface Door {
+export interface ConfiguredListener {
   /** What the listener is for, if the program has several: `listen database`, `other nodes`. */
   readonly of?: string;
   /** The configured addresses. Empty if the program listens on all addresses. */
@@ -13,7 +13,7 @@ export interface Door {
 }
 
 export interface Address {
-  readonly setting: FoundSetting;
+  readonly setting: ParsedSetting;
   /** As written in the file: `127.0.0.1:11211`, `/run/memcached.sock`. */
   readonly address: string;
   /** Empty if unknown. */
@@ -31,7 +31,7 @@ export const isLoopback = (host: string): boolean => LOOPBACK.test(host);
 /**
  * Parses `10.0.0.1:80`, `[::1]:80`, `:80`, an address without a port, or the path of a Unix socket.
  */
-export function addressOf(setting: FoundSetting, address: string, port = ''): Address {
+export function addressOf(setting: ParsedSetting, address: string, port = ''): Address {
   if (/^(?:unix[:@]|abns@)?\/|^(?:unix|abns)[:@]/.test(address)) {
     return { setting, address, port: '', isLocal: true };
   }

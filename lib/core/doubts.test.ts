@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { blowAt, literalHistory } from '../measures/literal-history.ts';
-import { doubtsOf } from './doubts.ts';
+import { faultAt, literalHistory } from '../measures/literal-history.ts';
+import { inconclusiveReasonsOf } from './doubts.ts';
 import type { HistoryEvent, Proof } from './history.ts';
 
 const proof: Proof = { claim: 'a is dead', vantage: 'b', observed: 'it lives', holds: true };
 const steady: HistoryEvent = { t: 0, type: 'steadiness', steady: true, detail: '' };
-const injected = blowAt(1_000);
+const injected = faultAt(1_000);
 const healed: HistoryEvent = { t: 2_000, type: 'healed', index: 0, proofs: [proof] };
 const end: HistoryEvent = { t: 3_000, type: 'end', outcome: 'complete' };
 const refused = (code: string): HistoryEvent[] => {
@@ -15,7 +15,8 @@ const refused = (code: string): HistoryEvent[] => {
     { ...asked, type: 'info', error: { code, message: 'toy: its execute answered nothing' } },
   ];
 };
-const doubts = (...events: readonly HistoryEvent[]) => doubtsOf(literalHistory(events));
+const doubts = (...events: readonly HistoryEvent[]) =>
+  inconclusiveReasonsOf(literalHistory(events));
 
 test('a complete run with a steady start and proven faults is conclusive', () => {
   expect(doubts(steady, injected, healed, end)).toEqual([]);

@@ -1,10 +1,10 @@
 import { type BusyHost, busyHostIn } from './busy-host.ts';
 import type { EventOf, History } from './history.ts';
 import type { Subject } from './measure.ts';
-import { unusableAnswers } from './unusable-answers.ts';
+import { definitionErrors } from './unusable-answers.ts';
 
 /** A reason why a run is inconclusive. */
-export interface Doubt {
+export interface InconclusiveReason {
   /** A sentence. */
   readonly because: string;
   /** `host` if an overloaded host is the only cause. */
@@ -24,25 +24,25 @@ export interface Doubt {
  * A reason is never about the system under test. It says that the harness has too little evidence.
  * Short harness stalls and host overload affect only individual findings: see lib/core/caution.ts.
  */
-export const doubtsOf = (history: History): readonly string[] =>
-  doubtsWithCause(history).map(({ because }) => because);
+export const inconclusiveReasonsOf = (history: History): readonly string[] =>
+  inconclusiveReasonsWithCause(history).map(({ because }) => because);
 
 /** The same reasons, each with its cause. */
-export function doubtsWithCause(history: History): readonly Doubt[] {
+export function inconclusiveReasonsWithCause(history: History): readonly InconclusiveReason[] {
   // A skipped run needs no reason other than the one for skipping it.
   if (history.events.of('end').some(({ outcome }) => outcome === 'skipped')) return [];
   return [
-    ...incompleteness(history).map(ofRun),
-    ...unusableAnswers(history).map(ofRun),
+    ...incompleteness(history).map(runReason),
+    ...definitionErrors(history).map(runReason),
     ...unsteadiness(history),
-    ...unprovenBlows(history),
+    ...unprovenFaults(history),
     ...unprovenFences(history),
   ];
 }
 
-const ofRun = (because: string): Doubt => ({ because, about: 'run' });
+const runReason = (because: string): InconclusiveReason => ({ because, about: 'run' });
 
-const ofHost = (busy: BusyHost, because: string): Doubt => ({
+const hostReason = (busy: BusyHost, because: string): InconclusiveReason => ({
   because: `${busy.because}. So ${because}`,
   about: 'host',
   hint: busy.hint,
@@ -54,13 +54,13 @@ function incompleteness({ events, damage }: History): string[] {
   return ['the history is truncated: it has no end event'];
 }
 
-function unsteadiness(history: History): Doubt[] {
-  const looks = history.events.of('steadiness');
-  const first = looks.find(({ index }) => index === undefined);
-  const never = ofRun('the cluster never reached a steady state before the first fault');
+function unsteadiness(history: History): InconclusiveReason[] {
+  const checks = history.events.of('steadiness');
+  const first = checks.find(({ index }) => index === undefined);
+  const never = runReason('the cluster never reached a steady state before the first fault');
   return [
     ...(first === undefined ? [never] : []),
-    ...looks.filter(({ steady }) => !steady).map((look) => unsteady(history, look)),
+    ...checks.filter(({ steady }) => !steady).map((check) => unsteady(history, check)),
   ];
 }
 
@@ -68,18 +68,18 @@ function unsteadiness(history: History): Doubt[] {
  * The reason for a wait for the steady state that timed out. Host overload during the wait is named
  * first.
  */
-function unsteady(history: History, look: EventOf<'steadiness'>): Doubt {
-  const { index, detail } = look;
+function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveReason {
+  const { index, detail } = check;
   const because =
     index === undefined
       ? `the cluster was not steady before the fault: ${detail}`
       : `fault ${index + 1} was not injected, because the cluster had not recovered from the earlier faults: ${detail}`;
-  const wait = { from: waitedFrom(history, look), until: look.t };
+  const wait = { from: waitedFrom(history, check), until: check.t };
   const busy = busyHostIn(history, wait);
   const withheld = index === undefined ? {} : { notInjected: { blow: index } };
-  if (busy === undefined) return { ...ofRun(because), ...withheld };
-  if (allWorkedIn(history, wait)) return ofHost(busy, because);
-  return { ...ofHost(busy, because), about: 'run', ...withheld };
+  if (busy === undefined) return { ...runReason(because), ...withheld };
+  if (allWorkedIn(history, wait)) return hostReason(busy, because);
+  return { ...hostReason(busy, because), about: 'run', ...withheld };
 }
 
 /** When the wait began: at the start of the load, or at the latest injection or heal. */
@@ -100,11 +100,11 @@ function allWorkedIn(
   { header, events }: History,
   { from, until }: { readonly from: number; readonly until: number },
 ): boolean {
-  const looks = events.of('redundancy').filter(({ t }) => t >= from && t <= until);
+  const checks = events.of('redundancy').filter(({ t }) => t >= from && t <= until);
   const systems = new Set(header.workloads.map(({ system }) => system));
-  for (const { system } of looks) systems.add(system);
+  for (const { system } of checks) systems.add(system);
   const wereWhole = [...systems].every((system) =>
-    looks.some((look) => look.system === system && look.full),
+    checks.some((check) => check.system === system && check.full),
   );
   return wereWhole && header.workloads.every(({ name }) => wasAnswered(events, name, from, until));
 }
@@ -121,38 +121,38 @@ function wasAnswered(
   return false;
 }
 
-function unprovenBlows(history: History): Doubt[] {
+function unprovenFaults(history: History): InconclusiveReason[] {
   const { header, events } = history;
-  const blows = events.of('blow');
+  const injections = events.of('blow');
   const injected = events.of('injected');
   const healed = events.of('healed');
   const withheld = events.of('steadiness').filter(({ steady }) => !steady);
   // If the cluster was never steady, no fault is injected. Report that once, not twice for each
   // fault.
-  const noneFell = withheld.some(({ index }) => index === undefined) && blows.length === 0;
+  const noneFell = withheld.some(({ index }) => index === undefined) && injections.length === 0;
   if (noneFell && injected.length === 0) return [];
   return header.schedule.flatMap(({ fault, target }, index) => {
     if (withheld.some((wait) => wait.index === index)) return [];
     const named = `fault ${index + 1} (${fault} at ${target})`;
-    const steps = [injected, healed, blows].flatMap((all) =>
+    const steps = [injected, healed, injections].flatMap((all) =>
       all.filter((event) => event.index === index).map(({ step }) => step),
     );
     const met = steps.length === 0 ? [undefined] : [...new Set(steps)];
     return met.flatMap((step) => {
-      const blow = step === undefined ? named : `${named}, step ${step + 1},`;
+      const injection = step === undefined ? named : `${named}, step ${step + 1},`;
       const own = (event: Pick<Proven, 'index' | 'step'>) =>
         event.index === index && event.step === step;
-      const [from, until] = [blows.find(own)?.t, healed.find(own)?.t];
+      const [from, until] = [injections.find(own)?.t, healed.find(own)?.t];
       const busy = () =>
         from === undefined || until === undefined
           ? undefined
           : busyHostIn(history, { from, until });
-      const ofFault = proofDoubts(`${blow} injection not proven`, injected.find(own), busy);
-      const ofHealing = proofDoubts(`${blow} healing not proven`, healed.find(own));
-      const down = targetsDown(blows.find(own), injected.find(own), injected);
+      const ofFault = proofFailures(`${injection} injection not proven`, injected.find(own), busy);
+      const ofHealing = proofFailures(`${injection} healing not proven`, healed.find(own));
+      const down = targetsDown(injections.find(own), injected.find(own), injected);
       if (down === undefined) return [...ofFault, ...ofHealing];
       const notInjected = step === undefined ? { blow: index } : { blow: index, step };
-      const mark = (doubt: Doubt): Doubt => ({ ...doubt, notInjected });
+      const mark = (reason: InconclusiveReason): InconclusiveReason => ({ ...reason, notInjected });
       // If nothing at all was done, there was nothing to heal.
       return [
         ...ofFault.map(mark),
@@ -164,23 +164,26 @@ function unprovenBlows(history: History): Doubt[] {
 
 /** Whether `all` or `some` targets of a fault were down when it was due, after an earlier fault that is proven. */
 function targetsDown(
-  blow: EventOf<'blow'> | undefined,
+  fault: EventOf<'blow'> | undefined,
   injection: EventOf<'injected'> | undefined,
   injections: readonly EventOf<'injected'>[],
 ): 'all' | 'some' | undefined {
-  if (blow === undefined) return undefined;
-  if (!injections.some(({ t, proofs }) => t < blow.t && proofs.every(({ holds }) => holds))) return;
-  if (blow.machines.length === 0) return 'all';
+  if (fault === undefined) return undefined;
+  if (!injections.some(({ t, proofs }) => t < fault.t && proofs.every(({ holds }) => holds)))
+    return;
+  if (fault.machines.length === 0) return 'all';
   const proofs = injection?.proofs ?? [];
   const failed = proofs.filter(({ holds }) => !holds);
   if (failed.length === 0 || failed.some(({ alreadyDown }) => alreadyDown !== true)) return;
   return failed.length === proofs.length ? 'all' : 'some';
 }
 
-const unprovenFences = ({ events }: History): Doubt[] =>
+const unprovenFences = ({ events }: History): InconclusiveReason[] =>
   events
     .of('fence')
-    .flatMap((fence) => proofDoubts(`switching ${fence.machine} ${fence.power} not proven`, fence));
+    .flatMap((fence) =>
+      proofFailures(`switching ${fence.machine} ${fence.power} not proven`, fence),
+    );
 
 type Proven = EventOf<'injected'> | EventOf<'healed'>;
 
@@ -188,18 +191,18 @@ type Proven = EventOf<'injected'> | EventOf<'healed'>;
  * `busy` reports host overload during the fault. Overload explains only proofs that failed for
  * being too slow.
  */
-function proofDoubts(
+function proofFailures(
   complaint: string,
   event: Pick<Proven, 'proofs'> | undefined,
   busy: () => BusyHost | undefined = () => undefined,
-): Doubt[] {
-  if (event === undefined) return [ofRun(`${complaint}: it did not happen`)];
-  if (event.proofs.length === 0) return [ofRun(`${complaint}: no check was recorded`)];
+): InconclusiveReason[] {
+  if (event === undefined) return [runReason(`${complaint}: it did not happen`)];
+  if (event.proofs.length === 0) return [runReason(`${complaint}: no check was recorded`)];
   return event.proofs
     .filter(({ holds }) => !holds)
     .map(({ claim, observed, tooSlow }) => {
       const because = `${complaint}: expected that ${claim}, observed: ${observed}`;
       const host = tooSlow === true ? busy() : undefined;
-      return host === undefined ? ofRun(because) : ofHost(host, because);
+      return host === undefined ? runReason(because) : hostReason(host, because);
     });
 }

@@ -1,4 +1,4 @@
-import { type FoundSetting, lastOf } from './found-setting.ts';
+import { lastOf, type ParsedSetting } from './found-setting.ts';
 
 /** The configured value of a setting that affects data loss (RPO), not downtime. */
 export interface DurabilitySetting {
@@ -10,7 +10,7 @@ export interface DurabilitySetting {
 }
 
 /** A setting that affects data loss, and what each of its values can lose. */
-export interface DurabilityKnob {
+export interface DurabilityOption {
   readonly knob: string;
   /** The product's default. */
   readonly unset: string;
@@ -26,8 +26,8 @@ export const UNKNOWN_LOSS = 'an unknown amount (this value is not recognised)';
  */
 export const durabilityIn = (
   system: string,
-  settings: readonly FoundSetting[],
-  knobs: readonly DurabilityKnob[],
+  settings: readonly ParsedSetting[],
+  knobs: readonly DurabilityOption[],
 ): readonly DurabilitySetting[] =>
   knobs.map(({ knob, unset, loses }) => {
     const value = lastOf(settings, knob)?.value ?? unset;

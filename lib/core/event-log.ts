@@ -5,11 +5,11 @@ import type {
   Header,
   History,
   HistoryEvent,
-  OtherType,
+  NonOperationType,
   Recorded,
 } from './history.ts';
 import { OperationColumns, type OperationRecord } from './operation-columns.ts';
-import { withOrders } from './ordered.ts';
+import { withLiveChanges } from './ordered.ts';
 
 /**
  * The recorded events of a run, stored compactly so that a history of gigabytes fits in memory.
@@ -18,7 +18,7 @@ import { withOrders } from './ordered.ts';
  */
 export class EventLog implements Events {
   readonly #operations = new Map<string, OperationColumns>();
-  readonly #others = new Map<OtherType, Recorded<EventOf<OtherType>>[]>();
+  readonly #others = new Map<NonOperationType, Recorded<EventOf<NonOperationType>>[]>();
   #length = 0;
   #endMs = 0;
 
@@ -72,13 +72,13 @@ export class EventLog implements Events {
     return this.#operations.get(workload) ?? [];
   }
 
-  recorded<Type extends OtherType>(type: Type): readonly Recorded<EventOf<Type>>[] {
+  recorded<Type extends NonOperationType>(type: Type): readonly Recorded<EventOf<Type>>[] {
     return (this.#others.get(type) ?? []) as readonly Recorded<
-      EventOf<OtherType>
+      EventOf<NonOperationType>
     >[] as readonly Recorded<EventOf<Type>>[];
   }
 
-  of<Type extends OtherType>(type: Type): readonly EventOf<Type>[] {
+  of<Type extends NonOperationType>(type: Type): readonly EventOf<Type>[] {
     return this.recorded(type).map(({ event }) => event);
   }
 
@@ -124,7 +124,7 @@ export function historyOf(
     const complaint = log.push(event);
     if (complaint !== undefined) throw new RangeError(complaint);
   }
-  const header = withOrders(planned, log);
+  const header = withLiveChanges(planned, log);
   return damage === undefined ? { header, events: log } : { header, events: log, damage };
 }
 

@@ -14,7 +14,7 @@ export interface EventuallyOptions {
   readonly signal?: AbortSignal | undefined;
   /**
    * Whether this host is overloaded now. If so, the timeout runs more slowly: see
-   * `BUSY_TIME_COUNTS`.
+   * `BUSY_TIME_WEIGHT`.
    */
   readonly isHostBusy?: (() => boolean) | undefined;
   /** The hint of the timeout error: where to find out more. */
@@ -24,10 +24,10 @@ export interface EventuallyOptions {
 /**
  * The weight of time on an overloaded host. A wait therefore lasts at most four times its timeout.
  */
-const BUSY_TIME_COUNTS = 0.25;
+const BUSY_TIME_WEIGHT = 0.25;
 
 /** The result of one poll: the awaited value, or a description of the current state. */
-export type Look<T> = { readonly done: T } | { readonly state: string };
+export type PollResult<T> = { readonly done: T } | { readonly state: string };
 
 /**
  * Polls until a condition holds. On timeout, the error says what was awaited and what the last
@@ -38,7 +38,7 @@ export type Look<T> = { readonly done: T } | { readonly state: string };
  */
 export async function eventually<T>(
   what: string,
-  look: () => Promise<Look<T>>,
+  poll: () => Promise<PollResult<T>>,
   {
     clock,
     withinMs,
@@ -55,14 +55,14 @@ export async function eventually<T>(
   let state = 'not polled yet';
   for (;;) {
     signal?.throwIfAborted();
-    const found = await look().catch((error: unknown) => {
+    const found = await poll().catch((error: unknown) => {
       if (error instanceof HarnessError) throw error;
       return { state: messageOf(error) };
     });
     if ('done' in found) return found.done;
     state = found.state;
     const now = clock.now();
-    countedMs += (now - countedAt) * (isHostBusy() ? BUSY_TIME_COUNTS : 1);
+    countedMs += (now - countedAt) * (isHostBusy() ? BUSY_TIME_WEIGHT : 1);
     countedAt = now;
     if (countedMs >= withinMs) break;
     await clock.sleep(Math.max(everyMs, Math.min(slowsToMs, (now - startedAt) / 20)), signal);

@@ -1,14 +1,14 @@
-import type { Expectation } from './history.ts';
+import type { Assertion } from './history.ts';
 
 /** Restricts an assertion to one fault. Faults are numbered from 1, as in reports. */
-export function ofBlow(number: number, expectation: Expectation): Expectation {
-  if (Number.isInteger(number) && number >= 1) return { ...expectation, blow: number - 1 };
+export function ofFault(number: number, assertion: Assertion): Assertion {
+  if (Number.isInteger(number) && number >= 1) return { ...assertion, blow: number - 1 };
   throw new RangeError(`expected a fault number from 1, found ${number}`);
 }
 
 /** Restricts an assertion to one workload, by name. */
-export const ofWorkload = (workload: string, expectation: Expectation): Expectation => ({
-  ...expectation,
+export const ofWorkload = (workload: string, assertion: Assertion): Assertion => ({
+  ...assertion,
   workload,
 });
 
@@ -16,7 +16,7 @@ export const ofWorkload = (workload: string, expectation: Expectation): Expectat
  * Restricts an assertion to one system, by name. It applies to measures that report a value per
  * system.
  */
-export const ofSystem = (system: string, expectation: Expectation): Expectation => ({
-  ...expectation,
+export const ofSystem = (system: string, assertion: Assertion): Assertion => ({
+  ...assertion,
   system,
 });

@@ -1,4 +1,4 @@
-import type { BoundFault } from './fault.ts';
+import type { ConfiguredFault } from './fault.ts';
 import type { Target } from './target.ts';
 
 /** What a fault affects on the machines of its target. */
@@ -14,11 +14,11 @@ export interface FaultScope {
  * rejected, because its service still selects machines, and existing scenario files rely on that.
  */
 export function scopeOf(
-  { kind, befalls }: Pick<BoundFault, 'kind' | 'befalls'>,
+  { kind, affects }: Pick<ConfiguredFault, 'kind' | 'affects'>,
   { service }: Target,
 ): FaultScope {
   if (service === undefined) return {};
-  if (befalls === 'services') return { service };
+  if (affects === 'services') return { service };
   return {
     note: `${kind} affects the whole machine, not only ${service}. To affect one service, use a fault such as kill, pause or reset.`,
   };

@@ -4,8 +4,8 @@ import type { Clock } from './clock.ts';
 import type { Fact, Proof } from './history.ts';
 import type { Instant } from './instant.ts';
 import type { Machine } from './machine.ts';
-import type { SaidBy } from './named-by.ts';
-import type { Vantage } from './network.ts';
+import type { ReportedState } from './named-by.ts';
+import type { NetworkObserver } from './network.ts';
 import type { Random } from './random.ts';
 import type { Recipe } from './recipe.ts';
 import type { Service } from './service.ts';
@@ -25,7 +25,7 @@ export interface FaultSpec {
 export const UNTIL_HEALED_MS = 24 * 3_600_000;
 
 /** What healing a fault may access. The heal may run in a later process than the injection. */
-export interface CureContext {
+export interface HealContext {
   readonly clock: Clock;
   /** Unique to this injection. It names the rules and other resources that the fault creates. */
   readonly id: string;
@@ -38,17 +38,17 @@ export interface CureContext {
 }
 
 /** What injecting a fault may access. */
-export interface FaultContext extends CureContext {
+export interface FaultContext extends HealContext {
   /** The network position of the clients. */
-  readonly clients: Vantage;
+  readonly clients: NetworkObserver;
   /** For faults that target the peer that a machine reports. */
-  readonly saidBy: SaidBy;
+  readonly reportedState: ReportedState;
   /** Randomness for this injection only, derived from the seed of the run. */
   readonly random: Random;
 }
 
 /** A fault that has been injected. With several targets, `at` is the time of the first. */
-export interface Harm extends Instant {
+export interface ActiveFault extends Instant {
   /**
    * Proves that the fault is in effect, by observing it independently of the code that injected it.
    */
@@ -68,28 +68,28 @@ export interface Fault<S = unknown> {
   /** How suites and scenario files create it. */
   readonly builder: { readonly recipe: Recipe<FaultSpec> };
   /** What it affects. A machine fault affects every service on the machine. */
-  readonly befalls: 'machines' | 'services';
+  readonly affects: 'machines' | 'services';
   readonly needs: readonly Capability[];
   /** Set if it affects only the data that services keep on disk. */
   readonly needsData?: true;
   /** Further capabilities that some settings need. */
   readonly alsoNeeds?: (settings: S) => readonly Capability[];
   readonly settings: ZodType<S>;
-  inject(context: FaultContext, settings: S): Promise<Harm>;
+  inject(context: FaultContext, settings: S): Promise<ActiveFault>;
   /**
    * Heals the fault, knowing only its targets. It is registered before the injection, and may run
    * more than once or in another process. It must be correct after a partial injection.
    */
-  heal(context: CureContext, settings: S): Promise<void>;
+  heal(context: HealContext, settings: S): Promise<void>;
 }
 
 /** A fault with validated settings, so that one schedule can hold faults of different kinds. */
-export interface BoundFault {
+export interface ConfiguredFault {
   readonly kind: string;
-  readonly befalls: Fault['befalls'];
+  readonly affects: Fault['affects'];
   readonly needs: readonly Capability[];
-  inject(context: FaultContext): Promise<Harm>;
-  heal(context: CureContext): Promise<void>;
+  inject(context: FaultContext): Promise<ActiveFault>;
+  heal(context: HealContext): Promise<void>;
 }
 
 /** A fault without its settings type, for the list of all faults. */
@@ -99,12 +99,12 @@ export interface AnyFault {
   readonly needs: readonly Capability[];
   readonly needsData?: true | undefined;
   /** Validates the settings. Throws a ZodError if they are invalid. */
-  bind(settings: FaultSpec['settings']): BoundFault;
+  bind(settings: FaultSpec['settings']): ConfiguredFault;
 }
 
 /** Defines a fault together with the schema of its settings. */
 export function fault<S>(definition: Fault<S>): AnyFault {
-  const { kind, needs, needsData, befalls, builder } = definition;
+  const { kind, needs, needsData, affects, builder } = definition;
   return {
     kind,
     recipe: builder.recipe,
@@ -114,7 +114,7 @@ export function fault<S>(definition: Fault<S>): AnyFault {
       const settings = definition.settings.parse(raw);
       return {
         kind,
-        befalls,
+        affects,
         needs: [...needs, ...(definition.alsoNeeds?.(settings) ?? [])],
         inject: (context) => definition.inject(context, settings),
         heal: (context) => definition.heal(context, settings),

@@ -1,7 +1,7 @@
 import type { Clock } from './clock.ts';
 import type { Proof, Recorder } from './history.ts';
 import type { Machine } from './machine.ts';
-import type { Vantage } from './network.ts';
+import type { NetworkObserver } from './network.ts';
 import type { Progress } from './progress.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -12,7 +12,7 @@ export interface FencingContext {
   readonly recorder: Recorder;
   readonly progress: Progress;
   readonly machines: readonly Machine[];
-  readonly clients: Vantage;
+  readonly clients: NetworkObserver;
 }
 
 /** Power cuts that the cluster itself requests (STONITH), as opposed to the scheduled faults. */

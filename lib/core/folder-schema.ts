@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { packageFolder } from './package-folder.ts';
 
 /** The prefix for folders that are bundled with Blackstart, wherever it is installed. */
-const OURS = 'blackstart:';
+const BUNDLED_PREFIX = 'blackstart:';
 
 const base = new AsyncLocalStorage<string>();
 
@@ -18,8 +18,8 @@ export const relativeTo = <T>(folder: string, act: () => T): T => base.run(folde
  */
 export const folder = z.codec(z.string().min(1).meta({ title: 'folder' }), z.string(), {
   decode: (written, { issues }) => {
-    const path = written.startsWith(OURS)
-      ? join(packageFolder, written.slice(OURS.length))
+    const path = written.startsWith(BUNDLED_PREFIX)
+      ? join(packageFolder, written.slice(BUNDLED_PREFIX.length))
       : resolve(here(), written);
     if (!isFolder(path)) {
       const message = `expected a folder of files, found '${written}': ${path} is not a folder`;
@@ -29,7 +29,7 @@ export const folder = z.codec(z.string().min(1).meta({ title: 'folder' }), z.str
   },
   encode: (path) => {
     const ours = relative(packageFolder, resolve(path));
-    if (isInside(ours, 'fixtures')) return `${OURS}${ours.split(sep).join('/')}`;
+    if (isInside(ours, 'fixtures')) return `${BUNDLED_PREFIX}${ours.split(sep).join('/')}`;
     const theirs = relative(here(), resolve(path));
     return theirs.startsWith('..') ? resolve(path) : `./${theirs}`;
   },

@@ -1,4 +1,4 @@
-import { eventually, type Look } from './eventually.ts';
+import { eventually, type PollResult } from './eventually.ts';
 import type { Machine } from './machine.ts';
 import { assertRunning, logName } from './running.ts';
 import type { Service } from './service.ts';
@@ -25,7 +25,7 @@ export async function stopIfRunning(service: Service, withinMs: number): Promise
   if ((await service.state()).running) await service.stop({ withinMs });
 }
 
-export interface PatienceOptions extends FormOptions {
+export interface StartupWaitOptions extends FormOptions {
   /** The wait ends if one of these exits. The hint of a timeout points to their logs. */
   readonly services: readonly Service[];
   readonly withinMs: number;
@@ -36,7 +36,7 @@ export interface PatienceOptions extends FormOptions {
 
 /** A Docker API call costs more than most polls, so an exit is noticed only this often. */
 const ASSERT_EVERY_MS = 1_500;
-const SLOWEST_LOOKS_MS = 500;
+const MAX_POLL_INTERVAL_MS = 500;
 
 /**
  * Waits for a condition while services start. If a service exits, the wait fails with its last log
@@ -44,7 +44,7 @@ const SLOWEST_LOOKS_MS = 500;
  */
 export async function whileRunning<T>(
   what: string,
-  look: () => Promise<Look<T>>,
+  poll: () => Promise<PollResult<T>>,
   {
     services,
     clock,
@@ -53,22 +53,22 @@ export async function whileRunning<T>(
     withinMs,
     everyMs = 100,
     assertAlive = assertRunning,
-  }: PatienceOptions,
+  }: StartupWaitOptions,
 ): Promise<T> {
   let assertedAt = Number.NEGATIVE_INFINITY;
-  const lookWhileRunning = async (): Promise<Look<T>> => {
+  const pollWhileRunning = async (): Promise<PollResult<T>> => {
     if (clock.now() - assertedAt >= ASSERT_EVERY_MS) {
       await Promise.all(services.map(assertAlive));
       assertedAt = clock.now();
     }
-    return look();
+    return poll();
   };
-  return eventually(what, lookWhileRunning, {
+  return eventually(what, pollWhileRunning, {
     clock,
     signal,
     isHostBusy,
     everyMs,
-    slowsToMs: SLOWEST_LOOKS_MS,
+    slowsToMs: MAX_POLL_INTERVAL_MS,
     withinMs,
     hint: `See ${services.map(logName).join(', ')} in the folder of this run.`,
   });
@@ -78,11 +78,11 @@ export async function whileRunning<T>(
 export const untilAccepts = (
   service: Service,
   port: number,
-  options: Omit<PatienceOptions, 'services'>,
+  options: Omit<StartupWaitOptions, 'services'>,
 ): Promise<true> =>
   whileRunning(
     `${service.machine}/${service.name} accepts connections`,
-    async (): Promise<Look<true>> => {
+    async (): Promise<PollResult<true>> => {
       const reach = await service.reach(port);
       return reach === 'accepts' ? { done: true } : { state: `port ${port} ${reach}` };
     },
@@ -94,7 +94,7 @@ export async function untilRedundant(
   what: string,
   machines: readonly Machine[],
   { watch, redundancy }: Pick<System, 'watch' | 'redundancy'>,
-  options: PatienceOptions,
+  options: StartupWaitOptions,
 ): Promise<void> {
   await using cleanUp = new AsyncDisposableStack();
   const watchers = machines.map((machine) => ({
@@ -107,9 +107,9 @@ export async function untilRedundant(
         watchers.map(async ({ name, watcher }) => [name, await watcher.observe()] as const),
       ),
     );
-  const look = async (): Promise<Look<true>> => {
+  const poll = async (): Promise<PollResult<true>> => {
     const { full, detail } = redundancy(await observeAll());
     return full ? { done: true } : { state: detail };
   };
-  await whileRunning(what, look, options);
+  await whileRunning(what, poll, options);
 }

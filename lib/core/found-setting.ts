@@ -3,17 +3,17 @@ import { withoutSecrets } from './secrets.ts';
 import { shortLine } from './short-line.ts';
 
 /** The contents of a product's configuration files, by path within its folder. */
-export type Texts = ReadonlyMap<string, string>;
+export type ConfigTexts = ReadonlyMap<string, string>;
 
 /** A position in a product's configuration files. */
-export interface Place {
+export interface SourceLocation {
   readonly file: string;
   /** From 1. */
   readonly line: number;
 }
 
 /** One setting, parsed by the product's own grammar. */
-export interface FoundSetting extends Place {
+export interface ParsedSetting extends SourceLocation {
   /** The enclosing group, section or block. Empty if there is none. */
   readonly section: string;
   /** The name as written in the file: `loose-innodb-buffer-pool-size`. */
@@ -27,24 +27,26 @@ export interface FoundSetting extends Place {
 }
 
 /** A line that the product could not parse either, or that refers to a file that was not given. */
-export interface NotUnderstood extends Place {
+export interface ParseProblem extends SourceLocation {
   /** It never quotes the line, which may contain a secret. */
   readonly why: string;
 }
 
 /** The parsed settings, in the order in which the product reads them. */
-export interface Reading {
-  readonly settings: readonly FoundSetting[];
-  readonly notUnderstood: readonly NotUnderstood[];
+export interface ParsedConfig {
+  readonly settings: readonly ParsedSetting[];
+  readonly notUnderstood: readonly ParseProblem[];
 }
 
 /** The last setting with a name. In most products, that one is in effect. */
-export const lastOf = (settings: readonly FoundSetting[], name: string): FoundSetting | undefined =>
-  settings.findLast((one) => one.name === name);
+export const lastOf = (
+  settings: readonly ParsedSetting[],
+  name: string,
+): ParsedSetting | undefined => settings.findLast((one) => one.name === name);
 
 /** The error for a value that the product would reject too. The user must fix it. */
 export function unexpectedValue(
-  { file, line, written, value }: FoundSetting,
+  { file, line, written, value }: ParsedSetting,
   expected: string,
 ): UsageError {
   const found = shortLine(withoutSecrets(`${written} = '${value}'`).text);
@@ -54,7 +56,7 @@ export function unexpectedValue(
 }
 
 /** Parses a non-negative integer. Returns undefined if the setting is absent. */
-export function wholeNumber(setting: FoundSetting | undefined): number | undefined {
+export function wholeNumber(setting: ParsedSetting | undefined): number | undefined {
   if (setting === undefined) return undefined;
   if (/^\+?\d+$/.test(setting.value)) return Number(setting.value);
   throw unexpectedValue(setting, 'a whole number');

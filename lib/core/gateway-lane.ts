@@ -1,8 +1,8 @@
 import type { Json, OperationError } from './history.ts';
-import { type Conversation, converse } from './json-conversation.ts';
-import { openLane, type Session } from './lane.ts';
+import { connectJsonLines, type JsonConnection } from './json-conversation.ts';
+import { openFailoverClient, type Session } from './lane.ts';
 import type { Host } from './machine.ts';
-import type { Client, LaneOptions, Operation } from './system.ts';
+import type { Client, Operation, WorkloadClientOptions } from './system.ts';
 
 const BACK_OFF_MS = 50;
 
@@ -10,15 +10,15 @@ const BACK_OFF_MS = 50;
  * Runs one operation through the gateway. Returns the value that it read, or undefined if it reads
  * nothing.
  */
-export type CarryOut = (
-  conversation: Conversation,
+export type GatewayOperation = (
+  conversation: JsonConnection,
   operation: Operation,
 ) => Promise<Json | undefined>;
 
-export interface GatewayLaneOptions extends Pick<LaneOptions, 'clock' | 'timeoutMs'> {
+export interface GatewayClientOptions extends Pick<WorkloadClientOptions, 'clock' | 'timeoutMs'> {
   readonly gateway: Host;
   readonly port: number;
-  readonly carryOut: CarryOut;
+  readonly carryOut: GatewayOperation;
   /**
    * Decides whether an error means that the operation failed (`fail`) or has an unknown outcome
    * (`info`).
@@ -33,16 +33,16 @@ export interface GatewayLaneOptions extends Pick<LaneOptions, 'clock' | 'timeout
  * A client that connects only to a gateway. The client library in the gateway finds the product's
  * nodes itself.
  */
-export function openGatewayLane({
+export function openGatewayClient({
   clock,
   timeoutMs,
   gateway,
   port,
   carryOut,
   classify,
-}: GatewayLaneOptions): Client {
+}: GatewayClientOptions): Client {
   const connect = async (host: Host, withinMs: number): Promise<Session> => {
-    const conversation = await converse(host, port, withinMs);
+    const conversation = await connectJsonLines(host, port, withinMs);
     return {
       get broken() {
         return conversation.closed;
@@ -58,5 +58,11 @@ export function openGatewayLane({
       },
     };
   };
-  return openLane({ clock, timeoutMs, machines: [gateway], backOffMs: BACK_OFF_MS, connect });
+  return openFailoverClient({
+    clock,
+    timeoutMs,
+    machines: [gateway],
+    backOffMs: BACK_OFF_MS,
+    connect,
+  });
 }

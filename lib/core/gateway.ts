@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { monotonicClock } from './clock.ts';
-import { type Conversation, converse } from './json-conversation.ts';
+import { connectJsonLines, type JsonConnection } from './json-conversation.ts';
 import type { Host } from './machine.ts';
 import { within } from './within.ts';
 
@@ -17,15 +17,15 @@ export class GatewayError extends Error {
 const errorSchema = z.object({ error: z.string(), message: z.string() });
 
 /** A request to a gateway. The `do` field names the action. */
-export type Question = Readonly<Record<string, unknown>>;
+export type GatewayRequest = Readonly<Record<string, unknown>>;
 
 /**
  * Sends a request to a gateway and parses the response. A gateway is a program that translates
  * between JSON Lines and a product's client library. An error response is thrown as a GatewayError.
  */
-export async function askGateway<T>(
-  conversation: Conversation,
-  question: Question,
+export async function requestGateway<T>(
+  conversation: JsonConnection,
+  question: GatewayRequest,
   answer: z.ZodType<T>,
 ): Promise<T> {
   const said = await conversation.ask(question);
@@ -34,7 +34,7 @@ export async function askGateway<T>(
   return answer.parse(said);
 }
 
-export interface AskOnceOptions {
+export interface RequestOnceOptions {
   readonly port: number;
   readonly withinMs: number;
 }
@@ -43,18 +43,18 @@ export interface AskOnceOptions {
  * Sends one request on a new connection. Connecting and the response are each limited to
  * `withinMs`.
  */
-export async function askOnce<T>(
+export async function requestOnce<T>(
   host: Host,
-  question: Question,
+  question: GatewayRequest,
   answer: z.ZodType<T>,
-  { port, withinMs }: AskOnceOptions,
+  { port, withinMs }: RequestOnceOptions,
 ): Promise<T> {
-  const conversation = await converse(host, port, withinMs);
+  const conversation = await connectJsonLines(host, port, withinMs);
   try {
     const found = await within(
       monotonicClock,
       withinMs,
-      askGateway(conversation, question, answer),
+      requestGateway(conversation, question, answer),
     );
     if (found !== 'late') return found.value;
     throw new Error(`${host.name}: '${question['do']}' not answered within ${withinMs} ms`);

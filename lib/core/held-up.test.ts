@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { rto } from '../measures/expectations.ts';
 import { measures } from '../measures/index.ts';
 import {
-  blowAt,
+  faultAt,
   finalReadEvents,
   goodProbes,
   type LiteralProbe,
@@ -10,12 +10,12 @@ import {
   probeEvents,
 } from '../measures/literal-history.ts';
 import { heldUpByHost } from './held-up.ts';
-import type { EventOf, Expectation, HistoryEvent } from './history.ts';
+import type { Assertion, EventOf, HistoryEvent } from './history.ts';
 import { reportOf } from './report.ts';
 
-const nothingLost: Expectation = { measure: 'lost-writes', atMost: 0 };
+const nothingLost: Assertion = { measure: 'lost-writes', atMost: 0 };
 const END = 30_000;
-const BLOW = 5_000;
+const INJECTION = 5_000;
 
 const looks = (seen: Partial<EventOf<'harness'>>): HistoryEvent[] =>
   Array.from({ length: END / 1_000 }, (_, second) => ({
@@ -41,27 +41,27 @@ const steadiness = (steady: boolean): HistoryEvent => ({
 const full: HistoryEvent = { t: 1_500, type: 'redundancy', system: 'toy', full: true, detail: '' };
 const proof = { claim: 'a lives', vantage: 'b', observed: 'it does', holds: true };
 const begun: HistoryEvent = {
-  ...{ t: BLOW, type: 'blow', index: 0, fault: 'kill' },
+  ...{ t: INJECTION, type: 'blow', index: 0, fault: 'kill' },
   ...{ settings: {}, target: 'machine 1', machines: ['a'] },
 };
-const healed: HistoryEvent = { t: BLOW + 1_000, type: 'healed', index: 0, proofs: [proof] };
+const healed: HistoryEvent = { t: INJECTION + 1_000, type: 'healed', index: 0, proofs: [proof] };
 const end: HistoryEvent = { t: END, type: 'end', outcome: 'complete' };
 
 /** Operations succeed except for the given time after the fault. */
 const awayFor = (ms: number): readonly LiteralProbe[] => [
-  ...goodProbes(0, BLOW),
-  ...Array.from({ length: Math.min(END - BLOW, ms) / 100 }, (_, index) => ({
-    due: BLOW + index * 100,
+  ...goodProbes(0, INJECTION),
+  ...Array.from({ length: Math.min(END - INJECTION, ms) / 100 }, (_, index) => ({
+    due: INJECTION + index * 100,
     after: 5,
     type: 'fail' as const,
   })),
-  ...goodProbes(Math.min(END, BLOW + ms), END - 100),
+  ...goodProbes(Math.min(END, INJECTION + ms), END - 100),
 ];
 
 interface Run {
   readonly host: readonly HistoryEvent[];
   readonly awayMs: number;
-  readonly expected?: Expectation;
+  readonly expected?: Assertion;
   readonly lost?: number;
   readonly blow?: HistoryEvent;
 }
@@ -75,7 +75,7 @@ function harmed({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow }: 
     ...read,
     t: END,
   }));
-  const harm = [begun, blow ?? blowAt(BLOW), healed];
+  const harm = [begun, blow ?? faultAt(INJECTION), healed];
   const events = [steadiness(true), full, ...harm, ...probeEvents(probes)];
   const history = literalHistory([...events, ...host, ...reads, end]);
   return reportOf(history, measures, [expected, nothingLost]);
@@ -88,7 +88,7 @@ function neverSteady(host: readonly HistoryEvent[], seen: readonly HistoryEvent[
 }
 
 const unproven = (more: object) =>
-  ({ ...blowAt(BLOW), proofs: [{ ...proof, holds: false, ...more }] }) as HistoryEvent;
+  ({ ...faultAt(INJECTION), proofs: [{ ...proof, holds: false, ...more }] }) as HistoryEvent;
 const ignored = unproven({});
 const measuredTooSlow = unproven({ tooSlow: true });
 

@@ -1,4 +1,4 @@
-import { doubtsWithCause } from './doubts.ts';
+import { inconclusiveReasonsWithCause } from './doubts.ts';
 import type { Report } from './report.ts';
 import type { Judgement } from './verdict.ts';
 
@@ -14,19 +14,19 @@ import type { Judgement } from './verdict.ts';
 export function heldUpByHost(report: Report, mustFail: readonly string[] = []): string | undefined {
   const { history, verdict } = report;
   if (verdict.kind !== 'fail' && verdict.kind !== 'unknown') return undefined;
-  const doubts = doubtsWithCause(history);
-  if (doubts.some(({ about }) => about !== 'host')) return undefined;
-  const [doubt] = doubts;
+  const reasons = inconclusiveReasonsWithCause(history);
+  if (reasons.some(({ about }) => about !== 'host')) return undefined;
+  const [reason] = reasons;
   const isHeldUp = ({ heldUpBy, finding }: Judgement) =>
-    heldUpBy === 'host' || (doubt !== undefined && finding.status === 'known');
+    heldUpBy === 'host' || (reason !== undefined && finding.status === 'known');
   const unknown = verdict.judgements.filter((judgement) => judgement.verdict === 'unknown');
   if (verdict.kind === 'unknown') {
     // If the host kept all faults from being injected, that explains every unknown result.
-    if (doubt !== undefined && history.events.of('injected').length === 0) return verdict.because;
+    if (reason !== undefined && history.events.of('injected').length === 0) return verdict.because;
     return unknown.length > 0 && unknown.every(isHeldUp) ? verdict.because : undefined;
   }
   const hidden = hiddenOf(mustFail, verdict.judgements, unknown.filter(isHeldUp));
-  return hidden === undefined ? undefined : (doubt ?? hidden[0])?.because;
+  return hidden === undefined ? undefined : (reason ?? hidden[0])?.because;
 }
 
 /**

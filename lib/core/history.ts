@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { OperationRecord } from './operation-columns.ts';
-import { foretoldSchema, signSchema } from './recovery.ts';
+import { phaseMarkerSchema, predictedSchema } from './recovery.ts';
 
 /** The version of the history format. A reader rejects versions that it does not know. */
 export const HISTORY_VERSION = 1;
@@ -50,7 +50,7 @@ export const rateSchema = z.object({
 });
 
 /** An assertion. It is plain data, so that a stored history can be judged without its scenario. */
-export const expectationSchema = z.object({
+export const assertionSchema = z.object({
   measure: z.string().describe('Name of a measure, for example rto.all.'),
   atMost: z.number(),
   blow: z
@@ -101,7 +101,7 @@ export const headerSchema = z.object({
     .number()
     .positive()
     .describe('The interval between status checks of a machine.'),
-  expect: z.array(expectationSchema),
+  expect: z.array(assertionSchema),
   notApplicable: z
     .array(z.object({ workload: z.string(), measure: z.string(), because: z.string() }))
     .optional()
@@ -115,7 +115,7 @@ export const headerSchema = z.object({
       'The configuration lines of each system, each prefixed with its file name. Comments and secrets are removed.',
     ),
   foretold: z
-    .array(foretoldSchema)
+    .array(predictedSchema)
     .optional()
     .describe('Recovery times predicted from that configuration, if a formula is known.'),
 });
@@ -226,7 +226,7 @@ const step = z
     'The step of a fault that targets machines one after another, from 0. Absent if it targets all at once.',
   );
 
-const blow = z.object({
+const injection = z.object({
   t: time,
   type: z.literal('blow'),
   index: z.int().describe('Position in the schedule, from 0.'),
@@ -251,7 +251,7 @@ const ordered = z.object({
   index: z.int().describe('Position in the schedule, from 0: after those of the header.'),
   blow: scheduled.describe('A fault that was requested during the run.'),
   words: json.optional().describe('The fault and its target in the syntax of scenario files.'),
-  expect: z.array(expectationSchema).optional().describe('Assertions about this fault alone.'),
+  expect: z.array(assertionSchema).optional().describe('Assertions about this fault alone.'),
 });
 
 const load = z.object({
@@ -358,14 +358,14 @@ const log = z.object({
   service: z.string(),
   line: z.string(),
   signs: z
-    .array(signSchema)
+    .array(phaseMarkerSchema)
     .optional()
     .describe('The recovery phases that this line ends, if any.'),
 });
 
 const percentOfOne = z.number().nonnegative();
 
-const processors = z.object({
+const cpus = z.object({
   count: z.int().positive().describe('The number of CPUs of this host.'),
   busyPercent: percentOfOne.describe('CPU use of all processes on this host.'),
   harnessPercent: percentOfOne.describe('CPU use of Blackstart itself.'),
@@ -401,7 +401,7 @@ const harness = z.object({
     .describe(
       "Longest wait for a flush of this host's disk since the last such event. Null if the run stores no data on it.",
     ),
-  processors: processors
+  processors: cpus
     .nullish()
     .describe(
       'CPU use since the last such event, in percent of one CPU. Null if the kernel does not report it.',
@@ -438,7 +438,7 @@ export const eventSchema = z.discriminatedUnion('type', [
   phase,
   invoke,
   completion,
-  blow,
+  injection,
   ordered,
   load,
   injected,
@@ -466,7 +466,7 @@ export type Header = z.infer<typeof headerSchema>;
 export type HistoryEvent = z.infer<typeof eventSchema>;
 export type EventOf<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 export type Completion = z.infer<typeof completion>;
-export type ProcessorUse = z.infer<typeof processors>;
+export type CpuUse = z.infer<typeof cpus>;
 export type EffectiveSettings = z.infer<typeof effectiveSchema>;
 export type DownService = z.infer<typeof downSchema>;
 export type Phase = EventOf<'phase'>['phase'];
@@ -474,10 +474,10 @@ export type Proof = z.infer<typeof proof>;
 export type OperationError = z.infer<typeof error>;
 export type WorkloadFacts = z.infer<typeof workload>;
 export type Rate = z.infer<typeof rateSchema>;
-export type Expectation = z.infer<typeof expectationSchema>;
+export type Assertion = z.infer<typeof assertionSchema>;
 
 /** The types of events that are not operations. Such events are comparatively rare. */
-export type OtherType = Exclude<HistoryEvent['type'], 'invoke' | Completion['type']>;
+export type NonOperationType = Exclude<HistoryEvent['type'], 'invoke' | Completion['type']>;
 
 /** An event and its position in the history. */
 export interface Recorded<Event extends HistoryEvent> {
@@ -492,9 +492,9 @@ export interface Events extends Iterable<HistoryEvent> {
   readonly endMs: number;
   at(position: number): HistoryEvent | undefined;
   /** The events of one type. */
-  of<Type extends OtherType>(type: Type): readonly EventOf<Type>[];
+  of<Type extends NonOperationType>(type: Type): readonly EventOf<Type>[];
   /** The events of one type, with their positions. */
-  recorded<Type extends OtherType>(type: Type): readonly Recorded<EventOf<Type>>[];
+  recorded<Type extends NonOperationType>(type: Type): readonly Recorded<EventOf<Type>>[];
   /** The operations of a workload in the order in which they began. */
   operations(workload: string): Iterable<OperationRecord>;
   /** The invocation event of an operation. */

@@ -1,6 +1,6 @@
 import { Agent } from 'node:http';
 import { connect, type Socket } from 'node:net';
-import { askHttp, type HttpAnswer, type HttpRequest } from './http.ts';
+import { type HttpRequest, type HttpResponse, requestHttp } from './http.ts';
 import type { Host } from './machine.ts';
 
 /** The host and port that a client connects to. */
@@ -11,7 +11,7 @@ export interface Endpoint extends Host {
 /** One connection for sequential requests. */
 export interface HttpConnection {
   /** Rejects with the error from Node.js. */
-  ask(request: HttpRequest, withinMs: number): Promise<HttpAnswer>;
+  ask(request: HttpRequest, withinMs: number): Promise<HttpResponse>;
   /** Whether the connection has failed, or the server has closed it or announced that it will. */
   readonly closed: boolean;
   destroy(): void;
@@ -28,7 +28,7 @@ export async function connectHttp(endpoint: Endpoint, withinMs: number): Promise
   return {
     ask: async (request, answerWithinMs) => {
       const how = { agent, withinMs: answerWithinMs };
-      const answer = await askHttp({ ...request, address, port }, how);
+      const answer = await requestHttp({ ...request, address, port }, how);
       announced ||= answer.headers.connection?.toLowerCase() === 'close';
       return answer;
     },

@@ -9,28 +9,28 @@ export interface HttpRequest {
 }
 
 /** A request with the server that it goes to. */
-export interface HttpQuestion extends HttpRequest {
+export interface AddressedHttpRequest extends HttpRequest {
   readonly address: string;
   readonly port: number;
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
 }
 
 /** An agent with one connection, which stays open until the server closes it. */
-export const keptConnection = (): Agent => new Agent({ keepAlive: true, maxSockets: 1 });
+export const keepAliveAgent = (): Agent => new Agent({ keepAlive: true, maxSockets: 1 });
 
 /**
  * Sends a request. Rejects with the error from Node.js, or if the response is not complete within
  * `withinMs`.
  */
-export function askHttp(
-  { address: host, port, path, method = 'GET', headers = {}, body }: HttpQuestion,
+export function requestHttp(
+  { address: host, port, path, method = 'GET', headers = {}, body }: AddressedHttpRequest,
   { agent, withinMs }: { readonly agent: Agent; readonly withinMs: number },
-): Promise<HttpAnswer> {
+): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
     const fail = (error: Error) => {
       clearTimeout(late);

@@ -3,24 +3,24 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { HarnessError, messageOf, UsageError } from './errors.ts';
-import { fromHere, ownPlaceIn, ownPlaceOf } from './own-place.ts';
+import { displayPath, userLocationIn, userLocationOf } from './own-place.ts';
 
 /**
  * Imports a file of the user's project, such as a suite.
  *
  * @throws UsageError with the file and line of a mistake in it, or in what it imports
  */
-export async function importOwnFile(path: string): Promise<Record<string, unknown>> {
+export async function importUserFile(path: string): Promise<Record<string, unknown>> {
   try {
     return await import(pathToFileURL(resolve(path)).href);
   } catch (cause) {
     if (cause instanceof HarnessError) throw cause;
     const { what, place, hint } = notFound(cause) ?? {
       what: messageOf(cause),
-      place: ownPlaceOf(cause) ?? placeByNode(path, cause),
+      place: userLocationOf(cause) ?? placeByNode(path, cause),
       hint: hintFor(cause),
     };
-    throw new UsageError(`${place ?? fromHere(resolve(path))}: ${what}`, { hint, cause });
+    throw new UsageError(`${place ?? displayPath(resolve(path))}: ${what}`, { hint, cause });
   }
 }
 
@@ -53,7 +53,7 @@ function placeByNode(path: string, thrown: unknown): string | undefined {
     encoding: 'utf8',
     timeout: 10_000,
   });
-  return ownPlaceIn(stderr);
+  return userLocationIn(stderr);
 }
 
 /** Describes a missing package or file, with the line that imports it. */
@@ -66,7 +66,7 @@ function notFound(thrown: unknown) {
     .findIndex((text) => /\b(?:from|import)\b/.test(text) && text.includes(basename(name)));
   return {
     what,
-    place: `${fromHere(importer)}${line < 0 ? '' : `:${line + 1}`}`,
+    place: `${displayPath(importer)}${line < 0 ? '' : `:${line + 1}`}`,
     hint: name.startsWith('/')
       ? "Correct the path and include the file extension, as in './own.ts'."
       : `npm install ${name}, or correct its name.`,

@@ -1,5 +1,5 @@
 import type { Caveat } from './caveat.ts';
-import type { FoundSetting } from './found-setting.ts';
+import type { ParsedSetting } from './found-setting.ts';
 
 /**
  * Folders that are empty after every boot: see file-hierarchy(7). Secrets are exempt, because
@@ -8,9 +8,9 @@ import type { FoundSetting } from './found-setting.ts';
 const VOLATILE = /^\/(?:(?:var\/)?run(?!\/(?:secrets|credentials)\b)|dev\/shm)(?=\/|$)/;
 
 /** Warns if a data path is in memory. Any other data path is host-specific and not judged. */
-export function inMemoryOnly(
+export function volatileFolderCaveats(
   product: string,
-  setting: FoundSetting | undefined,
+  setting: ParsedSetting | undefined,
 ): readonly Caveat[] {
   const [folder] = VOLATILE.exec(setting?.value ?? '') ?? [];
   if (setting === undefined || folder === undefined) return [];

@@ -7,7 +7,7 @@ const collected = new AsyncLocalStorage<UsageError[]>();
  * Runs `read` to its end, then throws all problems that were passed to `complain` as one error. The
  * user can then fix all files at once.
  */
-export function inOneMessage<T>(read: () => T): T {
+export function collectProblems<T>(read: () => T): T {
   if (collected.getStore() !== undefined) return read();
   const problems: UsageError[] = [];
   try {
@@ -23,7 +23,7 @@ export function inOneMessage<T>(read: () => T): T {
 /**
  * Collects a problem with a file until all files are read. Outside such a collection, throws it.
  */
-export function complain(problem: UsageError): void {
+export function reportProblem(problem: UsageError): void {
   const problems = collected.getStore();
   if (problems === undefined) throw problem;
   problems.push(problem);
@@ -52,12 +52,12 @@ export function readToEnd<T>(read: () => T): ReadToEnd<T> {
 }
 
 /** A result, or the problems found while reading it. */
-export type Tried<T> = { readonly value: T } | { readonly problem: UsageError };
+export type ValueOrProblem<T> = { readonly value: T } | { readonly problem: UsageError };
 
 /** Reads one of several independent inputs. `problemsOf` combines their problems into one error. */
-export function tried<T>(read: () => T): Tried<T> {
+export function tryCollecting<T>(read: () => T): ValueOrProblem<T> {
   try {
-    return { value: inOneMessage(read) };
+    return { value: collectProblems(read) };
   } catch (problem) {
     if (problem instanceof UsageError) return { problem };
     throw problem;
@@ -68,12 +68,12 @@ export function tried<T>(read: () => T): Tried<T> {
  * Combines the problems of several results into one error. At least one of them must have a
  * problem.
  */
-export const problemsOf = (all: readonly Tried<unknown>[]): UsageError =>
+export const problemsOf = (all: readonly ValueOrProblem<unknown>[]): UsageError =>
   joined(all.flatMap((one) => ('problem' in one ? [one.problem] : [])));
 
 /** Returns all results, or throws all their problems as one error. */
 export function allOrProblems<T>(reads: readonly (() => T)[]): readonly T[] {
-  const all = reads.map((read) => tried(read));
+  const all = reads.map((read) => tryCollecting(read));
   const values = all.flatMap((one) => ('value' in one ? [one.value] : []));
   if (values.length < all.length) throw problemsOf(all);
   return values;

@@ -2,7 +2,7 @@
  * Returns a function that runs tasks one at a time, in call order. A failed task does not block
  * later ones.
  */
-export function inTurns(): <T>(act: () => Promise<T>) => Promise<T> {
+export function serialQueue(): <T>(act: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (act) => {
     const next = last.then(act, act);

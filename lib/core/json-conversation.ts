@@ -2,7 +2,7 @@ import * as lines from './conversation.ts';
 import type { Host } from './machine.ts';
 
 /** A JSON Lines connection: each request and each response is one line of JSON. */
-export interface Conversation {
+export interface JsonConnection {
   readonly closed: boolean;
   /** Only one request may be in flight. Rejects if the connection closes. */
   ask(question: unknown): Promise<unknown>;
@@ -10,8 +10,12 @@ export interface Conversation {
 }
 
 /** Connects, or rejects after `withinMs`. */
-export async function converse(host: Host, port: number, withinMs: number): Promise<Conversation> {
-  const conversation = await lines.converse(host, port, withinMs);
+export async function connectJsonLines(
+  host: Host,
+  port: number,
+  withinMs: number,
+): Promise<JsonConnection> {
+  const conversation = await lines.connectLines(host, port, withinMs);
   return {
     get closed() {
       return conversation.closed;

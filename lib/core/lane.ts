@@ -2,7 +2,7 @@ import type { Clock } from './clock.ts';
 import { Latch } from './latch.ts';
 import type { Host } from './machine.ts';
 import type { Client, Operation, Outcome } from './system.ts';
-import { Turns } from './turns.ts';
+import { FifoLock } from './turns.ts';
 import { within } from './within.ts';
 
 /** One connection from a client to one machine. */
@@ -15,7 +15,7 @@ export interface Session {
   destroy(): void;
 }
 
-export interface LaneSettings<M extends Host> {
+export interface FailoverClientSettings<M extends Host> {
   readonly clock: Clock;
   /** In order of preference. The client tries them in turn, and starts over after the last. */
   readonly machines: readonly M[];
@@ -35,18 +35,18 @@ export interface LaneSettings<M extends Host> {
  * Queued operations do not shorten the timeout of a stuck one, or every outage would cause a
  * reconnect storm.
  */
-export function openLane<M extends Host>({
+export function openFailoverClient<M extends Host>({
   clock,
   machines,
   timeoutMs,
   backOffMs,
   connect,
-}: LaneSettings<M>): Client {
+}: FailoverClientSettings<M>): Client {
   if (machines.length === 0) throw new RangeError('a client needs at least one machine');
   const closing = new AbortController();
   let attempts = 0;
   let session: Latch<Session> | undefined;
-  const turns = new Turns();
+  const turns = new FifoLock();
 
   const nextSession = async (): Promise<Session> => {
     for (;;) {

@@ -1,5 +1,5 @@
 import type { Clock } from './clock.ts';
-import type { Timely } from './within.ts';
+import type { ValueOrLate } from './within.ts';
 
 /**
  * A future value that many callers wait for, each with its own timeout. A caller that times out
@@ -17,23 +17,23 @@ export class Latch<T> {
 
   open(value: T): void {
     this.#held = { value };
-    for (const tell of this.#waiting) tell(value);
+    for (const notify of this.#waiting) notify(value);
     this.#waiting.clear();
   }
 
   /** Waits at most `ms` for the value. */
-  wait(clock: Clock, ms: number): Promise<Timely<T>> {
+  wait(clock: Clock, ms: number): Promise<ValueOrLate<T>> {
     if (this.#held !== undefined) return Promise.resolve(this.#held);
     return new Promise((resolve) => {
-      const tell = (value: T) => {
+      const notify = (value: T) => {
         cancel();
         resolve({ value });
       };
       const cancel = clock.alarm(ms, () => {
-        this.#waiting.delete(tell);
+        this.#waiting.delete(notify);
         resolve('late');
       });
-      this.#waiting.add(tell);
+      this.#waiting.add(notify);
     });
   }
 }

@@ -1,17 +1,17 @@
 import { formatMs } from './duration.ts';
 import type { History } from './history.ts';
 import type { Finding } from './measure.ts';
-import { withOrders } from './ordered.ts';
+import { withLiveChanges } from './ordered.ts';
 
 /**
  * Explains why a time above its limit might have been within it: this host healed the fault later
  * than planned. Only the wait beyond the planned end can be due to that.
  */
-export function lateCureOf(finding: Finding, atMost: number, history: History): string | undefined {
+export function lateHealOf(finding: Finding, atMost: number, history: History): string | undefined {
   const { blow, step } = finding.subject;
   if (finding.status !== 'known' || blow === undefined) return undefined;
   const { header, events } = history;
-  const planned = withOrders(header, events).schedule[blow];
+  const planned = withLiveChanges(header, events).schedule[blow];
   const timeOf = (type: 'injected' | 'healed') =>
     events.of(type).find((event) => event.index === blow && event.step === step)?.t;
   const [from, until] = [timeOf('injected'), timeOf('healed')];

@@ -1,5 +1,5 @@
 /** A listening TCP socket. */
-export interface Listener {
+export interface ListeningSocket {
   readonly port: number;
   /** Whether it is reachable only from the same machine. */
   readonly isLocal: boolean;
@@ -12,7 +12,7 @@ const LISTENS = '0A';
  * Parses the listening sockets in `/proc/net/tcp` or `/proc/net/tcp6`. The state is the fourth
  * column and the inode the tenth.
  */
-export const listenersIn = (table: string): readonly Listener[] =>
+export const listenersIn = (table: string): readonly ListeningSocket[] =>
   table.split('\n').flatMap((line) => {
     const [, local = '', , state, , , , , , inode = ''] = line.trim().split(/\s+/);
     const [address = '', port = ''] = local.split(':');

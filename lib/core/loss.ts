@@ -21,13 +21,13 @@ export interface Loss {
 }
 
 /** The loss of several machines at once. */
-export interface ManyLost extends Omit<Loss, 'role'> {
+export interface MultiNodeLoss extends Omit<Loss, 'role'> {
   /** The minimum number of the product's machines that are lost. */
   readonly count: number;
 }
 
 /** What a product needs to predict the downtime of a loss. */
-export interface LossAt {
+export interface LossContext {
   readonly topology: Topology;
   /** Its configuration folders, as layers. */
   readonly layers: () => Layers;
@@ -38,7 +38,7 @@ export interface LossAt {
   readonly costOf: (system: string) => Prediction | undefined;
 }
 
-export interface FoundCost {
+export interface PredictedCost {
   /** The loss that it is for: 'a node that dies'. */
   readonly of: string;
   readonly prediction: Prediction;
@@ -56,11 +56,11 @@ export interface FoundCost {
 /** The downtime that a product's configuration predicts for faults. */
 export interface Costs {
   /** The downtime of a loss. Undefined if no formula is known for it. */
-  readonly of: (loss: Loss, at: LossAt) => FoundCost | undefined;
+  readonly of: (loss: Loss, at: LossContext) => PredictedCost | undefined;
   /** The downtime if one supervised program inside a service crashes. */
-  readonly ofCrash?: (program: string, loss: Loss, at: LossAt) => FoundCost | undefined;
+  readonly ofCrash?: (program: string, loss: Loss, at: LossContext) => PredictedCost | undefined;
   /** The downtime if several machines are lost at once. */
-  readonly ofMany?: (lost: ManyLost, at: LossAt) => FoundCost | undefined;
+  readonly ofMany?: (lost: MultiNodeLoss, at: LossContext) => PredictedCost | undefined;
   /** The service whose loss means the loss of the node. By default, any of its services. */
   readonly carrier?: string;
   /**
@@ -75,7 +75,7 @@ export interface Costs {
 }
 
 /** The cost of losing the leader. It is uncertain if the target's role is not known in advance. */
-export const costOfLeader = (of: string, { role }: Loss, prediction: Prediction): FoundCost =>
+export const costOfLeader = (of: string, { role }: Loss, prediction: Prediction): PredictedCost =>
   role === 'primary'
     ? { of, prediction }
     : { of: `${of}, if it is that one`, prediction, sure: false };

@@ -1,7 +1,7 @@
-import type { CacheFate, CacheLoss, MachineDisk } from './disk.ts';
+import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';
 import type { Proof } from './history.ts';
 import type { Instant } from './instant.ts';
-import type { ImposeOptions, MachineNetwork, Vantage } from './network.ts';
+import type { ImposeOptions, MachineNetwork, NetworkObserver } from './network.ts';
 import type { TickSource } from './rhythm.ts';
 import type { Service } from './service.ts';
 
@@ -17,7 +17,7 @@ export interface PowerOffOptions extends ImposeOptions {
    * Available only if the run requested `faulty-disks`. Without it, the drive's cache is
    * battery-backed.
    */
-  readonly cache?: CacheFate | undefined;
+  readonly cache?: CacheLossPolicy | undefined;
 }
 
 /** A power cut. Its instant is when the network went silent. */
@@ -39,7 +39,7 @@ export interface Machine {
   readonly network: MachineNetwork;
   readonly disk: MachineDisk;
   /** Sends and receives test datagrams at the machine's address, independently of its services. */
-  readonly vantage: Vantage;
+  readonly vantage: NetworkObserver;
   /**
    * Cuts the power in three steps: drop all network traffic, snapshot the disk, kill the processes.
    * Data that was not synced is lost.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { namedBy } from './named-by.ts';
+import { resolveReference } from './named-by.ts';
 import { seededRandom } from './random.ts';
 import type { Observation } from './system.ts';
 import { named, resolveTarget } from './target.ts';
@@ -14,7 +14,7 @@ test.each([
   ['rpc-2.broker', undefined],
   ['rpc-1', undefined],
 ])('%s is %s', (name, machine) => {
-  expect(namedBy(name, saidBy)).toBe(machine);
+  expect(resolveReference(name, saidBy)).toBe(machine);
 });
 
 test('a fault targets the machine that another one reports, and no machine if it reports none', () => {

@@ -5,10 +5,10 @@ import type { Observation } from './system.ts';
  * Returns the state that a machine last reported, in its product's terms. Empty if the machine is
  * not polled.
  */
-export type SaidBy = (machine: string) => Readonly<Record<string, Fact>>;
+export type ReportedState = (machine: string) => Readonly<Record<string, Fact>>;
 
-export const saidIn =
-  (observations: ReadonlyMap<string, ReadonlyMap<string, Observation>>): SaidBy =>
+export const reportedStateIn =
+  (observations: ReadonlyMap<string, ReadonlyMap<string, Observation>>): ReportedState =>
   (machine) =>
     Object.assign({}, ...[...observations.values()].map((seen) => seen.get(machine)?.state));
 
@@ -16,7 +16,7 @@ export const saidIn =
  * Parses a reference: `rpc-1.broker` is the machine that rpc-1 reports as its `broker`. Undefined
  * for any other name.
  */
-export function reference(
+export function parseReference(
   name: string,
 ): { readonly machine: string; readonly word: string } | undefined {
   const [, machine, word] = name.match(/^(.+)\.(\w+)$/) ?? [];
@@ -24,8 +24,8 @@ export function reference(
 }
 
 /** Resolves a reference to a machine name now. Undefined if the referring machine reports none. */
-export function namedBy(name: string, saidBy: SaidBy): string | undefined {
-  const found = reference(name);
+export function resolveReference(name: string, saidBy: ReportedState): string | undefined {
+  const found = parseReference(name);
   if (found === undefined) return undefined;
   const said = saidBy(found.machine)[found.word];
   return typeof said === 'string' ? said : undefined;

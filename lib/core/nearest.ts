@@ -2,14 +2,14 @@ import leven from 'leven';
 import { shortList } from './short-list.ts';
 
 /** A word with a greater edit distance is not a typo. */
-const FARTHEST = 2;
+const MAX_EDIT_DISTANCE = 2;
 
 /** The known word that was probably intended, if one is close enough. */
 export function nearest(word: string, known: readonly string[]): string | undefined {
   const [best] = known
     .map((one) => ({ one, distance: leven(word, one) }))
     .toSorted((one, other) => one.distance - other.distance);
-  return best !== undefined && best.distance <= FARTHEST ? best.one : undefined;
+  return best !== undefined && best.distance <= MAX_EDIT_DISTANCE ? best.one : undefined;
 }
 
 /**

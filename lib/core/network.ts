@@ -71,15 +71,15 @@ export interface Datagrams {
 }
 
 /** A point in the network that sends and receives test datagrams, to prove network faults. */
-export interface Vantage {
+export interface NetworkObserver {
   readonly name: string;
   readonly address: string;
   /** Whether both share a network. Absent if all machines are in one network. */
-  readonly meets?: (other: Pick<Vantage, 'name'>) => boolean;
+  readonly meets?: (other: Pick<NetworkObserver, 'name'>) => boolean;
   /** Resolves when it can send and receive. Absent if it always can. */
   readonly ready?: () => Promise<void>;
   /** Resolves when the last datagram has been sent. Only the receiver knows whether any arrived. */
-  send(to: Vantage, datagrams: Datagrams): Promise<void>;
+  send(to: NetworkObserver, datagrams: Datagrams): Promise<void>;
   /** The datagrams with this token that arrived since the last call. */
   heard(token: number): Promise<readonly Receipt[]>;
 }

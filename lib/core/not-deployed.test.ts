@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { notDeployed } from './not-deployed.ts';
+import { undeployableProblems } from './not-deployed.ts';
 
-const said = (text: string) => notDeployed(text).map(({ message }) => message);
+const said = (text: string) => undeployableProblems(text).map(({ message }) => message);
 
 test.each([
   ['$ANSIBLE_VAULT;1.1;AES256\n3132\n', 'is encrypted by ansible-vault'],

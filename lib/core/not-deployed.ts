@@ -1,7 +1,7 @@
 import { lineNumbers } from './line-numbers.ts';
-import type { OddSigns } from './odd-signs.ts';
+import type { TextProblem } from './odd-signs.ts';
 
-interface Sign {
+interface Detector {
   readonly find: RegExp;
   /** The problem, as it is printed after the line numbers or the file name. */
   readonly what: string;
@@ -11,7 +11,7 @@ interface Sign {
 const DEPLOYED = 'Use the rendered file, as it is deployed on the machines.';
 
 /** Files that are not configuration at all, recognised by their first lines. */
-const files: readonly Sign[] = [
+const files: readonly Detector[] = [
   {
     find: /^\s*\$ANSIBLE_VAULT;/,
     what: 'is encrypted by ansible-vault',
@@ -41,7 +41,7 @@ export const TEMPLATE: RegExp =
 const COMMENT = /^\s*[#;%].*/;
 
 /** Lines that a tool or a person must replace before the file is deployed. */
-const lines: readonly Sign[] = [
+const lines: readonly Detector[] = [
   {
     find: /^(?:<{7}|>{7}|\|{7})(?: |$)/,
     what: 'unresolved merge conflict',
@@ -55,7 +55,7 @@ const lines: readonly Sign[] = [
 ];
 
 /** Finds the reasons why a file, or some of its lines, cannot be deployed as it is. */
-export function notDeployed(text: string): readonly OddSigns[] {
+export function undeployableProblems(text: string): readonly TextProblem[] {
   const whole = files.find(({ find }) => find.test(text));
   if (whole !== undefined) return [{ message: whole.what, hint: whole.hint }];
   const all = text.split('\n').map((line) => line.replace(COMMENT, ''));

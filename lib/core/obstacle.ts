@@ -1,4 +1,4 @@
-import type { Texts } from './found-setting.ts';
+import type { ConfigTexts } from './found-setting.ts';
 import type { Loss } from './loss.ts';
 import type { Topology } from './topology.ts';
 
@@ -6,7 +6,7 @@ import type { Topology } from './topology.ts';
  * A failover blocker: something that prevents failover entirely, such as a missing health check or
  * too few votes.
  */
-export interface Obstacle {
+export interface Blocker {
   /** The name of the product setting or topology option. */
   readonly setting: string;
   /** The fix, in a few words. */
@@ -19,16 +19,16 @@ export interface Obstacle {
    */
   readonly holdsUp?: (loss: Loss) => boolean;
   /** Returns the fix, or undefined if the configuration does not have this blocker. */
-  readonly cure: (texts: Texts, topology: Topology) => Cure | undefined;
+  readonly cure: (texts: ConfigTexts, topology: Topology) => BlockerFix | undefined;
 }
 
 /** A fix for a failover blocker: changed files, or changed topology options. */
-export interface Cure {
+export interface BlockerFix {
   /** The current value. Undefined if it is not set. */
   readonly from: string | undefined;
   readonly to: string;
   /** All files of the system. */
-  readonly texts?: Texts;
+  readonly texts?: ConfigTexts;
   /**
    * Numbers, strings and maps of them, which are written the same way in suites and scenario files.
    */

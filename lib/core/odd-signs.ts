@@ -2,7 +2,7 @@ import { lineNumbers } from './line-numbers.ts';
 import { shortList } from './short-list.ts';
 
 /** A problem with characters that a product reads differently from a person, and how to fix it. */
-export interface OddSigns {
+export interface TextProblem {
   /** `lines 3-5: expected a space, found a non-breaking space (U+00A0)` */
   readonly message: string;
   readonly hint: string;
@@ -31,7 +31,7 @@ const QUOTED = /"[^"]*"|'[^']*'/g;
  * Finds Unicode look-alikes of spaces, quotes and dashes in the settings of a file. Comments may
  * contain anything.
  */
-export function oddSigns(text: string): readonly OddSigns[] {
+export function lookalikeCharacters(text: string): readonly TextProblem[] {
   if (!/[^\p{ASCII}]/u.test(text)) return [];
   const lines = text.split('\n').map((line) => line.replace(COMMENT, ''));
   const outsideOfTexts = lines.map((line) =>
@@ -58,7 +58,7 @@ export function oddSigns(text: string): readonly OddSigns[] {
 }
 
 /** Replaces the look-alikes with their ASCII equivalents. */
-export const withPlainSigns = (text: string): string =>
+export const withAsciiLookalikes = (text: string): string =>
   text
     .replaceAll(/[\p{Cf}]/gu, '')
     .replaceAll(BLANKS, ' ')
@@ -67,7 +67,7 @@ export const withPlainSigns = (text: string): string =>
     .replaceAll(DASHES, '-');
 
 /** Finds control characters anywhere in a text. A terminal would interpret them. */
-export const controlSigns = (text: string): readonly OddSigns[] =>
+export const controlCharacters = (text: string): readonly TextProblem[] =>
   found(text.split('\n'), {
     signs: CONTROLS,
     say: (signs) => `expected text, found ${shortList(signs.map(controlName), 3)}`,
@@ -85,7 +85,7 @@ interface Kind {
   readonly hint: string;
 }
 
-function found(lines: readonly string[], { signs, say, hint }: Kind): readonly OddSigns[] {
+function found(lines: readonly string[], { signs, say, hint }: Kind): readonly TextProblem[] {
   const all = new Set<string>();
   const numbers = lines.flatMap((line, index) => {
     const those = line.match(signs) ?? [];

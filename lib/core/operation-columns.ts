@@ -63,7 +63,7 @@ const wide = () => new Column((length) => new Float64Array(length));
 const narrow = () => new Column((length) => new Uint16Array(length));
 
 /** Interns repeated strings as numbers. */
-class Words {
+class StringTable {
   readonly #words: string[] = [];
   readonly #numbers = new Map<string, number>();
 
@@ -103,7 +103,7 @@ export class OperationColumns {
   readonly #errors = new Map<number, OperationError>();
   /** The rows of the operations in flight, by operation id. */
   readonly #open = new Map<number, number>();
-  readonly #words = new Words();
+  readonly #words = new StringTable();
   readonly #noMachine = this.#words.numberOf('');
   #length = 0;
 

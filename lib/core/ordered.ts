@@ -4,14 +4,14 @@ import type { Events, Header } from './history.ts';
  * Extends the header with what was requested during the run: more faults after the planned ones,
  * and new workloads. A reader of the history can then treat both alike.
  */
-export function withOrders(header: Header, events: Events): Header {
-  const blows = events.of('ordered').map(({ blow }) => blow);
+export function withLiveChanges(header: Header, events: Events): Header {
+  const injections = events.of('ordered').map(({ blow }) => blow);
   const begun = events.of('load').flatMap(({ facts }) => (facts === undefined ? [] : [facts]));
-  if (blows.length + begun.length === 0) return header;
+  if (injections.length + begun.length === 0) return header;
   const workloads = new Map([...header.workloads, ...begun].map((one) => [one.name, one]));
   return {
     ...header,
-    schedule: [...header.schedule, ...blows],
+    schedule: [...header.schedule, ...injections],
     expect: [...header.expect, ...events.of('ordered').flatMap(({ expect = [] }) => expect)],
     workloads: [...workloads.values()],
   };

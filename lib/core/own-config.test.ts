@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ownConfigOf } from './own-config.ts';
+import { findUserConfig } from './own-config.ts';
 
 let folder = '';
 let below = '';
@@ -15,14 +15,14 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 test('the nearest config file is used, in this folder or a parent', () => {
-  expect(ownConfigOf(folder)).toBe(join(folder, 'blackstart.config.mjs'));
-  expect(ownConfigOf(below)).toBe(join(folder, 'blackstart.config.mjs'));
+  expect(findUserConfig(folder)).toBe(join(folder, 'blackstart.config.mjs'));
+  expect(findUserConfig(below)).toBe(join(folder, 'blackstart.config.mjs'));
   writeFileSync(join(folder, 'incidents', 'blackstart.config.ts'), '');
-  expect(ownConfigOf(below)).toBe(join(folder, 'incidents', 'blackstart.config.ts'));
+  expect(findUserConfig(below)).toBe(join(folder, 'incidents', 'blackstart.config.ts'));
 });
 
 test('a config file in a world-writable parent folder is ignored', () => {
   chmodSync(folder, 0o1777);
-  expect(ownConfigOf(below)).toBeUndefined();
-  expect(ownConfigOf(folder)).toBe(join(folder, 'blackstart.config.mjs'));
+  expect(findUserConfig(below)).toBeUndefined();
+  expect(findUserConfig(folder)).toBe(join(folder, 'blackstart.config.mjs'));
 });

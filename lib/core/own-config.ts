@@ -7,16 +7,16 @@ const FILES = ['ts', 'mts', 'js', 'mjs'].map((ending) => `blackstart.config.${en
  * Finds the file that defines the user's own products, in this folder or the nearest parent that
  * has one.
  */
-export function ownConfigOf(folder: string): string | undefined {
+export function findUserConfig(folder: string): string | undefined {
   const here = resolve(folder);
   const found = FILES.map((name) => join(here, name)).find((path) => existsSync(path));
   if (found !== undefined) return found;
   const above = dirname(here);
-  return above === here || isEverybodys(above) ? undefined : ownConfigOf(above);
+  return above === here || isWorldWritable(above) ? undefined : findUserConfig(above);
 }
 
 /**
  * Whether a folder is world-writable, like /tmp. Any user could put a file there that would then
  * run as this user.
  */
-const isEverybodys = (folder: string): boolean => (statSync(folder).mode & 0o002) !== 0;
+const isWorldWritable = (folder: string): boolean => (statSync(folder).mode & 0o002) !== 0;

@@ -1,2 +1,2 @@
 /** The service name under which a history records Blackstart's own warnings. */
-export const OWN_LINES = 'blackstart';
+export const HARNESS_LOG_SERVICE = 'blackstart';

@@ -1,4 +1,4 @@
-interface Packing {
+interface Compression {
   readonly name: string;
   /** Its magic bytes. */
   readonly begins: readonly number[];
@@ -6,7 +6,7 @@ interface Packing {
   readonly unpack: string;
 }
 
-const packings: readonly Packing[] = [
+const compressions: readonly Compression[] = [
   { name: 'gzip', begins: [0x1f, 0x8b], unpack: 'gunzip -c FILE > unpacked' },
   { name: 'bzip2', begins: [0x42, 0x5a, 0x68], unpack: 'bunzip2 -c FILE > unpacked' },
   { name: 'xz', begins: [0xfd, 0x37, 0x7a, 0x58, 0x5a, 0], unpack: 'xz -dc FILE > unpacked' },
@@ -15,5 +15,5 @@ const packings: readonly Packing[] = [
 ];
 
 /** Detects the compression format of a file by its first bytes. */
-export const packingOf = (bytes: Uint8Array): Packing | undefined =>
-  packings.find(({ begins }) => begins.every((byte, index) => bytes[index] === byte));
+export const compressionOf = (bytes: Uint8Array): Compression | undefined =>
+  compressions.find(({ begins }) => begins.every((byte, index) => bytes[index] === byte));

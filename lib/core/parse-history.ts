@@ -7,7 +7,7 @@ import {
   type History,
   headerSchema,
 } from './history.ts';
-import { withOrders } from './ordered.ts';
+import { withLiveChanges } from './ordered.ts';
 
 const hint = 'Use the history.jsonl that `blackstart run` writes to the report folder of a run.';
 
@@ -50,7 +50,7 @@ export class HistoryParser {
     if (planned === undefined) {
       throw new UsageError(`${this.#source}: expected a history, found an empty file`, { hint });
     }
-    const header = withOrders(planned, events);
+    const header = withLiveChanges(planned, events);
     return damage === undefined ? { header, events } : { header, events, damage };
   }
 

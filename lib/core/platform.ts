@@ -1,10 +1,10 @@
 import type { Capability } from './capability.ts';
 import type { Clock } from './clock.ts';
 import type { HarnessError } from './errors.ts';
-import type { ProcessorUse } from './history.ts';
+import type { CpuUse } from './history.ts';
 import type { Journal } from './journal.ts';
 import type { Machine } from './machine.ts';
-import type { Vantage } from './network.ts';
+import type { NetworkObserver } from './network.ts';
 import type { Progress } from './progress.ts';
 import type { Topology } from './topology.ts';
 
@@ -28,7 +28,7 @@ export interface ProvisionOptions {
 export interface Cluster extends AsyncDisposable {
   readonly machines: readonly Machine[];
   /** The network position of the harness and its clients. */
-  readonly clients: Vantage;
+  readonly clients: NetworkObserver;
   /** Records faults before they are injected. */
   readonly journal: Journal;
   /** Set for an attached cluster. Only fault targets are touched, so there is no final restart. */
@@ -51,7 +51,7 @@ export interface Vitals {
   readonly waitedMs: number | null;
   /** The longest wait for a flush of the host's disk, if machines store their data on it. */
   readonly diskWaitMaxMs?: number | null;
-  readonly processors: ProcessorUse | null;
+  readonly processors: CpuUse | null;
 }
 
 /** Provides machines: Docker, or an in-memory simulation. */
@@ -66,6 +66,6 @@ export interface Platform {
    */
   readonly isBusy?: () => boolean;
   /** Returns an error if the platform itself has failed. */
-  ailment(): Promise<HarnessError | undefined>;
+  diagnose(): Promise<HarnessError | undefined>;
   provision(topology: Topology, options: ProvisionOptions): Promise<Cluster>;
 }

@@ -1,5 +1,5 @@
 /** The minimum and maximum of a duration. */
-export interface Extent {
+export interface DurationRange {
   readonly minMs: number;
   readonly maxMs: number;
   /**
@@ -10,13 +10,13 @@ export interface Extent {
 }
 
 /** One part of a recovery time, and the setting that determines it. */
-export interface PredictedPart extends Extent {
+export interface PredictedPart extends DurationRange {
   readonly part: 'detected' | 'decided' | 'clients back';
   readonly knob: string;
 }
 
 /** The recovery time that a configuration predicts. */
-export interface Prediction extends Extent {
+export interface Prediction extends DurationRange {
   readonly parts: readonly PredictedPart[];
 }
 
@@ -24,7 +24,7 @@ export interface Prediction extends Extent {
  * The earliest time at which a loss is detected. A shorter fault causes downtime only for as long
  * as it lasts, whatever failover would have followed. Infinite if the loss is never detected.
  */
-export const foundOutMs = ({ minMs, parts }: Prediction): number =>
+export const earliestDetectionMs = ({ minMs, parts }: Prediction): number =>
   Number.isFinite(minMs)
     ? minMs
     : parts.reduce((sum, one) => sum + (one.part === 'detected' ? one.minMs : 0), 0);

@@ -1,13 +1,13 @@
 import type { DurabilitySetting } from './durability.ts';
-import type { Effective } from './effective.ts';
+import type { EffectiveSettingsSource } from './effective.ts';
 import type { FileKind } from './file-kind.ts';
-import type { Texts } from './found-setting.ts';
+import type { ConfigTexts } from './found-setting.ts';
 import type { Layers } from './layers.ts';
 import type { Costs } from './loss.ts';
-import type { Promised } from './promise.ts';
+import type { ProductPromise } from './promise.ts';
 import type { Recipe } from './recipe.ts';
 import type { Recovery } from './recovery.ts';
-import type { Rhythm } from './rhythm.ts';
+import type { PeriodicTimer } from './rhythm.ts';
 import type { Topology } from './topology.ts';
 
 /**
@@ -28,7 +28,7 @@ export interface Product {
    * Gate: whether a topology suits a deployment with these configurations, of which the current one
    * is first. If absent, every topology does.
    */
-  readonly fits?: (topology: Topology, configurations: readonly Texts[]) => boolean;
+  readonly fits?: (topology: Topology, configurations: readonly ConfigTexts[]) => boolean;
   /** Gate: typical times on two fast cores, to estimate how long a gate takes. */
   readonly usualMs?: UsualTimes;
   /**
@@ -37,9 +37,9 @@ export interface Product {
    */
   readonly unknownSetting?: RegExp;
   /** Report: which settings of its files are not in effect once it runs. */
-  readonly effective?: Effective;
+  readonly effective?: EffectiveSettingsSource;
   /** Gate and report: the settings that affect data loss. */
-  readonly losses?: (texts: Texts) => readonly DurabilitySetting[];
+  readonly losses?: (texts: ConfigTexts) => readonly DurabilitySetting[];
   /** Gate and report: the predicted downtime for its clients after a loss. */
   readonly costs?: Costs;
   /**
@@ -47,9 +47,9 @@ export interface Product {
    */
   readonly recovery?: Recovery;
   /** Sweep: its periodic timers, according to its configuration. */
-  readonly rhythms?: (layers: Layers, topology: Topology) => readonly Rhythm[];
+  readonly timers?: (layers: Layers, topology: Topology) => readonly PeriodicTimer[];
   /** Search: the faults that it should survive. */
-  readonly promise?: Promised;
+  readonly promise?: ProductPromise;
   /** Search, for a product without `promise`: a sentence on what its author must add. */
   readonly promiseLacks?: string;
   /** Benchmark: how a person would start it without any preparation. */
@@ -58,13 +58,13 @@ export interface Product {
    * Benchmark, for a product that cannot run alone: the product that includes it and its
    * dependencies.
    */
-  readonly standsIn?: string;
+  readonly runsWithin?: string;
   /**
    * Doctor, and the start of a run: the CPU that it needs, to check whether a host is fast enough.
    */
-  readonly processor?: ProcessorNeeds;
+  readonly cpu?: CpuNeeds;
   /** The CPU needs of larger variants of its topology, by topology name. */
-  readonly processorOfLarger?: Readonly<Record<string, ProcessorNeeds>>;
+  readonly cpuOfLarger?: Readonly<Record<string, CpuNeeds>>;
 }
 
 /**
@@ -72,7 +72,7 @@ export interface Product {
  * with `npm run bench -- processors`, at the speed of `REFERENCE_PIECE_MS`
  * (lib/engine/host-work.ts).
  */
-export interface ProcessorNeeds {
+export interface CpuNeeds {
   readonly underLoadPercent: number;
   /** The most that it may use without load. */
   readonly idleAtMostPercent?: number;
@@ -97,5 +97,5 @@ export interface PlainStart {
    */
   readonly prepared: 'in the image' | 'nothing';
   /** The limit for the time until Blackstart's cluster is ready, in ms. */
-  readonly boundMs: number;
+  readonly limitMs: number;
 }

@@ -1,5 +1,5 @@
 import type { FaultSpec } from './fault.ts';
-import type { Expectation } from './history.ts';
+import type { Assertion } from './history.ts';
 import type { Scenario, Timing } from './scenario.ts';
 import type { Target } from './target.ts';
 import type { Topology } from './topology.ts';
@@ -40,14 +40,17 @@ export interface SurvivalPromise {
   /** How many of them may be down at the same time without stopping the service. */
   readonly atOnce: number;
   readonly moves: readonly Move[];
-  readonly expect: readonly Expectation[];
+  readonly expect: readonly Assertion[];
   readonly timing?: Partial<Timing>;
   /** The faults that are excluded and why, in one sentence each. */
   readonly without: readonly string[];
 }
 
 /** What a product should survive, without the parts that follow from its topology. */
-export type Promised = Omit<SurvivalPromise, 'topology' | 'workloads' | 'machines' | 'atOnce'> & {
+export type ProductPromise = Omit<
+  SurvivalPromise,
+  'topology' | 'workloads' | 'machines' | 'atOnce'
+> & {
   /** The default topology and workloads, for a search that names only the product. */
   readonly usual: () => Pick<Scenario, 'topology' | 'workloads'>;
   /** The name of its topology, if that differs from the name in scenario files. */

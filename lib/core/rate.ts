@@ -1,5 +1,5 @@
 import { UsageError } from './errors.ts';
-import { type Expectation, type Rate, rateSchema } from './history.ts';
+import { type Assertion, type Rate, rateSchema } from './history.ts';
 
 export interface RateOptions {
   /** From 0.5 to below 1; 0.95 if it is not given. */
@@ -13,11 +13,11 @@ export interface RateOptions {
  */
 export function violatedInAtMost(
   share: string,
-  expectation: Expectation,
+  assertion: Assertion,
   options: RateOptions = {},
-): Expectation {
+): Assertion {
   const rate = rateOf(share, options);
-  if (typeof rate !== 'string') return { ...expectation, rate };
+  if (typeof rate !== 'string') return { ...assertion, rate };
   throw new UsageError(rate, {
     hint: "For example lostWrites.inAtMost('1 %', { confidence: 0.95 }).",
   });

@@ -2,7 +2,7 @@ import { matchesGlob } from 'node:path';
 import { UsageError } from './errors.ts';
 
 /** No real configuration has so many includes, unless its files include each other repeatedly. */
-const MOST_INCLUDES = 1_000;
+const MAX_INCLUDES = 1_000;
 
 /**
  * Parses one file, and calls `include` to insert the content of each included file at its position.
@@ -29,7 +29,7 @@ export function readWithIncludes<T>(
         (name) => name !== file && !above.includes(name),
       );
       includes += inner.length;
-      if (includes > MOST_INCLUDES) throw tooMany(file);
+      if (includes > MAX_INCLUDES) throw tooMany(file);
       return inner.flatMap((name) => {
         within.add(name);
         found.delete(name);
@@ -44,7 +44,7 @@ export function readWithIncludes<T>(
 }
 
 const tooMany = (file: string): UsageError =>
-  new UsageError(`${file}: expected at most ${MOST_INCLUDES} included files`, {
+  new UsageError(`${file}: expected at most ${MAX_INCLUDES} included files`, {
     hint: 'Check for files that include each other repeatedly.',
   });
 

@@ -11,11 +11,11 @@ export interface Recipe<Made extends object> {
 }
 
 /** A function for suites that scenario files can refer to as well. */
-export type Builder<Told, Made extends object> = Asked<Told, Made> & {
+export type Builder<Told, Made extends object> = BuilderFunction<Told, Made> & {
   readonly recipe: Recipe<Made>;
 };
 
-type Asked<Told, Made> =
+type BuilderFunction<Told, Made> =
   Record<never, never> extends Told ? (told?: Told) => Made : (told: Told) => Made;
 
 export interface RecipeDefinition<Written, Further, Made extends object> {
@@ -43,14 +43,14 @@ export function recipe<Written extends object, Made extends object, Further = un
   options,
   make,
 }: RecipeDefinition<Written, Further, Made>): Builder<Written & Partial<Further>, Made> {
-  type Told = Written & Partial<Further>;
-  const build = (told: Told = {} as Told): Made => {
+  type Options = Written & Partial<Further>;
+  const build = (told: Options = {} as Options): Made => {
     const made = make(told);
     origins.set(made, { word, options, told });
     return made;
   };
-  const own: Recipe<Made> = { word, options, make: (told) => build(told as Told) };
-  return Object.assign(build, { recipe: own }) as Builder<Told, Made>;
+  const own: Recipe<Made> = { word, options, make: (told) => build(told as Options) };
+  return Object.assign(build, { recipe: own }) as Builder<Options, Made>;
 }
 
 /** The name of a recipe and the options that it was called with. */
@@ -60,7 +60,7 @@ export interface Made {
 }
 
 /** Why a value cannot be written to a scenario file. */
-export interface Unwritten {
+export interface NotSerialisable {
   readonly because: string;
 }
 
@@ -68,7 +68,7 @@ export interface Unwritten {
  * How a scenario file would express a value that a recipe built. A modified value is a copy and has
  * no origin, so it is never mistaken for the original.
  */
-export function originOf(made: object): Made | Unwritten {
+export function originOf(made: object): Made | NotSerialisable {
   const origin = origins.get(made);
   if (origin === undefined) return { because: 'it was built or modified in TypeScript' };
   const { word, options, told } = origin;

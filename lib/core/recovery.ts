@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Reading, Texts } from './found-setting.ts';
+import type { ConfigTexts, ParsedConfig } from './found-setting.ts';
 import type { Loss } from './loss.ts';
-import type { Obstacle } from './obstacle.ts';
+import type { Blocker } from './obstacle.ts';
 import type { Prediction } from './prediction.ts';
 import type { Topology } from './topology.ts';
 import type { Workload } from './workload.ts';
@@ -23,7 +23,7 @@ export const LOGGED_PHASES = ['noticed', 'decided', 'moved'] as const;
  * One recovery path of a product, and the log lines that end its phases. A product may have several
  * in parallel.
  */
-export interface RecoveryWay extends Partial<Record<(typeof LOGGED_PHASES)[number], RegExp>> {
+export interface RecoveryPath extends Partial<Record<(typeof LOGGED_PHASES)[number], RegExp>> {
   /** The display name: `the address`. */
   readonly name: string;
   /** The systems whose clients wait for it. */
@@ -31,15 +31,15 @@ export interface RecoveryWay extends Partial<Record<(typeof LOGGED_PHASES)[numbe
 }
 
 /** A setting that determines parts of predictions. */
-export interface Timer {
+export interface TimerSetting {
   /** Matches the `knob` of those parts. */
   readonly owns: RegExp;
-  /** Identifies the setting: `FileKind.program`, and the name and section of a `FoundSetting`. */
+  /** Identifies the setting: `FileKind.program`, and the name and section of a `ParsedSetting`. */
   readonly program: string;
   readonly name: string;
   readonly section?: RegExp;
   /** Replaces the program's parser, if that merges several lines into one setting. */
-  readonly read?: (texts: Texts) => Reading;
+  readonly read?: (texts: ConfigTexts) => ParsedConfig;
   /** The name of its recovery path, if the product has several. */
   readonly way?: string;
   readonly advice?: TimerAdvice;
@@ -58,14 +58,14 @@ export interface TimerAdvice {
   /** A line that sets it, for files that leave it at its default. */
   readonly line?: (value: string) => string;
   /** Adds the setting, if it cannot be appended to the end of a file. */
-  readonly add?: (texts: Texts, value: string) => Texts;
+  readonly add?: (texts: ConfigTexts, value: string) => ConfigTexts;
 }
 
 /** How a product recovers. */
 export interface Recovery {
-  readonly ways: readonly RecoveryWay[];
-  readonly timers: readonly Timer[];
-  readonly obstacles?: readonly Obstacle[];
+  readonly ways: readonly RecoveryPath[];
+  readonly timers: readonly TimerSetting[];
+  readonly blockers?: readonly Blocker[];
   /** The prediction for a product whose downtime depends on its clients and not on its files. */
   readonly ofClients?: (
     loss: Loss,
@@ -75,16 +75,16 @@ export interface Recovery {
 }
 
 /** Marks a log line as the end of a recovery phase. */
-export const signSchema = z.object({
+export const phaseMarkerSchema = z.object({
   ends: z.enum(LOGGED_PHASES).describe('The phase of an outage that such a line ends.'),
   way: z.string().describe('The recovery path. A product may have several in parallel.'),
   holdsUp: z.array(z.string()).describe('The systems whose clients wait for this recovery.'),
 });
 
-export type Sign = z.infer<typeof signSchema>;
+export type PhaseMarker = z.infer<typeof phaseMarkerSchema>;
 
 /** The phases of these recovery paths that a log line ends. */
-export const signsIn = (line: string, ways: readonly RecoveryWay[]): Sign[] =>
+export const phaseMarkersIn = (line: string, ways: readonly RecoveryPath[]): PhaseMarker[] =>
   ways.flatMap(({ name, holdsUp, ...ends }) =>
     LOGGED_PHASES.filter((phase) => ends[phase]?.test(line)).map((phase) => ({
       ...{ ends: phase, way: name },
@@ -97,7 +97,7 @@ const extent = {
   maxMs: z.number().nullable().describe('The maximum. Null if there is none.'),
 };
 
-export const foretoldPartSchema = z.object({
+export const predictedPartSchema = z.object({
   phase: z
     .enum(['noticed', 'decided', 'clients back'])
     .describe(
@@ -118,7 +118,7 @@ export const foretoldPartSchema = z.object({
 });
 
 /** The downtime of one workload after one fault, as predicted from the configuration of a run. */
-export const foretoldSchema = z.object({
+export const predictedSchema = z.object({
   blow: z.int().nonnegative().describe('Position in the schedule, from 0.'),
   workload: z.string().describe('Name of the workload.'),
   way: z
@@ -126,17 +126,17 @@ export const foretoldSchema = z.object({
     .optional()
     .describe('The recovery path that can take longest. The parts belong to it.'),
   ...extent,
-  parts: z.array(foretoldPartSchema).describe('The parts that add up to it.'),
+  parts: z.array(predictedPartSchema).describe('The parts that add up to it.'),
 });
 
-export type Foretold = z.infer<typeof foretoldSchema>;
-export type ForetoldPart = z.infer<typeof foretoldPartSchema>;
+export type Predicted = z.infer<typeof predictedSchema>;
+export type RecordedPredictionPart = z.infer<typeof predictedPartSchema>;
 
 /** Converts infinite times to null, because JSON has no Infinity. */
 export const extentOf = ({
   minMs,
   maxMs,
-}: Omit<Prediction, 'parts'>): Pick<Foretold, 'minMs' | 'maxMs'> => ({
+}: Omit<Prediction, 'parts'>): Pick<Predicted, 'minMs' | 'maxMs'> => ({
   minMs: Number.isFinite(minMs) ? minMs : null,
   maxMs: Number.isFinite(maxMs) ? maxMs : null,
 });

@@ -1,5 +1,5 @@
-import { doubtsOf } from './doubts.ts';
-import type { Expectation, History } from './history.ts';
+import { inconclusiveReasonsOf } from './doubts.ts';
+import type { Assertion, History } from './history.ts';
 import type { Finding, Measure } from './measure.ts';
 import { judge, type Verdict } from './verdict.ts';
 
@@ -20,9 +20,9 @@ export interface Report {
 export function reportOf(
   history: History,
   measures: readonly Measure[],
-  expect?: readonly Expectation[],
+  expect?: readonly Assertion[],
 ): Report {
-  const doubts = doubtsOf(history);
+  const doubts = inconclusiveReasonsOf(history);
   return {
     history,
     measurements: measures.map((measure) => ({ measure, findings: measure.of(history) })),

@@ -4,26 +4,26 @@ import type { Loss } from './loss.ts';
 import type { Machine } from './machine.ts';
 
 /** A periodic timer. The effect of a fault depends on when in the period it is injected. */
-export interface Rhythm {
+export interface PeriodicTimer {
   /** The setting that determines its period. */
   readonly name: string;
   /** What happens once a period: `a flush of the log`. */
   readonly tick: string;
   readonly periodMs: number;
-  readonly isMetBy: (blow: MeetingBlow) => boolean;
+  readonly isRelevantTo: (injection: FaultSummary) => boolean;
   /**
    * Where its ticks can be observed. Absent if they are invisible. With several sources, the latest
    * tick counts.
    */
-  readonly sources?: (machines: Met) => readonly TickSource[];
+  readonly sources?: (machines: MachinesAtInjection) => readonly TickSource[];
 }
 
 /** A periodic timer with the system that configures it. */
-export interface SystemRhythm extends Rhythm {
+export interface SystemTimer extends PeriodicTimer {
   readonly system: string;
 }
 
-export interface MeetingBlow {
+export interface FaultSummary {
   /** Its kind. */
   readonly fault: string;
   /** Undefined if the fault is not the loss of one machine or service. */
@@ -33,7 +33,7 @@ export interface MeetingBlow {
 }
 
 /** The machines of the timer's system, just before a fault is injected. */
-export interface Met {
+export interface MachinesAtInjection {
   readonly struck: readonly Machine[];
   readonly others: readonly Machine[];
   readonly primaries: readonly Machine[];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { complaintIn } from './running.ts';
+import { errorLineIn } from './running.ts';
 
 test.each([
   [
@@ -36,9 +36,9 @@ test.each([
   ['one that only warns', ['[Warning] bad luck', 'goodbye'], /^\[Warning\] bad luck/],
   ['one that complains of nothing', ['hello', 'goodbye', ''], /^goodbye$/],
 ])('the error of %s is found', (_, lines, words) => {
-  expect(complaintIn(lines)).toMatch(words);
+  expect(errorLineIn(lines)).toMatch(words);
 });
 
 test('an empty log has no error line', () => {
-  expect(complaintIn([])).toBeUndefined();
+  expect(errorLineIn([])).toBeUndefined();
 });

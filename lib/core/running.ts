@@ -1,10 +1,10 @@
 import type { Clock } from './clock.ts';
 import { HarnessError } from './errors.ts';
-import { eventually, type Look } from './eventually.ts';
+import { eventually, type PollResult } from './eventually.ts';
 import type { Service, ServiceState } from './service.ts';
 
 /** Words that products log when they exit with an error. */
-const COMPLAINT =
+const ERROR_LINE =
   /\b(error|fatal|alert|emerg|panic|abort\w*|invalid|unknown|unexpected|fail\w*|bad)\b/i;
 
 const WARNING = /(# |\[)warn(ing)?\b/i;
@@ -22,7 +22,7 @@ export async function assertRunning(service: Service): Promise<void> {
   if (running) return;
   throw new HarnessError(
     'SERVICE_ENDED',
-    `${service.machine}/${service.name} ${await howEnded(service, exitCode)}`,
+    `${service.machine}/${service.name} ${await describeExit(service, exitCode)}`,
     { hint: `See the end of ${logName(service)} in the folder of this run.` },
   );
 }
@@ -38,13 +38,13 @@ export async function awaitStartup(
   service: Service,
   { clock, signal }: { readonly clock: Clock; readonly signal?: AbortSignal | undefined },
 ): Promise<void> {
-  const look = async (): Promise<Look<true>> => {
+  const poll = async (): Promise<PollResult<true>> => {
     const { running } = await service.state();
     const isOver = !running || service.port === undefined || (await service.reach()) === 'accepts';
     return isOver ? { done: true } : { state: 'it does not listen' };
   };
   const patience = { clock, signal, withinMs: LISTENS_WITHIN_MS, everyMs: 100 };
-  await eventually(`${service.machine}/${service.name} listens`, look, patience).catch(
+  await eventually(`${service.machine}/${service.name} listens`, poll, patience).catch(
     (error: unknown) => {
       if (!(error instanceof HarnessError) || error.code !== 'TIMEOUT') throw error;
     },
@@ -52,11 +52,11 @@ export async function awaitStartup(
 }
 
 /** `ended with code 1: Bad file format`. */
-export async function howEnded(
+export async function describeExit(
   service: Service,
   exitCode: ServiceState['exitCode'],
 ): Promise<string> {
-  const line = complaintIn(await service.lastLines());
+  const line = errorLineIn(await service.lastLines());
   return `ended with code ${exitCode}${line === undefined ? '' : `: ${line}`}`;
 }
 
@@ -64,12 +64,12 @@ export async function howEnded(
  * The first error among the last log lines, with the next two lines, which often give the position
  * in a file. Errors are preferred to warnings, which do not end a process.
  */
-export function complaintIn(lines: readonly string[]): string | undefined {
+export function errorLineIn(lines: readonly string[]): string | undefined {
   const said = lines
     .map((line) => line.trim())
     .filter((line) => line !== '')
     .slice(-20);
-  const complaints = said.filter((line) => COMPLAINT.test(line));
+  const complaints = said.filter((line) => ERROR_LINE.test(line));
   const fatal = complaints.find((line) => !WARNING.test(line)) ?? complaints[0];
   const first = fatal === undefined ? -1 : said.indexOf(fatal);
   return first === -1 ? said.at(-1) : said.slice(first, first + 3).join(' / ');

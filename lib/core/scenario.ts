@@ -1,5 +1,5 @@
-import type { Expectation } from './history.ts';
-import type { Blow } from './schedule.ts';
+import type { Assertion } from './history.ts';
+import type { Injection } from './schedule.ts';
 import type { Topology } from './topology.ts';
 import type { Workload } from './workload.ts';
 
@@ -43,8 +43,8 @@ export interface Scenario {
   readonly title: string;
   readonly topology: Topology;
   readonly workloads: readonly Workload[];
-  readonly schedule: readonly Blow[];
-  readonly expect: readonly Expectation[];
+  readonly schedule: readonly Injection[];
+  readonly expect: readonly Assertion[];
   readonly timing?: Partial<Timing>;
   /**
    * The scenario file that it was read from, unless it is from a suite. The replay command names

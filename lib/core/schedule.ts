@@ -12,7 +12,7 @@ export type When =
   | { readonly recoveredWithinMs: number };
 
 /** A scheduled fault: when it is injected, its kind, and its target. */
-export interface Blow {
+export interface Injection {
   readonly when: When;
   /**
    * The maximum seeded random delay, in ms. It keeps faults from always hitting the same phase of
@@ -30,7 +30,7 @@ export interface AfterTick {
   readonly afterMs: number;
 }
 
-interface Moment {
+interface TimingOptions {
   readonly jitterMs?: number;
   readonly tick?: AfterTick | undefined;
 }
@@ -40,8 +40,8 @@ export const at = (
   atMs: number,
   fault: FaultSpec,
   target: Target,
-  { jitterMs = 500, tick }: Moment = {},
-): Blow => ({ when: { atMs }, jitterMs, ...(tick && { tick }), fault, target });
+  { jitterMs = 500, tick }: TimingOptions = {},
+): Injection => ({ when: { atMs }, jitterMs, ...(tick && { tick }), fault, target });
 
 /**
  * Schedules a fault for when the cluster has recovered: all earlier faults are healed, and for one
@@ -52,8 +52,8 @@ export const at = (
 export const afterRecovery = (
   fault: FaultSpec,
   target: Target,
-  { withinMs = 60_000, jitterMs = 500, tick }: Moment & { readonly withinMs?: number } = {},
-): Blow => ({
+  { withinMs = 60_000, jitterMs = 500, tick }: TimingOptions & { readonly withinMs?: number } = {},
+): Injection => ({
   when: { recoveredWithinMs: withinMs },
   jitterMs,
   ...(tick && { tick }),

@@ -31,7 +31,7 @@ interface Pattern {
 const VALUE = String.raw`(?:"[^"\n]*"?|'[^'\n]*'?|(?:\\[^\n]|\S)+)`;
 
 /** Name suffixes of headers and variables whose value is secret. */
-const TELLING = `(?:${NAMES}|key|auth|authorization)`;
+const SECRET_HEADER_NAMES = `(?:${NAMES}|key|auth|authorization)`;
 
 /** The start of a configuration line, also in a diff or after a file name prefix. */
 const BEGINS = String.raw`^[+-]?\s*(?:[^\s:]+: )?`;
@@ -106,7 +106,7 @@ const patterns: readonly Pattern[] = [
   {
     what: 'a header',
     find: new RegExp(
-      String.raw`(\b(?:\w*[-_]header|hdr)[ \t]+["']?[\w-]*${TELLING}["']?[ \t]+)(?!\*\*\*)(?:"[^"\n]*"?|'[^'\n]*'?|[^\n]+)()`,
+      String.raw`(\b(?:\w*[-_]header|hdr)[ \t]+["']?[\w-]*${SECRET_HEADER_NAMES}["']?[ \t]+)(?!\*\*\*)(?:"[^"\n]*"?|'[^'\n]*'?|[^\n]+)()`,
       'gi',
     ),
   },
@@ -114,7 +114,7 @@ const patterns: readonly Pattern[] = [
   {
     what: 'a token',
     find: new RegExp(
-      String.raw`(\bhdr\w*\(["']?[\w-]*${TELLING}["']?\)[ \t]+(?:-\w+[ \t]+(?:str[ \t]+)?)*|\bset[ \t]+\$\w*${TELLING}[ \t]+)(?!\*\*\*|-|str\s)${VALUE}()`,
+      String.raw`(\bhdr\w*\(["']?[\w-]*${SECRET_HEADER_NAMES}["']?\)[ \t]+(?:-\w+[ \t]+(?:str[ \t]+)?)*|\bset[ \t]+\$\w*${SECRET_HEADER_NAMES}[ \t]+)(?!\*\*\*|-|str\s)${VALUE}()`,
       'gi',
     ),
   },
@@ -235,9 +235,9 @@ export function secretsIn(text: string): readonly string[] {
   const values = [...text.matchAll(assigned.find)].map(([whole, before = '']) =>
     whole.slice(before.length),
   );
-  return [...new Set(values.filter(isTelling))];
+  return [...new Set(values.filter(isDistinctive))];
 }
 
 /** Whether a secret differs enough from ordinary words to be searched for elsewhere. */
-export const isTelling = (secret: string): boolean =>
+export const isDistinctive = (secret: string): boolean =>
   secret.length >= 8 && !/^[a-z]+$/i.test(secret);

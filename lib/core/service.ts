@@ -19,7 +19,7 @@ export interface ServiceState {
 }
 
 /** The result of a connection attempt from outside the machine. */
-export type Reach = 'accepts' | 'refuses' | 'silent';
+export type ConnectResult = 'accepts' | 'refuses' | 'silent';
 
 /** The result of a command in a container. */
 export interface ExecResult {
@@ -70,7 +70,7 @@ export interface Service {
   /** Runs a command next to its process. Rejects if the service is not running. */
   exec(command: readonly string[]): Promise<ExecResult>;
   /** Tries to connect from outside the machine, by default to the client port. */
-  reach(port?: number): Promise<Reach>;
+  reach(port?: number): Promise<ConnectResult>;
   /** Asks the kernel whether one of its processes exists. Absent if the platform cannot do that. */
   readonly hasProcess?: (pid: number) => boolean;
   /**
@@ -94,7 +94,7 @@ export interface DeathWatch extends AsyncDisposable {
 /** A heartbeat from a process inside a service's container. */
 export interface PulseWatch extends AsyncDisposable {
   /** The source of the heartbeat, if it is not such a process. */
-  readonly toldBy?: string;
+  readonly reportedBy?: string;
   /** The time of the last heartbeat. The uncertainty covers the time until the next one was due. */
   last(): Instant;
 }

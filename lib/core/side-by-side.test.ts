@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sideBySide } from './side-by-side.ts';
+import { mapConcurrently } from './side-by-side.ts';
 
 /** Tasks that end when the test releases them. */
 function held() {
@@ -16,7 +16,7 @@ function held() {
 
 test('at most the given number of tasks run at a time, and tasks and results keep their order', async () => {
   const { begun, act, end } = held();
-  const all = sideBySide(2, ['a', 'b', 'c'], act);
+  const all = mapConcurrently(2, ['a', 'b', 'c'], act);
   expect(begun).toEqual(['a', 'b']);
   end('b')?.resolve('B');
   await expect.poll(() => begun).toEqual(['a', 'b', 'c']);
@@ -28,7 +28,7 @@ test('at most the given number of tasks run at a time, and tasks and results kee
 test('after a failure no task starts, and the error is thrown when the running ones have ended', async () => {
   const { begun, act, end } = held();
   let over = 'no';
-  const all = sideBySide(2, ['a', 'b', 'c'], act).finally(() => {
+  const all = mapConcurrently(2, ['a', 'b', 'c'], act).finally(() => {
     over = 'yes';
   });
   end('a')?.reject(new Error('a broke'));

@@ -1,10 +1,10 @@
-import { allEnded } from './all-ended.ts';
+import { allAfterSettled } from './all-ended.ts';
 
 /**
  * Maps items in order, with at most `limit` calls in flight. After a failure no new call starts,
  * and the error is thrown once the running calls have ended.
  */
-export async function sideBySide<Item, Result>(
+export async function mapConcurrently<Item, Result>(
   limit: number,
   items: readonly Item[],
   act: (item: Item) => Promise<Result>,
@@ -22,6 +22,6 @@ export async function sideBySide<Item, Result>(
       }
     }
   };
-  await allEnded(Array.from({ length: Math.min(limit, items.length) }, work));
+  await allAfterSettled(Array.from({ length: Math.min(limit, items.length) }, work));
   return results;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutSlippedSecrets } from './slipped-secrets.ts';
+import { withoutWrappedSecrets } from './slipped-secrets.ts';
 
 test.each([
   ['wsrep_sst_auth=\nbackup:Xq81kfPw\nport=1', 'wsrep_sst_auth=\n***\nport=1'],
@@ -39,8 +39,8 @@ test.each([
   ['default_pass\n= Pz81mNvA', 'default_pass\n= ***'],
   ['rename-command CONFIG\nb840fc02', 'rename-command CONFIG\n***'],
 ])('a secret on the next line is masked: %j', (text, masked) => {
-  expect(withoutSlippedSecrets(text)).toBe(masked);
-  expect(withoutSlippedSecrets(masked)).toBe(masked);
+  expect(withoutWrappedSecrets(text)).toBe(masked);
+  expect(withoutWrappedSecrets(masked)).toBe(masked);
 });
 
 test.each([
@@ -64,5 +64,5 @@ test.each([
   'url = http://backend:80\nmail=ops@example.org',
   'auth_url = http://10.0.0.1:5000\nmail=ops@example.org',
 ])('text without a secret is not changed: %j', (text) =>
-  expect(withoutSlippedSecrets(text)).toBe(text),
+  expect(withoutWrappedSecrets(text)).toBe(text),
 );

@@ -1,4 +1,4 @@
-import { isTelling, MASK, SECRET_NAME, withoutSecrets } from './secrets.ts';
+import { isDistinctive, MASK, SECRET_NAME, withoutSecrets } from './secrets.ts';
 
 /**
  * A setting name without its value: `password =`, `user admin password`, `wsrep_sst_auth=user:`.
@@ -56,7 +56,7 @@ const ACCOUNT = /^[^:.[]+:(?!\d+(?:,|$))/;
  * Masks secrets that were wrapped onto the line after their setting, for example by a mail program.
  * It also masks the same values elsewhere in the text. Single-line patterns cannot find them.
  */
-export function withoutSlippedSecrets(text: string): string {
+export function withoutWrappedSecrets(text: string): string {
   const found: string[] = [];
   const whole = text.replace(CUT_ADDRESS, (all, begin, account: string, between, rest: string) => {
     if (rest.includes('://') || (rest.includes('=') && !ACCOUNT.test(account))) return all;
@@ -85,7 +85,7 @@ export function withoutSlippedSecrets(text: string): string {
     return line.replace(slip, `$1${MASK}`);
   });
   return found
-    .filter(isTelling)
+    .filter(isDistinctive)
     .reduce((left, secret) => left.replaceAll(secret, MASK), masked.join('\n'));
 }
 

@@ -12,7 +12,7 @@ export interface Stall {
 }
 
 /** The harness samples its own health once a second. */
-const LOOK_MS = 1_000;
+const SAMPLE_INTERVAL_MS = 1_000;
 
 /**
  * Finds the times when the harness started operations, or handled responses, more than a quarter of
@@ -24,10 +24,12 @@ const LOOK_MS = 1_000;
 export function stallsOf(history: History): readonly Stall[] {
   const { workloads } = history.header;
   const tolerated = Math.min(...workloads.map(({ deadlineMs }) => deadlineMs)) / 4;
-  const felt = watchedUnderLoad(history).flatMap(
+  const felt = samplesUnderLoad(history).flatMap(
     ({ t, latenessMaxMs, loopDelayMaxMs, ...seen }) => {
       const ms = Math.max(latenessMaxMs, loopDelayMaxMs);
-      return ms > tolerated ? [{ from: t - LOOK_MS - ms, until: t, ms, why: whyOf(seen) }] : [];
+      return ms > tolerated
+        ? [{ from: t - SAMPLE_INTERVAL_MS - ms, until: t, ms, why: whyOf(seen) }]
+        : [];
     },
   );
   // During a stall, an operation is due within this interval. Its delay is shorter than the stall
@@ -71,7 +73,7 @@ function whyOf({
 }
 
 /** A period under load in which the host was short of CPU, in ms on the history's clock. */
-export interface SlowStretch {
+export interface HostOverload {
   readonly from: number;
   readonly until: number;
   /** A sentence. */
@@ -86,14 +88,19 @@ export const TOLERATED_PERCENT = { steal: 25, pressure: 90 } as const;
 const PRESSURE_OVER_MS = 10_000;
 
 /** The periods in which a hypervisor or other programs took CPU time that the systems needed. */
-export const slowStretchesOf = (history: History): readonly SlowStretch[] =>
-  watchedUnderLoad(history).flatMap(({ t, cpuStealPercent: steal, cpuPressurePercent: waits }) => {
+export const hostOverloadsOf = (history: History): readonly HostOverload[] =>
+  samplesUnderLoad(history).flatMap(({ t, cpuStealPercent: steal, cpuPressurePercent: waits }) => {
     const until = t;
     return [
       ...(steal !== null && steal > TOLERATED_PERCENT.steal
         ? [
             {
-              ...({ from: t - LOOK_MS, until, taker: 'hypervisor', percent: steal } as const),
+              ...({
+                from: t - SAMPLE_INTERVAL_MS,
+                until,
+                taker: 'hypervisor',
+                percent: steal,
+              } as const),
               because: `this virtual machine was slow: CPU steal was ${steal} % for a second (tolerated: ${TOLERATED_PERCENT.steal} %)`,
             },
           ]
@@ -120,18 +127,18 @@ export const slowStretchesOf = (history: History): readonly SlowStretch[] =>
  */
 export function diskStallsOf(
   history: History,
-): readonly Pick<SlowStretch, 'from' | 'until' | 'because'>[] {
+): readonly Pick<HostOverload, 'from' | 'until' | 'because'>[] {
   const tolerated = Math.min(...history.header.workloads.map(({ deadlineMs }) => deadlineMs)) / 2;
-  return watchedUnderLoad(history).flatMap(({ t, diskWaitMaxMs: ms, loopDelayMaxMs }) => {
+  return samplesUnderLoad(history).flatMap(({ t, diskWaitMaxMs: ms, loopDelayMaxMs }) => {
     // A stalled harness also notices the end of the flush late.
     if (typeof ms !== 'number' || ms - loopDelayMaxMs <= tolerated) return [];
     const because = `the disk of this host was slow: a flush waited for ${formatMs(ms)} (tolerated: ${formatMs(tolerated)})`;
-    return [{ from: t - LOOK_MS - ms, until: t, because }];
+    return [{ from: t - SAMPLE_INTERVAL_MS - ms, until: t, because }];
   });
 }
 
 /** The samples from the start of the steady phase to the start of the final phase. */
-function watchedUnderLoad({ events }: History): readonly EventOf<'harness'>[] {
+function samplesUnderLoad({ events }: History): readonly EventOf<'harness'>[] {
   const begin = (name: Phase) => events.of('phase').find(({ phase }) => phase === name)?.t;
   const from = begin('steady') ?? Number.NEGATIVE_INFINITY;
   const until = begin('final') ?? Number.POSITIVE_INFINITY;

@@ -1,19 +1,19 @@
 import { posix } from 'node:path';
-import { inShell } from './in-shell.ts';
+import { shellQuote } from './in-shell.ts';
 import { type FilesToCheck, wordsIn } from './syntax-checker.ts';
 
 // Lines for bash that give a checker's container what only the user's machines have. They change nothing that exists.
 
 /** Writes a file, with its folder. */
 export const writeFile = (path: string, text: string): string =>
-  `mkdir -p -- ${inShell(posix.dirname(path))}; printf %s ${inShell(text)} > ${inShell(path)}`;
+  `mkdir -p -- ${shellQuote(posix.dirname(path))}; printf %s ${shellQuote(text)} > ${shellQuote(path)}`;
 
 /** Creates a folder in which a service's user can write. */
 export const makeFolder = (path: string): string =>
-  `[ -d ${inShell(path)} ] || mkdir -p -m 777 -- ${inShell(path)}`;
+  `[ -d ${shellQuote(path)} ] || mkdir -p -m 777 -- ${shellQuote(path)}`;
 
 export const standInFiles = (paths: readonly string[], text: string): readonly string[] =>
-  paths.map((path) => `[ -e ${inShell(path)} ] || { ${writeFile(path, text)}; }`);
+  paths.map((path) => `[ -e ${shellQuote(path)} ] || { ${writeFile(path, text)}; }`);
 
 /** The folder of every absolute path that the files name: logs, sockets and pid files are opened there. */
 export function standInFolders(files: FilesToCheck): readonly string[] {
@@ -25,7 +25,7 @@ export function standInFolders(files: FilesToCheck): readonly string[] {
 export const standInPrograms = (names: readonly string[]): readonly string[] =>
   names.map((name) => {
     const path = posix.resolve('/usr/local/bin', name);
-    return `command -v ${inShell(name)} || { ${writeFile(path, '#!/bin/sh\n')}; chmod 755 ${inShell(path)}; }`;
+    return `command -v ${shellQuote(name)} || { ${writeFile(path, '#!/bin/sh\n')}; chmod 755 ${shellQuote(path)}; }`;
   });
 
 /** A user and a group of each name. */
@@ -50,5 +50,5 @@ export function standInHosts(words: readonly string[]): readonly string[] {
   const lines = words
     .filter((word) => /^[\w.-]+$/.test(word) && /[a-z]/i.test(word))
     .map((name, index) => `198.18.${Math.floor(index / 250)}.${(index % 250) + 1} ${name}\n`);
-  return [`printf %s ${inShell(lines.join(''))} >> /etc/hosts`];
+  return [`printf %s ${shellQuote(lines.join(''))} >> /etc/hosts`];
 }

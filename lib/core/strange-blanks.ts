@@ -2,7 +2,7 @@
  * The numbers of lines, from 1, with a non-breaking space before a key, after it, or after its
  * separator. Editors show no difference, but parsers read it as a letter.
  */
-export const strangeBlanks = (text: string): readonly number[] =>
+export const nonBreakingSpaceLines = (text: string): readonly number[] =>
   text
     .split('\n')
     .flatMap((line, index) =>

@@ -1,4 +1,4 @@
-import type { Texts } from './found-setting.ts';
+import type { ConfigTexts } from './found-setting.ts';
 import type { ExecResult } from './service.ts';
 
 /** A product's own check of its configuration files. It runs in the product's image, without a network. */
@@ -24,7 +24,7 @@ export interface SyntaxChecker {
 /** The untranslated files that one program reads on one machine. */
 export interface FilesToCheck {
   /** All texts by absolute path, included files too. */
-  readonly texts: Texts;
+  readonly texts: ConfigTexts;
   /** The paths that the program is started with, in reading order. */
   readonly mains: readonly string[];
 }

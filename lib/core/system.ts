@@ -64,7 +64,7 @@ export interface Client extends AsyncDisposable {
   invoke(operation: Operation): Promise<Outcome>;
 }
 
-export interface LaneOptions {
+export interface WorkloadClientOptions {
   readonly clock: Clock;
   readonly lane: number;
   /** The timeout for queueing, and again for the response. */
@@ -76,7 +76,7 @@ export interface LaneOptions {
 export type WorkloadSettings = Readonly<Record<string, Fact>>;
 
 /** How a system implements one data model. */
-export interface Vocabulary {
+export interface DataModel {
   /**
    * Why it cannot run a workload with these settings, as a sentence. Absent if it supports all
    * settings.
@@ -93,10 +93,10 @@ export interface Vocabulary {
    * Set if its clients disconnect when their load stops, because they may be using all connections
    * that a server allows.
    */
-  readonly hangsUp?: true;
+  readonly disconnectsAfterLoad?: true;
   /** Creates what the operations need (a table, a queue), once, on the formed cluster. */
   prepare(machines: readonly Machine[], settings: WorkloadSettings): Promise<void>;
-  open(machines: readonly Machine[], options: LaneOptions): Client;
+  open(machines: readonly Machine[], options: WorkloadClientOptions): Client;
   /**
    * Reads all data from this machine itself, after it has caught up with its peers. Absent if the
    * data model stores nothing for a final read.
@@ -128,9 +128,9 @@ export interface System {
    * Polls one machine. `all` is the machines of the system, to name its peers. The last argument is
    * all machines of a run under load.
    */
-  watch(machine: Machine, all: readonly Machine[], everybody?: readonly Host[]): Watcher;
+  watch(machine: Machine, all: readonly Machine[], allHosts?: readonly Host[]): Watcher;
   /** The minimum poll interval in ms, for a system that has no roles and is expensive to poll. */
-  readonly looksApartMs?: number;
+  readonly minPollIntervalMs?: number;
   /** Derives its redundancy from the states that its machines report. */
   redundancy(observations: ReadonlyMap<string, Observation>): Redundancy;
   /**
@@ -140,5 +140,5 @@ export interface System {
   readonly redundancyWithoutLoad?: System['redundancy'];
   /** For a power switch: executes the fencing requests of machines while the cluster is running. */
   readonly fencing?: (context: FencingContext) => Fencing;
-  readonly vocabularies: Readonly<Record<string, Vocabulary>>;
+  readonly vocabularies: Readonly<Record<string, DataModel>>;
 }

@@ -1,4 +1,4 @@
-import { namedBy, type SaidBy, saidIn } from './named-by.ts';
+import { type ReportedState, reportedStateIn, resolveReference } from './named-by.ts';
 import type { Random } from './random.ts';
 import type { Observation } from './system.ts';
 
@@ -165,7 +165,7 @@ export function resolveTarget(
   const seen = seenBy(system, observations);
   const chosen = choose(selection, {
     machines: system === undefined ? machines : machines.filter((name) => seen.has(name)),
-    saidBy: saidIn(observations),
+    reportedState: reportedStateIn(observations),
     observations: seen,
     random,
   });
@@ -188,23 +188,23 @@ function seenBy(
 interface Seen {
   readonly machines: readonly string[];
   readonly observations: Observations;
-  readonly saidBy: SaidBy;
+  readonly reportedState: ReportedState;
   readonly random: Random;
 }
 
 function choose(
   selection: Selection,
-  { machines, observations, saidBy, random }: Seen,
+  { machines, observations, reportedState, random }: Seen,
 ): readonly string[] {
-  const claiming = (claimed: string) =>
-    machines.filter((name) => observations.get(name)?.role === claimed);
+  const withRole = (reported: string) =>
+    machines.filter((name) => observations.get(name)?.role === reported);
   switch (selection.select) {
     case 'role':
-      return pick(selection.role === 'any' ? machines : claiming(selection.role), 1, random);
+      return pick(selection.role === 'any' ? machines : withRole(selection.role), 1, random);
     case 'machine':
       return machines.slice(selection.number - 1, selection.number);
     case 'named': {
-      const names = selection.names.map((name) => namedBy(name, saidBy) ?? name);
+      const names = selection.names.map((name) => resolveReference(name, reportedState) ?? name);
       return machines.filter((name) => names.includes(name));
     }
     case 'some':
@@ -216,9 +216,9 @@ function choose(
     case 'majority':
       return pick(machines, Math.floor(machines.length / 2) + 1, random);
     case 'primaries':
-      return claiming('primary');
+      return withRole('primary');
     case 'replicas':
-      return claiming('replica');
+      return withRole('replica');
   }
 }
 

@@ -25,7 +25,7 @@ export function together(
   const machines = names.map((own, index) => {
     const parts = topologies.map((topology) => partOf(topology, index, names));
     const services = inOneProcessTable(parts.flatMap((part) => part.services));
-    assertApart(own, services);
+    assertNoConflicts(own, services);
     const aliases = parts.flatMap((part) => [part.name, ...(part.aliases ?? [])]);
     return { name: own, aliases: [...new Set(aliases)], services };
   });
@@ -118,7 +118,7 @@ function merged(name: string, topologies: readonly Topology[]): Omit<Topology, '
 }
 
 /** The services of one machine share its network, so their ports and names must be unique. */
-function assertApart(machine: string, services: readonly ServicePlan[]): void {
+function assertNoConflicts(machine: string, services: readonly ServicePlan[]): void {
   const name = repeated(services.map((service) => service.name));
   const port = repeated(services.map((service) => service.port));
   if (name === undefined && port === undefined) return;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { virtualClock } from '../memory/virtual-clock.ts';
-import { Turns } from './turns.ts';
+import { FifoLock } from './turns.ts';
 
 test('callers get the lock one at a time in request order, except those that timed out', async () => {
   const clock = virtualClock();
-  const turns = new Turns();
+  const turns = new FifoLock();
   const said: string[] = [];
   const use = async (name: string, patienceMs: number, forMs: number) => {
     if (!(await turns.take(clock, patienceMs))) {
@@ -28,7 +28,7 @@ test('callers get the lock one at a time in request order, except those that tim
 
 test('a lock that was released with no caller waiting is free for the next one', async () => {
   const clock = virtualClock();
-  const turns = new Turns();
+  const turns = new FifoLock();
   expect(await turns.take(clock, 0)).toBe(true);
   turns.pass();
   expect(await turns.take(clock, 0)).toBe(true);

@@ -1,7 +1,7 @@
 import type { Clock } from './clock.ts';
 
 /** A first-in, first-out lock with a timeout. A caller that times out leaves nothing behind. */
-export class Turns {
+export class FifoLock {
   readonly #waiting = new Set<() => void>();
   #taken = false;
 

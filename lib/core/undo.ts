@@ -1,6 +1,6 @@
 import { messageOf } from './errors.ts';
 
-interface Cure {
+interface UndoAction {
   readonly label: string;
   readonly run: () => Promise<unknown>;
 }
@@ -10,32 +10,32 @@ interface Cure {
  * has run. `unwind` runs the remaining ones in reverse order.
  */
 export class UndoStack {
-  readonly #cures: Cure[] = [];
+  readonly #cures: UndoAction[] = [];
 
   /**
    * Registers an undo action and returns a function that runs it early. Later calls of that
    * function do nothing.
    */
   defer(label: string, run: () => Promise<unknown>): () => Promise<void> {
-    const cure = { label, run };
-    this.#cures.push(cure);
+    const action = { label, run };
+    this.#cures.push(action);
     return async () => {
-      const index = this.#cures.indexOf(cure);
+      const index = this.#cures.indexOf(action);
       if (index === -1) return;
       await run();
-      this.#cures.splice(this.#cures.indexOf(cure), 1);
+      this.#cures.splice(this.#cures.indexOf(action), 1);
     };
   }
 
   get labels(): readonly string[] {
-    return this.#cures.map((cure) => cure.label);
+    return this.#cures.map((action) => action.label);
   }
 
   /** Runs all remaining actions. A failure does not stop the others. */
   async unwind(): Promise<void> {
     const failures: Error[] = [];
-    for (let cure = this.#cures.pop(); cure !== undefined; cure = this.#cures.pop()) {
-      const { label, run } = cure;
+    for (let action = this.#cures.pop(); action !== undefined; action = this.#cures.pop()) {
+      const { label, run } = action;
       await run().catch((cause: unknown) => {
         failures.push(new Error(`undo ${label}: ${messageOf(cause)}`, { cause }));
       });

@@ -4,7 +4,7 @@ import type { History, WorkloadFacts } from './history.ts';
  * Reports operations that failed because of a mistake in the product definition, not in the system.
  * Their outcome is unknown. Returns one sentence per workload, with the first mistake.
  */
-export const unusableAnswers = ({ header, events }: History): readonly string[] =>
+export const definitionErrors = ({ header, events }: History): readonly string[] =>
   header.workloads.flatMap((workload) => mistakesIn(workload, events));
 
 function mistakesIn({ name }: WorkloadFacts, events: History['events']): readonly string[] {

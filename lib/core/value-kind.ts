@@ -1,7 +1,7 @@
-import type { FoundSetting } from './found-setting.ts';
+import type { ParsedSetting } from './found-setting.ts';
 
 /** What a product does with an invalid value. */
-export type Outcome =
+export type InvalidValueEffect =
   /** It does not start. */
   | 'refused'
   /** It logs the problem and continues with its default. */
@@ -24,11 +24,11 @@ export interface ValueKind {
   readonly takes: Pick<RegExp, 'test'>;
   /** In words: `a number`. */
   readonly expected: string;
-  readonly otherwise: (setting: FoundSetting) => Outcome;
+  readonly otherwise: (setting: ParsedSetting) => InvalidValueEffect;
 }
 
-export const refused = (): Outcome => 'refused';
-export const ignored = (): Outcome => 'ignored';
+export const refused = (): InvalidValueEffect => 'refused';
+export const ignored = (): InvalidValueEffect => 'ignored';
 
 /** A setting whose value is one of several words, ignoring case. */
 export const choice = (
@@ -42,7 +42,7 @@ export const choice = (
 });
 
 /** Parses a value as atoi(3) does: the digits up to the first other character, or 0. */
-export const leadingNumber = ({ value }: Pick<FoundSetting, 'value'>): number =>
+export const leadingNumber = ({ value }: Pick<ParsedSetting, 'value'>): number =>
   Number.parseInt(value, 10) || 0;
 
 /**

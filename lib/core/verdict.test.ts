@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { literalHistory } from '../measures/literal-history.ts';
-import { ofBlow, ofSystem, ofWorkload } from './expectation-of.ts';
-import type { Expectation, HistoryEvent } from './history.ts';
+import { ofFault, ofSystem, ofWorkload } from './expectation-of.ts';
+import type { Assertion, HistoryEvent } from './history.ts';
 import type { Finding, Measure } from './measure.ts';
 import { judge } from './verdict.ts';
 
@@ -31,9 +31,8 @@ function verdictOf(
   { kind = 'timing' as Measure['kind'], doubts = [] as string[], end = complete } = {},
 ) {
   const history = literalHistory([end]);
-  const expectation = { measure: 'm', atMost: 10 };
-  return judge({ history, doubts, expect: [expectation], measures: [measure(kind, findings)] })
-    .kind;
+  const assertion = { measure: 'm', atMost: 10 };
+  return judge({ history, doubts, expect: [assertion], measures: [measure(kind, findings)] }).kind;
 }
 
 describe('an assertion', () => {
@@ -68,18 +67,21 @@ describe('an inconclusive run', () => {
 });
 
 test('an assertion about one fault is checked only against the findings for that fault', () => {
-  const findings = [10, 99].map((value, blow) => ({ ...known(value), subject: { blow } }));
+  const findings = [10, 99].map((value, injection) => ({
+    ...known(value),
+    subject: { blow: injection },
+  }));
   const verdict = (number: number) =>
     judge({
       history: literalHistory([complete]),
       doubts: [],
-      expect: [ofBlow(number, { measure: 'm', atMost: 10 })],
+      expect: [ofFault(number, { measure: 'm', atMost: 10 })],
       measures: [measure('timing', findings)],
     }).kind;
   expect(verdict(1)).toBe('pass');
   expect(verdict(2)).toBe('fail');
   expect(verdict(3)).toBe('unknown');
-  expect(() => ofBlow(0, { measure: 'm', atMost: 10 })).toThrow(RangeError);
+  expect(() => ofFault(0, { measure: 'm', atMost: 10 })).toThrow(RangeError);
 });
 
 test('an assertion about one workload or system is checked only against that one', () => {
@@ -88,10 +90,10 @@ test('an assertion about one workload or system is checked only against that one
     { ...known(99), subject: { workload: 'messages' } },
     { ...known(99), subject: { system: 'edge' } },
   ];
-  const judgedOn = (expectation: Expectation) => {
+  const judgedOn = (assertion: Assertion) => {
     const measures = [measure('timing', findings)];
     const history = literalHistory([complete]);
-    const { kind, judgements } = judge({ history, doubts: [], expect: [expectation], measures });
+    const { kind, judgements } = judge({ history, doubts: [], expect: [assertion], measures });
     return [kind, ...judgements.map(({ finding }) => finding.subject)];
   };
   const bound = { measure: 'm', atMost: 10 };

@@ -1,12 +1,12 @@
 import { busyHostIn } from './busy-host.ts';
-import { type Caution, cautionOf, excuseOf } from './caution.ts';
-import { type Doubt, doubtsWithCause } from './doubts.ts';
+import { hostDelayOf, type StallEffect, stallEffectOf } from './caution.ts';
+import { type InconclusiveReason, inconclusiveReasonsWithCause } from './doubts.ts';
 import { downNodesIn, summarizeDown } from './down-nodes.ts';
 import { formatMs } from './duration.ts';
 import { UsageError } from './errors.ts';
 import { formatValue } from './format-value.ts';
-import type { EventOf, Expectation, History } from './history.ts';
-import { lateCureOf } from './late-cure.ts';
+import type { Assertion, EventOf, History } from './history.ts';
+import { lateHealOf } from './late-cure.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
 
 /** `skipped`: this host lacks what the scenario needs, so nothing was run. */
@@ -14,7 +14,7 @@ export type VerdictKind = 'pass' | 'fail' | 'unknown' | 'skipped' | 'error';
 
 /** The result of checking an assertion against one finding. */
 export interface Judgement {
-  readonly expectation: Expectation;
+  readonly expectation: Assertion;
   readonly measure: Measure;
   readonly finding: Finding;
   readonly verdict: 'pass' | 'fail' | 'unknown';
@@ -33,7 +33,7 @@ export interface Judgement {
  * fail.
  */
 export interface NotApplicable {
-  readonly expectation: Expectation;
+  readonly expectation: Assertion;
   readonly measure: Measure;
   readonly subject: Subject;
   /** Why it can't fail. */
@@ -73,7 +73,7 @@ export interface JudgeOptions {
   readonly measures: readonly Measure[];
   readonly doubts: readonly string[];
   /** Replaces the assertions in the header. */
-  readonly expect?: readonly Expectation[] | undefined;
+  readonly expect?: readonly Assertion[] | undefined;
 }
 
 /**
@@ -82,8 +82,8 @@ export interface JudgeOptions {
  */
 export function judge({ history, measures, doubts, expect }: JudgeOptions): Verdict {
   const asserted = expect ?? history.header.expect;
-  const all = [...asserted, ...impliedBy(asserted, history, measures)].flatMap((expectation) =>
-    judgeExpectation(expectation, history, measures, doubts).map(asOneTrial),
+  const all = [...asserted, ...impliedBy(asserted, history, measures)].flatMap((assertion) =>
+    judgeAssertion(assertion, history, measures, doubts).map(asOneTrial),
   );
   const judgements = all.filter((one) => whyNotApplicable(one) === undefined);
   const notApplicable = all.flatMap((one): readonly NotApplicable[] => {
@@ -114,10 +114,10 @@ function whyNotApplicable({
 
 /** Assertions that no scenario needs to write. They appear only if they are violated, and so never count for a pass. */
 function impliedBy(
-  asserted: readonly Expectation[],
+  asserted: readonly Assertion[],
   history: History,
   measures: readonly Measure[],
-): readonly Expectation[] {
+): readonly Assertion[] {
   return measures
     .filter(({ implied, name }) => implied && !asserted.some(({ measure }) => measure === name))
     .filter(({ of }) => of(history).some((found) => found.status === 'known' && found.value > 0))
@@ -131,40 +131,41 @@ function asOneTrial(judgement: Judgement): Judgement {
   return { expectation, measure, finding, verdict: 'unknown', asTrial: verdict, because: words };
 }
 
-function judgeExpectation(
-  expectation: Expectation,
+function judgeAssertion(
+  assertion: Assertion,
   history: History,
   measures: readonly Measure[],
   doubts: readonly string[],
 ): Judgement[] {
-  const measure = measures.find(({ name }) => name === expectation.measure);
+  const measure = measures.find(({ name }) => name === assertion.measure);
   if (measure === undefined) {
-    throw new UsageError(`expected the name of a measure, found '${expectation.measure}'`, {
+    throw new UsageError(`expected the name of a measure, found '${assertion.measure}'`, {
       hint: `Known measures: ${measures.map(({ name }) => name).join(', ')}.`,
     });
   }
-  const found = measure.of(history).filter(({ subject }) => isMeant(expectation, subject));
+  const found = measure.of(history).filter(({ subject }) => appliesTo(assertion, subject));
   const findings =
     found.length > 0
       ? found
-      : [nothingFound(measure, expectation, history.events.of('injected').length > 0)];
+      : [nothingFound(measure, assertion, history.events.of('injected').length > 0)];
   return findings.map((found) => {
-    const caution = cautionOf(measure, found, history);
-    const finding = underCaution(caution, found);
-    const { verdict, because } = compare(finding, expectation.atMost, measure, caution);
-    const inDoubt = verdict === 'fail' ? isExcused(found, doubts, history) : doubts.length > 0;
+    const caution = stallEffectOf(measure, found, history);
+    const finding = withStallEffect(caution, found);
+    const { verdict, because } = compare(finding, assertion.atMost, measure, caution);
+    const isInconclusive =
+      verdict === 'fail' ? isExcused(found, doubts, history) : doubts.length > 0;
     const slow = caution.kind === 'doubtful' ? caution.because : undefined;
-    const doubt = slow ?? (inDoubt ? 'the run is inconclusive' : undefined);
+    const doubt = slow ?? (isInconclusive ? 'the run is inconclusive' : undefined);
     const why =
       verdict === 'pass'
         ? doubt
         : measure.kind === 'timing'
-          ? (doubt ?? whyMaybeInTime({ measure, found, caution }, expectation.atMost, history))
+          ? (doubt ?? whyMaybeInTime({ measure, found, caution }, assertion.atMost, history))
           : undefined;
-    const judgement = { expectation, measure, finding };
+    const judgement = { expectation: assertion, measure, finding };
     // A system that never recovered during the recording is more than slow. The host alone cannot
     // explain that.
-    const isHeldUp = found.status === 'known' && !(slow === undefined && inDoubt);
+    const isHeldUp = found.status === 'known' && !(slow === undefined && isInconclusive);
     const heldUp = isHeldUp ? ({ heldUpBy: 'host' } as const) : {};
     if (why !== undefined) {
       const words = `${because}, but ${why}`;
@@ -180,7 +181,7 @@ function judgeExpectation(
  */
 function isExcused({ subject }: Finding, doubts: readonly string[], history: History): boolean {
   if (doubts.length === 0) return false;
-  const consequences = doubtsWithCause(history)
+  const consequences = inconclusiveReasonsWithCause(history)
     .filter(
       ({ notInjected: fault }) =>
         fault !== undefined && !(fault.blow === subject.blow && fault.step === subject.step),
@@ -191,19 +192,19 @@ function isExcused({ subject }: Finding, doubts: readonly string[], history: His
 
 /** Says in a sentence how this host could explain the whole excess of a time over its limit. */
 function whyMaybeInTime(
-  { measure, found, caution }: { measure: Measure; found: Finding; caution: Caution },
+  { measure, found, caution }: { measure: Measure; found: Finding; caution: StallEffect },
   atMost: number,
   history: History,
 ): string | undefined {
-  const excuse = excuseOf(measure, found, history);
-  if (excuse === undefined) return lateCureOf(found, atMost, history);
+  const excuse = hostDelayOf(measure, found, history);
+  if (excuse === undefined) return lateHealOf(found, atMost, history);
   const lenient = atMost + excuse.upToMs;
   if (compare(found, lenient, measure, caution).verdict !== 'fail') return excuse.because;
-  return lateCureOf(found, lenient + (caution.kind === 'blurred' ? caution.byMs : 0), history);
+  return lateHealOf(found, lenient + (caution.kind === 'blurred' ? caution.byMs : 0), history);
 }
 
 /** Adjusts the resolution of a finding for stalls of the harness. */
-function underCaution(caution: Caution, finding: Finding): Finding {
+function withStallEffect(caution: StallEffect, finding: Finding): Finding {
   if (finding.status === 'unknown') return finding;
   const { resolution } = finding;
   switch (caution.kind) {
@@ -222,14 +223,14 @@ const noted = ({ because }: { readonly because: string }, finding: Finding): Fin
   note: [finding.note, because].filter((words) => words !== '').join('; '),
 });
 
-const isMeant = ({ blow, workload, system }: Expectation, subject: Subject): boolean =>
+const appliesTo = ({ blow, workload, system }: Assertion, subject: Subject): boolean =>
   (blow === undefined || blow === subject.blow) &&
   (workload === undefined || workload === subject.workload) &&
   (system === undefined || system === subject.system);
 
 function nothingFound(
   measure: Measure,
-  { blow, workload, system }: Expectation,
+  { blow, workload, system }: Assertion,
   hasFallen: boolean,
 ): Finding {
   const reason = hasFallen
@@ -247,10 +248,10 @@ function compare(
   finding: Finding,
   atMost: number,
   measure: Measure,
-  caution: Caution,
+  caution: StallEffect,
 ): Pick<Judgement, 'verdict' | 'because'> {
   const { name } = measure;
-  const bound = atMost === 0 ? 'expected none' : `expected at most ${formatValue(measure, atMost)}`;
+  const limit = atMost === 0 ? 'expected none' : `expected at most ${formatValue(measure, atMost)}`;
   const [blur, words] =
     caution.kind === 'blurred'
       ? [caution.byMs, `, plus or minus ${formatMs(caution.byMs)} (${caution.because})`]
@@ -261,11 +262,11 @@ function compare(
     case 'censored': {
       const found = `${name} is at least ${formatValue(measure, finding.atLeast)}${words}`;
       return finding.atLeast - blur > atMost
-        ? { verdict: 'fail', because: `${found}, ${bound}` }
-        : { verdict: 'unknown', because: `${found} when the recording ended; ${bound}` };
+        ? { verdict: 'fail', because: `${found}, ${limit}` }
+        : { verdict: 'unknown', because: `${found} when the recording ended; ${limit}` };
     }
     case 'known': {
-      const because = `${name} is ${formatValue(measure, finding.value)}${words}, ${bound}`;
+      const because = `${name} is ${formatValue(measure, finding.value)}${words}, ${limit}`;
       if (finding.value + blur <= atMost) return { verdict: 'pass', because };
       return { verdict: finding.value - blur > atMost ? 'fail' : 'unknown', because };
     }
@@ -320,8 +321,8 @@ function whyNotComplete(
 function slowHost(
   doubts: readonly string[],
   history: History,
-): Pick<Doubt, 'because' | 'hint'> | undefined {
-  const found = doubtsWithCause(history).find(
+): Pick<InconclusiveReason, 'because' | 'hint'> | undefined {
+  const found = inconclusiveReasonsWithCause(history).find(
     ({ because, hint }) => hint !== undefined && doubts.includes(because),
   );
   return found?.hint === undefined ? undefined : { because: found.because, hint: found.hint };

@@ -1,8 +1,8 @@
 import { between } from './instant.ts';
 import type { TickSource } from './rhythm.ts';
-import { inTime, within } from './within.ts';
+import { within, withTimeout } from './within.ts';
 
-const LOOK_EVERY_MS = 10;
+const POLL_EVERY_MS = 10;
 const BEGINS_WITHIN_MS = 10_000;
 const ANSWERS_WITHIN_MS = 1_000;
 
@@ -15,7 +15,7 @@ export const watchCounter =
   async (onTick, clock) => {
     let last = {
       askedAt: clock.now(),
-      value: await inTime(clock, read(), BEGINS_WITHIN_MS, 'the first poll of a timer'),
+      value: await withTimeout(clock, read(), BEGINS_WITHIN_MS, 'the first poll of a timer'),
     };
     let isWatched = true;
     const watch = async (): Promise<void> => {
@@ -26,7 +26,7 @@ export const watchCounter =
           if (answer.value !== last.value) onTick(between(last.askedAt, clock.now()));
           last = { askedAt, value: answer.value };
         }
-        await clock.sleep(LOOK_EVERY_MS);
+        await clock.sleep(POLL_EVERY_MS);
       }
     };
     void watch();

@@ -1,11 +1,11 @@
-import type { Place, Texts } from './found-setting.ts';
+import type { ConfigTexts, SourceLocation } from './found-setting.ts';
 
 /** Changes the given lines of the files, each once. A line may become several. */
 export const withLines = (
-  texts: Texts,
-  places: readonly Place[],
+  texts: ConfigTexts,
+  places: readonly SourceLocation[],
   change: (line: string) => string,
-): Texts =>
+): ConfigTexts =>
   new Map(
     [...texts].map(([name, text]) => {
       const meant = new Set(places.filter(({ file }) => file === name).map(({ line }) => line));
@@ -20,5 +20,9 @@ export const withLines = (
  * Inserts a line below a location, with the same indentation. Without a location, the files are
  * unchanged.
  */
-export const withLineBelow = (texts: Texts, place: Place | undefined, text: string): Texts =>
+export const withLineBelow = (
+  texts: ConfigTexts,
+  place: SourceLocation | undefined,
+  text: string,
+): ConfigTexts =>
   withLines(texts, place ? [place] : [], (line) => `${line}\n${/^\s*/.exec(line)?.[0]}${text}`);

@@ -2,13 +2,13 @@ import type { Clock } from './clock.ts';
 import { HarnessError } from './errors.ts';
 
 /** The value of a promise, or `late` if it timed out. */
-export type Timely<T> = { readonly value: T } | 'late';
+export type ValueOrLate<T> = { readonly value: T } | 'late';
 
 /**
  * Waits at most `ms` for a promise. The work is not cancelled on timeout, and a later rejection is
  * ignored.
  */
-export function within<T>(clock: Clock, ms: number, promise: Promise<T>): Promise<Timely<T>> {
+export function within<T>(clock: Clock, ms: number, promise: Promise<T>): Promise<ValueOrLate<T>> {
   return new Promise((resolve, reject) => {
     const cancel = clock.alarm(ms, () => resolve('late'));
     promise.then(
@@ -25,7 +25,7 @@ export function within<T>(clock: Clock, ms: number, promise: Promise<T>): Promis
 }
 
 /** Waits at most `withinMs` for Docker. On timeout, it rejects with what was awaited. */
-export async function inTime<T>(
+export async function withTimeout<T>(
   clock: Clock,
   promise: Promise<T>,
   withinMs: number,

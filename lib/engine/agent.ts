@@ -5,11 +5,11 @@ import { z } from 'zod';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError } from '../core/errors.ts';
 import { between, type Instant } from '../core/instant.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import { demultiplex } from './demultiplex.ts';
 
 /** The timeout for every response of the agent. */
-const ANSWER_WITHIN_MS = 40_000;
+const RESPONSE_WITHIN_MS = 40_000;
 const START_WITHIN_MS = 10_000;
 
 /** The result of a program that the agent ran. */
@@ -60,10 +60,15 @@ export async function startAgent(
   const words = ['agent', ...(hearingPort === undefined ? [] : ['--hear', String(hearingPort)])];
   const command = script === undefined ? words : ['sh', '-c', `${words.join(' ')}\n${script}`];
   const stream = await openStream(container, command);
-  const orders = followAnswers(docker, stream);
-  await inTime(monotonicClock, orders.ready, START_WITHIN_MS, 'the agent to be ready');
+  const orders = openCommandChannel(docker, stream);
+  await withTimeout(monotonicClock, orders.ready, START_WITHIN_MS, 'the agent to be ready');
   const order = (verb: string, ...words: readonly (string | number)[]) =>
-    inTime(monotonicClock, orders.give(verb, words), ANSWER_WITHIN_MS, `the agent's ${verb}`);
+    withTimeout(
+      monotonicClock,
+      orders.give(verb, words),
+      RESPONSE_WITHIN_MS,
+      `the agent's ${verb}`,
+    );
   const span = async (answer: Promise<unknown>): Promise<Instant> => {
     const { from, to } = spanSchema.parse(await answer);
     return between(clockTime(from), clockTime(to));
@@ -95,22 +100,22 @@ async function openStream(container: Docker.Container, words: readonly string[])
   return await process.start({ hijack: true, stdin: true });
 }
 
-interface Orders {
+interface CommandChannel {
   readonly ready: Promise<void>;
   give(verb: string, words: readonly (string | number)[]): Promise<unknown>;
 }
 
 /** Numbers commands and matches responses to them. Pending commands fail when the stream ends. */
-function followAnswers(docker: Docker, stream: Duplex): Orders {
+function openCommandChannel(docker: Docker, stream: Duplex): CommandChannel {
   const open = new Map<string, PromiseWithResolvers<unknown>>();
   const ready = Promise.withResolvers<void>();
-  const said: string[] = [];
+  const otherOutput: string[] = [];
   let number = 0;
   let ended: Error | undefined;
   const end = () => {
     ended = new HarnessError(
       'AGENT',
-      `the agent of a machine ended: ${said.join('; ') || 'no output'}`,
+      `the agent of a machine ended: ${otherOutput.join('; ') || 'no output'}`,
       {
         hint: 'Run `blackstart doctor`. Docker may have been stopped.',
       },
@@ -127,7 +132,7 @@ function followAnswers(docker: Docker, stream: Duplex): Orders {
     const [, id, kind, answer = ''] = line.match(/^(\d+) (ok|error) (.*)$/s) ?? [];
     const waiting = id === undefined ? undefined : open.get(id);
     if (line === 'ready') ready.resolve();
-    else if (id === undefined || waiting === undefined) said.push(line);
+    else if (id === undefined || waiting === undefined) otherOutput.push(line);
     else if (kind === 'ok') waiting.resolve(JSON.parse(answer));
     else waiting.reject(new HarnessError('AGENT', answer, { hint: 'Run `blackstart doctor`.' }));
     if (id !== undefined) open.delete(id);

@@ -1,11 +1,11 @@
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { eventually, type PollResult } from '../core/eventually.ts';
 import type { Progress } from '../core/progress.ts';
 import { runProgram } from './run-program.ts';
 
 /** How long to wait for apt's locks. A host that has just booted often runs its daily upgrade. */
-const TURN_WITHIN_MS = 15 * 60_000;
+const LOCK_WITHIN_MS = 15 * 60_000;
 
 /** The package index is updated once per process. */
 let index: 'old' | 'new' = 'old';
@@ -19,16 +19,16 @@ export async function aptInstall(
   why: string,
   progress: Progress,
 ): Promise<void> {
-  const tell: Progress = (words) => progress(`${why}: ${words}`);
+  const report: Progress = (words) => progress(`${why}: ${words}`);
   const hint = `Install them by hand: apt-get install ${packages.join(' ')}`;
   try {
     if (index === 'old') {
-      tell('updating the package index');
-      await inTurn(['update'], tell, hint);
+      report('updating the package index');
+      await runWhenUnlocked(['update'], report, hint);
       index = 'new';
     }
-    tell(`installing ${packages.join(' and ')}`);
-    await inTurn(['install', '-y', '--no-install-recommends', ...packages], tell, hint);
+    report(`installing ${packages.join(' and ')}`);
+    await runWhenUnlocked(['install', '-y', '--no-install-recommends', ...packages], report, hint);
   } catch (cause) {
     throw new HarnessError(
       'INSTALL',
@@ -41,9 +41,13 @@ export async function aptInstall(
 /**
  * Retries while apt is locked. apt has three locks, and `DPkg::Lock::Timeout` waits for only one.
  */
-async function inTurn(args: readonly string[], tell: Progress, hint: string): Promise<void> {
-  let told = '';
-  const look = async (): Promise<Look<true>> => {
+async function runWhenUnlocked(
+  args: readonly string[],
+  report: Progress,
+  hint: string,
+): Promise<void> {
+  let reported = '';
+  const attempt = async (): Promise<PollResult<true>> => {
     const { failed, stderr, message } = await runProgram('apt-get', [...args], {
       env: { DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' },
       reject: false,
@@ -51,13 +55,13 @@ async function inTurn(args: readonly string[], tell: Progress, hint: string): Pr
     if (!failed) return { done: true };
     const held = /^E: Could not get lock (.*)$/m.exec(stderr)?.[1];
     if (held === undefined) throw new HarnessError('INSTALL', message ?? stderr, { hint });
-    if (held !== told) tell(`waiting for ${held}`);
-    told = held;
+    if (held !== reported) report(`waiting for ${held}`);
+    reported = held;
     return { state: held };
   };
-  await eventually('apt is free', look, {
+  await eventually('apt is free', attempt, {
     clock: monotonicClock,
-    withinMs: TURN_WITHIN_MS,
+    withinMs: LOCK_WITHIN_MS,
     everyMs: 250,
     slowsToMs: 5_000,
   });

@@ -3,8 +3,8 @@ import { HarnessError, messageOf } from '../core/errors.ts';
 import type { Progress } from '../core/progress.ts';
 import type { Environment } from './endpoint.ts';
 import { findImage, type ImageRef } from './find-image.ts';
-import { type EngineMessage, follow } from './follow.ts';
-import { HOME_MADE, makeBase, removeAbandonedBases } from './home-made-base.ts';
+import { type DockerMessage, followProgress } from './follow.ts';
+import { LOCAL_BASE, makeBase, removeAbandonedBases } from './home-made-base.ts';
 
 /** The official Debian 12 slim image. */
 const OFFICIAL = 'debian:12-slim';
@@ -27,7 +27,7 @@ export async function ensureBaseImage(options: BaseImageOptions): Promise<ImageR
   const failure = await pull(OFFICIAL, options);
   if (failure === undefined) return presentImage(docker, OFFICIAL);
   await makeBase({ ...options, because: `${OFFICIAL} can't be pulled: ${failure}` });
-  return presentImage(docker, HOME_MADE);
+  return presentImage(docker, LOCAL_BASE);
 }
 
 /** The base image if it is present locally; undefined if a run would have to get it first. */
@@ -37,7 +37,7 @@ export async function findBaseImage(
 ): Promise<ImageRef | undefined> {
   const chosen = env['BLACKSTART_BASE_IMAGE'];
   if (chosen) return findImage(docker, chosen);
-  return (await findImage(docker, OFFICIAL)) ?? (await findImage(docker, HOME_MADE));
+  return (await findImage(docker, OFFICIAL)) ?? (await findImage(docker, LOCAL_BASE));
 }
 
 async function chosenBase(tag: string, options: BaseImageOptions): Promise<ImageRef> {
@@ -62,11 +62,11 @@ async function pull(
   { docker, progress, signal }: BaseImageOptions,
 ): Promise<string | undefined> {
   progress(`pulling ${tag}`);
-  const onMessage = ({ id = '', status }: EngineMessage) => {
+  const onMessage = ({ id = '', status }: DockerMessage) => {
     if (status !== undefined) progress(`pulling ${tag}`, `${id} ${status}`);
   };
   try {
-    await follow(docker, await docker.pull(tag), { onMessage, signal });
+    await followProgress(docker, await docker.pull(tag), { onMessage, signal });
     return undefined;
   } catch (error) {
     signal?.throwIfAborted();

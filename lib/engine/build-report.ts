@@ -23,7 +23,7 @@ export function reportBuilds(
   let sideBySide = 1;
   let activity = `building ${count(planned.length)}: ${planned.map(({ name }) => imageName(name)).join(', ')}`;
 
-  const tell = () =>
+  const report = () =>
     progress(
       activity,
       [...steps].map(([name, step]) => `${imageName(name)} ${step}`.trim()).join(', '),
@@ -46,11 +46,11 @@ export function reportBuilds(
       startedAt.set(name, now());
       steps.set(name, '');
       sideBySide = Math.max(sideBySide, steps.size);
-      tell();
+      report();
     },
     at: (name, step) => {
       steps.set(name, step);
-      tell();
+      report();
     },
     done: (name) => {
       steps.delete(name);
@@ -60,7 +60,7 @@ export function reportBuilds(
       activity = `image ${imageName(name)} is ready after ${secondsOf(name).toFixed(0)} s; ${
         remaining === 0 ? 'none left' : `${remaining} left, about ${about.toFixed(0)} s`
       }`;
-      tell();
+      report();
     },
   };
 }

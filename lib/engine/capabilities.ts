@@ -2,12 +2,12 @@ import type Docker from 'dockerode';
 import type { Capability } from '../core/capability.ts';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError } from '../core/errors.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import { exec } from './exec.ts';
 import { helperRun } from './labels.ts';
 import type { LinkDegrader } from './machine-network.ts';
 import { withoutNetwork } from './no-network.ts';
-import { rackRights } from './rack.ts';
+import { diskStorePrivileges } from './rack.ts';
 import { removeRun } from './sweep.ts';
 
 /** What the Docker host's kernel supports, with the reason for each missing capability. */
@@ -39,10 +39,10 @@ export async function probeCapabilities(
     name: `blackstart-${run}`,
     Image: image,
     Labels: labels,
-    ...withoutNetwork(rackRights),
+    ...withoutNetwork(diskStorePrivileges),
   });
   await container.start();
-  const { output } = await inTime(
+  const { output } = await withTimeout(
     monotonicClock,
     exec(docker, container, ['probe', run]),
     PROBE_WITHIN_MS,

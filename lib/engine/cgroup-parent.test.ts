@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parentBy } from './cgroup-parent.ts';
+import { parentForDriver } from './cgroup-parent.ts';
 
 test.each([
   ['cgroupfs', false, '/'],
@@ -9,6 +9,6 @@ test.each([
 ])(
   'with the cgroup driver %s and rootless %s, the parent cgroup is %s',
   (driver, rootless, parent) => {
-    expect(parentBy(driver, rootless)).toBe(parent);
+    expect(parentForDriver(driver, rootless)).toBe(parent);
   },
 );

@@ -9,14 +9,14 @@ const found = new WeakMap<Docker, Promise<string | undefined>>();
  * Docker.
  */
 export function cgroupParent(docker: Docker): Promise<string | undefined> {
-  const known = found.get(docker) ?? askFor(docker);
+  const known = found.get(docker) ?? queryParent(docker);
   found.set(docker, known);
   return known;
 }
 
-async function askFor(docker: Docker): Promise<string | undefined> {
+async function queryParent(docker: Docker): Promise<string | undefined> {
   const { CgroupDriver: driver, SecurityOptions: security = [] } = await docker.info();
-  return parentBy(
+  return parentForDriver(
     driver,
     security.some((option: string) => option.includes('rootless')),
   );
@@ -26,6 +26,6 @@ async function askFor(docker: Docker): Promise<string | undefined> {
  * The root cgroup for the cgroupfs driver, the only one tested. With systemd, Docker's default is
  * kept.
  */
-export function parentBy(driver: string, isRootless: boolean): string | undefined {
+export function parentForDriver(driver: string, isRootless: boolean): string | undefined {
   return driver === 'cgroupfs' && !isRootless ? '/' : undefined;
 }

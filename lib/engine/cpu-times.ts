@@ -18,8 +18,8 @@ export function cpuTimes(): CpuTimes | undefined {
   if (text === undefined || numbers === undefined) return undefined;
   const total = numbers.reduce((sum, value) => sum + value, 0);
   const [, , , idle = 0, iowait = 0, , , steal = 0] = numbers;
-  const processors = text.match(/^cpu\d/gm)?.length ?? 1;
-  return { processors, total, busy: total - idle - iowait - steal, steal };
+  const cpus = text.match(/^cpu\d/gm)?.length ?? 1;
+  return { processors: cpus, total, busy: total - idle - iowait - steal, steal };
 }
 
 /** USER_HZ is 100 on every architecture that Docker runs on. */

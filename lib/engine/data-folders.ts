@@ -4,7 +4,7 @@ import { UsageError } from '../core/errors.ts';
 import type { ServicePlan } from '../core/topology.ts';
 
 /** Whether the service is a user-defined product, whose definition may have mistakes. */
-export const isOwn = ({ image }: Pick<ServicePlan, 'image'>): boolean => isAbsolute(image);
+export const isUserDefined = ({ image }: Pick<ServicePlan, 'image'>): boolean => isAbsolute(image);
 
 export interface DataFoldersOptions {
   readonly docker: Docker;
@@ -24,7 +24,7 @@ export async function assertDataFolders(
   plans: readonly ServicePlan[],
   { docker, imageOf, labels }: DataFoldersOptions,
 ): Promise<void> {
-  const own = plans.filter((plan) => isOwn(plan) && plan.data.length > 0);
+  const own = plans.filter((plan) => isUserDefined(plan) && plan.data.length > 0);
   for (const { name, image, data } of new Map(own.map((plan) => [plan.image, plan])).values()) {
     // The container is never started, so it has exactly the files of the image.
     const container = await docker.createContainer({
@@ -35,14 +35,14 @@ export async function assertDataFolders(
     try {
       const has = await Promise.all(data.map((folder) => hasFolder(container, folder)));
       const missing = data.filter((_, index) => !has[index]);
-      if (missing.length > 0) throw lacks(name, image, missing);
+      if (missing.length > 0) throw missingFoldersError(name, image, missing);
     } finally {
       await container.remove({ force: true, v: true });
     }
   }
 }
 
-const lacks = (name: string, image: string, missing: readonly string[]): UsageError =>
+const missingFoldersError = (name: string, image: string, missing: readonly string[]): UsageError =>
   new UsageError(
     `the image of ${name} has no folder ${missing.join(', and no ')}, which \`data\` names`,
     {

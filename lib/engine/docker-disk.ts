@@ -2,25 +2,25 @@ import { basename } from 'node:path';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../core/clock.ts';
 import {
-  type CacheFate,
   type CacheLoss,
-  type DiskDials,
-  type DiskTrial,
+  type CacheLossPolicy,
+  type DiskBehaviour,
+  type DiskProbeResult,
   type MachineDisk,
   NO_ANSWER,
 } from '../core/disk.ts';
 import { HarnessError } from '../core/errors.ts';
 import { watchCounter } from '../core/watch-counter.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import { exec } from './exec.ts';
 import { withoutNetwork } from './no-network.ts';
-import type { Rack } from './rack.ts';
+import type { DiskStore } from './rack.ts';
 import { readIfThere } from './read-if-there.ts';
 import { unlessAlready } from './refused-orders.ts';
 
 export interface DockerDiskOptions {
   readonly docker: Docker;
-  readonly rack: Rack;
+  readonly diskStore: DiskStore;
   readonly machine: string;
   /** The image built from images/machine. */
   readonly image: string;
@@ -41,7 +41,7 @@ export interface PoweredDisk extends MachineDisk {
    * Records the disk as a power cut would leave it: with the data synced so far. The file system is
    * not frozen or unmounted, because that would flush it.
    */
-  snapshot(cache?: CacheFate): Promise<CacheLoss | undefined>;
+  snapshot(cache?: CacheLossPolicy): Promise<CacheLoss | undefined>;
   /**
    * Takes the file system offline. Later writes do not reach the snapshot that will replace the
    * disk.
@@ -67,8 +67,8 @@ const FOLDERS = 'folder-';
  * be on another host, and nothing stays mounted if the daemon dies.
  */
 export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDisk> {
-  const { docker, rack, machine, image, name, labels, folders, barriers } = options;
-  const disk = await rack.attach(machine);
+  const { docker, diskStore, machine, image, name, labels, folders, barriers } = options;
+  const disk = await diskStore.attach(machine);
   const madeAt = monotonicClock.wallTime();
   const volume = `${name}-disk`;
   await docker.createVolume({
@@ -82,32 +82,32 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     Labels: { ...labels },
   });
   const places = Array.from({ length: folders }, (_, index) => `${FOLDERS}${index + 1}`);
-  const keeper = await docker.createContainer({
+  const mounter = await docker.createContainer({
     name: `${name}-keeper`,
     Image: image,
     Labels: { ...labels },
     ...withoutNetwork({ Binds: [`${volume}:/disk:nocopy`] }),
   });
   const mount = async () => {
-    await keeper.start().catch(unlessAlready);
+    await mounter.start().catch(unlessAlready);
   };
   await mount();
   const volumes = await folderVolumes(options, volume, places);
-  const inKeeper = (command: readonly string[]) => exec(docker, keeper, command);
+  const inMounter = (command: readonly string[]) => exec(docker, mounter, command);
   return {
     volumes,
-    ...trials(inKeeper),
+    ...diskProbes(inMounter),
     flushes: watchCounter(async () => flushesOf(disk.device)),
     turn: (dials) => disk.dial(dialText(dials)),
     failFileSystem: () => disk.failFileSystem(),
-    fill: () => fill(inKeeper),
+    fill: () => fill(inMounter),
     drain: async () => {
-      await inKeeper(['rm', '-f', FILLING]);
+      await inMounter(['rm', '-f', FILLING]);
     },
     snapshot: (cache) => disk.snapshot(cache),
-    cut: () => end(keeper),
+    cut: () => end(mounter),
     mount: async () => {
-      const { State: state } = await keeper.inspect();
+      const { State: state } = await mounter.inspect();
       if (state.Running) return;
       await disk.swap();
       // Without barriers the journal may not repair it, and the host's kernel must never mount a
@@ -119,13 +119,13 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
       const paths = asked.map((one) => `/disk/${places[volumes.indexOf(one)]}`);
       // Files that came from the image keep their older modification time.
       const newer = ['-type', 'f', '-newermt', `@${madeAt / 1_000}`, '-print', '-quit'];
-      const { exitCode, output } = await inKeeper(['find', ...paths, ...newer]);
+      const { exitCode, output } = await inMounter(['find', ...paths, ...newer]);
       return exitCode !== 0 || output !== '';
     },
     sync: async () => {
       // Without --file-system this would also flush the data that machines of other runs are about
       // to lose.
-      await inKeeper(['sync', '--file-system', '/disk']);
+      await inMounter(['sync', '--file-system', '/disk']);
       await disk.flush();
     },
   };
@@ -162,15 +162,20 @@ async function folderVolumes(
   );
 }
 
-async function end(keeper: Docker.Container): Promise<void> {
-  const { State: state } = await keeper.inspect();
+async function end(mounter: Docker.Container): Promise<void> {
+  const { State: state } = await mounter.inspect();
   if (!state.Running) return;
-  await keeper.kill({ signal: 'SIGKILL' });
-  await inTime(monotonicClock, keeper.wait(), GONE_WITHIN_MS, 'a machine’s disk to be unmounted');
+  await mounter.kill({ signal: 'SIGKILL' });
+  await withTimeout(
+    monotonicClock,
+    mounter.wait(),
+    GONE_WITHIN_MS,
+    'a machine’s disk to be unmounted',
+  );
 }
 
 /** Formats the settings as dial-disk.c reads them. */
-export function dialText({ delayMs, kibPerSecond, error }: DiskDials): string {
+export function dialText({ delayMs, kibPerSecond, error }: DiskBehaviour): string {
   const words = [
     `delay-us=${Math.round(delayMs * 1_000)}`,
     ...(kibPerSecond === undefined ? [] : [`rate-kib=${kibPerSecond}`]),
@@ -179,7 +184,7 @@ export function dialText({ delayMs, kibPerSecond, error }: DiskDials): string {
   return words.join(' ');
 }
 
-type InKeeper = (
+type InMounter = (
   command: readonly string[],
 ) => Promise<{ readonly exitCode: number; readonly output: string }>;
 
@@ -188,7 +193,7 @@ const TRIAL = '/disk/.blackstart-trial';
 const READ = '/disk/.blackstart-read';
 
 /** Allocates all free space, and writes until ENOSPC shows that no block is left. */
-async function fill(inKeeper: InKeeper): Promise<void> {
+async function fill(inMounter: InMounter): Promise<void> {
   const script = [
     `free=$(df --output=avail -B1 /disk | tail -n 1)`,
     `fallocate -l $((free - 1048576)) ${FILLING}`,
@@ -197,7 +202,7 @@ async function fill(inKeeper: InKeeper): Promise<void> {
     `dd if=/dev/zero of=${FILLING} oflag=append conv=notrunc bs=4096 2>/dev/null`,
     'true',
   ].join('; ');
-  const { exitCode, output } = await inKeeper(['sh', '-c', script]);
+  const { exitCode, output } = await inMounter(['sh', '-c', script]);
   if (exitCode === 0) return;
   throw new HarnessError('DISK', `the disk could not be filled: ${output.trim()}`, {
     hint: 'Run `blackstart doctor`.',
@@ -224,20 +229,20 @@ export function outcomeOf(exitCode: number, output: string): string {
 /**
  * Test reads and writes. They run in the helper container, so the services' images need no tools.
  */
-function trials(inKeeper: InKeeper): Pick<MachineDisk, 'tryWrite' | 'tryWrites' | 'tryRead'> {
-  const timed = async (command: string): Promise<DiskTrial> => {
+function diskProbes(inMounter: InMounter): Pick<MachineDisk, 'tryWrite' | 'tryWrites' | 'tryRead'> {
+  const timed = async (command: string): Promise<DiskProbeResult> => {
     const script = `from=$EPOCHREALTIME; said=$(${command} 2>&1); code=$?; to=$EPOCHREALTIME
       echo "$said"; echo "$code $(( \${to/./} - \${from/./} ))"`;
-    const { output } = await inKeeper(['bash', '-c', script]);
+    const { output } = await inMounter(['bash', '-c', script]);
     const [, code, took] = output.trim().match(/(\d+) (\d+)$/) ?? [];
     if (code === undefined || took === undefined) {
       throw new Error(`a test read or write of the disk reported no result: ${output.trim()}`);
     }
     return { outcome: outcomeOf(Number(code), output), tookMs: Number(took) / 1_000 };
   };
-  const write = async (how: string): Promise<DiskTrial> => {
+  const write = async (how: string): Promise<DiskProbeResult> => {
     const made = await timed(`dd if=/dev/zero of=${TRIAL} ${how}`);
-    await inKeeper(['rm', '-f', TRIAL]);
+    await inMounter(['rm', '-f', TRIAL]);
     return made;
   };
   return {
@@ -246,7 +251,7 @@ function trials(inKeeper: InKeeper): Pick<MachineDisk, 'tryWrite' | 'tryWrites' 
       write(`bs=${kib / writes}K count=${writes} oflag=direct iflag=fullblock`),
     tryRead: (options) => {
       const read = `dd if=${READ} of=/dev/null bs=4K iflag=direct`;
-      return timed(options === undefined ? read : leftBehindAfter(options.withinMs, read));
+      return timed(options === undefined ? read : withReadTimeout(options.withinMs, read));
     },
   };
 }
@@ -256,6 +261,6 @@ function trials(inKeeper: InKeeper): Pick<MachineDisk, 'tryWrite' | 'tryWrites' 
  * to exit when the disk responds. It runs in a new shell, because a forked one would keep the
  * output open and Docker would wait for it.
  */
-const leftBehindAfter = (ms: number, command: string): string =>
+const withReadTimeout = (ms: number, command: string): string =>
   `{ read -rt ${ms / 1_000} code words < <(exec sh -c 'words=$(${command} 2>&1); echo $? $words' 2> /dev/null) ||
      { code=1; words='${NO_ANSWER}'; }; echo "$words"; exit $code; }`;

@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Capability } from '../core/capability.ts';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError } from '../core/errors.ts';
@@ -11,17 +11,17 @@ import { type Agent, startAgent } from './agent.ts';
 import { dockerDisk, type PoweredDisk } from './docker-disk.ts';
 import { type DockerService, dockerService } from './docker-service.ts';
 import { FAKE_CLOCK_FOLDER, fakeClockEnvironment, setSkew } from './fake-clock.ts';
-import { type KnownHost, startHolder } from './holder.ts';
+import { type KnownHost, startNetnsContainer } from './holder.ts';
 import { labels } from './labels.ts';
 import { type LinkDegrader, machineNetwork } from './machine-network.ts';
 import { missingData } from './missing-data.ts';
 import type { Network } from './network.ts';
 import type { Addresses } from './nft-rules.ts';
 import { noDisk } from './no-disk.ts';
-import type { Rack } from './rack.ts';
+import type { DiskStore } from './rack.ts';
 import { serviceContainerName } from './run-containers.ts';
 import { bindsOf } from './shared-folder.ts';
-import { agentVantage, HEARING_PORT } from './vantage.ts';
+import { agentObserver, PROBE_PORT } from './vantage.ts';
 import { watchPackets } from './watch-packets.ts';
 
 export interface DockerMachineOptions {
@@ -32,7 +32,7 @@ export interface DockerMachineOptions {
   readonly addresses: Addresses;
   readonly network: Network;
   /** The disk store for its disk; undefined if the run has no fault that needs disks. */
-  readonly rack: Promise<Rack> | undefined;
+  readonly diskStore: Promise<DiskStore> | undefined;
   /** The volume of the folder that machines share, if there is one. */
   readonly shared?: string | undefined;
   readonly degrader: LinkDegrader;
@@ -57,11 +57,11 @@ export async function dockerMachine(
 ): Promise<Machine & AsyncDisposable> {
   const { self, addresses, degrader } = options;
   const marked = { ...options.labels, [labels.machine]: self.name };
-  const [{ holder, agent, clock }, disk] = await allEnded([
+  const [{ netns, agent, clock }, disk] = await allAfterSettled([
     networkOf(options, marked),
     diskOf(options, marked),
   ]);
-  const services = servicesOf(options, { holder, disk, marked, clock });
+  const services = servicesOf(options, { netns, disk, marked, clock });
   const network = machineNetwork({ agent, machine: self.name, addresses, degrader });
   // The services that can add IP addresses to the machine.
   const givers = new Set(
@@ -72,9 +72,9 @@ export async function dockerMachine(
   const off = async (kill: (service: DockerService) => Promise<void>) => {
     // Kill these first, so that the machine loses its addresses at once. On a busy host, killing
     // all other services takes longer than another machine needs to take the addresses over.
-    await allEnded(services.filter(({ name }) => givers.has(name)).map(kill));
-    await forgetAddresses(agent, self);
-    await allEnded(services.filter(({ name }) => !givers.has(name)).map(kill));
+    await allAfterSettled(services.filter(({ name }) => givers.has(name)).map(kill));
+    await removeAddedAddresses(agent, self);
+    await allAfterSettled(services.filter(({ name }) => !givers.has(name)).map(kill));
     await disk.cut();
   };
   const killOf = (service: DockerService) => service.cutPower();
@@ -85,7 +85,7 @@ export async function dockerMachine(
     services,
     network,
     disk,
-    vantage: agentVantage(self.name, self.address, agent),
+    vantage: agentObserver(self.name, self.address, agent),
     powerOff: async ({ cache, ...when } = {}) => {
       powered = false;
       const silence = await network.impose(SILENCE, { kind: 'silence' }, when);
@@ -97,7 +97,7 @@ export async function dockerMachine(
       powered = false;
       const ran = services.filter((service) => service.wasStarted());
       const from = monotonicClock.now();
-      await allEnded(ran.map((service) => service.shutDown({ withinMs: STOP_WITHIN_MS })));
+      await allAfterSettled(ran.map((service) => service.shutDown({ withinMs: STOP_WITHIN_MS })));
       const silence = await network.impose(SILENCE, { kind: 'silence' });
       await disk.sync();
       await off(killOf);
@@ -106,19 +106,20 @@ export async function dockerMachine(
     powerOn: async () => {
       if (powered) return;
       await disk.mount();
-      await forgetConnections(agent, self.name);
+      await destroyConnections(agent, self.name);
       await network.lift(SILENCE);
       for (const service of services) await service.restorePower();
       powered = true;
     },
-    packets: (filter) => watchPackets(options.docker, holder, filter),
+    packets: (filter) => watchPackets(options.docker, netns, filter),
     sync: () => disk.sync(),
     missingData: () => missingData(options.plan.services, services, disk),
     giveWay: async (yes) => {
-      await allEnded(services.map((service) => service.giveWay(yes)));
+      await allAfterSettled(services.map((service) => service.giveWay(yes)));
     },
     skew: (skew) => {
-      if (!options.needs.has('skewable-clock')) throw notAskedFor(self.name, 'skewable-clock');
+      if (!options.needs.has('skewable-clock'))
+        throw missingCapabilityError(self.name, 'skewable-clock');
       return setSkew(agent, skew);
     },
     [Symbol.asyncDispose]: async () => {
@@ -128,15 +129,22 @@ export async function dockerMachine(
 }
 
 /** The TCP states in which the kernel may still send packets on a connection. See ss(8). */
-const SPEAKING = ['established', 'fin-wait-1', 'close-wait', 'last-ack', 'closing', 'syn-sent'];
+const SENDING_STATES = [
+  'established',
+  'fin-wait-1',
+  'close-wait',
+  'last-ack',
+  'closing',
+  'syn-sent',
+];
 
 /**
  * Destroys the connections of the processes that lost power. Unlike on a real machine, the kernel
  * has survived them, and would send FIN as soon as the network is back.
  */
-async function forgetConnections(agent: Agent, machine: string): Promise<void> {
+async function destroyConnections(agent: Agent, machine: string): Promise<void> {
   await agent.exec(['ss', '--kill', '--tcp', '--all']);
-  const states = SPEAKING.flatMap((state) => ['state', state]);
+  const states = SENDING_STATES.flatMap((state) => ['state', state]);
   const { exitCode, output } = await agent.exec(['ss', '-Htn', ...states]);
   const left = output.trim();
   if (exitCode === 0 && left === '') return;
@@ -153,7 +161,7 @@ async function forgetConnections(agent: Agent, machine: string): Promise<void> {
  * Removes the addresses that services added to the machine, such as a virtual IP. Its network
  * namespace survives the power cut and would keep them.
  */
-async function forgetAddresses(agent: Agent, { address }: Host): Promise<void> {
+async function removeAddedAddresses(agent: Agent, { address }: Host): Promise<void> {
   const { output } = await agent.exec(['ip', '-o', '-4', 'address', 'show', 'dev', 'eth0']);
   const held = [...output.matchAll(/ inet (\S+)/g)].map(([, found = '']) => found);
   for (const other of held.filter((one) => !one.startsWith(`${address}/`))) {
@@ -161,7 +169,7 @@ async function forgetAddresses(agent: Agent, { address }: Host): Promise<void> {
   }
 }
 
-export const notAskedFor = (machine: string, capability: Capability): HarnessError =>
+export const missingCapabilityError = (machine: string, capability: Capability): HarnessError =>
   new HarnessError('CAPABILITY', `${machine} was created without the capability ${capability}`, {
     hint: 'A fault must list the capabilities that it uses in `needs`.',
   });
@@ -170,10 +178,10 @@ export const notAskedFor = (machine: string, capability: Capability): HarnessErr
 async function networkOf(
   options: DockerMachineOptions,
   marked: Readonly<Record<string, string>>,
-): Promise<{ holder: Docker.Container; agent: Agent; clock: FakeClock }> {
+): Promise<{ netns: Docker.Container; agent: Agent; clock: FakeClock }> {
   const { docker, network, plan, self, hosts, imageOf, name, degrader } = options;
   const clock = await fakeClock(options, marked);
-  const holder = await startHolder({
+  const netns = await startNetnsContainer({
     docker,
     network,
     self,
@@ -185,20 +193,20 @@ async function networkOf(
     sysctls: Object.assign({}, ...plan.services.map(({ sysctls }) => sysctls)),
     devices: degrader === 'wire' ? ['/dev/net/tun'] : [],
   });
-  const agent = await startAgent(docker, holder, { hearingPort: HEARING_PORT });
-  return { holder, agent, clock };
+  const agent = await startAgent(docker, netns, { hearingPort: PROBE_PORT });
+  return { netns, agent, clock };
 }
 
 async function diskOf(
   options: DockerMachineOptions,
   marked: Readonly<Record<string, string>>,
 ): Promise<PoweredDisk> {
-  const { docker, plan, self, rack, imageOf, name } = options;
-  if (rack === undefined) return noDisk(self.name);
+  const { docker, plan, self, diskStore, imageOf, name } = options;
+  if (diskStore === undefined) return noDisk(self.name);
   const folders = plan.services.flatMap(({ data }) => data).length;
   return dockerDisk({
     docker,
-    rack: await rack,
+    diskStore: await diskStore,
     machine: self.name,
     image: imageOf('machine'),
     name,
@@ -225,7 +233,7 @@ async function fakeClock(
 }
 
 interface Parts {
-  readonly holder: Docker.Container;
+  readonly netns: Docker.Container;
   readonly disk: PoweredDisk;
   readonly marked: Readonly<Record<string, string>>;
   readonly clock: FakeClock;
@@ -233,7 +241,7 @@ interface Parts {
 
 function servicesOf(
   { docker, plan, self, hosts, imageOf, name, shared, onLog, onContainer }: DockerMachineOptions,
-  { holder, disk, marked, clock }: Parts,
+  { netns, disk, marked, clock }: Parts,
 ): readonly DockerService[] {
   const volumes = [...disk.volumes];
   return plan.services.map((service) =>
@@ -246,7 +254,7 @@ function servicesOf(
       },
       self,
       hosts,
-      holder,
+      netns,
       image: imageOf(service.image),
       containerName: serviceContainerName(name, service.name),
       labels: { ...marked, [labels.service]: service.name },

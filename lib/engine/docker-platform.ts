@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Capability } from '../core/capability.ts';
 import type { Journal } from '../core/journal.ts';
 import { noJournal } from '../core/journal.ts';
@@ -12,15 +12,15 @@ import { type DiskWatch, watchHostDisk } from './host-disk.ts';
 import { type RunLabels, runLabels } from './labels.ts';
 import type { LinkDegrader } from './machine-network.ts';
 import { createNetwork, hasOtherRuns } from './network.ts';
-import { observedEngine } from './observed-engine.ts';
+import { monitorDocker } from './observed-engine.ts';
 import { thisProcess } from './owner.ts';
-import { collectAhead, goFirst } from './punctuality.ts';
-import { type Rack, type RackMedium, startRack } from './rack.ts';
+import { collectGarbageNow, useRealTimePriority } from './punctuality.ts';
+import { type DiskStore, type DiskStoreMedium, startDiskStore } from './rack.ts';
 import { machineContainerName } from './run-containers.ts';
 import { sharedVolume } from './shared-folder.ts';
 import { gatewayAddress, machineAddress } from './subnet.ts';
 import { removeRun } from './sweep.ts';
-import { hostVantage } from './vantage.ts';
+import { hostObserver } from './vantage.ts';
 
 export interface DockerPlatformOptions {
   readonly docker: Docker;
@@ -31,7 +31,7 @@ export interface DockerPlatformOptions {
   readonly keep: RunLabels['keep'];
   readonly subnet?: string | undefined;
   /** Where the disks of machines are stored. */
-  readonly rack?: RackMedium;
+  readonly diskStore?: DiskStoreMedium;
   /** The tool that degrades links on the Docker host's kernel. */
   readonly degrader?: LinkDegrader;
   readonly journal?: Journal;
@@ -41,7 +41,7 @@ export interface DockerPlatformOptions {
 export function dockerPlatform(options: DockerPlatformOptions): Platform {
   const { docker, versions, keep } = options;
   const containers = new Map<string, string>();
-  const engine = observedEngine({ docker, containers, hint: ENGINE_GONE });
+  const engine = monitorDocker({ docker, containers, hint: DOCKER_GONE_HINT });
   let disk: DiskWatch | undefined;
   return {
     versions,
@@ -50,18 +50,18 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
     provision: async (topology, provisioning) => {
       // Load this before the harness raises its priority, so that loading does not delay another
       // run.
-      await machineMaker();
-      collectAhead();
+      await loadMachineModule();
+      collectGarbageNow();
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
-      unfinished.use(goFirst());
+      unfinished.use(useRealTimePriority());
       const { machines, clients } = await build(
         topology,
         { ...options, containers },
         provisioning,
         unfinished,
       );
-      const inMemory = wantsDisks(provisioning.needs) && options.rack !== 'disk';
+      const inMemory = wantsDisks(provisioning.needs) && options.diskStore !== 'disk';
       const watch = keepsData(topology) && !inMemory ? await watchHostDisk() : undefined;
       disk = watch;
       const built = unfinished.move();
@@ -83,9 +83,9 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
  * Loaded lazily: most commands create no machine, and testcontainers is the slowest package to
  * load.
  */
-const machineMaker = () => import('./docker-machine.ts');
+const loadMachineModule = () => import('./docker-machine.ts');
 
-const ENGINE_GONE =
+const DOCKER_GONE_HINT =
   "See the Docker daemon's log. `blackstart clean` starts it again and removes what this run left behind.";
 
 interface BuildOptions extends DockerPlatformOptions {
@@ -104,7 +104,7 @@ async function build(
   provisioning: ProvisionOptions,
   cleanUp: AsyncDisposableStack,
 ): Promise<Pick<Cluster, 'machines' | 'clients'>> {
-  const { docker, keep, images, rack: medium = 'memory' } = options;
+  const { docker, keep, images, diskStore: medium = 'memory' } = options;
   const { run, progress, needs } = provisioning;
   const labels = runLabels({ run, owner: thisProcess(), keep });
   const imageOf = (name: string) => imageTag(name, images);
@@ -113,14 +113,14 @@ async function build(
   const { length } = topology.machines;
   progress(`creating ${length} ${length === 1 ? 'machine' : 'machines'}`);
   const disks = needs.has('faulty-disks') ? 'faulty' : 'plain';
-  const rack = wantsDisks(needs)
-    ? startRack({ docker, run, image: imageOf('machine'), labels, medium, disks }).then((started) =>
-        cleanUp.use(started),
+  const diskStore = wantsDisks(needs)
+    ? startDiskStore({ docker, run, image: imageOf('machine'), labels, medium, disks }).then(
+        (started) => cleanUp.use(started),
       )
     : undefined;
-  const [built] = await allEnded([
-    buildMachines(topology, options, { ...provisioning, labels, imageOf, rack }, cleanUp),
-    rack,
+  const [built] = await allAfterSettled([
+    buildMachines(topology, options, { ...provisioning, labels, imageOf, diskStore }, cleanUp),
+    diskStore,
   ]);
   return built;
 }
@@ -128,18 +128,18 @@ async function build(
 interface Building extends ProvisionOptions {
   readonly labels: Readonly<Record<string, string>>;
   readonly imageOf: (name: string) => string;
-  readonly rack: Promise<Rack> | undefined;
+  readonly diskStore: Promise<DiskStore> | undefined;
 }
 
 async function buildMachines(
   topology: Topology,
   { docker, subnet, degrader = 'wire', containers }: BuildOptions,
-  { run, signal, needs, onLog, labels, imageOf, rack }: Building,
+  { run, signal, needs, onLog, labels, imageOf, diskStore }: Building,
   cleanUp: AsyncDisposableStack,
 ): Promise<Pick<Cluster, 'machines' | 'clients'>> {
-  const { dockerMachine } = await machineMaker();
+  const { dockerMachine } = await loadMachineModule();
   const network = await createNetwork({ docker, run, labels, subnet });
-  const clients = cleanUp.use(await hostVantage(gatewayAddress(network.subnet)));
+  const clients = cleanUp.use(await hostObserver(gatewayAddress(network.subnet)));
   signal?.throwIfAborted();
   const shared = await sharedVolume(topology, { docker, run, labels });
   const hosts = topology.machines.map(({ name, aliases = [] }, index) => ({
@@ -151,7 +151,7 @@ async function buildMachines(
     ...hosts.map(({ name, address }) => [name, [address]] as const),
     [CLIENTS, [clients.address]] as const,
   ]);
-  const machines = await allEnded(
+  const machines = await allAfterSettled(
     topology.machines.map(async (plan, index): Promise<Machine> => {
       const self = hosts[index];
       if (self === undefined) throw new RangeError(`${plan.name} has no address`);
@@ -163,7 +163,7 @@ async function buildMachines(
           hosts,
           addresses,
           network,
-          rack,
+          diskStore,
           shared,
           degrader: needs.has('link-quality') ? degrader : 'none',
           needs,

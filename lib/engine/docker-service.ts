@@ -7,14 +7,14 @@ import type { Host } from '../core/machine.ts';
 import type { LogLine } from '../core/platform.ts';
 import { KILLED_AT_STOP, type Service, type ServiceState } from '../core/service.ts';
 import type { ServicePlan } from '../core/topology.ts';
-import { inTime, within } from '../core/within.ts';
+import { within, withTimeout } from '../core/within.ts';
 import { cgroupParent } from './cgroup-parent.ts';
 import { serviceStateOf } from './container-state.ts';
-import { Door } from './door.ts';
+import { PauseLock } from './door.ts';
 import { exec } from './exec.ts';
 import { giveWay, limit, memoryLimitMiB, sharesOf } from './limits.ts';
 import { cpuShare, watchPulse } from './pulse.ts';
-import { pauseWhenItFreezes, unlessAlready, unlessEnded } from './refused-orders.ts';
+import { pauseWithRetry, unlessAlready, unlessEnded } from './refused-orders.ts';
 import { type Following, followLogs } from './service-logs.ts';
 import { reach, watchDeath } from './tcp.ts';
 
@@ -26,7 +26,7 @@ export interface DockerServiceOptions {
   readonly hosts: readonly Host[];
   readonly image: string;
   /** The container whose network namespace it joins. */
-  readonly holder: Docker.Container;
+  readonly netns: Docker.Container;
   readonly containerName: string;
   readonly labels: Readonly<Record<string, string>>;
   /** `<volume>:<folder>`. */
@@ -61,7 +61,7 @@ const GONE_WITHIN_MS = 30_000;
 const LOGS_WITHIN_MS = 2_000;
 const FUSE = '/dev/fuse';
 const LAST_LINES = 100;
-const ASK_AGAIN_AFTER_MS = 1_000;
+const REPEAT_SIGTERM_AFTER_MS = 1_000;
 
 /** A service in its own container, which is created at the first start and reused afterwards. */
 export function dockerService(options: DockerServiceOptions): DockerService {
@@ -71,7 +71,7 @@ export function dockerService(options: DockerServiceOptions): DockerService {
   let power: 'on' | 'off' = 'on';
   let runsWithPower = false;
   let yields = false;
-  const door = new Door();
+  const pauseLock = new PauseLock();
   const lines: string[] = [];
   let logs: Following | undefined;
   const created = (): Docker.Container => {
@@ -115,7 +115,9 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       const stopped = created()
         .stop({ t: Math.ceil(withinMs / 1_000) })
         .catch(unlessAlready);
-      await (plan.forgetsSigterm === true ? askAgainUntil(stopped, created(), clock) : stopped);
+      await (plan.forgetsSigterm === true
+        ? repeatSigtermUntil(stopped, created(), clock)
+        : stopped);
       const { State: state } = await created().inspect();
       if (state.ExitCode !== 137) return;
       throw new HarnessError(
@@ -128,15 +130,15 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       await created().kill({ signal: 'SIGKILL' }).catch(unlessEnded);
     },
     pause: async () => {
-      await door.close(() => pauseWhenItFreezes(created(), clock));
+      await pauseLock.close(() => pauseWithRetry(created(), clock));
     },
     resume: async () => {
       const { State: state } = await created().inspect();
       if (state.Paused) await created().unpause();
     },
     limit: (limits) => limit(docker, created(), limits),
-    memoryLimitMiB: () => door.enter(() => memoryLimitMiB(docker, created())),
-    cpuShare: (how) => door.enter(() => cpuShare(docker, created(), how)),
+    memoryLimitMiB: () => pauseLock.enter(() => memoryLimitMiB(docker, created())),
+    cpuShare: (how) => pauseLock.enter(() => cpuShare(docker, created(), how)),
     state: async () =>
       container === undefined ? neverStarted : serviceStateOf(await container.inspect()),
     lastLines: async () => {
@@ -145,11 +147,11 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       }
       return [...lines];
     },
-    exec: (command) => door.enter(() => exec(docker, created(), command)),
+    exec: (command) => pauseLock.enter(() => exec(docker, created(), command)),
     reach: (port = plan.port) =>
       reach({ address: self.address, port }, { withinMs: REACH_WITHIN_MS }),
     watchDeath: () => watchDeath(endpoint, clock, { withinMs: REACH_WITHIN_MS }),
-    watchPulse: () => door.enter(() => watchPulse(docker, created(), clock)),
+    watchPulse: () => pauseLock.enter(() => watchPulse(docker, created(), clock)),
     wasStarted: () => container !== undefined,
     foldersOffDisk: async () => {
       if (container === undefined) return [];
@@ -167,7 +169,7 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       if (!(await losePower())) return;
       await created().kill({ signal: 'SIGKILL' }).catch(unlessEnded);
       const gone = created().wait();
-      await inTime(clock, gone, GONE_WITHIN_MS, `${self.name}/${plan.name} to exit`);
+      await withTimeout(clock, gone, GONE_WITHIN_MS, `${self.name}/${plan.name} to exit`);
     },
     shutDown: async ({ withinMs }) => {
       if (!(await losePower())) return;
@@ -184,12 +186,12 @@ export function dockerService(options: DockerServiceOptions): DockerService {
   };
 }
 
-async function askAgainUntil(
+async function repeatSigtermUntil(
   stopped: Promise<void>,
   container: Docker.Container,
   clock: Clock,
 ): Promise<void> {
-  while ((await within(clock, ASK_AGAIN_AFTER_MS, stopped)) === 'late') {
+  while ((await within(clock, REPEAT_SIGTERM_AFTER_MS, stopped)) === 'late') {
     await container.kill({ signal: 'SIGTERM' }).catch(unlessEnded);
   }
 }
@@ -225,13 +227,13 @@ class ServiceContainer extends GenericContainer {
 }
 
 async function create(options: DockerServiceOptions, shares: number): Promise<Docker.Container> {
-  const { docker, plan, self, hosts, image, holder, containerName, labels, binds } = options;
+  const { docker, plan, self, hosts, image, netns, containerName, labels, binds } = options;
   const volumes = binds.map((bind) => {
     const [source = '', target = ''] = bind.split(':');
     return { source, target };
   });
   const service = new ServiceContainer(image);
-  if (plan.seesProcesses === true) service.withProcessesOf(holder);
+  if (plan.seesProcesses === true) service.withProcessesOf(netns);
   if (plan.mountsFuse === true) service.withFuse();
   if (plan.sharedMemoryMiB !== undefined)
     service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
@@ -241,7 +243,7 @@ async function create(options: DockerServiceOptions, shares: number): Promise<Do
     .withLabels({ ...labels })
     .withEnvironment({ ...plan.environment(self, hosts) })
     .withAddedCapabilities(...(plan.capabilities ?? []))
-    .withNetworkMode(`container:${holder.id}`)
+    .withNetworkMode(`container:${netns.id}`)
     .withCommand([...plan.arguments(self, hosts)])
     .withBindMounts(volumes)
     .withCopyFilesToContainer([...configFiles(plan.config)])

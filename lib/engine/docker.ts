@@ -6,7 +6,7 @@ import { messageOf } from '../core/errors.ts';
 import { within } from '../core/within.ts';
 import { type Endpoint, FOUND_ENGINE } from './endpoint.ts';
 
-const ANSWER_WITHIN_MS = 5_000;
+const RESPONSE_WITHIN_MS = 5_000;
 
 /** Creates a client for an endpoint, and points testcontainers to the same one. */
 export function connectDocker({ host, certificates, explicit }: Endpoint): Docker {
@@ -51,13 +51,13 @@ export async function ping(
 ): Promise<{ readonly answers: boolean; readonly why: string }> {
   const answer = await within(
     monotonicClock,
-    ANSWER_WITHIN_MS,
+    RESPONSE_WITHIN_MS,
     docker.ping().then(
       () => ({ answers: true, why: 'it responds' }),
       (error: unknown) => ({ answers: false, why: messageOf(error) }),
     ),
   );
   return answer === 'late'
-    ? { answers: false, why: `no response within ${ANSWER_WITHIN_MS / 1_000} s` }
+    ? { answers: false, why: `no response within ${RESPONSE_WITHIN_MS / 1_000} s` }
     : answer.value;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Door } from './door.ts';
+import { PauseLock } from './door.ts';
 
 /** An operation that ends when the test ends it. */
 function underWay(log: string[], name: string) {
@@ -16,13 +16,13 @@ const soon = () => new Promise((resolve) => setImmediate(resolve));
 
 test('a pause waits for running commands, and new commands wait for the pause', async () => {
   const log: string[] = [];
-  const door = new Door();
+  const lock = new PauseLock();
   const one = underWay(log, 'one');
   const other = underWay(log, 'other');
   const late = underWay(log, 'late');
   const freeze = underWay(log, 'freeze');
-  const all = [door.enter(one.act), door.enter(other.act), door.close(freeze.act)];
-  all.push(door.enter(late.act));
+  const all = [lock.enter(one.act), lock.enter(other.act), lock.close(freeze.act)];
+  all.push(lock.enter(late.act));
   await soon();
   expect(log).toEqual(['one begins', 'other begins']);
   one.end();
@@ -39,11 +39,11 @@ test('a pause waits for running commands, and new commands wait for the pause', 
 });
 
 test('a failing command rejects for its own caller and does not block others', async () => {
-  const door = new Door();
-  const failing = door.enter(() => Promise.reject(new Error('no such command')));
-  const frozen = door.close(async () => 'frozen');
+  const lock = new PauseLock();
+  const failing = lock.enter(() => Promise.reject(new Error('no such command')));
+  const frozen = lock.close(async () => 'frozen');
   await expect(failing).rejects.toThrow('no such command');
   expect(await frozen).toBe('frozen');
-  await expect(door.close(() => Promise.reject(new Error('refused')))).rejects.toThrow('refused');
-  expect(await door.enter(async () => 'inside')).toBe('inside');
+  await expect(lock.close(() => Promise.reject(new Error('refused')))).rejects.toThrow('refused');
+  expect(await lock.enter(async () => 'inside')).toBe('inside');
 });

@@ -3,7 +3,7 @@
  * paused while a process is being started in it, Docker hangs on that container and cannot even
  * remove it.
  */
-export class Door {
+export class PauseLock {
   readonly #inside = new Set<Promise<unknown>>();
   #closing: Promise<unknown> | undefined;
 

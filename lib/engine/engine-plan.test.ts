@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type HostFacts, planEngine } from './engine-plan.ts';
+import { type HostFacts, planDockerSetup } from './engine-plan.ts';
 
 const freshServer: HostFacts = {
   answers: false,
@@ -12,23 +12,31 @@ const freshServer: HostFacts = {
 };
 
 test('a Docker daemon that responds is always used', () => {
-  expect(planEngine({ ...freshServer, answers: true, permission: 'yes' })).toEqual({ kind: 'use' });
+  expect(planDockerSetup({ ...freshServer, answers: true, permission: 'yes' })).toEqual({
+    kind: 'use',
+  });
 });
 
 test('root on Debian without a terminal installs Docker', () => {
-  expect(planEngine(freshServer)).toEqual({ kind: 'install', ask: 'no' });
+  expect(planDockerSetup(freshServer)).toEqual({ kind: 'install', ask: 'no' });
 });
 
 test('Docker is only started if it is installed but not running', () => {
-  expect(planEngine({ ...freshServer, installed: true })).toEqual({ kind: 'start', ask: 'no' });
+  expect(planDockerSetup({ ...freshServer, installed: true })).toEqual({
+    kind: 'start',
+    ask: 'no',
+  });
 });
 
 test('a user at a terminal is asked first', () => {
-  expect(planEngine({ ...freshServer, terminal: true })).toEqual({ kind: 'install', ask: 'first' });
+  expect(planDockerSetup({ ...freshServer, terminal: true })).toEqual({
+    kind: 'install',
+    ask: 'first',
+  });
 });
 
 test('BLACKSTART_INSTALL_ENGINE=1 skips the question', () => {
-  expect(planEngine({ ...freshServer, terminal: true, permission: 'yes' })).toEqual({
+  expect(planDockerSetup({ ...freshServer, terminal: true, permission: 'yes' })).toEqual({
     kind: 'install',
     ask: 'no',
   });
@@ -40,5 +48,5 @@ test.each<[string, Partial<HostFacts>]>([
   ['a user who is not root', { root: false, permission: 'yes' }],
   ['a distribution that is not like Debian', { debian: false }],
 ])('%s: nothing is installed', (_, facts) => {
-  expect(planEngine({ ...freshServer, ...facts }).kind).toBe('refuse');
+  expect(planDockerSetup({ ...freshServer, ...facts }).kind).toBe('refuse');
 });

@@ -12,7 +12,7 @@ export interface HostFacts {
   readonly permission: 'yes' | 'no' | undefined;
 }
 
-export type EnginePlan =
+export type DockerSetupPlan =
   | { readonly kind: 'use' }
   | { readonly kind: 'start' | 'install'; readonly ask: 'first' | 'no' }
   | { readonly kind: 'refuse'; readonly why: string };
@@ -22,7 +22,7 @@ export type EnginePlan =
  * never touched. With a terminal the user is asked first. Without one, being root on Debian counts
  * as permission.
  */
-export function planEngine(facts: HostFacts): EnginePlan {
+export function planDockerSetup(facts: HostFacts): DockerSetupPlan {
   const { answers, explicit, installed, root, debian, terminal, permission } = facts;
   if (answers) return { kind: 'use' };
   if (explicit)

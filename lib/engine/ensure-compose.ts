@@ -2,7 +2,7 @@ import { execa } from 'execa';
 import type { Progress } from '../core/progress.ts';
 import { aptInstall } from './apt-install.ts';
 import type { Environment } from './endpoint.ts';
-import { planEngine } from './engine-plan.ts';
+import { planDockerSetup } from './engine-plan.ts';
 import { installerFacts } from './ensure-engine.ts';
 
 /** The command that starts Compose on this host, or the reason why there is none. */
@@ -26,7 +26,7 @@ export async function ensureCompose({
   readonly progress: Progress;
 }): Promise<ComposeProgram> {
   for (const words of PROGRAMS) if (await runs(words)) return { words };
-  const plan = planEngine({
+  const plan = planDockerSetup({
     ...installerFacts(env),
     answers: false,
     explicit: false,

@@ -5,10 +5,10 @@ import { HarnessError } from '../core/errors.ts';
 import type { Progress } from '../core/progress.ts';
 import { connectDocker, ping } from './docker.ts';
 import { type Endpoint, type Environment, resolveEndpoint } from './endpoint.ts';
-import { type HostFacts, planEngine } from './engine-plan.ts';
-import { installCommands, installEngine, startCommands, startEngine } from './install-engine.ts';
+import { type HostFacts, planDockerSetup } from './engine-plan.ts';
+import { installCommands, installDocker, startCommands, startDocker } from './install-engine.ts';
 
-export interface Engine {
+export interface DockerConnection {
   readonly docker: Docker;
   readonly endpoint: Endpoint;
 }
@@ -16,7 +16,7 @@ export interface Engine {
 /** Asks the user whether these commands may be run. */
 export type Confirm = (question: string, commands: readonly string[]) => Promise<boolean>;
 
-export interface EnsureEngineOptions {
+export interface EnsureDockerOptions {
   readonly env: Environment;
   readonly progress: Progress;
   /** Undefined if there is no terminal to ask at. */
@@ -26,36 +26,36 @@ export interface EnsureEngineOptions {
 /**
  * Connects to Docker. If no daemon responds, it is installed or started first, if that is allowed.
  */
-export async function ensureEngine({
+export async function ensureDocker({
   env,
   progress,
   confirm,
-}: EnsureEngineOptions): Promise<Engine> {
+}: EnsureDockerOptions): Promise<DockerConnection> {
   const endpoint = resolveEndpoint(env);
   const docker = connectDocker(endpoint);
   const { answers, why } = await ping(docker);
   const facts = hostFacts({ answers, explicit: endpoint.explicit, env, confirm });
-  const plan = planEngine(facts);
+  const plan = planDockerSetup(facts);
   const commands = facts.installed ? startCommands : installCommands;
   switch (plan.kind) {
     case 'use':
       return { docker, endpoint };
     case 'refuse':
-      throw noEngine(endpoint, `${why}; ${plan.why}`, commands);
+      throw noDockerError(endpoint, `${why}; ${plan.why}`, commands);
     case 'start':
     case 'install': {
       const question = `No Docker Engine responds at ${endpoint.host}. Run these commands?`;
       if (plan.ask === 'first' && !(await confirm?.(question, commands))) {
-        throw noEngine(endpoint, `${why}; you chose not to ${plan.kind} it`, commands);
+        throw noDockerError(endpoint, `${why}; you chose not to ${plan.kind} it`, commands);
       }
-      if (plan.kind === 'install') await installEngine({ progress });
-      await startEngine({ docker, progress });
+      if (plan.kind === 'install') await installDocker({ progress });
+      await startDocker({ docker, progress });
       return { docker, endpoint };
     }
   }
 }
 
-function noEngine(endpoint: Endpoint, why: string, commands: readonly string[]): HarnessError {
+function noDockerError(endpoint: Endpoint, why: string, commands: readonly string[]): HarnessError {
   const { source, host, explicit } = endpoint;
   const hint = explicit
     ? `Start the Docker daemon that ${source} names, or unset it.`
@@ -77,7 +77,7 @@ const hostFacts = ({ answers, explicit, env, confirm }: Known): HostFacts => ({
   ...installerFacts(env),
   answers,
   explicit,
-  installed: isEngineInstalled(env),
+  installed: isDockerInstalled(env),
   terminal: confirm !== undefined,
 });
 
@@ -94,7 +94,7 @@ export function installerFacts(
 }
 
 /** Whether this host has a Docker daemon that could be started. */
-export const isEngineInstalled = (env: Environment): boolean => isOnPath('dockerd', env);
+export const isDockerInstalled = (env: Environment): boolean => isOnPath('dockerd', env);
 
 /** Whether os-release(5) reports Debian or a derivative. */
 export function isDebian(): boolean {

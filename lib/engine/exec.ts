@@ -4,7 +4,7 @@ import type Docker from 'dockerode';
 import { type Clock, monotonicClock } from '../core/clock.ts';
 import { messageOf } from '../core/errors.ts';
 import type { ExecResult } from '../core/service.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import { demultiplex } from './demultiplex.ts';
 
 /** Far more than any of our commands needs. A command that hangs must not hang the harness. */
@@ -16,7 +16,7 @@ export const exec = (
   container: Docker.Container,
   command: readonly string[],
 ): Promise<ExecResult> =>
-  inTime(
+  withTimeout(
     monotonicClock,
     run(docker, container, command),
     ENDS_WITHIN_MS,
@@ -34,7 +34,7 @@ async function run(
   return { exitCode: exitCode ?? -1, output: output.join('') };
 }
 
-const THAW_LOOK_MS = 20;
+const UNPAUSE_POLL_MS = 20;
 
 /**
  * Starts a command in a container. Docker refuses that while the container is paused, so this
@@ -61,6 +61,6 @@ export async function startIn(
     } catch (error) {
       if (!/\bis paused\b/.test(messageOf(error)) || clock.now() >= until) throw error;
     }
-    await clock.sleep(THAW_LOOK_MS);
+    await clock.sleep(UNPAUSE_POLL_MS);
   }
 }

@@ -2,7 +2,7 @@ import type Docker from 'dockerode';
 import { HarnessError } from '../core/errors.ts';
 
 /** One message of a pull, a build or an import. */
-export interface EngineMessage {
+export interface DockerMessage {
   readonly id?: string;
   readonly status?: string;
   readonly stream?: string;
@@ -10,12 +10,12 @@ export interface EngineMessage {
 }
 
 export interface FollowOptions {
-  readonly onMessage?: (message: EngineMessage) => void;
+  readonly onMessage?: (message: DockerMessage) => void;
   readonly signal?: AbortSignal | undefined;
 }
 
 /** Waits for a pull, build or import to end. Rejects with Docker's error message if it fails. */
-export function follow(
+export function followProgress(
   docker: Docker,
   stream: NodeJS.ReadableStream,
   { onMessage = () => undefined, signal }: FollowOptions = {},
@@ -24,7 +24,7 @@ export function follow(
     signal?.addEventListener('abort', () => reject(signal.reason), { once: true });
     docker.modem.followProgress(
       stream,
-      (error, messages: readonly EngineMessage[]) => {
+      (error, messages: readonly DockerMessage[]) => {
         const failure = error?.message ?? messages.find((message) => message.error)?.error;
         if (failure === undefined) resolve();
         else reject(new HarnessError('ENGINE_JOB', failure, { hint: 'Run `blackstart doctor`.' }));

@@ -10,7 +10,7 @@ export interface KnownHost extends Host {
   readonly aliases: readonly string[];
 }
 
-export interface HolderOptions {
+export interface NetnsContainerOptions {
   readonly docker: Docker;
   readonly image: string;
   readonly name: string;
@@ -31,13 +31,15 @@ export interface HolderOptions {
  * Starts the small container that owns a machine's network namespace and address. Services join
  * that namespace, so the address survives their restarts.
  */
-export async function startHolder(options: HolderOptions): Promise<Docker.Container> {
+export async function startNetnsContainer(
+  options: NetnsContainerOptions,
+): Promise<Docker.Container> {
   const { docker, name, labels, binds, self, hosts } = options;
   const volumes = binds.map((bind) => {
     const [source = '', target = ''] = bind.split(':');
     return { source, target };
   });
-  const started = await new HolderContainer(options, await cgroupParent(docker))
+  const started = await new NetnsContainer(options, await cgroupParent(docker))
     .withName(name)
     .withLabels({ ...labels })
     .withAddedCapabilities('NET_ADMIN', 'NET_RAW', 'SYS_NICE')
@@ -56,9 +58,9 @@ const namesOf = ({ name, aliases, address }: KnownHost) =>
  * testcontainers has no options for addresses, devices or sysctls, so they go into the create
  * request.
  */
-class HolderContainer extends GenericContainer {
+class NetnsContainer extends GenericContainer {
   constructor(
-    { image, network, self, devices, sysctls }: HolderOptions,
+    { image, network, self, devices, sysctls }: NetnsContainerOptions,
     parent: string | undefined,
   ) {
     super(image);

@@ -8,11 +8,11 @@ import type { Progress } from '../core/progress.ts';
 import { aptInstall } from './apt-install.ts';
 import { hostMirror } from './apt-mirror.ts';
 import { isDebian } from './ensure-engine.ts';
-import { follow } from './follow.ts';
+import { followProgress } from './follow.ts';
 import { runProgram } from './run-program.ts';
 
 /** The replacement for the official image if no registry is reachable. It has the same packages. */
-export const HOME_MADE = 'blackstart/base:debian-12';
+export const LOCAL_BASE = 'blackstart/base:debian-12';
 const SUITE = 'bookworm';
 const FOLDER = 'blackstart-base-';
 
@@ -70,9 +70,9 @@ export async function makeBase(options: MakeBaseOptions): Promise<void> {
     });
     await making;
     progress('importing the base image');
-    const [repo, tag] = HOME_MADE.split(':');
+    const [repo, tag] = LOCAL_BASE.split(':');
     const imported = docker.importImage(createReadStream(file), { repo, tag });
-    await follow(docker, await imported, { signal });
+    await followProgress(docker, await imported, { signal });
   } catch (cause) {
     signal?.throwIfAborted();
     throw new HarnessError(

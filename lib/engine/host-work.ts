@@ -1,15 +1,15 @@
 import { execFile } from 'node:child_process';
 import { monotonicClock } from '../core/clock.ts';
 import { cpuTimes, TICK_MS } from './cpu-times.ts';
-import { programTimes, type Taker, takersBetween } from './program-times.ts';
+import { type CpuConsumer, consumersBetween, programTimes } from './program-times.ts';
 
 /** The measured CPU capacity of this host. Percentages are relative to one CPU. */
-export interface HostWork {
+export interface HostCapacity {
   readonly processors: number;
   /** The CPU used by programs that are already running. */
   readonly takenPercent: number;
   /** Those programs, as far as they are visible, the busiest first. */
-  readonly takers: readonly Taker[];
+  readonly takers: readonly CpuConsumer[];
   /** The CPU that programs get alongside them if they try to use all CPUs. */
   readonly givenPercent: number;
   /**
@@ -19,14 +19,14 @@ export interface HostWork {
   readonly pieceMs: number | undefined;
 }
 
-const LOOK_MS = 200;
+const SAMPLE_MS = 200;
 const PIECES = 15;
 const WORK_WITHIN_MS = 600;
 
 /**
  * Takes about 0.4 s, or 0.9 s on an overloaded host. Undefined if the kernel reports no CPU times.
  */
-export async function measureHost(): Promise<HostWork | undefined> {
+export async function measureHost(): Promise<HostCapacity | undefined> {
   const taken = await takenByOthers();
   if (taken === undefined) return undefined;
   const each = await Promise.all(Array.from({ length: taken.processors }, work));
@@ -34,10 +34,12 @@ export async function measureHost(): Promise<HostWork | undefined> {
 }
 
 /** Subtracts this process, whose threads are still compiling the code that it has just loaded. */
-async function takenByOthers(): Promise<Omit<HostWork, 'givenPercent' | 'pieceMs'> | undefined> {
+async function takenByOthers(): Promise<
+  Omit<HostCapacity, 'givenPercent' | 'pieceMs'> | undefined
+> {
   const programs = programTimes();
   const [before, ownBefore, since] = [cpuTimes(), process.cpuUsage(), monotonicClock.now()];
-  await monotonicClock.sleep(LOOK_MS);
+  await monotonicClock.sleep(SAMPLE_MS);
   const programsAfter = programTimes();
   const [after, own, overMs] = [
     cpuTimes(),
@@ -50,7 +52,7 @@ async function takenByOthers(): Promise<Omit<HostWork, 'givenPercent' | 'pieceMs
   return {
     processors,
     takenPercent: Math.min(Math.round((100 * takenMs) / overMs), processors * 100),
-    takers: takersBetween(programs, programsAfter, overMs),
+    takers: consumersBetween(programs, programsAfter, overMs),
   };
 }
 
@@ -66,7 +68,7 @@ export const REFERENCE_PIECE_MS = 9;
 /**
  * Adds up the workers. One that timed out got less CPU time than it needs on the reference host.
  */
-export function sumOf(each: readonly Work[]): Pick<HostWork, 'givenPercent' | 'pieceMs'> {
+export function sumOf(each: readonly Work[]): Pick<HostCapacity, 'givenPercent' | 'pieceMs'> {
   const needsMs = PIECES * REFERENCE_PIECE_MS;
   const given = each.reduce((sum, { usedMs = needsMs, tookMs }) => sum + usedMs / tookMs, 0);
   const done = each.flatMap(({ usedMs }) => usedMs ?? []);
@@ -89,8 +91,8 @@ function work(): Promise<Work> {
   const since = monotonicClock.now();
   const limits = { timeout: WORK_WITHIN_MS, killSignal: 'SIGKILL' } as const;
   return new Promise((resolve) => {
-    execFile('sh', ['-c', SCRIPT], limits, (_, told) =>
-      resolve({ usedMs: processorMsIn(told), tookMs: monotonicClock.now() - since }),
+    execFile('sh', ['-c', SCRIPT], limits, (_, output) =>
+      resolve({ usedMs: cpuMsIn(output), tookMs: monotonicClock.now() - since }),
     );
   });
 }
@@ -99,8 +101,8 @@ function work(): Promise<Work> {
  * Adds up the output of the shell's `times`: its own and its children's user and system time, as
  * `0m0.120000s`.
  */
-export function processorMsIn(told: string): number | undefined {
-  const times = [...told.matchAll(/(\d+)m([\d.]+)s/g)];
+export function cpuMsIn(output: string): number | undefined {
+  const times = [...output.matchAll(/(\d+)m([\d.]+)s/g)];
   if (times.length !== 4) return undefined;
   return times.reduce((sum, [, min, sec]) => sum + Number(min) * 60_000 + Number(sec) * 1_000, 0);
 }

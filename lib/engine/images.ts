@@ -5,17 +5,17 @@ import { isAbsolute, join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type Docker from 'dockerode';
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
 import { imageName } from '../core/image-name.ts';
 import type { Progress } from '../core/progress.ts';
-import { sideBySide } from '../core/side-by-side.ts';
+import { mapConcurrently } from '../core/side-by-side.ts';
 import { type PlannedBuild, planBuilds } from './build-plan.ts';
 import { type BuildReport, reportBuilds } from './build-report.ts';
 import { cgroupParent } from './cgroup-parent.ts';
 import { findImage, type ImageRef } from './find-image.ts';
-import { type EngineMessage, follow } from './follow.ts';
-import { lastOfBuild } from './last-of-build.ts';
+import { type DockerMessage, followProgress } from './follow.ts';
+import { buildOutputTail } from './last-of-build.ts';
 import { withPackageIndex } from './package-index.ts';
 import { BUILD_SHARES } from './shares.ts';
 
@@ -34,7 +34,7 @@ export interface ImagesOptions {
 export async function ensureImages(options: ImagesOptions): Promise<ReadonlyMap<string, string>> {
   const { docker, base, folder, names, progress } = options;
   const tags = new Map(names.map((name) => [name, imageTag(name, folder, base)]));
-  const missing = await allEnded(
+  const missing = await allAfterSettled(
     [...tags].map(async ([name, tag]) => ((await inUse(docker, tag)) ? [] : [name])),
   );
   const planned = planBuilds(folder, missing.flat());
@@ -58,7 +58,7 @@ interface BuildOptions extends ImagesOptions {
 async function buildAll(planned: readonly PlannedBuild[], options: BuildOptions): Promise<void> {
   const { docker, base, folder, progress } = options;
   const report = reportBuilds(planned, progress);
-  await sideBySide(availableParallelism(), planned, async ({ name }) => {
+  await mapConcurrently(availableParallelism(), planned, async ({ name }) => {
     const tag = imageTag(name, folder, base);
     report.begun(name);
     await build(name, tag, options, report);
@@ -126,16 +126,16 @@ async function build(
         ...(parent !== undefined && { cgroupparent: parent }),
       },
     );
-    const onMessage = ({ stream: text }: EngineMessage) => {
+    const onMessage = ({ stream: text }: DockerMessage) => {
       if (text === undefined) return;
       output.push(text);
       const step = text.match(/^Step (\d+\/\d+) : /)?.[1];
       if (step !== undefined) report.at(name, step);
     };
-    await follow(docker, stream, { onMessage, signal });
+    await followProgress(docker, stream, { onMessage, signal });
   } catch (cause) {
     signal?.throwIfAborted();
-    const last = lastOfBuild(output.join('')).join('\n    ');
+    const last = buildOutputTail(output.join('')).join('\n    ');
     throw new HarnessError(
       'IMAGE',
       `image ${imageName(name)} can't be built: ${stripVTControlCharacters(messageOf(cause))}`,

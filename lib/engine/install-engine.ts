@@ -3,7 +3,7 @@ import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { eventually, type PollResult } from '../core/eventually.ts';
 import type { Progress } from '../core/progress.ts';
 import { aptInstall } from './apt-install.ts';
 import { ping } from './docker.ts';
@@ -13,7 +13,7 @@ import { runProgram } from './run-program.ts';
 
 const LOG_FILE = '/var/log/blackstart-dockerd.log';
 const PID_FILES = ['/var/run/docker.pid', '/var/run/docker/containerd/containerd.pid'];
-const ANSWERS_WITHIN_MS = 60_000;
+const RESPONDS_WITHIN_MS = 60_000;
 
 /** The commands that install Docker on this host by hand. */
 export const installCommands: readonly string[] = [
@@ -34,7 +34,7 @@ function hasSystemd(): boolean {
 }
 
 /** Installs the distribution's Docker package. */
-export async function installEngine({ progress }: { readonly progress: Progress }): Promise<void> {
+export async function installDocker({ progress }: { readonly progress: Progress }): Promise<void> {
   await aptInstall(['docker.io', 'iptables'], 'Docker Engine is not installed', progress);
 }
 
@@ -44,26 +44,26 @@ export interface StartOptions {
 }
 
 /** Starts the installed Docker daemon and waits until it responds. It outlives this process. */
-export async function startEngine({ docker, progress }: StartOptions): Promise<void> {
+export async function startDocker({ docker, progress }: StartOptions): Promise<void> {
   progress('starting the Docker Engine');
   const engine = hasSystemd() ? undefined : startDetached();
   if (engine === undefined) await runProgram('systemctl', ['start', 'docker']);
-  const look = async (): Promise<Look<true>> => {
+  const poll = async (): Promise<PollResult<true>> => {
     const { answers, why } = await ping(docker);
     if (answers) return { done: true };
     if (engine === undefined || engine.exitCode === null) return { state: why };
-    throw engineFailed(`the Docker Engine exited with code ${engine.exitCode} during start-up`);
+    throw dockerFailed(`the Docker Engine exited with code ${engine.exitCode} during start-up`);
   };
-  await eventually('the Docker Engine responds', look, {
+  await eventually('the Docker Engine responds', poll, {
     clock: monotonicClock,
-    withinMs: ANSWERS_WITHIN_MS,
+    withinMs: RESPONDS_WITHIN_MS,
     everyMs: 100,
   }).catch((cause: unknown) => {
-    throw engineFailed(messageOf(cause), cause);
+    throw dockerFailed(messageOf(cause), cause);
   });
 }
 
-const engineFailed = (message: string, cause?: unknown): HarnessError =>
+const dockerFailed = (message: string, cause?: unknown): HarnessError =>
   new HarnessError('NO_ENGINE', message, { hint: `The end of its log:\n${lastLines()}`, cause });
 
 function startDetached(): ChildProcess {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastOfBuild } from './last-of-build.ts';
+import { buildOutputTail } from './last-of-build.ts';
 
 test('the output of a failed build is shown without terminal control codes', () => {
   const output = [
@@ -9,7 +9,7 @@ test('the output of a failed build is shown without terminal control codes', () 
     ' 10%\r 60%\r100%\r\n',
     '\x1b[1;31mfailed\x1b[0m\n',
   ];
-  expect(lastOfBuild(output.join(''))).toEqual([
+  expect(buildOutputTail(output.join(''))).toEqual([
     'Step 2/2 : RUN apt-get install nats',
     'E: Unable to locate package nats',
     '100%',
@@ -19,6 +19,6 @@ test('the output of a failed build is shown without terminal control codes', () 
 
 test('only the end of a long output is shown', () => {
   const output = Array.from({ length: 40 }, (_, line) => `line ${line}`).join('\n');
-  expect(lastOfBuild(output)).toHaveLength(15);
-  expect(lastOfBuild(output).at(-1)).toBe('line 39');
+  expect(buildOutputTail(output)).toHaveLength(15);
+  expect(buildOutputTail(output).at(-1)).toBe('line 39');
 });

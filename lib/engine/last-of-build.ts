@@ -6,7 +6,7 @@ const LINES = 15;
  * The last lines of a build's output, without colours, and with only the last state of a progress
  * bar.
  */
-export const lastOfBuild = (output: string): readonly string[] =>
+export const buildOutputTail = (output: string): readonly string[] =>
   stripVTControlCharacters(output)
     .split('\n')
     .flatMap((line) => line.split('\r').findLast((part) => part.trim() !== '') ?? [])

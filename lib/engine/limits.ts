@@ -5,7 +5,7 @@ import { HarnessError, messageOf } from '../core/errors.ts';
 import { type Limits, MEMORY_IN_USE } from '../core/service.ts';
 import { memoryLimit } from './attached/kernel-view.ts';
 import { exec } from './exec.ts';
-import { isFirst } from './punctuality.ts';
+import { hasRealTimePriority } from './punctuality.ts';
 import { serviceShares } from './shares.ts';
 
 const PERIOD_US = 100_000;
@@ -25,7 +25,7 @@ export async function limit(
     Memory: memoryMiB === undefined ? await memoryOf(docker) : Math.round(memoryMiB * MIB),
     MemorySwap: -1,
   };
-  await updateAsItIs(container, wanted).catch((cause: unknown) => {
+  await updateInAnyState(container, wanted).catch((cause: unknown) => {
     throw new HarnessError(
       /unable to set memory limit|resource busy/.test(messageOf(cause)) ? MEMORY_IN_USE : 'LIMIT',
       `Docker refused a limit of ${memoryMiB ?? 'no'} MiB and ${cpus ?? 'all'} CPUs: ${messageOf(cause)}`,
@@ -36,28 +36,28 @@ export async function limit(
 
 /** The CPU shares of a service container, depending on whether it yields to others. */
 export const sharesOf = (yields: boolean): number =>
-  serviceShares({ yields, isHarnessFirst: isFirst() });
+  serviceShares({ yields, isHarnessFirst: hasRealTimePriority() });
 
 /** Lowers the CPU shares of a container, or restores them. */
 export const giveWay = (container: Docker.Container, yes: boolean): Promise<void> =>
-  updateAsItIs(container, { CpuShares: sharesOf(yes) });
+  updateInAnyState(container, { CpuShares: sharesOf(yes) });
 
 /** Docker notices within this time that a process has exited. */
-const HEARS_WITHIN_MS = 1_000;
+const NOTICES_EXIT_WITHIN_MS = 1_000;
 
 /**
  * Updates a container in any state. A stopped one gets its limits when it is started. One that is
  * just exiting has no cgroup any more while Docker still thinks that it runs. The error text for
  * that varies, so this waits for Docker to notice the exit and tries again.
  */
-export async function updateAsItIs(container: Docker.Container, wanted: object): Promise<void> {
+export async function updateInAnyState(container: Docker.Container, wanted: object): Promise<void> {
   const { State: before } = await container.inspect();
   const refused = await container.update(wanted).then(
     () => undefined,
     (error: unknown) => ({ error }),
   );
   if (refused === undefined) return;
-  const giveUpAt = monotonicClock.now() + HEARS_WITHIN_MS;
+  const giveUpAt = monotonicClock.now() + NOTICES_EXIT_WITHIN_MS;
   while (before.Running && (await runsSince(container, before.StartedAt))) {
     if (monotonicClock.now() >= giveUpAt) throw refused.error;
     await monotonicClock.sleep(20);

@@ -5,7 +5,7 @@ import { exec } from './exec.ts';
 import { helperRun } from './labels.ts';
 import { withoutNetwork } from './no-network.ts';
 import type { OwnerState } from './owner.ts';
-import { rackRights } from './rack.ts';
+import { diskStorePrivileges } from './rack.ts';
 import { readIfThere } from './read-if-there.ts';
 
 /** A loop device whose backing file names its run: blackstart-<run>~<machine>. */
@@ -58,21 +58,25 @@ export async function detachLoops(
     name: `blackstart-${run}`,
     Image: image,
     Labels: labels,
-    ...withoutNetwork(rackRights),
+    ...withoutNetwork(diskStorePrivileges),
   });
   try {
     await container.start();
-    await carryOut(docker, container, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
+    await execOrThrow(docker, container, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
     // Detach the disks first, then the disk store that contains them.
-    const ordered = loops.toSorted((one, other) => isRack(one) - isRack(other));
-    await carryOut(docker, container, ['rack', 'detach', ...ordered.map(({ number }) => number)]);
+    const ordered = loops.toSorted((one, other) => isDiskStore(one) - isDiskStore(other));
+    await execOrThrow(docker, container, [
+      'rack',
+      'detach',
+      ...ordered.map(({ number }) => number),
+    ]);
   } finally {
     await container.remove({ force: true });
   }
 }
 
 /** Runs a command and throws if it fails, so that a failed detach is not taken for a success. */
-async function carryOut(
+async function execOrThrow(
   docker: Docker,
   container: Docker.Container,
   command: readonly string[],
@@ -84,4 +88,4 @@ async function carryOut(
   });
 }
 
-const isRack = ({ file }: OwnedLoop): number => (/~rack\b/.test(file) ? 1 : 0);
+const isDiskStore = ({ file }: OwnedLoop): number => (/~rack\b/.test(file) ? 1 : 0);

@@ -2,12 +2,12 @@ import { monotonicClock } from '../core/clock.ts';
 import type { Proof } from '../core/history.ts';
 import type { ServicePlan } from '../core/topology.ts';
 import { within } from '../core/within.ts';
-import { isOwn } from './data-folders.ts';
+import { isUserDefined } from './data-folders.ts';
 import type { PoweredDisk } from './docker-disk.ts';
 import type { DockerService } from './docker-service.ts';
 
 /** The timeout of the check. The fault waits for it, which takes about 100 ms on an idle host. */
-const LOOK_WITHIN_MS = 10_000;
+const CHECK_WITHIN_MS = 10_000;
 /** Under load, data is written all the time. Files written only at start-up are older than this. */
 const LATELY_S = 3;
 /** Folders for temporary files and logs, and files that Docker manages. */
@@ -28,24 +28,26 @@ export async function missingData(
 ): Promise<readonly Proof[]> {
   const volumes = [...disk.volumes];
   const placed = plans.map((plan) => ({ plan, own: volumes.splice(0, plan.data.length) }));
-  const looks = placed
-    .filter(({ plan }) => isOwn(plan))
+  const checks = placed
+    .filter(({ plan }) => isUserDefined(plan))
     .flatMap(({ plan, own }) => [
-      elsewhere(services.find(({ name }) => name === plan.name)),
-      ...(own.length === 0 ? [] : [nothingIn(plan, own, disk)]),
+      writesOffDisk(services.find(({ name }) => name === plan.name)),
+      ...(own.length === 0 ? [] : [unusedDataFolders(plan, own, disk)]),
     ]);
-  const seen = await Promise.all(looks.map((look) => within(monotonicClock, LOOK_WITHIN_MS, look)));
+  const seen = await Promise.all(
+    checks.map((check) => within(monotonicClock, CHECK_WITHIN_MS, check)),
+  );
   return seen.flatMap((one) => (one === 'late' ? [notSeen] : one.value));
 }
 
 const notSeen: Proof = {
   claim: 'data is stored on the disk of its machine',
   vantage: 'the disk of its machine',
-  observed: `it could not be checked within ${LOOK_WITHIN_MS / 1_000} s`,
+  observed: `it could not be checked within ${CHECK_WITHIN_MS / 1_000} s`,
   holds: false,
 };
 
-async function nothingIn(
+async function unusedDataFolders(
   { name, data }: ServicePlan,
   volumes: readonly string[],
   disk: Pick<PoweredDisk, 'wasWritten'>,
@@ -62,13 +64,13 @@ async function nothingIn(
 }
 
 /** Finds recent writes outside the machine's disk, which would survive every power cut. */
-async function elsewhere(service: DockerService | undefined): Promise<readonly Proof[]> {
+async function writesOffDisk(service: DockerService | undefined): Promise<readonly Proof[]> {
   const folders = (await service?.foldersOffDisk()) ?? [];
   if (service === undefined || folders.length === 0) return [];
   const left = NO_DATA.flatMap((path) => ['-path', path, '-o']).slice(0, -1);
   const lately = ['-type', 'f', '-newermt', `${LATELY_S} seconds ago`, '-print'];
-  const look = ['find', ...folders, '-xdev', '(', ...left, ')', '-prune', '-o', ...lately];
-  const { output } = await service.exec(look);
+  const check = ['find', ...folders, '-xdev', '(', ...left, ')', '-prune', '-o', ...lately];
+  const { output } = await service.exec(check);
   const [first, ...more] = output.split('\n').filter((line) => line.startsWith('/'));
   if (first === undefined) return [];
   const others = more.length === 0 ? '' : ` and ${more.length} more`;

@@ -79,7 +79,7 @@ export function nftCommands(
         const matches = rule.arp === 'passes' ? packetsOf : ofPeers;
         const lost = [
           ...matches(rule.to, addresses, 'daddr'),
-          ...(rule.arp === 'passes' ? [] : announcements(rule.to, addresses)),
+          ...(rule.arp === 'passes' ? [] : gratuitousArp(rule.to, addresses)),
         ];
         return devices.flatMap((device) => [
           ...at(
@@ -141,7 +141,7 @@ function packetsOf(names: readonly string[], addresses: Addresses, end: End): re
  * Machines on the same side therefore miss it too, and learn the address with their next ARP
  * request.
  */
-function announcements(to: readonly string[], addresses: Addresses): readonly string[] {
+function gratuitousArp(to: readonly string[], addresses: Addresses): readonly string[] {
   if (!to.includes(CLIENTS)) return [];
   const machines = [...addresses.keys()].filter((name) => name !== CLIENTS);
   const { four } = versions(machines, addresses);

@@ -6,7 +6,7 @@ import { TOLERATED_PERCENT } from '../core/stalls.ts';
 import { ping } from './docker.ts';
 import { pressure, watchVitals } from './vitals.ts';
 
-export interface ObservedEngineOptions {
+export interface MonitorDockerOptions {
   readonly docker: Docker;
   /** The names of services (machine/service) by container id. */
   readonly containers: ReadonlyMap<string, string>;
@@ -15,15 +15,15 @@ export interface ObservedEngineOptions {
 }
 
 /** The platform's monitoring of Docker and its host, for both our own and attached containers. */
-export const observedEngine = ({
+export const monitorDocker = ({
   docker,
   containers,
   hint,
-}: ObservedEngineOptions): Pick<Platform, 'clock' | 'vitals' | 'isBusy' | 'ailment'> => ({
+}: MonitorDockerOptions): Pick<Platform, 'clock' | 'vitals' | 'isBusy' | 'diagnose'> => ({
   clock: monotonicClock,
   vitals: watchVitals(containers),
   isBusy: () => (pressure() ?? 0) > TOLERATED_PERCENT.pressure,
-  ailment: async () => {
+  diagnose: async () => {
     const { answers, why } = await ping(docker);
     if (answers) return undefined;
     return new HarnessError('ENGINE_GONE', `the Docker Engine no longer responds: ${why}`, {

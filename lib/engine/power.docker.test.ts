@@ -8,7 +8,7 @@ import type { Machine } from '../core/machine.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { silent } from '../core/progress.ts';
 import type { Service } from '../core/service.ts';
-import { inTime, within } from '../core/within.ts';
+import { within, withTimeout } from '../core/within.ts';
 import { ledger } from '../systems/ledger/index.ts';
 import { dockerPlatform } from './docker-platform.ts';
 import { setUp } from './set-up.ts';
@@ -169,7 +169,7 @@ const holdsConnection = (peer: Service): Promise<true> =>
   );
 
 const soon = <T>(what: string, promise: Promise<T>): Promise<T> =>
-  inTime(monotonicClock, promise, WITHIN_MS, what);
+  withTimeout(monotonicClock, promise, WITHIN_MS, what);
 
 test('clients see a killed service close their connection within 100 ms of the kill', async () => {
   using held = await hold();

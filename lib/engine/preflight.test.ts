@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { assess, type EngineFacts, type EngineHost, isLocal, type OwnHost } from './preflight.ts';
+import { assess, type DockerFacts, type DockerHost, isLocal, type OwnHost } from './preflight.ts';
 
-const enough: EngineFacts = {
+const enough: DockerFacts = {
   engine: '20.10.24',
   api: '1.41',
   operatingSystem: 'Debian GNU/Linux 12 (bookworm)',
@@ -15,14 +15,14 @@ const enough: EngineFacts = {
 };
 const needs = { memoryMiB: 750, diskMiB: 1_024 };
 
-const missingIn = (facts: Partial<EngineFacts>) =>
+const missingIn = (facts: Partial<DockerFacts>) =>
   assess({ ...enough, ...facts }, needs).filter(({ status }) => status === 'missing');
 
 test('a host with enough of everything misses nothing', () => {
   expect(missingIn({})).toEqual([]);
 });
 
-test.each<[string, Partial<EngineFacts>]>([
+test.each<[string, Partial<DockerFacts>]>([
   ['engine', { api: '1.40' }],
   ['rights', { rootless: true }],
   ['reach', { local: false }],
@@ -35,7 +35,7 @@ test.each<[string, Partial<EngineFacts>]>([
   expect(found[0]?.cure).toBeTruthy();
 });
 
-test.each<[string, Partial<EngineHost & OwnHost>, boolean]>([
+test.each<[string, Partial<DockerHost & OwnHost>, boolean]>([
   ['a Docker daemon on this host', {}, true],
   ['one on another host of a pool, with the same kernel', { Name: 'node-2' }, false],
   ['one that started before its host was renamed', { Name: 'new', overSocket: true }, true],

@@ -3,10 +3,10 @@ import { statfs } from 'node:fs/promises';
 import { hostname, release } from 'node:os';
 import type Docker from 'dockerode';
 import type { Topology } from '../core/topology.ts';
-import { mayGoFirst } from './punctuality.ts';
+import { mayUseRealTimePriority } from './punctuality.ts';
 
 /** Facts about the Docker daemon and its host; undefined if a fact cannot be determined. */
-export interface EngineFacts {
+export interface DockerFacts {
   readonly engine: string;
   readonly api: string;
   readonly operatingSystem: string;
@@ -53,7 +53,7 @@ export function needsOf({ machines }: Topology): Needs {
 }
 
 /** Queries Docker, and also this host if Docker runs on it. */
-export async function gatherFacts(docker: Docker): Promise<EngineFacts> {
+export async function gatherFacts(docker: Docker): Promise<DockerFacts> {
   const [info, version] = await Promise.all([docker.info(), docker.version()]);
   const local = isLocal(info, {
     name: hostname(),
@@ -70,14 +70,14 @@ export async function gatherFacts(docker: Docker): Promise<EngineFacts> {
     cgroup: `v${info.CgroupVersion ?? '1'}`,
     rootless: options.some((option) => option.includes('rootless')),
     local,
-    goesFirst: mayGoFirst(),
+    goesFirst: mayUseRealTimePriority(),
     memoryAvailableMiB: local ? memoryAvailableMiB() : undefined,
     diskFreeMiB: local ? await diskFreeMiB(info.DockerRootDir) : undefined,
   };
 }
 
 /** What Docker reports about its host. */
-export interface EngineHost {
+export interface DockerHost {
   readonly Name: string;
   readonly KernelVersion: string;
   readonly OperatingSystem: string;
@@ -98,7 +98,7 @@ export interface OwnHost {
  * connection.
  */
 export const isLocal = (
-  engine: EngineHost,
+  engine: DockerHost,
   { name, kernel, platform, overSocket }: OwnHost,
 ): boolean =>
   platform === 'linux' &&
@@ -119,7 +119,7 @@ async function diskFreeMiB(folder: string): Promise<number | undefined> {
 }
 
 /** Compares the facts with the needs of a run. An unknown fact does not fail its check. */
-export function assess(facts: EngineFacts, needs: Needs): readonly Check[] {
+export function assess(facts: DockerFacts, needs: Needs): readonly Check[] {
   const { engine, api, operatingSystem, storage, cgroup, rootless, local, goesFirst } = facts;
   return [
     Number(api) >= OLDEST_API

@@ -15,7 +15,7 @@ const places: readonly ((id: string) => string)[] = [
  * The CPU time in ms that a container has used since it started. Undefined if its cgroup is not
  * found, because it is not running or Docker keeps cgroups elsewhere.
  */
-export function processorTimeOf(container: string): number | undefined {
+export function cpuTimeOf(container: string): number | undefined {
   for (const place of places) {
     const text = readIfThere(place(container));
     if (text !== undefined) return millisecondsIn(text);

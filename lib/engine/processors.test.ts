@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { millisecondsIn } from './processor-time.ts';
-import { type ProcessorLook, useBetween } from './processors.ts';
+import { type CpuSample, useBetween } from './processors.ts';
 
 const names = new Map([
   ['1a', 'controller-1/keystone'],
@@ -8,7 +8,7 @@ const names = new Map([
   ['3c', 'controller-2/mariadb'],
 ]);
 
-const before: ProcessorLook = {
+const before: CpuSample = {
   at: 1_000,
   count: 2,
   busy: 50_000,
@@ -21,7 +21,7 @@ const before: ProcessorLook = {
 };
 
 test('CPU usage is reported in percent of one CPU, also for a container that was restarted', () => {
-  const after: ProcessorLook = {
+  const after: CpuSample = {
     at: 3_000,
     count: 2,
     busy: 53_800,

@@ -1,18 +1,16 @@
 import { monotonicClock } from '../core/clock.ts';
-import type { ProcessorUse } from '../core/history.ts';
+import type { CpuUse } from '../core/history.ts';
 import { cpuTimes, TICK_MS } from './cpu-times.ts';
-import { processorTimeOf } from './processor-time.ts';
+import { cpuTimeOf } from './processor-time.ts';
 
 /**
  * Watches the CPU usage on this host. Each call reports the interval since the last call, or null
  * if that is too short or the kernel reports nothing. `containers` are those of the run, by id.
  */
-export function watchProcessors(
-  containers: ReadonlyMap<string, string>,
-): () => ProcessorUse | null {
-  let before = look(containers);
+export function watchCpus(containers: ReadonlyMap<string, string>): () => CpuUse | null {
+  let before = sample(containers);
   return () => {
-    const after = look(containers);
+    const after = sample(containers);
     const use = useBetween(before, after, containers);
     before = after;
     return use;
@@ -20,7 +18,7 @@ export function watchProcessors(
 }
 
 /** The cumulative CPU times at one point in time, all in ms. */
-export interface ProcessorLook {
+export interface CpuSample {
   readonly at: number;
   /** The number of CPUs of this host; 0 if the kernel does not report it. */
   readonly count: number;
@@ -31,7 +29,7 @@ export interface ProcessorLook {
   readonly containers: ReadonlyMap<string, number>;
 }
 
-function look(containers: ReadonlyMap<string, string>): ProcessorLook {
+function sample(containers: ReadonlyMap<string, string>): CpuSample {
   const { user, system } = process.cpuUsage();
   const host = cpuTimes();
   return {
@@ -41,7 +39,7 @@ function look(containers: ReadonlyMap<string, string>): ProcessorLook {
     harness: (user + system) / 1e3,
     containers: new Map(
       [...containers.keys()].flatMap((id) => {
-        const used = processorTimeOf(id);
+        const used = cpuTimeOf(id);
         return used === undefined ? [] : [[id, used] as const];
       }),
     ),
@@ -54,10 +52,10 @@ function look(containers: ReadonlyMap<string, string>): ProcessorLook {
  * other programs.
  */
 export function useBetween(
-  before: ProcessorLook,
-  after: ProcessorLook,
+  before: CpuSample,
+  after: CpuSample,
   names: ReadonlyMap<string, string>,
-): ProcessorUse | null {
+): CpuUse | null {
   const overMs = after.at - before.at;
   const isBlind = names.size > 0 && after.containers.size === 0;
   if (overMs <= 0 || after.count === 0 || isBlind) return null;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { programTimes, takersBetween } from './program-times.ts';
+import { consumersBetween, programTimes } from './program-times.ts';
 
 test('the processes of this host are found, except this one', () => {
   const ids = [...programTimes().keys()].map(Number);
@@ -12,7 +12,7 @@ test('processes of one name are added up, including new ones and excluding idle 
     new Map(times.map(([name, usedMs], id) => [`${id}`, { name, usedMs }]));
   const before = look(['java', 9_000], ['cc1', 500], ['cc1', 70]);
   const after = look(['java', 9_100], ['cc1', 700], ['cc1', 70], ['cc1', 40]);
-  expect(takersBetween(before, after, 200)).toEqual([
+  expect(consumersBetween(before, after, 200)).toEqual([
     { name: 'cc1', processes: 2, percent: 120 },
     { name: 'java', processes: 1, percent: 50 },
   ]);

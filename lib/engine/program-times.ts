@@ -5,7 +5,7 @@ import { type ProcessStat, processStat } from './process-stat.ts';
 export type ProgramTimes = ReadonlyMap<string, Pick<ProcessStat, 'name' | 'usedMs'>>;
 
 /** All processes of one name, with their usage in percent of one CPU. */
-export interface Taker {
+export interface CpuConsumer {
   readonly name: string;
   readonly processes: number;
   readonly percent: number;
@@ -24,11 +24,11 @@ export function programTimes(): ProgramTimes {
 }
 
 /** The programs that used CPU between two samples, the busiest first. */
-export function takersBetween(
+export function consumersBetween(
   before: ProgramTimes,
   after: ProgramTimes,
   overMs: number,
-): readonly Taker[] {
+): readonly CpuConsumer[] {
   const working = [...after]
     .map(([id, { name, usedMs }]) => ({ name, ms: usedMs - (before.get(id)?.usedMs ?? 0) }))
     .filter(({ ms }) => ms > 0);

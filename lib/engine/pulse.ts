@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 import { type Clock, monotonicClock } from '../core/clock.ts';
 import { HarnessError } from '../core/errors.ts';
 import type { PulseWatch } from '../core/service.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import { demultiplex } from './demultiplex.ts';
 import { exec, startIn } from './exec.ts';
 
@@ -32,7 +32,12 @@ export async function watchPulse(
       first.resolve();
     });
   }
-  await inTime(clock, first.promise, FIRST_BEAT_WITHIN_MS, 'the first heartbeat from a container');
+  await withTimeout(
+    clock,
+    first.promise,
+    FIRST_BEAT_WITHIN_MS,
+    'the first heartbeat from a container',
+  );
   return {
     last: () => ({ at: heardAt, uncertaintyMs: Math.max(BEAT_MS, gapMs) + 2 * BEAT_MS }),
     [Symbol.asyncDispose]: async () => {
@@ -63,7 +68,7 @@ export async function cpuShare(
     'done',
     'echo "share $before $used $from $up $per"',
   ].join('\n');
-  const { output } = await inTime(
+  const { output } = await withTimeout(
     monotonicClock,
     exec(docker, container, ['sh', '-c', script]),
     forMs + 60_000,

@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
 /** The number of running clusters of this process. */
-let standing = 0;
+let runningClusters = 0;
 let granted = false;
 let hasShortPauses = false;
 
@@ -13,24 +13,24 @@ let hasShortPauses = false;
  * counts only among the processes of one session or container. Without the privilege or `chrt`,
  * nothing changes.
  */
-export function goFirst(): Disposable & { readonly granted: boolean } {
-  standing += 1;
-  if (standing === 1) granted = schedule('--rr', 1);
+export function useRealTimePriority(): Disposable & { readonly granted: boolean } {
+  runningClusters += 1;
+  if (runningClusters === 1) granted = schedule('--rr', 1);
   return {
     granted,
     [Symbol.dispose]: () => {
-      standing -= 1;
-      if (standing === 0) schedule('--other', 0);
+      runningClusters -= 1;
+      if (runningClusters === 0) schedule('--other', 0);
     },
   };
 }
 
 /** Whether the harness has real-time priority now. */
-export const isFirst = (): boolean => standing > 0 && granted;
+export const hasRealTimePriority = (): boolean => runningClusters > 0 && granted;
 
 /** Whether the privilege and `chrt` are available. */
-export function mayGoFirst(): boolean {
-  using first = goFirst();
+export function mayUseRealTimePriority(): boolean {
+  using first = useRealTimePriority();
   return first.granted;
 }
 
@@ -56,7 +56,7 @@ function schedule(policy: '--rr' | '--other', priority: number): boolean {
  * it pauses for 10 to 80 ms every few seconds, and each pause resembles an outage. Call this early,
  * because V8 does not return heap that it has taken. It makes reading a history 10% slower.
  */
-export function shortPauses(): void {
+export function useShortGcPauses(): void {
   // A sweeper thread takes this thread's CPU as soon as it waits for a lock, and keeps it until it
   // is done.
   setFlagsFromString('--no-concurrent-sweeping');
@@ -82,8 +82,8 @@ export function shortPauses(): void {
  * collection uses a CPU for 200 ms and stops this thread for 10 to 15 ms. Does nothing if
  * Blackstart is a library in another program.
  */
-export function collectAhead(): void {
-  if (hasShortPauses && standing === 0) collect();
+export function collectGarbageNow(): void {
+  if (hasShortPauses && runningClusters === 0) collect();
 }
 
 function collect(): void {

@@ -1,28 +1,28 @@
 import type Docker from 'dockerode';
 import { z } from 'zod';
-import type { CacheFate, CacheLoss } from '../core/disk.ts';
+import type { CacheLoss, CacheLossPolicy } from '../core/disk.ts';
 import { HarnessError, UsageError } from '../core/errors.ts';
 import { type Agent, startAgent } from './agent.ts';
 import type { Environment } from './endpoint.ts';
 import { withoutNetwork } from './no-network.ts';
 import { HARDWARE_SHARES } from './shares.ts';
 
-export interface RackOptions {
+export interface DiskStoreOptions {
   readonly docker: Docker;
   readonly run: string;
   /** The image built from images/machine. */
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
   /** Where the disk images are stored: in memory, or in a Docker volume. */
-  readonly medium: RackMedium;
+  readonly medium: DiskStoreMedium;
   /** Whether the disks support fault injection and have a drive cache. */
   readonly disks: 'plain' | 'faulty';
 }
 
-export type RackMedium = 'memory' | 'disk';
+export type DiskStoreMedium = 'memory' | 'disk';
 
 /** Reads BLACKSTART_RACK. The default is memory. */
-export function rackMedium(env: Environment): RackMedium {
+export function diskStoreMedium(env: Environment): DiskStoreMedium {
   const wanted = env['BLACKSTART_RACK'] || 'memory';
   if (wanted === 'memory' || wanted === 'disk') return wanted;
   throw new UsageError(`BLACKSTART_RACK: expected memory or disk, found '${wanted}'`, {
@@ -31,13 +31,13 @@ export function rackMedium(env: Environment): RackMedium {
 }
 
 /** A machine's disk in the disk store. */
-export interface RackDisk {
+export interface StoredDisk {
   /** Its path on the Docker host, for example /dev/loop123456. */
   readonly device: string;
   /**
    * Records what a power cut would leave now, for the next `swap`. Also clears its fault settings.
    */
-  snapshot(cache?: CacheFate): Promise<CacheLoss | undefined>;
+  snapshot(cache?: CacheLossPolicy): Promise<CacheLoss | undefined>;
   /** Flushes its drive cache. */
   flush(): Promise<void>;
   /** Repairs its file system as a boot would. It must not be in use. */
@@ -51,52 +51,52 @@ export interface RackDisk {
 }
 
 /** The disk store, which holds the disks of all machines of a run. See images/machine/rack. */
-export interface Rack extends Disposable {
-  attach(machine: string): Promise<RackDisk>;
+export interface DiskStore extends Disposable {
+  attach(machine: string): Promise<StoredDisk>;
 }
 
 /** The maximum size of all disks of a run together. Only written data takes space. */
-const RACK_MIB = 16_384;
+const DISK_STORE_MIB = 16_384;
 
 /**
  * The privileges that the disk store and the probe need. A privileged container would have more,
  * and cannot be started if the Docker daemon itself lacks a capability.
  */
-export const rackRights: Docker.HostConfig = {
+export const diskStorePrivileges: Docker.HostConfig = {
   CapAdd: ['SYS_ADMIN', 'NET_ADMIN', 'NET_RAW', 'IPC_LOCK'],
   SecurityOpt: ['apparmor=unconfined', 'seccomp=unconfined'],
   DeviceCgroupRules: ['b 7:* rmw', 'c 10:* rmw'],
-  Tmpfs: { '/rack-memory': `size=${RACK_MIB}m` },
+  Tmpfs: { '/rack-memory': `size=${DISK_STORE_MIB}m` },
 };
 
 /**
  * Clears all disk faults when the harness ends. A container that waits for a stalled disk cannot be
  * removed.
  */
-const FREE_DISKS = 'for dials in /dials/*/dials; do echo clear > $dials; done';
+const CLEAR_DISK_FAULTS = 'for dials in /dials/*/dials; do echo clear > $dials; done';
 
 /** Starts the disk store. Its container and loop devices are removed with the rest of the run. */
-export async function startRack(options: RackOptions): Promise<Rack> {
+export async function startDiskStore(options: DiskStoreOptions): Promise<DiskStore> {
   const { docker, run, image, labels, medium, disks } = options;
   const container = await docker.createContainer({
     name: `blackstart-${run}-rack`,
     Image: image,
     Labels: { ...labels },
     ...withoutNetwork({
-      ...rackRights,
+      ...diskStorePrivileges,
       CpuShares: HARDWARE_SHARES,
       ...(medium === 'disk' ? { Binds: [`${await diskVolume(options)}:/rack-disk`] } : {}),
     }),
   });
   await container.start();
-  const agent = await startAgent(docker, container, { finally: FREE_DISKS });
-  await orderRack(agent, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
+  const agent = await startAgent(docker, container, { finally: CLEAR_DISK_FAULTS });
+  await runInDiskStore(agent, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
   const folder = medium === 'memory' ? '/rack-memory' : '/rack-disk';
-  await orderRack(agent, ['rack', 'open', run, folder, String(RACK_MIB)]);
+  await runInDiskStore(agent, ['rack', 'open', run, folder, String(DISK_STORE_MIB)]);
   const kind = disks === 'faulty' ? ['faulty'] : [];
   return {
     attach: async (machine) => {
-      const number = await orderRack(agent, ['rack', 'attach', run, machine, ...kind]);
+      const number = await runInDiskStore(agent, ['rack', 'attach', run, machine, ...kind]);
       const file = `/rack/blackstart-${run}~${machine}`;
       const dials = `/dials/${machine}/dials`;
       return {
@@ -112,14 +112,14 @@ export async function startRack(options: RackOptions): Promise<Rack> {
           if (disks === 'faulty') await agent.write(dials, 'flush');
         },
         check: async () => {
-          await orderRack(agent, ['rack', 'check', number]);
+          await runInDiskStore(agent, ['rack', 'check', number]);
         },
         swap: async () => {
-          await orderRack(agent, ['rack', 'swap', run, machine, number, ...kind]);
+          await runInDiskStore(agent, ['rack', 'swap', run, machine, number, ...kind]);
         },
         dial: (text) => agent.write(dials, text),
         failFileSystem: async () => {
-          await orderRack(agent, ['rack', 'error', number]);
+          await runInDiskStore(agent, ['rack', 'error', number]);
         },
       };
     },
@@ -129,19 +129,19 @@ export async function startRack(options: RackOptions): Promise<Rack> {
 
 const lossSchema = z.object({ heldSectors: z.int(), lostSectors: z.int() });
 
-async function cutCache(agent: Agent, dials: string, fate: CacheFate): Promise<CacheLoss> {
+async function cutCache(agent: Agent, dials: string, fate: CacheLossPolicy): Promise<CacheLoss> {
   await agent.write(dials, `cut ${fate.keptPercent} ${fate.seed}`);
-  return lossSchema.parse(JSON.parse(await orderRack(agent, ['cat', dials])));
+  return lossSchema.parse(JSON.parse(await runInDiskStore(agent, ['cat', dials])));
 }
 
-async function diskVolume({ docker, run, labels }: RackOptions): Promise<string> {
+async function diskVolume({ docker, run, labels }: DiskStoreOptions): Promise<string> {
   const Name = `blackstart-${run}-rack`;
   await docker.createVolume({ Name, Labels: { ...labels } });
   return Name;
 }
 
 /** Runs a command in the disk store and returns its last line of output. */
-async function orderRack(agent: Agent, words: readonly string[]): Promise<string> {
+async function runInDiskStore(agent: Agent, words: readonly string[]): Promise<string> {
   const { exitCode, output } = await agent.exec(words);
   if (exitCode === 0) return output.trim().split('\n').at(-1) ?? '';
   throw new HarnessError('DISK', `${words.join(' ')}: ${output.trim() || `code ${exitCode}`}`, {

@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { Clock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { eventually, type PollResult } from '../core/eventually.ts';
 
 const FREEZES_WITHIN_MS = 5_000;
 
@@ -9,8 +9,8 @@ const FREEZES_WITHIN_MS = 5_000;
  * Pauses a container, with retries. The cgroup v1 freezer gives up and thaws if processes fork
  * faster than it freezes them. Docker then reports an error and has changed nothing.
  */
-export async function pauseWhenItFreezes(container: Docker.Container, clock: Clock): Promise<void> {
-  const look = async (): Promise<Look<true>> => {
+export async function pauseWithRetry(container: Docker.Container, clock: Clock): Promise<void> {
+  const attempt = async (): Promise<PollResult<true>> => {
     const refusal = await container.pause().then(
       () => undefined,
       (error: unknown) => messageOf(error),
@@ -19,7 +19,7 @@ export async function pauseWhenItFreezes(container: Docker.Container, clock: Clo
     if (/unable to freeze/.test(refusal)) return { state: refusal };
     throw new HarnessError('PAUSE', refusal, { hint: 'Run `blackstart doctor`.' });
   };
-  await eventually('its processes freeze', look, { clock, withinMs: FREEZES_WITHIN_MS });
+  await eventually('its processes freeze', attempt, { clock, withinMs: FREEZES_WITHIN_MS });
 }
 
 /** Ignores status 304: the container was already running, or already stopped. */

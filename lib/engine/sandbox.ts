@@ -3,7 +3,7 @@ import type { Readable } from 'node:stream';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../core/clock.ts';
 import type { Sandbox, SandboxJob } from '../core/syntax-checker.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import { demultiplex } from './demultiplex.ts';
 import { startIn } from './exec.ts';
 import { helperRun } from './labels.ts';
@@ -16,7 +16,7 @@ export interface SandboxOptions extends Omit<SandboxJob, 'image'> {
 /** A check takes a few seconds at most on an idle host. */
 const LIMIT_SECONDS = 120;
 const DOCKER_ANSWERS_WITHIN_MS = 60_000;
-const MOST_OUTPUT = 1_000_000;
+const MAX_OUTPUT = 1_000_000;
 const MEMORY_BYTES = 2 ** 30;
 /** The exit code of `timeout` when the time is up. */
 const TIMED_OUT = 124;
@@ -36,7 +36,12 @@ const CAPABILITIES = [
 export async function runInSandbox(docker: Docker, options: SandboxOptions): ReturnType<Sandbox> {
   const { tag, script, needsInterfaces, limitSeconds = LIMIT_SECONDS } = options;
   const inTimeOf = <T>(step: Promise<T>, what: string, moreMs = 0): Promise<T> =>
-    inTime(monotonicClock, step, DOCKER_ANSWERS_WITHIN_MS + moreMs, `a syntax check to ${what}`);
+    withTimeout(
+      monotonicClock,
+      step,
+      DOCKER_ANSWERS_WITHIN_MS + moreMs,
+      `a syntax check to ${what}`,
+    );
   const container = await inTimeOf(
     docker.createContainer({
       Image: tag,
@@ -73,7 +78,7 @@ async function runScript(
   // Its output goes through a file, so that a process that it leaves behind does not keep the stream open.
   const command = `head -c ${Buffer.byteLength(script)} > /check.sh
     timeout -k 5 ${limitSeconds} bash /check.sh < /dev/null > /check.out 2>&1
-    status=$?; head -c ${MOST_OUTPUT} /check.out; exit $status`;
+    status=$?; head -c ${MAX_OUTPUT} /check.out; exit $status`;
   const { process, stream } = await startIn(container, ['bash', '-c', command], monotonicClock, {
     input: 'open',
   });
@@ -92,7 +97,7 @@ async function runScript(
 async function boundedText(stream: Readable): Promise<string> {
   let text = '';
   stream.setEncoding('utf8').on('data', (chunk: string) => {
-    if (text.length < MOST_OUTPUT) text += chunk;
+    if (text.length < MAX_OUTPUT) text += chunk;
   });
   await once(stream, 'end');
   return text;

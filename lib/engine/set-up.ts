@@ -3,7 +3,7 @@ import { imageName } from '../core/image-name.ts';
 import type { Progress } from '../core/progress.ts';
 import { ensureBaseImage } from './base-image.ts';
 import type { Environment } from './endpoint.ts';
-import { type Confirm, ensureEngine } from './ensure-engine.ts';
+import { type Confirm, ensureDocker } from './ensure-engine.ts';
 import type { ImageRef } from './find-image.ts';
 import { ensureImages } from './images.ts';
 
@@ -37,7 +37,7 @@ export async function setUp({
   signal,
 }: SetUpOptions): Promise<Ready> {
   progress('connecting to Docker');
-  const { docker } = await ensureEngine({ env, progress, confirm });
+  const { docker } = await ensureDocker({ env, progress, confirm });
   signal?.throwIfAborted();
   const base = await ensureBaseImage({ docker, env, progress, signal });
   const images = await ensureImages({ docker, base, folder, names, progress, signal });

@@ -9,7 +9,7 @@ export const BUILD_SHARES = AHEAD;
 /** For simulated drives and links, because real hardware does not wait for its machine's CPUs. */
 export const HARDWARE_SHARES = 128 * PROGRAM;
 
-export interface Standing {
+export interface SharesContext {
   /** Whether it yields CPU to the services of another cluster. */
   readonly yields: boolean;
   /** Whether the harness has real-time priority (punctuality.ts). */
@@ -22,7 +22,7 @@ export interface Standing {
  * no real-time priority, services keep the default, or the harness's delay would be measured as
  * theirs.
  */
-export function serviceShares({ yields, isHarnessFirst }: Standing): number {
+export function serviceShares({ yields, isHarnessFirst }: SharesContext): number {
   const usual = isHarnessFirst ? AHEAD : PROGRAM;
   return yields ? usual / 16 : usual;
 }

@@ -13,17 +13,17 @@ import { exec } from './exec.ts';
 import { machineNetwork } from './machine-network.ts';
 import { noDisk } from './no-disk.ts';
 import { reach } from './tcp.ts';
-import { agentVantage, HEARING_PORT } from './vantage.ts';
+import { agentObserver, PROBE_PORT } from './vantage.ts';
 
-export interface StandingMachineOptions {
+export interface ReadOnlyMachineOptions {
   readonly docker: Docker;
   readonly self: Host;
   /** The container that owns its network namespace, from images/machine. */
-  readonly holder: Docker.Container;
-  readonly services: readonly StandingService[];
+  readonly netns: Docker.Container;
+  readonly services: readonly ReadOnlyService[];
 }
 
-export interface StandingService {
+export interface ReadOnlyService {
   readonly plan: ServicePlan;
   readonly container: Docker.Container;
 }
@@ -34,14 +34,14 @@ const REACH_WITHIN_MS = 1_000;
 /**
  * A read-only machine made of containers that Blackstart did not start. Faults cannot be injected.
  */
-export async function standingMachine(
-  options: StandingMachineOptions,
+export async function readOnlyMachine(
+  options: ReadOnlyMachineOptions,
 ): Promise<Machine & Disposable> {
-  const { docker, self, holder, services } = options;
-  const agent = await startAgent(docker, holder, { hearingPort: HEARING_PORT });
+  const { docker, self, netns, services } = options;
+  const agent = await startAgent(docker, netns, { hearingPort: PROBE_PORT });
   return {
     ...self,
-    services: services.map((service) => standingService(docker, self, service)),
+    services: services.map((service) => readOnlyService(docker, self, service)),
     network: machineNetwork({
       agent,
       machine: self.name,
@@ -49,7 +49,7 @@ export async function standingMachine(
       degrader: 'none',
     }),
     disk: noDisk(self.name),
-    vantage: agentVantage(self.name, self.address, agent),
+    vantage: agentObserver(self.name, self.address, agent),
     powerOff: refuse,
     shutDown: refuse,
     powerOn: refuse,
@@ -60,10 +60,10 @@ export async function standingMachine(
   };
 }
 
-function standingService(
+function readOnlyService(
   docker: Docker,
   { name: machine, address }: Host,
-  { plan: { name, system, port }, container }: StandingService,
+  { plan: { name, system, port }, container }: ReadOnlyService,
 ): Service {
   const service: Service = {
     name,

@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import { labels } from './labels.ts';
 import { detachLoops, type OwnedLoop, ownedLoops, ownerOfUnknown } from './loops.ts';
 import { type OwnerState, ownerState } from './owner.ts';
@@ -9,7 +9,7 @@ import { type OwnerState, ownerState } from './owner.ts';
 const REMOVED_WITHIN_MS = 120_000;
 
 /** The Docker resources that one run has left behind. */
-export interface Remains {
+export interface Leftovers {
   readonly run: string;
   readonly owner: OwnerState;
   readonly kept: boolean;
@@ -24,7 +24,7 @@ export interface Remains {
 }
 
 /** Finds all Docker resources with our label, grouped by run. */
-export async function findRemains(docker: Docker, run?: string): Promise<readonly Remains[]> {
+export async function findLeftovers(docker: Docker, run?: string): Promise<readonly Leftovers[]> {
   // List these first. The disk store is labelled before it attaches any, so the listing below has
   // their run.
   const loops = ownedLoops().filter((loop) => run === undefined || loop.run === run);
@@ -66,8 +66,8 @@ export async function findRemains(docker: Docker, run?: string): Promise<readonl
 }
 
 /** Removes the resources of a run. It is not an error if some are already gone. */
-export const remove = (docker: Docker, remains: Remains): Promise<void> =>
-  inTime(
+export const removeLeftovers = (docker: Docker, remains: Leftovers): Promise<void> =>
+  withTimeout(
     monotonicClock,
     removeInOrder(docker, remains),
     REMOVED_WITHIN_MS,
@@ -79,7 +79,7 @@ export const remove = (docker: Docker, remains: Remains): Promise<void> =>
  * labels name the run's owner. Without them, a concurrent clean-up would take the loop devices of a
  * live process for abandoned ones.
  */
-async function removeInOrder(docker: Docker, remains: Remains): Promise<void> {
+async function removeInOrder(docker: Docker, remains: Leftovers): Promise<void> {
   const { run, containers, racks, networks, volumes } = remains;
   for (const group of [containers, racks]) {
     await Promise.all(
@@ -113,20 +113,20 @@ async function detach(docker: Docker, loops: readonly OwnedLoop[]): Promise<void
 
 /** Removes everything of one run. */
 export async function removeRun(docker: Docker, run: string): Promise<void> {
-  for (const remains of await findRemains(docker, run)) await remove(docker, remains);
+  for (const remains of await findLeftovers(docker, run)) await removeLeftovers(docker, remains);
 }
 
 /**
  * Removes the leftovers of runs whose process is dead. It never touches a run of a live process,
  * another host or another Docker daemon. A run kept for inspection is removed only on request.
  */
-export async function sweep(
+export async function removeAbandonedRuns(
   docker: Docker,
   { kept }: { readonly kept: 'remove' | 'leave' },
-): Promise<readonly Remains[]> {
-  const dead = (await findRemains(docker)).filter(({ owner }) => owner === 'dead');
+): Promise<readonly Leftovers[]> {
+  const dead = (await findLeftovers(docker)).filter(({ owner }) => owner === 'dead');
   const due = dead.filter((remains) => kept === 'remove' || !remains.kept);
-  for (const remains of due) await remove(docker, remains);
+  for (const remains of due) await removeLeftovers(docker, remains);
   return due;
 }
 

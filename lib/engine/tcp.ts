@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 import type { Clock } from '../core/clock.ts';
-import type { DeathWatch, Reach } from '../core/service.ts';
+import type { ConnectResult, DeathWatch } from '../core/service.ts';
 
 export interface Endpoint {
   readonly address: string;
@@ -11,10 +11,10 @@ export interface Endpoint {
 export function reach(
   { address, port }: Endpoint,
   { withinMs }: { readonly withinMs: number },
-): Promise<Reach> {
+): Promise<ConnectResult> {
   return new Promise((resolve) => {
     const socket = connect({ host: address, port, timeout: withinMs });
-    const answer = (found: Reach) => () => {
+    const answer = (found: ConnectResult) => () => {
       socket.destroy();
       resolve(found);
     };

@@ -1,18 +1,18 @@
 import { createSocket } from 'node:dgram';
 import { z } from 'zod';
 import { monotonicClock } from '../core/clock.ts';
-import { CLIENTS, type Receipt, type Vantage } from '../core/network.ts';
+import { CLIENTS, type NetworkObserver, type Receipt } from '../core/network.ts';
 import type { Agent } from './agent.ts';
 
 /** The UDP port of the agents. It is above the ephemeral range and above every product's ports. */
-export const HEARING_PORT = 65_530;
+export const PROBE_PORT = 65_530;
 
 const receiptsSchema = z.array(
   z.tuple([z.string(), z.number(), z.number(), z.number(), z.number()]),
 );
 
 /** The network observer on a machine. Its agent sends and receives the probe datagrams. */
-export function agentVantage(name: string, address: string, agent: Agent): Vantage {
+export function agentObserver(name: string, address: string, agent: Agent): NetworkObserver {
   return {
     name,
     address,
@@ -39,7 +39,7 @@ const MAGIC = 0x4b535442;
 /**
  * The network observer on the clients' side, at the address by which the machines reach this host.
  */
-export async function hostVantage(address: string): Promise<Vantage & Disposable> {
+export async function hostObserver(address: string): Promise<NetworkObserver & Disposable> {
   const socket = createSocket('udp4');
   const receipts = new Map<number, Receipt[]>();
   socket.on('message', (datagram, { address: from }) => {
@@ -56,7 +56,7 @@ export async function hostVantage(address: string): Promise<Vantage & Disposable
   });
   await new Promise<void>((resolve, reject) => {
     socket.once('error', reject);
-    socket.bind(HEARING_PORT, address, resolve);
+    socket.bind(PROBE_PORT, address, resolve);
   });
   socket.unref();
   return {
@@ -72,7 +72,7 @@ export async function hostVantage(address: string): Promise<Vantage & Disposable
         datagram.writeBigInt64LE(BigInt(Math.round(monotonicClock.now() * 1e6)), 16);
         // A datagram that the kernel refuses is not sent, and counts as lost.
         await new Promise<void>((sent) =>
-          socket.send(datagram, HEARING_PORT, to.address, () => sent()),
+          socket.send(datagram, PROBE_PORT, to.address, () => sent()),
         );
         await monotonicClock.sleep(gapMs);
       }

@@ -1,7 +1,7 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { Vitals } from '../core/platform.ts';
 import { type CpuTimes, cpuTimes } from './cpu-times.ts';
-import { watchProcessors } from './processors.ts';
+import { watchCpus } from './processors.ts';
 import { readIfThere } from './read-if-there.ts';
 
 /**
@@ -13,7 +13,7 @@ export function watchVitals(containers: ReadonlyMap<string, string> = new Map())
   delay.enable();
   let cpu = cpuTimes();
   let thread = threadTimes();
-  const processors = watchProcessors(containers);
+  const cpus = watchCpus(containers);
   return () => {
     const loopDelayMaxMs = Math.round(delay.max / 1e4) / 100;
     delay.reset();
@@ -27,7 +27,7 @@ export function watchVitals(containers: ReadonlyMap<string, string> = new Map())
       cpuPressurePercent: pressure(),
       computedMs: msBetween(threadBefore?.computed, thread?.computed),
       waitedMs: msBetween(threadBefore?.waited, thread?.waited),
-      processors: processors(),
+      processors: cpus(),
     };
   };
 }

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type Docker from 'dockerode';
 import type { TickSource } from '../core/rhythm.ts';
-import { inTime } from '../core/within.ts';
+import { withTimeout } from '../core/within.ts';
 import { demultiplex } from './demultiplex.ts';
 import { startIn } from './exec.ts';
 import { tcpdump } from './tcpdump.ts';
@@ -13,10 +13,10 @@ const UNCERTAINTY_MS = 1;
 
 /** Emits a tick for each packet of a machine that matches a filter. */
 export const watchPackets =
-  (docker: Docker, holder: Docker.Container, filter: string): TickSource =>
+  (docker: Docker, netns: Docker.Container, filter: string): TickSource =>
   async (onTick, clock) => {
     const command = tcpdump(['-i', 'any', '-nqltt', '-s', '128', filter]);
-    const { stream } = await startIn(holder, command, clock, {
+    const { stream } = await startIn(netns, command, clock, {
       input: 'open',
     });
     const ended = demultiplex(docker, stream).map((input) => {
@@ -31,7 +31,7 @@ export const watchPackets =
     return {
       [Symbol.asyncDispose]: async () => {
         stream.end();
-        await inTime(clock, Promise.all(ended), ENDS_WITHIN_MS, 'the end of a capture');
+        await withTimeout(clock, Promise.all(ended), ENDS_WITHIN_MS, 'the end of a capture');
       },
     };
   };

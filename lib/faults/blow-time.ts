@@ -1,4 +1,4 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import type { Instant } from '../core/instant.ts';
 import { firstInstant } from '../core/instant.ts';
@@ -7,11 +7,11 @@ import { firstInstant } from '../core/instant.ts';
 const LEAD_MS = 30;
 
 /** Acts on several machines at the same agreed time, slightly in the future. */
-export async function atOnce<T>(
+export async function simultaneously<T>(
   targets: readonly T[],
   clock: Clock,
   act: (target: T, when: { readonly notBefore: number | undefined }) => Promise<Instant>,
 ): Promise<Instant> {
   const notBefore = targets.length > 1 ? clock.now() + LEAD_MS : undefined;
-  return firstInstant(await allEnded(targets.map((target) => act(target, { notBefore }))));
+  return firstInstant(await allAfterSettled(targets.map((target) => act(target, { notBefore }))));
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import { duration, signedDuration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
@@ -50,7 +50,7 @@ const SHOWS_WITHIN_MS = 10_000;
 export const clockSkewFault = fault({
   kind: 'clock-skew',
   builder: clockSkew,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['skewable-clock'],
   settings: settingsSchema,
   inject: async ({ clock, machines, services: all }, { jumpMs, drift }) => {
@@ -59,16 +59,16 @@ export const clockSkewFault = fault({
     const before = new Map<Service, Offset>();
     for (const service of services) before.set(service, await offsetOf(service, clock));
     const instant = firstInstant(
-      await allEnded(machines.map((machine) => machine.skew({ jumpMs, drift }))),
+      await allAfterSettled(machines.map((machine) => machine.skew({ jumpMs, drift }))),
     );
     const expected = (at: number) => jumpMs + drift * (at - instant.at);
     /** Samples the offset. `without` gives the offset to expect if the fault had no effect. */
-    const look = async (service: Service, without: (at: number) => number) => {
+    const sample = async (service: Service, without: (at: number) => number) => {
       const { at, ms, uncertaintyMs } = await offsetOf(service, clock);
       const tolerance =
         uncertaintyMs + SLACK_MS + Math.abs(drift) * (STEP_MS + instant.uncertaintyMs);
-      const tells = Math.abs(expected(at) - without(at)) > 2 * tolerance;
-      return { at, ms, tolerance, tells };
+      const isMeasurable = Math.abs(expected(at) - without(at)) > 2 * tolerance;
+      return { at, ms, tolerance, tells: isMeasurable };
     };
     const proof = async (
       service: Service,
@@ -76,19 +76,19 @@ export const clockSkewFault = fault({
       without: (at: number) => number,
     ): Promise<Proof> => {
       const giveUpAt = instant.at + SHOWS_WITHIN_MS;
-      let found = await look(service, without);
+      let found = await sample(service, without);
       // Wait until the drift has grown beyond the measurement error.
       while (!found.tells && drift !== 0 && clock.now() < giveUpAt) {
         await clock.sleep(STEP_MS);
-        found = await look(service, without);
+        found = await sample(service, without);
       }
       const { at, ms, tolerance, tells } = found;
       const was = before.get(service);
-      const doubt = tells ? '' : `; the ${what} can't be distinguished from zero`;
+      const caveat = tells ? '' : `; the ${what} can't be distinguished from zero`;
       return {
         claim: `the clock of ${nameOf(service)} shows a ${what}: ${Math.round(expected(at))} ms off, within ${Math.round(tolerance)} ms`,
         vantage: 'a process in its container',
-        observed: `${Math.round(ms)} ms off, ${was === undefined ? 'unknown' : Math.round(was.ms)} ms before${doubt}`,
+        observed: `${Math.round(ms)} ms off, ${was === undefined ? 'unknown' : Math.round(was.ms)} ms before${caveat}`,
         holds: tells && isRight(was) && Math.abs(ms - expected(at)) <= tolerance,
       };
     };
@@ -109,7 +109,7 @@ export const clockSkewFault = fault({
         return proofs;
       },
       proveHealed: () =>
-        allEnded(
+        allAfterSettled(
           all.map((service) =>
             unlessExited(service, async () => {
               const found = await offsetOf(service, clock);
@@ -125,7 +125,7 @@ export const clockSkewFault = fault({
     };
   },
   heal: async ({ machines }) => {
-    await allEnded(machines.map((machine) => machine.skew(undefined)));
+    await allAfterSettled(machines.map((machine) => machine.skew(undefined)));
   },
 });
 
@@ -143,7 +143,7 @@ const isRight = (offset: Offset | undefined): boolean =>
  * The maximum number of samples. A fast sample is the most precise, and on a busy host some are
  * slow.
  */
-const LOOKS = 5;
+const MAX_SAMPLES = 5;
 const QUICK_MS = 20;
 
 /**
@@ -151,16 +151,16 @@ const QUICK_MS = 20;
  * 5905, 10).
  */
 async function offsetOf(service: Service, clock: Clock): Promise<Offset> {
-  let best = await lookAt(service, clock);
-  for (let look = 1; look < LOOKS && best.uncertaintyMs > QUICK_MS; look += 1) {
-    const next = await lookAt(service, clock);
+  let best = await sampleOffset(service, clock);
+  for (let sample = 1; sample < MAX_SAMPLES && best.uncertaintyMs > QUICK_MS; sample += 1) {
+    const next = await sampleOffset(service, clock);
     if (next.uncertaintyMs < best.uncertaintyMs) best = next;
   }
   return best;
 }
 
 /** Takes one sample, which needs some tens of milliseconds. */
-async function lookAt(service: Service, clock: Clock): Promise<Offset> {
+async function sampleOffset(service: Service, clock: Clock): Promise<Offset> {
   const begun = clock.now();
   const from = clock.wallTime();
   const { output } = await service.exec(['date', '+%s%N']);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
@@ -34,19 +34,19 @@ const MEASURED_MS = 500;
  */
 const COMPUTES_MS = 25;
 /** A service that gets this many times the limit is clearly not starved. */
-const CLEARLY = 1.2;
+const NOT_STARVED_FACTOR = 1.2;
 
 /** Simulates a noisy neighbour or CPU steal. It is verified by a busy loop under the same limit. */
 export const cpuStarveFault = fault({
   kind: 'cpu-starve',
   builder: cpuStarve,
-  befalls: 'services',
+  affects: 'services',
   needs: [],
   settings: settingsSchema,
   inject: async ({ clock, services }, { cpus }) => {
     const before = await sharesOf(services);
     const from = clock.now();
-    await allEnded(services.map((service) => service.limit({ cpus })));
+    await allAfterSettled(services.map((service) => service.limit({ cpus })));
     return {
       ...between(from, clock.now()),
       prove: async () => {
@@ -57,7 +57,10 @@ export const cpuStarveFault = fault({
             claim: `${nameOf(service)} gets at most ${cpus} CPUs`,
             vantage: 'a busy loop in its container',
             observed: `${was.toFixed(2)} before, ${is.toFixed(3)} now`,
-            ...seenInTime({ isSeen: is > 0 && is <= 1.1 * cpus, isInTime: was > CLEARLY * cpus }),
+            ...seenInTime({
+              isSeen: is > 0 && is <= 1.1 * cpus,
+              isInTime: was > NOT_STARVED_FACTOR * cpus,
+            }),
           };
         });
       },
@@ -71,7 +74,7 @@ export const cpuStarveFault = fault({
     };
   },
   heal: async ({ services }) => {
-    await allEnded(services.map((service) => service.limit({})));
+    await allAfterSettled(services.map((service) => service.limit({})));
   },
 });
 
@@ -81,7 +84,7 @@ async function proofOfShare(service: Service, cpus: number): Promise<Proof> {
     claim: `${nameOf(service)} gets more than ${cpus} CPUs again`,
     vantage: 'a busy loop in its container',
     observed: share.toFixed(2),
-    holds: share > CLEARLY * cpus,
+    holds: share > NOT_STARVED_FACTOR * cpus,
   };
 }
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import { duration } from '../core/duration-schema.ts';
 import { HarnessError } from '../core/errors.ts';
@@ -8,7 +8,7 @@ import type { Proof } from '../core/history.ts';
 import { recipe } from '../core/recipe.ts';
 import { awaitStartup } from '../core/running.ts';
 import type { Service, ServiceState } from '../core/service.ts';
-import { awaitProof, nameOf, proofOfStart, startWhatIsDown, statesOf } from './proofs.ts';
+import { awaitProof, nameOf, proofOfStart, startStoppedServices, statesOf } from './proofs.ts';
 
 const settings = z.strictObject({
   program: z
@@ -54,17 +54,17 @@ done 2> /dev/null; true`;
 export const crashFault = fault({
   kind: 'crash',
   builder: crash,
-  befalls: 'services',
+  affects: 'services',
   needs: [],
   settings,
   inject: async ({ clock, machines, services }, { program }) => {
     const before = await statesOf(services);
-    const found = await allEnded(
+    const found = await allAfterSettled(
       services.map(async (service) => ({ service, pids: await pidsIn(service, program) })),
     );
     const victims = found.filter(({ pids }) => pids.length > 0);
     const orderedAt = clock.now();
-    await allEnded(
+    await allAfterSettled(
       victims.map(({ service, pids }) =>
         service.exec(['sh', '-c', 'kill -9 "$@"', 'kill', ...pids]),
       ),
@@ -73,14 +73,16 @@ export const crashFault = fault({
     return {
       ...{ at: orderedAt + uncertaintyMs, uncertaintyMs, orderedAt },
       prove: () =>
-        allEnded(
+        allAfterSettled(
           machines.map(({ name }) => proofOfCrash(program, victims, { machine: name, clock })),
         ),
       proveHealed: () =>
-        allEnded([...before].map(([service, state]) => proofOfRunning(service, state, clock))),
+        allAfterSettled(
+          [...before].map(([service, state]) => proofOfRunning(service, state, clock)),
+        ),
     };
   },
-  heal: ({ services }) => startWhatIsDown(services),
+  heal: ({ services }) => startStoppedServices(services),
 });
 
 /**
@@ -147,7 +149,7 @@ function proofOfCrash(
     look: async () => {
       if (there.length === 0)
         return { done: { observed: 'no program of that name ran there', holds: false } };
-      const left = (await allEnded(there.map(leftOf))).flat();
+      const left = (await allAfterSettled(there.map(leftOf))).flat();
       if (left.length > 0) return { state: `not yet confirmed gone: ${left.join(', ')}` };
       return {
         done: { observed: `gone: ${there.flatMap(({ pids }) => pids).join(', ')}`, holds: true },

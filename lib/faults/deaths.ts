@@ -1,4 +1,4 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import { HarnessError } from '../core/errors.ts';
 import type { Proof } from '../core/history.ts';
@@ -19,13 +19,15 @@ export async function watchingDeaths(
   end: () => Promise<unknown>,
 ): Promise<Instant> {
   await using watches = new AsyncDisposableStack();
-  const deaths = await allEnded(
+  const deaths = await allAfterSettled(
     services.map(async (service) => watches.use(await service.watchDeath())),
   );
   const calledAt = clock.now();
   await end();
   const doneAt = clock.now();
-  const seen = await allEnded(deaths.map((death) => death.seen({ withinMs: SEEN_WITHIN_MS })));
+  const seen = await allAfterSettled(
+    deaths.map((death) => death.seen({ withinMs: SEEN_WITHIN_MS })),
+  );
   const times = seen.map((time) => time ?? doneAt);
   // If an exit was not observed, only the time of the command is known.
   const at = seen.includes(undefined) ? calledAt : Math.min(...times);
@@ -39,7 +41,7 @@ const STOP_WITHIN_MS = 60_000;
 /** Like `watchingDeaths`, but stops the services with SIGTERM. */
 export const watchingStops = (services: readonly Service[], clock: Clock): Promise<Instant> =>
   watchingDeaths(services, clock, () =>
-    allEnded(
+    allAfterSettled(
       services.map((service) => service.stop({ withinMs: STOP_WITHIN_MS }).catch(unlessKilled)),
     ),
   );

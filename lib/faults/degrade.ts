@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import { duration } from '../core/duration-schema.ts';
 import { UsageError } from '../core/errors.ts';
@@ -7,9 +7,9 @@ import { type FaultSpec, fault } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import { firstInstant } from '../core/instant.ts';
 import type { Machine } from '../core/machine.ts';
-import { CLIENTS, type LinkQuality, type Vantage } from '../core/network.ts';
+import { CLIENTS, type LinkQuality, type NetworkObserver } from '../core/network.ts';
 import { recipe } from '../core/recipe.ts';
-import { proofOfPart, proofsOfQuality } from './link-proofs.ts';
+import { proofOfProperty, proofsOfQuality } from './link-proofs.ts';
 import { type MeasuredLink, measureLink, measureRate } from './measure-link.ts';
 
 const part = z.number().min(0).max(1);
@@ -96,7 +96,7 @@ export const degrade = recipe({
 export const degradeFault = fault({
   kind: 'degrade',
   builder: degrade,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['network-rules', 'link-quality'],
   settings: settingsSchema,
   inject: async ({ id, clock, machines, others, clients }, settings) => {
@@ -105,10 +105,10 @@ export const degradeFault = fault({
       const peers = peersOf(settings, machine, [...machines, ...others]);
       return { machine, peers, to: witnessOf(machine, peers, [...machines, ...others], clients) };
     });
-    const looks: Look[] = [];
+    const baselines: LinkSample[] = [];
     for (const { machine, to } of links)
-      looks.push(await lookAt(machine.vantage, to, quality, clock));
-    const instants = await allEnded(
+      baselines.push(await sampleLink(machine.vantage, to, quality, clock));
+    const instants = await allAfterSettled(
       links.map(({ machine, peers }) =>
         machine.network.impose(id, { kind: 'quality', to: peers, quality }),
       ),
@@ -117,18 +117,18 @@ export const degradeFault = fault({
       ...firstInstant(instants),
       prove: async () => {
         const proofs: Proof[] = [];
-        for (const before of looks) proofs.push(...(await proofsOf(before, quality, clock)));
+        for (const before of baselines) proofs.push(...(await proofsOf(before, quality, clock)));
         return proofs;
       },
       proveHealed: async () => {
         const proofs: Proof[] = [];
-        for (const before of looks) proofs.push(await proofOfHealth(before, quality, clock));
+        for (const before of baselines) proofs.push(await proofOfHealth(before, quality, clock));
         return proofs;
       },
     };
   },
   heal: async ({ id, machines }) => {
-    await allEnded(machines.map(({ network }) => network.lift(id)));
+    await allAfterSettled(machines.map(({ network }) => network.lift(id)));
   },
 });
 
@@ -140,9 +140,11 @@ const qualityOf = ({ toward: _, kbitPerSecond, ...rest }: Settings): LinkQuality
 function peersOf(
   { toward }: Settings,
   self: Machine,
-  everybody: readonly Machine[],
+  allMachines: readonly Machine[],
 ): readonly string[] {
-  const all = [...everybody.map(({ name }) => name), CLIENTS].filter((name) => name !== self.name);
+  const all = [...allMachines.map(({ name }) => name), CLIENTS].filter(
+    (name) => name !== self.name,
+  );
   const wanted = toward.split(' ').filter((name) => name !== '');
   const unknown = wanted.filter((name) => !all.includes(name) && name !== self.name);
   if (unknown.length > 0) {
@@ -158,29 +160,29 @@ function peersOf(
 function witnessOf(
   self: Machine,
   peers: readonly string[],
-  everybody: readonly Machine[],
-  clients: Vantage,
-): Vantage {
-  const machine = everybody.find(
+  allMachines: readonly Machine[],
+  clients: NetworkObserver,
+): NetworkObserver {
+  const machine = allMachines.find(
     ({ name, vantage }) =>
       name !== self.name && peers.includes(name) && (self.vantage.meets?.(vantage) ?? true),
   );
   return machine?.vantage ?? clients;
 }
 
-interface Look {
-  readonly from: Vantage;
-  readonly to: Vantage;
+interface LinkSample {
+  readonly from: NetworkObserver;
+  readonly to: NetworkObserver;
   readonly link: MeasuredLink;
   readonly kbitPerSecond: number | undefined;
 }
 
-async function lookAt(
-  from: Vantage,
-  to: Vantage,
+async function sampleLink(
+  from: NetworkObserver,
+  to: NetworkObserver,
   quality: LinkQuality,
   clock: Clock,
-): Promise<Look> {
+): Promise<LinkSample> {
   const { kbitPerSecond } = quality;
   return {
     from,
@@ -194,7 +196,7 @@ async function lookAt(
 }
 
 async function proofsOf(
-  before: Look,
+  before: LinkSample,
   quality: LinkQuality,
   clock: Clock,
 ): Promise<readonly Proof[]> {
@@ -214,15 +216,19 @@ async function proofsOf(
     measured,
   };
   // Other traffic uses part of the bandwidth. The 10 % tolerance is relative to the rate itself.
-  return [...proofs, proofOfPart({ ...rate, chance: 0.05 * kbitPerSecond }, direction)];
+  return [...proofs, proofOfProperty({ ...rate, chance: 0.05 * kbitPerSecond }, direction)];
 }
 
 /**
  * Verifies that each property of the link is closer to its original value than to the configured
  * one.
  */
-async function proofOfHealth(before: Look, quality: LinkQuality, clock: Clock): Promise<Proof> {
-  const now = await lookAt(before.from, before.to, quality, clock);
+async function proofOfHealth(
+  before: LinkSample,
+  quality: LinkQuality,
+  clock: Clock,
+): Promise<Proof> {
+  const now = await sampleLink(before.from, before.to, quality, clock);
   const { link } = now;
   const parts: readonly (readonly [string, number, number])[] = [
     ['delay', link.delayMs - before.link.delayMs, quality.delayMs],
@@ -243,8 +249,8 @@ async function proofOfHealth(before: Look, quality: LinkQuality, clock: Clock): 
   };
 }
 
-const slower = (before: Look, now: Look): number =>
+const slower = (before: LinkSample, now: LinkSample): number =>
   (before.kbitPerSecond ?? 0) - (now.kbitPerSecond ?? 0);
 
-const slowerBy = (before: Look, { kbitPerSecond }: LinkQuality): number =>
+const slowerBy = (before: LinkSample, { kbitPerSecond }: LinkQuality): number =>
   kbitPerSecond === undefined ? 0 : (before.kbitPerSecond ?? 0) - kbitPerSecond;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { workingDisk } from '../core/disk.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
@@ -8,7 +8,7 @@ import { between } from '../core/instant.ts';
 import type { Machine } from '../core/machine.ts';
 import { recipe } from '../core/recipe.ts';
 import { proofOfTrial, proofOfWriting, remount } from './disk-proofs.ts';
-import { startWhatIsDown } from './proofs.ts';
+import { startStoppedServices } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
   error: z.enum(['read', 'write', 'all']).describe('Which requests fail. Default: all.'),
@@ -32,18 +32,18 @@ export const diskError = recipe({
 export const diskErrorFault = fault({
   kind: 'disk-error',
   builder: diskError,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['disks', 'faulty-disks'],
   needsData: true,
   settings: settingsSchema,
   inject: async ({ clock, machines }, { error }) => {
-    const look = async ({ disk }: Machine) => ({
+    const tryDisk = async ({ disk }: Machine) => ({
       write: await disk.tryWrite(),
       read: await disk.tryRead(),
     });
-    const before = await allEnded(machines.map(look));
+    const before = await allAfterSettled(machines.map(tryDisk));
     const from = clock.now();
-    await allEnded(machines.map(({ disk }) => disk.turn({ ...workingDisk, error })));
+    await allAfterSettled(machines.map(({ disk }) => disk.turn({ ...workingDisk, error })));
     const tried = error === 'all' ? (['read', 'write'] as const) : [error];
     return {
       ...between(from, clock.now()),
@@ -61,7 +61,7 @@ export const diskErrorFault = fault({
         }
         return proofs;
       },
-      proveHealed: () => allEnded(machines.map(proofOfWriting)),
+      proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
     };
   },
   heal: async ({ machines, services }) => {
@@ -70,6 +70,6 @@ export const diskErrorFault = fault({
       const { outcome } = await machine.disk.tryWrite();
       if (outcome !== 'ok') await remount(machine);
     }
-    await startWhatIsDown(services);
+    await startStoppedServices(services);
   },
 });

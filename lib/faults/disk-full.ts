@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import { proofOfTrial, proofOfWriting } from './disk-proofs.ts';
-import { startWhatIsDown } from './proofs.ts';
+import { startStoppedServices } from './proofs.ts';
 
 /** Fills the disk of every machine of the target for `lasts` ms. */
 export const diskFull = recipe({
@@ -21,29 +21,31 @@ const TRIAL_KIB = 4_096;
 export const diskFullFault = fault({
   kind: 'disk-full',
   builder: diskFull,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['disks'],
   needsData: true,
   settings: z.strictObject({}),
   inject: async ({ clock, machines }) => {
-    const before = await allEnded(machines.map(({ disk }) => disk.tryWrite({ kib: TRIAL_KIB })));
+    const before = await allAfterSettled(
+      machines.map(({ disk }) => disk.tryWrite({ kib: TRIAL_KIB })),
+    );
     const from = clock.now();
-    await allEnded(machines.map(({ disk }) => disk.fill()));
+    await allAfterSettled(machines.map(({ disk }) => disk.fill()));
     return {
       ...between(from, clock.now()),
       prove: () =>
-        allEnded(
+        allAfterSettled(
           machines.map(async (machine, index) => {
             const now = await machine.disk.tryWrite({ kib: TRIAL_KIB });
             const was = before[index] ?? { outcome: 'not tried', tookMs: 0 };
             return proofOfTrial(machine, 'write', was, now, ['ENOSPC']);
           }),
         ),
-      proveHealed: () => allEnded(machines.map(proofOfWriting)),
+      proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
     };
   },
   heal: async ({ machines, services }) => {
-    await allEnded(machines.map(({ disk }) => disk.drain()));
-    await startWhatIsDown(services);
+    await allAfterSettled(machines.map(({ disk }) => disk.drain()));
+    await startStoppedServices(services);
   },
 });

@@ -1,8 +1,8 @@
-import type { DiskTrial } from '../core/disk.ts';
+import type { DiskProbeResult } from '../core/disk.ts';
 import type { Proof } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
 
-const VANTAGE = 'a process that uses the disk';
+const OBSERVER = 'a process that uses the disk';
 
 /**
  * Verifies that a test read or write succeeded before the fault and now has the expected outcome.
@@ -10,13 +10,13 @@ const VANTAGE = 'a process that uses the disk';
 export function proofOfTrial(
   { name }: Machine,
   what: 'write' | 'read',
-  before: DiskTrial,
-  now: DiskTrial,
+  before: DiskProbeResult,
+  now: DiskProbeResult,
   wanted: readonly string[],
 ): Proof {
   return {
     claim: `a ${what} on the disk of ${name} ends in ${wanted.join(' or ')}`,
-    vantage: VANTAGE,
+    vantage: OBSERVER,
     observed: `${before.outcome} before, ${now.outcome} now`,
     holds: before.outcome === 'ok' && wanted.includes(now.outcome),
   };
@@ -27,7 +27,7 @@ export async function proofOfWriting({ name, disk }: Machine): Promise<Proof> {
   const { outcome } = await disk.tryWrite();
   return {
     claim: `the disk of ${name} accepts writes again`,
-    vantage: VANTAGE,
+    vantage: OBSERVER,
     observed: outcome,
     holds: outcome === 'ok',
   };

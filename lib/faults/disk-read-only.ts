@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import { proofOfTrial, proofOfWriting, remount } from './disk-proofs.ts';
-import { startWhatIsDown } from './proofs.ts';
+import { startStoppedServices } from './proofs.ts';
 
 /**
  * Makes the file system of every machine of the target read-only, and reboots it after `lasts` ms.
@@ -23,30 +23,30 @@ export const diskReadOnly = recipe({
 export const diskReadOnlyFault = fault({
   kind: 'disk-read-only',
   builder: diskReadOnly,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['disks'],
   needsData: true,
   settings: z.strictObject({}),
   inject: async ({ clock, machines }) => {
-    const before = await allEnded(machines.map(({ disk }) => disk.tryWrite()));
+    const before = await allAfterSettled(machines.map(({ disk }) => disk.tryWrite()));
     const from = clock.now();
-    await allEnded(machines.map(({ disk }) => disk.failFileSystem()));
+    await allAfterSettled(machines.map(({ disk }) => disk.failFileSystem()));
     return {
       ...between(from, clock.now()),
       prove: () =>
-        allEnded(
+        allAfterSettled(
           machines.map(async (machine, index) => {
             const now = await machine.disk.tryWrite();
             const was = before[index] ?? { outcome: 'not tried', tookMs: 0 };
             return proofOfTrial(machine, 'write', was, now, ['EROFS']);
           }),
         ),
-      proveHealed: () => allEnded(machines.map(proofOfWriting)),
+      proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
     };
   },
   heal: async ({ machines, services }) => {
-    await allEnded(machines.map(remount));
+    await allAfterSettled(machines.map(remount));
     // A boot also starts the services that exited because of the errors.
-    await startWhatIsDown(services);
+    await startStoppedServices(services);
   },
 });

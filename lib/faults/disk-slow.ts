@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
-import { type DiskTrial, workingDisk } from '../core/disk.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
+import { type DiskProbeResult, workingDisk } from '../core/disk.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import { between } from '../core/instant.ts';
 import type { Machine } from '../core/machine.ts';
 import { recipe } from '../core/recipe.ts';
-import { seenInTime, startWhatIsDown } from './proofs.ts';
+import { seenInTime, startStoppedServices } from './proofs.ts';
 
 const settingsSchema = z
   .strictObject({
@@ -45,10 +45,10 @@ const TRIALS = 5;
  * The minimum total delay of a test, which exceeds the noise of a busy host. It is reached by
  * consecutive writes: 8 for a delay of 25 ms, one for a second.
  */
-const TOLD_MS = 200;
-const MOST_WRITES = 8;
+const MIN_TOTAL_DELAY_MS = 200;
+const MAX_WRITES = 8;
 const writesFor = ({ delayMs }: Settings): number =>
-  Math.min(MOST_WRITES, Math.max(1, Math.ceil(TOLD_MS / delayMs)));
+  Math.min(MAX_WRITES, Math.max(1, Math.ceil(MIN_TOTAL_DELAY_MS / delayMs)));
 /** Disks accept only whole blocks. */
 const BLOCK_KIB = 4;
 /** The large test write is sized to take this long under the rate limit. */
@@ -64,22 +64,22 @@ const SIZED_TRIALS = 2;
 export const diskSlowFault = fault({
   kind: 'disk-slow',
   builder: diskSlow,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['disks', 'faulty-disks'],
   needsData: true,
   settings: settingsSchema,
   inject: async ({ clock, machines }, settings) => {
-    const before = await allEnded(machines.map((machine) => look(machine, settings)));
+    const before = await allAfterSettled(machines.map((machine) => timeWrites(machine, settings)));
     const from = clock.now();
     const { delayMs, kibPerSecond } = settings;
     const dials = { ...workingDisk, delayMs, kibPerSecond: kibPerSecond ?? undefined };
-    await allEnded(machines.map(({ disk }) => disk.turn(dials)));
+    await allAfterSettled(machines.map(({ disk }) => disk.turn(dials)));
     const compare = async (isHealed: boolean): Promise<readonly Proof[]> => {
       const proofs: Proof[] = [];
       for (const [index, machine] of machines.entries()) {
         const was = before[index];
         if (was === undefined) continue;
-        const now = await look(machine, settings);
+        const now = await timeWrites(machine, settings);
         proofs.push(...(isHealed ? healthy : slowed)(machine, settings, was, now));
       }
       return proofs;
@@ -91,12 +91,12 @@ export const diskSlowFault = fault({
     };
   },
   heal: async ({ machines, services }) => {
-    await allEnded(machines.map(({ disk }) => disk.turn(workingDisk)));
-    await startWhatIsDown(services);
+    await allAfterSettled(machines.map(({ disk }) => disk.turn(workingDisk)));
+    await startStoppedServices(services);
   },
 });
 
-interface Seen {
+interface WriteTimes {
   readonly fastestMs: number;
   readonly slowestMs: number;
   readonly sizedMs: number;
@@ -106,13 +106,13 @@ interface Seen {
 const kibOf = ({ kibPerSecond }: Settings): number =>
   BLOCK_KIB * Math.max(1, Math.round(((kibPerSecond ?? 0) * SIZED_MS) / 1_000 / BLOCK_KIB));
 
-async function look({ disk }: Machine, settings: Settings): Promise<Seen> {
-  const trials: DiskTrial[] = [];
+async function timeWrites({ disk }: Machine, settings: Settings): Promise<WriteTimes> {
+  const trials: DiskProbeResult[] = [];
   const writes = writesFor(settings);
   for (let trial = 0; trial < TRIALS; trial += 1) {
     trials.push(await disk.tryWrites({ kib: writes * BLOCK_KIB, writes }));
   }
-  const sized: DiskTrial[] = [];
+  const sized: DiskProbeResult[] = [];
   for (let trial = 0; trial < SIZED_TRIALS; trial += 1) {
     sized.push(await disk.tryWrites({ kib: kibOf(settings), writes: 1 }));
   }
@@ -127,16 +127,21 @@ async function look({ disk }: Machine, settings: Settings): Promise<Seen> {
   };
 }
 
-function slowed({ name }: Machine, settings: Settings, before: Seen, now: Seen): readonly Proof[] {
+function slowed(
+  { name }: Machine,
+  settings: Settings,
+  before: WriteTimes,
+  now: WriteTimes,
+): readonly Proof[] {
   const { delayMs, kibPerSecond } = settings;
   const writes = writesFor(settings);
   const longerMs = writes * delayMs;
-  const vantage = 'a process that uses the disk';
+  const observer = 'a process that uses the disk';
   const failed = [...before.failed, ...now.failed];
   const write = (ms: number) => `${ms.toFixed(1)} ms`;
   const delayed = {
     claim: `${writes} ${writes === 1 ? 'write' : 'writes'} on ${name}: at least ${longerMs} ms, and far longer than any before`,
-    vantage,
+    vantage: observer,
     observed: `at most ${write(before.slowestMs)} before, at least ${write(now.fastestMs)} now`,
     ...seenInTime({
       isSeen: failed.length === 0 && now.fastestMs >= longerMs,
@@ -146,7 +151,7 @@ function slowed({ name }: Machine, settings: Settings, before: Seen, now: Seen):
   const wantedMs = (kibOf({ delayMs, kibPerSecond }) / (kibPerSecond ?? Number.NaN)) * 1_000;
   const limited = {
     claim: `a write of ${kibOf({ delayMs, kibPerSecond })} KiB on ${name} takes at least ${write(wantedMs)}, which it did not before`,
-    vantage,
+    vantage: observer,
     observed: `${write(before.sizedMs)} before, ${write(now.sizedMs)} now`,
     ...seenInTime({
       isSeen: failed.length === 0 && now.sizedMs >= 0.9 * wantedMs,
@@ -156,11 +161,16 @@ function slowed({ name }: Machine, settings: Settings, before: Seen, now: Seen):
   return [...(delayMs > 0 ? [delayed] : []), ...(kibPerSecond === null ? [] : [limited])];
 }
 
-function healthy({ name }: Machine, settings: Settings, before: Seen, now: Seen): readonly Proof[] {
+function healthy(
+  { name }: Machine,
+  settings: Settings,
+  before: WriteTimes,
+  now: WriteTimes,
+): readonly Proof[] {
   const { delayMs, kibPerSecond } = settings;
   const longerMs = writesFor(settings) * delayMs;
-  const bound = delayMs > 0 ? before.slowestMs + longerMs / 2 : Number.POSITIVE_INFINITY;
-  const sizedBound =
+  const limitMs = delayMs > 0 ? before.slowestMs + longerMs / 2 : Number.POSITIVE_INFINITY;
+  const sizedLimitMs =
     kibPerSecond === null ? Number.POSITIVE_INFINITY : Math.max(before.sizedMs * 2, 0.8 * SIZED_MS);
   return [
     {
@@ -171,7 +181,7 @@ function healthy({ name }: Machine, settings: Settings, before: Seen, now: Seen)
         `of ${kibOf({ delayMs, kibPerSecond })} KiB ${now.sizedMs.toFixed(1)} ms, ${before.sizedMs.toFixed(1)} ms before`,
         ...now.failed,
       ].join('; '),
-      holds: now.failed.length === 0 && now.fastestMs < bound && now.sizedMs < sizedBound,
+      holds: now.failed.length === 0 && now.fastestMs < limitMs && now.sizedMs < sizedLimitMs,
     },
   ];
 }

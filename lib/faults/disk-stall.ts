@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { NO_ANSWER, workingDisk } from '../core/disk.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault, UNTIL_HEALED_MS } from '../core/fault.ts';
 import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import { proofOfTrial, proofOfWriting } from './disk-proofs.ts';
-import { startWhatIsDown } from './proofs.ts';
+import { startStoppedServices } from './proofs.ts';
 
 /** Makes the disk of every machine of the target stop responding for `lasts` ms. */
 export const diskStall = recipe({
@@ -16,7 +16,7 @@ export const diskStall = recipe({
 });
 
 /** A working disk responds 100 times faster. The proof waits this long, so no stall is shorter. */
-const ANSWERS_WITHIN_MS = 400;
+const RESPONDS_WITHIN_MS = 400;
 
 /**
  * Simulates a controller reset or an array failover: every request waits, none fails, and all
@@ -25,17 +25,17 @@ const ANSWERS_WITHIN_MS = 400;
 export const diskStallFault = fault({
   kind: 'disk-stall',
   builder: diskStall,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['disks', 'faulty-disks'],
   needsData: true,
   settings: z.strictObject({}),
   inject: async ({ clock, machines }) => {
     const readAll = () =>
-      allEnded(machines.map(({ disk }) => disk.tryRead({ withinMs: ANSWERS_WITHIN_MS })));
+      allAfterSettled(machines.map(({ disk }) => disk.tryRead({ withinMs: RESPONDS_WITHIN_MS })));
     const before = await readAll();
     const from = clock.now();
     const stalled = { ...workingDisk, delayMs: UNTIL_HEALED_MS };
-    await allEnded(machines.map(({ disk }) => disk.turn(stalled)));
+    await allAfterSettled(machines.map(({ disk }) => disk.turn(stalled)));
     return {
       ...between(from, clock.now()),
       prove: async () => {
@@ -47,11 +47,11 @@ export const diskStallFault = fault({
           ]),
         );
       },
-      proveHealed: () => allEnded(machines.map(proofOfWriting)),
+      proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
     };
   },
   heal: async ({ machines, services }) => {
-    await allEnded(machines.map(({ disk }) => disk.turn(workingDisk)));
-    await startWhatIsDown(services);
+    await allAfterSettled(machines.map(({ disk }) => disk.turn(workingDisk)));
+    await startStoppedServices(services);
   },
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { CacheFate, CacheLoss } from '../core/disk.ts';
+import type { CacheLoss, CacheLossPolicy } from '../core/disk.ts';
 import type { Proof } from '../core/history.ts';
 import type { Random } from '../core/random.ts';
 
@@ -11,7 +11,7 @@ export type DriveCache = z.output<typeof driveCache>;
 const KEPT_PERCENT = { lost: [0], torn: [50], any: [0, 50, 100] } as const;
 
 /** Chooses what happens to one drive's cache; undefined for a battery-backed cache. */
-export const fateOf = (cache: DriveCache, random: Random): CacheFate | undefined =>
+export const fateOf = (cache: DriveCache, random: Random): CacheLossPolicy | undefined =>
   cache === 'battery'
     ? undefined
     : { keptPercent: random.pick(KEPT_PERCENT[cache]), seed: Math.floor(random.next() * 2 ** 32) };
@@ -22,7 +22,7 @@ export const fateOf = (cache: DriveCache, random: Random): CacheFate | undefined
  */
 export function proofOfCache(
   machine: string,
-  { keptPercent }: CacheFate,
+  { keptPercent }: CacheLossPolicy,
   loss: CacheLoss | undefined,
 ): Proof {
   const share = keptPercent === 0 ? 'none' : keptPercent === 100 ? 'all' : 'some';

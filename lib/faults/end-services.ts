@@ -1,5 +1,5 @@
-import { allEnded } from '../core/all-ended.ts';
-import type { FaultContext, Harm } from '../core/fault.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
+import type { ActiveFault, FaultContext } from '../core/fault.ts';
 import type { Instant } from '../core/instant.ts';
 import { proofOfEnd, proofOfRefusal } from './deaths.ts';
 import { proofsOfHavingRun, proofsOfStart, statesOf } from './proofs.ts';
@@ -20,15 +20,15 @@ export interface EndOfServices {
 export async function endServices(
   { services }: FaultContext,
   { end, how, isExpected }: EndOfServices,
-): Promise<Harm> {
+): Promise<ActiveFault> {
   const before = await statesOf(services);
   const instant = await end();
   return {
     ...instant,
     prove: async () => [
       ...proofsOfHavingRun(before),
-      ...(await allEnded(services.map((service) => proofOfEnd(service, how, isExpected)))),
-      ...(await allEnded(
+      ...(await allAfterSettled(services.map((service) => proofOfEnd(service, how, isExpected)))),
+      ...(await allAfterSettled(
         services.map((service) => proofOfRefusal(service, before.get(service)?.pid)),
       )),
     ],

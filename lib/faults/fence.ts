@@ -1,11 +1,11 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { FencingContext } from '../core/fencing.ts';
 import type { Proof } from '../core/history.ts';
 import type { Instant } from '../core/instant.ts';
 import type { Machine } from '../core/machine.ts';
 import type { Service } from '../core/service.ts';
 import { proofOfEnd } from './deaths.ts';
-import { directionsOf, key, vantagesOf, whoHearsWhom } from './hearing.ts';
+import { directionKey, directionsOf, observersOf, probeConnectivity } from './hearing.ts';
 import type { Outlet } from './outlet.ts';
 import { nameOf, proofOfStart, statesOf } from './proofs.ts';
 
@@ -45,7 +45,7 @@ export async function fence(
   const before = await statesOf(services);
   const instant = await outlet.switchOff();
   progress(`${by} fenced ${machine}`);
-  const proofs = await allEnded([
+  const proofs = await allAfterSettled([
     ...services.map((service) => proofOfEnd(service, 'is gone', (code) => code !== undefined)),
     proofOfSilence(outlet.machine, context),
   ]);
@@ -59,7 +59,7 @@ export async function fence(
       const proofs = [...before].map(([service, state]) =>
         hasPower && state.running ? proofOfStart(service, state) : proofOfStayingOff(service),
       );
-      record('on', back, await allEnded(proofs));
+      record('on', back, await allAfterSettled(proofs));
     },
   };
 }
@@ -72,10 +72,10 @@ async function proofOfSilence(
   machine: Machine,
   { machines, clients, clock }: FencingContext,
 ): Promise<Proof> {
-  const vantages = vantagesOf(machines, clients);
-  const heard = await whoHearsWhom(vantages, clock);
-  const open = directionsOf([machine], vantages)
-    .map(key)
+  const observers = observersOf(machines, clients);
+  const heard = await probeConnectivity(observers, clock);
+  const open = directionsOf([machine], observers)
+    .map(directionKey)
     .filter((direction) => heard.has(direction));
   return {
     claim: `${machine.name} neither sends nor receives datagrams, while others do`,

@@ -1,8 +1,8 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import type { Proof } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
-import type { Vantage } from '../core/network.ts';
+import type { NetworkObserver } from '../core/network.ts';
 import { awaitProof } from './proofs.ts';
 
 /** One direction of a link between two machines (or the clients), by name. */
@@ -12,7 +12,7 @@ export interface Direction {
 }
 
 /** Which directions carried datagrams. */
-export type Hearing = ReadonlySet<string>;
+export type Connectivity = ReadonlySet<string>;
 
 const COUNT = 3;
 const GAP_MS = 10;
@@ -20,50 +20,55 @@ const BYTES = 24;
 /** Far above the round-trip time within one host. A longer delay counts as silence. */
 const TRAVEL_MS = 60;
 
-export const key = ({ from, to }: Direction): string => `${from} → ${to}`;
+export const directionKey = ({ from, to }: Direction): string => `${from} → ${to}`;
 
 /** All directions between those of these observers that share a network. */
-export const directionsAmong = (vantages: readonly Vantage[]): readonly Direction[] =>
-  linksAmong(vantages).map(([from, to]) => ({ from: from.name, to: to.name }));
+export const directionsAmong = (observers: readonly NetworkObserver[]): readonly Direction[] =>
+  linksAmong(observers).map(([from, to]) => ({ from: from.name, to: to.name }));
 
 /** The directions from or to these machines. */
 export function directionsOf(
   machines: readonly Machine[],
-  vantages: readonly Vantage[],
+  observers: readonly NetworkObserver[],
 ): readonly Direction[] {
   const names = new Set(machines.map(({ name }) => name));
-  return directionsAmong(vantages).filter(({ from, to }) => names.has(from) || names.has(to));
+  return directionsAmong(observers).filter(({ from, to }) => names.has(from) || names.has(to));
 }
 
-const linksAmong = (vantages: readonly Vantage[]): readonly (readonly [Vantage, Vantage])[] =>
-  vantages.flatMap((from) =>
-    vantages
+const linksAmong = (
+  observers: readonly NetworkObserver[],
+): readonly (readonly [NetworkObserver, NetworkObserver])[] =>
+  observers.flatMap((from) =>
+    observers
       .filter((to) => to !== from && (from.meets?.(to) ?? true))
       .map((to) => [from, to] as const),
   );
 
 /** The network observers of the machines and the clients. */
-export const vantagesOf = (machines: readonly Machine[], clients: Vantage): readonly Vantage[] => [
-  ...machines.map(({ vantage }) => vantage),
-  clients,
-];
+export const observersOf = (
+  machines: readonly Machine[],
+  clients: NetworkObserver,
+): readonly NetworkObserver[] => [...machines.map(({ vantage }) => vantage), clients];
 
 /**
  * Sends datagrams between all observers and returns the directions in which they arrived. Network
  * faults do this first, so they are injected about 0.1 s late. The history records the real time.
  */
-export async function whoHearsWhom(vantages: readonly Vantage[], clock: Clock): Promise<Hearing> {
-  await allEnded(vantages.map((vantage) => vantage.ready?.()));
+export async function probeConnectivity(
+  observers: readonly NetworkObserver[],
+  clock: Clock,
+): Promise<Connectivity> {
+  await allAfterSettled(observers.map((observer) => observer.ready?.()));
   const token = tokenOf(clock);
   const datagrams = { token, count: COUNT, gapMs: GAP_MS, bytes: BYTES };
-  await allEnded(linksAmong(vantages).map(([from, to]) => from.send(to, datagrams)));
+  await allAfterSettled(linksAmong(observers).map(([from, to]) => from.send(to, datagrams)));
   await clock.sleep(TRAVEL_MS);
-  const heard = await allEnded(
-    vantages.map(async (to) => {
+  const heard = await allAfterSettled(
+    observers.map(async (to) => {
       const receipts = await to.heard(token);
-      return vantages
+      return observers
         .filter((from) => receipts.some((receipt) => receipt.from === from.address))
-        .map((from) => key({ from: from.name, to: to.name }));
+        .map((from) => directionKey({ from: from.name, to: to.name }));
     }),
   );
   return new Set(heard.flat());
@@ -78,10 +83,10 @@ export const tokenOf = (clock: Clock): number => Math.floor(clock.now() * 1_000)
  */
 export function proofsOfCut(
   cut: readonly Direction[],
-  before: Hearing,
-  now: Hearing,
+  before: Connectivity,
+  now: Connectivity,
 ): readonly Proof[] {
-  const keys = new Set(cut.map(key));
+  const keys = new Set(cut.map(directionKey));
   const lost = [...before].filter((direction) => !keys.has(direction) && !now.has(direction));
   const untouched = [...before].filter((direction) => !keys.has(direction)).length;
   return [
@@ -110,9 +115,9 @@ export function proofsOfCut(
 const HEARD_WITHIN_MS = 10_000;
 
 /** Verifies that every direction that worked before the fault works again. */
-export function proofOfHearing(
-  before: Hearing,
-  vantages: readonly Vantage[],
+export function proofOfConnectivity(
+  before: Connectivity,
+  observers: readonly NetworkObserver[],
   clock: Clock,
 ): Promise<Proof> {
   return awaitProof({
@@ -121,7 +126,7 @@ export function proofOfHearing(
     clock,
     withinMs: HEARD_WITHIN_MS,
     look: async () => {
-      const now = await whoHearsWhom(vantages, clock);
+      const now = await probeConnectivity(observers, clock);
       const silent = [...before].filter((direction) => !now.has(direction));
       if (silent.length > 0) return { state: `silent: ${silent.join(', ')}` };
       return { done: { observed: `${before.size} directions`, holds: before.size > 0 } };

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import { recipe } from '../core/recipe.ts';
 import { watchingDeaths } from './deaths.ts';
 import { endServices } from './end-services.ts';
-import { startWhatIsDown } from './proofs.ts';
+import { startStoppedServices } from './proofs.ts';
 
 /** Sends SIGKILL to every service of the target, and starts it again after `downFor` ms. */
 export const kill = recipe({
@@ -24,17 +24,19 @@ const SIGKILLED = 137;
 export const killFault = fault({
   kind: 'kill',
   builder: kill,
-  befalls: 'services',
+  affects: 'services',
   needs: [],
   settings: z.strictObject({}),
   inject: (context) => {
     const { clock, services } = context;
     return endServices(context, {
       end: () =>
-        watchingDeaths(services, clock, () => allEnded(services.map((service) => service.kill()))),
+        watchingDeaths(services, clock, () =>
+          allAfterSettled(services.map((service) => service.kill())),
+        ),
       how: 'was ended by SIGKILL',
       isExpected: (code) => code === SIGKILLED,
     });
   },
-  heal: ({ services }) => startWhatIsDown(services),
+  heal: ({ services }) => startStoppedServices(services),
 });

@@ -8,7 +8,7 @@ const WITHIN = 0.1;
 /** Standard deviations allowed for random variation: about one false alarm in 10,000. */
 const SIGMAS = 4;
 
-export interface Told {
+export interface LinkProperty {
   readonly what: string;
   readonly unit: 'ms' | '%' | 'kbit/s';
   readonly expected: number;
@@ -24,20 +24,20 @@ export interface Told {
  * of the configured value, and clearly differ from its value without the fault. A setting too small
  * for that is not proven.
  */
-export function proofOfPart(told: Told, direction: string): Proof {
-  const { what, unit, expected, without, measured, chance } = told;
+export function proofOfProperty(property: LinkProperty, direction: string): Proof {
+  const { what, unit, expected, without, measured, chance } = property;
   const tolerance = Math.max(WITHIN * Math.min(Math.abs(expected - without), expected), chance);
-  const tells = Math.abs(expected - without) > tolerance + chance;
+  const isMeasurable = Math.abs(expected - without) > tolerance + chance;
   const write = (value: number) => `${Number(value.toPrecision(4))} ${unit}`;
-  const doubt = tells
+  const caveat = isMeasurable
     ? ''
     : `; can't be distinguished from ${write(without)}, the value without the fault`;
   const isRight = Math.abs(measured - expected) <= tolerance;
   return {
     claim: `${direction}: ${what} of ${write(expected)}, within ${write(tolerance)}`,
     vantage: 'the receiving end',
-    observed: `${write(measured)}${doubt}`,
-    ...seenInTime({ isSeen: tells && (isRight || isSlower(told)), isInTime: isRight }),
+    observed: `${write(measured)}${caveat}`,
+    ...seenInTime({ isSeen: isMeasurable && (isRight || isSlower(property)), isInTime: isRight }),
   };
 }
 
@@ -45,7 +45,7 @@ export function proofOfPart(told: Told, direction: string): Proof {
  * Whether the link is up to twice as slow as configured, as on an overloaded host. Counts are not
  * affected by that.
  */
-function isSlower({ unit, expected, measured }: Told): boolean {
+function isSlower({ unit, expected, measured }: LinkProperty): boolean {
   const factor = { ms: measured / expected, 'kbit/s': expected / measured, '%': 0 }[unit];
   return factor > 1 && factor <= 2;
 }
@@ -58,8 +58,8 @@ export function proofsOfQuality(
   direction: string,
 ): readonly Proof[] {
   const proofs = partsOf(quality, before, now)
-    .filter((told) => told !== undefined)
-    .map((told) => proofOfPart(told, direction));
+    .filter((property) => property !== undefined)
+    .map((property) => proofOfProperty(property, direction));
   const { delayMs, jitterMs, reorder } = quality;
   const sparesNone = reorder === 0 && jitterMs < delayMs;
   return sparesNone ? [...proofs, proofOfAll(now, direction)] : proofs;
@@ -83,7 +83,7 @@ function partsOf(
   quality: LinkQuality,
   before: MeasuredLink,
   now: MeasuredLink,
-): readonly (Told | undefined)[] {
+): readonly (LinkProperty | undefined)[] {
   const { loss, duplicate, corrupt } = quality;
   const spoiltHeads = corrupt * HEADER_PART;
   return [
@@ -113,14 +113,14 @@ function partsOfDelay(
   { delayMs, jitterMs, reorder }: LinkQuality,
   before: MeasuredLink,
   now: MeasuredLink,
-): readonly (Told | undefined)[] {
+): readonly (LinkProperty | undefined)[] {
   if (delayMs === 0) return [];
   // The standard errors of quantiles of uniformly spread delays, allowing for the reordered
   // datagrams.
   const middle = MIDDLE * (1 - reorder);
   const ofMedian = jitterMs * Math.sqrt((1 + reorder) / (1 - reorder) / now.received);
   const ofJitter = jitterMs * Math.sqrt((1 - middle) / middle / now.received);
-  const delay: Told = {
+  const delay: LinkProperty = {
     what: 'delay',
     unit: 'ms',
     expected: before.delayMs + delayMs,
@@ -128,7 +128,7 @@ function partsOfDelay(
     measured: now.delayMs,
     chance: SIGMAS * ofMedian + SCHEDULING_MS,
   };
-  const jitter: Told = {
+  const jitter: LinkProperty = {
     what: 'jitter',
     unit: 'ms',
     expected: jitterMs,
@@ -150,7 +150,7 @@ function fraction(
   measured: number,
   count: number,
   more = 0,
-): Told | undefined {
+): LinkProperty | undefined {
   if (part === 0) return undefined;
   const expected = before + part * (1 - before);
   const chance = SIGMAS * Math.sqrt((expected * (1 - expected)) / count) + more;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { LinkQuality, Receipt, Vantage } from '../core/network.ts';
+import type { LinkQuality, NetworkObserver, Receipt } from '../core/network.ts';
 import { seededRandom } from '../core/random.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
-import { proofOfPart, proofsOfQuality } from './link-proofs.ts';
+import { proofOfProperty, proofsOfQuality } from './link-proofs.ts';
 import { type MeasuredLink, measureLink } from './measure-link.ts';
 import { stalledMs } from './standstills.ts';
 
@@ -22,7 +22,7 @@ const quality: LinkQuality = {
 function listener(
   stallsMs: readonly number[],
   delayMs: number,
-): { readonly vantage: Vantage; looks(): number } {
+): { readonly vantage: NetworkObserver; looks(): number } {
   let looks = 0;
   const receiptOf = (sequence: number, stallMs: number): Receipt => {
     const sentAt = sequence / 2;
@@ -36,7 +36,7 @@ function listener(
       intact: true,
     };
   };
-  const vantage: Vantage = {
+  const observer: NetworkObserver = {
     name: 'listener',
     address: '198.18.0.3',
     send: async () => undefined,
@@ -46,7 +46,7 @@ function listener(
       return Array.from({ length: 1_000 }, (_, sequence) => receiptOf(sequence, stallMs));
     },
   };
-  return { vantage, looks: () => looks };
+  return { vantage: observer, looks: () => looks };
 }
 
 async function measured(stallsMs: readonly number[], delayMs = quality.delayMs) {
@@ -126,7 +126,7 @@ test.each([
   'in %s, %d in place of %d measured as %d is %o',
   (unit, expected, without, measured, found) => {
     const told = { what: 'part', unit, expected, without, measured, chance: 0.5 };
-    const { holds, tooSlow } = proofOfPart(told, 'a → b');
+    const { holds, tooSlow } = proofOfProperty(told, 'a → b');
     expect({ holds, tooSlow }).toEqual(found);
   },
 );
@@ -146,13 +146,13 @@ async function provesJitter(
     ...{ from: '198.18.0.2', sequence, sentAt: sequence / 2, intact: true },
     receivedAt: goesOn(goesOn(sequence / 2) + 30 + jitterMs * (2 * random.next() - 1)),
   });
-  const vantage = {
+  const observer = {
     ...listener([], 0).vantage,
     heard: async () => Array.from({ length: 1_000 }, receiptOf),
   };
   const wanted = { ...quality, jitterMs: 10 };
   const clock = virtualClock();
-  const link = await clock.run(() => measureLink(vantage, vantage, wanted, clock));
+  const link = await clock.run(() => measureLink(observer, observer, wanted, clock));
   return proofsOfQuality(wanted, { ...link, delayMs: 0 }, link, 'a → b').every(
     ({ holds }) => holds,
   );

@@ -1,6 +1,6 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
-import type { LinkQuality, Receipt, Vantage } from '../core/network.ts';
+import type { LinkQuality, NetworkObserver, Receipt } from '../core/network.ts';
 import { tokenOf } from './hearing.ts';
 import { stalledMs, undisturbed } from './standstills.ts';
 
@@ -32,7 +32,7 @@ function countFor({ loss, duplicate, reorder, corrupt }: LinkQuality): number {
 }
 
 /** The maximum number of attempts if a measurement stalls. The least stalled one counts. */
-const LOOKS = 5;
+const MAX_ATTEMPTS = 5;
 
 /**
  * Repeats a measurement while it stalls, because a busy host distorts it. Returns the least stalled
@@ -41,16 +41,16 @@ const LOOKS = 5;
 async function untilUnstalled<T extends { readonly stalledMs: number }>(
   measure: () => Promise<T>,
 ): Promise<readonly [T, ...T[]]> {
-  const looks: [T, ...T[]] = [await measure()];
-  while (looks.length < LOOKS && looks[0].stalledMs > 0) {
-    looks.push(await measure());
-    looks.sort((one, other) => one.stalledMs - other.stalledMs);
+  const attempts: [T, ...T[]] = [await measure()];
+  while (attempts.length < MAX_ATTEMPTS && attempts[0].stalledMs > 0) {
+    attempts.push(await measure());
+    attempts.sort((one, other) => one.stalledMs - other.stalledMs);
   }
-  return looks;
+  return attempts;
 }
 
 /** The result of one series of datagrams. */
-interface Heard {
+interface Series {
   readonly sent: number;
   /** The first copy of each. */
   readonly firsts: readonly Receipt[];
@@ -63,26 +63,27 @@ interface Heard {
  * undisturbed datagrams of all series, provided that they are as many as one series has.
  */
 export async function measureLink(
-  from: Vantage,
-  to: Vantage,
+  from: NetworkObserver,
+  to: NetworkObserver,
   quality: LinkQuality,
   clock: Clock,
 ): Promise<MeasuredLink> {
-  const looks = await untilUnstalled(() => measureOnce(from, to, quality, clock));
-  const [best] = looks;
-  const pooled = looks.flatMap(({ firsts }) => undisturbed(firsts, quality));
+  const attempts = await untilUnstalled(() => measureOnce(from, to, quality, clock));
+  const [best] = attempts;
+  const pooled = attempts.flatMap(({ firsts }) => undisturbed(firsts, quality));
   const isPooled = best.stalledMs > 0 && pooled.length >= best.firsts.length;
   return summarize(best, isPooled ? pooled : best.firsts, quality);
 }
 
-const bothReady = (from: Vantage, to: Vantage) => allEnded([from.ready?.(), to.ready?.()]);
+const bothReady = (from: NetworkObserver, to: NetworkObserver) =>
+  allAfterSettled([from.ready?.(), to.ready?.()]);
 
 async function measureOnce(
-  from: Vantage,
-  to: Vantage,
+  from: NetworkObserver,
+  to: NetworkObserver,
   quality: LinkQuality,
   clock: Clock,
-): Promise<Heard> {
+): Promise<Series> {
   await bothReady(from, to);
   const token = tokenOf(clock);
   // Use at most a tenth of a limited link, so that the probe does not congest it.
@@ -113,7 +114,7 @@ export const MIDDLE = 0.8;
  * host delays some datagrams by a lot, which would distort a mean.
  */
 function summarize(
-  heard: Heard,
+  heard: Series,
   timed: readonly Receipt[],
   { delayMs, jitterMs, reorder }: LinkQuality,
 ): MeasuredLink {
@@ -148,8 +149,8 @@ const FRAME_BYTES = BURST_BYTES + 42;
  * twice the rate.
  */
 export async function measureRate(
-  from: Vantage,
-  to: Vantage,
+  from: NetworkObserver,
+  to: NetworkObserver,
   kbitPerSecond: number,
   clock: Clock,
 ): Promise<number> {
@@ -158,8 +159,8 @@ export async function measureRate(
 }
 
 async function measureBurst(
-  from: Vantage,
-  to: Vantage,
+  from: NetworkObserver,
+  to: NetworkObserver,
   kbitPerSecond: number,
   clock: Clock,
 ): Promise<{ readonly rate: number; readonly stalledMs: number }> {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { HarnessError } from '../core/errors.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
@@ -8,7 +8,7 @@ import { between } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
 import { MEMORY_IN_USE, type Service } from '../core/service.ts';
 import { proofOfEnd } from './deaths.ts';
-import { nameOf, startWhatIsDown, unlessExited } from './proofs.ts';
+import { nameOf, startStoppedServices, unlessExited } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
   memoryMiB: z.number().min(8).describe('The memory limit of each service.'),
@@ -32,17 +32,17 @@ export const memorySqueeze = recipe({
 export const memorySqueezeFault = fault({
   kind: 'memory-squeeze',
   builder: memorySqueeze,
-  befalls: 'services',
+  affects: 'services',
   needs: [],
   settings: settingsSchema,
   inject: async ({ clock, services }, { memoryMiB }) => {
-    const before = await allEnded(services.map((service) => service.memoryLimitMiB()));
+    const before = await allAfterSettled(services.map((service) => service.memoryLimitMiB()));
     const from = clock.now();
-    const ways = await allEnded(services.map((service) => squeeze(service, memoryMiB)));
+    const ways = await allAfterSettled(services.map((service) => squeeze(service, memoryMiB)));
     return {
       ...between(from, clock.now()),
       prove: () =>
-        allEnded(
+        allAfterSettled(
           services.map((service, index) =>
             ways[index] === 'killed'
               ? proofOfEnd(
@@ -54,7 +54,7 @@ export const memorySqueezeFault = fault({
           ),
         ),
       proveHealed: () =>
-        allEnded(
+        allAfterSettled(
           services.map((service, index) =>
             unlessExited(service, async () => {
               const now = await service.memoryLimitMiB();
@@ -70,8 +70,8 @@ export const memorySqueezeFault = fault({
     };
   },
   heal: async ({ services }) => {
-    await allEnded(services.map((service) => service.limit({})));
-    await startWhatIsDown(services);
+    await allAfterSettled(services.map((service) => service.limit({})));
+    await startStoppedServices(services);
   },
 });
 

@@ -20,7 +20,7 @@ export const between = (least: number, most: number): Range => [seconds(least), 
 
 export const oneMachine: Aim = { at: 'machine' };
 export const only = (name: string): Aim => ({ at: 'machine', service: name });
-export const whoIs = (name: 'primary' | 'replica', of?: string): AtRole => ({
+export const withRole = (name: 'primary' | 'replica', of?: string): AtRole => ({
   at: 'role',
   target: role(name, of === undefined ? {} : { of }),
 });
@@ -45,7 +45,7 @@ export const stopping = moveOf('stop', (downFor) => stop({ downFor }));
 export const pausing = moveOf('pause', (lasts) => pause({ lasts }));
 export const cuttingPower = moveOf('power-cycle', (offFor) => powerCycle({ offFor }));
 /** Machines that lose power together, and come back one after another, the last first. */
-export const cuttingPowerUntilEachReturns = moveOf('power-cycle', (offFor) =>
+export const cuttingPowerWithStaggeredReturn = moveOf('power-cycle', (offFor) =>
   powerCycle({ offFor, backEveryMs: seconds(4), backIn: 'reverse' }),
 );
 export const rebooting = moveOf('reboot', (offFor) => reboot({ offFor }));

@@ -16,7 +16,7 @@ export const none = recipe({
 export const noneFault = fault({
   kind: 'none',
   builder: none,
-  befalls: 'services',
+  affects: 'services',
   needs: [],
   settings: z.strictObject({}),
   inject: async ({ clock, services }) => {

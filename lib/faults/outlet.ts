@@ -1,6 +1,6 @@
 import type { Clock } from '../core/clock.ts';
 import { nothingCached } from '../core/disk.ts';
-import { inTurns } from '../core/in-turn.ts';
+import { serialQueue } from '../core/in-turn.ts';
 import type { Instant } from '../core/instant.ts';
 import type { Machine, PowerCut } from '../core/machine.ts';
 
@@ -18,7 +18,7 @@ type Breaker = 'mains' | 'switch';
 /** A reboot by the switch does not end a power cut, and the end of a power cut does not undo a fence. */
 export function outletOf(machine: Machine, clock: Clock): Outlet {
   const open = new Set<Breaker>();
-  const inTurn = inTurns();
+  const inTurn = serialQueue();
   const cut = (breaker: Breaker, off: () => Promise<PowerCut>): Promise<PowerCut> =>
     inTurn(async () => {
       const hadPower = open.size === 0;

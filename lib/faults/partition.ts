@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { UsageError } from '../core/errors.ts';
 import { type FaultContext, type FaultSpec, fault } from '../core/fault.ts';
 import type { Machine } from '../core/machine.ts';
-import { namedBy } from '../core/named-by.ts';
-import type { Vantage } from '../core/network.ts';
+import { resolveReference } from '../core/named-by.ts';
+import type { NetworkObserver } from '../core/network.ts';
 import { recipe } from '../core/recipe.ts';
-import { atOnce } from './blow-time.ts';
-import { proofOfHearing, proofsOfCut, vantagesOf, whoHearsWhom } from './hearing.ts';
+import { simultaneously } from './blow-time.ts';
+import { observersOf, probeConnectivity, proofOfConnectivity, proofsOfCut } from './hearing.ts';
 import {
   apart,
   between,
@@ -75,18 +75,18 @@ export const partition = recipe({
 export const partitionFault = fault({
   kind: 'partition',
   builder: partition,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['network-rules'],
   settings: partitionSettings,
-  inject: async ({ id, clock, machines, others, clients, saidBy }, settings) => {
-    const everybody = [...machines, ...others];
-    const vantages = vantagesOf(everybody, clients);
-    const cut = cutNow(settings, { machines, others, saidBy }, vantages);
-    const before = await whoHearsWhom(vantages, clock);
-    const harmed = everybody.filter(({ name }) =>
+  inject: async ({ id, clock, machines, others, clients, reportedState }, settings) => {
+    const allMachines = [...machines, ...others];
+    const observers = observersOf(allMachines, clients);
+    const cut = cutNow(settings, { machines, others, reportedState }, observers);
+    const before = await probeConnectivity(observers, clock);
+    const affected = allMachines.filter(({ name }) =>
       cut.some(({ from, to }) => [from, to].includes(name)),
     );
-    const instant = await atOnce(harmed, clock, ({ name, network }, when) => {
+    const instant = await simultaneously(affected, clock, ({ name, network }, when) => {
       const from = cut.filter(({ to }) => to === name).map((direction) => direction.from);
       const to = cut
         .filter((direction) => direction.from === name)
@@ -97,25 +97,25 @@ export const partitionFault = fault({
     });
     return {
       ...instant,
-      prove: async () => proofsOfCut(cut, before, await whoHearsWhom(vantages, clock)),
-      proveHealed: async () => [await proofOfHearing(before, vantages, clock)],
+      prove: async () => proofsOfCut(cut, before, await probeConnectivity(observers, clock)),
+      proveHealed: async () => [await proofOfConnectivity(before, observers, clock)],
     };
   },
   heal: async ({ id, machines, others }) => {
-    await allEnded([...machines, ...others].map(({ network }) => network.lift(id)));
+    await allAfterSettled([...machines, ...others].map(({ network }) => network.lift(id)));
   },
 });
 
 /** The directions to cut, without those between machines that share no network. */
 function cutNow(
   settings: Settings,
-  { machines, others, saidBy }: Pick<FaultContext, 'machines' | 'others' | 'saidBy'>,
-  vantages: readonly Vantage[],
+  { machines, others, reportedState }: Pick<FaultContext, 'machines' | 'others' | 'reportedState'>,
+  observers: readonly NetworkObserver[],
 ): Cut {
   const names = (some: readonly Machine[]) => some.map(({ name }) => name);
-  const placeOf = (name: string) => vantages.find((vantage) => vantage.name === name);
+  const placeOf = (name: string) => observers.find((observer) => observer.name === name);
   const meant = (name: string) =>
-    placeOf(name) === undefined ? (namedBy(name, saidBy) ?? name) : name;
+    placeOf(name) === undefined ? (resolveReference(name, reportedState) ?? name) : name;
   const rest = others.filter(({ outOfBand }) => !outOfBand);
   const wanted = cutOf(settings, names(machines), names(rest)).map(({ from, to }) => ({
     from: meant(from),

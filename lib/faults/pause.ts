@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
@@ -28,26 +28,26 @@ const BEATS_WITHIN_MS = 5_000;
 export const pauseFault = fault({
   kind: 'pause',
   builder: pause,
-  befalls: 'services',
+  affects: 'services',
   needs: [],
   settings: z.strictObject({}),
   inject: async ({ clock, services }) => {
     const before = await statesOf(services);
-    const pulses = await allEnded(
+    const pulses = await allAfterSettled(
       services.map(async (service) => ({ service, pulse: await service.watchPulse() })),
     );
-    await allEnded(services.map((service) => service.pause()));
+    await allAfterSettled(services.map((service) => service.pause()));
     const pausedAt = clock.now();
     await clock.sleep(SILENT_MS);
     const lasts = pulses.map(({ pulse }) => pulse.last());
     return {
       ...firstInstant(lasts),
       prove: () =>
-        allEnded(
+        allAfterSettled(
           pulses.map(({ service, pulse }) => proofOfFreeze(service, pulse, pausedAt, clock)),
         ),
       proveHealed: async () => {
-        const proofs = await allEnded(
+        const proofs = await allAfterSettled(
           pulses.map(({ service, pulse }) =>
             unlessExited(service, async () => {
               const was = before.get(service);
@@ -64,7 +64,7 @@ export const pauseFault = fault({
     };
   },
   heal: async ({ services }) => {
-    await allEnded(services.map((service) => service.resume()));
+    await allAfterSettled(services.map((service) => service.resume()));
   },
 });
 
@@ -78,26 +78,28 @@ async function proofOfFreeze(
   const { port } = service;
   const reach = port === undefined ? undefined : await service.reach();
   const silentMs = clock.now() - at;
-  const stands = at <= pausedAt + uncertaintyMs && silentMs >= SILENT_MS;
+  const isFrozen = at <= pausedAt + uncertaintyMs && silentMs >= SILENT_MS;
   const claim = `the processes of ${nameOf(service)} are frozen`;
   const observed = `last heartbeat ${Math.round(silentMs)} ms ago`;
-  if (reach === undefined) return { claim, vantage: tellerOf(pulse), observed, holds: stands };
+  if (reach === undefined)
+    return { claim, vantage: heartbeatSource(pulse), observed, holds: isFrozen };
   return {
     claim: `${claim}, its connections are open`,
-    vantage: `${tellerOf(pulse)}, and the client network`,
+    vantage: `${heartbeatSource(pulse)}, and the client network`,
     observed: `${observed}, port ${port} ${reach}`,
-    holds: stands && reach === 'accepts',
-    ...(stands && reach === 'refuses' && { alreadyDown: true }),
+    holds: isFrozen && reach === 'accepts',
+    ...(isFrozen && reach === 'refuses' && { alreadyDown: true }),
   };
 }
 
-const tellerOf = ({ toldBy = 'a process in its container' }: PulseWatch): string => toldBy;
+const heartbeatSource = ({ reportedBy = 'a process in its container' }: PulseWatch): string =>
+  reportedBy;
 
 function proofOfThaw(service: Service, pulse: PulseWatch, clock: Clock): Promise<Proof> {
   const since = clock.now();
   return awaitProof({
     claim: `the processes of ${nameOf(service)} run again`,
-    vantage: tellerOf(pulse),
+    vantage: heartbeatSource(pulse),
     clock,
     withinMs: BEATS_WITHIN_MS,
     look: async () => {

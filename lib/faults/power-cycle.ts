@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
-import { type FaultContext, type FaultSpec, fault, type Harm } from '../core/fault.ts';
+import { type ActiveFault, type FaultContext, type FaultSpec, fault } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import { recipe } from '../core/recipe.ts';
-import { atOnce } from './blow-time.ts';
+import { simultaneously } from './blow-time.ts';
 import { type DriveCache, driveCache, fateOf, proofOfCache } from './drive-cache.ts';
-import { powerless } from './powered.ts';
+import { powerOffWithProofs } from './powered.ts';
 
 const order = z.enum(['forward', 'reverse']);
 
@@ -57,14 +57,14 @@ const settingsSchema = z.strictObject({
 export const powerCycleFault = fault({
   kind: 'power-cycle',
   builder: powerCycle,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['network-rules', 'disks'],
   alsoNeeds: (settings) => (settings.driveCache === 'battery' ? [] : ['faulty-disks']),
   settings: settingsSchema,
   inject: (context, settings) => cutPower(context, settings.driveCache),
   heal: async ({ clock, machines }, { backEveryMs, backIn }) => {
     const inOrder = backIn === 'forward' ? machines : machines.toReversed();
-    await allEnded(
+    await allAfterSettled(
       inOrder.map(async (machine, place) => {
         await clock.sleep(place * backEveryMs);
         await machine.powerOn();
@@ -73,15 +73,15 @@ export const powerCycleFault = fault({
   },
 });
 
-async function cutPower(context: FaultContext, kind: DriveCache): Promise<Harm> {
+async function cutPower(context: FaultContext, kind: DriveCache): Promise<ActiveFault> {
   const ofDrives: Proof[] = [];
-  const harm = await powerless(context, (machines) =>
-    atOnce(machines, context.clock, async (machine, when) => {
+  const active = await powerOffWithProofs(context, (machines) =>
+    simultaneously(machines, context.clock, async (machine, when) => {
       const cache = fateOf(kind, context.random);
       const { cacheLoss, ...instant } = await machine.powerOff({ ...when, cache });
       if (cache !== undefined) ofDrives.push(proofOfCache(machine.name, cache, cacheLoss));
       return instant;
     }),
   );
-  return { ...harm, prove: async () => [...(await harm.prove()), ...ofDrives] };
+  return { ...active, prove: async () => [...(await active.prove()), ...ofDrives] };
 }

@@ -1,6 +1,6 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Fencing, FencingContext } from '../core/fencing.ts';
-import { inTurns } from '../core/in-turn.ts';
+import { serialQueue } from '../core/in-turn.ts';
 import { type Fence, fence } from './fence.ts';
 import { type Outlet, outletOf } from './outlet.ts';
 
@@ -28,7 +28,7 @@ export interface PowerSwitchOptions {
 /**
  * The maximum attempts at a proof. It fails if machines keep fencing each other during all of them.
  */
-const MOST_LOOKS = 3;
+const MAX_ATTEMPTS = 3;
 
 /**
  * Starts the fencing device, which carries out the machines' requests to cut each other's power.
@@ -37,7 +37,7 @@ export function startPowerSwitch(context: FencingContext, options: PowerSwitchOp
   const { clock } = context;
   const ending = new AbortController();
   const plugs = new Map(
-    context.machines.map((one) => [one.name, plugOf(outletOf(one, clock), context)]),
+    context.machines.map((one) => [one.name, switchPortOf(outletOf(one, clock), context)]),
   );
   const underWay = new Set<Promise<void>>();
   const failures: unknown[] = [];
@@ -69,18 +69,18 @@ export function startPowerSwitch(context: FencingContext, options: PowerSwitchOp
   const restore = async (): Promise<void> => {
     await Promise.all(underWay);
     if (failures.length > 0) throw failures[0];
-    await allEnded([...plugs.values()].map((plug) => plug.on()));
+    await allAfterSettled([...plugs.values()].map((plug) => plug.on()));
   };
   return {
     machines: [...plugs.values()].map(({ machine }) => machine),
     restore,
     keepsOff: (machine) => plugs.get(machine)?.isOff() ?? false,
-    undisturbed: async (look) => {
-      for (let looks = 1; ; looks += 1) {
+    undisturbed: async (prove) => {
+      for (let attempts = 1; ; attempts += 1) {
         const before = taken;
         await restore();
-        const proofs = await look();
-        if (taken === before || looks === MOST_LOOKS || proofs.every(({ holds }) => holds))
+        const proofs = await prove();
+        if (taken === before || attempts === MAX_ATTEMPTS || proofs.every(({ holds }) => holds))
           return proofs;
       }
     },
@@ -92,15 +92,15 @@ export function startPowerSwitch(context: FencingContext, options: PowerSwitchOp
   };
 }
 
-interface Plug extends Pick<Outlet, 'machine'> {
+interface SwitchPort extends Pick<Outlet, 'machine'> {
   off(by: string, orderedAt: number): Promise<Fence>;
   on(): Promise<void>;
   isOff(): boolean;
 }
 
 /** Handles one request at a time. Switching off a machine that is off changes nothing. */
-function plugOf(outlet: Outlet, context: FencingContext): Plug {
-  const inTurn = inTurns();
+function switchPortOf(outlet: Outlet, context: FencingContext): SwitchPort {
+  const inTurn = serialQueue();
   let inForce: Fence | undefined;
   let isOff = false;
   return {

@@ -1,18 +1,18 @@
-import { allEnded } from '../core/all-ended.ts';
-import type { FaultContext, Harm } from '../core/fault.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
+import type { ActiveFault, FaultContext } from '../core/fault.ts';
 import type { Proof } from '../core/history.ts';
 import type { Instant } from '../core/instant.ts';
 import type { Machine } from '../core/machine.ts';
 import { proofOfEnd } from './deaths.ts';
 import {
+  type Connectivity,
   type Direction,
+  directionKey,
   directionsOf,
-  type Hearing,
-  key,
-  proofOfHearing,
+  observersOf,
+  probeConnectivity,
+  proofOfConnectivity,
   proofsOfCut,
-  vantagesOf,
-  whoHearsWhom,
 } from './hearing.ts';
 import { proofsOfHavingRun, proofsOfStart, statesOf } from './proofs.ts';
 
@@ -20,22 +20,22 @@ import { proofsOfHavingRun, proofsOfStart, statesOf } from './proofs.ts';
  * Cuts the power of the targets with `off`. The proofs are that they neither send nor receive, and
  * that their processes are gone.
  */
-export async function powerless(
+export async function powerOffWithProofs(
   { clock, machines, others, clients }: FaultContext,
   off: (machines: readonly Machine[]) => Promise<Instant>,
-): Promise<Harm> {
+): Promise<ActiveFault> {
   const services = machines.flatMap((machine) => machine.services);
-  const vantages = vantagesOf([...machines, ...others], clients);
+  const observers = observersOf([...machines, ...others], clients);
   const states = await statesOf(services);
-  const before = await whoHearsWhom(vantages, clock);
+  const before = await probeConnectivity(observers, clock);
   const instant = await off(machines);
   const proveEnds = (): Promise<readonly Proof[]> =>
-    allEnded(
+    allAfterSettled(
       services.map((service) => proofOfEnd(service, 'is gone', (code) => code !== undefined)),
     );
-  const proveSilence = (now: Hearing): readonly Proof[] => {
+  const proveSilence = (now: Connectivity): readonly Proof[] => {
     const heard = new Set([...before, ...now]);
-    const cut = machines.flatMap((machine) => leftToCut(directionsOf([machine], vantages), heard));
+    const cut = machines.flatMap((machine) => leftToCut(directionsOf([machine], observers), heard));
     return proofsOfCut(cut, before, now);
   };
   return {
@@ -43,10 +43,10 @@ export async function powerless(
     prove: async () => [
       ...proofsOfHavingRun(states),
       ...(await proveEnds()),
-      ...proveSilence(await whoHearsWhom(vantages, clock)),
+      ...proveSilence(await probeConnectivity(observers, clock)),
     ],
     proveHealed: async () => [
-      await proofOfHearing(before, vantages, clock),
+      await proofOfConnectivity(before, observers, clock),
       ...(await proofsOfStart(states)),
     ],
   };
@@ -57,7 +57,7 @@ export async function powerless(
  * fenced is often partly cut off already. If none was open, all are returned, so that the proof
  * fails.
  */
-function leftToCut(all: readonly Direction[], heard: Hearing): readonly Direction[] {
-  const open = all.filter((direction) => heard.has(key(direction)));
+function leftToCut(all: readonly Direction[], heard: Connectivity): readonly Direction[] {
+  const open = all.filter((direction) => heard.has(directionKey(direction)));
   return open.length > 0 ? open : all;
 }

@@ -1,16 +1,16 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { eventually, type PollResult } from '../core/eventually.ts';
 import type { Proof } from '../core/history.ts';
-import { howEnded } from '../core/running.ts';
+import { describeExit } from '../core/running.ts';
 import type { Service, ServiceState } from '../core/service.ts';
 
 /** A service as a proof names it. */
 export const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
 
 /** What was observed, and whether it confirms the proof's statement. */
-export interface Sight {
+export interface Finding {
   readonly observed: string;
   readonly holds: boolean;
 }
@@ -33,7 +33,7 @@ export interface AwaitedProof {
   readonly clock: Clock;
   readonly withinMs: number;
   /** One poll. `done` ends the wait, whether the proof holds or not. */
-  readonly look: () => Promise<Look<Sight>>;
+  readonly look: () => Promise<PollResult<Finding>>;
 }
 
 /** Polls for a proof. If it is not observed in time, the proof fails. */
@@ -52,7 +52,9 @@ export async function awaitProof(awaited: AwaitedProof): Promise<Proof> {
 export async function statesOf(
   services: readonly Service[],
 ): Promise<ReadonlyMap<Service, ServiceState>> {
-  return new Map(await allEnded(services.map(async (one) => [one, await one.state()] as const)));
+  return new Map(
+    await allAfterSettled(services.map(async (one) => [one, await one.state()] as const)),
+  );
 }
 
 /**
@@ -64,7 +66,7 @@ export async function proofOfStart(service: Service, before: ServiceState): Prom
   return {
     claim: `${nameOf(service)} was started as another process than ${before.pid}`,
     vantage: 'Docker',
-    observed: running ? `pid ${pid}` : `it ${await howEnded(service, exitCode)}`,
+    observed: running ? `pid ${pid}` : `it ${await describeExit(service, exitCode)}`,
     holds: (running && pid !== before.pid) || startedAt !== before.startedAt,
   };
 }
@@ -73,7 +75,7 @@ export async function proofOfStart(service: Service, before: ServiceState): Prom
 export const proofsOfStart = (
   before: ReadonlyMap<Service, ServiceState>,
 ): Promise<readonly Proof[]> =>
-  allEnded(
+  allAfterSettled(
     [...before]
       .filter(([, { running }]) => running)
       .map(([service, state]) => proofOfStart(service, state)),
@@ -94,7 +96,7 @@ export async function unlessExited(service: Service, prove: () => Promise<Proof>
   return {
     claim: `the fault affects no process of ${nameOf(service)}`,
     vantage: 'Docker',
-    observed: `it ${await howEnded(service, exitCode)}${outOfMemory ? ', out of memory' : ''}`,
+    observed: `it ${await describeExit(service, exitCode)}${outOfMemory ? ', out of memory' : ''}`,
     // A limit that was not lifted may have ended it.
     holds: !outOfMemory,
   };
@@ -114,7 +116,7 @@ export const proofsOfHavingRun = (before: ReadonlyMap<Service, ServiceState>): r
   }));
 
 /** Starts every service that is not running. This heals any fault that ended services. */
-export async function startWhatIsDown(services: readonly Service[]): Promise<void> {
+export async function startStoppedServices(services: readonly Service[]): Promise<void> {
   for (const service of services) {
     if (!(await service.state()).running) await service.start();
   }

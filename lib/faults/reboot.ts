@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import { firstInstant } from '../core/instant.ts';
 import { recipe } from '../core/recipe.ts';
-import { powerless } from './powered.ts';
+import { powerOffWithProofs } from './powered.ts';
 
 /** Shuts every machine of the target down cleanly, and starts it again after `offFor` ms. */
 export const reboot = recipe({
@@ -17,14 +17,14 @@ export const reboot = recipe({
 export const rebootFault = fault({
   kind: 'reboot',
   builder: reboot,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['network-rules', 'disks'],
   settings: z.strictObject({}),
   inject: (context) =>
-    powerless(context, async (machines) =>
-      firstInstant(await allEnded(machines.map((machine) => machine.shutDown()))),
+    powerOffWithProofs(context, async (machines) =>
+      firstInstant(await allAfterSettled(machines.map((machine) => machine.shutDown()))),
     ),
   heal: async ({ machines }) => {
-    await allEnded(machines.map((machine) => machine.powerOn()));
+    await allAfterSettled(machines.map((machine) => machine.powerOn()));
   },
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { UsageError } from '../core/errors.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
@@ -7,7 +7,7 @@ import type { Proof } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
 import { recipe } from '../core/recipe.ts';
 import type { Service } from '../core/service.ts';
-import { atOnce } from './blow-time.ts';
+import { simultaneously } from './blow-time.ts';
 import { nameOf } from './proofs.ts';
 
 /** Rejects every TCP segment to or from each service's client port with RST, for `lasts` ms. */
@@ -24,26 +24,26 @@ export const reset = recipe({
 export const resetFault = fault({
   kind: 'reset',
   builder: reset,
-  befalls: 'services',
+  affects: 'services',
   needs: ['network-rules'],
   settings: z.strictObject({}),
   inject: async ({ id, clock, machines, services }) => {
     assertPorts(services);
     const before = new Map(
-      await allEnded(services.map(async (one) => [one, await one.reach()] as const)),
+      await allAfterSettled(services.map(async (one) => [one, await one.reach()] as const)),
     );
     const ports = machines.flatMap((machine) =>
       services
         .filter((service) => service.machine === machine.name)
         .flatMap(({ port }) => (port === undefined ? [] : [{ machine, port }])),
     );
-    const instant = await atOnce(ports, clock, ({ machine, port }, when) =>
+    const instant = await simultaneously(ports, clock, ({ machine, port }, when) =>
       machine.network.impose(`${id}_${port}`, { kind: 'reset', port }, when),
     );
     return {
       ...instant,
       prove: () =>
-        allEnded(
+        allAfterSettled(
           services.map(async (service) => {
             const now = await service.reach();
             return {
@@ -56,7 +56,9 @@ export const resetFault = fault({
           }),
         ),
       proveHealed: () =>
-        allEnded(ports.map(({ machine, port }) => proofOfRemoval(machine, port, `${id}_${port}`))),
+        allAfterSettled(
+          ports.map(({ machine, port }) => proofOfRemoval(machine, port, `${id}_${port}`)),
+        ),
     };
   },
   heal: async ({ id, machines, services }) => {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import { recipe } from '../core/recipe.ts';
 import { watchingStops } from './deaths.ts';
-import { proofsOfHavingRun, proofsOfStart, startWhatIsDown, statesOf } from './proofs.ts';
+import { proofsOfHavingRun, proofsOfStart, startStoppedServices, statesOf } from './proofs.ts';
 
 /** A clean stop and an immediate start of every service of the target. */
 export const restart = recipe({
@@ -15,18 +15,18 @@ export const restart = recipe({
 export const restartFault = fault({
   kind: 'restart',
   builder: restart,
-  befalls: 'services',
+  affects: 'services',
   needs: [],
   settings: z.strictObject({}),
   inject: async ({ clock, services }) => {
     const before = await statesOf(services);
     const instant = await watchingStops(services, clock);
-    await startWhatIsDown(services);
+    await startStoppedServices(services);
     return {
       ...instant,
       prove: async () => [...proofsOfHavingRun(before), ...(await proofsOfStart(before))],
       proveHealed: () => proofsOfStart(before),
     };
   },
-  heal: ({ services }) => startWhatIsDown(services),
+  heal: ({ services }) => startStoppedServices(services),
 });

@@ -1,7 +1,7 @@
 import type { LinkQuality, Receipt } from '../core/network.ts';
 
 /** A gap between arrivals that is too long to be random: the host has held up the link. */
-interface Standstill {
+interface Stall {
   readonly from: number;
   readonly until: number;
   readonly beyondChanceMs: number;
@@ -12,7 +12,7 @@ const CHANCE = 10;
 /** Stalls up to this total change no result by more than its tolerance. */
 const NO_STALL_MS = 10;
 
-function standstills(arrivals: readonly number[]): readonly Standstill[] {
+function findStalls(arrivals: readonly number[]): readonly Stall[] {
   const ordered = arrivals.toSorted((one, other) => one - other);
   const meanMs = ((ordered.at(-1) ?? 0) - (ordered[0] ?? 0)) / (ordered.length - 1);
   return ordered.flatMap((until, index) => {
@@ -24,7 +24,7 @@ function standstills(arrivals: readonly number[]): readonly Standstill[] {
 
 /** The total stall time. Many short stalls distort a measurement as much as one long one. */
 export function stalledMs(arrivals: readonly number[]): number {
-  const allMs = standstills(arrivals).reduce((sum, one) => sum + one.beyondChanceMs, 0);
+  const allMs = findStalls(arrivals).reduce((sum, one) => sum + one.beyondChanceMs, 0);
   return Math.max(0, allMs - NO_STALL_MS);
 }
 
@@ -36,7 +36,7 @@ export function undisturbed(
   receipts: readonly Receipt[],
   { delayMs, jitterMs }: LinkQuality,
 ): readonly Receipt[] {
-  const found = standstills(receipts.map(({ receivedAt }) => receivedAt));
+  const found = findStalls(receipts.map(({ receivedAt }) => receivedAt));
   const meetsOne = (at: number, withinMs: number) =>
     found.some(({ from, until }) => from < at + withinMs && until > at - withinMs);
   return receipts.filter(

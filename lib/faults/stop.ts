@@ -4,7 +4,7 @@ import { type FaultSpec, fault } from '../core/fault.ts';
 import { recipe } from '../core/recipe.ts';
 import { watchingStops } from './deaths.ts';
 import { endServices } from './end-services.ts';
-import { startWhatIsDown } from './proofs.ts';
+import { startStoppedServices } from './proofs.ts';
 
 /** A clean stop (SIGTERM) of every service of the target, started again after `downFor` ms. */
 export const stop = recipe({
@@ -17,7 +17,7 @@ export const stop = recipe({
 export const stopFault = fault({
   kind: 'stop',
   builder: stop,
-  befalls: 'services',
+  affects: 'services',
   needs: [],
   settings: z.strictObject({}),
   inject: (context) => {
@@ -29,5 +29,5 @@ export const stopFault = fault({
       isExpected: (code) => code !== undefined,
     });
   },
-  heal: ({ services }) => startWhatIsDown(services),
+  heal: ({ services }) => startStoppedServices(services),
 });

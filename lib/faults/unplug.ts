@@ -1,10 +1,16 @@
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { duration } from '../core/duration-schema.ts';
 import { type FaultSpec, fault } from '../core/fault.ts';
 import { recipe } from '../core/recipe.ts';
-import { atOnce } from './blow-time.ts';
-import { directionsOf, proofOfHearing, proofsOfCut, vantagesOf, whoHearsWhom } from './hearing.ts';
+import { simultaneously } from './blow-time.ts';
+import {
+  directionsOf,
+  observersOf,
+  probeConnectivity,
+  proofOfConnectivity,
+  proofsOfCut,
+} from './hearing.ts';
 
 /** Pulls the network cable of every machine of the target for `lasts` ms. */
 export const unplug = recipe({
@@ -17,23 +23,23 @@ export const unplug = recipe({
 export const unplugFault = fault({
   kind: 'unplug',
   builder: unplug,
-  befalls: 'machines',
+  affects: 'machines',
   needs: ['network-rules'],
   settings: z.strictObject({}),
   inject: async ({ id, clock, machines, others, clients }) => {
-    const vantages = vantagesOf([...machines, ...others], clients);
-    const before = await whoHearsWhom(vantages, clock);
-    const instant = await atOnce(machines, clock, ({ network }, when) =>
+    const observers = observersOf([...machines, ...others], clients);
+    const before = await probeConnectivity(observers, clock);
+    const instant = await simultaneously(machines, clock, ({ network }, when) =>
       network.impose(id, { kind: 'silence' }, when),
     );
-    const cut = directionsOf(machines, vantages);
+    const cut = directionsOf(machines, observers);
     return {
       ...instant,
-      prove: async () => proofsOfCut(cut, before, await whoHearsWhom(vantages, clock)),
-      proveHealed: async () => [await proofOfHearing(before, vantages, clock)],
+      prove: async () => proofsOfCut(cut, before, await probeConnectivity(observers, clock)),
+      proveHealed: async () => [await proofOfConnectivity(before, observers, clock)],
     };
   },
   heal: async ({ id, machines }) => {
-    await allEnded(machines.map(({ network }) => network.lift(id)));
+    await allAfterSettled(machines.map(({ network }) => network.lift(id)));
   },
 });

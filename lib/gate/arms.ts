@@ -2,26 +2,26 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Difference } from '../configuration/difference.ts';
 import { type Files, filesOf, ownFiles, systemsOf } from '../configuration/files.ts';
 import type { Layer, LayerFile } from '../configuration/layer.ts';
-import { leftOut, withoutFiles } from '../configuration/left-out.ts';
-import { onTop, type Stack } from '../configuration/on-top.ts';
+import { missingFiles, withoutFiles } from '../configuration/left-out.ts';
+import { overlay, type Stack } from '../configuration/on-top.ts';
 import { inReadingOrder } from '../configuration/reading-order.ts';
 import {
   type ChangedSetting,
   changedSettings,
+  maskedSettings,
   settingsIn,
-  shownSettings,
 } from '../configuration/settings-in.ts';
 import { type Translated, type Translation, translated } from '../configuration/translate.ts';
 import { UsageError } from '../core/errors.ts';
-import { allOrProblems, problemsOf, tried } from '../core/in-one-message.ts';
+import { allOrProblems, problemsOf, tryCollecting } from '../core/in-one-message.ts';
 import { withProfile } from '../core/profile.ts';
 import type { Scenario } from '../core/scenario.ts';
 import type { Baseline } from './baseline.ts';
 import { type Change, changesBetween } from './changes.ts';
 import { differencesOf } from './differences/index.ts';
 import { isLeftToHarness } from './left-to-harness.ts';
-import { whyNothingRuns } from './nothing-to-tell.ts';
-import { isOrderedOtherwise } from './order-of.ts';
+import { resultWithoutScenarios } from './nothing-to-tell.ts';
+import { hasDifferentOrder } from './order-of.ts';
 
 /** The two configurations of a comparison. */
 export type Arm = 'baseline' | 'candidate';
@@ -62,42 +62,47 @@ export interface Compared {
 }
 
 /**
- * Compares the candidate with the baseline. Throws `NothingToTell` if the candidate changes no
+ * Compares the candidate with the baseline. Throws `VerdictWithoutRuns` if the candidate changes no
  * scenario, and `UsageError` if there is nothing to compare.
  */
 export function compareFiles(scenarios: readonly Scenario[], options: ArmsOptions): Compared {
-  const present = scenarios.map((scenario) => ownFiles(profiled(scenario, options.baseline)));
+  const present = scenarios.map((scenario) =>
+    ownFiles(withBaselineProfile(scenario, options.baseline)),
+  );
   // Two folders may be full copies of /etc. A difference that affects no scenario is then reported
   // as `not judged`, not as a usage error.
   if (options.baseline.kind !== 'folder') assertPresent('--candidate', options.candidate, present);
-  const all = underBoth(scenarios, options);
+  const all = armsOfScenarios(scenarios, options);
   const differences = differencesOf(all, options);
-  const arms = all.filter(
-    ({ settings, files }) => settings.length > 0 || isOrderedOtherwise(files),
-  );
+  const arms = all.filter(({ settings, files }) => settings.length > 0 || hasDifferentOrder(files));
   if (arms.length > 0) return { arms, differences };
-  throw whyNothingRuns(all, differences, options);
+  throw resultWithoutScenarios(all, differences, options);
 }
 
 /** Each scenario under both configurations, whether the candidate changes it or not. */
-export function underBoth(
+export function armsOfScenarios(
   scenarios: readonly Scenario[],
   { baseline, candidate }: ArmsOptions,
 ): readonly Arms[] {
   const layer = baseline.kind === 'folder' ? baseline.layer : undefined;
   return allOrProblems(
     scenarios.map((scenario) => (): Arms => {
-      const own = ownFiles(profiled(scenario, baseline));
-      const { files, whole: _, changed, ...told } = showingChanges(own, { candidate, layer });
+      const own = ownFiles(withBaselineProfile(scenario, baseline));
+      const {
+        files,
+        whole: _,
+        changed,
+        ...details
+      } = stackWithVisibleChanges(own, { candidate, layer });
       const changes = changesBetween(files.baseline, files.candidate);
-      const settings = shownSettings(changed);
-      return { scenario, files, ...told, changes, settings, changed };
+      const settings = maskedSettings(changed);
+      return { scenario, files, ...details, changes, settings, changed };
     }),
   );
 }
 
 /** The scenario with the baseline's profile, if the baseline is a profile. */
-export const profiled = (scenario: Scenario, baseline: Baseline): Scenario =>
+export const withBaselineProfile = (scenario: Scenario, baseline: Baseline): Scenario =>
   baseline.kind === 'profile' ? withProfile(scenario, baseline.name) : scenario;
 
 interface Stacked extends Pick<Arms, 'files' | 'kept' | 'gone' | 'translations'> {
@@ -105,23 +110,23 @@ interface Stacked extends Pick<Arms, 'files' | 'kept' | 'gone' | 'translations'>
 }
 
 /** The baseline's files on top of a scenario's, and the candidate's on top of those. */
-function stacked(
+function stackFiles(
   own: Files,
   { candidate, layer }: { readonly candidate: Layer; readonly layer: Layer | undefined },
 ): Stacked {
   const both = { files: [...(layer?.files ?? []), ...candidate.files] };
-  const older = tried(() => layer && translatedFor(own, '--baseline', layer, both));
-  const newer = tried(() => translatedFor(own, '--candidate', candidate, layer));
+  const older = tryCollecting(() => layer && translatedFor(own, '--baseline', layer, both));
+  const newer = tryCollecting(() => translatedFor(own, '--candidate', candidate, layer));
   if ('problem' in older || 'problem' in newer) throw problemsOf([older, newer]);
   const theirs = layer === undefined ? [] : ofScenario(own, layer).files;
   const given = ofScenario(own, candidate).files;
   const whole = [...(older.value?.whole ?? []), ...newer.value.whole];
-  const known = older.value && { ...older.value, whole: asWholeAs(whole, theirs) };
-  const wanted = { ...newer.value, whole: asWholeAs(whole, given) };
+  const known = older.value && { ...older.value, whole: completeFiles(whole, theirs) };
+  const wanted = { ...newer.value, whole: completeFiles(whole, given) };
   const bottom: Stack = { files: own, places: new Map() };
   const before =
     known === undefined ? bottom : put(known, { below: bottom, order: inReadingOrder(theirs) });
-  const { stay, gone } = leftOut(theirs, given);
+  const { stay, gone } = missingFiles(theirs, given);
   const after = put(wanted, {
     below: withoutFiles(gone, before, own),
     order: inReadingOrder(given, stay),
@@ -139,7 +144,7 @@ function stacked(
  * The files that count as a machine's complete configuration. This is decided once for both arms,
  * so that one more host-specific line, such as a port, does not change how a file is treated.
  */
-const asWholeAs = (
+const completeFiles = (
   whole: readonly LayerFile[],
   files: readonly LayerFile[],
 ): readonly LayerFile[] =>
@@ -166,7 +171,7 @@ export function assertUsable(what: string, layer: Layer, scenarios: readonly Sce
 const put = (
   { layer: { files }, whole }: Translated,
   { below, order }: { readonly below: Stack; readonly order: readonly LayerFile[] },
-): Stack => onTop({ files, whole, order }, below);
+): Stack => overlay({ files, whole, order }, below);
 
 const pathOf = ({ system, name }: LayerFile): string => `${system}/${name}`;
 
@@ -191,15 +196,15 @@ const withoutVariants = (own: Files, whole: readonly LayerFile[]): Files =>
  * Stacks the files of both arms. If the scenario's own overrides would hide a setting that the
  * candidate changes, they are left out.
  */
-function showingChanges(
+function stackWithVisibleChanges(
   own: Files,
-  layers: Parameters<typeof stacked>[1],
+  layers: Parameters<typeof stackFiles>[1],
 ): Stacked & { readonly changed: readonly ChangedSetting[] } {
   const withChanges = (one: Stacked) => ({ ...one, changed: changedBetween(one.files) });
-  const asItIs = withChanges(stacked(own, layers));
+  const asItIs = withChanges(stackFiles(own, layers));
   const plain = withoutVariants(own, asItIs.whole);
   if (isDeepStrictEqual(plain, own)) return asItIs;
-  const freed = withChanges(stacked(plain, layers));
+  const freed = withChanges(stackFiles(plain, layers));
   const shown = asItIs.changed.map(({ where }) => where);
   return freed.changed.some(({ where }) => !shown.includes(where)) ? freed : asItIs;
 }

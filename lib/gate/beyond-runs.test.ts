@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { whyBeyondRuns } from './beyond-runs.ts';
+import { whyUntestable } from './beyond-runs.ts';
 
 test.each<[where: string, before: string | undefined, after: string, why: string]>([
   ['keystone: fernet_tokens: max_active_keys', '5', '1', 'a run does not rotate keys'],
@@ -25,7 +25,7 @@ test.each<[where: string, before: string | undefined, after: string, why: string
   ],
   ['ceph: global: mon_osd_full_ratio', '0.95', '0.99', 'no run fills a disk'],
 ])('no run can test %s: %s -> %s', (where, before, after, why) => {
-  expect(whyBeyondRuns({ where, before, after })).toContain(why);
+  expect(whyUntestable({ where, before, after })).toContain(why);
 });
 
 test.each<[where: string, before: string, after: string]>([
@@ -36,5 +36,5 @@ test.each<[where: string, before: string, after: string]>([
   ['redis: maxmemory', '0', '1073741824'],
   ['ceph: mon: mon_osd_down_out_interval', '600', '900'],
 ])('%s: %s -> %s is safe, although no run tests it', (where, before, after) => {
-  expect(whyBeyondRuns({ where, before, after })).toBeUndefined();
+  expect(whyUntestable({ where, before, after })).toBeUndefined();
 });

@@ -2,14 +2,14 @@ import { fileKinds } from '../configuration/file-kinds.ts';
 import type { ChangedSetting } from '../configuration/settings-in.ts';
 
 /** Whether every changed setting is one that no run can test. */
-export const areBeyondRuns = (settings: readonly ChangedSetting[]): boolean =>
-  settings.length > 0 && settings.every((one) => whyBeyondRuns(one) !== undefined);
+export const areUntestable = (settings: readonly ChangedSetting[]): boolean =>
+  settings.length > 0 && settings.every((one) => whyUntestable(one) !== undefined);
 
 /** Why no run could distinguish the two values of a setting; undefined if one could. */
-export function whyBeyondRuns({ where, before, after }: ChangedSetting): string | undefined {
+export function whyUntestable({ where, before, after }: ChangedSetting): string | undefined {
   const [program, ...rest] = where.split(': ');
   const kind = fileKinds().find((one) => one.program === program);
-  return kind?.beyondRuns?.(
+  return kind?.untestable?.(
     rest.at(-1) ?? '',
     [before, after].filter((value) => value !== undefined),
     rest.slice(0, -1).join(': '),

@@ -1,39 +1,39 @@
 import { type Clock, monotonicClock } from '../core/clock.ts';
-import { acceptedWords } from './differences/summary.ts';
-import type { GateOutlook, GateReport } from './gate-report.ts';
+import { describeAccepted } from './differences/summary.ts';
+import type { GatePreview, GateReport } from './gate-report.ts';
 import { type GateFiles, writeGateReports } from './report/write-gate-reports.ts';
 import type { RunTrial } from './run/guide.ts';
 import { type GateEvents, type RunGateOptions, runGate } from './run/run-gate.ts';
-import { surprisesIn } from './surprises.ts';
+import { exceededPredictions } from './surprises.ts';
 
 /** A gate before its first run. */
 export interface ReadyGate {
-  readonly outlook: GateOutlook;
+  readonly outlook: GatePreview;
   /** The gate's own folder, for its reports. */
   readonly folder: string;
   readonly run: RunTrial;
 }
 
-export interface CarryOutOptions extends GateEvents, Pick<RunGateOptions, 'goesOn'> {
+export interface ExecuteOptions extends GateEvents, Pick<RunGateOptions, 'goesOn'> {
   readonly clock?: Clock;
 }
 
 /** Runs a gate to its verdict, and writes its reports. */
-export async function carryOutGate(
+export async function executeGate(
   { outlook, folder, run }: ReadyGate,
-  { clock = monotonicClock, ...told }: CarryOutOptions = {},
+  { clock = monotonicClock, ...events }: ExecuteOptions = {},
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
   const { plan, budgetMs, predictions } = outlook;
   const beganAt = clock.now();
-  const result = await runGate({ plan, predictions, clock, budgetMs, run, ...told });
-  const because = `${result.judgement.because}${acceptedWords(outlook.differences)}`;
+  const result = await runGate({ plan, predictions, clock, budgetMs, run, ...events });
+  const because = `${result.judgement.because}${describeAccepted(outlook.differences)}`;
   const judgement = { ...result.judgement, because };
   const report = {
     ...outlook,
     ...result,
     judgement,
     durationMs: Math.round(clock.now() - beganAt),
-    surprises: surprisesIn(
+    surprises: exceededPredictions(
       predictions,
       result.trials.flatMap(({ samples }) => samples),
     ),

@@ -16,7 +16,9 @@ export interface Change {
 export function changesBetween(baseline: Files, candidate: Files): readonly Change[] {
   const paths = [...new Set([...baseline.keys(), ...candidate.keys()])].toSorted();
   return paths.flatMap((path) => {
-    const [before, after] = [baseline, candidate].map((files) => asTheirs(path, files.get(path)));
+    const [before, after] = [baseline, candidate].map((files) =>
+      withoutHarnessLines(path, files.get(path)),
+    );
     if (before === undefined || after === undefined || before === after) return [];
     const system = path.split('/')[0] ?? '';
     const from = baseline.has(path) ? `baseline/${path}` : '/dev/null';
@@ -25,7 +27,7 @@ export function changesBetween(baseline: Files, candidate: Files): readonly Chan
 }
 
 /** A file's text without the lines that were added for the harness. */
-function asTheirs(path: string, text = ''): string {
+function withoutHarnessLines(path: string, text = ''): string {
   const [system = '', ...rest] = path.split('/');
   const name = rest.join('/');
   const kind = fileKinds().find((one) => one.system === system && one.inFolder.test(name));

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { announceRun } from '../harness/announce-run.ts';
 import type { RunOptions } from '../harness/run-scenario.ts';
-import { type CarryOutOptions, carryOutGate, type ReadyGate } from './carry-out-gate.ts';
+import { type ExecuteOptions, executeGate, type ReadyGate } from './carry-out-gate.ts';
 import type { GateReport } from './gate-report.ts';
 import type { PreparedGate } from './prepare-gate.ts';
 import { type Display, showProgress } from './report/progress.ts';
@@ -13,7 +13,7 @@ import { reusingBaseline } from './run/reuse-baseline.ts';
 export interface CompareOptions
   extends Display,
     Pick<RunOptions, 'suites' | 'confirm'>,
-    Pick<CarryOutOptions, 'goesOn'> {
+    Pick<ExecuteOptions, 'goesOn'> {
   /** Aborts the runs. Each run cleans up after itself. */
   readonly signal: AbortSignal;
 }
@@ -28,7 +28,7 @@ export async function compareConfigurations(
   const real = 'run' in prepared ? prepared.run : gateTrials(prepared, options);
   const store = baselineStore(join(folder, '..', 'baselines'));
   const run = reusingBaseline(real, store, outlook.plan.margin);
-  const { report, files } = await carryOutGate(
+  const { report, files } = await executeGate(
     { outlook, folder, run },
     { goesOn, ...showProgress(outlook.plan, options) },
   );

@@ -30,7 +30,7 @@ export function durabilityChanges(
 }
 
 /** Whether the data loss needs a network partition. */
-export const isOfPartition = ({ after }: DurabilityChange): boolean =>
+export const needsPartition = ({ after }: DurabilityChange): boolean =>
   /partition|cut off/.test(after.loses);
 
 /**

@@ -9,16 +9,16 @@ import { type Margin, withMargin } from './verdict/margin.ts';
  * The longest time limit for an added fault. With a longer one, a pair of runs would take most of a
  * gate's time.
  */
-export const LONGEST_MS = seconds(180);
+export const MAX_LIMIT_MS = seconds(180);
 
 /**
  * The fault outlasts the limit by this much, so that a candidate that recovers only when the fault
  * ends clearly exceeds it.
  */
-const CLEARLY_MS = seconds(3);
+const EXTRA_DURATION_MS = seconds(3);
 
 /** One fault of a scenario, as a scenario of its own. */
-export interface FittedBlow {
+export interface AddedFault {
   readonly scenario: Scenario;
   /** The name of the original scenario. */
   readonly from: string;
@@ -32,11 +32,11 @@ export interface FittedBlow {
  * A scenario's faults are sized for its own files. With a deployment's longer timers, they end
  * before either arm detects them, or both arms exceed the limit.
  */
-export function fittedBlow(all: readonly Predicted[], margin: Margin): FittedBlow | undefined {
+export function addedFault(all: readonly Predicted[], margin: Margin): AddedFault | undefined {
   const [first] = all
     .flatMap(({ scenario, times }) => times.flatMap((time) => slowerIn(scenario, time, margin)))
-    .toSorted((one, other) => +other.isApart - +one.isApart || one.boundMs - other.boundMs);
-  return first && { from: first.scenario.name, scenario: aloneOf(first) };
+    .toSorted((one, other) => +other.isApart - +one.isApart || one.limitMs - other.limitMs);
+  return first && { from: first.scenario.name, scenario: scenarioFor(first) };
 }
 
 /**
@@ -50,7 +50,7 @@ interface Slower {
   readonly scenario: Scenario;
   readonly time: PredictedTime;
   /** The baseline's worst case plus the margin. */
-  readonly boundMs: number;
+  readonly limitMs: number;
   /** Whether even the candidate's best case is predicted to exceed `boundMs`. */
   readonly isApart: boolean;
 }
@@ -58,28 +58,32 @@ interface Slower {
 function slowerIn(scenario: Scenario, time: PredictedTime, margin: Margin): readonly Slower[] {
   const [before, after] = [timeOf(time.of.baseline), timeOf(time.of.candidate)];
   if (before === undefined || after === undefined || !isSlower(before, after, margin)) return [];
-  const boundMs = Math.ceil(withMargin(margin, before.maxMs));
-  const isApart = after.minMs > boundMs;
-  const isShort = (scenario.schedule[time.blow]?.fault.lastsMs ?? 0) < boundMs;
-  return boundMs <= LONGEST_MS && (isApart || isShort)
-    ? [{ scenario, time, boundMs, isApart }]
+  const limitMs = Math.ceil(withMargin(margin, before.maxMs));
+  const isApart = after.minMs > limitMs;
+  const isShort = (scenario.schedule[time.blow]?.fault.lastsMs ?? 0) < limitMs;
+  return limitMs <= MAX_LIMIT_MS && (isApart || isShort)
+    ? [{ scenario, time, limitMs, isApart }]
     : [];
 }
 
-const aloneOf = ({ scenario, time: { blow, workload }, boundMs }: Slower): Scenario => ({
-  ...aloneFor(scenario, blow, boundMs),
-  expect: [{ measure: 'rto.all', atMost: boundMs, workload }],
+const scenarioFor = ({ scenario, time: { blow, workload }, limitMs }: Slower): Scenario => ({
+  ...singleFaultScenario(scenario, blow, limitMs),
+  expect: [{ measure: 'rto.all', atMost: limitMs, workload }],
 });
 
 /** A scenario with only the fault at this index, which lasts clearly longer than `boundMs`. */
-export function aloneFor(scenario: Scenario, blow: number, boundMs: number): Scenario {
-  const lastsMs = seconds(Math.ceil((boundMs + CLEARLY_MS) / 1_000));
+export function singleFaultScenario(
+  scenario: Scenario,
+  injection: number,
+  boundMs: number,
+): Scenario {
+  const lastsMs = seconds(Math.ceil((boundMs + EXTRA_DURATION_MS) / 1_000));
   return {
     ...scenario,
-    name: `${scenario.name}-blow-${blow + 1}`,
-    title: `Only fault ${blow + 1} of ${scenario.name} (${scenario.schedule[blow]?.fault.kind}), for ${formatMs(lastsMs)}: longer than the baseline should need to recover`,
+    name: `${scenario.name}-blow-${injection + 1}`,
+    title: `Only fault ${injection + 1} of ${scenario.name} (${scenario.schedule[injection]?.fault.kind}), for ${formatMs(lastsMs)}: longer than the baseline should need to recover`,
     schedule: scenario.schedule
-      .slice(blow, blow + 1)
+      .slice(injection, injection + 1)
       .map((one) => ({ ...one, when: { atMs: 0 }, fault: { ...one.fault, lastsMs } })),
   };
 }

@@ -5,15 +5,15 @@ import type { Translation } from '../configuration/translate.ts';
 import type { Change } from './changes.ts';
 import type { DurabilityChange } from './durability-changes.ts';
 import type { GatePlan } from './plan/plan.ts';
-import type { BlowOf, PredictedTime } from './predicted-times.ts';
+import type { FaultSubject, PredictedTime } from './predicted-times.ts';
 import type { GateResult } from './run/run-gate.ts';
 import type { GateTrial } from './run/trial.ts';
-import type { Surprise } from './surprises.ts';
+import type { ExceededPrediction } from './surprises.ts';
 import type { SyntaxCheck } from './syntax/syntax-check.ts';
 import type { GateJudgement } from './verdict/gate-judgement.ts';
 
 /** What is known before the first run: the plan, and the results of comparing the files. */
-export interface GateOutlook {
+export interface GatePreview {
   /** The gate's ID, in the same format as a run's. */
   readonly id: string;
   /** ISO 8601, for display. */
@@ -52,7 +52,7 @@ export interface GateOutlook {
   readonly gone: readonly string[];
   readonly predictions: readonly PredictedTime[];
   /** Recovery times that cannot be predicted from the files of either arm. */
-  readonly notForetold: readonly BlowOf[];
+  readonly notForetold: readonly FaultSubject[];
   readonly durability: readonly DurabilityChange[];
   /** The scenarios that the gate added, each with its title. */
   readonly added?: readonly string[];
@@ -61,12 +61,12 @@ export interface GateOutlook {
 }
 
 /** The input of every gate reporter. */
-export interface GateReport extends GateOutlook {
+export interface GateReport extends GatePreview {
   readonly trials: readonly GateTrial[];
   readonly setAside: GateResult['setAside'];
   readonly judgement: GateJudgement;
   readonly endedBy: GateResult['endedBy'];
   /** From the first run to the verdict. */
   readonly durationMs: number;
-  readonly surprises: readonly Surprise[];
+  readonly surprises: readonly ExceededPrediction[];
 }

@@ -30,13 +30,15 @@ export async function gateScenarios(
   const names =
     topology === undefined ? new Set(candidate.files.map(({ system }) => system)) : [topology];
   const layers = [...(today === undefined ? [] : [today]), candidate];
-  return [...names].flatMap((name) => fitting(name, gateSet(name, sets, scenarios), layers));
+  return [...names].flatMap((name) =>
+    matchingScenarios(name, gateSet(name, sets, scenarios), layers),
+  );
 }
 
 /**
  * A set may have clusters of several sizes. Returns its scenarios whose machines match the files.
  */
-function fitting(
+function matchingScenarios(
   name: string,
   set: readonly Scenario[],
   layers: readonly Layer[],

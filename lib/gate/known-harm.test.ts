@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { NOTHING_LOST, UNKNOWN_LOSS } from '../core/durability.ts';
-import { knownHarm } from './known-harm.ts';
+import { knownRegressions } from './known-harm.ts';
 
 const SOME = 'a second of writes when all machines lose power';
 const ALL = 'all since the last dump, if there is any';
@@ -19,17 +19,19 @@ test.each([
   ['less than before', SOME, `${NOTHING_LOST} and on the disk`, 0],
   ['an unknown amount', NOTHING_LOST, UNKNOWN_LOSS, 0],
 ])('files that lose %s', (_, before, after, count) => {
-  expect(knownHarm({ caveats: [], durability: [change(before, after)] })).toHaveLength(count);
+  expect(knownRegressions({ caveats: [], durability: [change(before, after)] })).toHaveLength(
+    count,
+  );
 });
 
 test('no data loss is predicted from a file that its product cannot parse', () => {
   const caveats = [{ where: 'a line 1', words: 'no list', stops: true, unread: 'redis' } as const];
-  expect(knownHarm({ caveats, durability: [change(NOTHING_LOST, SOME)] })).toHaveLength(1);
+  expect(knownRegressions({ caveats, durability: [change(NOTHING_LOST, SOME)] })).toHaveLength(1);
 });
 
 test('a product that does not start is a regression, and a warning is not', () => {
   const [warned, stopped] = ['it warns', 'it does not start'];
   const where = 'redis/redis.conf line 3';
   const caveats = [{ where, words: warned }, { where, words: stopped, stops: true } as const];
-  expect(knownHarm({ caveats, durability: [] })).toEqual([`${stopped} (${where})`]);
+  expect(knownRegressions({ caveats, durability: [] })).toEqual([`${stopped} (${where})`]);
 });

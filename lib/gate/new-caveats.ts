@@ -1,6 +1,6 @@
 import { caveatsIn, type FoundCaveat } from '../configuration/caveats.ts';
 import type { Layer } from '../configuration/layer.ts';
-import { leftOut } from '../configuration/left-out.ts';
+import { missingFiles } from '../configuration/left-out.ts';
 import { inReadingOrder } from '../configuration/reading-order.ts';
 
 /**
@@ -10,7 +10,7 @@ import { inReadingOrder } from '../configuration/reading-order.ts';
 export function newCaveats(candidate: Layer, baseline: Layer | undefined): readonly FoundCaveat[] {
   const nameOf = ({ words, value }: FoundCaveat) => `${words} ${value}`;
   const known = new Set(baseline && caveatsIn(baseline).map(nameOf));
-  const { stay } = leftOut(baseline?.files ?? [], candidate.files);
+  const { stay } = missingFiles(baseline?.files ?? [], candidate.files);
   const files = inReadingOrder(candidate.files, stay);
   return caveatsIn({ files }, baseline)
     .filter((one) => !known.has(nameOf(one)))

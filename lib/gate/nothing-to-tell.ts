@@ -4,7 +4,7 @@ import { UsageError } from '../core/errors.ts';
 import { shortList } from '../core/short-list.ts';
 import type { Arms, ArmsOptions } from './arms.ts';
 import { describeBaseline } from './baseline.ts';
-import { acceptedWords, notJudgedWords } from './differences/summary.ts';
+import { describeAccepted, describeNotJudged } from './differences/summary.ts';
 import { newCaveats } from './new-caveats.ts';
 import { type SyntaxCheck, syntaxLines } from './syntax/syntax-check.ts';
 
@@ -12,21 +12,21 @@ import { type SyntaxCheck, syntaxLines } from './syntax/syntax-check.ts';
  * The result for a candidate that changes no run: a verdict from the files alone, or a usage error
  * if no file differs.
  */
-export function whyNothingRuns(
+export function resultWithoutScenarios(
   arms: readonly Arms[],
   differences: readonly Difference[],
   { baseline, candidate }: ArmsOptions,
-): NothingToTell | UsageError {
+): VerdictWithoutRuns | UsageError {
   const caveats = newCaveats(candidate, baseline.kind === 'folder' ? baseline.layer : undefined);
-  const harm = harmByFiles(caveats, differences);
-  if (harm !== undefined) return harm;
-  const notJudged = notJudgedWords(differences);
+  const regression = regressionInFiles(caveats, differences);
+  if (regression !== undefined) return regression;
+  const notJudged = describeNotJudged(differences);
   if (notJudged !== undefined) {
-    return new NothingToTell('unknown', `${notJudged}${linesOf(caveats)}`, differences);
+    return new VerdictWithoutRuns('unknown', `${notJudged}${linesOf(caveats)}`, differences);
   }
   if (differences.length > 0) {
-    const because = `no difference needs a run${acceptedWords(differences)}${linesOf(caveats)}`;
-    return new NothingToTell('pass', because, differences);
+    const because = `no difference needs a run${describeAccepted(differences)}${linesOf(caveats)}`;
+    return new VerdictWithoutRuns('pass', because, differences);
   }
   const kept = [...new Set(arms.flatMap((one) => one.kept))];
   const hint = 'There is nothing to compare: each of these files is identical in the baseline.';
@@ -45,13 +45,13 @@ export function whyNothingRuns(
  * A `fail` verdict if one of these warnings means that a product does not work; otherwise
  * undefined.
  */
-export function harmByFiles(
+export function regressionInFiles(
   caveats: readonly FoundCaveat[],
   differences: readonly Difference[],
-): NothingToTell | undefined {
+): VerdictWithoutRuns | undefined {
   const stops = caveats.filter((one) => one.stops);
   const words = `the files have a problem that no run would show:${linesOf(stops)}`;
-  return stops.length === 0 ? undefined : new NothingToTell('fail', words, differences);
+  return stops.length === 0 ? undefined : new VerdictWithoutRuns('fail', words, differences);
 }
 
 /**
@@ -61,10 +61,10 @@ export function harmByFiles(
 export function refusedSyntax(
   syntax: readonly SyntaxCheck[],
   differences: readonly Difference[],
-): NothingToTell | undefined {
+): VerdictWithoutRuns | undefined {
   const lines = syntaxLines(syntax.filter(({ status }) => status === 'refused'));
   const words = ['a product rejects the candidate’s files:', ...lines].join('\n  ');
-  return lines.length === 0 ? undefined : new NothingToTell('fail', words, differences);
+  return lines.length === 0 ? undefined : new VerdictWithoutRuns('fail', words, differences);
 }
 
 const linesOf = (caveats: readonly FoundCaveat[]): string =>
@@ -74,7 +74,7 @@ const linesOf = (caveats: readonly FoundCaveat[]): string =>
  * The verdict of a gate that ends without a run. The message is one sentence, followed by one line
  * for each finding.
  */
-export class NothingToTell extends Error {
+export class VerdictWithoutRuns extends Error {
   readonly verdict: 'pass' | 'fail' | 'unknown';
   readonly differences: readonly Difference[];
 

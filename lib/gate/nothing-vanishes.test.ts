@@ -14,7 +14,7 @@ import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
 import { compareFiles } from './arms.ts';
 import { readBaseline } from './baseline.ts';
-import { NothingToTell } from './nothing-to-tell.ts';
+import { VerdictWithoutRuns } from './nothing-to-tell.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -236,7 +236,7 @@ function verdictOn(topology: Topology, baseline: string, candidate: string): str
     );
     return 'runs decide';
   } catch (error) {
-    if (error instanceof NothingToTell) return error.verdict;
+    if (error instanceof VerdictWithoutRuns) return error.verdict;
     throw error;
   }
 }

@@ -3,19 +3,16 @@ import { type Files, filesOf } from '../configuration/files.ts';
 import type { Arm } from './arms.ts';
 
 /** Whether the files differ in the order of lines for which the order matters to their product. */
-export const isOrderedOtherwise = ({
-  baseline,
-  candidate,
-}: Readonly<Record<Arm, Files>>): boolean =>
+export const hasDifferentOrder = ({ baseline, candidate }: Readonly<Record<Arm, Files>>): boolean =>
   fileKinds()
-    .filter(({ settingsAreAll }) => settingsAreAll !== true)
+    .filter(({ settingsAreComplete }) => settingsAreComplete !== true)
     .some((kind) => orderIn(kind, baseline).join('\n') !== orderIn(kind, candidate).join('\n'));
 
 /**
  * Whether the lines that both configurations share are in a different order, whatever else differs.
  */
 export function isReordered(kind: KnownFile, before: Files, after: Files): boolean {
-  if (kind.settingsAreAll === true) return false;
+  if (kind.settingsAreComplete === true) return false;
   const [was, is] = [orderIn(kind, before), orderIn(kind, after)];
   const common = new Set(was).intersection(new Set(is));
   const sequence = (lines: readonly string[]): string =>

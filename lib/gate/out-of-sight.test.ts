@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seconds } from '../core/duration.ts';
 import type { Prediction } from '../core/prediction.ts';
-import { outOfSightOf, unseenStops } from './out-of-sight.ts';
+import { hiddenSlowdowns, hiddenStartFailures } from './out-of-sight.ts';
 import { defaultMargin } from './verdict/margin.ts';
 
 const found = (ms: number): Prediction => ({
@@ -23,14 +23,14 @@ const times = (baseline: number, candidate: number, lastsMs: number) => [
 ];
 
 test('slower detection is reported if the fault ends before either arm detects it', () => {
-  expect(outOfSightOf(times(seconds(45), seconds(90), seconds(12)), defaultMargin)).toEqual([
+  expect(hiddenSlowdowns(times(seconds(45), seconds(90), seconds(12)), defaultMargin)).toEqual([
     'a-freeze, set, fault 1: the candidate is predicted to detect it after 90.00 s (baseline: after 45.00 s), but the fault ends sooner, so no run can show the difference',
   ]);
 });
 
 test('a difference that is within the margin, or that runs can show, is left to the runs', () => {
-  expect(outOfSightOf(times(seconds(45), seconds(46), seconds(12)), defaultMargin)).toEqual([]);
-  expect(outOfSightOf(times(seconds(5), seconds(90), seconds(12)), defaultMargin)).toEqual([]);
+  expect(hiddenSlowdowns(times(seconds(45), seconds(46), seconds(12)), defaultMargin)).toEqual([]);
+  expect(hiddenSlowdowns(times(seconds(5), seconds(90), seconds(12)), defaultMargin)).toEqual([]);
 });
 
 test('a line that stops the product in a deployment, but not in a run, is reported too', () => {
@@ -38,7 +38,7 @@ test('a line that stops the product in a deployment, but not in a run, is report
     where: 'redis/redis.conf line 1',
     words: "redis does not start with port '70000'",
   };
-  expect(unseenStops([{ ...caveat, stops: true }, caveat])).toEqual([
+  expect(hiddenStartFailures([{ ...caveat, stops: true }, caveat])).toEqual([
     "redis does not start with port '70000' (redis/redis.conf line 1); no run has shown this",
   ]);
 });

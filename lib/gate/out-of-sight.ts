@@ -1,11 +1,11 @@
 import type { FoundCaveat } from '../configuration/caveats.ts';
 import type { ChangedSetting } from '../configuration/settings-in.ts';
 import { formatMs } from '../core/duration.ts';
-import { foundOutMs } from '../core/prediction.ts';
-import { areBeyondRuns } from './beyond-runs.ts';
+import { earliestDetectionMs } from '../core/prediction.ts';
+import { areUntestable } from './beyond-runs.ts';
 import { type DurabilityChange, losesMore } from './durability-changes.ts';
 import type { PredictedTime } from './predicted-times.ts';
-import { durabilityWords } from './report/words.ts';
+import { formatDurabilityChange } from './report/words.ts';
 import { type Margin, withMargin } from './verdict/margin.ts';
 
 /**
@@ -13,11 +13,17 @@ import { type Margin, withMargin } from './verdict/margin.ts';
  * them. Both arms are then down for the whole fault and measure the same, which does not show that
  * the candidate is no worse.
  */
-export const outOfSightOf = (times: readonly PredictedTime[], margin: Margin): readonly string[] =>
+export const hiddenSlowdowns = (
+  times: readonly PredictedTime[],
+  margin: Margin,
+): readonly string[] =>
   times.flatMap(({ scenario, blow, workload, of: { baseline, candidate } }) => {
     if (!('why' in baseline && 'why' in candidate)) return [];
     if (baseline.else === undefined || candidate.else === undefined) return [];
-    const [before, after] = [foundOutMs(baseline.else), foundOutMs(candidate.else)];
+    const [before, after] = [
+      earliestDetectionMs(baseline.else),
+      earliestDetectionMs(candidate.else),
+    ];
     if (after <= withMargin(margin, before)) return [];
     const later = Number.isFinite(after)
       ? `to detect it after ${formatMs(after)}`
@@ -31,7 +37,7 @@ export const outOfSightOf = (times: readonly PredictedTime[], margin: Margin): r
  * Settings that stop the candidate's product from starting in the user's deployment. Runs may still
  * succeed, because their machines use another value, such as their own address.
  */
-export const unseenStops = (caveats: readonly FoundCaveat[]): readonly string[] =>
+export const hiddenStartFailures = (caveats: readonly FoundCaveat[]): readonly string[] =>
   caveats
     .filter(({ stops }) => stops)
     .map(({ where, words }) => `${words} (${where}); no run has shown this`);
@@ -40,10 +46,12 @@ export const unseenStops = (caveats: readonly FoundCaveat[]): readonly string[] 
  * New risks of data loss, unless the settings are already reported as untestable. A few runs
  * without a loss do not rule the risk out.
  */
-export const unseenLosses = (
+export const hiddenLosses = (
   durability: readonly DurabilityChange[],
   settings: readonly ChangedSetting[],
 ): readonly string[] =>
-  areBeyondRuns(settings)
+  areUntestable(settings)
     ? []
-    : durability.filter(losesMore).map((one) => `${durabilityWords(one)}; no run has shown this`);
+    : durability
+        .filter(losesMore)
+        .map((one) => `${formatDurabilityChange(one)}; no run has shown this`);

@@ -22,8 +22,8 @@ import { redisSentinel } from '../systems/redis/index.ts';
 import { objects } from '../workloads/objects.ts';
 import { requests } from '../workloads/requests.ts';
 import { set } from '../workloads/set.ts';
-import { foretell, movedParts } from './predicted-times.ts';
-import { predictedWords } from './report/words.ts';
+import { changedPhases, predictScenario } from './predicted-times.ts';
+import { formatPrediction } from './report/words.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -36,7 +36,8 @@ const killed: Scenario = {
   schedule: [at(0, kill({ downFor: seconds(10) }), role('primary'))],
 };
 const own = { baseline: fixtureFolder, candidate: fixtureFolder };
-const predictTimes = (...given: Parameters<typeof foretell>) => foretell(...given).times;
+const predictTimes = (...given: Parameters<typeof predictScenario>) =>
+  predictScenario(...given).times;
 
 /** The printed prediction for one workload and one fault, before and after a file changes. */
 function told(
@@ -53,7 +54,7 @@ function told(
     { scenario: { ...killed, ...scenario, schedule: [at(0, fault, target)] } },
     { ...own, candidate: () => folder },
   );
-  return time && [predictedWords(time.of.baseline), predictedWords(time.of.candidate)];
+  return time && [formatPrediction(time.of.baseline), formatPrediction(time.of.candidate)];
 }
 
 test('a changed setting changes its own phase and no other', () => {
@@ -64,7 +65,7 @@ test('a changed setting changes its own phase and no other', () => {
     ...{ scenario: 'killed', blow: 0, workload: 'set' },
     of: { baseline: { maxMs: 12_250 }, candidate: { maxMs: 6_250 } },
   });
-  expect(time === undefined ? [] : movedParts(time)).toEqual([
+  expect(time === undefined ? [] : changedPhases(time)).toEqual([
     {
       part: 'detected',
       knob: 'evs.suspect_timeout',
@@ -82,7 +83,7 @@ test('a changed setting changes its own phase and no other', () => {
 
 test('settings that no formula uses change no prediction', () => {
   const [time] = predictTimes({ scenario: killed }, own);
-  expect(time === undefined ? undefined : movedParts(time)).toEqual([]);
+  expect(time === undefined ? undefined : changedPhases(time)).toEqual([]);
 });
 
 test('a value that no formula can parse is reported, and gives no prediction', () => {
@@ -94,7 +95,7 @@ test('a value that no formula can parse is reported, and gives no prediction', (
   expect(time?.of.candidate).toEqual({
     why: "galera.cnf line 2: expected a duration like PT5S, found evs.suspect_timeout = '5 s'",
   });
-  expect(time === undefined ? undefined : movedParts(time)).toEqual([]);
+  expect(time === undefined ? undefined : changedPhases(time)).toEqual([]);
 });
 
 test('a fault that ends before detection is listed only if the files change its detection', () => {
@@ -114,7 +115,7 @@ test('a fault that ends before detection is listed only if the files change its 
 
 test('a fault of all nodes has no formula, and that is reported', () => {
   const schedule = [at(0, powerCycle({ offFor: seconds(5) }), all())];
-  expect(foretell({ scenario: { ...killed, schedule } }, own)).toEqual({
+  expect(predictScenario({ scenario: { ...killed, schedule } }, own)).toEqual({
     times: [],
     notForetold: [{ scenario: 'killed', blow: 0, workload: 'set' }],
   });
@@ -214,7 +215,7 @@ describe('Galera nodes that do not save their primary component', () => {
       { scenario: { ...killed, schedule } },
       { ...own, candidate: () => folder },
     );
-    expect(time === undefined ? [] : movedParts(time)).toMatchObject([{ knob: 'pc.recovery' }]);
+    expect(time === undefined ? [] : changedPhases(time)).toMatchObject([{ knob: 'pc.recovery' }]);
   });
 
   test('do recover if they were only partitioned or frozen', () => {

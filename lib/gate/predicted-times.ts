@@ -1,10 +1,10 @@
 import { messageOf } from '../core/errors.ts';
-import type { Extent, Prediction } from '../core/prediction.ts';
-import { type FolderOf, predictBlow, type Unpredicted } from '../predictions/predict-blow.ts';
+import type { DurationRange, Prediction } from '../core/prediction.ts';
+import { type FolderOf, predictFault, type Unpredicted } from '../predictions/predict-blow.ts';
 import type { Arm, Arms } from './arms.ts';
 
 /** Identifies one workload after one fault. */
-export interface BlowOf {
+export interface FaultSubject {
   readonly scenario: string;
   /** From 0. */
   readonly blow: number;
@@ -12,59 +12,60 @@ export interface BlowOf {
 }
 
 /** The predicted recovery time (rto.all) of one workload after one fault, for each arm. */
-export interface PredictedTime extends BlowOf {
+export interface PredictedTime extends FaultSubject {
   readonly of: Readonly<Record<Arm, Prediction | Unpredicted>>;
 }
 
 /** A phase of a recovery time that the candidate changes. */
-export interface MovedPart {
+export interface ChangedPhase {
   readonly part: string;
   readonly knob: string;
   /** Undefined if this arm has no such phase. */
-  readonly before: Extent | undefined;
-  readonly after: Extent | undefined;
+  readonly before: DurationRange | undefined;
+  readonly after: DurationRange | undefined;
 }
 
 /** The predictions for a scenario, from its files alone. */
-export interface Foretold {
+export interface ScenarioPredictions {
   /** The recovery times that have a formula under at least one arm. */
   readonly times: readonly PredictedTime[];
   /** The recovery times that have no formula under either arm. */
-  readonly notForetold: readonly BlowOf[];
+  readonly notForetold: readonly FaultSubject[];
 }
 
 type Found = PredictedTime['of'][Arm];
 
-export function foretell(
+export function predictScenario(
   { scenario }: Pick<Arms, 'scenario'>,
   folders: Readonly<Record<Arm, FolderOf>>,
-): Foretold {
+): ScenarioPredictions {
   const times: PredictedTime[] = [];
-  const notForetold: BlowOf[] = [];
-  for (const [index, blow] of scenario.schedule.entries()) {
+  const notPredicted: FaultSubject[] = [];
+  for (const [index, injection] of scenario.schedule.entries()) {
     // A control run injects no fault.
-    if (blow.fault.kind === 'none') continue;
+    if (injection.fault.kind === 'none') continue;
     for (const workload of scenario.workloads) {
       const about = { scenario: scenario.name, blow: index, workload: workload.name };
-      const predict = (arm: Arm) => predictOrWhyNot({ blow, workload, scenario }, folders[arm]);
+      const predict = (arm: Arm) =>
+        predictOrWhyNot({ blow: injection, workload, scenario }, folders[arm]);
       const [baseline, candidate] = [predict('baseline'), predict('candidate')];
-      if (baseline === undefined && candidate === undefined) notForetold.push(about);
-      else if (!isOverFirstInBoth(baseline, candidate)) {
+      if (baseline === undefined && candidate === undefined) notPredicted.push(about);
+      else if (!endsBeforeRecoveryInBoth(baseline, candidate)) {
         const of = { baseline: baseline ?? NO_FORMULA, candidate: candidate ?? NO_FORMULA };
         times.push({ ...about, of });
       }
     }
   }
-  return { times, notForetold };
+  return { times, notForetold: notPredicted };
 }
 
 /**
- * Like `predictBlow`, but a value that the formula cannot parse is returned as a reason instead of
+ * Like `predictFault`, but a value that the formula cannot parse is returned as a reason instead of
  * being thrown.
  */
-export const predictOrWhyNot: typeof predictBlow = (what, folderOf) => {
+export const predictOrWhyNot: typeof predictFault = (what, folderOf) => {
   try {
-    return predictBlow(what, folderOf);
+    return predictFault(what, folderOf);
   } catch (error) {
     return { why: messageOf(error) };
   }
@@ -77,7 +78,7 @@ const NO_FORMULA: Unpredicted = { why: 'no formula is known' };
  * Whether the fault ends before recovery in both arms, and both have the same detection time.
  * Differences in later phases then have no effect.
  */
-function isOverFirstInBoth(one: Found | undefined, other: Found | undefined): boolean {
+function endsBeforeRecoveryInBoth(one: Found | undefined, other: Found | undefined): boolean {
   const [found, otherwise] = [one, other].map((time) =>
     time !== undefined && 'why' in time && time.else !== undefined
       ? JSON.stringify(time.else.parts.filter(({ part }) => part === 'detected'))
@@ -87,13 +88,13 @@ function isOverFirstInBoth(one: Found | undefined, other: Found | undefined): bo
 }
 
 /** The phases that change, each with the responsible setting and its old and new duration. */
-export function movedParts({ of }: PredictedTime): readonly MovedPart[] {
+export function changedPhases({ of }: PredictedTime): readonly ChangedPhase[] {
   const { baseline, candidate } = {
     baseline: timeOf(of.baseline),
     candidate: timeOf(of.candidate),
   };
   if ([of.baseline, of.candidate].includes(NO_FORMULA)) {
-    return endless(baseline, 'before').concat(endless(candidate, 'after'));
+    return endlessPhases(baseline, 'before').concat(endlessPhases(candidate, 'after'));
   }
   if (baseline === undefined || candidate === undefined) return [];
   const [before, after] = [partsOf(baseline), partsOf(candidate)];
@@ -106,7 +107,10 @@ export function movedParts({ of }: PredictedTime): readonly MovedPart[] {
 }
 
 /** Phases that never end. They are reported even if the other arm has no prediction. */
-const endless = (time: Prediction | undefined, arm: 'before' | 'after'): readonly MovedPart[] =>
+const endlessPhases = (
+  time: Prediction | undefined,
+  arm: 'before' | 'after',
+): readonly ChangedPhase[] =>
   (time?.parts ?? [])
     .filter(({ minMs }) => !Number.isFinite(minMs))
     .map(({ part, knob, ...extent }) => ({
@@ -122,8 +126,8 @@ export const timeOf = (found: PredictedTime['of'][Arm]): Prediction | undefined 
   'why' in found ? found.else : found;
 
 /** The duration of each phase, by phase and setting. Entries with the same key are added up. */
-function partsOf({ parts }: Prediction): ReadonlyMap<string, Extent> {
-  const sums = new Map<string, Extent>();
+function partsOf({ parts }: Prediction): ReadonlyMap<string, DurationRange> {
+  const sums = new Map<string, DurationRange>();
   for (const { part, knob, minMs, maxMs, ends } of parts) {
     const key = `${part}\n${knob}`;
     const sum = sums.get(key) ?? { minMs: 0, maxMs: 0 };

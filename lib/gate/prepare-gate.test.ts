@@ -15,14 +15,14 @@ import { edge } from '../systems/edge/index.ts';
 import { galera } from '../systems/galera/index.ts';
 import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { notJudged } from './differences/summary.ts';
-import { harmBeyondRuns } from './harm-beyond-runs.ts';
-import { knownHarm, ofOtherVersions } from './known-harm.ts';
+import { untestableRegression } from './harm-beyond-runs.ts';
+import { knownRegressions, versionSpecificProblems } from './known-harm.ts';
 import { prepareGate } from './prepare-gate.ts';
-import { outlookReport } from './report/outlook.ts';
+import { previewReport } from './report/outlook.ts';
 import { defaultMargin } from './verdict/margin.ts';
-import { withWiderSets } from './wider-sets.ts';
+import { withExtraSets } from './wider-sets.ts';
 
-const withScatter = { ...defaultMargin, scatter: true } as const;
+const withNoise = { ...defaultMargin, scatter: true } as const;
 
 let folder = '';
 beforeEach(() => {
@@ -55,14 +55,14 @@ const outlookOf = (topologies: readonly Topology[], before: Folder, after: Folde
   }).outlook;
 
 test.each([
-  ['max_connections = 900', withScatter],
+  ['max_connections = 900', withNoise],
   ['wsrep_provider_options = "evs.suspect_timeout=PT9S"', defaultMargin],
 ])('noise is allowed for unless a time is predicted to be longer: %s', (line, margin) => {
   const { outlook } = prepareGate({
     scenarios: [galeraKill],
     baseline: { kind: 'folder', layer: layerOf('baseline', { 'zz.cnf': '[mysqld]\n' }) },
     candidate: layerOf('candidate', { 'zz.cnf': `[mysqld]\n${line}\n` }),
-    ...{ budgetMs: undefined, reports: folder, again: '', pairs: 1, seed: 1, margin: withScatter },
+    ...{ budgetMs: undefined, reports: folder, again: '', pairs: 1, seed: 1, margin: withNoise },
   });
   expect(outlook.plan.margin).toEqual(margin);
 });
@@ -76,14 +76,14 @@ test.each([
   const outlook = outlookOf([controlPlane()], { 'memcached.conf': '-m 64\n' }, { [file]: text });
   expect({
     run: outlook.plan.hasSlip === true,
-    dryRun: knownHarm(outlook).some((words) => words.includes('has no setting')),
-    strange: ofOtherVersions(outlook).length > 0,
+    dryRun: knownRegressions(outlook).some((words) => words.includes('has no setting')),
+    strange: versionSpecificProblems(outlook).length > 0,
   }).toEqual({ run: isSlip, dryRun: isSlip, strange: !isSlip });
 });
 
 test('a database that only the harness could write to fails without a run', () => {
   const site = (value: string) => ({ 'zz.cnf': `[mysqld]\nread-only = ${value}\n` });
-  expect(harmBeyondRuns(outlookOf([galera()], site('OFF'), site('ON')))).toMatchObject({
+  expect(untestableRegression(outlookOf([galera()], site('OFF'), site('ON')))).toMatchObject({
     verdict: 'fail',
     message: expect.stringContaining('rejects writes from ordinary accounts'),
   });
@@ -163,7 +163,7 @@ test.each([
     chaos(topology.name, { title: '', topology, workloads: [], schedule: [], expect: [] }),
   ];
   const sets = { edge: on(edge()), galera: on(galera()), all: on(controlPlane()) };
-  const chosen = withWiderSets(sets.edge, sets, {
+  const chosen = withExtraSets(sets.edge, sets, {
     baseline: {
       kind: 'folder',
       layer: layerOf('baseline', { 'haproxy.cfg': proxyAt(port, '1h') }),
@@ -183,7 +183,7 @@ test('a change that runs cannot test prevents a pass, and the output does not pr
     expect.stringMatching(/not judged.*rbd_cache_writethrough_until_flush/),
   ]);
   expect(outlook.durability).toMatchObject([{ knob: 'rbd_cache_writethrough_until_flush' }]);
-  const report = outlookReport(outlook, { colour: 'no' });
+  const report = previewReport(outlook, { colour: 'no' });
   expect(report).toContain(words);
   expect(report).not.toMatch(/runs will measure/);
 });
@@ -275,7 +275,7 @@ test.each([
     'my.cnf': `[mysqld]\ndatadir = ${path}\nmax_connections = ${most}\n`,
   });
   const outlook = outlookOf([galera()], site('/srv/mysql', 60), site(datadir, 70));
-  expect(harmBeyondRuns(outlook)?.verdict).toBe(verdict);
+  expect(untestableRegression(outlook)?.verdict).toBe(verdict);
 });
 
 test('a separate cache for each Keystone does not pass', () => {

@@ -6,12 +6,12 @@ import { newRunId } from '../harness/run-id.ts';
 import type { FolderOf } from '../predictions/predict-blow.ts';
 import { type Arm, type Arms, compareFiles } from './arms.ts';
 import { type Baseline, describeBaseline } from './baseline.ts';
-import { notJudgedWords } from './differences/summary.ts';
+import { describeNotJudged } from './differences/summary.ts';
 import { durabilityChanges } from './durability-changes.ts';
-import type { GateOutlook } from './gate-report.ts';
-import { layOut, layOutFitted } from './lay-out.ts';
+import type { GatePreview } from './gate-report.ts';
+import { writeAddedFault, writeScenarioFiles } from './lay-out.ts';
 import { newCaveats } from './new-caveats.ts';
-import { outOfSightOf, unseenLosses, unseenStops } from './out-of-sight.ts';
+import { hiddenLosses, hiddenSlowdowns, hiddenStartFailures } from './out-of-sight.ts';
 import type { GatePlan } from './plan/plan.ts';
 import { isLonger, planSampling } from './plan/plan-sampling.ts';
 
@@ -31,7 +31,7 @@ export interface PrepareGateOptions
 
 /** A gate that is ready to start, with everything that is known without a run. */
 export interface PreparedGate {
-  readonly outlook: GateOutlook;
+  readonly outlook: GatePreview;
   readonly arms: readonly Arms[];
   /** The folders with each arm's files, by scenario name. */
   readonly folders: ReadonlyMap<string, Readonly<Record<Arm, FolderOf>>>;
@@ -49,22 +49,22 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const startedAt = new Date();
   const id = newRunId(startedAt);
   const folder = resolve(reports, `gate-${id}`);
-  const chosen = changed.map((one) => layOut(one, `${folder}/files`));
+  const chosen = changed.map((one) => writeScenarioFiles(one, `${folder}/files`));
   const durability = distinct(
     chosen.flatMap(({ files, folders }) => durabilityChanges(systemsOf(files.candidate), folders)),
   );
   const fitted =
     baseline.kind === 'folder'
-      ? layOutFitted(chosen, { margin, durability }, `${folder}/files`)
+      ? writeAddedFault(chosen, { margin, durability }, `${folder}/files`)
       : [];
   const arms = [...fitted, ...chosen];
   const caveats = newCaveats(candidate, baseline.kind === 'folder' ? baseline.layer : undefined);
   const settings = distinct(arms.flatMap((one) => one.settings));
-  const notJudged = notJudgedWords(differences);
+  const notJudged = describeNotJudged(differences);
   const outOfSight = [
-    ...unseenStops(caveats),
-    ...arms.flatMap(({ times }) => outOfSightOf(times, margin)),
-    ...unseenLosses(durability, settings),
+    ...hiddenStartFailures(caveats),
+    ...arms.flatMap(({ times }) => hiddenSlowdowns(times, margin)),
+    ...hiddenLosses(durability, settings),
     ...(notJudged === undefined ? [] : [notJudged]),
   ];
   const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
@@ -72,7 +72,7 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   // A user who has made a timer longer wants to know whether that is within the margin, so noise
   // gets no extra allowance then.
   const { scatter: _, ...strictly } = margin;
-  const outlook: GateOutlook = {
+  const outlook: GatePreview = {
     ...{ id, startedAt: startedAt.toISOString(), budgetMs, again },
     plan: {
       ...planSampling(arms, durability),
@@ -98,10 +98,17 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
     added: fitted.map(({ scenario: { name, title } }) => `${name}: ${title}`),
   };
   const folders = new Map(arms.map((one) => [one.scenario.name, one.folders]));
-  return { outlook, arms, folders, folder, baseline, systems: broughtAlong(baseline, candidate) };
+  return {
+    outlook,
+    arms,
+    folders,
+    folder,
+    baseline,
+    systems: configuredSystems(baseline, candidate),
+  };
 }
 
-const broughtAlong = (baseline: Baseline, candidate: Layer): readonly string[] => {
+const configuredSystems = (baseline: Baseline, candidate: Layer): readonly string[] => {
   const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
   return distinct(layers.flatMap(({ files }) => files.map(({ system }) => system)));
 };

@@ -7,7 +7,7 @@ import { readScenario } from '../scenarios/read-scenario.ts';
 import { describeBaseline } from './baseline.ts';
 import type { ReadyGate } from './carry-out-gate.ts';
 import { type Change, patchOf } from './changes.ts';
-import type { GateOutlook } from './gate-report.ts';
+import type { GatePreview } from './gate-report.ts';
 import { planSampling } from './plan/plan-sampling.ts';
 import type { PrepareGateOptions } from './prepare-gate.ts';
 import { type ArmOfRun, type TrialRunOptions, trialRunner } from './run/trial-runner.ts';
@@ -40,7 +40,7 @@ export function prepareOptionsGate(options: OptionsGate): ReadyGate {
     return { baseline: scenario, candidate: readScenario(relative(process.cwd(), path)), change };
   });
   const unpredicted = scenarios.map((scenario) => ({ scenario, times: [] }));
-  const outlook: GateOutlook = {
+  const outlook: GatePreview = {
     ...{ id, startedAt: startedAt.toISOString(), budgetMs, again },
     plan: { ...planSampling(unpredicted, []), pairs, seed, margin },
     baseline: describeBaseline(

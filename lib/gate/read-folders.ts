@@ -1,13 +1,18 @@
 import { isEmpty } from '../configuration/empty-files.ts';
 import { type Layer, readLayer } from '../configuration/layer.ts';
 import { UsageError } from '../core/errors.ts';
-import { problemsOf, readToEnd, type Tried, tried } from '../core/in-one-message.ts';
+import {
+  problemsOf,
+  readToEnd,
+  tryCollecting,
+  type ValueOrProblem,
+} from '../core/in-one-message.ts';
 import { importSuites } from '../harness/scenarios.ts';
 import { assertUsable } from './arms.ts';
 import { type Baseline, readBaseline } from './baseline.ts';
 import { type GateScenariosOptions, gateScenarios } from './gate-sets.ts';
 import { newCaveats } from './new-caveats.ts';
-import { caveatWords } from './report/words.ts';
+import { formatCaveat } from './report/words.ts';
 
 export interface FoldersOptions extends GateScenariosOptions {
   readonly candidate: string;
@@ -38,7 +43,7 @@ export async function readFolders(options: FoldersOptions): Promise<Folders> {
   }
   const today = older?.kind === 'folder' ? older.layer : undefined;
   throw problemsOf([
-    ...(candidate.problem && newer ? [furtherSlips(newer, today)] : []),
+    ...(candidate.problem && newer ? [furtherProblems(newer, today)] : []),
     await problemOf('--candidate', { ...candidate, layer: newer }, options),
     await problemOf('--baseline', { ...baseline, layer: today }, options),
   ]);
@@ -53,34 +58,34 @@ const problemOf = async (
   what: string,
   { problem, layer }: ReadFolder,
   options: GateScenariosOptions,
-): Promise<Tried<void>> => {
+): Promise<ValueOrProblem<void>> => {
   if (problem !== undefined) return { problem };
-  return layer === undefined ? { value: undefined } : await used(what, layer, options);
+  return layer === undefined ? { value: undefined } : await checkUsable(what, layer, options);
 };
 
 /**
  * The warnings about the candidate's lines. They are reported now, so that the user does not need
  * another call to see them.
  */
-const furtherSlips = (candidate: Layer, baseline: Layer | undefined): Tried<void> =>
-  tried(() => {
+const furtherProblems = (candidate: Layer, baseline: Layer | undefined): ValueOrProblem<void> =>
+  tryCollecting(() => {
     const files = candidate.files.filter((file) => !isEmpty(file));
     const slips = newCaveats({ ...candidate, files }, baseline);
     if (slips.length === 0) return;
-    const lines = slips.map((one) => `\n  ${caveatWords(one)}`).join('');
+    const lines = slips.map((one) => `\n  ${formatCaveat(one)}`).join('');
     throw new UsageError(`--candidate: problems found in the files:${lines}`, {
       hint: 'Correct these lines.',
     });
   });
 
-async function used(
+async function checkUsable(
   what: string,
   layer: Layer,
   options: GateScenariosOptions,
-): Promise<Tried<void>> {
+): Promise<ValueOrProblem<void>> {
   try {
     const scenarios = await gateScenarios(layer, options);
-    return tried(() => assertUsable(what, layer, scenarios));
+    return tryCollecting(() => assertUsable(what, layer, scenarios));
   } catch (problem) {
     if (problem instanceof UsageError) return { problem };
     throw problem;

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readLayer } from '../configuration/layer.ts';
 import { chaos } from '../core/chaos.ts';
 import { controlPlane } from '../systems/control-plane/index.ts';
-import { underBoth } from './arms.ts';
+import { armsOfScenarios } from './arms.ts';
 import { differencesOf } from './differences/index.ts';
 import { notJudged } from './differences/summary.ts';
 import { newCaveats } from './new-caveats.ts';
@@ -49,7 +49,7 @@ function between(file: File, was: string, is: string) {
   const options = { candidate: both[0], baseline: { kind: 'folder', layer: both[1] } } as const;
   return {
     harm: newCaveats(...both).flatMap(({ stops, words }) => (stops ? [words] : [])),
-    open: () => notJudged(differencesOf(underBoth([scenario], options), options)),
+    open: () => notJudged(differencesOf(armsOfScenarios([scenario], options), options)),
   };
 }
 

@@ -12,7 +12,7 @@ import { memcached } from '../systems/memcached/index.ts';
 import { rabbitmq } from '../systems/rabbitmq/index.ts';
 import { redisSentinel } from '../systems/redis/index.ts';
 import { compareFiles } from './arms.ts';
-import { NothingToTell } from './nothing-to-tell.ts';
+import { VerdictWithoutRuns } from './nothing-to-tell.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -38,7 +38,7 @@ function startsRuns(topology: Topology, path: string, before: string, after: str
     compareFiles([scenario], { baseline, candidate: layer('candidate', path, after) });
     return true;
   } catch (error) {
-    if (error instanceof NothingToTell && error.verdict === 'pass') return false;
+    if (error instanceof VerdictWithoutRuns && error.verdict === 'pass') return false;
     throw error;
   }
 }

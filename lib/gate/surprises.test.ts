@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PredictedTime } from './predicted-times.ts';
 import type { Outcome } from './run/outcome.ts';
-import { surprisesIn } from './surprises.ts';
+import { exceededPredictions } from './surprises.ts';
 
 const subject = { blow: 0, workload: 'set' };
 const trial = (arm: Outcome['arm'], pair: number, atLeast: number, atMost: number): Outcome => ({
@@ -30,7 +30,7 @@ test('a run that certainly exceeded its prediction is a finding for its own arm'
     // This one may be within the prediction: a slow host made it longer by an unknown amount.
     trial('candidate', 2, 0, 9_000),
   ];
-  expect(surprisesIn([time], trials)).toEqual([
+  expect(exceededPredictions([time], trials)).toEqual([
     {
       ...{ scenario: 'a-fault', arm: 'candidate', blow: 0, workload: 'set' },
       ...{ predictedMaxMs: 5_250, measuredMs: 7_000, pairs: [0, 1] },
@@ -40,5 +40,5 @@ test('a run that certainly exceeded its prediction is a finding for its own arm'
 
 test('a time without a prediction gives no finding', () => {
   const unread = { ...time, of: { ...time.of, candidate: { why: 'no duration' } } };
-  expect(surprisesIn([unread], [trial('candidate', 0, 60_000, 60_000)])).toEqual([]);
+  expect(exceededPredictions([unread], [trial('candidate', 0, 60_000, 60_000)])).toEqual([]);
 });

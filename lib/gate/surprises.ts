@@ -6,7 +6,7 @@ import type { Outcome } from './run/outcome.ts';
  * A recovery time that exceeded its predicted maximum. Either the formula or the run has missed
  * something.
  */
-export interface Surprise {
+export interface ExceededPrediction {
   readonly scenario: string;
   readonly arm: Arm;
   /** From 0. */
@@ -20,10 +20,10 @@ export interface Surprise {
 }
 
 /** Every prediction that a sample of either arm certainly exceeded. */
-export function surprisesIn(
+export function exceededPredictions(
   predictions: readonly PredictedTime[],
   samples: readonly Outcome[],
-): readonly Surprise[] {
+): readonly ExceededPrediction[] {
   const arms: readonly Arm[] = ['baseline', 'candidate'];
   return predictions.flatMap(({ scenario, blow, workload, of }) =>
     arms.flatMap((arm) => {

@@ -1,6 +1,6 @@
-import { tried } from '../core/in-one-message.ts';
+import { tryCollecting } from '../core/in-one-message.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { type Arms, type ArmsOptions, underBoth } from './arms.ts';
+import { type Arms, type ArmsOptions, armsOfScenarios } from './arms.ts';
 import { differencesOf } from './differences/index.ts';
 import { notJudged } from './differences/summary.ts';
 import type { GateSets } from './gate-sets.ts';
@@ -10,7 +10,7 @@ import type { GateSets } from './gate-sets.ts';
  * only the control plane has a proxy for the database. Without a baseline folder no set is added,
  * because every host-specific line differs then.
  */
-export function withWiderSets(
+export function withExtraSets(
   scenarios: readonly Scenario[],
   sets: GateSets,
   both: ArmsOptions,
@@ -19,7 +19,7 @@ export function withWiderSets(
   const systems = new Set(both.candidate.files.map(({ system }) => system));
   const countLeft = (all: readonly Arms[]): number =>
     notJudged(differencesOf(all, both)).filter(({ setting }) => setting !== undefined).length;
-  const arms = [...underBoth(scenarios, both)];
+  const arms = [...armsOfScenarios(scenarios, both)];
   let left = countLeft(arms);
   for (const set of Object.values(sets)) {
     if (left === 0) break;
@@ -27,7 +27,7 @@ export function withWiderSets(
       .filter(({ name }) => !arms.some(({ scenario }) => scenario.name === name))
       .filter(({ topology }) => topology.systems.some(({ name }) => systems.has(name)));
     // Skip a set that cannot use these files.
-    const wider = tried(() => underBoth(others, both));
+    const wider = tryCollecting(() => armsOfScenarios(others, both));
     if (!('value' in wider) || others.length === 0) continue;
     const leftThen = countLeft([...arms, ...wider.value]);
     if (leftThen < left) arms.push(...wider.value);

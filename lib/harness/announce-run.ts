@@ -13,7 +13,7 @@ export const RUN_LIST = 'BLACKSTART_RUN_LIST';
 /** The environment variable for the Markdown file that GitHub shows on the page of a job. */
 export const STEP_SUMMARY = 'GITHUB_STEP_SUMMARY';
 
-export interface Surroundings {
+export interface AnnounceOptions {
   readonly env: Environment;
   readonly progress: Progress;
 }
@@ -27,7 +27,10 @@ export interface Announced {
  * Announces a run's reports in the files that the environment names. A write error does not fail
  * the run. It is reported as a progress line.
  */
-export function announceRun({ folder, files }: Announced, { env, progress }: Surroundings): void {
+export function announceRun(
+  { folder, files }: Announced,
+  { env, progress }: AnnounceOptions,
+): void {
   for (const [name, textOf] of [
     [STEP_SUMMARY, () => `${readFileSync(files.summary, 'utf8')}\n`],
     [RUN_LIST, () => `${folder}\n`],

@@ -11,7 +11,7 @@ import {
   requests,
   type Scenario,
 } from '../index.ts';
-import { checkData } from './check-data.ts';
+import { checkDiskFaults } from './check-data.ts';
 
 const faults = [diskStall({ lasts: 1 }), powerCycle({ offFor: 1 }), diskFull({ lasts: 1 })];
 
@@ -22,8 +22,8 @@ const on = (topology: Scenario['topology']) =>
   });
 
 test('every disk fault is rejected if no machine has data, but a power cut is not', () => {
-  expect(() => checkData(on(edge()))).toThrow(
+  expect(() => checkDiskFaults(on(edge()))).toThrow(
     /^fault 1, disk-stall: .* none in edge\nfault 3, disk-full/,
   );
-  expect(() => checkData(on(controlPlane()))).not.toThrow();
+  expect(() => checkDiskFaults(on(controlPlane()))).not.toThrow();
 });

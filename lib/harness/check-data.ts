@@ -5,7 +5,7 @@ import { faults } from '../faults/index.ts';
 /**
  * Rejects a disk fault on machines that store no data. The run would pass without testing anything.
  */
-export function checkData({ schedule, topology }: Scenario): void {
+export function checkDiskFaults({ schedule, topology }: Scenario): void {
   const problems = schedule.flatMap(({ fault: { kind }, target: { system } }, index) => {
     const hasData = topology.machines
       .filter(({ services }) => services.some((one) => one.system === (system ?? one.system)))

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '../core/errors.ts';
-import type { Expectation } from '../core/history.ts';
+import type { Assertion } from '../core/history.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Vocabulary } from '../core/system.ts';
+import type { DataModel } from '../core/system.ts';
 import type { Topology } from '../core/topology.ts';
 import {
   linearizable,
@@ -12,14 +12,14 @@ import {
   rpo,
   rto,
 } from '../measures/expectations.ts';
-import { soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster } from '../memory/toy-cluster.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { set } from '../workloads/set.ts';
 import { checkFinalReads } from './check-final-reads.ts';
 
-const topology = toyTopology(new ToyCluster(['a', 'b'], virtualClock(), soundDials));
-const unread: Vocabulary = {
+const topology = toyTopology(new ToyCluster(['a', 'b'], virtualClock(), healthySettings));
+const unread: DataModel = {
   prepare: async () => undefined,
   open: () => {
     throw new Error('not called in this test');
@@ -30,7 +30,7 @@ const unreadable: Topology = {
   systems: topology.systems.map((system) => ({ ...system, vocabularies: { set: unread } })),
 };
 
-const scenario = (expected: Expectation, of = unreadable): Scenario => ({
+const scenario = (expected: Assertion, of = unreadable): Scenario => ({
   ...{ name: 'toy', title: 'A toy', topology: of, workloads: [set({ on: 'toy' })] },
   ...{ schedule: [], expect: [expected] },
 });

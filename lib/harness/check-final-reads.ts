@@ -1,11 +1,11 @@
 import { UsageError } from '../core/errors.ts';
 import { historyOf } from '../core/event-log.ts';
-import type { Expectation, Header, HistoryEvent, WorkloadFacts } from '../core/history.ts';
+import type { Assertion, Header, HistoryEvent, WorkloadFacts } from '../core/history.ts';
 import type { Measure } from '../core/measure.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { measures } from '../measures/index.ts';
 import { headerOf } from '../run/header.ts';
-import { vocabularyOf } from '../run/vocabulary-of.ts';
+import { dataModelOf } from '../run/vocabulary-of.ts';
 
 /**
  * Rejects, before anything starts, assertions that need a final read from a system that does not
@@ -16,7 +16,7 @@ export function checkFinalReads(scenario: Scenario): void {
   const header = headerOf(scenario, { run: 'plan', seed: 0, startedAt: 0, versions: {} });
   for (const workload of workloads) {
     const { name, system, vocabulary } = workload;
-    if (vocabularyOf(workload, topology.systems).readAll !== undefined) continue;
+    if (dataModelOf(workload, topology.systems).readAll !== undefined) continue;
     const facts = header.workloads.find((one) => one.name === name);
     const measure = facts && measureOfReads(facts, header);
     if (measure === undefined) continue;
@@ -35,8 +35,8 @@ export function checkFinalReads(scenario: Scenario): void {
  */
 function measureOfReads(workload: WorkloadFacts, header: Header): Measure | undefined {
   const alone = { ...header, workloads: [workload] };
-  const unread = historyOf(alone, [blow]);
-  const read = historyOf(alone, [blow, ...emptyReads(workload)]);
+  const unread = historyOf(alone, [injection]);
+  const read = historyOf(alone, [injection, ...emptyReads(workload)]);
   const isUnknown = ({ of }: Measure, history: typeof read) =>
     of(history).some(({ status }) => status === 'unknown');
   return measures.find(
@@ -47,11 +47,11 @@ function measureOfReads(workload: WorkloadFacts, header: Header): Measure | unde
   );
 }
 
-const isAbout = ({ workload, system }: Expectation, { name }: WorkloadFacts): boolean =>
+const isAbout = ({ workload, system }: Assertion, { name }: WorkloadFacts): boolean =>
   system === undefined && (workload === undefined || workload === name);
 
 /** Some measures report only on injected faults. */
-const blow: HistoryEvent = { t: 0, type: 'injected', index: 0, uncertaintyMs: 0, proofs: [] };
+const injection: HistoryEvent = { t: 0, type: 'injected', index: 0, uncertaintyMs: 0, proofs: [] };
 
 const emptyReads = ({ name, machines = [] }: WorkloadFacts): readonly HistoryEvent[] =>
   (['live', 'restarted'] as const).flatMap((pass) =>

@@ -5,7 +5,7 @@ import type Docker from 'dockerode';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import { monotonicClock } from '../core/clock.ts';
 import type { Machine } from '../core/machine.ts';
 import { packageFolder } from '../core/package-folder.ts';
@@ -15,8 +15,8 @@ import { ensureCompose } from '../engine/ensure-compose.ts';
 import { findImage } from '../engine/find-image.ts';
 import { helperRun, labels } from '../engine/labels.ts';
 import { type Ready, setUp } from '../engine/set-up.ts';
-import { standingMachine } from '../engine/standing-machine.ts';
-import { findRemains, removeRun } from '../engine/sweep.ts';
+import { readOnlyMachine } from '../engine/standing-machine.ts';
+import { findLeftovers, removeRun } from '../engine/sweep.ts';
 import { ceph } from '../systems/ceph/index.ts';
 import { controlPlane } from '../systems/control-plane/index.ts';
 import { edge } from '../systems/edge/index.ts';
@@ -139,17 +139,17 @@ async function containerOf(service: string): Promise<Docker.Container> {
   return docker.getContainer(found.Id);
 }
 
-async function lookedAt(
+async function composeMachine(
   profile: string,
   { name, services }: MachinePlan,
 ): Promise<Machine & Disposable> {
   const key = composeName(profile, name);
   const address = described.services[key]?.networks?.[profile]?.ipv4_address ?? 'none';
-  return standingMachine({
+  return readOnlyMachine({
     docker,
     self: { name, address },
-    holder: await containerOf(key),
-    services: await allEnded(
+    netns: await containerOf(key),
+    services: await allAfterSettled(
       services.map(async (plan) => ({
         plan,
         container: await containerOf(`${key}-${plan.name}`),
@@ -160,7 +160,7 @@ async function lookedAt(
 
 async function becomesReady({ name, machines: plans, systems }: Topology): Promise<void> {
   using cleanUp = new DisposableStack();
-  const machines = await allEnded(plans.map((plan) => lookedAt(name, plan)));
+  const machines = await allAfterSettled(plans.map((plan) => composeMachine(name, plan)));
   for (const machine of machines) cleanUp.use(machine);
   for (const system of systems) {
     await system.form(machines, { clock: monotonicClock, progress: console.error });
@@ -174,7 +174,7 @@ async function left(): Promise<readonly unknown[]> {
     docker.listContainers({ all: true, filters }),
     docker.listNetworks({ filters }),
     docker.listVolumes({ filters }),
-    findRemains(docker, run),
+    findLeftovers(docker, run),
   ]);
   return [...containers, ...networks, ...volumes, ...remains];
 }
@@ -191,7 +191,7 @@ test.for(composeProfiles)(
     const { name } = topology;
     const own = services.filter(([, { profiles }]) => profiles.includes(name));
     await project.up(name);
-    const [remains] = await findRemains(docker, run);
+    const [remains] = await findLeftovers(docker, run);
     expect(remains?.containers).toHaveLength(own.length);
     await becomesReady(topology);
     await project.down(name);

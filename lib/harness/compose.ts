@@ -56,7 +56,7 @@ function composeServices({ name, machines }: Topology, subnet: string): [string,
     const self = hosts[index];
     if (self === undefined) throw new RangeError(`${machine.name} has no address`);
     return [
-      holder(name, machine, self.address, hosts),
+      machineContainer(name, machine, self.address, hosts),
       ...machineServices(name, machine, self, hosts),
     ];
   });
@@ -69,7 +69,7 @@ function composeServices({ name, machines }: Topology, subnet: string): [string,
 export const composeName = (profile: string, machine: string): string =>
   machine.startsWith(`${profile}-`) ? machine : `${profile}-${machine}`;
 
-function holder(
+function machineContainer(
   profile: string,
   plan: MachinePlan,
   address: string,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { type Cell, controls, type ScenarioCell } from '../../suites/controls.ts';
-import { type Claim, readClaims } from '../../suites/support/claims.ts';
+import { type ExpectedResult, readExpectedResults } from '../../suites/support/claims.ts';
 import { controlsPage } from '../../suites/support/controls-page.ts';
 import { packageFolder } from '../core/package-folder.ts';
 
@@ -19,8 +19,8 @@ const load = (file: string): Promise<object> =>
   import(pathToFileURL(join(packageFolder, 'suites', file)).href);
 
 /** What a suite's test asserts about a scenario. */
-async function claimOf({ suite, scenario }: ScenarioCell): Promise<Claim> {
-  const claims = await readClaims([join(packageFolder, 'suites', `${suite}.test.ts`)]);
+async function claimOf({ suite, scenario }: ScenarioCell): Promise<ExpectedResult> {
+  const claims = await readExpectedResults([join(packageFolder, 'suites', `${suite}.test.ts`)]);
   const scenarios = Object.values(await load(`${suite}.ts`));
   const claim = claims.findLast(
     (one) => one.scenario.name === scenario && scenarios.includes(one.scenario),

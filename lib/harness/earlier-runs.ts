@@ -13,7 +13,7 @@ export interface EarlierRuns {
 }
 
 /** Reading more histories takes longer and adds little. */
-const ENOUGH = 3;
+const MAX_HISTORIES_READ = 3;
 
 /** Scans the run folders. Incomplete and damaged runs are ignored. */
 export async function earlierRuns(
@@ -25,7 +25,8 @@ export async function earlierRuns(
     .filter((run) => run.topology === topology);
   const same = runs.filter((run) => run.scenario === scenario);
   const around: { formMs: number; finalMs: number }[] = [];
-  for (const { folder } of runs.slice(-ENOUGH)) around.push(...(await ends(folder)));
+  for (const { folder } of runs.slice(-MAX_HISTORIES_READ))
+    around.push(...(await setupAndFinalTimes(folder)));
   return {
     same:
       same.length === 0
@@ -85,7 +86,9 @@ function parsed(text: string): Readonly<Record<string, unknown>> {
 }
 
 /** The durations of the first and the last phase of a run. */
-async function ends(folder: string): Promise<readonly { formMs: number; finalMs: number }[]> {
+async function setupAndFinalTimes(
+  folder: string,
+): Promise<readonly { formMs: number; finalMs: number }[]> {
   const path = join(folder, 'history.jsonl');
   if (!existsSync(path)) return [];
   const history = await readHistoryFile(path).catch(() => undefined);

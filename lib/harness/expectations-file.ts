@@ -2,14 +2,14 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { readText } from '../core/config-texts.ts';
 import { messageOf, UsageError } from '../core/errors.ts';
-import { type Expectation, expectationSchema } from '../core/history.ts';
+import { type Assertion, assertionSchema } from '../core/history.ts';
 
 const hint =
   'The file must be a list in JSON or YAML, for example [{ "measure": "rto.all", "atMost": 8000 }]. Time limits are in ms.';
 
 /** Reads assertions from a file, to check a stored history against them instead of its own. */
-export function readExpectations(path: string): readonly Expectation[] {
-  const checked = z.array(expectationSchema.strict()).min(1).safeParse(parseFile(path));
+export function readAssertions(path: string): readonly Assertion[] {
+  const checked = z.array(assertionSchema.strict()).min(1).safeParse(parseFile(path));
   if (checked.success) return checked.data;
   const wrong = checked.error.issues.map(
     ({ path: where, message }) => `${where.join('.') || 'the file'}: ${message}`,

@@ -85,14 +85,14 @@ export const deadJournals = (folder: string): readonly DeadJournal[] =>
   journalsIn(folder).flatMap((name) => {
     const path = join(folder, name);
     const [first = '', ...lines] = linesIn(path);
-    return ownerState(ownerOf(first)) === 'dead' ? [{ path, ...writtenDown(lines) }] : [];
+    return ownerState(ownerOf(first)) === 'dead' ? [{ path, ...parseJournal(lines) }] : [];
   });
 
 /** Empty if another process has removed the file meanwhile. */
 const linesIn = (path: string): readonly string[] => (readIfThere(path) ?? '').split('\n');
 
 /** The last line may be truncated. In that case its fault was not injected yet. */
-function writtenDown(lines: readonly string[]): Omit<DeadJournal, 'path'> {
+function parseJournal(lines: readonly string[]): Omit<DeadJournal, 'path'> {
   const inForce = new Map<string, JournalEntry>();
   let attached: AttachedProject | undefined;
   for (const line of lines) {

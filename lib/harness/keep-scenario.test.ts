@@ -6,7 +6,7 @@ import type { Scenario } from '../core/scenario.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
 import { ledger } from '../systems/ledger/index.ts';
 import { set } from '../workloads/set.ts';
-import { keepScenario, keptScenario } from './keep-scenario.ts';
+import { savedScenarioPath, saveScenario } from './keep-scenario.ts';
 
 const quiet: Scenario = {
   name: 'quiet',
@@ -24,13 +24,13 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('a scenario is saved as a file that can be read back', () => {
-  const path = keptScenario(folder);
-  expect(keepScenario(path, quiet, ['A remark.'])).toBe(true);
+  const path = savedScenarioPath(folder);
+  expect(saveScenario(path, quiet, ['A remark.'])).toBe(true);
   expect(readScenario(path).name).toBe('quiet');
 });
 
 test('a scenario without workloads, as from `up --no-load`, is not saved', () => {
   const path = join(folder, 'none.yaml');
-  expect(keepScenario(path, { ...quiet, workloads: [] })).toBe(false);
+  expect(saveScenario(path, { ...quiet, workloads: [] })).toBe(false);
   expect(existsSync(path)).toBe(false);
 });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Recorder } from '../core/history.ts';
 import { type AppendedFile, openAppendedFile } from '../run/appended-file.ts';
-import { withGatheredWrites } from '../run/gathered-writes.ts';
+import { withBufferedWrites } from '../run/gathered-writes.ts';
 
 /** A recorder that also writes each service's log to a plain file next to the history. */
 export function withLogFiles(recorder: Recorder, folder: string): Recorder & AsyncDisposable {
@@ -10,7 +10,7 @@ export function withLogFiles(recorder: Recorder, folder: string): Recorder & Asy
   const fileOf = (name: string): AppendedFile => {
     const open = files.get(name);
     if (open !== undefined) return open;
-    const made = kept.use(withGatheredWrites(openAppendedFile(join(folder, name), { flags: 'a' })));
+    const made = kept.use(withBufferedWrites(openAppendedFile(join(folder, name), { flags: 'a' })));
     files.set(name, made);
     return made;
   };

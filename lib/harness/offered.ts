@@ -10,7 +10,7 @@ import { findImage } from '../engine/find-image.ts';
 import { imageTag } from '../engine/images.ts';
 
 /** A kernel capability that a fault needs, and whether this host has it. */
-export interface Offer {
+export interface CapabilityStatus {
   readonly capability: Capability;
   readonly status: 'there' | 'lacking' | 'not-tried';
   /** Why it is missing, or was not tested. */
@@ -22,13 +22,13 @@ export interface Offer {
  * Tests the needed capabilities if Docker and the machine image are already available. It changes
  * nothing.
  */
-export async function offered(
+export async function checkCapabilities(
   needs: ReadonlySet<Capability>,
   env: Environment,
-): Promise<readonly Offer[]> {
+): Promise<readonly CapabilityStatus[]> {
   if (needs.size === 0) return [];
   const lacking = await tryOut(env);
-  return [...needs].map((capability): Offer => {
+  return [...needs].map((capability): CapabilityStatus => {
     if (typeof lacking === 'string') return { capability, status: 'not-tried', because: lacking };
     const because = lacking.get(capability);
     return because === undefined

@@ -2,41 +2,41 @@ import { withOperatorsFiles } from '../configuration/operators-files.ts';
 import { formatMs } from '../core/duration.ts';
 import { UsageError } from '../core/errors.ts';
 import { scopeOf } from '../core/fault-scope.ts';
-import type { Expectation, Header } from '../core/history.ts';
+import type { Assertion, Header } from '../core/history.ts';
 import { withProfile } from '../core/profile.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Topology } from '../core/topology.ts';
 import type { Configs } from '../core/with-config.ts';
 import type { Environment } from '../engine/endpoint.ts';
 import { needsOf } from '../engine/preflight.ts';
 import { faults } from '../faults/index.ts';
-import { type BlowPrediction, predictionsOf } from '../predictions/of-blow.ts';
-import { awaitedRhythms } from '../predictions/rhythms-of.ts';
+import { type FaultPrediction, predictionsOf } from '../predictions/of-blow.ts';
+import { awaitedTimers } from '../predictions/rhythms-of.ts';
 import { capabilitiesFor, checkSchedule } from '../run/check-schedule.ts';
 import { headerOf } from '../run/header.ts';
 import { type PhaseSpans, phaseSpans } from '../run/phase-spans.ts';
-import { type Foreseen, planBlows } from '../run/plan-blows.ts';
+import { type PlannedTargets, planFaults } from '../run/plan-blows.ts';
 import { checkWorkloads } from '../run/vocabulary-of.ts';
-import { checkData } from './check-data.ts';
+import { checkDiskFaults } from './check-data.ts';
 import { checkFinalReads } from './check-final-reads.ts';
 import { type EarlierRuns, earlierRuns } from './earlier-runs.ts';
-import { type Offer, offered } from './offered.ts';
+import { type CapabilityStatus, checkCapabilities } from './offered.ts';
 import { newSeed } from './run-id.ts';
 
 /** The plan for one fault. */
-export interface BlowPlan {
+export interface FaultPlan {
   /** The number in reports, from 1. */
   readonly number: number;
   readonly blow: Header['schedule'][number];
   /** The seeded delay that is added to its time, in ms. */
   readonly jitterMs: number;
-  readonly whom: Foreseen;
+  readonly whom: PlannedTargets;
   /** Says that the fault affects more than the service that its target names. */
   readonly note: string | undefined;
   /** The limits on recovery times that apply to it. */
-  readonly expected: readonly Expectation[];
-  readonly predicted: readonly BlowPrediction[];
+  readonly expected: readonly Assertion[];
+  readonly predicted: readonly FaultPrediction[];
   /** The value that prevented a prediction, with its location. If set, nothing is predicted. */
   readonly unread?: string;
 }
@@ -44,12 +44,12 @@ export interface BlowPlan {
 /** What a run would do, as far as that is known in advance. */
 export interface RunPlan {
   readonly header: Header;
-  readonly blows: readonly BlowPlan[];
+  readonly blows: readonly FaultPlan[];
   /** Why the run would be rejected. Undefined if it would start. */
   readonly refused: string | undefined;
   /** The maximum memory that all its machines need. */
   readonly memoryMiB: number;
-  readonly host: readonly Offer[];
+  readonly host: readonly CapabilityStatus[];
   readonly spans: PhaseSpans;
   readonly earlier: EarlierRuns;
 }
@@ -78,8 +78,8 @@ export async function planRun(
   const profiled = profile === undefined ? wanted : withProfile(wanted, profile);
   const scenario = withOperatorsFiles(profiled, config);
   const { topology, schedule } = scenario;
-  checkData(scenario);
-  awaitedRhythms(scenario);
+  checkDiskFaults(scenario);
+  awaitedTimers(scenario);
   const checked = checkSchedule(scenario, faults);
   const needs = capabilitiesFor(checked, topology);
   const scopes = checked.map(({ fault, blow }) => scopeOf(fault, blow.target));
@@ -87,12 +87,12 @@ export async function planRun(
     ...{ run: 'plan', seed, startedAt: 0, versions: {} },
     ...{ suites, config, profile },
   });
-  const planned = planBlows(scenario, seed);
+  const planned = planFaults(scenario, seed);
   return {
     header,
-    blows: header.schedule.map((blow, index) => ({
+    blows: header.schedule.map((injection, index) => ({
       number: index + 1,
-      blow,
+      blow: injection,
       jitterMs: planned[index]?.jitterMs ?? 0,
       whom: planned[index]?.whom ?? { by: 'name', machines: [] },
       note: scopes[index]?.note,
@@ -101,7 +101,7 @@ export async function planRun(
     })),
     refused: refusalOf(scenario),
     memoryMiB: needsOf(topology).memoryMiB,
-    host: await offered(needs, env),
+    host: await checkCapabilities(needs, env),
     spans: phaseSpans(
       scenario,
       planned.map(({ jitterMs }) => jitterMs),
@@ -124,21 +124,21 @@ function refusalOf(scenario: Scenario): string | undefined {
 
 /** An invalid setting prevents only the prediction. The rest of the plan is still valid. */
 function predictedOf(
-  blow: Blow | undefined,
+  injection: Injection | undefined,
   topology: Topology,
-): Pick<BlowPlan, 'predicted' | 'unread'> {
+): Pick<FaultPlan, 'predicted' | 'unread'> {
   try {
-    return { predicted: blow === undefined ? [] : predictionsOf(blow, topology) };
+    return { predicted: injection === undefined ? [] : predictionsOf(injection, topology) };
   } catch (error) {
     if (error instanceof UsageError) return { predicted: [], unread: error.message };
     throw error;
   }
 }
 
-const isRecovery = ({ measure }: Expectation): boolean =>
+const isRecovery = ({ measure }: Assertion): boolean =>
   measure.startsWith('rto.') || measure === 'longest-outage';
 
-const isAbout = ({ blow }: Expectation, index: number): boolean =>
+const isAbout = ({ blow }: Assertion, index: number): boolean =>
   blow === undefined || blow === index;
 
 /** The estimated duration of a run, and what the estimate is based on. */

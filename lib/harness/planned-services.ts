@@ -3,14 +3,14 @@ import type { ServicePlan, Topology } from '../core/topology.ts';
 import { machineAddress, subnetNumber } from '../engine/subnet.ts';
 
 /** A planned service with its machine and all hosts of the topology. */
-export interface Planned {
+export interface PlannedService {
   readonly service: ServicePlan;
   readonly self: Host;
   readonly hosts: readonly Host[];
 }
 
 /** Every service of a topology, with the addresses that it would have in the first subnet. */
-export function plannedServices({ machines }: Topology): readonly Planned[] {
+export function plannedServices({ machines }: Topology): readonly PlannedService[] {
   const subnet = subnetNumber(0);
   const hosts = machines.map(({ name }, index) => ({
     name,

@@ -10,18 +10,18 @@ import { type Capabilities, probeCapabilities } from '../engine/capabilities.ts'
 import type { Environment } from '../engine/endpoint.ts';
 import type { Confirm } from '../engine/ensure-engine.ts';
 import { assess, gatherFacts, needsOf } from '../engine/preflight.ts';
-import { type RackMedium, rackMedium } from '../engine/rack.ts';
+import { type DiskStoreMedium, diskStoreMedium } from '../engine/rack.ts';
 import type { Ready } from '../engine/set-up.ts';
-import { sweep } from '../engine/sweep.ts';
+import { removeAbandonedRuns } from '../engine/sweep.ts';
 import { faults } from '../faults/index.ts';
-import { awaitedRhythms } from '../predictions/rhythms-of.ts';
+import { awaitedTimers } from '../predictions/rhythms-of.ts';
 import { capabilitiesFor, checkSchedule } from '../run/check-schedule.ts';
 import { checkWorkloads } from '../run/vocabulary-of.ts';
-import { checkData } from './check-data.ts';
+import { checkDiskFaults } from './check-data.ts';
 import { checkFinalReads } from './check-final-reads.ts';
-import { cureAttached } from './cure-attached.ts';
+import { healAttached } from './cure-attached.ts';
 import { journalFolder, removeDeadJournals } from './journal-file.ts';
-import { noteShortage } from './note-shortage.ts';
+import { warnOfCpuShortage } from './note-shortage.ts';
 import { setUpFor } from './set-up-for.ts';
 
 export interface PrepareOptions {
@@ -54,7 +54,7 @@ export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'attached'
   /** The scenario with the profile and the user's configuration applied. */
   readonly scenario: Scenario;
   readonly ready: Omit<Ready, 'base'>;
-  readonly medium: RackMedium;
+  readonly medium: DiskStoreMedium;
   /** The capabilities that the machines should have. `offered` lists those that this host lacks. */
   readonly needs: ReadonlySet<Capability>;
   readonly offered: Capabilities;
@@ -85,20 +85,20 @@ export async function prepareRun(
   for (const line of translatedIn(scenario.topology.settings)) note(line);
   checkWorkloads(scenario);
   checkFinalReads(scenario);
-  checkData(scenario);
-  awaitedRhythms(scenario);
+  checkDiskFaults(scenario);
+  awaitedTimers(scenario);
   const needs = offer ?? capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
-  const medium = rackMedium(env);
+  const medium = diskStoreMedium(env);
   const ready = await prepare(scenario, { env, progress, confirm, signal, attached });
   signal?.throwIfAborted();
-  const offered = await offers(ready, needs, env);
+  const offered = await hostCapabilities(ready, needs, env);
   const skipped = offer === undefined ? reasonToSkip(needs, offered) : undefined;
   const isOurs = attached === undefined && skipped === undefined;
-  if (isOurs) await noteShortage(scenario.topology, note);
+  if (isOurs) await warnOfCpuShortage(scenario.topology, note);
   return { wanted, scenario, config, profile, attached, ready, medium, needs, offered, skipped };
 }
 
-interface Surroundings {
+interface SetupOptions {
   readonly env: Environment;
   readonly progress: Progress;
   readonly confirm: Confirm | undefined;
@@ -106,12 +106,12 @@ interface Surroundings {
   readonly attached: AttachedProject | undefined;
 }
 
-async function prepare({ topology }: Scenario, surroundings: Surroundings): Promise<Ready> {
+async function prepare({ topology }: Scenario, surroundings: SetupOptions): Promise<Ready> {
   const { env, progress, attached } = surroundings;
   const ready = await setUpFor(attached === undefined ? [topology] : [], surroundings);
   progress('checking for leftovers of earlier runs');
-  await cureAttached(ready.docker, journalFolder(env));
-  await sweep(ready.docker, { kept: 'leave' });
+  await healAttached(ready.docker, journalFolder(env));
+  await removeAbandonedRuns(ready.docker, { kept: 'leave' });
   removeDeadJournals(journalFolder(env));
   const checks = assess(await gatherFacts(ready.docker), needsOf(topology));
   const lacking = checks.filter(({ status }) => status === 'missing');
@@ -126,7 +126,7 @@ async function prepare({ topology }: Scenario, surroundings: Surroundings): Prom
 const everything: Capabilities = { lacking: new Map(), degrader: 'none', trials: [] };
 
 /** Tests the capabilities only if the scenario needs any. */
-async function offers(
+async function hostCapabilities(
   { docker, images }: Ready,
   needs: ReadonlySet<Capability>,
   env: Environment,

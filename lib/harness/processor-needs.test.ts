@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { type HostWork, processorMsIn, REFERENCE_PIECE_MS, sumOf } from '../engine/host-work.ts';
+import { cpuMsIn, type HostCapacity, REFERENCE_PIECE_MS, sumOf } from '../engine/host-work.ts';
 import { controlPlane } from '../systems/control-plane/index.ts';
-import { checkProcessors, shortageOf } from './processor-needs.ts';
+import { checkCpus, shortageOf } from './processor-needs.ts';
 
-const calm: HostWork = {
+const calm: HostCapacity = {
   processors: 2,
   takenPercent: 4,
   takers: [{ name: 'sshd', processes: 1, percent: 4 }],
   givenPercent: 180,
   pieceMs: REFERENCE_PIECE_MS,
 };
-const busy: HostWork = {
+const busy: HostCapacity = {
   ...calm,
   takenPercent: 199,
   givenPercent: 45,
@@ -43,20 +43,20 @@ test('there is no warning for a topology whose needs were not measured', () => {
 });
 
 test('the check lists the topologies that have enough CPU, and gives a remedy if some do not', () => {
-  expect(checkProcessors(calm)).toEqual({
+  expect(checkCpus(calm)).toEqual({
     name: 'processors',
     status: 'ok',
     found:
       '2; other programs now use 4 % of 200 %, and new programs would get about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq (the needs of other topologies are not known)',
   });
-  expect(checkProcessors(busy)).toMatchObject({
+  expect(checkCpus(busy)).toMatchObject({
     status: 'ok',
     found: expect.stringContaining(
       'too little for ceph (58 %), control-plane (55 %), openstack (88 %), messaging (63 %), rabbitmq (56 %), so their verdicts may be unknown',
     ),
     cure: expect.stringContaining('Stop other programs'),
   });
-  expect(checkProcessors(undefined)).not.toHaveProperty('cure');
+  expect(checkCpus(undefined)).not.toHaveProperty('cure');
 });
 
 test('the CPU share of programs is their CPU time divided by the elapsed time', () => {
@@ -68,6 +68,6 @@ test('the CPU share of programs is their CPU time divided by the elapsed time', 
 });
 
 test('the output of a shell’s times command is parsed, and other text is not', () => {
-  expect(processorMsIn('0m0.030000s 0m0.020000s\n0m0.060000s 0m0.040000s\n')).toBeCloseTo(150);
-  expect(processorMsIn('0m0.03s 0m0.02s\n')).toBeUndefined();
+  expect(cpuMsIn('0m0.030000s 0m0.020000s\n0m0.060000s 0m0.040000s\n')).toBeCloseTo(150);
+  expect(cpuMsIn('0m0.03s 0m0.02s\n')).toBeUndefined();
 });

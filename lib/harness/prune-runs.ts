@@ -34,10 +34,10 @@ export function pruneRuns(
   reports: string,
   { keep, mode, now = monotonicClock.wallTime() }: PruneOptions,
 ): Pruning {
-  const looked = readdirSync(reports, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && LOOKS_LIKE_A_RUN.test(entry.name))
+  const candidates = readdirSync(reports, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && RUN_FOLDER_NAME.test(entry.name))
     .map(({ name: folder }) => ({ folder, startedAt: startOf(reports, folder) }));
-  const runs = looked
+  const runs = candidates
     .flatMap(({ folder, startedAt }) => (startedAt === undefined ? [] : [{ folder, startedAt }]))
     .toSorted((one, other) => other.startedAt - one.startedAt);
   const latest = latestOf(reports);
@@ -46,7 +46,7 @@ export function pruneRuns(
     .filter(({ folder }) => folder !== latest)
     .map(({ folder }) => ({ folder, bytes: sizeOf(join(reports, folder)) }));
   if (mode === 'remove') for (const { folder } of removed) remove(join(reports, folder));
-  const strange = looked.filter(({ startedAt }) => startedAt === undefined);
+  const strange = candidates.filter(({ startedAt }) => startedAt === undefined);
   return {
     removed,
     left: [
@@ -62,7 +62,7 @@ export function pruneRuns(
 }
 
 /** An id from `newRunId`, followed by the scenario's name. */
-const LOOKS_LIKE_A_RUN = /^\d{8}-\d{6}-[0-9a-z]{4}-./;
+const RUN_FOLDER_NAME = /^\d{8}-\d{6}-[0-9a-z]{4}-./;
 
 /**
  * When the run in this folder started, in ms since the Unix epoch. Undefined if it is not a run

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Docker from 'dockerode';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { keptScenario } from './keep-scenario.ts';
+import { savedScenarioPath } from './keep-scenario.ts';
 import { namedScenarios } from './named-scenarios.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { recordRun } from './record-run.ts';
@@ -39,7 +39,7 @@ test('a skipped run gives its reason, and can be read and replayed', async () =>
     replay: 'npx blackstart run ledger-kill --seed 7',
     versions: { engine: 'none' },
   });
-  expect([keptScenario(folder), files.html].filter((path) => !existsSync(path))).toEqual([]);
+  expect([savedScenarioPath(folder), files.html].filter((path) => !existsSync(path))).toEqual([]);
 });
 
 test('the caller can supply the replay command', async () => {

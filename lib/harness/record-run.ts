@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type AttachedProject, placesOf } from '../core/attached-project.ts';
+import { type AttachedProject, servicesWithMachines } from '../core/attached-project.ts';
 import type { Capability } from '../core/capability.ts';
 import { messageOf, UsageError } from '../core/errors.ts';
 import type { Header, Recorder } from '../core/history.ts';
@@ -11,16 +11,16 @@ import { attachedPlatform } from '../engine/attached/attached-platform.ts';
 import { type DockerPlatformOptions, dockerPlatform } from '../engine/docker-platform.ts';
 import type { Environment } from '../engine/endpoint.ts';
 import { faults } from '../faults/index.ts';
-import { foretell } from '../predictions/foretell.ts';
-import { awaitedRhythms } from '../predictions/rhythms-of.ts';
-import { conduct } from '../run/conductor.ts';
+import { predictRecoveries } from '../predictions/foretell.ts';
+import { awaitedTimers } from '../predictions/rhythms-of.ts';
+import { runPhases } from '../run/conductor.ts';
 import { headerOf } from '../run/header.ts';
 import { createHistoryFile } from '../run/history-file.ts';
-import type { Act, Injector } from '../run/stage.ts';
+import type { Injector, InteractiveDriver } from '../run/stage.ts';
 import { productNamed } from '../systems/index.ts';
 import { configurationOf } from './configuration.ts';
 import { journalFolder, openJournal } from './journal-file.ts';
-import { keepScenario, keptScenario } from './keep-scenario.ts';
+import { savedScenarioPath, saveScenario } from './keep-scenario.ts';
 import { withLogFiles } from './log-files.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { newRunId, newSeed } from './run-id.ts';
@@ -42,7 +42,7 @@ export interface RecordOptions {
   readonly watch?: ((header: Header) => Recorder) | undefined;
   readonly signal?: AbortSignal | undefined;
   /** For an interactive cluster: the driver that replaces the schedule. */
-  readonly attend?: ((attended: Attended) => Act) | undefined;
+  readonly attend?: ((attended: InteractiveRun) => InteractiveDriver) | undefined;
   /** In place of the schedule: chooses the faults for a steady cluster. */
   readonly inject?: Injector | undefined;
   /** Workloads that are prepared, but start only on request. */
@@ -55,7 +55,7 @@ export interface RecordOptions {
 }
 
 /** An interactive run that is about to start. */
-export interface Attended {
+export interface InteractiveRun {
   readonly run: string;
   readonly folder: string;
   /** The capabilities that this host lacks, with the reasons. */
@@ -88,7 +88,9 @@ export async function recordRun(
   const run = newRunId(now);
   const folder = resolve(reports, `${run}-${scenario.name}`);
   makeFolder(folder);
-  keepScenario(keptScenario(folder), wanted, [`The scenario of run ${run}, as it was requested.`]);
+  saveScenario(savedScenarioPath(folder), wanted, [
+    `The scenario of run ${run}, as it was requested.`,
+  ]);
   const { configuration, versions } = configurationOf(scenario.topology);
   const header = headerOf(scenario, {
     ...{ run, seed, configuration, suites, config, profile },
@@ -98,27 +100,27 @@ export async function recordRun(
       ...versions,
       ...imagesOf(attached),
     },
-    foretold: foretell(scenario),
+    foretold: predictRecoveries(scenario),
     replay: replay?.(folder),
     startedAt: now.getTime(),
   });
   await using file = createHistoryFile(join(folder, 'history.jsonl'), header);
   await using kept = withLogFiles(file, folder);
   const settings = watchSettings(scenario);
-  const recorder = watchedBy(kept, settings, watch?.(header));
+  const recorder = teeRecorder(kept, settings, watch?.(header));
   if (skipped !== undefined) {
     recorder.record({ t: 0, type: 'end', outcome: 'skipped', error: skipped });
     return folder;
   }
   await using journal = await openJournal(journalFolder(env), run, attached);
   const { lacking } = offered;
-  await conduct(scenario, {
+  await runPhases(scenario, {
     ...{ run, seed, faults, recorder, progress, signal, idle, inject },
     platform: platformOf(prepared, { journal, keep, subnet: env['BLACKSTART_SUBNET'] }),
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
     act: attend?.({ run, folder, lacking }),
     askSettings: settings.ask,
-    rhythms: awaitedRhythms(scenario),
+    timers: awaitedTimers(scenario),
     ways: scenario.topology.systems.flatMap(({ name }) => productNamed(name)?.recovery?.ways ?? []),
   }).catch((error: unknown) => {
     // Failures are recorded and appear in the report. A usage error does not count as a run.
@@ -142,14 +144,14 @@ function platformOf(
     ...(journal && { journal }),
   };
   return attached === undefined
-    ? dockerPlatform({ ...common, keep, subnet, rack: medium })
+    ? dockerPlatform({ ...common, keep, subnet, diskStore: medium })
     : attachedPlatform({ ...common, project: attached });
 }
 
 /** The images of an attached project, by the names that the project uses. */
 const imagesOf = (attached: AttachedProject | undefined): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    (attached === undefined ? [] : placesOf(attached)).map(({ machine, service }) => [
+    (attached === undefined ? [] : servicesWithMachines(attached)).map(({ machine, service }) => [
       `image ${machine.name}/${service.name}`,
       service.image,
     ]),
@@ -159,7 +161,10 @@ const imagesOf = (attached: AttachedProject | undefined): Readonly<Record<string
  * Records each event before the watchers get it, so that an error in a watcher cannot lose the
  * event.
  */
-const watchedBy = (kept: Recorder, ...onlookers: readonly (Recorder | undefined)[]): Recorder => ({
+const teeRecorder = (
+  kept: Recorder,
+  ...onlookers: readonly (Recorder | undefined)[]
+): Recorder => ({
   record: (event) => {
     kept.record(event);
     for (const onlooker of onlookers) onlooker?.record(event);

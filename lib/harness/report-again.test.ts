@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { UsageError } from '../core/errors.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import { reportAgain } from './report-again.ts';
+import { regenerateReports } from './report-again.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -26,7 +26,7 @@ async function linesOfARun(): Promise<readonly string[]> {
 
 test('an intact history gives the page with its verdict, and the machine-readable files', async () => {
   writeFileSync(join(folder, 'history.jsonl'), (await linesOfARun()).join('\n'));
-  const { report, html } = await reportAgain(folder);
+  const { report, html } = await regenerateReports(folder);
   expect(report?.verdict.kind).toBe('pass');
   expect(firstLine(html)).toBe('✓pass');
   expect(JSON.parse(readFileSync(join(folder, 'results.json'), 'utf8')).verdict).toBe('pass');
@@ -52,19 +52,19 @@ test.each([
   ['nothing in it', () => '', 'found an empty file'],
 ])('a history with %s gives a page that says so first, and no pass', async (_, cut, words) => {
   writeFileSync(join(folder, 'history.jsonl'), cut(await linesOfARun()));
-  const { report, html } = await reportAgain(folder);
+  const { report, html } = await regenerateReports(folder);
   expect(report?.verdict.kind ?? 'unknown').toBe('unknown');
   expect(firstLine(html)).toContain(words);
 });
 
 test('a folder without a history gives a page that says so first, and lists the files', async () => {
   writeFileSync(join(folder, 'galera-1-mariadb.log'), 'half a log');
-  const { report, html } = await reportAgain(folder);
+  const { report, html } = await regenerateReports(folder);
   expect(report).toBeUndefined();
   expect(firstLine(html)).toContain('There is no history of this run');
   expect(readFileSync(html, 'utf8')).toContain('galera-1-mariadb.log');
 });
 
 test('a path that is not a folder is a usage error', async () => {
-  await expect(reportAgain(join(folder, 'none'))).rejects.toThrow(UsageError);
+  await expect(regenerateReports(join(folder, 'none'))).rejects.toThrow(UsageError);
 });

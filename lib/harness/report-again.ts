@@ -10,7 +10,7 @@ import { writeReportFiles } from './write-reports.ts';
  * The result of regenerating a run's reports. `report` is undefined if the folder has no readable
  * history.
  */
-export interface ReportedAgain {
+export interface RegeneratedReports {
   readonly html: string;
   readonly report: Report | undefined;
   /** Why there is no report. */
@@ -25,7 +25,7 @@ export interface ReportedAgain {
  *
  * @throws UsageError if the folder does not exist
  */
-export async function reportAgain(folder: string): Promise<ReportedAgain> {
+export async function regenerateReports(folder: string): Promise<RegeneratedReports> {
   const files = filesOf(folder);
   try {
     const report = await judgeFile(join(folder, 'history.jsonl'));

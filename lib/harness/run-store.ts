@@ -102,11 +102,11 @@ function lineOf(folder: string): string {
  */
 function append(reports: string, line: string): void {
   const path = storePath(reports);
-  appendFileSync(path, `${endsWithin(path) ? '\n' : ''}${line}\n`);
+  appendFileSync(path, `${endsMidLine(path) ? '\n' : ''}${line}\n`);
 }
 
 /** Whether a file ends in the middle of a line. */
-function endsWithin(path: string): boolean {
+function endsMidLine(path: string): boolean {
   if (!existsSync(path)) return false;
   const file = openSync(path, 'r');
   try {

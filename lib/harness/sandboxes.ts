@@ -28,19 +28,19 @@ export const sandboxIfReady =
 /** Gets Docker and the image first, as a run does. Jobs must come one at a time. */
 export function sandboxWithSetUp(options: Omit<SetUpOptions, 'images' | 'folder'>): Sandbox {
   const ready = new Set<string>();
-  let hasEngine = true;
+  let hasDocker = true;
   return async (job) => {
     options.signal?.throwIfAborted();
-    if (hasEngine && !ready.has(job.image)) {
+    if (hasDocker && !ready.has(job.image)) {
       try {
         await setUp({ ...options, images: [job.image], folder: IMAGES });
         ready.add(job.image);
       } catch (error) {
         if (!(error instanceof HarnessError && error.code === 'NO_ENGINE')) throw error;
-        hasEngine = false;
+        hasDocker = false;
       }
     }
-    return hasEngine ? sandboxIfReady(options.env)(job) : { notRun: NO_DOCKER };
+    return hasDocker ? sandboxIfReady(options.env)(job) : { notRun: NO_DOCKER };
   };
 }
 

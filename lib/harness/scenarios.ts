@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../core/errors.ts';
-import { importOwnFile } from '../core/import-own-file.ts';
+import { importUserFile } from '../core/import-own-file.ts';
 import { suggestion } from '../core/nearest.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import type { Scenario } from '../core/scenario.ts';
@@ -19,7 +19,7 @@ export async function loadScenarios(folder: string = ownSuites): Promise<readonl
 
 /** Imports the suite files of a folder, sorted by name. */
 export const importSuites = (folder: string): Promise<readonly Record<string, unknown>[]> =>
-  Promise.all(suiteFiles(folder).map((file) => importOwnFile(join(folder, file))));
+  Promise.all(suiteFiles(folder).map((file) => importUserFile(join(folder, file))));
 
 /** Rejects duplicate names, because only one of those scenarios could be run. */
 function assertDistinct(scenarios: readonly Scenario[], folder: string): void {

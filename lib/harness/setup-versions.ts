@@ -24,12 +24,20 @@ export function setupVersions(scenario: Scenario): Readonly<Record<string, strin
 }
 
 /** Folders that affect neither a run nor its measurements. */
-const APART: readonly string[] = ['bench', 'cli', 'gate', 'live', 'memory', 'reporters', 'vitest'];
+const NOT_IN_DIGEST: readonly string[] = [
+  'bench',
+  'cli',
+  'gate',
+  'live',
+  'memory',
+  'reporters',
+  'vitest',
+];
 
 function codeDigest(): string {
   const lib = join(packageFolder, 'lib');
   const files = filesIn(lib)
-    .filter((path) => !APART.includes(relative(lib, path).split('/')[0] ?? ''))
+    .filter((path) => !NOT_IN_DIGEST.includes(relative(lib, path).split('/')[0] ?? ''))
     .filter((path) => /(?<!\.test|\.d)\.[jt]s$/.test(path));
   return digest(files.map((path) => [relative(lib, path), readFileSync(path, 'utf8')]));
 }
@@ -69,10 +77,10 @@ const filesIn = (folder: string): readonly string[] =>
     .toSorted();
 
 const digest = (value: unknown): string =>
-  createHash('sha256').update(JSON.stringify(value, inOrder)).digest('hex').slice(0, 12);
+  createHash('sha256').update(JSON.stringify(value, withSortedKeys)).digest('hex').slice(0, 12);
 
 /** Sorts keys, because an equivalent scenario file and suite list them in different orders. */
-const inOrder = (_: string, value: unknown): unknown =>
+const withSortedKeys = (_: string, value: unknown): unknown =>
   typeof value !== 'object' || value === null || Array.isArray(value)
     ? value
     : Object.fromEntries(

@@ -1,4 +1,4 @@
-import type { EventOf, ProcessorUse, Recorder } from '../core/history.ts';
+import type { CpuUse, EventOf, Recorder } from '../core/history.ts';
 import type { Topology } from '../core/topology.ts';
 import { memoryAvailableMiB, needsOf } from '../engine/preflight.ts';
 
@@ -6,17 +6,17 @@ import { memoryAvailableMiB, needsOf } from '../engine/preflight.ts';
  * The CPUs that a formed cluster typically uses under load. While it forms, it yields to the
  * others.
  */
-const USUALLY_TAKEN = 0.5;
+const TYPICAL_CPUS = 0.5;
 
 /** The number of one-second samples under load that determine a cluster's CPU use. */
-const LOOKS = 3;
+const SAMPLES = 3;
 
 /**
  * Watches a run, and calls back once when its cluster is running and this host has capacity for
  * another one like it: CPU for both, and the memory that its topology may need.
  */
-export function watchRoom(topology: Topology, tell: () => void): Recorder {
-  const uses: ProcessorUse[] = [];
+export function watchCapacity(topology: Topology, onCapacity: () => void): Recorder {
+  const uses: CpuUse[] = [];
   let state: 'forming' | 'standing' | 'told' = 'forming';
   return {
     record: (event) => {
@@ -27,14 +27,14 @@ export function watchRoom(topology: Topology, tell: () => void): Recorder {
       }
       if (state !== 'standing' || event.type !== 'harness') return;
       uses.push(...used(event));
-      if (!hasRoom(uses) || !hasMemory(topology)) return;
+      if (!hasCpuCapacity(uses) || !hasMemory(topology)) return;
       state = 'told';
-      tell();
+      onCapacity();
     },
   };
 }
 
-const used = ({ processors }: EventOf<'harness'>): readonly ProcessorUse[] =>
+const used = ({ processors }: EventOf<'harness'>): readonly CpuUse[] =>
   processors === undefined || processors === null ? [] : [processors];
 
 /**
@@ -42,18 +42,18 @@ const used = ({ processors }: EventOf<'harness'>): readonly ProcessorUse[] =>
  * to use as much, and at least the typical amount. The use is taken from the first samples, before
  * any fault, because it drops while a machine is down.
  */
-export function hasRoom(uses: readonly ProcessorUse[]): boolean {
+export function hasCpuCapacity(uses: readonly CpuUse[]): boolean {
   const [first] = uses;
-  if (first === undefined || uses.length < LOOKS) return false;
-  const taken = meanOf(uses.slice(0, LOOKS), takenIn);
-  const byOthers = meanOf(uses.slice(-LOOKS), (use) => use.busyPercent - takenIn(use));
-  return first.count * 100 - byOthers >= taken + Math.max(taken, USUALLY_TAKEN * 100);
+  if (first === undefined || uses.length < SAMPLES) return false;
+  const taken = meanOf(uses.slice(0, SAMPLES), takenIn);
+  const byOthers = meanOf(uses.slice(-SAMPLES), (use) => use.busyPercent - takenIn(use));
+  return first.count * 100 - byOthers >= taken + Math.max(taken, TYPICAL_CPUS * 100);
 }
 
-const takenIn = ({ harnessPercent, servicesPercent }: ProcessorUse): number =>
+const takenIn = ({ harnessPercent, servicesPercent }: CpuUse): number =>
   Object.values(servicesPercent).reduce((all, one) => all + one, harnessPercent);
 
-const meanOf = (uses: readonly ProcessorUse[], of: (use: ProcessorUse) => number): number =>
+const meanOf = (uses: readonly CpuUse[], of: (use: CpuUse) => number): number =>
   uses.reduce((all, use) => all + of(use), 0) / uses.length;
 
 /** True also if the kernel does not report the available memory. */

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import type { Effective } from '../core/effective.ts';
+import type { EffectiveSettingsSource } from '../core/effective.ts';
 import type { EffectiveSettings } from '../core/history.ts';
 import { withServices } from '../core/with-services.ts';
 import { galera } from '../systems/galera/index.ts';
@@ -12,7 +12,7 @@ const MINE = 'mine';
 
 /** The findings for a product that has Galera's files, and responds and logs as given. */
 async function found(
-  effective: Effective,
+  effective: EffectiveSettingsSource,
   ...lines: readonly string[]
 ): Promise<readonly EffectiveSettings[]> {
   const { files = [], topology: theirs } = productNamed('galera') ?? { topology: undefined };
@@ -78,10 +78,10 @@ describe('log lines about ignored settings', () => {
       'conflicting server name "a" on 0.0.0.0:80',
     ],
   ])('%s: %s', async (system, line, setting) => {
-    const { passesOver } = productNamed(system)?.effective ?? {};
-    if (passesOver === undefined) throw new RangeError(`${system} logs nothing`);
+    const { ignoredInLog } = productNamed(system)?.effective ?? {};
+    if (ignoredInLog === undefined) throw new RangeError(`${system} logs nothing`);
     const others = [{ setting: `${MINE}: ${setting}` }];
-    expect(await found({ passesOver }, line, 'all is well', line)).toEqual([
+    expect(await found({ ignoredInLog }, line, 'all is well', line)).toEqual([
       { system: MINE, others },
     ]);
   });

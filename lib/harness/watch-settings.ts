@@ -12,7 +12,7 @@ import { productNamed } from '../systems/index.ts';
 /**
  * The timeout for querying a system's settings. It is short, because only the report needs them.
  */
-const TELLS_WITHIN_MS = 2_000;
+const QUERY_TIMEOUT_MS = 2_000;
 
 export interface SettingsWatch extends Recorder {
   /** Queries all systems once, in parallel. A failed query is recorded and is not an error. */
@@ -29,44 +29,44 @@ export function watchSettings(scenario: Scenario): SettingsWatch {
       services.map((service) => [`${name}/${service.name}`, service.system] as const),
     ),
   );
-  const passedOver = new Map<string, Set<string>>();
+  const ignored = new Map<string, Set<string>>();
   return {
     record: (event) => {
       if (event.type !== 'log') return;
       const system = systems.get(`${event.machine}/${event.service}`) ?? '';
-      const found = productNamed(system)?.effective?.passesOver?.exec(event.line)?.slice(1);
+      const found = productNamed(system)?.effective?.ignoredInLog?.exec(event.line)?.slice(1);
       const setting = found?.find((group) => group !== undefined);
       if (setting === undefined) return;
-      const told = shortLine(withoutSecrets(setting).text);
-      passedOver.set(system, (passedOver.get(system) ?? new Set()).add(told));
+      const reported = shortLine(withoutSecrets(setting).text);
+      ignored.set(system, (ignored.get(system) ?? new Set()).add(reported));
     },
     ask: async (placed) => {
-      const told = await Promise.all(placed.map((one) => toldBy(one, scenario)));
+      const reported = await Promise.all(placed.map((one) => querySettings(one, scenario)));
       return placed.flatMap(({ system: { name } }, index): readonly EffectiveSettings[] => {
-        const logged = [...(passedOver.get(name) ?? [])].map((setting) => ({
+        const logged = [...(ignored.get(name) ?? [])].map((setting) => ({
           setting: `${name}: ${setting}`,
         }));
-        const { others = [], ...rest } = told[index] ?? {};
-        if (told[index] === undefined && logged.length === 0) return [];
+        const { others = [], ...rest } = reported[index] ?? {};
+        if (reported[index] === undefined && logged.length === 0) return [];
         return [{ system: name, ...rest, others: [...others, ...logged] }];
       });
     },
   };
 }
 
-type Told = Partial<Omit<EffectiveSettings, 'system'>>;
+type ReportedSettings = Partial<Omit<EffectiveSettings, 'system'>>;
 
 /** Undefined if the system has no files, or its product has no way to query settings. */
-async function toldBy(
+async function querySettings(
   { system: { name }, machines }: PlacedSystem,
   scenario: Scenario,
-): Promise<Told | undefined> {
+): Promise<ReportedSettings | undefined> {
   const ask = productNamed(name)?.effective?.ask;
   if (ask === undefined) return undefined;
   try {
     const files = filesOf(ownFiles(scenario), name);
     if (files.size === 0) return undefined;
-    return notInEffect(name, files, await ask(machines, { withinMs: TELLS_WITHIN_MS }));
+    return notInEffect(name, files, await ask(machines, { withinMs: QUERY_TIMEOUT_MS }));
   } catch (error) {
     return { untold: shortLine(messageOf(error).trim()) };
   }

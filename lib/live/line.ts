@@ -5,11 +5,11 @@ import stringWidth from 'string-width';
  * The style of a piece of text if colours are on. Style is never the only way to convey
  * information.
  */
-export type Look = 'plain' | 'strong' | 'dim' | 'good' | 'attention' | 'bad';
+export type Style = 'plain' | 'strong' | 'dim' | 'good' | 'attention' | 'bad';
 
 export interface Span {
   readonly text: string;
-  readonly look: Look;
+  readonly look: Style;
 }
 
 /** One line on a terminal, without the line break. */
@@ -34,7 +34,7 @@ const graphemes = new Intl.Segmenter();
  * A piece of a line. Control characters become spaces, because product output could move the
  * cursor.
  */
-export const span = (text: string, look: Look = 'plain'): Span => ({
+export const span = (text: string, look: Style = 'plain'): Span => ({
   text: narrow.test(text) ? text : text.replace(/\p{Cc}/gu, ' '),
   look,
 });
@@ -47,7 +47,7 @@ export const lineWidth = (line: Line): number =>
   line.reduce((sum, { text }) => sum + widthOf(text), 0);
 
 /** Truncates a line to a width, with an ellipsis if something is cut off. */
-export function cut(line: Line, columns: number): Line {
+export function truncate(line: Line, columns: number): Line {
   if (lineWidth(line) <= columns) return line;
   let left = Math.max(0, columns - 1);
   const kept: Span[] = [];
@@ -77,8 +77,11 @@ function startOf(text: string, columns: number): string {
 /** Appends a right-aligned part to a line. Only the left part is truncated. */
 export function withRight(line: Line, right: Line, columns: number): Line {
   const gap = columns - lineWidth(right);
-  const left = cut(line, Math.max(0, gap - 2));
-  return cut([...left, span(' '.repeat(Math.max(0, gap - lineWidth(left)))), ...right], columns);
+  const left = truncate(line, Math.max(0, gap - 2));
+  return truncate(
+    [...left, span(' '.repeat(Math.max(0, gap - lineWidth(left)))), ...right],
+    columns,
+  );
 }
 
 /** Lays out cells in columns of the given widths. A cell that is too long is not truncated. */

@@ -176,8 +176,15 @@ test('a fault and a load that are added during the run are shown from then on', 
   expect(run.at(0)).toMatchObject({ loads: [], blows: [], harness: undefined });
   run.record({ t: 0, type: 'phase', phase: 'steady' });
   run.record({ t: 1, type: 'load', workload: 'set', stage: 'begins', facts });
-  const blow = { atMs: 2, jitterMs: 0, fault: 'kill', settings: {}, lastsMs: 5, target: 'toy-1' };
-  run.record({ t: 2, type: 'ordered', index: 0, blow });
+  const injection = {
+    atMs: 2,
+    jitterMs: 0,
+    fault: 'kill',
+    settings: {},
+    lastsMs: 5,
+    target: 'toy-1',
+  };
+  run.record({ t: 2, type: 'ordered', index: 0, blow: injection });
   expect(run.at(3)).toMatchObject({
     loads: [{ name: 'set', stage: 'under way' }],
     blows: [{ number: '1', fault: 'kill' }],

@@ -1,6 +1,6 @@
 import type { EventOf, Header, HistoryEvent, Phase, Recorder } from '../core/history.ts';
 import type { LoadState, PhaseState, RedundancyState, RunState } from './state.ts';
-import { trackBlows } from './track-blows.ts';
+import { trackFaults } from './track-blows.ts';
 import { trackLoad } from './track-load.ts';
 import { trackMachines } from './track-machines.ts';
 
@@ -21,7 +21,7 @@ const phases: readonly Phase[] = ['form', 'steady', 'chaos', 'heal', 'settle', '
 export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRun {
   const loads = new Map(workloads.map((workload) => [workload.name, trackLoad(workload)]));
   const machines = trackMachines(topology.machines);
-  const blows = trackBlows(schedule);
+  const injections = trackFaults(schedule);
   const begun = new Map<Phase, number>();
   const stopped = new Set<string>();
   const redundancies = new Map<string, EventOf<'redundancy'> & { readonly since: number }>();
@@ -41,13 +41,13 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
         break;
       case 'phase':
         begun.set(event.phase, event.t);
-        if (event.phase === 'chaos') blows.begin(event.t);
+        if (event.phase === 'chaos') injections.begin(event.t);
         break;
       case 'blow':
       case 'injected':
       case 'healed':
       case 'steadiness':
-        blows.record(event);
+        injections.record(event);
         break;
       case 'observation':
         machines.record(event);
@@ -69,7 +69,7 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
         end = event;
         break;
       case 'ordered':
-        blows.order(event.blow);
+        injections.order(event.blow);
         break;
       case 'load':
         if (event.facts !== undefined) {
@@ -87,7 +87,7 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
 
   const at = (now: number): RunState => {
     const t = end?.t ?? now;
-    const fallen = blows.at(t);
+    const fallen = injections.at(t);
     const load = loadStage(begun, end);
     return {
       seed,

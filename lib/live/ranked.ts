@@ -27,7 +27,7 @@ export const ranks = {
 export const gap: Ranked = { line: [], rank: ranks.gap };
 
 /** Keeps as many lines as fit. The last line then counts the omitted ones. */
-export function squeeze(lines: readonly Ranked[], rows: number): readonly Line[] {
+export function fitToRows(lines: readonly Ranked[], rows: number): readonly Line[] {
   const readable = withoutGaps(lines, lines.length - rows);
   if (readable.length <= rows) return readable.map(({ line }) => line);
   const kept = new Set(

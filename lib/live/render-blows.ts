@@ -1,23 +1,25 @@
 import { UNTIL_HEALED_MS } from '../core/fault.ts';
 import { type Line, type Span, span } from './line.ts';
 import { type Ranked, ranks } from './ranked.ts';
-import type { BlowStage, BlowState } from './state.ts';
-import { formatPassing } from './words.ts';
+import type { FaultStage, FaultState } from './state.ts';
+import { formatElapsed } from './words.ts';
 
 /** How many past and how many pending faults are shown. The others are only counted. */
 const SHOWN = 3;
 
 /** Renders the current part of the schedule: past, active and pending faults. */
-export function renderBlows(blows: readonly BlowState[]): readonly Ranked[] {
-  const over = blows.filter(({ stage }) => timeOf(stage) === 'over');
-  const underWay = blows.filter(({ stage }) => timeOf(stage) === 'under way');
-  const toCome = blows.filter(({ stage }) => timeOf(stage) === 'to come');
+export function renderFaults(injections: readonly FaultState[]): readonly Ranked[] {
+  const over = injections.filter(({ stage }) => timeOf(stage) === 'over');
+  const underWay = injections.filter(({ stage }) => timeOf(stage) === 'under way');
+  const toCome = injections.filter(({ stage }) => timeOf(stage) === 'to come');
   const longOver = over.length - SHOWN;
   return [
     ...(longOver > 0 ? [counted(`${longOver} earlier faults`, ranks.blowOver)] : []),
-    ...over.slice(-SHOWN).map((blow) => ({ line: lineOf(blow), rank: ranks.blowOver })),
-    ...underWay.map((blow) => ({ line: lineOf(blow), rank: ranks.blowUnderWay })),
-    ...toCome.slice(0, SHOWN).map((blow) => ({ line: lineOf(blow), rank: ranks.blowToCome })),
+    ...over.slice(-SHOWN).map((injection) => ({ line: lineOf(injection), rank: ranks.blowOver })),
+    ...underWay.map((injection) => ({ line: lineOf(injection), rank: ranks.blowUnderWay })),
+    ...toCome
+      .slice(0, SHOWN)
+      .map((injection) => ({ line: lineOf(injection), rank: ranks.blowToCome })),
     ...(toCome.length > SHOWN
       ? [counted(`${toCome.length - SHOWN} more faults to come`, ranks.blowToCome)]
       : []),
@@ -29,7 +31,7 @@ const counted = (words: string, rank: number): Ranked => ({
   rank,
 });
 
-function timeOf({ is }: BlowStage): 'over' | 'under way' | 'to come' {
+function timeOf({ is }: FaultStage): 'over' | 'under way' | 'to come' {
   switch (is) {
     case 'healed':
     case 'not done':
@@ -45,39 +47,39 @@ function timeOf({ is }: BlowStage): 'over' | 'under way' | 'to come' {
   }
 }
 
-function lineOf({ number, fault, whom, stage, proven }: BlowState): Line {
-  const [sign, words] = saying(stage);
-  const doubt = proven === 'no' ? [span('  ? not proven', 'attention')] : [];
-  return [sign, span(`  ${number}  ${fault} at ${whom}: `), span(words, sign.look), ...doubt];
+function lineOf({ number, fault, whom, stage, proven }: FaultState): Line {
+  const [sign, words] = describeStage(stage);
+  const unproven = proven === 'no' ? [span('  ? not proven', 'attention')] : [];
+  return [sign, span(`  ${number}  ${fault} at ${whom}: `), span(words, sign.look), ...unproven];
 }
 
-function saying(stage: BlowStage): readonly [Span, string] {
+function describeStage(stage: FaultStage): readonly [Span, string] {
   switch (stage.is) {
     case 'to come':
       return [span('·', 'dim'), inWords(stage)];
     case 'after recovery':
       return [span('·', 'dim'), 'after recovery'];
     case 'falling':
-      return [span('▶', 'attention'), `injecting for ${formatPassing(stage.forMs)}`];
+      return [span('▶', 'attention'), `injecting for ${formatElapsed(stage.forMs)}`];
     case 'in force': {
       const { forMs, healsInMs } = stage;
       const isOpen = forMs + healsInMs >= UNTIL_HEALED_MS;
       const then = isOpen
         ? 'until it is healed'
         : healsInMs > 0
-          ? `heals in ${formatPassing(healsInMs)}`
+          ? `heals in ${formatElapsed(healsInMs)}`
           : 'being healed';
-      return [span('▶', 'attention'), `active for ${formatPassing(forMs)}, ${then}`];
+      return [span('▶', 'attention'), `active for ${formatElapsed(forMs)}, ${then}`];
     }
     case 'healed':
       return [
         span('✓', 'dim'),
-        `lasted ${formatPassing(stage.lastedMs)}, healed ${formatPassing(stage.agoMs)} ago`,
+        `lasted ${formatElapsed(stage.lastedMs)}, healed ${formatElapsed(stage.agoMs)} ago`,
       ];
     case 'not done':
       return [
         span('?', 'attention'),
-        `could not be injected, given up ${formatPassing(stage.agoMs)} ago`,
+        `could not be injected, given up ${formatElapsed(stage.agoMs)} ago`,
       ];
     case 'met nobody':
       return [span('?', 'attention'), 'no machine matched the target'];
@@ -86,7 +88,7 @@ function saying(stage: BlowStage): readonly [Span, string] {
   }
 }
 
-function inWords({ atMs, inMs }: Extract<BlowStage, { is: 'to come' }>): string {
-  if (inMs === undefined) return `${formatPassing(atMs)} into chaos`;
-  return inMs > 0 ? `in ${formatPassing(inMs)}` : 'due now';
+function inWords({ atMs, inMs }: Extract<FaultStage, { is: 'to come' }>): string {
+  if (inMs === undefined) return `${formatElapsed(atMs)} into chaos`;
+  return inMs > 0 ? `in ${formatElapsed(inMs)}` : 'due now';
 }

@@ -1,8 +1,8 @@
 import { formatMs } from '../core/duration.ts';
 import { type Line, row, type Span, span } from './line.ts';
 import { type Ranked, ranks } from './ranked.ts';
-import type { Answers, LoadState } from './state.ts';
-import { formatPassing } from './words.ts';
+import type { LoadState, ResponseCounts } from './state.ts';
+import { formatElapsed } from './words.ts';
 
 const NUMBER = 7;
 const headings = ['good/s', 'late', 'failed', 'unknown', 'overdue', 'p50', 'p99'];
@@ -41,7 +41,7 @@ function loadLine(load: LoadState, widths: readonly number[]): Line {
 const latencyCells = ({ p50Ms, p99Ms, awayMs }: LoadState): readonly Span[] =>
   awayMs === undefined
     ? [span(latency(p50Ms)), span(latency(p99Ms))]
-    : [span(`down for ${formatPassing(awayMs)}`, 'bad')];
+    : [span(`down for ${formatElapsed(awayMs)}`, 'bad')];
 
 function signOf({ lately, overdue, awayMs }: LoadState): Span {
   if (awayMs !== undefined) return span('✕', 'bad');
@@ -63,7 +63,7 @@ export function renderTotals(loads: readonly LoadState[]): readonly Ranked[] {
   }));
 }
 
-const totals = (answers: Answers): string =>
+const totals = (answers: ResponseCounts): string =>
   (['good', 'late', 'failed', 'unknown'] as const)
     .map((kind) => `${answers[kind].toLocaleString('en')} ${kind}`)
     .join(', ');

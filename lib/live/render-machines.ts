@@ -1,7 +1,7 @@
 import { lineWidth, row, type Span, span, widthOf } from './line.ts';
 import { type Ranked, ranks } from './ranked.ts';
-import type { Claim, MachineState, RedundancyState } from './state.ts';
-import { formatPassing } from './words.ts';
+import type { MachineState, RedundancyState, ReportedRole } from './state.ts';
+import { formatElapsed } from './words.ts';
 
 const signs = {
   primary: span('◆', 'good'),
@@ -9,7 +9,7 @@ const signs = {
   'no role': span('·', 'dim'),
   runs: span('●', 'good'),
   silent: span('✕', 'bad'),
-} as const satisfies Readonly<Record<Claim['is'], Span>>;
+} as const satisfies Readonly<Record<ReportedRole['is'], Span>>;
 
 /**
  * One row per machine: its power, the role that it reports in each system, and its active faults.
@@ -31,7 +31,7 @@ function tableInWords(machines: readonly MachineState[], systems: readonly strin
     powerSign(machine),
     span(machine.name),
     span(machine.power, powerSign(machine).look),
-    ...claimCells(machine, systems, claimInWords),
+    ...roleCells(machine, systems, roleInWords),
     span(machine.harms.map(({ fault, number }) => `${fault} (${number})`).join(', '), 'attention'),
   ]);
   return tableOf(['', 'machine', 'power', ...systems, 'faults'], rows);
@@ -41,7 +41,7 @@ function tableInSigns(machines: readonly MachineState[], systems: readonly strin
   const rows = machines.map((machine) => [
     powerSign(machine),
     span(machine.name),
-    ...claimCells(machine, systems, ({ is }) => signs[is].text),
+    ...roleCells(machine, systems, ({ is }) => signs[is].text),
     span(machine.harms.map(({ number }) => number).join(' '), 'attention'),
   ]);
   const legend = '   ● power  ○ none  ◆ primary  ◇ replica  · no role  ✕ silent';
@@ -54,14 +54,14 @@ function tableInSigns(machines: readonly MachineState[], systems: readonly strin
 const powerSign = ({ power }: MachineState): Span =>
   power === 'on' ? span('●', 'dim') : span('○', 'attention');
 
-const claimCells = (
+const roleCells = (
   { claims }: MachineState,
   systems: readonly string[],
-  say: (claim: Claim) => string,
+  say: (reported: ReportedRole) => string,
 ): readonly Span[] =>
   systems.map((system) => {
-    const claim = claims.find((one) => one.system === system);
-    return claim === undefined ? span('') : span(say(claim), signs[claim.is].look);
+    const reported = claims.find((one) => one.system === system);
+    return reported === undefined ? span('') : span(say(reported), signs[reported.is].look);
   });
 
 function tableOf(words: readonly string[], rows: readonly (readonly Span[])[]): readonly Ranked[] {
@@ -75,19 +75,19 @@ function tableOf(words: readonly string[], rows: readonly (readonly Span[])[]): 
   ];
 }
 
-const claimInWords = ({ is, forMs }: Claim): string =>
-  is === 'silent' ? `✕ silent ${formatPassing(forMs)}` : `${signs[is].text} ${is}`;
+const roleInWords = ({ is, forMs }: ReportedRole): string =>
+  is === 'silent' ? `✕ silent ${formatElapsed(forMs)}` : `${signs[is].text} ${is}`;
 
 /** One line for each system that lacks redundancy, and one for all systems with full redundancy. */
 export function renderRedundancy(redundancies: readonly RedundancyState[]): readonly Ranked[] {
   const lacking = redundancies.filter(({ full }) => !full);
   const full = redundancies.filter((one) => one.full);
-  const since = full.map(({ system, forMs }) => `${system} ${formatPassing(forMs)}`);
+  const since = full.map(({ system, forMs }) => `${system} ${formatElapsed(forMs)}`);
   return [
     ...lacking.map(({ system, detail, forMs }) => ({
       line: [
         span('✕  ', 'bad'),
-        span(`${system} lacks redundancy for ${formatPassing(forMs)}`),
+        span(`${system} lacks redundancy for ${formatElapsed(forMs)}`),
         span(`: ${detail}`, 'dim'),
       ],
       rank: ranks.redundancyLacking,

@@ -8,11 +8,11 @@ import { all, rolling } from '../core/target.ts';
 import { kill } from '../faults/kill.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
 import { literalLoad, literalState } from './literal-state.ts';
-import { render, type Sheet } from './render.ts';
-import type { BlowStage, BlowState, LiveState } from './state.ts';
+import { render, type Viewport } from './render.ts';
+import type { FaultStage, FaultState, LiveState } from './state.ts';
 import { stateDuring } from './state-during.ts';
 
-const wide: Sheet = { columns: 100, rows: 40, colour: 'no' };
+const wide: Viewport = { columns: 100, rows: 40, colour: 'no' };
 
 test('a trial in the chaos phase is rendered like this', () => {
   expect(render(literalState(), wide)).toEqual([
@@ -145,7 +145,7 @@ test('a system without full redundancy has its own line, and the others share on
 });
 
 describe('faults', () => {
-  const blow = (number: string, stage: BlowStage): BlowState => ({
+  const injection = (number: string, stage: FaultStage): FaultState => ({
     number,
     fault: 'kill',
     whom: 'toy-1',
@@ -153,10 +153,12 @@ describe('faults', () => {
     stage,
     proven: 'yes',
   });
-  const linesOf = (blows: readonly BlowState[]) =>
-    render(literalState({}, { blows }), wide).filter((line) => / at toy-1|…/.test(line));
+  const linesOf = (injections: readonly FaultState[]) =>
+    render(literalState({}, { blows: injections }), wide).filter((line) =>
+      / at toy-1|…/.test(line),
+    );
 
-  test.each<[BlowStage, string]>([
+  test.each<[FaultStage, string]>([
     [{ is: 'to come', atMs: 1_000, inMs: undefined }, '·  1  kill at toy-1: 1.0 s into chaos'],
     [{ is: 'to come', atMs: 1_000, inMs: 400 }, '·  1  kill at toy-1: in 0.4 s'],
     [{ is: 'to come', atMs: 1_000, inMs: 0 }, '·  1  kill at toy-1: due now'],
@@ -185,11 +187,11 @@ describe('faults', () => {
     [{ is: 'met nobody' }, '?  1  kill at toy-1: no machine matched the target'],
     [{ is: 'withheld' }, '–  1  kill at toy-1: not injected: the cluster was not healthy'],
   ])('%o', (stage, line) => {
-    expect(linesOf([blow('1', stage)])).toEqual([line]);
+    expect(linesOf([injection('1', stage)])).toEqual([line]);
   });
 
   test('a fault that is not proven is marked', () => {
-    const [line] = linesOf([{ ...blow('1', { is: 'falling', forMs: 0 }), proven: 'no' }]);
+    const [line] = linesOf([{ ...injection('1', { is: 'falling', forMs: 0 }), proven: 'no' }]);
     expect(line).toBe('▶  1  kill at toy-1: injecting for 0.0 s  ? not proven');
   });
 
@@ -198,8 +200,10 @@ describe('faults', () => {
     const toCome = { is: 'to come', atMs: 0, inMs: 1_000 } as const;
     const inForce = { is: 'in force', forMs: 0, healsInMs: 1_000 } as const;
     const stage = (index: number) => (index < 10 ? healed : index === 10 ? inForce : toCome);
-    const blows = Array.from({ length: 20 }, (_, index) => blow(`${index + 1}`, stage(index)));
-    expect(linesOf(blows).map((line) => line.slice(0, 25).trim())).toEqual([
+    const injections = Array.from({ length: 20 }, (_, index) =>
+      injection(`${index + 1}`, stage(index)),
+    );
+    expect(linesOf(injections).map((line) => line.slice(0, 25).trim())).toEqual([
       '… 7 earlier faults',
       '✓  8  kill at toy-1: last',
       '✓  9  kill at toy-1: last',

@@ -1,13 +1,13 @@
-import { cut, type Line, paint, type Span, span, withRight } from './line.ts';
-import { gap, type Ranked, ranks, squeeze } from './ranked.ts';
-import { renderBlows } from './render-blows.ts';
+import { type Line, paint, type Span, span, truncate, withRight } from './line.ts';
+import { fitToRows, gap, type Ranked, ranks } from './ranked.ts';
+import { renderFaults } from './render-blows.ts';
 import { renderLoads, renderTotals } from './render-loads.ts';
 import { renderMachines, renderRedundancy } from './render-machines.ts';
 import type { HarnessState, LiveState, PhaseState, Place, RunState } from './state.ts';
-import { formatPassing } from './words.ts';
+import { formatElapsed } from './words.ts';
 
 /** The size and capabilities of the terminal. */
-export interface Sheet {
+export interface Viewport {
   readonly columns: number;
   /** The maximum number of lines. */
   readonly rows: number;
@@ -15,15 +15,15 @@ export interface Sheet {
 }
 
 /** Renders a trial as lines that fit the terminal's width and height. */
-export function render(state: LiveState, { columns, rows, colour }: Sheet): readonly string[] {
+export function render(state: LiveState, { columns, rows, colour }: Viewport): readonly string[] {
   const lines = [...heading(state, columns), ...(state.run ? body(state.run, columns) : [])];
-  return squeeze(lines, rows).map((line) => paint(cut(line, columns), colour));
+  return fitToRows(lines, rows).map((line) => paint(truncate(line, columns), colour));
 }
 
 function heading(state: LiveState, columns: number): readonly Ranked[] {
   const { scenario, title, place, activity, forMs, notice, run } = state;
   const name: Line = [span(scenario, 'strong'), span(`: ${title}`)];
-  const doing: Line = [span(`${formatPassing(forMs).padStart(8)}  `, 'dim'), span(activity)];
+  const doing: Line = [span(`${formatElapsed(forMs).padStart(8)}  `, 'dim'), span(activity)];
   const seed: Line = run === undefined ? [] : [span(`seed ${run.seed}`, 'dim')];
   return [
     { line: withRight(name, placeInWords(place), columns), rank: ranks.title },
@@ -48,7 +48,7 @@ function body(run: RunState, columns: number): readonly Ranked[] {
     renderMachines(run.machines, columns),
     // Hide redundancy after the load ends, because the harness itself restarts the cluster then.
     isOver ? [] : renderRedundancy(run.redundancies),
-    renderBlows(run.blows),
+    renderFaults(run.blows),
     run.harness === undefined ? [] : [{ line: harnessLine(run.harness), rank: ranks.harness }],
   ];
   return sections.filter((section) => section.length > 0).flatMap((section) => [gap, ...section]);
@@ -59,9 +59,9 @@ function phaseSpans({ phase, stage, forMs }: PhaseState): readonly Span[] {
     case 'to come':
       return [span(`· ${phase}  `, 'dim')];
     case 'under way':
-      return [span(`▶ ${phase} ${formatPassing(forMs)}`, 'strong'), span('  ')];
+      return [span(`▶ ${phase} ${formatElapsed(forMs)}`, 'strong'), span('  ')];
     case 'over':
-      return [span(`✓ ${phase} ${formatPassing(forMs)}  `, 'dim')];
+      return [span(`✓ ${phase} ${formatElapsed(forMs)}  `, 'dim')];
   }
 }
 

@@ -30,7 +30,7 @@ export interface RunState {
   readonly loads: readonly LoadState[];
   readonly machines: readonly MachineState[];
   readonly redundancies: readonly RedundancyState[];
-  readonly blows: readonly BlowState[];
+  readonly blows: readonly FaultState[];
   /** Undefined while no load is running that a harness delay could affect. */
   readonly harness: HarnessState | undefined;
   /** Undefined while the run is in progress. */
@@ -44,7 +44,7 @@ export interface PhaseState {
 }
 
 /** The responses of one workload, counted as the measures count them. */
-export interface Answers {
+export interface ResponseCounts {
   /** Succeeded within the deadline, counted from the due time. */
   readonly good: number;
   /** Succeeded after the deadline. */
@@ -59,8 +59,8 @@ export interface LoadState {
   /** `stopped` means stopped by hand; it may be resumed. */
   readonly stage: 'to come' | 'under way' | 'stopped' | 'over';
   /** In the last second. */
-  readonly lately: Answers;
-  readonly all: Answers;
+  readonly lately: ResponseCounts;
+  readonly all: ResponseCounts;
   /** Operations that are past their deadline and have no response yet. */
   readonly overdue: number;
   /** The latency of the last second's good and late responses, from the due time. */
@@ -76,13 +76,13 @@ export interface LoadState {
 export interface MachineState {
   readonly name: string;
   readonly power: 'on' | 'off';
-  readonly claims: readonly Claim[];
+  readonly claims: readonly ReportedRole[];
   /** Its active faults. */
-  readonly harms: readonly Pick<BlowState, 'fault' | 'number'>[];
+  readonly harms: readonly Pick<FaultState, 'fault' | 'number'>[];
 }
 
 /** The role that a machine last reported in one system. */
-export interface Claim {
+export interface ReportedRole {
   readonly system: string;
   /** `runs` means that it is reachable but its role is unknown. */
   readonly is: 'primary' | 'replica' | 'no role' | 'runs' | 'silent';
@@ -96,7 +96,7 @@ export interface RedundancyState {
   readonly forMs: number;
 }
 
-export interface BlowState {
+export interface FaultState {
   /** Counted from 1: `2`, or `2.1` for the first machine of a rolling fault. */
   readonly number: string;
   readonly fault: string;
@@ -105,12 +105,12 @@ export interface BlowState {
    */
   readonly whom: string;
   readonly machines: readonly string[];
-  readonly stage: BlowStage;
+  readonly stage: FaultStage;
   /** `no` as soon as a proof fails. */
   readonly proven: 'yes' | 'no' | 'not yet';
 }
 
-export type BlowStage =
+export type FaultStage =
   /** `inMs` is undefined before the chaos phase; `atMs` counts from the start of that phase. */
   | { readonly is: 'to come'; readonly atMs: number; readonly inMs: number | undefined }
   | { readonly is: 'after recovery' }

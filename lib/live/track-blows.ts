@@ -1,45 +1,48 @@
 import type { EventOf, Header, Proof } from '../core/history.ts';
-import type { BlowStage, BlowState } from './state.ts';
+import type { FaultStage, FaultState } from './state.ts';
 
 /** Tracks the progress of a schedule. */
-export interface BlowsTrack {
+export interface FaultsTrack {
   /** The chaos phase has begun. */
   begin(t: number): void;
   /** Adds a fault that was requested during the run. */
-  order(blow: Planned): void;
+  order(injection: Planned): void;
   record(event: EventOf<'blow' | 'injected' | 'healed' | 'steadiness'>): void;
-  at(t: number): readonly BlowState[];
+  at(t: number): readonly FaultState[];
 }
 
 type Planned = Header['schedule'][number];
 
 /** One injection: a whole fault, or one machine's step of a rolling fault. */
-interface Harm {
+interface TrackedInjection {
   readonly blow: EventOf<'blow'>;
   injected?: EventOf<'injected'>;
   healed?: EventOf<'healed'>;
 }
 
 /** Creates a tracker in which no fault has been injected yet. */
-export function trackBlows(planned: readonly Planned[]): BlowsTrack {
+export function trackFaults(planned: readonly Planned[]): FaultsTrack {
   const schedule = [...planned];
-  const harms = schedule.map((): Harm[] => []);
+  const trackedByIndex = schedule.map((): TrackedInjection[] => []);
   const withheld = new Set<number>();
   let beganAt: number | undefined;
 
-  const harmOf = ({ index, step }: EventOf<'injected' | 'healed'>): Harm | undefined =>
-    harms[index]?.find(({ blow }) => blow.step === step);
+  const trackedOf = ({
+    index,
+    step,
+  }: EventOf<'injected' | 'healed'>): TrackedInjection | undefined =>
+    trackedByIndex[index]?.find(({ blow }) => blow.step === step);
   return {
     begin: (t) => {
       beganAt = t;
     },
-    order: (blow) => {
-      schedule.push(blow);
-      harms.push([]);
+    order: (injection) => {
+      schedule.push(injection);
+      trackedByIndex.push([]);
     },
     record: (event) => {
       if (event.type === 'blow') {
-        harms[event.index]?.push({ blow: event });
+        trackedByIndex[event.index]?.push({ blow: event });
         return;
       }
       if (event.type === 'steadiness') {
@@ -47,17 +50,17 @@ export function trackBlows(planned: readonly Planned[]): BlowsTrack {
         if (!event.steady) for (const index of indexesOf(event, schedule)) withheld.add(index);
         return;
       }
-      const harm = harmOf(event);
-      if (harm === undefined) return;
-      if (event.type === 'injected') harm.injected = event;
-      else harm.healed = event;
+      const tracked = trackedOf(event);
+      if (tracked === undefined) return;
+      if (event.type === 'injected') tracked.injected = event;
+      else tracked.healed = event;
     },
     at: (t) =>
-      schedule.flatMap((planned, index): readonly BlowState[] => {
+      schedule.flatMap((planned, index): readonly FaultState[] => {
         const { fault, target } = planned;
-        const fallen = harms[index] ?? [];
-        if (fallen.length > 0) return fallen.map((harm) => stateOf(harm, planned, t));
-        const stage: BlowStage = withheld.has(index)
+        const fallen = trackedByIndex[index] ?? [];
+        if (fallen.length > 0) return fallen.map((tracked) => stateOf(tracked, planned, t));
+        const stage: FaultStage = withheld.has(index)
           ? { is: 'withheld' }
           : stageToCome(planned, beganAt, t);
         return [
@@ -76,7 +79,7 @@ function stageToCome(
   { atMs, recoveredWithinMs }: Planned,
   beganAt: number | undefined,
   t: number,
-): BlowStage {
+): FaultStage {
   if (atMs === undefined || recoveredWithinMs !== undefined) return { is: 'after recovery' };
   return {
     is: 'to come',
@@ -85,19 +88,26 @@ function stageToCome(
   };
 }
 
-function stateOf(harm: Harm, { lastsMs }: Planned, t: number): BlowState {
-  const { index, step, fault, machines, services, target } = harm.blow;
+function stateOf(tracked: TrackedInjection, { lastsMs }: Planned, t: number): FaultState {
+  const { index, step, fault, machines, services, target } = tracked.blow;
   return {
     number: step === undefined ? `${index + 1}` : `${index + 1}.${step + 1}`,
     fault,
     whom: (services ?? machines).join(', ') || target,
     machines,
-    stage: stageOf(harm, lastsMs, t),
-    proven: provenBy([...(harm.injected?.proofs ?? []), ...(harm.healed?.proofs ?? [])], harm),
+    stage: stageOf(tracked, lastsMs, t),
+    proven: provenBy(
+      [...(tracked.injected?.proofs ?? []), ...(tracked.healed?.proofs ?? [])],
+      tracked,
+    ),
   };
 }
 
-function stageOf({ blow, injected, healed }: Harm, lastsMs: number, t: number): BlowStage {
+function stageOf(
+  { blow, injected, healed }: TrackedInjection,
+  lastsMs: number,
+  t: number,
+): FaultStage {
   if (blow.machines.length === 0) return { is: 'met nobody' };
   if (injected === undefined) {
     return healed === undefined
@@ -111,7 +121,10 @@ function stageOf({ blow, injected, healed }: Harm, lastsMs: number, t: number): 
   return { is: 'healed', lastedMs: healed.t - injected.t, agoMs: t - healed.t };
 }
 
-function provenBy(proofs: readonly Proof[], { blow, injected }: Harm): BlowState['proven'] {
+function provenBy(
+  proofs: readonly Proof[],
+  { blow, injected }: TrackedInjection,
+): FaultState['proven'] {
   if (blow.machines.length === 0 || proofs.some(({ holds }) => !holds)) return 'no';
   return injected === undefined ? 'not yet' : 'yes';
 }

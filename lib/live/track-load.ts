@@ -1,5 +1,5 @@
 import type { Completion, EventOf, WorkloadFacts } from '../core/history.ts';
-import type { Answers, LoadState } from './state.ts';
+import type { LoadState, ResponseCounts } from './state.ts';
 
 /** The time window of `lately`. */
 const WINDOW_MS = 1_000;
@@ -14,7 +14,7 @@ export interface LoadTrack {
 
 interface Settled {
   readonly t: number;
-  readonly as: keyof Answers;
+  readonly as: keyof ResponseCounts;
   readonly latencyMs: number;
 }
 
@@ -72,14 +72,14 @@ export function trackLoad({ name, deadlineMs, intervalMs }: WorkloadFacts): Load
   };
 }
 
-const none = (): { -readonly [Kind in keyof Answers]: number } => ({
+const none = (): { -readonly [Kind in keyof ResponseCounts]: number } => ({
   good: 0,
   late: 0,
   failed: 0,
   unknown: 0,
 });
 
-function kindOf(type: Completion['type'], isLate: boolean): keyof Answers {
+function kindOf(type: Completion['type'], isLate: boolean): keyof ResponseCounts {
   if (type === 'ok') return isLate ? 'late' : 'good';
   return type === 'fail' ? 'failed' : 'unknown';
 }

@@ -1,5 +1,5 @@
 import type { EventOf } from '../core/history.ts';
-import type { BlowState, Claim, MachineState } from './state.ts';
+import type { FaultState, MachineState, ReportedRole } from './state.ts';
 
 /** The faults that keep a machine's power off while they are active. */
 export const powerFaults: ReadonlySet<string> = new Set(['power-cycle', 'reboot']);
@@ -7,10 +7,10 @@ export const powerFaults: ReadonlySet<string> = new Set(['power-cycle', 'reboot'
 /** Tracks the roles that machines report. */
 export interface MachinesTrack {
   record(event: EventOf<'observation'>): void;
-  at(t: number, blows: readonly BlowState[]): readonly MachineState[];
+  at(t: number, injections: readonly FaultState[]): readonly MachineState[];
 }
 
-interface Held extends Omit<Claim, 'forMs'> {
+interface Held extends Omit<ReportedRole, 'forMs'> {
   readonly since: number;
 }
 
@@ -20,13 +20,13 @@ export function trackMachines(names: readonly string[]): MachinesTrack {
   return {
     record: (event) => {
       const { t, machine, system } = event;
-      const is = claimOf(event);
+      const is = reportedRoleOf(event);
       const own = claims.get(machine);
       if (own?.get(system)?.is !== is) own?.set(system, { system, is, since: t });
     },
-    at: (t, blows) =>
+    at: (t, injections) =>
       [...claims].map(([name, own]) => {
-        const under = blows.filter(
+        const under = injections.filter(
           ({ machines, stage }) =>
             machines.includes(name) && (stage.is === 'falling' || stage.is === 'in force'),
         );
@@ -40,10 +40,10 @@ export function trackMachines(names: readonly string[]): MachinesTrack {
   };
 }
 
-const takesPower = ({ fault, stage }: BlowState): boolean =>
+const takesPower = ({ fault, stage }: FaultState): boolean =>
   stage.is === 'in force' && powerFaults.has(fault);
 
-function claimOf({ reachable, role }: EventOf<'observation'>): Claim['is'] {
+function reportedRoleOf({ reachable, role }: EventOf<'observation'>): ReportedRole['is'] {
   if (!reachable) return 'silent';
   if (role === 'unknown') return 'runs';
   return role === 'primary' || role === 'replica' ? role : 'no role';

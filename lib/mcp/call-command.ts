@@ -12,14 +12,17 @@ export interface CallOptions {
   readonly onProgress: (line: string) => void;
 }
 
-export interface Called {
+export interface CommandOutput {
   readonly exitCode: number;
   readonly output: string;
   /** The last lines of standard error. */
-  readonly lastWords: string;
+  readonly stderrTail: string;
 }
 
-export type CallCommand = (words: readonly string[], options: CallOptions) => Promise<Called>;
+export type CallCommand = (
+  words: readonly string[],
+  options: CallOptions,
+) => Promise<CommandOutput>;
 
 const LAST_LINES = 12;
 const ERROR = 3;
@@ -43,5 +46,5 @@ export const callCommand: CallCommand = async (words, { signal, onProgress }) =>
   });
   const [output, [code]] = await Promise.all([text(child.stdout), once(child, 'close')]);
   signal.removeEventListener('abort', interrupt);
-  return { exitCode: code ?? ERROR, output: output.trimEnd(), lastWords: lines.join('\n') };
+  return { exitCode: code ?? ERROR, output: output.trimEnd(), stderrTail: lines.join('\n') };
 };

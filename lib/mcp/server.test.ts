@@ -13,7 +13,7 @@ async function connected(answer?: { action: 'accept' | 'decline'; content?: { at
   const asked: string[] = [];
   const server = mcpServer('1', async (words) => {
     called.push(words);
-    return { exitCode: 0, output: 'shop has web and db', lastWords: '' };
+    return { exitCode: 0, output: 'shop has web and db', stderrTail: '' };
   });
   const client = new Client(me, { capabilities: answer ? { elicitation: {} } : {} });
   if (answer) {

@@ -6,8 +6,8 @@ import {
   type ServerContext,
 } from '@modelcontextprotocol/server';
 import { z } from 'zod';
-import type { CallCommand, Called } from './call-command.ts';
-import { tools, type Value, wordsOf } from './tools.ts';
+import type { CallCommand, CommandOutput } from './call-command.ts';
+import { argumentsOf, tools, type Value } from './tools.ts';
 
 const json = z
   .boolean()
@@ -28,7 +28,7 @@ export function mcpServer(version: string, call: CallCommand): McpServer {
     const annotations = { readOnlyHint: effect === 'reads', destructiveHint: effect === 'harms' };
     const inputSchema = z.strictObject({ ...input, json });
     server.registerTool(name, { description, inputSchema, annotations }, async (given, context) =>
-      resultOf(await callFor(context, call, wordsOf(tool, given as Record<string, Value>))),
+      resultOf(await callFor(context, call, argumentsOf(tool, given as Record<string, Value>))),
     );
   }
   registerAttach(server, call);
@@ -70,7 +70,7 @@ function callFor(
   { mcpReq }: ServerContext,
   call: CallCommand,
   words: readonly string[],
-): Promise<Called> {
+): Promise<CommandOutput> {
   const progressToken = mcpReq._meta?.progressToken;
   let progress = 0;
   const onProgress = (message: string): void => {
@@ -87,8 +87,8 @@ function callFor(
  * Builds the tool result. A `fail` is not a tool error. On any non-zero exit code the end of
  * standard error is added, because the reason may appear only there.
  */
-function resultOf({ exitCode, output, lastWords }: Called): CallToolResult {
-  const texts = [output, exitCode === 0 ? '' : lastWords, `exit code ${exitCode}`];
+function resultOf({ exitCode, output, stderrTail }: CommandOutput): CallToolResult {
+  const texts = [output, exitCode === 0 ? '' : stderrTail, `exit code ${exitCode}`];
   return {
     content: texts.filter((text) => text !== '').map((text) => ({ type: 'text', text })),
     isError: exitCode >= ERROR,

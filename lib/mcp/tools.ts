@@ -152,7 +152,7 @@ export type Value = string | number | boolean | readonly string[] | undefined;
 /**
  * Builds the command's arguments. A value never becomes an option, even if it starts with a dash.
  */
-export function wordsOf(tool: Tool, input: Readonly<Record<string, Value>>): readonly string[] {
+export function argumentsOf(tool: Tool, input: Readonly<Record<string, Value>>): readonly string[] {
   const options = Object.entries(input)
     .filter(([field]) => !tool.arguments.includes(field))
     .flatMap(([field, value = false]) => {

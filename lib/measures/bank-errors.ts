@@ -3,7 +3,7 @@ import { checkBank } from '../checkers/bank.ts';
 import type { Json } from '../core/history.ts';
 import type { Measure } from '../core/measure.ts';
 import { finalReads, isNumber } from './final-reads.ts';
-import { ofVocabulary } from './vocabulary.ts';
+import { checkDataModel } from './vocabulary.ts';
 
 /** Null marks a missing account. */
 const balances = z.array(z.number().nullable());
@@ -35,7 +35,7 @@ export const bankErrors: Measure = {
   kind: 'safety',
   meaning: 'reads that return a wrong total, a negative balance, or missing or unknown accounts',
   of: (history) =>
-    ofVocabulary(history, 'bank', bankSchema, (spoken, workload) => {
+    checkDataModel(history, 'bank', bankSchema, (spoken, workload) => {
       const settings = settingsSchema.safeParse(workload.settings).data;
       if (settings === undefined) {
         return { status: 'unknown', reason: 'the workload does not record its accounts and total' };

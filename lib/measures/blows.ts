@@ -1,7 +1,7 @@
 import type { EventOf, History } from '../core/history.ts';
 
 /** An injected fault. `at` is the fault time, f in the definitions of the measures. */
-export interface FallenBlow {
+export interface InjectedFault {
   readonly index: number;
   /** The step, for a fault that affects machines one after another. */
   readonly step: number | undefined;
@@ -23,7 +23,7 @@ export interface FallenBlow {
 }
 
 /** The injected faults, in time order. Faults that were only planned are not included. */
-export function fallenBlows({ events }: History): readonly FallenBlow[] {
+export function injectedFaults({ events }: History): readonly InjectedFault[] {
   const injected = events
     .recorded('injected')
     .toSorted((one, other) => one.event.t - other.event.t);
@@ -46,5 +46,5 @@ function earliest(injected: EventOf<'injected'> | undefined): number {
 }
 
 /** The subject of a finding about a fault. */
-export const subjectOf = ({ index, step }: FallenBlow): { blow: number; step?: number } =>
+export const subjectOf = ({ index, step }: InjectedFault): { blow: number; step?: number } =>
   step === undefined ? { blow: index } : { blow: index, step };

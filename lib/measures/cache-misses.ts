@@ -1,7 +1,7 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /** Counts the fetches that did not find a previously stored entry. */
-export const cacheMisses = counting('missed', {
+export const cacheMisses = countingMeasure('missed', {
   name: 'cache-misses',
   kind: 'timing',
   meaning: 'fetches that did not find a previously stored entry',

@@ -1,7 +1,7 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /** Counts the objects with contents that were never written to them, including damaged objects. */
-export const corruptObjects = counting('corrupt', {
+export const corruptObjects = countingMeasure('corrupt', {
   name: 'corrupt-objects',
   kind: 'safety',
   meaning: 'objects that were read with contents that were never written to them',

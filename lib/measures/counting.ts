@@ -1,31 +1,31 @@
 import type { Finding, Measure } from '../core/measure.ts';
-import type { Count, Question } from './accounts/account.ts';
-import { answersOf } from './accounts/index.ts';
+import type { CheckName, Count } from './accounts/account.ts';
+import { runCheck } from './accounts/index.ts';
 
 /**
  * Builds a measure that runs one check on every workload. It has a finding for each workload whose
  * data model supports the check.
  */
-export function counting(
-  question: Question,
+export function countingMeasure(
+  question: CheckName,
   about: Pick<Measure, 'name' | 'kind' | 'meaning'>,
 ): Measure {
   return {
     ...about,
     unit: 'count',
     of: (history) =>
-      answersOf(question, history).map(({ workload: { name }, count }) => {
+      runCheck(question, history).map(({ workload: { name }, count }) => {
         const declared = history.header.notApplicable?.find(
           ({ workload, measure }) => workload === name && measure === about.name,
         );
         const notApplicable = declared?.because ?? count.notApplicable;
-        return settled({ ...count, notApplicable }, { workload: name });
+        return findingOf({ ...count, notApplicable }, { workload: name });
       }),
   };
 }
 
 /** If evidence is missing, a count above 0 is a lower bound, and a count of 0 is unknown. */
-function settled(count: Count, subject: Finding['subject']): Finding {
+function findingOf(count: Count, subject: Finding['subject']): Finding {
   const { value, evidence, note, missing, notApplicable } = count;
   const base = { subject, evidence, note };
   if (missing === undefined) {

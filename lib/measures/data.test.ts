@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { divergence } from './divergence.ts';
-import { blowAt, finalReadEvents, literalHistory, probeEvents } from './literal-history.ts';
+import { faultAt, finalReadEvents, literalHistory, probeEvents } from './literal-history.ts';
 import { lostWrites } from './lost-writes.ts';
 import { phantoms } from './phantoms.ts';
 import { rpo } from './rpo.ts';
@@ -18,10 +18,10 @@ const probes = probeEvents([
   { due: 1_400 },
 ]);
 const acknowledged = [0, 1, 2, 3];
-const blow = blowAt(1_000);
+const injection = faultAt(1_000);
 
 const held = (a: readonly number[], b = a, c = a) =>
-  literalHistory([blow, ...probes, ...finalReadEvents({ a, b, c })]);
+  literalHistory([injection, ...probes, ...finalReadEvents({ a, b, c })]);
 
 describe('lost writes', () => {
   test('a write that is on every node in both passes is not lost', () => {
@@ -46,7 +46,7 @@ describe('lost writes', () => {
   });
 
   test('a loss of 0 is unknown without a final read of every node', () => {
-    const history = literalHistory([blow, ...probes, ...finalReadEvents({ a: acknowledged })]);
+    const history = literalHistory([injection, ...probes, ...finalReadEvents({ a: acknowledged })]);
     expect(lostWrites.of(history)).toMatchObject([
       {
         status: 'unknown',
@@ -68,7 +68,7 @@ describe('lost writes', () => {
     const reads = finalReadEvents({ a: acknowledged });
     const restarted = finalReadEvents({ b: acknowledged }, { passes: ['restarted'] });
     const history = literalHistory(
-      [blow, ...probes, ...reads, { ...unread, machine: 'b' }, ...restarted],
+      [injection, ...probes, ...reads, { ...unread, machine: 'b' }, ...restarted],
       { topology: { name: 'toy', settings: {}, machines } },
     );
     expect(lostWrites.of(history)).toMatchObject([
@@ -77,7 +77,7 @@ describe('lost writes', () => {
   });
 
   test('a loss is a lower bound without a final read of every node', () => {
-    const history = literalHistory([blow, ...probes, ...finalReadEvents({ a: [0] })]);
+    const history = literalHistory([injection, ...probes, ...finalReadEvents({ a: [0] })]);
     expect(lostWrites.of(history)).toMatchObject([{ status: 'censored', atLeast: 3 }]);
   });
 });

@@ -9,7 +9,7 @@ import { probesOf } from './probes.ts';
 const MAX_UNDETERMINED_MS = 5_000;
 
 /** A response to a call proves for this long that the server is not deaf. */
-const ANSWER_COUNTS_MS = 1_000;
+const RESPONSE_VALID_MS = 1_000;
 
 /**
  * The longest time for which a server was deaf: it did not respond, although its process was
@@ -64,7 +64,7 @@ function deafnessOf(polls: readonly Poll[], { machine, system, history }: Server
   const pingedEveryMs = Number(settingIn(polls, 'pingedEveryMs') ?? 0);
   const hasAnswered = callsAnsweredBy(machine, system, history);
   const lives = (poll: Poll): boolean =>
-    poll.reachable && isHealthy(poll.t) && !hasAnswered(poll.t - ANSWER_COUNTS_MS, poll.t);
+    poll.reachable && isHealthy(poll.t) && !hasAnswered(poll.t - RESPONSE_VALID_MS, poll.t);
   const silent = longest(polls, (poll) => lives(poll) && poll.answers === false);
   const undeterminedMs = lengthOf(longest(polls, (poll) => lives(poll) && poll.answers === null));
   const last = polls.at(-1);
@@ -153,7 +153,7 @@ function brokerHealth(
 function endOf({ until }: Stretch, polls: readonly Poll[], { events }: History): string {
   const back = polls.find(({ t, answers }) => t > until.t && answers === true);
   if (back === undefined) return 'the server never responded again';
-  const after = (t: number): boolean => t <= back.t && t > until.t - HEALED_BEFORE_MS;
+  const after = (t: number): boolean => t <= back.t && t > until.t - RECOVERY_AFTER_HEAL_MS;
   const healed = events.of('healed').filter(({ t }) => after(t));
   const restarted = polls.some(({ t, reachable }) => t > until.t && t < back.t && !reachable);
   if (restarted) return 'the server recovered when it was restarted';
@@ -176,7 +176,7 @@ function listedAs({ from, until }: Stretch, polls: readonly Poll[]): string {
 }
 
 /** A server may need this long to recover after a fault is healed. */
-const HEALED_BEFORE_MS = 10_000;
+const RECOVERY_AFTER_HEAL_MS = 10_000;
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 const at = ({ t }: Poll): string => seconds(t);

@@ -1,7 +1,7 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /** Counts the items that are on some nodes but not on others, within one pass of final reads. */
-export const divergence = counting('divergence', {
+export const divergence = countingMeasure('divergence', {
   name: 'divergence',
   kind: 'safety',
   meaning: 'items that are on some nodes but not on others at the end of the run',

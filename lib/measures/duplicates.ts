@@ -1,10 +1,10 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /**
  * Counts the elements that are stored, or messages that were consumed, more often than they were
  * sent.
  */
-export const duplicates = counting('duplicates', {
+export const duplicates = countingMeasure('duplicates', {
   name: 'duplicates',
   kind: 'safety',
   meaning: 'elements stored, or messages consumed, more often than they were sent',

@@ -1,40 +1,41 @@
 import type { History, WorkloadFacts } from '../core/history.ts';
 import type { Finding, Subject } from '../core/measure.ts';
-import { askedSpans, within } from './asked.ts';
-import { type FallenBlow, fallenBlows, subjectOf } from './blows.ts';
-import { neverAsked, type Probe, probesOf } from './probes.ts';
+import { loadPeriods, probesDueIn } from './asked.ts';
+import { type InjectedFault, injectedFaults, subjectOf } from './blows.ts';
+import { noOperations, type Probe, probesOf } from './probes.ts';
 
 /**
  * Runs a measure for each combination of workload and fault. The measure may return several
  * findings.
  */
-export function eachBlow(
+export function eachFault(
   history: History,
   measure: (
-    blow: FallenBlow,
+    injection: InjectedFault,
     workload: WorkloadFacts,
     probes: readonly Probe[],
   ) => Finding | readonly Finding[],
   workloads: readonly WorkloadFacts[] = history.header.workloads,
 ): readonly Finding[] {
-  const blows = fallenBlows(history);
+  const injections = injectedFaults(history);
   return workloads.flatMap((workload) => {
     const probes = probesOf(history, workload);
-    const spans = askedSpans(history, workload.name);
-    return blows.flatMap((blow) => {
-      const subject = { ...subjectOf(blow), workload: workload.name };
-      if (probes.length === 0) return neverAsked(subject);
-      const asked = spans.find(({ from, until }) => from <= blow.from && blow.at < until);
-      if (asked === undefined) return notAskedThen(subject, blow);
+    const spans = loadPeriods(history, workload.name);
+    return injections.flatMap((injection) => {
+      const subject = { ...subjectOf(injection), workload: workload.name };
+      if (probes.length === 0) return noOperations(subject);
+      const asked = spans.find(({ from, until }) => from <= injection.from && injection.at < until);
+      if (asked === undefined) return workloadNotRunning(subject, injection);
       // If the load stopped before the next fault, there are no probes up to it, so that fault
       // proves no recovery.
-      const nextFrom = asked.until < blow.nextFrom ? Number.POSITIVE_INFINITY : blow.nextFrom;
-      return measure({ ...blow, nextFrom }, workload, within(probes, asked));
+      const nextFrom =
+        asked.until < injection.nextFrom ? Number.POSITIVE_INFINITY : injection.nextFrom;
+      return measure({ ...injection, nextFrom }, workload, probesDueIn(probes, asked));
     });
   });
 }
 
-const notAskedThen = (subject: Subject, { evidence }: FallenBlow): Finding => ({
+const workloadNotRunning = (subject: Subject, { evidence }: InjectedFault): Finding => ({
   status: 'unknown',
   subject,
   evidence: [evidence],

@@ -1,10 +1,10 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /**
  * Counts the requests that definitely failed: they were refused, never sent, or got an error
  * response.
  */
-export const failedRequests = counting('failed', {
+export const failedRequests = countingMeasure('failed', {
   name: 'failed-requests',
   kind: 'timing',
   meaning: 'requests that definitely failed',

@@ -1,7 +1,7 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /** Counts the elements that temporarily disappeared from reads. */
-export const flicker = counting('flicker', {
+export const flicker = countingMeasure('flicker', {
   name: 'flicker',
   kind: 'safety',
   meaning: 'elements that were read, were missing from a later read, and are present at the end',

@@ -2,13 +2,13 @@ import { formatMs } from '../core/duration.ts';
 import type { History } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import { summarizeLatency } from '../statistics/latency-histogram.ts';
-import { firstDueFrom, neverAsked, probesOf } from './probes.ts';
+import { firstDueFrom, noOperations, probesOf } from './probes.ts';
 
 /**
  * The finest resolution, set by the accuracy of a client's clock. The histogram keeps three
  * significant digits.
  */
-const LEAST_MS = 0.1;
+const MIN_RESOLUTION_MS = 0.1;
 
 /** The period in which a probe must have been due. */
 type Span = readonly [from: number, until: number];
@@ -27,7 +27,7 @@ const latency = (when: string, meaning: string, spanOf: (history: History) => Sp
     const [from, until] = spanOf(history);
     return history.header.workloads.flatMap((workload) => {
       const probes = probesOf(history, workload);
-      if (probes.length === 0) return [neverAsked({ workload: workload.name })];
+      if (probes.length === 0) return [noOperations({ workload: workload.name })];
       const due = probes.slice(firstDueFrom(probes, from), firstDueFrom(probes, until));
       const answered = due.filter(({ outcome }) => outcome === 'ok');
       return [
@@ -53,7 +53,7 @@ function finding(workload: string, latenciesMs: readonly number[]): Finding {
   }
   const { p50Ms, p95Ms, p99Ms, maxMs } = latencies;
   const note = `p50 ${formatMs(p50Ms)}, p95 ${formatMs(p95Ms)}, max ${formatMs(maxMs)} over ${count} operations`;
-  const resolution = Math.max(LEAST_MS, p99Ms / 1_000);
+  const resolution = Math.max(MIN_RESOLUTION_MS, p99Ms / 1_000);
   return { ...base, status: 'known', value: p99Ms, resolution, note };
 }
 
@@ -66,20 +66,20 @@ function lastHealedAt({ events }: History): number {
   return healed.length === 0 ? Number.POSITIVE_INFINITY : Math.max(...healed);
 }
 
-const firstBlowAt = (history: History): number =>
+const firstFaultAt = (history: History): number =>
   injectedAt(history).reduce((first, t) => Math.min(first, t), Number.POSITIVE_INFINITY);
 
 /** Latency of the steady phase. */
 export const latencyBefore = latency('before', 'before the first fault', (history) => [
   Number.NEGATIVE_INFINITY,
-  firstBlowAt(history),
+  firstFaultAt(history),
 ]);
 
 /** Latency while faults are active. */
 export const latencyDuring = latency(
   'during',
   'from the first fault until the last fault was healed',
-  (history) => [firstBlowAt(history), lastHealedAt(history)],
+  (history) => [firstFaultAt(history), lastHealedAt(history)],
 );
 
 /** Latency after all faults are healed. */

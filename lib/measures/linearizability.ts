@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { checkRegister, type RegisterOperation } from '../checkers/register/index.ts';
 import { monotonicClock } from '../core/clock.ts';
 import type { Measure } from '../core/measure.ts';
-import { ofVocabulary, outcomeOf, type Spoken } from './vocabulary.ts';
+import { checkDataModel, outcomeOf, type ParsedOperation } from './vocabulary.ts';
 
 /**
  * Far more than normal histories need. The limits exist because a search can take exponential time
@@ -34,7 +34,7 @@ export const linearizability: Measure = {
   kind: 'safety',
   meaning: 'registers (keys) whose history is not linearizable',
   of: (history) =>
-    ofVocabulary(history, 'register', registerSchema, (spoken) => {
+    checkDataModel(history, 'register', registerSchema, (spoken) => {
       const operations = spoken.map(operationOf);
       const { keys, undecided } = checkRegister(operations, { caps: CAPS, clock: monotonicClock });
       const ids = keys.flatMap(({ stuck, concurrent }) => [stuck, ...concurrent]);
@@ -49,7 +49,7 @@ export const linearizability: Measure = {
 function operationOf({
   probe,
   operation,
-}: Spoken<z.infer<typeof registerSchema>>): RegisterOperation {
+}: ParsedOperation<z.infer<typeof registerSchema>>): RegisterOperation {
   const { id, lane, invokedAt, settledAt } = probe;
   const [of] = operation.value;
   const attempt = { id, lane, key: of, invokedAt, settledAt, outcome: outcomeOf(probe) };

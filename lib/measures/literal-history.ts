@@ -73,7 +73,7 @@ export function goodProbes(from: number, to: number, everyMs = 100): readonly Li
 }
 
 /** A verified fault, injected at `t` ± `uncertaintyMs`. */
-export const blowAt = (t: number, index = 0, uncertaintyMs = 1): HistoryEvent => ({
+export const faultAt = (t: number, index = 0, uncertaintyMs = 1): HistoryEvent => ({
   t,
   type: 'injected',
   index,
@@ -133,14 +133,14 @@ export function operationEvents(all: readonly LiteralOperation[]): readonly Hist
 
 /** A history with the single workload `load`. */
 export function historyOfLoad(
-  vocabulary: string,
+  dataModel: string,
   events: readonly HistoryEvent[],
   { machines = ['a'], settings = {} }: Partial<Header['workloads'][number]> = {},
 ): History {
   const load = {
     name: 'load',
     system: 'toy',
-    vocabulary,
+    vocabulary: dataModel,
     settings,
     machines,
     lanes: 1,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  blowAt,
+  faultAt,
   goodProbes,
   type LiteralProbe,
   literalHistory,
@@ -10,8 +10,8 @@ import { longestOutage } from './longest-outage.ts';
 
 const F = 1_000;
 
-const measure = (probes: readonly LiteralProbe[], blows = [blowAt(F)]) =>
-  longestOutage.of(literalHistory([...blows, ...probeEvents(probes)]));
+const measure = (probes: readonly LiteralProbe[], injections = [faultAt(F)]) =>
+  longestOutage.of(literalHistory([...injections, ...probeEvents(probes)]));
 
 const failing = (from: number, to: number) =>
   goodProbes(from, to).map((probe) => ({ ...probe, type: 'fail' as const }));
@@ -33,7 +33,7 @@ test("if a node's return causes more downtime than its failure, the length of th
 });
 
 test('an outage that begins after the next fault belongs to that fault', () => {
-  const blows = [blowAt(F), { ...blowAt(4_000), index: 1 }];
+  const injections = [faultAt(F), { ...faultAt(4_000), index: 1 }];
   const probes = [
     ...goodProbes(0, 1_100),
     ...failing(1_100, 1_300),
@@ -41,7 +41,7 @@ test('an outage that begins after the next fault belongs to that fault', () => {
     ...failing(4_100, 4_700),
     ...goodProbes(4_700, 7_000),
   ];
-  expect(measure(probes, blows)).toMatchObject([{ value: 205 }, { value: 605 }]);
+  expect(measure(probes, injections)).toMatchObject([{ value: 205 }, { value: 605 }]);
 });
 
 test('a probe in flight counts only from the time of the fault', () => {

@@ -1,6 +1,6 @@
 import type { Measure } from '../core/measure.ts';
-import { ofVisits, type Visit } from './visits.ts';
-import type { Checked } from './vocabulary.ts';
+import { checkGuestPolls, type GuestPoll } from './visits.ts';
+import type { CheckResult } from './vocabulary.ts';
 
 /**
  * Counts the virtual machines that ran from a different disk than at the start. They keep their
@@ -11,10 +11,10 @@ export const lostDisks: Measure = {
   unit: 'count',
   kind: 'safety',
   meaning: 'virtual machines that came back with a new disk',
-  of: (history) => ofVisits(history, check),
+  of: (history) => checkGuestPolls(history, check),
 };
 
-function check(visits: readonly Visit[]): Checked {
+function check(visits: readonly GuestPoll[]): CheckResult {
   const seen = visits.flatMap(({ id, running }) => running.map((guest) => ({ ...guest, id })));
   const servers = Map.groupBy(seen, ({ name }) => name);
   const lost = [...servers].flatMap(([name, [first, ...later]]) => {

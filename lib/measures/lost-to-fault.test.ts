@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../core/history.ts';
 import {
-  blowAt,
+  faultAt,
   finalReadEvents,
   goodProbes,
   literalHistory,
@@ -28,7 +28,7 @@ function losing(stretches: readonly (readonly [number, number])[], between = [re
     stretches.some(([from, until]) => due >= from && due < until) ? [] : [id],
   );
   return literalHistory([
-    ...[blowAt(2_000, 0), ...between, blowAt(10_000, 1)],
+    ...[faultAt(2_000, 0), ...between, faultAt(10_000, 1)],
     ...[...probeEvents(probes), ...finalReadEvents({ a, b: a, c: a })],
   ]);
 }
@@ -57,6 +57,6 @@ test.each([
 });
 
 test('without a final read nothing is attributed', () => {
-  const history = literalHistory([blowAt(2_000), ...probeEvents(goodProbes(0, 5_000))]);
+  const history = literalHistory([faultAt(2_000), ...probeEvents(goodProbes(0, 5_000))]);
   expect(lossesByFault(history, 'set')).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 import type { History } from '../core/history.ts';
-import { answersOf } from './accounts/index.ts';
-import { type FallenBlow, fallenBlows } from './blows.ts';
+import { runCheck } from './accounts/index.ts';
+import { type InjectedFault, injectedFaults } from './blows.ts';
 import type { Probe } from './probes.ts';
 
 /** The wait for recovery lasts this much longer than the stability window (run/health.ts). */
@@ -13,7 +13,7 @@ const QUIET_MS = 1_000;
  * lost, that second separates their losses. Otherwise a write between two faults counts for both.
  */
 export function lostTo(
-  fault: FallenBlow,
+  fault: InjectedFault,
   lost: readonly Probe[],
   { header, events }: History,
 ): readonly Probe[] {
@@ -41,10 +41,10 @@ export function lossesByFault(
   history: History,
   workload: string,
 ): ReadonlyMap<number, number> | undefined {
-  const count = answersOf('lost', history).find((one) => one.workload.name === workload)?.count;
+  const count = runCheck('lost', history).find((one) => one.workload.name === workload)?.count;
   if (count === undefined || count.missing !== undefined) return undefined;
   const { gone = [], value } = count;
-  const faults = Map.groupBy(fallenBlows(history), ({ index }) => index);
+  const faults = Map.groupBy(injectedFaults(history), ({ index }) => index);
   const losses = [...faults].map(([index, steps]): [number, number] => [
     index,
     new Set(steps.flatMap((step) => lostTo(step, gone, history))).size,

@@ -3,7 +3,7 @@ import type { DownService, HistoryEvent } from '../core/history.ts';
 import { reportOf } from '../core/report.ts';
 import { rto } from './expectations.ts';
 import { measures } from './index.ts';
-import { blowAt, goodProbes, literalHistory, probeEvents } from './literal-history.ts';
+import { faultAt, goodProbes, literalHistory, probeEvents } from './literal-history.ts';
 import { nodesDown } from './nodes-down.ts';
 
 const HEALED_AT = 10_000;
@@ -36,7 +36,7 @@ function historyOf({
   const t = HEALED_AT + waitedMs;
   const proofs = [{ claim: 'a was started', vantage: 'engine', observed: 'pid 7', holds: true }];
   const vitals = { loopDelayMaxMs: 1, latenessMaxMs: 1, cpuStealPercent: 0, cpuPressurePercent };
-  const processors =
+  const cpus =
     usedPercent === undefined
       ? null
       : { count: 2, busyPercent: 200, harnessPercent: 5, servicesPercent: { 'a/db': usedPercent } };
@@ -44,11 +44,16 @@ function historyOf({
   return literalHistory([
     ...probeEvents([...goodProbes(0, 4_900), ...refused]),
     { t: 4_000, type: 'steadiness', steady: true, detail: '' },
-    blowAt(5_000),
+    faultAt(5_000),
     { t: HEALED_AT, type: 'healed', index: 0, proofs },
     ...Array.from(
       { length: t / 1_000 },
-      (_, second): HistoryEvent => ({ t: second * 1_000, type: 'harness', ...vitals, processors }),
+      (_, second): HistoryEvent => ({
+        t: second * 1_000,
+        type: 'harness',
+        ...vitals,
+        processors: cpus,
+      }),
     ),
     { t, type: 'phase', phase: 'final', down },
     ...(backAfterMs === undefined ? [] : returning(t, backAfterMs)),

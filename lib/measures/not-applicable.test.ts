@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { historyOf } from '../core/event-log.ts';
-import type { EventOf, Expectation, History, HistoryEvent } from '../core/history.ts';
+import type { Assertion, EventOf, History, HistoryEvent } from '../core/history.ts';
 import { type Report, reportOf } from '../core/report.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
 import { consoleReport } from '../reporters/console.ts';
@@ -75,7 +75,7 @@ const requestsFor = (expected: string[]): History =>
     withWorkload({ vocabulary: 'requests' }),
   );
 
-test.each<[string, Expectation, History]>([
+test.each<[string, Assertion, History]>([
   ['toy has no primary', twoPrimaries.never, noPrimary],
   ['toy has only one node', twoPrimaries.never, oneNode],
   ['only one node keeps the data', nothingDiverged, oneNode],
@@ -92,23 +92,23 @@ test.each<[string, Expectation, History]>([
     requestsFor(['toy-1', 'toy-2', 'toy-3']),
   ],
   ['no share is above 100 %', availability.atLeast(0), sound],
-])('a single assertion does not pass if %s (%#)', (because, expectation, history) => {
-  expect(reportOf(history, measures, [expectation]).verdict).toMatchObject({
+])('a single assertion does not pass if %s (%#)', (because, assertion, history) => {
+  expect(reportOf(history, measures, [assertion]).verdict).toMatchObject({
     kind: 'unknown',
-    because: `no assertion can fail: ${expectation.measure} is not applicable (${because})`,
+    because: `no assertion can fail: ${assertion.measure} is not applicable (${because})`,
     judgements: [],
-    notApplicable: [{ expectation, because }],
+    notApplicable: [{ expectation: assertion, because }],
   });
 });
 
-test.each<[Expectation, History]>([
+test.each<[Assertion, History]>([
   [twoPrimaries.never, sound],
   [nothingDiverged, sound],
   [noDuplicates, sound],
   [noMisrouted, requestsFor(['toy-1'])],
   [availability.atLeast(1), sound],
-])('an assertion that could have failed is counted (%#)', (expectation, history) => {
-  const { verdict } = reportOf(history, measures, [expectation]);
+])('an assertion that could have failed is counted (%#)', (assertion, history) => {
+  const { verdict } = reportOf(history, measures, [assertion]);
   expect(verdict).toMatchObject({ kind: 'pass', because: 'all 1 assertions hold' });
 });
 

@@ -3,7 +3,7 @@ import type { History, WorkloadFacts } from '../core/history.ts';
 /**
  * Memoizes a function per history and workload, because most measures need the same derived data.
  */
-export function onceAHistory<Made>(
+export function memoizePerWorkload<Made>(
   make: (history: History, workload: WorkloadFacts) => Made,
 ): (history: History, workload: WorkloadFacts) => Made {
   const known = new WeakMap<History, Map<string, { readonly made: Made }>>();

@@ -26,14 +26,14 @@ export const operatorLateness: Measure = {
         value: latest.event.latenessMaxMs,
         resolution: 0,
         evidence: [latest.position],
-        note: usually(history),
+        note: describeTypicalDelay(history),
       },
     ];
   },
 };
 
 /** Describes the typical start delay, over all workloads. */
-function usually({ header, events }: History): string {
+function describeTypicalDelay({ header, events }: History): string {
   const histogram = latencyHistogram();
   for (const { name } of header.workloads) {
     for (const { invokedAt, due } of events.operations(name)) histogram.record(invokedAt - due);

@@ -1,7 +1,7 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /** Counts the messages whose first delivery came after a later message from the same producer. */
-export const outOfOrder = counting('outOfOrder', {
+export const outOfOrder = countingMeasure('outOfOrder', {
   name: 'out-of-order',
   kind: 'safety',
   meaning: 'messages that reached a consumer after a later message from the same producer',

@@ -1,9 +1,14 @@
 import type { EventOf, History, Recorded, WorkloadFacts } from '../core/history.ts';
 import type { Known, Subject } from '../core/measure.ts';
-import { type Foretold, LOGGED_PHASES, OUTAGE_PHASES, type OutagePhase } from '../core/recovery.ts';
+import {
+  LOGGED_PHASES,
+  OUTAGE_PHASES,
+  type OutagePhase,
+  type Predicted,
+} from '../core/recovery.ts';
 import type { Report } from '../core/report.ts';
-import { type FallenBlow, fallenBlows } from './blows.ts';
-import { concernedBy, probesOf } from './probes.ts';
+import { type InjectedFault, injectedFaults } from './blows.ts';
+import { probesAffectedAt, probesOf } from './probes.ts';
 import { rtoAll } from './rto.ts';
 
 /** One outage, split into phases that add up to its `rto.all`. */
@@ -16,7 +21,7 @@ export interface SplitOutage {
   readonly way: string | undefined;
   /** All five phases, in order. */
   readonly phases: readonly SplitPhase[];
-  readonly foretold: Foretold | undefined;
+  readonly foretold: Predicted | undefined;
 }
 
 /** The time of a phase that was not observed counts towards the next observed phase. */
@@ -43,33 +48,44 @@ interface End {
  * A log line is timestamped when it reaches the harness. This is its delay on the way through
  * Docker.
  */
-const LOG_TRAVELS_MS = 20;
+const LOG_DELAY_MS = 20;
 
 /** Splits every outage that has ended into phases, using the log lines and responses within it. */
 export function outagePhases({ history, measurements }: Report): readonly SplitOutage[] {
   const findings = measurements.find(({ measure }) => measure.name === rtoAll.name)?.findings ?? [];
-  const blows = fallenBlows(history);
+  const injections = injectedFaults(history);
   return findings.flatMap((finding) => {
     const { subject } = finding;
-    const blow = blows.find(({ index, step }) => index === subject.blow && step === subject.step);
+    const injection = injections.find(
+      ({ index, step }) => index === subject.blow && step === subject.step,
+    );
     const workload = history.header.workloads.find(({ name }) => name === subject.workload);
     if (finding.status !== 'known' || finding.value === 0) return [];
-    return blow && workload ? split(history, finding, blow, workload) : [];
+    return injection && workload ? split(history, finding, injection, workload) : [];
   });
 }
 
 function split(
   history: History,
   rto: Known,
-  blow: FallenBlow,
+  injection: InjectedFault,
   workload: WorkloadFacts,
 ): SplitOutage {
   const { subject, value: outageMs, resolution } = rto;
-  const evidence = rto.evidence.at(-1) ?? blow.evidence;
+  const evidence = rto.evidence.at(-1) ?? injection.evidence;
   const back = { phase: 'clients back', t: history.events.at(evidence)?.t ?? 0, evidence } as const;
   const begin = back.t - outageMs;
-  const { way, ends } = lastWay(history, { blow, system: workload.system, begin, end: back.t });
-  const served = firstAnswer(history, workload, { blow, after: ends.at(-1)?.t ?? begin, back });
+  const { way, ends } = slowestRecovery(history, {
+    blow: injection,
+    system: workload.system,
+    begin,
+    end: back.t,
+  });
+  const served = firstSuccess(history, workload, {
+    blow: injection,
+    after: ends.at(-1)?.t ?? begin,
+    back,
+  });
   const seen = [...ends, served, back];
   const phases = OUTAGE_PHASES.map((phase): SplitPhase => {
     const index = seen.findIndex((end) => end.phase === phase);
@@ -77,36 +93,36 @@ function split(
     if (end === undefined) return { phase, status: 'not seen' };
     // If there are log lines, each phase before full recovery (`clients back`) begins or ends with
     // one.
-    const blurMs = ends.length > 0 && end !== back ? LOG_TRAVELS_MS + stallNear(history, end.t) : 0;
+    const blurMs = ends.length > 0 && end !== back ? LOG_DELAY_MS + stallNear(history, end.t) : 0;
     return {
       ...{ phase, status: 'seen', evidence: end.evidence },
       ms: round(end.t - (seen[index - 1]?.t ?? begin)),
       endsAtMs: round(end.t - begin),
-      resolutionMs: round(blurMs + (index < ends.length ? blow.uncertaintyMs : resolution)),
+      resolutionMs: round(blurMs + (index < ends.length ? injection.uncertaintyMs : resolution)),
     };
   });
-  const foretold = history.header.foretold?.find(
-    (one) => one.blow === blow.index && one.workload === workload.name,
+  const predicted = history.header.foretold?.find(
+    (one) => one.blow === injection.index && one.workload === workload.name,
   );
-  return { subject, outageMs, way, phases, foretold };
+  return { subject, outageMs, way, phases, foretold: predicted };
 }
 
 interface Span {
-  readonly blow: FallenBlow;
+  readonly blow: InjectedFault;
   readonly system: string;
   readonly begin: number;
   readonly end: number;
 }
 
 /** Several recoveries can run in parallel. Clients waited for the one that finished last. */
-function lastWay(
+function slowestRecovery(
   history: History,
   { blow, system, begin, end }: Span,
 ): { readonly way: string | undefined; readonly ends: readonly End[] } {
-  const struck = struckBy(history, blow);
+  const struck = machinesHitBy(history, blow);
   // A line logged after the next fault may be about that fault. A response may arrive before the
   // line that announces it.
-  const until = Math.min(end + LOG_TRAVELS_MS, blow.nextFrom);
+  const until = Math.min(end + LOG_DELAY_MS, blow.nextFrom);
   const signs = history.events
     .recorded('log')
     .filter(({ event }) => event.t >= begin && event.t <= until && !struck.includes(event.machine))
@@ -126,7 +142,10 @@ function lastWay(
  * The machines that the fault hit. The log of an isolated or frozen machine does not show the
  * recovery of the others.
  */
-function struckBy({ events, header }: History, { index, step }: FallenBlow): readonly string[] {
+function machinesHitBy(
+  { events, header }: History,
+  { index, step }: InjectedFault,
+): readonly string[] {
   const { machines = [], services } =
     events.of('blow').find((one) => one.index === index && one.step === step) ?? {};
   return services === undefined && machines.length < header.topology.machines.length
@@ -148,12 +167,16 @@ function inOrder(
 }
 
 /** The first successful operation, however late, after both `after` and the first bad probe. */
-function firstAnswer(
+function firstSuccess(
   history: History,
   workload: WorkloadFacts,
-  { blow, after, back }: { readonly blow: FallenBlow; readonly after: number; readonly back: End },
+  {
+    blow,
+    after,
+    back,
+  }: { readonly blow: InjectedFault; readonly after: number; readonly back: End },
 ): End {
-  const probes = concernedBy(probesOf(history, workload), blow.from);
+  const probes = probesAffectedAt(probesOf(history, workload), blow.from);
   const since = Math.max(after, probes.find(({ good }) => !good)?.settledAt ?? after);
   const { t, evidence } = probes
     .filter(({ outcome, settledAt }) => outcome === 'ok' && settledAt >= since)

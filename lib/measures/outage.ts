@@ -1,5 +1,5 @@
-import type { FallenBlow } from './blows.ts';
-import { concernedBy, type Probe } from './probes.ts';
+import type { InjectedFault } from './blows.ts';
+import { type Probe, probesAffectedAt } from './probes.ts';
 
 /**
  * The effect of a fault on a sequence of probes. Times are on the history's clock, and durations
@@ -35,15 +35,15 @@ export type Outage =
  * @param probes in order of due time
  */
 export function outageAfter(
-  { at, from: since, nextFrom }: FallenBlow,
+  { at, from: since, nextFrom }: InjectedFault,
   probes: readonly Probe[],
   { stabilityMs, deadlineMs }: { readonly stabilityMs: number; readonly deadlineMs: number },
 ): Outage {
-  const concerned = concernedBy(probes, since);
+  const concerned = probesAffectedAt(probes, since);
   const lastDue = concerned.at(-1)?.due ?? Number.NEGATIVE_INFINITY;
   const first = concerned.findIndex(({ good }) => !good);
   const from = concerned[first];
-  if (from === undefined || isInTime(from, nextFrom, deadlineMs)) {
+  if (from === undefined || isWithinDeadline(from, nextFrom, deadlineMs)) {
     return lastDue >= at + stabilityMs || nextFrom < Number.POSITIVE_INFINITY
       ? { kind: 'none' }
       : {
@@ -51,12 +51,12 @@ export function outageAfter(
           reason: `the recording ended less than ${stabilityMs} ms after the fault`,
         };
   }
-  const stretch = stableStretch(concerned.slice(first), stabilityMs);
+  const stretch = stablePeriod(concerned.slice(first), stabilityMs);
   if (stretch === undefined) {
     return { kind: 'lasting', from, recordedMs: Math.max(0, lastDue - at) };
   }
   const { last = from, until } = stretch;
-  const rtoMs = Math.max(0, until.settledAt - feltAt(at, from));
+  const rtoMs = Math.max(0, until.settledAt - effectiveAt(at, from));
   return { kind: 'recovered', from, last, until, rtoMs };
 }
 
@@ -64,17 +64,20 @@ export function outageAfter(
  * The latest time at which a fault took effect: its injection time, or an earlier failure of the
  * probe.
  */
-export const feltAt = (at: number, { settledAt }: Probe): number => Math.min(at, settledAt);
+export const effectiveAt = (at: number, { settledAt }: Probe): number => Math.min(at, settledAt);
 
 /** Whether a probe could still have been good at `t`: due later, or in flight and not overdue. */
-export const isInTime = ({ due, settledAt }: Probe, t: number, deadlineMs: number): boolean =>
-  due >= t || (settledAt > t && due + deadlineMs > t);
+export const isWithinDeadline = (
+  { due, settledAt }: Probe,
+  t: number,
+  deadlineMs: number,
+): boolean => due >= t || (settledAt > t && due + deadlineMs > t);
 
 /**
  * The first probe that starts a full stability window of good probes, and the last bad probe before
  * it.
  */
-function stableStretch(
+function stablePeriod(
   probes: readonly Probe[],
   stabilityMs: number,
 ): { readonly last: Probe | undefined; readonly until: Probe } | undefined {

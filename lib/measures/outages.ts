@@ -1,7 +1,7 @@
 import { formatMs } from '../core/duration.ts';
 import type { Finding, Measure } from '../core/measure.ts';
-import { askedSpans, within } from './asked.ts';
-import { neverAsked, type Probe, probesOf } from './probes.ts';
+import { loadPeriods, probesDueIn } from './asked.ts';
+import { noOperations, type Probe, probesOf } from './probes.ts';
 
 /** A period in which a workload was not served. */
 export interface OutageSpan {
@@ -23,9 +23,9 @@ export const outages: Measure = {
   of: (history) =>
     history.header.workloads.flatMap((workload): readonly Finding[] => {
       const probes = probesOf(history, workload);
-      if (probes.length === 0) return [neverAsked({ workload: workload.name })];
-      const spans = askedSpans(history, workload.name).flatMap((asked) =>
-        outageSpans(within(probes, asked), history.header.stabilityMs),
+      if (probes.length === 0) return [noOperations({ workload: workload.name })];
+      const spans = loadPeriods(history, workload.name).flatMap((asked) =>
+        outageSpans(probesDueIn(probes, asked), history.header.stabilityMs),
       );
       return [
         {

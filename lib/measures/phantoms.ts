@@ -1,11 +1,11 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /**
  * Counts the data that is present although its write definitely failed or was never sent. If a
  * phantom is found, first check whether the write's error really belongs on the system's list of
  * definite failures (`errors.ts`).
  */
-export const phantoms = counting('phantoms', {
+export const phantoms = countingMeasure('phantoms', {
   name: 'phantoms',
   kind: 'safety',
   meaning:

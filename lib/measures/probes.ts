@@ -1,6 +1,6 @@
 import type { Finding, Subject } from '../core/measure.ts';
 import type { OperationRecord } from '../core/operation-columns.ts';
-import { onceAHistory } from './once-a-history.ts';
+import { memoizePerWorkload } from './once-a-history.ts';
 
 /** One operation from its due time to its completion. */
 export interface Probe extends OperationRecord {
@@ -9,7 +9,7 @@ export interface Probe extends OperationRecord {
 }
 
 /** The probes of one workload, sorted by due time and then by id. */
-export const probesOf = onceAHistory(({ events }, { name, deadlineMs }): readonly Probe[] => {
+export const probesOf = memoizePerWorkload(({ events }, { name, deadlineMs }): readonly Probe[] => {
   const probes: Probe[] = [];
   for (const operation of events.operations(name)) {
     const { outcome, settledAt, due } = operation;
@@ -19,7 +19,7 @@ export const probesOf = onceAHistory(({ events }, { name, deadlineMs }): readonl
 });
 
 /** The finding for a workload that had no operation due: unknown. */
-export const neverAsked = (subject: Subject): Finding => ({
+export const noOperations = (subject: Subject): Finding => ({
   status: 'unknown',
   subject,
   evidence: [],
@@ -59,7 +59,7 @@ function firstFrom(probes: readonly Probe[], at: number, timeOf: (probe: Probe) 
  *
  * @param probes in order of due time
  */
-export function concernedBy(probes: readonly Probe[], at: number): readonly Probe[] {
+export function probesAffectedAt(probes: readonly Probe[], at: number): readonly Probe[] {
   const later = firstDueFrom(probes, at);
   const inFlight = probes.slice(0, later).filter(({ settledAt }) => settledAt > at);
   return [...inFlight, ...probes.slice(later)];

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../core/history.ts';
 import { divergence } from './divergence.ts';
 import {
-  blowAt,
+  faultAt,
   finalReadEvents,
   type LiteralProbe,
   literalHistory,
@@ -56,7 +56,7 @@ function eventsOf(
   probes: readonly LiteralProbe[],
   held: Readonly<Record<string, readonly number[]>>,
 ): readonly HistoryEvent[] {
-  return [blowAt(1_000), ...probeEvents(probes), ...finalReadEvents(held)];
+  return [faultAt(1_000), ...probeEvents(probes), ...finalReadEvents(held)];
 }
 
 const everywhere = (elements: readonly number[]) =>

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { formatMs } from '../core/duration.ts';
 import type { Measure } from '../core/measure.ts';
-import { type Checked, ofVocabulary, type Spoken } from './vocabulary.ts';
+import { type CheckResult, checkDataModel, type ParsedOperation } from './vocabulary.ts';
 
 /**
  * The data model `held-tokens`. An operation has a result if an unexpired token was accepted or
@@ -22,10 +22,10 @@ export const refusedTokens: Measure = {
   unit: 'count',
   kind: 'safety',
   meaning: 'tokens that were rejected although they had neither expired nor been revoked',
-  of: (history) => ofVocabulary(history, 'held-tokens', showSchema, check),
+  of: (history) => checkDataModel(history, 'held-tokens', showSchema, check),
 };
 
-function check(spoken: readonly Spoken<z.infer<typeof showSchema>>[]): Checked {
+function check(spoken: readonly ParsedOperation<z.infer<typeof showSchema>>[]): CheckResult {
   const shown = spoken.flatMap(({ probe: { id }, operation: { answer } }) =>
     answer === undefined ? [] : [{ ...answer, id }],
   );

@@ -1,6 +1,6 @@
 import type { Finding, Measure } from '../core/measure.ts';
-import { answersOf } from './accounts/index.ts';
-import { fallenBlows, subjectOf } from './blows.ts';
+import { runCheck } from './accounts/index.ts';
+import { injectedFaults, subjectOf } from './blows.ts';
 import { lostTo } from './lost-to-fault.ts';
 
 /**
@@ -18,14 +18,14 @@ export const rpo: Measure = {
   meaning:
     'data loss window (RPO): longest time between the fault and the acknowledgement of a lost write',
   of: (history) =>
-    answersOf('lost', history).flatMap(
+    runCheck('lost', history).flatMap(
       ({ workload, count: { gone = [], missing, notApplicable } }) =>
-        fallenBlows(history).map((blow): Finding => {
-          const { at, uncertaintyMs, evidence } = blow;
-          const mine = lostTo(blow, gone, history);
+        injectedFaults(history).map((injection): Finding => {
+          const { at, uncertaintyMs, evidence } = injection;
+          const mine = lostTo(injection, gone, history);
           const value = mine.map(({ settledAt }) => Math.abs(at - settledAt)).reduce(max, 0);
           const base = {
-            subject: { ...subjectOf(blow), workload: workload.name },
+            subject: { ...subjectOf(injection), workload: workload.name },
             resolution: uncertaintyMs,
             evidence: [evidence, ...mine.map(({ settled }) => settled)],
             note: `${mine.length} lost`,

@@ -1,11 +1,11 @@
 import type { Finding, Measure } from '../core/measure.ts';
-import { type FallenBlow, fallenBlows, subjectOf } from './blows.ts';
-import { eachBlow } from './each-blow.ts';
-import { isInTime } from './outage.ts';
-import { concernedBy, firstDueFrom, type Probe, probesOf } from './probes.ts';
+import { type InjectedFault, injectedFaults, subjectOf } from './blows.ts';
+import { eachFault } from './each-blow.ts';
+import { isWithinDeadline } from './outage.ts';
+import { firstDueFrom, type Probe, probesAffectedAt, probesOf } from './probes.ts';
 
 /** Latency has recovered if its 95th percentile is within this factor of the steady phase's. */
-const TOLERATED = 1.5;
+const TOLERATED_FACTOR = 1.5;
 const QUANTILE = 0.95;
 /** The minimum number of probes in the steady phase for a meaningful 95th percentile. */
 const STEADY_PROBES = 20;
@@ -25,7 +25,7 @@ export const rtoPerformance: Measure = {
     'from the fault until p95 latency stays within 1.5 times its value before the first fault',
   of: (history) => {
     const { workloads, stabilityMs } = history.header;
-    const [first] = fallenBlows(history);
+    const [first] = injectedFaults(history);
     if (first === undefined) return [];
     const steady = new Map(
       workloads.map((workload) => [
@@ -33,15 +33,19 @@ export const rtoPerformance: Measure = {
         steadyPercentile(probesOf(history, workload), first.at),
       ]),
     );
-    return eachBlow(history, (blow, workload, probes): Finding => {
-      const subject = { ...subjectOf(blow), workload: workload.name };
+    return eachFault(history, (injection, workload, probes): Finding => {
+      const subject = { ...subjectOf(injection), workload: workload.name };
       const steadyMs = steady.get(workload.name) ?? 'the workload ran no operations';
-      const base = { subject, evidence: [blow.evidence], note: '' };
+      const base = { subject, evidence: [injection.evidence], note: '' };
       if (typeof steadyMs === 'string') return { ...base, status: 'unknown', reason: steadyMs };
-      const resolution = workload.intervalMs + blow.uncertaintyMs;
-      const allowedMs = TOLERATED * steadyMs;
+      const resolution = workload.intervalMs + injection.uncertaintyMs;
+      const allowedMs = TOLERATED_FACTOR * steadyMs;
       const note = `p95 was ${steadyMs.toFixed(1)} ms before the first fault, limit ${allowedMs.toFixed(1)} ms`;
-      return after(blow, probes, { stabilityMs, allowedMs, base: { ...base, note, resolution } });
+      return latencyRecoveryAfter(injection, probes, {
+        stabilityMs,
+        allowedMs,
+        base: { ...base, note, resolution },
+      });
     });
   },
 };
@@ -71,21 +75,21 @@ interface Terms {
   readonly base: Pick<Finding, 'subject' | 'evidence' | 'note'> & { readonly resolution: number };
 }
 
-function after(
-  { at, from, nextFrom }: FallenBlow,
+function latencyRecoveryAfter(
+  { at, from, nextFrom }: InjectedFault,
   probes: readonly Probe[],
   { stabilityMs, allowedMs, base }: Terms,
 ): Finding {
-  const concerned = concernedBy(probes, from);
+  const concerned = probesAffectedAt(probes, from);
   const isSlow = concerned.map((probe) => latencyOf(probe) > allowedMs);
   const firstSlow = concerned[isSlow.indexOf(true)];
   const lastDue = concerned.at(-1)?.due ?? Number.NEGATIVE_INFINITY;
-  const start = quickStretch(concerned, isSlow, stabilityMs);
+  const start = firstFastWindow(concerned, isSlow, stabilityMs);
   if (start === 'none' && lastDue < at + stabilityMs) {
     const reason = `the recording ended less than ${stabilityMs} ms after the fault`;
     return { ...base, status: 'unknown', reason };
   }
-  if (start === 0 || firstSlow === undefined || isInTime(firstSlow, nextFrom, allowedMs)) {
+  if (start === 0 || firstSlow === undefined || isWithinDeadline(firstSlow, nextFrom, allowedMs)) {
     return { ...base, status: 'known', value: 0 };
   }
   const back = start === 'none' ? undefined : concerned[start];
@@ -100,7 +104,7 @@ function after(
  * slow. This is the same as a nearest-rank 95th percentile within the limit. The very first probe
  * may be slow itself: if its window qualifies, latency was never degraded.
  */
-function quickStretch(
+function firstFastWindow(
   probes: readonly Probe[],
   isSlow: readonly boolean[],
   windowMs: number,

@@ -1,6 +1,6 @@
 import type { EventOf, History } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
-import { type FallenBlow, fallenBlows, subjectOf } from './blows.ts';
+import { type InjectedFault, injectedFaults, subjectOf } from './blows.ts';
 
 /** The recovery time until the system could survive the same fault again. */
 export const rtoRedundancy: Measure = {
@@ -10,10 +10,10 @@ export const rtoRedundancy: Measure = {
   stalls: 'blur-until-recovered',
   meaning: 'from the fault until the system reports full redundancy again and keeps it',
   of: (history) => {
-    const blows = fallenBlows(history);
+    const injections = injectedFaults(history);
     const systems = Map.groupBy(reports(history), ({ system }) => system);
     return [...systems].flatMap(([system, all]) =>
-      blows.map((blow) => redundancyAfter(blow, system, all, history)),
+      injections.map((injection) => redundancyAfter(injection, system, all, history)),
     );
   },
 };
@@ -33,16 +33,17 @@ function reports({ events }: History): readonly Report[] {
 }
 
 function redundancyAfter(
-  blow: FallenBlow,
+  injection: InjectedFault,
   system: string,
   all: readonly Report[],
   history: History,
 ): Finding {
   const { stabilityMs } = history.header;
-  const base = { subject: { ...subjectOf(blow), system }, note: '' };
-  const resolutionAt = (t: number) => round(pollGapBefore(t, system, history) + blow.uncertaintyMs);
-  const evidence = [blow.evidence];
-  const after = all.filter(({ t }) => t >= blow.from);
+  const base = { subject: { ...subjectOf(injection), system }, note: '' };
+  const resolutionAt = (t: number) =>
+    round(pollGapBefore(t, system, history) + injection.uncertaintyMs);
+  const evidence = [injection.evidence];
+  const after = all.filter(({ t }) => t >= injection.from);
   const last = after.at(-1);
   if (last === undefined) {
     return {
@@ -54,12 +55,13 @@ function redundancyAfter(
   }
   const first = after.findIndex(({ full }) => !full);
   const lost = after[first];
-  const isOpen = blow.nextFrom === Number.POSITIVE_INFINITY && last.t < blow.at + stabilityMs;
+  const isOpen =
+    injection.nextFrom === Number.POSITIVE_INFINITY && last.t < injection.at + stabilityMs;
   if (lost === undefined && isOpen) {
     const reason = `the recording ended less than ${stabilityMs} ms after the fault`;
     return { ...base, status: 'unknown', evidence, reason };
   }
-  if (lost === undefined || lost.t >= blow.nextFrom) {
+  if (lost === undefined || lost.t >= injection.nextFrom) {
     const resolution = resolutionAt(last.t);
     return {
       ...base,
@@ -70,10 +72,10 @@ function redundancyAfter(
       note: 'no loss of redundancy was observed',
     };
   }
-  const back = stretchStart(after.slice(first), stabilityMs);
+  const back = firstStableReport(after.slice(first), stabilityMs);
   if (back === undefined) {
     const note = `last report: ${last.detail}`;
-    const atLeast = last.t - blow.at;
+    const atLeast = last.t - injection.at;
     return {
       ...base,
       status: 'censored',
@@ -86,7 +88,7 @@ function redundancyAfter(
   return {
     ...base,
     status: 'known',
-    value: round(Math.max(0, back.t - blow.at)),
+    value: round(Math.max(0, back.t - injection.at)),
     resolution: resolutionAt(back.t),
     evidence: [...evidence, lost.position, back.position],
     note: `while degraded: ${lost.detail}`,
@@ -112,7 +114,7 @@ const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;
  * The first report of full redundancy after which every report stays full for the whole stability
  * window.
  */
-function stretchStart(all: readonly Report[], stabilityMs: number): Report | undefined {
+function firstStableReport(all: readonly Report[], stabilityMs: number): Report | undefined {
   let start: Report | undefined;
   for (const report of all) {
     if (!report.full) start = undefined;

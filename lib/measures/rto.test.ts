@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  blowAt,
+  faultAt,
   goodProbes,
   type LiteralProbe,
   literalHistory,
@@ -13,7 +13,7 @@ const F = 1_000;
 
 /** The finding of a run with a fault at 1 s. */
 function measure(probes: readonly LiteralProbe[], clock = rtoAll) {
-  const history = literalHistory([blowAt(F), ...probeEvents(probes)]);
+  const history = literalHistory([faultAt(F), ...probeEvents(probes)]);
   const [finding] = clock.of(history);
   return finding;
 }
@@ -33,7 +33,7 @@ test('a failure within the timing uncertainty of the next fault belongs to that 
   const met = { due: next - 50, after: 40, type: 'info' as const };
   const probes = [...goodProbes(0, 4_950), met, ...goodProbes(5_200, 9_000)];
   const histories = [20, 5].map((uncertaintyMs) =>
-    literalHistory([blowAt(F), blowAt(next, 1, uncertaintyMs), ...probeEvents(probes)]),
+    literalHistory([faultAt(F), faultAt(next, 1, uncertaintyMs), ...probeEvents(probes)]),
   );
   const values = histories.map((history) =>
     [rtoAll, longestOutage].map(({ of }) =>
@@ -57,8 +57,8 @@ test('a failure after the next fault was ordered belongs to that fault and start
   const met = { due: next - 50, after: 30, type: 'fail' as const };
   const probes = [...goodProbes(0, 4_950), met, ...goodProbes(5_200, 9_000)];
   const [first, second] = [undefined, next - 60].map((orderedAt) => {
-    const blow = { ...blowAt(next, 1), ...(orderedAt === undefined ? {} : { orderedAt }) };
-    const history = literalHistory([blowAt(F), blow, ...probeEvents(probes)]);
+    const injection = { ...faultAt(next, 1), ...(orderedAt === undefined ? {} : { orderedAt }) };
+    const history = literalHistory([faultAt(F), injection, ...probeEvents(probes)]);
     return rtoAll.of(history).map((found) => found.status === 'known' && found.value);
   });
   expect(first).toEqual([4_205, 0]);
@@ -72,7 +72,7 @@ test('a load that stops soon after a fault is no evidence of recovery, even if a
   ] as const;
   const probes = [...goodProbes(0, 1_200), ...goodProbes(8_000, 15_000)];
   const history = literalHistory([
-    ...[blowAt(F), blowAt(10_000, 1)],
+    ...[faultAt(F), faultAt(10_000, 1)],
     ...loads,
     ...probeEvents(probes),
   ]);
@@ -124,8 +124,8 @@ test('a probe belongs to the next fault if it was still within its deadline then
   const lost = (due: number) =>
     rtoAll.of(
       literalHistory([
-        blowAt(F),
-        blowAt(9_000, 1),
+        faultAt(F),
+        faultAt(9_000, 1),
         ...probeEvents([...goodProbes(0, 8_000), { due }, ...goodProbes(9_500, 13_000)]),
       ]),
     );
@@ -136,7 +136,7 @@ test('a probe belongs to the next fault if it was still within its deadline then
 test('a failure after the next fault is not attributed to the first fault', () => {
   const failing = { due: 3_100, after: 20, type: 'fail' as const };
   const probes = [...goodProbes(0, 3_100), failing, ...goodProbes(3_200, 6_000)];
-  const history = literalHistory([blowAt(F), blowAt(3_000, 1), ...probeEvents(probes)]);
+  const history = literalHistory([faultAt(F), faultAt(3_000, 1), ...probeEvents(probes)]);
   expect(rtoAll.of(history)).toMatchObject([{ value: 0 }, { value: 205 }]);
 });
 
@@ -157,13 +157,13 @@ test('RTO is unknown if the recording ends right after the fault', () => {
 });
 
 test('rto.any waits for the first client, and rto.all for every client', () => {
-  const lane = (number: number, dues: readonly number[], type: 'ok' | 'fail') =>
+  const client = (number: number, dues: readonly number[], type: 'ok' | 'fail') =>
     dues.map((due) => ({ due, lane: number, after: 5, type }));
   const probes = [
-    ...lane(0, [1_100], 'fail'),
-    ...lane(0, [1_300, 1_500, 1_700, 1_900, 2_100, 2_300, 2_500, 3_500], 'ok'),
-    ...lane(1, [1_200, 1_400, 1_600, 1_800], 'fail'),
-    ...lane(1, [2_000, 2_200, 2_400, 2_600, 2_800, 3_000, 3_200, 3_600], 'ok'),
+    ...client(0, [1_100], 'fail'),
+    ...client(0, [1_300, 1_500, 1_700, 1_900, 2_100, 2_300, 2_500, 3_500], 'ok'),
+    ...client(1, [1_200, 1_400, 1_600, 1_800], 'fail'),
+    ...client(1, [2_000, 2_200, 2_400, 2_600, 2_800, 3_000, 3_200, 3_600], 'ok'),
   ];
   expect(measure(probes, rtoAny)).toMatchObject({ status: 'known', value: 305, resolution: 201 });
   expect(measure(probes, rtoAll)).toMatchObject({ status: 'known', value: 905, resolution: 101 });

@@ -1,7 +1,7 @@
 import type { History, WorkloadFacts } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
-import { type FallenBlow, subjectOf } from './blows.ts';
-import { eachBlow } from './each-blow.ts';
+import { type InjectedFault, subjectOf } from './blows.ts';
+import { eachFault } from './each-blow.ts';
 import { type Outage, outageAfter } from './outage.ts';
 import type { Probe } from './probes.ts';
 
@@ -13,9 +13,9 @@ export const rtoAll: Measure = {
   stalls: 'blur-until-recovered',
   meaning: 'downtime (RTO): from the fault until every client is served reliably again',
   of: (history) =>
-    eachBlow(history, (blow, workload, probes) => {
-      const outage = outageAfter(blow, probes, termsOf(history, workload));
-      return finding(outage, blow, workload, workload.intervalMs);
+    eachFault(history, (injection, workload, probes) => {
+      const outage = outageAfter(injection, probes, thresholdsOf(history, workload));
+      return finding(outage, injection, workload, workload.intervalMs);
     }),
 };
 
@@ -27,17 +27,17 @@ export const rtoAny: Measure = {
   stalls: 'blur-until-recovered',
   meaning: 'downtime (RTO): from the fault until the first client is served reliably again',
   of: (history) =>
-    eachBlow(history, (blow, workload, probes) => {
-      const lanes = Map.groupBy(probes, ({ lane }) => lane);
-      const perLane = [...lanes.values()].map((lane) =>
+    eachFault(history, (injection, workload, probes) => {
+      const clients = Map.groupBy(probes, ({ lane }) => lane);
+      const perClient = [...clients.values()].map((client) =>
         finding(
-          outageAfter(blow, lane, termsOf(history, workload)),
-          blow,
+          outageAfter(injection, client, thresholdsOf(history, workload)),
+          injection,
           workload,
           workload.intervalMs * workload.lanes,
         ),
       );
-      return perLane.reduce(sooner);
+      return perClient.reduce(sooner);
     }),
 };
 
@@ -49,9 +49,9 @@ export const rtoServers: Measure = {
   stalls: 'blur-until-recovered',
   meaning: 'downtime (RTO) per server: from the fault until it responds to calls reliably again',
   of: (history) =>
-    eachBlow(
+    eachFault(
       history,
-      (blow, workload, probes) => {
+      (injection, workload, probes) => {
         const calls = Map.groupBy(
           probes.filter(({ f }) => f === 'call'),
           ({ lane }) => serverOf(workload, lane),
@@ -59,8 +59,8 @@ export const rtoServers: Measure = {
         return [...calls]
           .toSorted(([one], [other]) => one.localeCompare(other))
           .map(([machine, own]): Finding => {
-            const outage = outageAfter(blow, own, termsOf(history, workload));
-            const found = finding(outage, blow, workload, workload.intervalMs * calls.size);
+            const outage = outageAfter(injection, own, thresholdsOf(history, workload));
+            const found = finding(outage, injection, workload, workload.intervalMs * calls.size);
             return { ...found, subject: { ...found.subject, machine } };
           });
       },
@@ -69,25 +69,25 @@ export const rtoServers: Measure = {
 };
 
 /** Clients are distributed evenly over the servers. Each client calls one server. */
-function serverOf({ machines = [] }: WorkloadFacts, lane: number): string {
-  return machines[lane % machines.length] ?? `server ${lane}`;
+function serverOf({ machines = [] }: WorkloadFacts, client: number): string {
+  return machines[client % machines.length] ?? `server ${client}`;
 }
 
-const termsOf = ({ header: { stabilityMs } }: History, { deadlineMs }: WorkloadFacts) => ({
+const thresholdsOf = ({ header: { stabilityMs } }: History, { deadlineMs }: WorkloadFacts) => ({
   stabilityMs,
   deadlineMs,
 });
 
 function finding(
   outage: Outage,
-  blow: FallenBlow,
+  injection: InjectedFault,
   workload: WorkloadFacts,
   probeIntervalMs: number,
 ): Finding {
-  const subject = { ...subjectOf(blow), workload: workload.name };
+  const subject = { ...subjectOf(injection), workload: workload.name };
   const late = outage.kind === 'recovered' ? startedLateMs(outage.until) : 0;
-  const resolution = round(probeIntervalMs + blow.uncertaintyMs + late);
-  const base = { subject, evidence: [blow.evidence], note: '' };
+  const resolution = round(probeIntervalMs + injection.uncertaintyMs + late);
+  const base = { subject, evidence: [injection.evidence], note: '' };
   switch (outage.kind) {
     case 'none':
       return { ...base, status: 'known', value: 0, resolution, note: 'no downtime observed' };
@@ -99,7 +99,7 @@ function finding(
         status: 'censored',
         atLeast: round(outage.recordedMs),
         resolution,
-        evidence: [blow.evidence, outage.from.settled],
+        evidence: [injection.evidence, outage.from.settled],
         note: 'still down when the recording ended',
       };
     case 'recovered':
@@ -108,13 +108,13 @@ function finding(
         status: 'known',
         value: round(outage.rtoMs),
         resolution,
-        evidence: [blow.evidence, ...settledOnce(outage)],
-        note: `down from ${seconds(Math.max(0, outage.from.due - blow.at))} to ${seconds(outage.rtoMs)} after the fault`,
+        evidence: [injection.evidence, ...evidenceOf(outage)],
+        note: `down from ${seconds(Math.max(0, outage.from.due - injection.at))} to ${seconds(outage.rtoMs)} after the fault`,
       };
   }
 }
 
-const settledOnce = ({ from, last, until }: Extract<Outage, { kind: 'recovered' }>) => [
+const evidenceOf = ({ from, last, until }: Extract<Outage, { kind: 'recovered' }>) => [
   ...new Set([from.settled, last.settled, until.settled]),
 ];
 

@@ -3,7 +3,7 @@ import type { HistoryEvent } from '../core/history.ts';
 import type { Measure } from '../core/measure.ts';
 import { latencyAfter, latencyBefore, latencyDuring } from './latency.ts';
 import {
-  blowAt,
+  faultAt,
   goodProbes,
   type LiteralProbe,
   literalHistory,
@@ -22,7 +22,7 @@ function measure(
   probes: readonly LiteralProbe[],
   events: readonly HistoryEvent[] = [],
 ) {
-  return of(literalHistory([blowAt(F), ...probeEvents(probes), ...events]))[0];
+  return of(literalHistory([faultAt(F), ...probeEvents(probes), ...events]))[0];
 }
 
 const every100 = (from: number, to: number, after: number, type: LiteralProbe['type'] = 'ok') =>
@@ -54,7 +54,7 @@ describe('rto.performance', () => {
     const steady = every100(F, 9_000, 10).map((probe) =>
       probe.due % 2_000 === 0 ? { ...probe, after: 400 } : probe,
     );
-    const history = literalHistory([blowAt(F), ...probeEvents([...before, ...steady])], {
+    const history = literalHistory([faultAt(F), ...probeEvents([...before, ...steady])], {
       stabilityMs: 2_000,
     });
     expect(rtoPerformance.of(history)[0]).toMatchObject({ status: 'known', value: 0 });
@@ -179,7 +179,7 @@ test('the note of operator lateness gives the typical start delay', () => {
 });
 
 test('a workload that never ran is unknown and does not pass', () => {
-  const history = literalHistory([blowAt(F)]);
+  const history = literalHistory([faultAt(F)]);
   const all = [rtoAll, rtoAny, rtoPerformance, outages, unavailability, latencyAfter];
   for (const { name, of } of all) {
     expect(of(history), name).toMatchObject([

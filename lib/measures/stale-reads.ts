@@ -1,7 +1,7 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /** Counts the reads that missed a write which was acknowledged before they began. */
-export const staleReads = counting('staleReads', {
+export const staleReads = countingMeasure('staleReads', {
   name: 'stale-reads',
   kind: 'safety',
   meaning: 'reads that missed a write which was acknowledged before they began',

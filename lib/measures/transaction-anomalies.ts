@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { checkListAppend, type MicroOp, type Transaction } from '../checkers/list-append/index.ts';
 import { isolationLevels } from '../core/isolation-level.ts';
 import type { Measure } from '../core/measure.ts';
-import { ofVocabulary, outcomeOf, type Spoken } from './vocabulary.ts';
+import { checkDataModel, outcomeOf, type ParsedOperation } from './vocabulary.ts';
 
 const microOps = z.array(
   z.union([
@@ -30,7 +30,7 @@ export const transactionAnomalies: Measure = {
   kind: 'safety',
   meaning: 'transaction anomalies that the expected isolation level forbids (Adya, Elle)',
   of: (history) =>
-    ofVocabulary(history, 'list-append', listAppendSchema, (spoken, { settings = {} }) => {
+    checkDataModel(history, 'list-append', listAppendSchema, (spoken, { settings = {} }) => {
       const level = levelSchema.parse(settings['isolation']);
       const { anomalies, counts } = checkListAppend(spoken.map(transactionOf), { level });
       const violations = anomalies.filter(({ violation }) => violation);
@@ -50,7 +50,7 @@ export const transactionAnomalies: Measure = {
 function transactionOf({
   probe,
   operation: { value, answer = value },
-}: Spoken<z.infer<typeof listAppendSchema>>): Transaction {
+}: ParsedOperation<z.infer<typeof listAppendSchema>>): Transaction {
   const { id, lane, invokedAt, settledAt } = probe;
   const outcome = outcomeOf(probe);
   const ops = (outcome === 'ok' ? answer : value).map(

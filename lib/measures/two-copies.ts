@@ -1,8 +1,8 @@
 import { formatMs } from '../core/duration.ts';
 import type { History } from '../core/history.ts';
 import type { Measure } from '../core/measure.ts';
-import { ofVisits, type Visit } from './visits.ts';
-import type { Checked } from './vocabulary.ts';
+import { checkGuestPolls, type GuestPoll } from './visits.ts';
+import type { CheckResult } from './vocabulary.ts';
 
 /**
  * Counts the virtual machines that ran on two hosts in the same poll. Both copies then write to one
@@ -14,10 +14,10 @@ export const twoCopies: Measure = {
   unit: 'count',
   kind: 'safety',
   meaning: 'virtual machines that ran on two hosts at the same time',
-  of: (history) => ofVisits(history, (visits) => check(visits, history)),
+  of: (history) => checkGuestPolls(history, (visits) => check(visits, history)),
 };
 
-function check(visits: readonly Visit[], history: History): Checked {
+function check(visits: readonly GuestPoll[], history: History): CheckResult {
   const twice = visits.flatMap((visit) =>
     [...Map.groupBy(visit.running, ({ name }) => name)]
       .filter(([, copies]) => copies.length > 1)
@@ -47,7 +47,7 @@ function check(visits: readonly Visit[], history: History): Checked {
  * Describes a possible hidden copy: a virtual machine that ran elsewhere while its previous host
  * was unresponsive but powered on.
  */
-function hiddenCopy(visits: readonly Visit[], history: History): string | undefined {
+function hiddenCopy(visits: readonly GuestPoll[], history: History): string | undefined {
   const cuts = powerCuts(history);
   const lastSeen = new Map<string, { name: string; host: string; at: number }>();
   for (const { running, silent, due, settledAt } of visits) {

@@ -3,7 +3,7 @@ import type { HistoryEvent } from '../core/history.ts';
 import { literalHistory } from './literal-history.ts';
 import { twoPrimaries } from './two-primaries.ts';
 
-const claim = (t: number, machine: string, members: string[]): HistoryEvent => ({
+const asPrimary = (t: number, machine: string, members: string[]): HistoryEvent => ({
   t,
   type: 'observation',
   system: 'toy',
@@ -29,26 +29,26 @@ const measure = (...events: readonly HistoryEvent[]) => twoPrimaries.of(literalH
 
 test('two primaries of groups without a common member are a split brain', () => {
   const found = measure(
-    claim(0, 'a', ['a']),
-    claim(1_000, 'a', ['a']),
-    claim(300, 'b', ['b', 'c']),
-    claim(1_500, 'b', ['b', 'c']),
+    asPrimary(0, 'a', ['a']),
+    asPrimary(1_000, 'a', ['a']),
+    asPrimary(300, 'b', ['b', 'c']),
+    asPrimary(1_500, 'b', ['b', 'c']),
   );
   expect(found).toMatchObject([{ status: 'known', value: 700, resolution: 100 }]);
 });
 
 test('members of one group, or of overlapping groups, are not a split brain', () => {
   const found = measure(
-    claim(0, 'a', ['a', 'b', 'c']),
-    claim(1_000, 'a', ['a', 'b', 'c']),
-    claim(0, 'b', ['b', 'c']),
-    claim(1_000, 'b', ['b', 'c']),
+    asPrimary(0, 'a', ['a', 'b', 'c']),
+    asPrimary(1_000, 'a', ['a', 'b', 'c']),
+    asPrimary(0, 'b', ['b', 'c']),
+    asPrimary(1_000, 'b', ['b', 'c']),
   );
   expect(found).toMatchObject([{ value: 0 }]);
 });
 
 test('the result is unknown if roles cannot be determined', () => {
-  const seen = claim(0, 'a', ['a']);
+  const seen = asPrimary(0, 'a', ['a']);
   expect(measure({ ...seen, type: 'observation', role: 'unknown' } as HistoryEvent)).toMatchObject([
     { status: 'unknown', reason: expect.stringContaining('role') },
   ]);
@@ -56,17 +56,21 @@ test('the result is unknown if roles cannot be determined', () => {
 
 test('a primary that takes over from a stopped primary is not a split brain', () => {
   const found = measure(
-    claim(0, 'a', ['a']),
-    claim(100, 'a', ['a']),
+    asPrimary(0, 'a', ['a']),
+    asPrimary(100, 'a', ['a']),
     none(200, 'a'),
-    claim(300, 'b', ['b']),
-    claim(900, 'b', ['b']),
+    asPrimary(300, 'b', ['b']),
+    asPrimary(900, 'b', ['b']),
   );
   expect(found).toMatchObject([{ value: 0 }]);
 });
 
 test('an overlap seen at a single instant counts as one poll interval', () => {
-  const found = measure(claim(0, 'a', ['a']), claim(1_000, 'a', ['a']), claim(500, 'b', ['b']));
+  const found = measure(
+    asPrimary(0, 'a', ['a']),
+    asPrimary(1_000, 'a', ['a']),
+    asPrimary(500, 'b', ['b']),
+  );
   expect(found).toMatchObject([{ value: 100 }]);
 });
 
@@ -78,12 +82,12 @@ const written = (t: number, machine: string, id: number): HistoryEvent[] => [
 
 test('a machine that acknowledges writes counts as primary until the last of them was sent', () => {
   const found = measure(
-    claim(0, 'a', ['a']),
+    asPrimary(0, 'a', ['a']),
     ...written(180, 'a', 1),
     ...written(190, 'a', 2),
     none(200, 'a'),
-    claim(40, 'b', ['b', 'c']),
-    claim(400, 'b', ['b', 'c']),
+    asPrimary(40, 'b', ['b', 'c']),
+    asPrimary(400, 'b', ['b', 'c']),
   );
   expect(found).toMatchObject([{ value: 150 }]);
   expect(found[0]?.evidence).toHaveLength(4);
@@ -91,12 +95,12 @@ test('a machine that acknowledges writes counts as primary until the last of the
 
 test('a write acknowledged after the machine reported another role is no evidence', () => {
   const found = measure(
-    claim(0, 'a', ['a']),
+    asPrimary(0, 'a', ['a']),
     ...written(198, 'a', 1),
     none(200, 'a'),
     ...written(300, 'a', 2),
-    claim(150, 'b', ['b', 'c']),
-    claim(400, 'b', ['b', 'c']),
+    asPrimary(150, 'b', ['b', 'c']),
+    asPrimary(400, 'b', ['b', 'c']),
   );
   expect(found).toMatchObject([{ value: 0 }]);
 });

@@ -21,10 +21,10 @@ export const twoPrimaries: Measure = {
   of: (history) => {
     const systems = Map.groupBy(observations(history), ({ system }) => system);
     return [...systems].map(([system, seen]) => {
-      if (seen.every(({ role }) => role === UNKNOWN)) return unknowable(system);
+      if (seen.every(({ role }) => role === UNKNOWN)) return rolesUnknown(system);
       const overlaps = overlapsIn(seen, writesOf(history, system));
       const found = find(system, overlaps, history.header.observeEveryMs);
-      const notApplicable = whyNeverTwo(system, seen, history);
+      const notApplicable = whyNotApplicable(system, seen, history);
       return notApplicable === undefined ? found : { ...found, notApplicable };
     });
   },
@@ -34,9 +34,9 @@ export const twoPrimaries: Measure = {
  * Why split brain is impossible, if it is. A cluster that was steady has shown all its roles. One
  * that never was may just have failed to elect a primary.
  */
-function whyNeverTwo(
+function whyNotApplicable(
   system: string,
-  seen: readonly Seen[],
+  seen: readonly Poll[],
   { events }: History,
 ): string | undefined {
   if (!events.of('steadiness').some(({ steady }) => steady)) return undefined;
@@ -50,7 +50,7 @@ function whyNeverTwo(
 /** The role of a machine whose product the harness does not know. */
 const UNKNOWN = 'unknown';
 
-const unknowable = (system: string): Finding => ({
+const rolesUnknown = (system: string): Finding => ({
   status: 'unknown',
   subject: { system },
   evidence: [],
@@ -58,10 +58,10 @@ const unknowable = (system: string): Finding => ({
   reason: 'the roles of the machines in this system cannot be determined',
 });
 
-type Seen = EventOf<'observation'> & { readonly position: number };
+type Poll = EventOf<'observation'> & { readonly position: number };
 
 /** A time at which a machine is known to act as primary. */
-interface Sign {
+interface Evidence {
   readonly t: number;
   readonly position: number;
 }
@@ -69,8 +69,8 @@ interface Sign {
 interface PrimaryPeriod {
   readonly machine: string;
   readonly members: readonly string[];
-  readonly from: Sign;
-  readonly until: Sign;
+  readonly from: Evidence;
+  readonly until: Evidence;
 }
 
 interface Overlap {
@@ -80,7 +80,7 @@ interface Overlap {
   readonly resource?: string;
 }
 
-const observations = ({ events }: History): readonly Seen[] =>
+const observations = ({ events }: History): readonly Poll[] =>
   events.recorded('observation').map(({ event, position }) => ({ ...event, position }));
 
 /** A system's acknowledged writes, grouped by the acknowledging machine and sorted by send time. */
@@ -98,7 +98,7 @@ function writesOf(history: History, system: string): ReadonlyMap<string, readonl
  * Writes are then not used, because a response does not identify the resource.
  */
 function overlapsIn(
-  seen: readonly Seen[],
+  seen: readonly Poll[],
   writes: ReadonlyMap<string, readonly Probe[]>,
 ): readonly Overlap[] {
   const resources = new Set(seen.flatMap(({ holds = [] }) => holds));
@@ -138,18 +138,18 @@ function find(system: string, overlaps: readonly Overlap[], resolution: number):
 }
 
 function primaryPeriodsOf(
-  seen: readonly Seen[],
+  seen: readonly Poll[],
   writes: ReadonlyMap<string, readonly Probe[]>,
 ): readonly PrimaryPeriod[] {
   const machines = Map.groupBy(seen, ({ machine }) => machine);
   return [...machines].flatMap(([machine, all]) => {
     const periods: PrimaryPeriod[] = [];
     const own = writes.get(machine) ?? [];
-    let previous: Seen | undefined;
+    let previous: Poll | undefined;
     for (const [index, now] of all.entries()) {
       if (now.role === 'primary') {
         const open = previous?.role === 'primary' ? periods.at(-1) : undefined;
-        const until = lastSign(now, all[index + 1]?.t ?? Number.POSITIVE_INFINITY, own);
+        const until = lastEvidence(now, all[index + 1]?.t ?? Number.POSITIVE_INFINITY, own);
         if (open !== undefined && same(open.members, now.members)) {
           periods[periods.length - 1] = { ...open, until };
         } else {
@@ -165,7 +165,7 @@ function primaryPeriodsOf(
 /**
  * The latest write that was sent and acknowledged between two polls, or else the first poll itself.
  */
-function lastSign(poll: Seen, nextAt: number, writes: readonly Probe[]): Sign {
+function lastEvidence(poll: Poll, nextAt: number, writes: readonly Probe[]): Evidence {
   const until = firstSentFrom(writes, nextAt);
   const from = firstSentFrom(writes, poll.t);
   const last = writes.slice(from, until).findLast(({ settledAt }) => settledAt <= nextAt);

@@ -1,5 +1,5 @@
 import type { Finding, Measure } from '../core/measure.ts';
-import { firstDueFrom, neverAsked, probesOf } from './probes.ts';
+import { firstDueFrom, noOperations, probesOf } from './probes.ts';
 
 /** The percentage of bad probes since the fault phase began. Availability is the remainder. */
 export const unavailability: Measure = {
@@ -14,7 +14,7 @@ export const unavailability: Measure = {
     return header.workloads.flatMap((workload): readonly Finding[] => {
       const all = probesOf(history, workload);
       const probes = all.slice(firstDueFrom(all, chaos?.t ?? Number.NEGATIVE_INFINITY));
-      if (probes.length === 0) return [neverAsked({ workload: workload.name })];
+      if (probes.length === 0) return [noOperations({ workload: workload.name })];
       const missed = probes.filter(({ good }) => !good);
       return [
         {

@@ -1,10 +1,10 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /**
  * Counts the calls that a server executed although the caller got no response. A retry would
  * execute them twice.
  */
-export const unheardAnswers = counting('unheard', {
+export const unheardAnswers = countingMeasure('unheard', {
   name: 'unheard-answers',
   kind: 'safety',
   meaning: 'RPC calls that were executed although the caller got no response',

@@ -1,7 +1,7 @@
-import { counting } from './counting.ts';
+import { countingMeasure } from './counting.ts';
 
 /** Counts the casts and fanouts that the broker accepted but that a recipient never executed. */
-export const vanishedMessages = counting('vanished', {
+export const vanishedMessages = countingMeasure('vanished', {
   name: 'vanished-messages',
   kind: 'safety',
   meaning:

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../core/history.ts';
-import { blowAt, historyOfLoad, operationEvents } from './literal-history.ts';
+import { faultAt, historyOfLoad, operationEvents } from './literal-history.ts';
 import { lostDisks } from './lost-disks.ts';
 import { twoCopies } from './two-copies.ts';
 
@@ -24,7 +24,7 @@ const powerCut = (t: number, machine = 'a'): HistoryEvent[] => [
     target: '',
     machines: [machine],
   },
-  blowAt(t),
+  faultAt(t),
 ];
 
 test('a virtual machine that runs on two hosts in one poll has two copies', () => {

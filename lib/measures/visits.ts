@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { History } from '../core/history.ts';
 import type { Finding } from '../core/measure.ts';
 import type { Probe } from './probes.ts';
-import { type Checked, ofVocabulary } from './vocabulary.ts';
+import { type CheckResult, checkDataModel } from './vocabulary.ts';
 
 const answerSchema = z.object({
   running: z.array(z.object({ name: z.string(), host: z.string(), disk: z.string() })),
@@ -19,14 +19,14 @@ const visitSchema = z.object({
   answer: answerSchema.optional(),
 });
 
-export type Visit = z.infer<typeof answerSchema> & Pick<Probe, 'id' | 'due' | 'settledAt'>;
+export type GuestPoll = z.infer<typeof answerSchema> & Pick<Probe, 'id' | 'due' | 'settledAt'>;
 
 /** One finding for each `guests` workload, computed from its polls in time order. */
-export const ofVisits = (
+export const checkGuestPolls = (
   history: History,
-  check: (visits: readonly Visit[]) => Checked,
+  check: (visits: readonly GuestPoll[]) => CheckResult,
 ): readonly Finding[] =>
-  ofVocabulary(history, 'guests', visitSchema, (spoken) => {
+  checkDataModel(history, 'guests', visitSchema, (spoken) => {
     const visits = spoken.flatMap(({ probe: { id, due, settledAt }, operation: { answer } }) =>
       answer === undefined ? [] : [{ ...answer, id, due, settledAt }],
     );

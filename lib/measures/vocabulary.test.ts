@@ -21,11 +21,11 @@ function eventsOf(all: readonly Spoken[]): readonly HistoryEvent[] {
 
 function measure(
   { of }: Measure,
-  vocabulary: string,
+  dataModel: string,
   events: readonly HistoryEvent[],
   settings: Header['topology']['settings'] = {},
 ) {
-  return of(historyOfLoad(vocabulary, events, { settings }));
+  return of(historyOfLoad(dataModel, events, { settings }));
 }
 
 test('a register that returns the last write is linearizable, and a stale read is not', () => {

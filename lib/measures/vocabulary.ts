@@ -4,34 +4,34 @@ import type { Finding } from '../core/measure.ts';
 import { type Probe, probesOf } from './probes.ts';
 
 /** A probe with its operation, parsed according to the workload's data model. */
-export interface Spoken<Operation> {
+export interface ParsedOperation<Operation> {
   readonly probe: Probe;
   readonly operation: Operation;
 }
 
 /** A checker's evidence: operations by id, and other events by their position in the history. */
-interface Grounds {
+interface Evidence {
   readonly ids: readonly number[];
   readonly positions?: readonly number[];
   readonly note: string;
 }
 
 /** The result of a checker. */
-export type Checked =
-  | (Grounds & { readonly status: 'known'; readonly value: number })
-  | (Grounds & { readonly status: 'censored'; readonly atLeast: number })
+export type CheckResult =
+  | (Evidence & { readonly status: 'known'; readonly value: number })
+  | (Evidence & { readonly status: 'censored'; readonly atLeast: number })
   | { readonly status: 'unknown'; readonly reason: string };
 
 /**
  * Parses the operations of a workload according to its data model. Returns a message if an
  * operation does not fit. Skipping such an operation could make an incorrect history pass.
  */
-export function speak<Operation>(
+export function parseOperations<Operation>(
   history: History,
   workload: WorkloadFacts,
   schema: ZodType<Operation>,
-): readonly Spoken<Operation>[] | string {
-  const spoken: Spoken<Operation>[] = [];
+): readonly ParsedOperation<Operation>[] | string {
+  const spoken: ParsedOperation<Operation>[] = [];
   for (const probe of probesOf(history, workload)) {
     const { id, f, value, answer } = probe;
     const operation = schema.safeParse({ f, value, answer });
@@ -46,8 +46,8 @@ export function speak<Operation>(
 }
 
 /** Describes the first successful operation that lacks its result, if there is one. */
-export function unanswered(
-  spoken: readonly Spoken<{ readonly f: string; readonly answer?: unknown }>[],
+export function findMissingResult(
+  spoken: readonly ParsedOperation<{ readonly f: string; readonly answer?: unknown }>[],
 ): string | undefined {
   const silent = spoken.find(
     ({ probe, operation }) => probe.outcome === 'ok' && operation.answer === undefined,
@@ -59,17 +59,17 @@ export function unanswered(
  * One finding for each workload with the given data model. For data models that only one measure
  * checks.
  */
-export function ofVocabulary<Operation>(
+export function checkDataModel<Operation>(
   history: History,
   name: string,
   schema: ZodType<Operation>,
-  check: (spoken: readonly Spoken<Operation>[], workload: WorkloadFacts) => Checked,
+  check: (spoken: readonly ParsedOperation<Operation>[], workload: WorkloadFacts) => CheckResult,
 ): readonly Finding[] {
   return history.header.workloads
     .filter(({ vocabulary }) => vocabulary === name)
     .map((workload) => {
-      const spoken = speak(history, workload, schema);
-      const checked: Checked =
+      const spoken = parseOperations(history, workload, schema);
+      const checked: CheckResult =
         typeof spoken === 'string'
           ? { status: 'unknown', reason: spoken }
           : check(spoken, workload);
@@ -77,7 +77,7 @@ export function ofVocabulary<Operation>(
     });
 }
 
-function finding(workload: WorkloadFacts, probes: readonly Probe[], checked: Checked): Finding {
+function finding(workload: WorkloadFacts, probes: readonly Probe[], checked: CheckResult): Finding {
   const base = { subject: { workload: workload.name }, resolution: 0 };
   if (checked.status === 'unknown') return { ...base, ...checked, evidence: [], note: '' };
   const { ids, positions = [], ...rest } = checked;

@@ -11,7 +11,7 @@ import { powerCycle } from '../faults/power-cycle.ts';
 import { type PowerOrder, startPowerSwitch } from '../faults/power-switch.ts';
 import { unplug } from '../faults/unplug.ts';
 import { fenced } from '../measures/expectations.ts';
-import { fenceClauses } from '../reporters/fences.ts';
+import { fenceSentences } from '../reporters/fences.ts';
 import { type MemoryRunOptions, runInMemory } from './run-in-memory.ts';
 
 const lasts = seconds(10);
@@ -61,7 +61,7 @@ test('fencing is proven before it is confirmed, is counted, and is not an inject
     kind: 'pass',
     judgements: [{ finding: { value: 1, note: 'toy-1 by toy-2 at 7.0 s' } }],
   });
-  expect(fenceClauses(history)).toEqual(['toy-2 fenced toy-1']);
+  expect(fenceSentences(history)).toEqual(['toy-2 fenced toy-1']);
 });
 
 test('a switch that fails to cut the power reports that, and the verdict is unknown', async () => {

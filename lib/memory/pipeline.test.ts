@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { seconds } from '../core/duration.ts';
 import type { FaultSpec } from '../core/fault.ts';
 import type { Journal } from '../core/journal.ts';
-import { afterRecovery, at, type Blow } from '../core/schedule.ts';
+import { afterRecovery, at, type Injection } from '../core/schedule.ts';
 import {
   all,
   machine,
@@ -37,7 +37,7 @@ import { stop } from '../faults/stop.ts';
 import { unplug } from '../faults/unplug.ts';
 import { noDuplicates, noFlicker, noStaleReads } from '../measures/expectations.ts';
 import { runInMemory } from './run-in-memory.ts';
-import type { Dials } from './toy-cluster.ts';
+import type { ToySettings } from './toy-cluster.ts';
 
 const failedMeasures = ({ judgements }: Awaited<ReturnType<typeof runInMemory>>['verdict']) =>
   judgements.filter(({ verdict }) => verdict === 'fail').map(({ measure }) => measure.name);
@@ -51,8 +51,8 @@ test.each([
   ['forward', [3, 5, 7]],
   ['reverse', [7, 5, 3]],
 ] as const)('machines that lost power come back one by one, %s', async (backIn, backAfter) => {
-  const blow = powerCycle({ offFor: seconds(3), backEveryMs: seconds(2), backIn });
-  const { history } = await runInMemory({ schedule: [at(seconds(1), blow, all())] });
+  const injection = powerCycle({ offFor: seconds(3), backEveryMs: seconds(2), backIn });
+  const { history } = await runInMemory({ schedule: [at(seconds(1), injection, all())] });
   const cutAt = history.events.of('injected')[0]?.t ?? Number.NaN;
   const back = ['toy-1', 'toy-2', 'toy-3'].map((name) => {
     const seen = history.events
@@ -88,7 +88,7 @@ test('a healthy cluster is read while it is written, and no read is stale or los
   expect(verdict).toMatchObject({ kind: 'pass', doubts: [] });
 });
 
-test.each<[Dials['reads'], string[]]>([
+test.each<[ToySettings['reads'], string[]]>([
   ['lagging', ['stale-reads']],
   ['flickering', ['stale-reads', 'flicker']],
 ])('%s reads are caught', async (reads, caught) => {
@@ -300,8 +300,8 @@ test('every kind of fault is tested here', () => {
   expect(known.filter((kind) => !tried.has(kind))).toEqual(['none']);
 });
 
-const doubtsAbout = async (blow: Blow, dials: Partial<Dials> = {}) => {
-  const { verdict } = await runInMemory({ schedule: [blow], expect: [], dials });
+const doubtsAbout = async (injection: Injection, dials: Partial<ToySettings> = {}) => {
+  const { verdict } = await runInMemory({ schedule: [injection], expect: [], dials });
   return verdict.doubts;
 };
 
@@ -311,8 +311,8 @@ test('the crash of a program that is not running there is not proven', async () 
 });
 
 test('a process that has to be killed at the end of a stop still counts as stopped', async () => {
-  const blow = at(seconds(1), stop({ downFor: seconds(5) }), role('primary'));
-  expect(await doubtsAbout(blow, { stops: 'when-killed' })).toEqual([]);
+  const injection = at(seconds(1), stop({ downFor: seconds(5) }), role('primary'));
+  expect(await doubtsAbout(injection, { stops: 'when-killed' })).toEqual([]);
 });
 
 test.each(everyFault)('%s is proven if it takes effect', async (_, fault, target) => {
@@ -322,8 +322,8 @@ test.each(everyFault)('%s is proven if it takes effect', async (_, fault, target
 test.each(everyFault)(
   '%s is not proven if it has no effect, and the verdict is unknown',
   async (_, fault, target) => {
-    const blow = at(seconds(1), fault, target);
-    const { verdict } = await runInMemory({ schedule: [blow], dials: { harms: 'ignored' } });
+    const injection = at(seconds(1), fault, target);
+    const { verdict } = await runInMemory({ schedule: [injection], dials: { harms: 'ignored' } });
     expect(verdict.kind).toBe('unknown');
     expect(verdict.because).toContain('injection not proven');
   },
@@ -381,8 +381,8 @@ test('a staggered fault hits the next machine after the pause, healed or not', a
 });
 
 test('a service that no machine has is rejected before anything is started', async () => {
-  const blow = at(seconds(1), kill({ downFor: seconds(1) }), service('mariadb', all()));
-  await expect(runInMemory({ schedule: [blow] })).rejects.toThrow(
+  const injection = at(seconds(1), kill({ downFor: seconds(1) }), service('mariadb', all()));
+  await expect(runInMemory({ schedule: [injection] })).rejects.toThrow(
     "fault 1: expected a service of the topology (toyd), found 'mariadb'",
   );
 });

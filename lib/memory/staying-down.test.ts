@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { downNodesIn } from '../core/down-nodes.ts';
 import { seconds } from '../core/duration.ts';
-import { ofBlow } from '../core/expectation-of.ts';
+import { ofFault } from '../core/expectation-of.ts';
 import type { FaultSpec } from '../core/fault.ts';
-import { afterRecovery, at, type Blow } from '../core/schedule.ts';
+import { afterRecovery, at, type Injection } from '../core/schedule.ts';
 import { all, machine, role, rolling } from '../core/target.ts';
 import type { Verdict } from '../core/verdict.ts';
 import { clockSkew } from '../faults/clock-skew.ts';
@@ -96,7 +96,7 @@ test.each([
   expect(downNodesIn(history)).toMatchObject([{ machine: 'toy-1', state, after: 'restart' }]);
 });
 
-test.each<[string, Blow]>([
+test.each<[string, Injection]>([
   ['waits for recovery', afterRecovery(restart(), all(), { withinMs: seconds(5) })],
   ['finds no primary', at(seconds(4), restart(), role('primary'))],
   ['finds no process', at(seconds(4), pause({ lasts }), all())],
@@ -105,7 +105,7 @@ test.each<[string, Blow]>([
 ])('a later fault that %s does not hide the failed RTO', async (_, later) => {
   const { verdict } = await runInMemory({
     ...{ dials: { restarts: 'exits' }, timing },
-    ...{ schedule: [killAll, later], expect: [ofBlow(1, inTime)] },
+    ...{ schedule: [killAll, later], expect: [ofFault(1, inTime)] },
   });
   expect(verdict.doubts).not.toEqual([]);
   expect(verdictsOf(verdict)).toEqual(['rto.all fail', 'nodes-down fail']);

@@ -16,10 +16,10 @@ async function aimed(afterMs: number, ...sources: TickSource[]) {
     schedule: [
       at(0, kill({ downFor: 3_000 }), role('primary'), { tick: { of: 'flush', afterMs } }),
     ],
-    rhythms: [
+    timers: [
       {
         ...{ system: 'toy', name: 'flush', tick: 'a flush', periodMs: 1_000 },
-        isMetBy: () => true,
+        isRelevantTo: () => true,
         sources: () => sources,
       },
     ],

@@ -3,9 +3,9 @@ import type {
   Datagrams,
   LinkQuality,
   MachineNetwork,
+  NetworkObserver,
   NetworkRule,
   Receipt,
-  Vantage,
 } from '../core/network.ts';
 import { seededRandom } from '../core/random.ts';
 
@@ -21,7 +21,7 @@ const perfect: LinkQuality = {
 };
 
 /** A simulated network that carries datagrams between toy machines and applies their rules. */
-export class ToyAir {
+export class ToyNetwork {
   readonly #clock: Clock;
   readonly #random = seededRandom(1, 'air');
   readonly #rules = new Map<string, Map<string, NetworkRule>>();
@@ -50,7 +50,7 @@ export class ToyAir {
   }
 
   /** The network observer of this name. Its address is the name. */
-  vantageOf(name: string): Vantage {
+  vantageOf(name: string): NetworkObserver {
     return {
       name,
       address: name,

@@ -2,7 +2,7 @@ import type { Clock } from '../core/clock.ts';
 import type { Outcome } from '../core/system.ts';
 
 /** The settings of a toy cluster, including the bugs that it simulates. */
-export interface Dials {
+export interface ToySettings {
   /** From the death of the primary until another one serves. */
   readonly electionMs: number;
   /** The lines that the next primary logs, each with its delay in ms after that death. */
@@ -37,7 +37,7 @@ export interface Dials {
   readonly harms: 'done' | 'ignored';
 }
 
-export const soundDials: Dials = {
+export const healthySettings: ToySettings = {
   electionMs: 1_000,
   logs: {},
   replication: 'first',
@@ -61,7 +61,7 @@ export interface ToyNode {
   startedAt: number | undefined;
   pid: number;
   exitCode: number | undefined;
-  claimsPrimary: boolean;
+  reportsPrimary: boolean;
   readonly lines: string[];
   /** On disk: survives a process crash. */
   elements: Set<number>;
@@ -78,7 +78,7 @@ const SECOND_PRIMARY_MS = 700;
 export class ToyCluster {
   readonly nodes: readonly ToyNode[];
   readonly #clock: Clock;
-  readonly dials: Dials;
+  readonly dials: ToySettings;
   onLog: (node: ToyNode, line: string) => void = () => undefined;
   #lastPid = 100;
   #everLed = false;
@@ -87,7 +87,7 @@ export class ToyCluster {
   #seenByLastRead: readonly number[] = [];
   #reads = 0;
 
-  constructor(names: readonly string[], clock: Clock, dials: Dials) {
+  constructor(names: readonly string[], clock: Clock, dials: ToySettings) {
     this.#clock = clock;
     this.dials = dials;
     this.nodes = names.map((name) => ({
@@ -97,7 +97,7 @@ export class ToyCluster {
       startedAt: undefined,
       pid: 0,
       exitCode: undefined,
-      claimsPrimary: false,
+      reportsPrimary: false,
       lines: [],
       elements: new Set<number>(),
       deathListeners: new Set(),
@@ -109,7 +109,7 @@ export class ToyCluster {
   }
 
   get primary(): ToyNode | undefined {
-    return this.running.find(({ claimsPrimary }) => claimsPrimary);
+    return this.running.find(({ reportsPrimary }) => reportsPrimary);
   }
 
   /**
@@ -151,7 +151,7 @@ export class ToyCluster {
 
   /** SIGTERM: what was acknowledged is replicated before the process ends. */
   stop(node: ToyNode): void {
-    if (node.claimsPrimary) this.#replicateAll(node);
+    if (node.reportsPrimary) this.#replicateAll(node);
     this.#die(node, this.dials.stops === 'when-asked' ? 0 : SIGKILLED);
   }
 
@@ -208,8 +208,8 @@ export class ToyCluster {
   }
 
   #die(node: ToyNode, exitCode: number): void {
-    const led = node.claimsPrimary;
-    Object.assign(node, { running: false, hangs: false, pid: 0, claimsPrimary: false, exitCode });
+    const led = node.reportsPrimary;
+    Object.assign(node, { running: false, hangs: false, pid: 0, reportsPrimary: false, exitCode });
     for (const listener of node.deathListeners) listener();
     if (led && this.dials.recovery === 'elects') void this.#elect();
   }
@@ -224,9 +224,9 @@ export class ToyCluster {
     if (first === undefined || this.primary !== undefined) return;
     this.#lead(first);
     if (this.dials.primaries === 'one' || second === undefined) return;
-    second.claimsPrimary = true;
+    second.reportsPrimary = true;
     await this.#clock.sleep(SECOND_PRIMARY_MS);
-    second.claimsPrimary = false;
+    second.reportsPrimary = false;
   }
 
   #mayLead(): boolean {
@@ -236,7 +236,7 @@ export class ToyCluster {
   #lead(leader: ToyNode): void {
     if (!this.#everLed) this.#formedAt = this.#clock.now();
     this.#everLed = true;
-    leader.claimsPrimary = true;
+    leader.reportsPrimary = true;
     for (const node of this.running) node.elements = new Set(leader.elements);
   }
 
@@ -248,7 +248,7 @@ export class ToyCluster {
 
   async #replicateLate(primary: ToyNode, element: number): Promise<void> {
     await this.#clock.sleep(LATE_REPLICATION_MS);
-    if (primary.running && primary.claimsPrimary) this.#replicate(element);
+    if (primary.running && primary.reportsPrimary) this.#replicate(element);
   }
 
   #replicateAll(primary: ToyNode): void {

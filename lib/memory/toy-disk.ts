@@ -1,6 +1,6 @@
 import {
-  type DiskDials,
-  type DiskTrial,
+  type DiskBehaviour,
+  type DiskProbeResult,
   type MachineDisk,
   NO_ANSWER,
   workingDisk,
@@ -14,10 +14,10 @@ export interface ToyDisk extends MachineDisk {
 }
 
 export function toyDisk(harms: 'done' | 'ignored'): ToyDisk {
-  let dials: DiskDials = workingDisk;
+  let dials: DiskBehaviour = workingDisk;
   let full = false;
   let readOnly = false;
-  const trial = (outcome: string, kib: number, requests = 1): DiskTrial => {
+  const trial = (outcome: string, kib: number, requests = 1): DiskProbeResult => {
     const rateMs = dials.kibPerSecond === undefined ? 0 : (kib / dials.kibPerSecond) * 1_000;
     return { outcome, tookMs: requests * (WRITE_MS + dials.delayMs) + rateMs };
   };

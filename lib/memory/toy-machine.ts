@@ -2,19 +2,19 @@ import type { Clock } from '../core/clock.ts';
 import { nothingCached } from '../core/disk.ts';
 import type { Machine, Skew } from '../core/machine.ts';
 import type { Limits, Service } from '../core/service.ts';
-import type { ToyAir } from './toy-air.ts';
+import type { ToyNetwork } from './toy-air.ts';
 import type { ToyCluster, ToyNode } from './toy-cluster.ts';
 import { toyDisk } from './toy-disk.ts';
 
 const POWER = 'power';
-const PROCESSORS = 2;
+const CPUS = 2;
 const PULSE_MS = 10;
 
 export interface ToyMachineOptions {
   readonly node: ToyNode;
   readonly cluster: ToyCluster;
   readonly clock: Clock;
-  readonly air: ToyAir;
+  readonly air: ToyNetwork;
   /** `ignored` makes every fault a no-op. */
   readonly harms: 'done' | 'ignored';
 }
@@ -121,7 +121,7 @@ function toyService(
       if (harms === 'done') limits = wanted;
     },
     memoryLimitMiB: async () => inProcess(limits.memoryMiB),
-    cpuShare: async () => inProcess(Math.min(1, limits.cpus ?? PROCESSORS)),
+    cpuShare: async () => inProcess(Math.min(1, limits.cpus ?? CPUS)),
     state: async () => ({
       running: node.running || node.hangs,
       pid: node.pid,

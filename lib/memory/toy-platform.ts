@@ -2,7 +2,7 @@ import type { Clock } from '../core/clock.ts';
 import { type Journal, noJournal } from '../core/journal.ts';
 import { CLIENTS } from '../core/network.ts';
 import type { Platform } from '../core/platform.ts';
-import { ToyAir } from './toy-air.ts';
+import { ToyNetwork } from './toy-air.ts';
 import type { ToyCluster } from './toy-cluster.ts';
 import { toyMachine } from './toy-machine.ts';
 
@@ -14,7 +14,7 @@ export interface ToyPlatformOptions {
 
 /** A platform without Docker: simulated machines around a toy cluster. */
 export function toyPlatform({ cluster, clock, journal = noJournal }: ToyPlatformOptions): Platform {
-  const air = new ToyAir(clock);
+  const air = new ToyNetwork(clock);
   const { harms } = cluster.dials;
   const machines = cluster.nodes.map((node) => toyMachine({ node, cluster, clock, air, harms }));
   return {
@@ -28,7 +28,7 @@ export function toyPlatform({ cluster, clock, journal = noJournal }: ToyPlatform
       waitedMs: null,
       processors: null,
     }),
-    ailment: async () => undefined,
+    diagnose: async () => undefined,
     provision: async (_, { onLog }) => {
       cluster.onLog = ({ name }, line) => onLog({ machine: name, service: 'toyd', line });
       return {

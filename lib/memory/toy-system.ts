@@ -53,9 +53,9 @@ export function toySystem(cluster: ToyCluster): System {
   };
 }
 
-function observe({ name, running, claimsPrimary, elements }: ToyNode): Observation {
+function observe({ name, running, reportsPrimary, elements }: ToyNode): Observation {
   if (!running) return { reachable: false, role: 'none', members: [], state: {} };
-  const role = claimsPrimary ? 'primary' : 'replica';
+  const role = reportsPrimary ? 'primary' : 'replica';
   return { reachable: true, role, members: [name], state: { elements: elements.size } };
 }
 

@@ -3,10 +3,11 @@ import { expect, test } from 'vitest';
 import { fixtureFolder } from '../core/package-folder.ts';
 import { loadScenarios } from '../harness/scenarios.ts';
 import { products } from '../systems/index.ts';
-import { foretell } from './foretell.ts';
+import { predictRecoveries } from './foretell.ts';
 
 const scenarios = await loadScenarios();
-const named = (name: string) => scenarios.filter((one) => one.name === name).flatMap(foretell);
+const named = (name: string) =>
+  scenarios.filter((one) => one.name === name).flatMap(predictRecoveries);
 
 test('each part of a prediction names the line that sets it', () => {
   const [setting] = named('galera-kill')[0]?.parts[0]?.settings ?? [];

@@ -1,23 +1,23 @@
 import { configTexts } from '../core/config-texts.ts';
 import type { PredictedPart } from '../core/prediction.ts';
-import { extentOf, type Foretold, type ForetoldPart } from '../core/recovery.ts';
+import { extentOf, type Predicted, type RecordedPredictionPart } from '../core/recovery.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { productNamed } from '../systems/index.ts';
 import { ownLayers } from './of-blow.ts';
 import type { OwnedPrediction } from './predict-blow.ts';
 import { predictOutage } from './predict-outage.ts';
-import { type SetTimer, timersIn } from './timers-in.ts';
+import { type ConfiguredTimer, timersIn } from './timers-in.ts';
 
 /**
  * Every recovery time that can be predicted from a scenario's files, with the settings that
  * determine each part.
  */
-export function foretell(scenario: Scenario): Foretold[] {
+export function predictRecoveries(scenario: Scenario): Predicted[] {
   const { schedule, workloads, topology } = scenario;
   const layersOf = (system: string) => ownLayers(topology, system);
-  return schedule.flatMap((blow, index) =>
-    workloads.flatMap((workload): Foretold[] => {
-      const found = predictOutage({ blow, workload, scenario }, layersOf);
+  return schedule.flatMap((injection, index) =>
+    workloads.flatMap((workload): Predicted[] => {
+      const found = predictOutage({ blow: injection, workload, scenario }, layersOf);
       if (found === undefined || 'why' in found) return [];
       const timers = timersIn(found.system, configTexts(layersOf(found.system)));
       const parts = found.parts.map((part) => partOf(part, found.system, timers));
@@ -36,8 +36,8 @@ const wayOf = ({ system, parts: [first] }: OwnedPrediction): string | undefined 
 const partOf = (
   part: PredictedPart,
   system: string,
-  timers: readonly SetTimer[],
-): ForetoldPart => ({
+  timers: readonly ConfiguredTimer[],
+): RecordedPredictionPart => ({
   phase: part.part === 'detected' ? 'noticed' : part.part,
   knob: part.knob,
   ...extentOf(part),

@@ -1,17 +1,17 @@
 import type { Loss } from '../core/loss.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 
 /** The machine or service that is lost, and the affected systems. */
-export interface Gone extends Loss {
+export interface SingleLoss extends Loss {
   readonly systems: readonly string[];
 }
 
-type Way = Pick<Loss, 'how' | 'returns'>;
+type LossMode = Pick<Loss, 'how' | 'returns'>;
 
 /** How each fault takes its target down. Faults that only degrade a target are not listed. */
-const ways: Readonly<Record<string, Way>> = {
+const lossModes: Readonly<Record<string, LossMode>> = {
   kill: { how: 'dies', returns: 'anew' },
   stop: { how: 'leaves', returns: 'anew' },
   restart: { how: 'leaves', returns: 'anew' },
@@ -22,14 +22,17 @@ const ways: Readonly<Record<string, Way>> = {
 };
 
 /** Of the faults that have a prediction, those that affect every service, whichever the target names. */
-const OF_MACHINES = ['reboot', 'power-cycle', 'unplug', 'partition'];
+const MACHINE_WIDE_FAULTS = ['reboot', 'power-cycle', 'unplug', 'partition'];
 
 /**
  * What a fault takes down, if it affects one machine at a time. Undefined if no prediction is
  * possible.
  */
-export function howGone({ fault, target }: Blow, { machines }: Topology): Gone | undefined {
-  const way = wayOf(fault);
+export function singleLossOf(
+  { fault, target }: Injection,
+  { machines }: Topology,
+): SingleLoss | undefined {
+  const way = lossModeOf(fault);
   const role = roleOf(target);
   if (way === undefined || role === undefined) return undefined;
   const service = lostService({ fault, target });
@@ -47,15 +50,19 @@ export function howGone({ fault, target }: Blow, { machines }: Topology): Gone |
 export const lostService = ({
   fault,
   target,
-}: Pick<Blow, 'fault' | 'target'>): string | undefined =>
-  OF_MACHINES.includes(fault.kind) ? undefined : target.service;
+}: Pick<Injection, 'fault' | 'target'>): string | undefined =>
+  MACHINE_WIDE_FAULTS.includes(fault.kind) ? undefined : target.service;
 
 /** How a fault takes its targets down. */
-export const wayOf = ({ kind, settings }: Blow['fault']): Way | undefined =>
-  kind === 'partition' ? cutOff(settings) : ways[kind];
+export const lossModeOf = ({ kind, settings }: Injection['fault']): LossMode | undefined =>
+  kind === 'partition' ? isolationMode(settings) : lossModes[kind];
 
 /** A machine that is isolated in both directions appears silent to the others. */
-const cutOff = ({ shape, direction, clients }: Blow['fault']['settings']): Way | undefined =>
+const isolationMode = ({
+  shape,
+  direction,
+  clients,
+}: Injection['fault']['settings']): LossMode | undefined =>
   shape === 'isolate' && direction === 'both' && clients !== 'with-targets'
     ? { how: 'silent', returns: 'as it was' }
     : undefined;

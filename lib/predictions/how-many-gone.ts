@@ -1,19 +1,19 @@
-import type { ManyLost } from '../core/loss.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { MultiNodeLoss } from '../core/loss.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Selection } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
-import { lostService, wayOf } from './how-gone.ts';
+import { lossModeOf, lostService } from './how-gone.ts';
 
 /**
  * What a system loses if a fault affects several machines at once. Undefined if it may lose
  * nothing.
  */
-export function howManyGone(
-  { fault, target }: Blow,
+export function multipleLossOf(
+  { fault, target }: Injection,
   { machines }: Topology,
   system: string,
-): ManyLost | undefined {
-  const way = wayOf(fault);
+): MultiNodeLoss | undefined {
+  const way = lossModeOf(fault);
   const { selection, order, system: among } = target;
   const service = lostService({ fault, target });
   if (way === undefined || order.order !== 'together') return undefined;
@@ -28,7 +28,7 @@ export function howManyGone(
     .map(({ name }) => name);
   const own = has(system, service).filter((name) => selectable.includes(name));
   const meant = among === undefined ? machines.map(({ name }) => name) : has(among);
-  const count = leastHit(selection, own, meant);
+  const count = minimumHit(selection, own, meant);
   if (count === 0) return undefined;
   return { ...way, count, ...(service === undefined ? {} : { service }) };
 }
@@ -37,7 +37,11 @@ export function howManyGone(
  * The minimum number of the system's machines that are hit: assumes that other machines are
  * selected first.
  */
-function leastHit(selection: Selection, own: readonly string[], meant: readonly string[]): number {
+function minimumHit(
+  selection: Selection,
+  own: readonly string[],
+  meant: readonly string[],
+): number {
   if (selection.select === 'named') {
     return own.filter((name) => selection.names.includes(name)).length;
   }

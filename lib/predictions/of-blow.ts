@@ -1,14 +1,14 @@
 import type { Layers } from '../core/layers.ts';
-import type { FoundCost, Loss } from '../core/loss.ts';
-import { foundOutMs, type Prediction } from '../core/prediction.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Loss, PredictedCost } from '../core/loss.ts';
+import { earliestDetectionMs, type Prediction } from '../core/prediction.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Topology } from '../core/topology.ts';
 import { productNamed } from '../systems/index.ts';
-import { type Gone, howGone, roleOf } from './how-gone.ts';
-import { howManyGone } from './how-many-gone.ts';
+import { roleOf, type SingleLoss, singleLossOf } from './how-gone.ts';
+import { multipleLossOf } from './how-many-gone.ts';
 
 /** The effect of a fault, as predicted from a system's configuration. */
-export interface BlowPrediction {
+export interface FaultPrediction {
   readonly system: string;
   /** The event that is predicted, and any condition. */
   readonly of: string;
@@ -34,31 +34,40 @@ export type LayersOf = (system: string) => Layers;
  * @param clientsOf the system whose clients to predict for: a proxy has separate check timers for each service
  */
 export function predictionsOf(
-  blow: Blow,
+  injection: Injection,
   topology: Topology,
   layersOf: LayersOf = (system) => ownLayers(topology, system),
   clientsOf?: string,
-): readonly BlowPrediction[] {
-  const gone = howGone(blow, topology);
+): readonly FaultPrediction[] {
+  const gone = singleLossOf(injection, topology);
   return topology.systems.flatMap(({ name }) => {
     const found =
       gone === undefined
-        ? (costOfCrash(name, blow, topology, layersOf) ??
-          costOfMany(name, blow, topology, layersOf))
-        : costOfOne(name, blow, { ...gone, clientsOf }, topology, layersOf);
+        ? (costOfCrash(name, injection, topology, layersOf) ??
+          costOfMany(name, injection, topology, layersOf))
+        : costOfOne(name, injection, { ...gone, clientsOf }, topology, layersOf);
     if (found === undefined) return [];
     const { about = 'service', sure = true, outlasts = false, prediction: uncut } = found;
-    return [{ system: name, about, sure, outlasts, uncut, ...inTime(found, blow, gone) }];
+    return [
+      {
+        system: name,
+        about,
+        sure,
+        outlasts,
+        uncut,
+        ...limitedByFaultDuration(found, injection, gone),
+      },
+    ];
   });
 }
 
 function costOfOne(
   system: string,
-  { target }: Blow,
-  gone: Gone,
+  { target }: Injection,
+  gone: SingleLoss,
   topology: Topology,
   layersOf: LayersOf,
-): FoundCost | undefined {
+): PredictedCost | undefined {
   if (!isHit(system, gone) || isElsewhere(system, target, topology)) return undefined;
   const { systems: _, ...loss } = gone;
   const isMeant = target.system === undefined || target.system === system;
@@ -67,10 +76,10 @@ function costOfOne(
 
 function costOfCrash(
   system: string,
-  { fault, target }: Blow,
+  { fault, target }: Injection,
   topology: Topology,
   layersOf: LayersOf,
-): FoundCost | undefined {
+): PredictedCost | undefined {
   const role = roleOf(target);
   if (fault.kind !== 'crash' || role === undefined) return undefined;
   return productNamed(system)?.costs?.ofCrash?.(
@@ -82,11 +91,11 @@ function costOfCrash(
 
 function costOfMany(
   system: string,
-  blow: Blow,
+  injection: Injection,
   topology: Topology,
   layersOf: LayersOf,
-): FoundCost | undefined {
-  const lost = howManyGone(blow, topology, system);
+): PredictedCost | undefined {
+  const lost = multipleLossOf(injection, topology, system);
   return lost === undefined
     ? undefined
     : productNamed(system)?.costs?.ofMany?.(lost, {
@@ -101,7 +110,7 @@ const costOf = (
   loss: Loss,
   topology: Topology,
   layersOf: LayersOf,
-): FoundCost | undefined =>
+): PredictedCost | undefined =>
   productNamed(system)?.costs?.of(loss, {
     topology,
     layers: () => layersOf(system),
@@ -114,7 +123,7 @@ const costOf = (
 /** Whether the target names machines, and none of them runs the system: a compute host has no database. */
 function isElsewhere(
   system: string,
-  { selection }: Blow['target'],
+  { selection }: Injection['target'],
   { machines }: Topology,
 ): boolean {
   const meant = machines.filter(({ name }, index) =>
@@ -131,7 +140,7 @@ function isElsewhere(
  * Whether a loss affects a system. Losing a machine affects all systems, losing a service only its
  * own.
  */
-const isHit = (system: string, { service, systems }: Gone): boolean =>
+const isHit = (system: string, { service, systems }: SingleLoss): boolean =>
   service === undefined ||
   (systems.includes(system) && (productNamed(system)?.costs?.carrier ?? service) === service);
 
@@ -139,17 +148,17 @@ const isHit = (system: string, { service, systems }: Gone): boolean =>
  * Limits a prediction by the fault's duration. If a silent node returns before its failure is
  * detected, clients only wait that long. An outage without failover ends when the node returns.
  */
-function inTime(
-  { of, prediction, outlasts }: FoundCost,
-  { fault: { lastsMs } }: Blow,
-  gone: Gone | undefined,
-): Pick<BlowPrediction, 'of' | 'prediction'> {
+function limitedByFaultDuration(
+  { of, prediction, outlasts }: PredictedCost,
+  { fault: { lastsMs } }: Injection,
+  gone: SingleLoss | undefined,
+): Pick<FaultPrediction, 'of' | 'prediction'> {
   if (outlasts || prediction.ends === 'by hand') return { of, prediction };
   const lasts = (knob: string, minMs: number): Prediction => {
     const part = { part: 'detected', knob, minMs, maxMs: lastsMs } as const;
     return { minMs, maxMs: lastsMs, parts: [part] };
   };
-  const foundOut = foundOutMs(prediction);
+  const foundOut = earliestDetectionMs(prediction);
   if (gone?.how === 'silent' && lastsMs < foundOut && Number.isFinite(foundOut)) {
     return {
       of: `${of}: healed before it is detected`,

@@ -1,6 +1,6 @@
-import { foundOutMs, type Prediction } from '../core/prediction.ts';
+import { earliestDetectionMs, type Prediction } from '../core/prediction.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Workload } from '../core/workload.ts';
 import { productNamed } from '../systems/index.ts';
 import { type LayersOf, predictionsOf } from './of-blow.ts';
@@ -30,13 +30,13 @@ export interface Unpredicted {
  * Predicts from the files alone how long a workload's operations stop after a fault (rto.all).
  * Undefined if there is no formula, as for most faults that affect more than one machine.
  */
-export function predictBlow(
+export function predictFault(
   {
     blow,
     workload: { system, settings },
     scenario: { topology },
   }: {
-    readonly blow: Blow;
+    readonly blow: Injection;
     readonly workload: Workload;
     readonly scenario: Scenario;
   },
@@ -47,13 +47,14 @@ export function predictBlow(
   const costs = productNamed(system)?.costs;
   if (costs?.exempts?.(settings ?? {}) === true) return undefined;
   const found = predictionsOf(blow, topology, layersOf, system);
-  const of = (name: string): Foretold | undefined => {
+  const of = (name: string): SystemPrediction | undefined => {
     const one = found.find(({ system, about }) => system === name && about === 'service');
     if (one === undefined) return undefined;
     const { uncut, sure, outlasts } = one;
     return {
       time: { ...uncut, minMs: sure ? uncut.minMs : 0, system: name },
-      isOverFirst: !outlasts && uncut.ends !== 'by hand' && blow.fault.lastsMs < foundOutMs(uncut),
+      isOverFirst:
+        !outlasts && uncut.ends !== 'by hand' && blow.fault.lastsMs < earliestDetectionMs(uncut),
       outlasts,
     };
   };
@@ -65,14 +66,14 @@ export function predictBlow(
 
 const HEALED_FIRST = 'the fault is healed before it is detected';
 
-interface Foretold {
+interface SystemPrediction {
   readonly time: OwnedPrediction;
   readonly isOverFirst: boolean;
   readonly outlasts: boolean;
 }
 
 /** Two failures are detected independently, so the later recovery counts. */
-function laterOf(own: Foretold, other: Foretold | undefined): Foretold {
+function laterOf(own: SystemPrediction, other: SystemPrediction | undefined): SystemPrediction {
   if (other === undefined || other.isOverFirst) return own;
   if (own.isOverFirst) return other.outlasts ? other : own;
   const [one, two] = [own.time, other.time];

@@ -1,29 +1,36 @@
 import { UsageError } from '../core/errors.ts';
-import type { SystemRhythm } from '../core/rhythm.ts';
+import type { SystemTimer } from '../core/rhythm.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Topology } from '../core/topology.ts';
 import { productNamed } from '../systems/index.ts';
-import { howGone, roleOf } from './how-gone.ts';
+import { roleOf, singleLossOf } from './how-gone.ts';
 import { ownLayers } from './of-blow.ts';
 
 /** Every periodic timer of a topology, according to its files. */
-export const rhythmsOf = (topology: Topology): readonly SystemRhythm[] =>
+export const periodicTimersOf = (topology: Topology): readonly SystemTimer[] =>
   topology.systems.flatMap(({ name: system }) =>
-    (productNamed(system)?.rhythms?.(ownLayers(topology, system), topology) ?? []).map((one) => ({
+    (productNamed(system)?.timers?.(ownLayers(topology, system), topology) ?? []).map((one) => ({
       ...one,
       system,
     })),
   );
 
 /** The periodic timers that matter for a fault: observable ones first, then by longest period. */
-export function rhythmsMetBy(blow: Blow, topology: Topology): readonly SystemRhythm[] {
-  const loss = howGone(blow, topology);
-  const meeting = { fault: blow.fault.kind, loss, isOfMany: roleOf(blow.target) === undefined };
-  const isSeen = ({ sources }: SystemRhythm) => Number(sources !== undefined);
-  return rhythmsOf(topology)
+export function periodicTimersFor(
+  injection: Injection,
+  topology: Topology,
+): readonly SystemTimer[] {
+  const loss = singleLossOf(injection, topology);
+  const meeting = {
+    fault: injection.fault.kind,
+    loss,
+    isOfMany: roleOf(injection.target) === undefined,
+  };
+  const isSeen = ({ sources }: SystemTimer) => Number(sources !== undefined);
+  return periodicTimersOf(topology)
     .filter(({ system }) => loss?.service === undefined || loss.systems.includes(system))
-    .filter(({ isMetBy }) => isMetBy(meeting))
+    .filter(({ isRelevantTo }) => isRelevantTo(meeting))
     .toSorted((one, other) => isSeen(other) - isSeen(one) || other.periodMs - one.periodMs);
 }
 
@@ -31,9 +38,9 @@ export function rhythmsMetBy(blow: Blow, topology: Topology): readonly SystemRhy
  * The timers that faults can wait for. Throws UsageError if a fault names one that is missing or
  * not observable.
  */
-export function awaitedRhythms({ schedule, topology }: Scenario): readonly SystemRhythm[] {
+export function awaitedTimers({ schedule, topology }: Scenario): readonly SystemTimer[] {
   if (schedule.every(({ tick }) => tick === undefined)) return [];
-  const seen = rhythmsOf(topology).filter(({ sources }) => sources !== undefined);
+  const seen = periodicTimersOf(topology).filter(({ sources }) => sources !== undefined);
   const names = seen.map(({ name }) => name);
   const problems = schedule.flatMap(({ tick }, index) =>
     tick === undefined || names.includes(tick.of)

@@ -1,15 +1,15 @@
-import type { FoundSetting, Texts } from '../core/found-setting.ts';
-import type { Timer } from '../core/recovery.ts';
+import type { ConfigTexts, ParsedSetting } from '../core/found-setting.ts';
+import type { TimerSetting } from '../core/recovery.ts';
 import { productNamed } from '../systems/index.ts';
 
 /** A timer of a product, and where its files set it. */
-export interface SetTimer {
-  readonly timer: Timer;
-  readonly setting: FoundSetting;
+export interface ConfiguredTimer {
+  readonly timer: TimerSetting;
+  readonly setting: ParsedSetting;
 }
 
 /** The timers that a system's files set. The last line in each section wins. */
-export function timersIn(system: string, texts: Texts): readonly SetTimer[] {
+export function timersIn(system: string, texts: ConfigTexts): readonly ConfiguredTimer[] {
   const { files = [], recovery } = productNamed(system) ?? {};
   return files.flatMap(({ program, read }) => {
     const timers = recovery?.timers.filter((timer) => timer.program === program) ?? [];

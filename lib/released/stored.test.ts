@@ -8,7 +8,7 @@ import { gateJson } from '../gate/report/json.ts';
 import { literalGate } from '../gate/report/literal-gate.ts';
 import { namedScenarios } from '../harness/named-scenarios.ts';
 import { planRun } from '../harness/plan-run.ts';
-import { reportAgain } from '../harness/report-again.ts';
+import { regenerateReports } from '../harness/report-again.ts';
 import { readStore, rebuildStore } from '../harness/run-store.ts';
 import { writeTrend } from '../harness/write-trend.ts';
 import { measures } from '../measures/index.ts';
@@ -55,7 +55,7 @@ describe.each(releases)('%s', (name) => {
     const folder = join(reports, 'run');
     cpSync(join(release, 'run'), folder, { recursive: true });
     const { run, title, verdict } = readJson(release, 'run', 'results.json');
-    const { html, report } = await reportAgain(folder);
+    const { html, report } = await regenerateReports(folder);
     expect(report?.verdict.kind).toBe(verdict);
     for (const words of [run, title, 'was killed for'])
       expect(readFileSync(html, 'utf8')).toContain(words);

@@ -25,7 +25,7 @@ export interface BundleEntries {
 }
 
 /** The function that masks secrets, for each file extension. */
-const texts: Readonly<Record<string, (text: string, known: readonly string[]) => Masked>> = {
+const maskers: Readonly<Record<string, (text: string, known: readonly string[]) => Masked>> = {
   '.jsonl': linesOfJson,
   '.json': jsonText,
   '.log': withoutSecrets,
@@ -53,7 +53,7 @@ export function bundleEntries(folder: string, known: readonly string[]): BundleE
     .toSorted();
   const masked: MaskedFile[] = [];
   const maskedTexts = names.flatMap((name): TarEntry[] => {
-    const mask = texts[extname(name)];
+    const mask = maskers[extname(name)];
     if (mask === undefined) return [];
     const { text, found } = mask(readFileSync(join(folder, name), 'utf8'), known);
     masked.push(...countsIn(name, found));

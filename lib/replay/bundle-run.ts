@@ -7,7 +7,7 @@ import { bundleEntries, countsIn, type MaskedFile } from './bundle-entries.ts';
 import { configurationTexts, servicesAsPlanned } from './services-as-planned.ts';
 import { readStoredRun } from './stored-run.ts';
 import { type TarEntry, writeTarFile } from './tar-file.ts';
-import { fullScenario, todaysSetUp } from './todays-set-up.ts';
+import { currentSetUp, fullScenario } from './todays-set-up.ts';
 
 export interface Bundle {
   readonly run: string;
@@ -83,11 +83,11 @@ async function servicesOf(folder: string): Promise<Services> {
     const { versions } = stored.report.history.header;
     const scenario = fullScenario(stored);
     const planned = servicesAsPlanned(scenario);
-    const told = planned.flatMap(({ environment }) =>
+    const variables = planned.flatMap(({ environment }) =>
       Object.entries(environment).map(([name, value]) => `${name}=${value}`),
     );
-    const secrets = secretsIn([...told, ...configurationTexts(scenario)].join('\n'));
-    if (versions['configuration'] !== todaysSetUp(stored).versions['configuration']) {
+    const secrets = secretsIn([...variables, ...configurationTexts(scenario)].join('\n'));
+    if (versions['configuration'] !== currentSetUp(stored).versions['configuration']) {
       return { ...none('the scenario or its configuration has changed since the run'), secrets };
     }
     const { value, found } = valueWithoutSecrets(planned);

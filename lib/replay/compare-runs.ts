@@ -22,24 +22,24 @@ export interface ComparedFinding {
 }
 
 /** When a fault was injected, and into which machines. */
-export interface Fell {
+export interface InjectedAt {
   /** Milliseconds after the start of the chaos phase. */
   readonly atMs: number;
   readonly machines: readonly string[];
 }
 
-export interface ComparedBlow {
+export interface ComparedFault {
   readonly blow: number;
   readonly step: number | undefined;
   readonly fault: string;
-  readonly was: Fell | undefined;
-  readonly is: Fell | undefined;
+  readonly was: InjectedAt | undefined;
+  readonly is: InjectedAt | undefined;
 }
 
 export interface Comparison {
   readonly verdict: { readonly was: VerdictKind; readonly is: VerdictKind };
   readonly because: { readonly was: string; readonly is: string };
-  readonly blows: readonly ComparedBlow[];
+  readonly blows: readonly ComparedFault[];
   readonly findings: readonly ComparedFinding[];
 }
 
@@ -48,7 +48,7 @@ export function compareRuns(was: Report, is: Report): Comparison {
   return {
     verdict: { was: was.verdict.kind, is: is.verdict.kind },
     because: { was: was.verdict.because, is: is.verdict.because },
-    blows: blowsIn(was.history, is.history),
+    blows: faultsIn(was.history, is.history),
     findings: was.measurements.flatMap(({ measure }) => findingsOf(measure, was, is)),
   };
 }
@@ -91,17 +91,17 @@ function sidesOf({ name }: Measure, { verdict, measurements }: Report): readonly
   return [...judged, ...others];
 }
 
-function blowsIn(was: History, is: History): readonly ComparedBlow[] {
+function faultsIn(was: History, is: History): readonly ComparedFault[] {
   const all = [was, is].flatMap(({ events }) => events.of('blow'));
   return distinct(all.map(({ index, step, fault }) => ({ blow: index, step, fault })))
     .toSorted((one, other) => one.blow - other.blow || (one.step ?? 0) - (other.step ?? 0))
-    .map((key) => ({ ...key, was: fellIn(was, key), is: fellIn(is, key) }));
+    .map((key) => ({ ...key, was: injectionIn(was, key), is: injectionIn(is, key) }));
 }
 
-function fellIn(
+function injectionIn(
   { events }: History,
-  { blow, step }: Pick<ComparedBlow, 'blow' | 'step'>,
-): Fell | undefined {
+  { blow, step }: Pick<ComparedFault, 'blow' | 'step'>,
+): InjectedAt | undefined {
   const chaos = events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? 0;
   const fell = events.of('blow').find((one) => one.index === blow && one.step === step);
   return fell === undefined ? undefined : { atMs: fell.t - chaos, machines: fell.machines };

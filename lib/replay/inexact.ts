@@ -1,7 +1,7 @@
 import { formatMs } from '../core/duration.ts';
 import type { EventOf, History } from '../core/history.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { type Foreseen, planBlows } from '../run/plan-blows.ts';
+import { type PlannedTargets, planFaults } from '../run/plan-blows.ts';
 
 /**
  * Lists what a replay cannot repeat exactly: everything that depended on the system or on timing,
@@ -9,33 +9,33 @@ import { type Foreseen, planBlows } from '../run/plan-blows.ts';
  */
 export function inexactIn(history: History, scenario: Scenario): readonly string[] {
   const { events, header } = history;
-  const planned = planBlows(scenario, header.seed);
-  const ofBlows = planned.flatMap(({ blow, whom }, index) => {
+  const planned = planFaults(scenario, header.seed);
+  const ofFaults = planned.flatMap(({ blow, whom }, index) => {
     const fell = events.of('blow').filter((one) => one.index === index);
     if (fell.length === 0) return [`fault ${index + 1} was not injected in the original run`];
     return [
-      ...('recoveredWithinMs' in blow.when ? [byRecovery(index, fell, history)] : []),
-      ...byWhoever(index, whom, fell),
+      ...('recoveredWithinMs' in blow.when ? [inexactTime(index, fell, history)] : []),
+      ...inexactTargets(index, whom, fell),
     ];
   });
   const end = events.of('end').at(-1);
   const clients = header.workloads.reduce((sum, { lanes }) => sum + lanes, 0);
   return [
-    ...ofBlows,
+    ...ofFaults,
     ...(end?.outcome === 'complete' ? [] : [`the original run did not complete: ${endWords(end)}`]),
     `the exact order and timing of the operations of ${clients} clients, relative to each other and to the faults`,
   ];
 }
 
-type Fallen = readonly EventOf<'blow'>[];
+type Injections = readonly EventOf<'blow'>[];
 
-function byRecovery(index: number, [first]: Fallen, { events }: History): string {
+function inexactTime(index: number, [first]: Injections, { events }: History): string {
   const chaos = events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? 0;
   const time = first === undefined ? '' : `, at ${formatMs(first.t - chaos)}`;
   return `fault ${index + 1} was injected after recovery${time}: the recovery time depends on the system`;
 }
 
-function byWhoever(index: number, whom: Foreseen, fell: Fallen): readonly string[] {
+function inexactTargets(index: number, whom: PlannedTargets, fell: Injections): readonly string[] {
   const met = [...new Set(fell.flatMap(({ machines }) => machines))].join(', ') || 'no machine';
   switch (whom.by) {
     case 'name':

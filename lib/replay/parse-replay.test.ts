@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster } from '../memory/toy-cluster.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { headerOf } from '../run/header.ts';
 import { parseReplay } from './parse-replay.ts';
 
-const topology = toyTopology(new ToyCluster(['toy-1'], virtualClock(), soundDials));
+const topology = toyTopology(new ToyCluster(['toy-1'], virtualClock(), healthySettings));
 const scenario = { name: 'toy', title: '', topology, workloads: [], schedule: [], expect: [] };
 const run = { run: 'r', seed: 7, startedAt: 0, versions: {} };
 

@@ -1,7 +1,7 @@
 import type { Configs } from '../core/with-config.ts';
 
 /** The arguments of a run, as given in the command that repeats it. */
-export interface Asked {
+export interface RunArguments {
   /** A name, or a file. */
   readonly scenario: string;
   readonly suites?: string;
@@ -10,13 +10,13 @@ export interface Asked {
 }
 
 /** Reads the line that `headerOf` writes: `npx blackstart run galera-kill --seed 7 --profile kolla`. */
-export function parseReplay(line: string): Asked {
+export function parseReplay(line: string): RunArguments {
   const [, , , scenario = '', ...rest] = wordsOf(line);
-  const told = (flag: string): readonly string[] =>
+  const valuesOf = (flag: string): readonly string[] =>
     rest.filter((_, index) => rest[index - 1] === flag);
-  const [suites] = told('--suites');
-  const [profile] = told('--profile');
-  const configs = told('--config').map((one) => one.split(/=(.*)/s).slice(0, 2));
+  const [suites] = valuesOf('--suites');
+  const [profile] = valuesOf('--profile');
+  const configs = valuesOf('--config').map((one) => one.split(/=(.*)/s).slice(0, 2));
   return {
     scenario,
     ...(suites === undefined ? {} : { suites }),

@@ -3,12 +3,12 @@ import { seconds } from '../core/duration.ts';
 import type { Header } from '../core/history.ts';
 import { reportOf } from '../core/report.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { afterRecovery, at, type Blow } from '../core/schedule.ts';
+import { afterRecovery, at, type Injection } from '../core/schedule.ts';
 import { machine, one, role } from '../core/target.ts';
 import { kill } from '../faults/kill.ts';
 import { measures } from '../measures/index.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import { type Dials, soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster, type ToySettings } from '../memory/toy-cluster.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { compareRuns } from './compare-runs.ts';
@@ -18,15 +18,17 @@ import { inexactIn } from './inexact.ts';
 const killed = kill({ downFor: seconds(5) });
 const schedule = [at(seconds(1), killed, role('primary')), afterRecovery(killed, machine(2))];
 
-const run = async (dials: Partial<Dials> = {}, blows: readonly Blow[] = schedule) =>
-  reportOf((await runInMemory({ dials, schedule: blows })).history, measures);
+const run = async (dials: Partial<ToySettings> = {}, injections: readonly Injection[] = schedule) =>
+  reportOf((await runInMemory({ dials, schedule: injections })).history, measures);
 
-const scenarioOf = (blows: readonly Blow[]): Scenario => ({
+const scenarioOf = (injections: readonly Injection[]): Scenario => ({
   name: 'toy-kill',
   title: '',
-  topology: toyTopology(new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), soundDials)),
+  topology: toyTopology(
+    new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), healthySettings),
+  ),
   workloads: [],
-  schedule: blows,
+  schedule: injections,
   expect: [],
 });
 

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { Scenario } from '../core/scenario.ts';
 import { configurationOf } from '../harness/configuration.ts';
-import { keepScenario, keptScenario } from '../harness/keep-scenario.ts';
+import { savedScenarioPath, saveScenario } from '../harness/keep-scenario.ts';
 import { loadScenarios } from '../harness/scenarios.ts';
 import { setupVersions } from '../harness/setup-versions.ts';
 import { headerOf } from '../run/header.ts';
 import { differencesOf } from './differences.ts';
 import { findRun } from './find-run.ts';
 import { readStoredRun } from './stored-run.ts';
-import { todaysSetUp } from './todays-set-up.ts';
+import { currentSetUp } from './todays-set-up.ts';
 
 const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
 afterAll(() => rmSync(reports, { recursive: true }));
@@ -41,10 +41,10 @@ test.each(scenarios.map((scenario) => [scenario.name, scenario] as const))(
   '%s is stored with its run and reads back unchanged',
   async (name, scenario) => {
     const folder = begun(scenario, `kept-${name}`);
-    expect(keepScenario(keptScenario(folder), scenario, ['a remark'])).toBe(true);
+    expect(saveScenario(savedScenarioPath(folder), scenario, ['a remark'])).toBe(true);
     const stored = await readStoredRun(folder);
     expect(stored.from).toBe('kept');
-    expect(differencesOf(stored.report.history.header, todaysSetUp(stored), 'known')).toEqual([]);
+    expect(differencesOf(stored.report.history.header, currentSetUp(stored), 'known')).toEqual([]);
   },
 );
 

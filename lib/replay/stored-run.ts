@@ -4,12 +4,12 @@ import { UsageError } from '../core/errors.ts';
 import type { History } from '../core/history.ts';
 import { type Report, reportOf } from '../core/report.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { keptScenario } from '../harness/keep-scenario.ts';
+import { savedScenarioPath } from '../harness/keep-scenario.ts';
 import { namedScenarios } from '../harness/named-scenarios.ts';
 import { measures } from '../measures/index.ts';
 import { readHistoryFile } from '../run/history-file.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
-import { type Asked, parseReplay } from './parse-replay.ts';
+import { parseReplay, type RunArguments } from './parse-replay.ts';
 
 /** A finished run, with everything that is needed to repeat it. */
 export interface StoredRun {
@@ -21,11 +21,11 @@ export interface StoredRun {
   /** The scenario's source: the run's own folder, a file, or the current suites. */
   readonly from: 'kept' | 'file' | 'suites';
   readonly seed: number;
-  readonly asked: Asked;
+  readonly asked: RunArguments;
 }
 
 /** The start of the command that repeats a run. A manual session has a different one. */
-const AGAIN = 'npx blackstart run ';
+const RUN_COMMAND = 'npx blackstart run ';
 
 /**
  * Reads a run's folder.
@@ -35,7 +35,7 @@ const AGAIN = 'npx blackstart run ';
 export async function readStoredRun(folder: string): Promise<StoredRun> {
   const history = await readHistoryFile(join(folder, 'history.jsonl'));
   const { replay } = history.header;
-  if (!replay.startsWith(AGAIN)) {
+  if (!replay.startsWith(RUN_COMMAND)) {
     throw new UsageError(
       `${basename(resolve(folder))}: expected a run of a scenario, found a manual session`,
       {
@@ -52,9 +52,9 @@ export async function readStoredRun(folder: string): Promise<StoredRun> {
 async function scenarioOf(
   folder: string,
   { header }: History,
-  { scenario: name, suites }: Asked,
+  { scenario: name, suites }: RunArguments,
 ): Promise<Pick<StoredRun, 'scenario' | 'from'>> {
-  const kept = keptScenario(folder);
+  const kept = savedScenarioPath(folder);
   if (existsSync(kept)) return { scenario: readScenario(kept), from: 'kept' };
   const isFile = name !== header.scenario;
   try {
@@ -62,12 +62,12 @@ async function scenarioOf(
     if (scenario !== undefined) return { scenario, from: isFile ? 'file' : 'suites' };
   } catch (cause) {
     if (!(cause instanceof UsageError)) throw cause;
-    throw gone(folder, name, cause);
+    throw missingScenarioError(folder, name, cause);
   }
-  throw gone(folder, name);
+  throw missingScenarioError(folder, name);
 }
 
-const gone = (folder: string, name: string, cause?: unknown): UsageError =>
+const missingScenarioError = (folder: string, name: string, cause?: unknown): UsageError =>
   new UsageError(
     `${basename(resolve(folder))}: expected its scenario in scenario.yaml or as ${name}, found neither`,
     {

@@ -17,7 +17,7 @@ export function fullScenario({ scenario, asked }: Pick<StoredRun, 'scenario' | '
 }
 
 /** The set-up that a repeat would have now, except for the versions of Docker and the images. */
-export function todaysSetUp(stored: Pick<StoredRun, 'scenario' | 'asked' | 'seed'>): SetUp {
+export function currentSetUp(stored: Pick<StoredRun, 'scenario' | 'asked' | 'seed'>): SetUp {
   const scenario = fullScenario(stored);
   const { configuration, versions } = configurationOf(scenario.topology);
   return headerOf(scenario, {

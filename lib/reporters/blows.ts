@@ -3,7 +3,7 @@ import type { EventOf, Fact, History, Proof } from '../core/history.ts';
 import { faultWords } from './wording.ts';
 
 /** A scheduled fault, with everything that the history records about it. */
-export interface BlowFacts {
+export interface FaultFacts {
   readonly index: number;
   readonly step: number | undefined;
   /** `2`, or `2.1` for the first machine of a rolling fault. */
@@ -30,7 +30,7 @@ export interface BlowFacts {
 /**
  * Every scheduled fault in order, injected or not. A rolling fault has one entry for each machine.
  */
-export function blowsOf({ header, events }: History): readonly BlowFacts[] {
+export function faultsOf({ header, events }: History): readonly FaultFacts[] {
   const all = [...events.of('blow'), ...events.of('injected'), ...events.of('healed')];
   return header.schedule.flatMap((planned, index) => {
     const own = all.filter((event) => event.index === index);
@@ -52,13 +52,13 @@ export const faultNotes = ({ events }: History): readonly string[] => [
 
 function factsOf(
   { fault, target, settings, lastsMs }: History['header']['schedule'][number],
-  { index, step }: Pick<BlowFacts, 'index' | 'step'>,
+  { index, step }: Pick<FaultFacts, 'index' | 'step'>,
   own: readonly (EventOf<'blow'> | EventOf<'injected'> | EventOf<'healed'>)[],
-): BlowFacts {
-  const blow = own.find((event) => event.type === 'blow');
+): FaultFacts {
+  const injection = own.find((event) => event.type === 'blow');
   const injected = own.find((event) => event.type === 'injected');
   const healed = own.find((event) => event.type === 'healed');
-  const machines = blow?.machines ?? [];
+  const machines = injection?.machines ?? [];
   const lasted =
     injected && healed
       ? `, healed after ${formatMs(healed.t - injected.t)}`
@@ -73,7 +73,7 @@ function factsOf(
     target,
     settings,
     machines,
-    note: blow?.note,
+    note: injection?.note,
     label: `${faultWords(fault).noun} ${machines.join(', ') || target}${lasted}`,
     from: injected?.t,
     to: healed?.t,

@@ -31,7 +31,7 @@ export function servicesTable(
       verdict === undefined ? '' : mark(verdict),
       shortLine(workload === system ? workload : `${workload} (${system})`),
       cellText(rto),
-      rto?.bound === undefined ? NONE : formatValue(rto.measure, rto.bound),
+      rto?.limit === undefined ? NONE : formatValue(rto.measure, rto.limit),
       cellText(rpo),
       cellText(lost),
     ]);

@@ -9,12 +9,12 @@ import { describeEvent } from './describe-event.ts';
 import { downLines } from './down-lines.ts';
 import { evidenceLines } from './evidence-lines.ts';
 import { formatNotApplicable, formatSubject, symbols } from './format.ts';
-import { lastRestart } from './last-restart.ts';
+import { finalRestartProblems } from './last-restart.ts';
 import { logsAround } from './logs-around.ts';
-import { otherSettings } from './other-settings.ts';
-import { sentenceOf } from './sentence.ts';
+import { ignoredSettings } from './other-settings.ts';
+import { summaryOf } from './sentence.ts';
 import { formatTime } from './time.ts';
-import { whySoLong } from './why-so-long.ts';
+import { outageLines } from './why-so-long.ts';
 
 const colours = {
   pass: 'green',
@@ -50,8 +50,8 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     ...faultNotes(history).map((note) => `  note: ${note}`),
     ...downLines(history).map((line) => `  ${line}`),
     ...inconclusive.map((reason) => `  inconclusive: ${reason}`),
-    ...firstOf('settings', otherSettings(history)),
-    ...firstOf('restart', lastRestart(history)),
+    ...firstOf('settings', ignoredSettings(history)),
+    ...firstOf('restart', finalRestartProblems(history)),
     ...(wasJudged ? verdict.judgements.flatMap((judgement) => evidence(report, judgement)) : []),
     ...(verdict.hint === undefined ? [] : [`  next:   ${verdict.hint}`]),
     `  again:  ${header.replay}`,
@@ -75,9 +75,9 @@ function results(report: Report, { mark, verbose }: ResultOptions): readonly str
   const open = judgements.filter(({ verdict }) => verdict !== 'pass');
   const isSlow = open.some(({ measure }) => measure.name === 'rto.all');
   return [
-    ...(services === undefined ? [] : [services, sentenceOf(report)]),
+    ...(services === undefined ? [] : [services, summaryOf(report)]),
     ...(isFull ? [assertionsTable(report, mark)] : openLines(open, mark)),
-    ...(verbose || isSlow ? whySoLong(report) : []),
+    ...(verbose || isSlow ? outageLines(report) : []),
     ...(verbose ? notApplicable.map((one) => `  not applicable: ${formatNotApplicable(one)}`) : []),
   ];
 }

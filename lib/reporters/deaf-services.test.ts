@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { deafClauses } from './deaf-services.ts';
+import { deafSentences } from './deaf-services.ts';
 import { known, literalReport } from './literal-report.ts';
 
 const of = (machine: string, ms: number) => ({
@@ -9,8 +9,8 @@ const of = (machine: string, ms: number) => ({
 
 test('the summary names only the processes that were deaf, longest first', () => {
   const deaf = [of('a', 0), of('b', 4_000), of('c', 61_000)];
-  expect(deafClauses(literalReport({ findings: { deaf } }))).toEqual([
+  expect(deafSentences(literalReport({ findings: { deaf } }))).toEqual([
     'nova-compute on c (61.00 s), nova-compute on b (4.00 s) stopped answering RPC pings',
   ]);
-  expect(deafClauses(literalReport({ findings: { deaf: [of('a', 0)] } }))).toEqual([]);
+  expect(deafSentences(literalReport({ findings: { deaf: [of('a', 0)] } }))).toEqual([]);
 });

@@ -5,18 +5,22 @@ import { shortList } from '../core/short-list.ts';
 import { findingsOf } from './findings.ts';
 
 /** `nova-compute on compute-1`. */
-export const whoIs = ({ subject }: Finding): string => `${subject.system} on ${subject.machine}`;
+export const processName = ({ subject }: Finding): string =>
+  `${subject.system} on ${subject.machine}`;
 
 /**
  * Names the processes that stopped answering RPC pings. The summary would miss them otherwise,
  * because a service behind an API has no workload of its own.
  */
-export function deafClauses(report: Report): readonly string[] {
+export function deafSentences(report: Report): readonly string[] {
   const deaf = findingsOf(report, 'deaf')
     .flatMap((finding) =>
       finding.status === 'unknown'
         ? []
-        : { who: whoIs(finding), ms: finding.status === 'known' ? finding.value : finding.atLeast },
+        : {
+            who: processName(finding),
+            ms: finding.status === 'known' ? finding.value : finding.atLeast,
+          },
     )
     .filter(({ ms }) => ms > 0)
     .toSorted((one, other) => other.ms - one.ms)

@@ -2,7 +2,7 @@ import { formatMs } from '../core/duration.ts';
 import type { WorkloadFacts } from '../core/history.ts';
 import type { Finding } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
-import { boundOf, findingsOf, shownFinding, worstOf } from './findings.ts';
+import { findingsOf, limitOf, shownFinding, worstOf } from './findings.ts';
 import { listed, operationWords } from './wording.ts';
 
 /** The downtime of a run's services, as sentences without a full stop. Bad news comes first. */
@@ -28,7 +28,7 @@ function downtimeOf(report: Report, workload: WorkloadFacts): Downtime {
     ({ subject }) => subject.workload === workload.name,
   );
   const worst = shownFinding(report, 'rto.all', findings);
-  return { workload, findings, worst, limitMs: worst && boundOf(report, 'rto.all', worst) };
+  return { workload, findings, worst, limitMs: worst && limitOf(report, 'rto.all', worst) };
 }
 
 function oneService({ workload, findings, worst, limitMs }: Downtime): readonly string[] {

@@ -20,15 +20,15 @@ function line(history: History, position: number): readonly string[] {
   const event = history.events.at(position);
   if (event === undefined) return [];
   return [
-    `${formatTime(event.t)}  ${describeEvent(event, history.events)}${victims(history, event)}`,
+    `${formatTime(event.t)}  ${describeEvent(event, history.events)}${targetWords(history, event)}`,
   ];
 }
 
 /** The kind and the machines of an injected fault. */
-function victims({ events }: History, event: HistoryEvent): string {
+function targetWords({ events }: History, event: HistoryEvent): string {
   if (event.type !== 'injected') return '';
-  const blow = events
+  const injection = events
     .of('blow')
     .find(({ index, step }) => index === event.index && step === event.step);
-  return blow === undefined ? '' : `: ${blow.fault} on ${blow.machines.join(', ')}`;
+  return injection === undefined ? '' : `: ${injection.fault} on ${injection.machines.join(', ')}`;
 }

@@ -34,7 +34,7 @@ export function fencesOf({ events }: History): readonly FenceFacts[] {
 }
 
 /** Which node fenced which, for the summary of a run. */
-export const fenceClauses = (history: History): readonly string[] =>
+export const fenceSentences = (history: History): readonly string[] =>
   [...Map.groupBy(fencesOf(history), ({ by }) => by)].map(([by, own]) => {
     const shot = [...Map.groupBy(own, ({ machine }) => machine)].map(([machine, { length }]) =>
       length === 1 ? machine : `${machine} (${length} times)`,

@@ -8,7 +8,7 @@ export function findingsOf({ measurements }: Report, name: string): readonly Fin
 }
 
 /** The tightest limit that this finding is checked against, if any. */
-export function boundOf(
+export function limitOf(
   { verdict }: Report,
   name: string,
   { subject }: Finding,

@@ -4,18 +4,18 @@ import type { Finding } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { exitCodes } from '../core/verdict.ts';
 import { outagePhases, type SplitOutage } from '../measures/outage-phases.ts';
-import { type BlowFacts, blowsOf } from './blows.ts';
-import { settingsTold } from './other-settings.ts';
+import { type FaultFacts, faultsOf } from './blows.ts';
+import { reportedSettings } from './other-settings.ts';
 import { phaseProof } from './phase-proof.ts';
 import { overrun } from './phases.ts';
 import { RESULTS_VERSION, type Results } from './results-schema.ts';
-import { sentenceOf } from './sentence.ts';
+import { summaryOf } from './sentence.ts';
 
 /** The contents of results.json. Times are in milliseconds. */
 export function jsonReport(report: Report): Results {
   const { history, measurements, verdict } = report;
   const { header, events } = history;
-  const settings = settingsTold(history);
+  const settings = reportedSettings(history);
   const down = downNodesIn(history).map(({ evidence: _, ...node }) => node);
   const outages = outagePhases(report).map((outage) => outageValue(outage, history));
   return {
@@ -39,7 +39,7 @@ export function jsonReport(report: Report): Results {
     exitCode: exitCodes[verdict.kind],
     doubts: [...verdict.doubts],
     ...(down.length === 0 ? {} : { down }),
-    summary: sentenceOf(report),
+    summary: summaryOf(report),
     expectations: verdict.judgements.map((judgement) => ({
       measure: judgement.measure.name,
       atMost: judgement.expectation.atMost,
@@ -66,7 +66,7 @@ export function jsonReport(report: Report): Results {
         ...findingValue(finding),
       })),
     ),
-    blows: blowsOf(history).map(blowValue),
+    blows: faultsOf(history).map(faultValue),
     ...(outages.length === 0 ? {} : { outages }),
     ...(settings.length === 0 ? {} : { settings: [...settings] }),
     replay: header.replay,
@@ -96,7 +96,7 @@ function findingValue(finding: Finding): Results['expectations'][number]['findin
   }
 }
 
-function blowValue({ index, step, from, to, ...facts }: BlowFacts): Results['blows'][number] {
+function faultValue({ index, step, from, to, ...facts }: FaultFacts): Results['blows'][number] {
   const { fault, target, machines, note, injectedProofs, healedProofs } = facts;
   const areProven = [injectedProofs, healedProofs].every(
     (proofs) => proofs.length > 0 && proofs.every(({ holds }) => holds),

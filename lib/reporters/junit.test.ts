@@ -85,7 +85,7 @@ test('the file is valid XML whatever a product logged', () => {
   const xml = junitReport(
     literalReport({
       findings: { 'rto.all': [known(9_000, words)] },
-      bounds: { 'rto.all': 1 },
+      limits: { 'rto.all': 1 },
       kind: 'fail',
     }),
   );

@@ -1,5 +1,5 @@
 import { create } from 'xmlbuilder2';
-import type { Expectation } from '../core/history.ts';
+import type { Assertion } from '../core/history.ts';
 import type { Finding, Measure, Subject } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement, NotApplicable, Verdict } from '../core/verdict.ts';
@@ -7,7 +7,7 @@ import { outagePhases } from '../measures/outage-phases.ts';
 import { downLines } from './down-lines.ts';
 import { formatFinding, formatSubject } from './format.ts';
 import { overrun, phaseWords } from './phases.ts';
-import { sentenceOf } from './sentence.ts';
+import { summaryOf } from './sentence.ts';
 
 /** Why a test case did not pass. JUnit's `error` means that it could not be judged. */
 interface Problem {
@@ -139,7 +139,7 @@ function notApplicableCase(
   };
 }
 
-const caseName = ({ name, unit }: Measure, { atMost }: Expectation, subject: Subject): string =>
+const caseName = ({ name, unit }: Measure, { atMost }: Assertion, subject: Subject): string =>
   `${name} at most ${atMost} ${unit} (${formatSubject(subject) || 'the run'})`;
 
 /** The finding as plain numbers, for plots. There is a `value` only if it is known. */
@@ -166,7 +166,7 @@ function wholeCase(report: Report): TestCase {
     name: 'the run is complete and conclusive',
     seconds: report.history.events.endMs / 1_000,
     properties: [...runProperties(report), ...costs(report)],
-    output: [sentenceOf(report), because, ...(hint === undefined ? [] : [hint])].join('\n'),
+    output: [summaryOf(report), because, ...(hint === undefined ? [] : [hint])].join('\n'),
     problem: wholeProblem(report.verdict),
   };
 }

@@ -9,7 +9,7 @@ export interface LiteralReport {
   readonly events?: readonly HistoryEvent[];
   readonly damage?: string;
   readonly findings?: Readonly<Record<string, readonly Finding[]>>;
-  readonly bounds?: Readonly<Record<string, number>>;
+  readonly limits?: Readonly<Record<string, number>>;
   readonly kind?: VerdictKind;
 }
 
@@ -19,7 +19,7 @@ export function literalReport({
   events = [],
   damage,
   findings = {},
-  bounds = {},
+  limits = {},
   kind = 'pass',
 }: LiteralReport): Report {
   const measurements = Object.entries(findings).map(([name, found]) => ({
@@ -27,12 +27,12 @@ export function literalReport({
     findings: found,
   }));
   const judgements = measurements.flatMap(({ measure: judged, findings: found }) => {
-    const atMost = bounds[judged.name];
+    const atMost = limits[judged.name];
     if (atMost === undefined) return [];
     const verdict = kind === 'error' || kind === 'skipped' ? 'unknown' : kind;
-    const expectation = { measure: judged.name, atMost };
+    const assertion = { measure: judged.name, atMost };
     return found.map((finding) => ({
-      expectation,
+      expectation: assertion,
       measure: judged,
       finding,
       verdict,

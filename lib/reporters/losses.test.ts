@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { operationEvents } from '../measures/literal-history.ts';
 import { literalReport } from './literal-report.ts';
-import { lossClauses } from './losses.ts';
+import { lossSentences } from './losses.ts';
 
 test('a loss is reported out of all accepted orders, even if a node could not be read', () => {
   const order = { f: 'order', value: 0, type: 'info' } as const;
@@ -30,5 +30,5 @@ test('a loss is reported out of all accepted orders, even if a node could not be
       ],
     },
   });
-  expect(lossClauses(report)).toEqual(['At least 1 of 2 acknowledged orders was lost']);
+  expect(lossSentences(report)).toEqual(['At least 1 of 2 acknowledged orders was lost']);
 });

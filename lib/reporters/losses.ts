@@ -9,7 +9,7 @@ import { listed, operationWords } from './wording.ts';
  * The acknowledged writes that were lost, summed over all workloads, as sentences without a full
  * stop. Workloads whose loss is unknown get a sentence of their own.
  */
-export function lossClauses(report: Report): readonly string[] {
+export function lossSentences(report: Report): readonly string[] {
   const { history } = report;
   const findings = findingsOf(report, 'lost-writes');
   if (findings.length === 0) return [];

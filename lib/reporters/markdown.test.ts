@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { type Report, reportOf } from '../core/report.ts';
 import { measures } from '../measures/index.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import type { Dials } from '../memory/toy-cluster.ts';
+import type { ToySettings } from '../memory/toy-cluster.ts';
 import { endedAs } from './ended-as.ts';
 import { escapeMarkdown, fenced } from './escape-markdown.ts';
 import { known, literalReport, oneKill } from './literal-report.ts';
 import { markdownReport } from './markdown.ts';
 
-async function toyReport(dials: Partial<Dials> = {}): Promise<Report> {
+async function toyReport(dials: Partial<ToySettings> = {}): Promise<Report> {
   const { history } = await runInMemory({ dials });
   return reportOf(history, measures);
 }
@@ -33,7 +33,7 @@ test('a run has its verdict, a summary, a row for each service, and the replay c
       'rto.redundancy': [{ ...known(13_100), subject: { blow: 0, system: 'toy' } }],
       'lost-writes': [{ ...known(0), subject: { workload: 'set' } }],
     },
-    bounds: { 'rto.all': 7_500, 'lost-writes': 0 },
+    limits: { 'rto.all': 7_500, 'lost-writes': 0 },
   });
   expect(markdownReport(report)).toBe(`### ✓ pass: A toy cluster loses a node (toy-kill)
 
@@ -90,7 +90,7 @@ test('no text of a run becomes markup or a mention, or breaks the table', () => 
     header: { title: words },
     events: oneKill,
     findings: { 'rto.all': [{ ...known(9_000, words), subject: { workload: 'set' } }] },
-    bounds: { 'rto.all': 1 },
+    limits: { 'rto.all': 1 },
     kind: 'fail',
   });
   const markdown = markdownReport(report);
@@ -103,13 +103,13 @@ test('no text of a run becomes markup or a mention, or breaks the table', () => 
 });
 
 test('a hundred reasons are shortened to ten and a count', () => {
-  const findings = Array.from({ length: 100 }, (_, blow) => ({
+  const findings = Array.from({ length: 100 }, (_, injection) => ({
     ...known(9_000),
-    subject: { blow, workload: 'set' },
+    subject: { blow: injection, workload: 'set' },
   }));
   const report = literalReport({
     findings: { 'rto.all': findings },
-    bounds: { 'rto.all': 1 },
+    limits: { 'rto.all': 1 },
     kind: 'fail',
   });
   expect(markdownReport(report).match(/^- set, fault/gm)).toHaveLength(10);

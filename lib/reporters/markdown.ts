@@ -5,9 +5,9 @@ import { faultNotes } from './blows.ts';
 import { downLines } from './down-lines.ts';
 import { escapeMarkdown, fenced } from './escape-markdown.ts';
 import { formatFinding, formatNotApplicable, formatSubject, symbols } from './format.ts';
-import { lastRestart } from './last-restart.ts';
-import { otherSettings } from './other-settings.ts';
-import { sentenceOf } from './sentence.ts';
+import { finalRestartProblems } from './last-restart.ts';
+import { ignoredSettings } from './other-settings.ts';
+import { summaryOf } from './sentence.ts';
 import { type ServiceCell, type ServiceRow, servicesOf } from './services.ts';
 
 /** The measures that the table shows for each service. */
@@ -32,12 +32,12 @@ export function markdownReport(report: Report): string {
   const { history, verdict } = report;
   const { header } = history;
   const wasRun = verdict.kind !== 'skipped';
-  const settings = otherSettings(history);
-  const restart = lastRestart(history);
+  const settings = ignoredSettings(history);
+  const restart = finalRestartProblems(history);
   const down = downLines(history);
   return [
     `### ${mark(verdict.kind)}: ${escapeMarkdown(header.title)} (${escapeMarkdown(header.scenario)})`,
-    ...(wasRun ? [escapeMarkdown(sentenceOf(report))] : []),
+    ...(wasRun ? [escapeMarkdown(summaryOf(report))] : []),
     ...faultNotes(history).map((note) => `**Note:** ${escapeMarkdown(note)}`),
     ...because(report),
     ...(wasRun ? table(report) : []),
@@ -58,13 +58,13 @@ function because({ verdict }: Report): readonly string[] {
   if (kind === 'pass') return [];
   const isSaidBelow = verdict.judgements.some((one) => verdict.because.startsWith(one.because));
   const isJudged = kind === 'fail' || kind === 'unknown';
-  const inDoubt = isJudged ? doubts : [];
+  const inconclusive = isJudged ? doubts : [];
   return [
     ...(isJudged && (isSaidBelow || doubts.includes(verdict.because))
       ? []
       : [`**${kind}:** ${escapeMarkdown(verdict.because)}`]),
     ...(hint === undefined ? [] : [`**What to do:** ${escapeMarkdown(hint)}`]),
-    ...(inDoubt.length === 0 ? [] : [listed('Inconclusive', inDoubt)]),
+    ...(inconclusive.length === 0 ? [] : [listed('Inconclusive', inconclusive)]),
   ];
 }
 
@@ -96,7 +96,7 @@ const service = ({ workload, system }: ServiceRow): string =>
 /** `✓ 6.16 s ± 11 ms (limit 8.00 s)`. With several faults, the worst is shown. */
 function cell(found: ServiceCell | undefined): string {
   if (found === undefined) return '';
-  const { measure, worst, bound, verdict, findings } = found;
+  const { measure, worst, limit, verdict, findings } = found;
   if (worst.notApplicable !== undefined) return 'not applicable';
   const isUnknown = worst.status === 'unknown';
   const value = isUnknown ? 'unknown' : formatFinding(measure, worst);
@@ -107,7 +107,7 @@ function cell(found: ServiceCell | undefined): string {
       ? ['up to']
       : []),
     value,
-    ...(bound === undefined ? [] : [`(${allowed(found, bound)})`]),
+    ...(limit === undefined ? [] : [`(${allowed(found, limit)})`]),
   ];
   return escapeMarkdown(words.join(' '));
 }

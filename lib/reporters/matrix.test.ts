@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { reportOf } from '../core/report.ts';
 import { measures } from '../measures/index.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import type { Dials } from '../memory/toy-cluster.ts';
+import type { ToySettings } from '../memory/toy-cluster.ts';
 import { jsonReport } from './json.ts';
 import { matrixReport } from './matrix.ts';
 import type { Results } from './results-schema.ts';
 
-async function resultsOf(dials: Partial<Dials> = {}): Promise<Results> {
+async function resultsOf(dials: Partial<ToySettings> = {}): Promise<Results> {
   const { history } = await runInMemory({ dials });
   return jsonReport(reportOf(history, measures));
 }

@@ -1,7 +1,7 @@
-import { cautionOf, excuseOf } from '../core/caution.ts';
+import { hostDelayOf, stallEffectOf } from '../core/caution.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
-import { asJudged, boundOf } from './findings.ts';
+import { asJudged, limitOf } from './findings.ts';
 import type { Labels } from './metric-families.ts';
 
 /** A quantity that is exported as a metric. */
@@ -22,7 +22,7 @@ export interface Reading {
   readonly subject: Labels;
   readonly status: Finding['status'] | 'doubtful';
   readonly finding: Finding;
-  readonly bound: number | undefined;
+  readonly limit: number | undefined;
 }
 
 /** The findings of a quantity, for all of its subjects. */
@@ -38,8 +38,8 @@ export function readingsOf(report: Report, { measures }: Quantity): readonly Rea
       return {
         ...{ measure: measure.name, scenario, labels, finding },
         subject: { workload, system, blow: counted(blow), step: counted(step) },
-        status: isDoubtful(report, measure, finding) ? 'doubtful' : finding.status,
-        bound: boundOf(report, measure.name, finding),
+        status: isInconclusive(report, measure, finding) ? 'doubtful' : finding.status,
+        limit: limitOf(report, measure.name, finding),
       };
     });
   });
@@ -52,13 +52,13 @@ const counted = (position: number | undefined): string | undefined =>
 /**
  * A time or a count of 0 cannot be trusted in an inconclusive run. A loss is evidence in any run.
  */
-function isDoubtful(report: Report, measure: Measure, finding: Finding): boolean {
+function isInconclusive(report: Report, measure: Measure, finding: Finding): boolean {
   if (finding.status !== 'known') return false;
   if (measure.kind === 'safety' && finding.value > 0) return false;
   const { history, verdict } = report;
   const isWhole = verdict.kind !== 'error' && verdict.kind !== 'skipped';
   const isSure =
-    cautionOf(measure, finding, history).kind !== 'doubtful' &&
-    excuseOf(measure, finding, history) === undefined;
+    stallEffectOf(measure, finding, history).kind !== 'doubtful' &&
+    hostDelayOf(measure, finding, history) === undefined;
   return !isWhole || !isSure || verdict.doubts.length > 0;
 }

@@ -6,13 +6,13 @@ import { packageFolder } from '../core/package-folder.ts';
 import { type Report, reportOf } from '../core/report.ts';
 import { measures } from '../measures/index.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import type { Dials } from '../memory/toy-cluster.ts';
+import type { ToySettings } from '../memory/toy-cluster.ts';
 import { endedAs } from './ended-as.ts';
 import { literalReport } from './literal-report.ts';
 import { openMetricsReport } from './openmetrics.ts';
 import { parseMetrics } from './parse-metrics.ts';
 
-async function toyReport(dials: Partial<Dials> = {}): Promise<Report> {
+async function toyReport(dials: Partial<ToySettings> = {}): Promise<Report> {
   const { history } = await runInMemory({ dials });
   return reportOf(history, measures);
 }

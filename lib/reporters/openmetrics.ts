@@ -143,6 +143,6 @@ function familiesOf(
     family('_resolution', `${meaning}: resolution of the value`, ({ status, finding }) =>
       status === 'known' && finding.status === 'known' ? finding.resolution : undefined,
     ),
-    family('_bound', `${meaning}: limit of its assertion`, ({ bound }) => bound),
+    family('_bound', `${meaning}: limit of its assertion`, ({ limit }) => limit),
   ];
 }

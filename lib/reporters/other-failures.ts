@@ -4,12 +4,12 @@ import { worstOf } from './findings.ts';
 import { formatFinding } from './format.ts';
 
 /** Measures that have sentences of their own in the summary. */
-const TOLD: ReadonlySet<string> = new Set(['rto.all', 'lost-writes']);
+const SUMMARISED: ReadonlySet<string> = new Set(['rto.all', 'lost-writes']);
 
 /** The other failed assertions. A summary that left them out would be misleading. */
 export function otherFailures({ verdict }: Report): readonly string[] {
   const failed = verdict.judgements.filter(
-    (one) => one.verdict === 'fail' && !TOLD.has(one.measure.name),
+    (one) => one.verdict === 'fail' && !SUMMARISED.has(one.measure.name),
   );
   return [...Map.groupBy(failed, ({ measure }) => measure.name).values()].flatMap((same) => {
     const worst = worstOf(same.map(({ finding }) => finding));

@@ -1,14 +1,14 @@
 import type { EffectiveSettings, History } from '../core/history.ts';
 
 /** The settings that each system reported after it had formed. */
-export const settingsTold = ({ events }: History): readonly EffectiveSettings[] =>
+export const reportedSettings = ({ events }: History): readonly EffectiveSettings[] =>
   events.of('phase').flatMap(({ settings = [] }) => settings);
 
 /**
  * Settings whose value in effect differs from the files, each as a sentence without a full stop.
  */
-export const otherSettings = (history: History): readonly string[] =>
-  settingsTold(history).flatMap(({ others }) => others.map(wordsOf));
+export const ignoredSettings = (history: History): readonly string[] =>
+  reportedSettings(history).flatMap(({ others }) => others.map(wordsOf));
 
 function wordsOf({ setting, inFiles, effective, byDefault }: Other): string {
   if (effective === undefined) return `${setting} is ignored`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Foretold } from '../core/recovery.ts';
+import type { Predicted } from '../core/recovery.ts';
 import { reportOf } from '../core/report.ts';
-import { blowAt, goodProbes, literalHistory, probeEvents } from '../measures/literal-history.ts';
+import { faultAt, goodProbes, literalHistory, probeEvents } from '../measures/literal-history.ts';
 import { rtoAll } from '../measures/rto.ts';
 import { htmlReport } from './html/index.ts';
 import { jsonReport } from './json.ts';
@@ -9,9 +9,9 @@ import { junitReport } from './junit.ts';
 import { phaseMedians } from './phase-medians.ts';
 import { phaseMetrics } from './phase-metrics.ts';
 import { resultsSchema } from './results-schema.ts';
-import { whySoLong } from './why-so-long.ts';
+import { outageLines } from './why-so-long.ts';
 
-const foretold: Foretold = {
+const predicted: Predicted = {
   ...{ blow: 0, workload: 'set', minMs: 2_000, maxMs: 3_000 },
   parts: [
     {
@@ -35,20 +35,20 @@ function report(noticedMs: number) {
     line: 'a is gone <b>',
     signs: [{ ends: 'noticed' as const, way: 'the election', holdsUp: ['toy'] }],
   };
-  const events = [...probeEvents(probes), blowAt(1_000), log];
-  return reportOf(literalHistory(events, { foretold: [foretold] }), [rtoAll]);
+  const events = [...probeEvents(probes), faultAt(1_000), log];
+  return reportOf(literalHistory(events, { foretold: [predicted] }), [rtoAll]);
 }
 
 test('the terminal names the longest phase, and the configuration line that determines it', () => {
-  expect(whySoLong(report(2_000))).toEqual([
+  expect(outageLines(report(2_000))).toEqual([
     '  outage of 2.50 s (set, fault 1): detection took 2.00 s; see timeout = 2 (toy/toy.conf:7)',
     '    detection 2.00 s, election not seen, failover not seen, first success 505 ms, full recovery 0 ms',
   ]);
 });
 
 test('an outage that is longer than predicted blames no setting, and names the first late phase', () => {
-  expect(whySoLong(report(4_000))[0]).toContain('known settings explain only 2.50 s');
-  expect(whySoLong(report(4_000)).at(-1)).toBe(
+  expect(outageLines(report(4_000))[0]).toContain('known settings explain only 2.50 s');
+  expect(outageLines(report(4_000)).at(-1)).toBe(
     '  longer than predicted: set, fault 1 took 4.50 s, but its configuration predicts 2.00 s to 3.00 s. The first late phase was detection, which ended 4.00 s after the fault',
   );
 });

@@ -1,6 +1,6 @@
 import { formatMs } from '../core/duration.ts';
 import { formatSubject } from '../core/format-subject.ts';
-import type { Foretold, ForetoldPart, OutagePhase } from '../core/recovery.ts';
+import type { OutagePhase, Predicted, RecordedPredictionPart } from '../core/recovery.ts';
 import type { Report } from '../core/report.ts';
 import { outagePhases, type SeenPhase, type SplitOutage } from '../measures/outage-phases.ts';
 
@@ -14,7 +14,7 @@ export const PHASE_NAMES: Readonly<Record<OutagePhase, string>> = {
 };
 
 /** A prediction has only three parts. This is the part that contains each phase. */
-const PART_OF: Readonly<Record<OutagePhase, ForetoldPart['phase']>> = {
+const PART_OF: Readonly<Record<OutagePhase, RecordedPredictionPart['phase']>> = {
   noticed: 'noticed',
   decided: 'decided',
   moved: 'decided',
@@ -46,10 +46,13 @@ export function spanName({ phases }: SplitOutage, { phase }: SeenPhase): string 
 }
 
 /** The predicted parts of a phase, and of the unobserved phases before it. */
-export function partsOf(outage: SplitOutage, { phase }: SeenPhase): readonly ForetoldPart[] {
-  if (isOfAnotherWay(outage)) return [];
+export function partsOf(
+  outage: SplitOutage,
+  { phase }: SeenPhase,
+): readonly RecordedPredictionPart[] {
+  if (predictsOtherPath(outage)) return [];
   const seen = seenPhases(outage);
-  const firstSeen = (part: ForetoldPart) =>
+  const firstSeen = (part: RecordedPredictionPart) =>
     seen.find((one) => RANK[PART_OF[one.phase]] >= RANK[part.phase])?.phase;
   return outage.foretold?.parts.filter((part) => firstSeen(part) === phase) ?? [];
 }
@@ -58,13 +61,13 @@ export function partsOf(outage: SplitOutage, { phase }: SeenPhase): readonly For
  * Whether the prediction describes another recovery path than the observed one. Its parts do not
  * apply then.
  */
-export const isOfAnotherWay = ({ way, foretold }: SplitOutage): boolean =>
+export const predictsOtherPath = ({ way, foretold }: SplitOutage): boolean =>
   way !== undefined && foretold?.way !== undefined && way !== foretold.way;
 
 const RANK = { noticed: 0, decided: 1, 'clients back': 2 } as const;
 
 /** `5.00 s to 5.50 s`. */
-export function rangeWords(parts: readonly Pick<Foretold, 'minMs' | 'maxMs'>[]): string {
+export function rangeWords(parts: readonly Pick<Predicted, 'minMs' | 'maxMs'>[]): string {
   const [least, most] = [sumOf(parts, 'minMs'), sumOf(parts, 'maxMs')];
   if (!Number.isFinite(least)) return 'for ever';
   if (!Number.isFinite(most)) return `${formatMs(least)} or longer`;
@@ -73,7 +76,7 @@ export function rangeWords(parts: readonly Pick<Foretold, 'minMs' | 'maxMs'>[]):
 }
 
 const sumOf = (
-  parts: readonly Pick<Foretold, 'minMs' | 'maxMs'>[],
+  parts: readonly Pick<Predicted, 'minMs' | 'maxMs'>[],
   end: 'minMs' | 'maxMs',
 ): number => parts.reduce((sum, part) => sum + (part[end] ?? Number.POSITIVE_INFINITY), 0);
 
@@ -81,7 +84,7 @@ const sumOf = (
  * The settings that determine a part, as `net_ticktime = 6 (rabbitmq/rabbitmq.conf:15)`, or else
  * its cause.
  */
-export const ownerWords = ({ knob, settings }: ForetoldPart): string =>
+export const ownerWords = ({ knob, settings }: RecordedPredictionPart): string =>
   [...Map.groupBy(settings, ({ name, value, file }) => `${name} = ${value} (${file}`)]
     .map(([said, same]) => `${said}:${same.map(({ line }) => line).join(', ')})`)
     .join(', ') || knob;
@@ -90,10 +93,10 @@ export const ownerWords = ({ knob, settings }: ForetoldPart): string =>
  * The longest phase and the setting that usually takes most of it: the short explanation of an
  * outage.
  */
-export function mostly(outage: SplitOutage): string {
+export function mainCause(outage: SplitOutage): string {
   const [longest] = seenPhases(outage).toSorted((one, other) => other.ms - one.ms);
   if (longest === undefined) return '';
-  const usual = (part: ForetoldPart) => sumOf([part], 'minMs') + sumOf([part], 'maxMs');
+  const usual = (part: RecordedPredictionPart) => sumOf([part], 'minMs') + sumOf([part], 'maxMs');
   const parts = seenPhases(outage)
     .filter(({ phase }) => PART_OF[phase] === PART_OF[longest.phase])
     .flatMap((phase) => partsOf(outage, phase));

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { downSchema, effectiveSchema } from '../core/history.ts';
-import { foretoldSchema, OUTAGE_PHASES } from '../core/recovery.ts';
+import { OUTAGE_PHASES, predictedSchema } from '../core/recovery.ts';
 
 /** The version of results.json. It changes if a field is removed or changes its meaning. */
 export const RESULTS_VERSION = 1;
@@ -66,7 +66,7 @@ const measured = {
   unit: unit.describe('Unit of values, limits and resolutions: ms, count or percent.'),
 };
 
-const expectation = z.object({
+const assertion = z.object({
   ...measured,
   atMost: z.number().describe('The limit: the greatest value that is allowed, in that unit.'),
   verdict: z
@@ -78,7 +78,7 @@ const expectation = z.object({
     .describe('The finding, with the resolution that the harness achieved in this run.'),
 });
 
-const blow = z.object({
+const injection = z.object({
   blow: z.int().nonnegative().describe('Position in the schedule, from 0.'),
   step: subject.shape.step,
   fault: z.string().describe('Kind of the fault, for example kill.'),
@@ -138,7 +138,7 @@ const outage = z.object({
       ]),
     )
     .describe('All five, in their order.'),
-  foretold: foretoldSchema
+  foretold: predictedSchema
     .optional()
     .describe('The downtime predicted from the configuration, if there is a formula.'),
   overrun: z
@@ -205,11 +205,11 @@ export const resultsSchema = z
       .describe('Services that did not come back; absent if all did.'),
     summary: z.string().describe('What happened, with downtime and data loss, in a few sentences.'),
     expectations: z
-      .array(expectation)
+      .array(assertion)
       .describe('The assertions, with one entry for each finding that was checked.'),
     notApplicable: z
       .array(
-        expectation
+        assertion
           .pick({ measure: true, unit: true, atMost: true, because: true })
           .extend({ subject: found.subject }),
       )
@@ -226,7 +226,7 @@ export const resultsSchema = z
         ]),
       )
       .describe('Everything that was measured, with or without an assertion.'),
-    blows: z.array(blow).describe('The faults of the schedule, injected or not.'),
+    blows: z.array(injection).describe('The faults of the schedule, injected or not.'),
     outages: z
       .array(outage)
       .optional()

@@ -1,27 +1,27 @@
 import { formatMs } from '../core/duration.ts';
 import type { Report } from '../core/report.ts';
-import { type BlowFacts, blowsOf } from './blows.ts';
-import { deafClauses } from './deaf-services.ts';
+import { type FaultFacts, faultsOf } from './blows.ts';
+import { deafSentences } from './deaf-services.ts';
 import { downtimeSentences } from './downtime.ts';
-import { fenceClauses } from './fences.ts';
+import { fenceSentences } from './fences.ts';
 import { findingsOf } from './findings.ts';
-import { lossClauses } from './losses.ts';
+import { lossSentences } from './losses.ts';
 import { otherFailures } from './other-failures.ts';
 import { faultWords, listed } from './wording.ts';
 
 /** A run in a few short sentences: the faults, the downtime, the data loss, and other failures. */
-export function sentenceOf(report: Report): string {
-  const planned = blowsOf(report.history);
+export function summaryOf(report: Report): string {
+  const planned = faultsOf(report.history);
   const injected = planned.filter(({ from }) => from !== undefined);
   if (injected.length === 0 && planned.length > 0) return noneInjected(report);
   const others = otherFailures(report);
   return [
     faultsSentence(injected),
-    ...fenceClauses(report.history),
+    ...fenceSentences(report.history),
     ...downtimeSentences(report),
     ...redundancySentences(report),
-    ...deafClauses(report),
-    ...lossClauses(report),
+    ...deafSentences(report),
+    ...lossSentences(report),
     ...(others.length === 0 ? [] : [`Over the limit: ${others.join(', ')}`]),
   ]
     .map((sentence) => `${sentence}.`)
@@ -38,7 +38,7 @@ function noneInjected({ history, verdict }: Report): string {
 /** More kinds of faults than this are counted, not named. */
 const KINDS_NAMED = 5;
 
-function faultsSentence(injected: readonly BlowFacts[]): string {
+function faultsSentence(injected: readonly FaultFacts[]): string {
   const [only] = injected;
   if (only === undefined) return 'No fault was scheduled';
   if (injected.length === 1) return `${faultWords(only.fault).done(only.machines)}${lasted(only)}`;
@@ -49,7 +49,7 @@ function faultsSentence(injected: readonly BlowFacts[]): string {
 }
 
 /** The time until healing started. The boot time of a machine is not part of its power cut. */
-function lasted({ from = 0, to, lastsMs }: BlowFacts): string {
+function lasted({ from = 0, to, lastsMs }: FaultFacts): string {
   if (to === undefined) return ', and no healing was observed';
   const ms = Math.min(lastsMs, to - from);
   return ms === 0 ? '' : ` for ${formatMs(ms)}`;

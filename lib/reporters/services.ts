@@ -2,7 +2,7 @@ import type { WorkloadFacts } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement } from '../core/verdict.ts';
-import { asJudged, boundOf, shownFinding, worstOf } from './findings.ts';
+import { asJudged, limitOf, shownFinding, worstOf } from './findings.ts';
 
 /** The findings of one measure for one service, over all faults. */
 export interface ServiceCell {
@@ -14,7 +14,7 @@ export interface ServiceCell {
   readonly unknown: number;
   readonly worstSeen: Finding | undefined;
   /** The tightest limit that the worst finding is checked against. */
-  readonly bound: number | undefined;
+  readonly limit: number | undefined;
   /**
    * The worst verdict of its findings; undefined if there is no assertion and the run is
    * conclusive.
@@ -68,7 +68,7 @@ function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceC
     findings: findings.length,
     unknown: findings.filter(({ status }) => status === 'unknown').length,
     worstSeen: worstOf(findings.filter(({ status }) => status !== 'unknown')),
-    bound: boundOf(report, name, worst),
+    limit: limitOf(report, name, worst),
     verdict:
       (['fail', 'unknown', 'pass'] as const).find((kind) => verdicts.includes(kind)) ??
       (report.verdict.doubts.length > 0 && worst.notApplicable === undefined

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../core/history.ts';
 import { reportOf } from '../core/report.ts';
 import { measures } from '../measures/index.ts';
-import { blowAt, goodProbes, literalHistory, probeEvents } from '../measures/literal-history.ts';
+import { faultAt, goodProbes, literalHistory, probeEvents } from '../measures/literal-history.ts';
 import { trialsReport } from './trials.ts';
 
-const expectations = [{ measure: 'rto.all', atMost: 1_000 }];
+const assertions = [{ measure: 'rto.all', atMost: 1_000 }];
 
 /** A run with this much downtime after the fault. */
 function trial(awayMs: number, endsAt = 20_000) {
@@ -15,7 +15,7 @@ function trial(awayMs: number, endsAt = 20_000) {
   }));
   const probes = [...goodProbes(0, 1_000), ...away, ...goodProbes(1_000 + awayMs, endsAt)];
   const steady = { t: 0, type: 'steadiness', steady: true, detail: '' } as const;
-  const blow = {
+  const injection = {
     t: 900,
     type: 'blow' as const,
     index: 0,
@@ -29,13 +29,13 @@ function trial(awayMs: number, endsAt = 20_000) {
   const end = { t: 30_000, type: 'end', outcome: 'complete' } as const;
   const events: readonly HistoryEvent[] = [
     steady,
-    blow,
-    blowAt(1_000),
+    injection,
+    faultAt(1_000),
     ...probeEvents(probes),
     healed,
     end,
   ];
-  return reportOf(literalHistory(events), measures, expectations);
+  return reportOf(literalHistory(events), measures, assertions);
 }
 
 test('several trials are shown with their spread and a confidence bound', () => {

@@ -1,11 +1,11 @@
 import Table from 'cli-table3';
-import type { Expectation } from '../core/history.ts';
+import type { Assertion } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement } from '../core/verdict.ts';
-import { boundOf } from '../statistics/bound.ts';
-import { boundInWords } from '../statistics/bound-in-words.ts';
-import { inWords } from '../statistics/in-words.ts';
+import { clopperPearson } from '../statistics/bound.ts';
+import { formatRateInterval } from '../statistics/bound-in-words.ts';
+import { formatTrialSummary } from '../statistics/in-words.ts';
 import { summarizeTrials } from '../statistics/summarize-trials.ts';
 import { formatSubject } from './format.ts';
 import { phaseMedians } from './phase-medians.ts';
@@ -40,7 +40,7 @@ export function trialsReport(reports: readonly Report[]): string {
 interface Found {
   readonly measure: Measure;
   readonly subject: string;
-  readonly expectation: Expectation;
+  readonly expectation: Assertion;
   readonly finding: Finding;
   readonly verdict: Judgement['verdict'];
 }
@@ -70,6 +70,7 @@ function rowOf({ measure, subject }: Found, all: readonly Found[]): string[] {
   const summary = summarizeTrials(all.map(({ finding }) => trialOf(finding)));
   const decided = all.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
   const violated = decided.filter(({ verdict }) => verdict === 'fail').length;
-  const bound = decided.length === 0 ? 'unknown' : boundInWords(boundOf(violated, decided.length));
-  return [measure.name, subject, inWords(summary, measure), bound];
+  const bound =
+    decided.length === 0 ? 'unknown' : formatRateInterval(clopperPearson(violated, decided.length));
+  return [measure.name, subject, formatTrialSummary(summary, measure), bound];
 }

@@ -57,7 +57,7 @@ export function faultWords(fault: string): FaultWords {
   return faults[fault] ?? { noun: fault, done: passive(`hit by ${fault}`) };
 }
 
-const vocabularies: Readonly<Record<string, string>> = {
+const dataModels: Readonly<Record<string, string>> = {
   set: 'writes',
   bank: 'transfers',
   queue: 'messages',
@@ -73,8 +73,8 @@ const vocabularies: Readonly<Record<string, string>> = {
 };
 
 /** The plural noun for the operations of a data model. */
-export function operationWords(vocabulary: string): string {
-  return vocabularies[vocabulary] ?? `${vocabulary} operations`;
+export function operationWords(dataModel: string): string {
+  return dataModels[dataModel] ?? `${dataModel} operations`;
 }
 
 /** `a`, `a and b`, `a, b and c`. */

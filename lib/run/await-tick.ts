@@ -2,18 +2,18 @@ import type { Clock } from '../core/clock.ts';
 import { formatMs } from '../core/duration.ts';
 import type { EventOf } from '../core/history.ts';
 import type { Instant } from '../core/instant.ts';
-import type { Met, Rhythm } from '../core/rhythm.ts';
+import type { MachinesAtInjection, PeriodicTimer } from '../core/rhythm.ts';
 
 export interface TickOptions {
-  readonly rhythm: Rhythm;
-  readonly met: Met;
+  readonly timer: PeriodicTimer;
+  readonly met: MachinesAtInjection;
   readonly afterMs: number;
   readonly clock: Clock;
   readonly signal?: AbortSignal | undefined;
 }
 
 /** A timer that is still being watched. */
-export interface Ticking extends AsyncDisposable {
+export interface TickWatch extends AsyncDisposable {
   /**
    * Stops watching, and reports when in the period a fault took effect. That is later than its
    * request.
@@ -35,18 +35,18 @@ const STARTS_WITHIN_MS = 3_000;
  * and the proof fails.
  */
 export async function awaitTick({
-  rhythm,
+  timer,
   met,
   afterMs,
   clock,
   signal,
-}: TickOptions): Promise<Ticking> {
-  const { periodMs } = rhythm;
+}: TickOptions): Promise<TickWatch> {
+  const { periodMs } = timer;
   await using opening = new AsyncDisposableStack();
   const regular: Instant[] = [];
   const all: Instant[] = [];
   const seen = new AbortController();
-  for (const source of rhythm.sources?.(met) ?? []) {
+  for (const source of timer.sources?.(met) ?? []) {
     let lastAt = -Infinity;
     const onTick = (tick: Instant): void => {
       const periods = (tick.at - lastAt) / periodMs;
@@ -76,16 +76,16 @@ export async function awaitTick({
         .filter(({ at }) => at <= harm.at)
         .toSorted((one, other) => one.at - other.at)
         .at(-1);
-      return placed(harm, first && last, rhythm);
+      return positionInPeriod(harm, first && last, timer);
     },
   };
 }
 
-function placed(
+function positionInPeriod(
   harm: Instant,
   last: Instant | undefined,
-  { name, tick, periodMs }: Rhythm,
-): Awaited<ReturnType<Ticking['placeOf']>> {
+  { name, tick, periodMs }: PeriodicTimer,
+): Awaited<ReturnType<TickWatch['placeOf']>> {
   const proof = {
     claim: `the fault was injected at a known point in the period of ${name}`,
     vantage: 'harness',

@@ -1,42 +1,42 @@
 import { z } from 'zod';
 import type { Capability } from '../core/capability.ts';
 import { UsageError } from '../core/errors.ts';
-import type { AnyFault, BoundFault, FaultSpec } from '../core/fault.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { AnyFault, ConfiguredFault, FaultSpec } from '../core/fault.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Topology } from '../core/topology.ts';
 import { checkTarget } from './check-target.ts';
 
 /** A scheduled fault whose kind is known and whose settings are valid. */
-export interface CheckedBlow {
-  readonly blow: Blow;
-  readonly fault: BoundFault;
+export interface CheckedFault {
+  readonly blow: Injection;
+  readonly fault: ConfiguredFault;
 }
 
 /** A schedule and the topology that it targets. */
-export interface Planned {
-  readonly schedule: readonly Blow[];
+export interface ScheduleAndTopology {
+  readonly schedule: readonly Injection[];
   readonly topology: Topology;
 }
 
 /** Rejects an invalid schedule before anything is started. */
 export function checkSchedule(
-  { schedule, topology }: Planned,
+  { schedule, topology }: ScheduleAndTopology,
   faults: readonly AnyFault[],
-): readonly CheckedBlow[] {
-  return schedule.map((blow, index) => {
-    checkTarget(blow.target, topology, index);
-    const { kind } = blow.fault;
+): readonly CheckedFault[] {
+  return schedule.map((injection, index) => {
+    checkTarget(injection.target, topology, index);
+    const { kind } = injection.fault;
     const fault = faults.find((candidate) => candidate.kind === kind);
     if (fault === undefined) {
       throw new UsageError(`fault ${index + 1}: no fault named '${kind}'`, {
         hint: `Known faults: ${faults.map((candidate) => candidate.kind).join(', ')}.`,
       });
     }
-    return { blow, fault: bind(fault, blow.fault, index) };
+    return { blow: injection, fault: bind(fault, injection.fault, index) };
   });
 }
 
-function bind(fault: AnyFault, { kind, settings }: FaultSpec, index: number): BoundFault {
+function bind(fault: AnyFault, { kind, settings }: FaultSpec, index: number): ConfiguredFault {
   try {
     return fault.bind(settings);
   } catch (cause) {
@@ -55,6 +55,6 @@ function bind(fault: AnyFault, { kind, settings }: FaultSpec, index: number): Bo
 
 /** The capabilities that the faults of a schedule and its topology need. */
 export const capabilitiesFor = (
-  checked: readonly CheckedBlow[],
+  checked: readonly CheckedFault[],
   { needs = [] }: Pick<Topology, 'needs'> = {},
 ): ReadonlySet<Capability> => new Set([...needs, ...checked.flatMap(({ fault }) => fault.needs)]);

@@ -1,5 +1,5 @@
 import { UsageError } from '../core/errors.ts';
-import { reference } from '../core/named-by.ts';
+import { parseReference } from '../core/named-by.ts';
 import type { Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 
@@ -8,12 +8,12 @@ import type { Topology } from '../core/topology.ts';
  * system. A guess would select another machine as soon as a system is added.
  */
 export function checkTarget(target: Target, topology: Topology, index: number): void {
-  assertThere(target, topology, index);
-  assertClear(target, topology, index);
+  assertExists(target, topology, index);
+  assertUnambiguous(target, topology, index);
 }
 
 /** Everything that a target names must exist, or the fault would affect nothing. */
-function assertThere({ selection, service }: Target, { machines }: Topology, index: number): void {
+function assertExists({ selection, service }: Target, { machines }: Topology, index: number): void {
   const names = machines.map(({ name }) => name);
   const services = new Set(machines.flatMap((machine) => machine.services.map(({ name }) => name)));
   const refuse = (what: string, known: Iterable<string>, found: string | number) => {
@@ -25,7 +25,7 @@ function assertThere({ selection, service }: Target, { machines }: Topology, ind
   const strange =
     selection.select === 'named'
       ? selection.names.find(
-          (name) => !names.includes(name) && !names.includes(reference(name)?.machine ?? name),
+          (name) => !names.includes(name) && !names.includes(parseReference(name)?.machine ?? name),
         )
       : undefined;
   if (strange !== undefined) refuse('a machine', names, strange);
@@ -39,7 +39,7 @@ function assertThere({ selection, service }: Target, { machines }: Topology, ind
 }
 
 /** Each system reports its own roles. */
-function assertClear(
+function assertUnambiguous(
   { selection, system }: Target,
   { systems, machines }: Topology,
   index: number,

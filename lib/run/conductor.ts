@@ -1,4 +1,4 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Capability } from '../core/capability.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import type { AnyFault } from '../core/fault.ts';
@@ -6,26 +6,26 @@ import type { DownService, EffectiveSettings, EventOf, Phase, Recorder } from '.
 import type { LogLine, Platform } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import { seededRandom } from '../core/random.ts';
-import { type RecoveryWay, signsIn } from '../core/recovery.ts';
-import type { SystemRhythm } from '../core/rhythm.ts';
+import { phaseMarkersIn, type RecoveryPath } from '../core/recovery.ts';
+import type { SystemTimer } from '../core/rhythm.ts';
 import { type Scenario, timingOf } from '../core/scenario.ts';
 import { startTimeline, type Timeline } from '../core/timeline.ts';
 import { UndoStack } from '../core/undo.ts';
 import type { Workload } from '../core/workload.ts';
 import { capabilitiesFor, checkSchedule } from './check-schedule.ts';
 import { readEveryNode, restartEverything } from './final.ts';
-import { health, steadyAtMostMs, wellForMs } from './health.ts';
-import { startLoading } from './loading.ts';
+import { awaitHealthy, healthyForMs, steadyAtMostMs } from './health.ts';
+import { startLoadController } from './loading.ts';
 import { asLoaded, loadsOf, type PlacedSystem } from './loads.ts';
 import { startObserver } from './observer.ts';
-import { forward } from './order.ts';
-import { startPreparing } from './preparing.ts';
-import { downAmong, rollOf } from './roll-call.ts';
-import { sabotage } from './saboteur.ts';
-import { startSelfWatch } from './self-watch.ts';
-import type { Act, Injector } from './stage.ts';
+import { inStartOrder } from './order.ts';
+import { createLoadPreparer } from './preparing.ts';
+import { downAmong, runningServicesOf } from './roll-call.ts';
+import { runSchedule } from './saboteur.ts';
+import { startSelfMonitor } from './self-watch.ts';
+import type { Injector, InteractiveDriver } from './stage.ts';
 
-export interface ConductOptions {
+export interface RunPhasesOptions {
   readonly run: string;
   readonly seed: number;
   readonly platform: Platform;
@@ -36,7 +36,7 @@ export interface ConductOptions {
   /**
    * Replaces the scenario's schedule with faults that are requested while the cluster is running.
    */
-  readonly act?: Act | undefined;
+  readonly act?: InteractiveDriver | undefined;
   /** Also replaces the schedule: chooses the faults for a steady cluster. */
   readonly inject?: Injector | undefined;
   /** The capabilities that machines must have. By default, those that the schedule needs. */
@@ -52,9 +52,9 @@ export interface ConductOptions {
    */
   readonly askSettings?: AskSettings | undefined;
   /** The recovery paths of the topology's products. Log lines that end their phases are marked. */
-  readonly ways?: readonly RecoveryWay[] | undefined;
+  readonly ways?: readonly RecoveryPath[] | undefined;
   /** The timers that scheduled faults wait for. */
-  readonly rhythms?: readonly SystemRhythm[] | undefined;
+  readonly timers?: readonly SystemTimer[] | undefined;
 }
 
 export type AskSettings = (
@@ -66,16 +66,16 @@ export type AskSettings = (
  * events. On a harness failure or an abort, it undoes everything, records the end, and rejects with
  * the error or the signal's reason.
  */
-export async function conduct(scenario: Scenario, options: ConductOptions): Promise<void> {
+export async function runPhases(scenario: Scenario, options: RunPhasesOptions): Promise<void> {
   const timeline = startTimeline(options.platform.clock);
   options.platform.vitals();
   try {
     const down = await sixPhases(scenario, timeline, options);
-    const told = down.length === 0 ? {} : { down: [...down] };
-    options.recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete', ...told });
+    const details = down.length === 0 ? {} : { down: [...down] };
+    options.recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete', ...details });
   } catch (thrown) {
     const outcome = options.signal?.aborted === true ? 'interrupted' : 'error';
-    const ailment = outcome === 'error' ? await options.platform.ailment() : undefined;
+    const ailment = outcome === 'error' ? await options.platform.diagnose() : undefined;
     const error = describe(ailment ?? thrown);
     if (outcome === 'error') {
       // Sampling starts with the load, so only this sample can show that the host was too slow for
@@ -106,16 +106,16 @@ async function sixPhases(
     idle = [],
     askSettings = async () => [],
     ways = [],
-    rhythms,
-  }: ConductOptions,
+    timers,
+  }: RunPhasesOptions,
 ): Promise<readonly DownService[]> {
   const { clock } = platform;
   const { topology, workloads } = scenario;
   const timing = timingOf(scenario);
-  const forMs = wellForMs(timing);
-  const enter = (phase: Phase, activity: string, told: Told = {}): void => {
+  const forMs = healthyForMs(timing);
+  const enter = (phase: Phase, activity: string, details: PhaseDetails = {}): void => {
     signal?.throwIfAborted();
-    recorder.record({ t: timeline.now(), type: 'phase', phase, ...told });
+    recorder.record({ t: timeline.now(), type: 'phase', phase, ...details });
     progress(activity);
   };
 
@@ -123,7 +123,7 @@ async function sixPhases(
   enter('form', `forming ${topology.name}`);
   await using cleanUp = new AsyncDisposableStack();
   const onLog = (log: LogLine): void => {
-    const signs = signsIn(log.line, ways);
+    const signs = phaseMarkersIn(log.line, ways);
     recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
   };
   const cluster = cleanUp.use(
@@ -141,13 +141,13 @@ async function sixPhases(
   // A cluster that is not being measured must not take CPU from one that is.
   const giveWay = async (): Promise<void> => {
     if ((await cluster.hasNeighbours?.()) !== true) return;
-    await allEnded(machines.map((machine) => machine.giveWay(true)));
+    await allAfterSettled(machines.map((machine) => machine.giveWay(true)));
   };
   await giveWay();
   const undo = new UndoStack();
   cleanUp.defer(() => undo.unwind());
   const { systems, loads } = loadsOf(workloads, topology.systems, machines);
-  await forward(systems, ({ system, machines: placed }, failing) =>
+  await inStartOrder(systems, ({ system, machines: placed }, failing) =>
     system.form(placed, {
       clock,
       progress,
@@ -155,7 +155,7 @@ async function sixPhases(
       signal: AbortSignal.any([failing, ...(signal === undefined ? [] : [signal])]),
     }),
   );
-  const preparing = startPreparing();
+  const preparing = createLoadPreparer();
   for (const load of loads) await preparing.now(load);
   for (const load of loadsOf(idle, topology.systems, machines).loads) await preparing.ahead(load);
   const [settings] = await Promise.all([
@@ -163,22 +163,22 @@ async function sixPhases(
     // Otherwise the data from forming would still be in the page cache when the power is cut.
     ...machines.map((machine) => machine.sync()),
   ]);
-  await allEnded(machines.map((machine) => machine.giveWay(false)));
-  const roll = await rollOf(machines);
+  await allAfterSettled(machines.map((machine) => machine.giveWay(false)));
+  const roll = await runningServicesOf(machines);
   const everyMs = timing.observeEveryMs;
-  const watching = { clock, timeline, recorder, everyMs, everybody: machines };
+  const watching = { clock, timeline, recorder, everyMs, allMachines: machines };
   const observers = systems.map((placed) =>
     cleanUp.use(startObserver({ ...watching, ...asLoaded(placed, [...workloads, ...idle]) })),
   );
 
-  const told = settings.length === 0 ? {} : { settings: [...settings] };
-  enter('steady', 'waiting for the cluster to be steady under load', told);
-  const loading = cleanUp.use(startLoading({ clock, timeline, recorder }));
+  const details = settings.length === 0 ? {} : { settings: [...settings] };
+  enter('steady', 'waiting for the cluster to be steady under load', details);
+  const loading = cleanUp.use(startLoadController({ clock, timeline, recorder }));
   loading.begin(...loads);
   const { operators } = loading;
-  cleanUp.use(startSelfWatch({ platform, timeline, recorder, operators }));
+  cleanUp.use(startSelfMonitor({ platform, timeline, recorder, operators }));
   const witnesses = { clock, operators, observers };
-  const steady = await health(
+  const steady = await awaitHealthy(
     { ...witnesses, signal },
     {
       ...{ forMs: timing.steadyMs, withinMs: timing.steadyWithinMs },
@@ -192,7 +192,7 @@ async function sixPhases(
 
   enter('chaos', act === undefined ? 'injecting faults' : 'the cluster is running');
   const striking = {
-    ...{ run, seed, clock, timeline, recorder, progress, fencing, rhythms, undo, signal },
+    ...{ run, seed, clock, timeline, recorder, progress, fencing, timers, undo, signal },
     cluster: { ...cluster, machines },
     random: seededRandom(seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
@@ -212,8 +212,8 @@ async function sixPhases(
     calmForMs = await inject({ ...striking, operators, observers });
   } else {
     const recovered = (withinMs: number, until: AbortSignal) =>
-      health({ ...witnesses, signal: until }, { forMs, withinMs });
-    await sabotage(checked, { ...striking, recovered });
+      awaitHealthy({ ...witnesses, signal: until }, { forMs, withinMs });
+    await runSchedule(checked, { ...striking, recovered });
   }
 
   enter('heal', 'healing the remaining faults');
@@ -221,7 +221,7 @@ async function sixPhases(
 
   enter('settle', 'waiting for the cluster to recover');
   const withinMs = Math.max(0, timing.recoverWithinMs - calmForMs);
-  const settle = () => health({ ...witnesses, signal }, { forMs, withinMs });
+  const settle = () => awaitHealthy({ ...witnesses, signal }, { forMs, withinMs });
   const calling = { clock, timeline, observers, fencing };
   const settled = await settle();
   let down = await downAmong(roll, calling);
@@ -250,7 +250,7 @@ async function sixPhases(
   return notRestarted;
 }
 
-type Told = Pick<EventOf<'phase'>, 'settings' | 'down'>;
+type PhaseDetails = Pick<EventOf<'phase'>, 'settings' | 'down'>;
 
 function describe(thrown: unknown): { code: string; message: string; hint: string } {
   const message = messageOf(thrown);

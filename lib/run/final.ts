@@ -1,13 +1,13 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
 import type { DownService, EventOf, Recorder } from '../core/history.ts';
-import { OWN_LINES } from '../core/own-lines.ts';
+import { HARNESS_LOG_SERVICE } from '../core/own-lines.ts';
 import type { Progress } from '../core/progress.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { Loads, PlacedSystem } from './loads.ts';
-import { backward, forward } from './order.ts';
-import { downAmong, type Roll, type RollCallOptions } from './roll-call.ts';
+import { inStartOrder, inStopOrder } from './order.ts';
+import { type DownCheckOptions, downAmong, type RunningServices } from './roll-call.ts';
 
 export interface FinalOptions extends Loads {
   readonly clock: Clock;
@@ -54,20 +54,20 @@ export async function readEveryNode(
  * an arbitrator is left. Resolves to the expected services that were started and did not come back.
  */
 export async function restartEverything(
-  roll: Roll,
-  options: FinalOptions & RollCallOptions,
+  roll: RunningServices,
+  options: FinalOptions & DownCheckOptions,
 ): Promise<readonly DownService[]> {
   const { systems, progress, clock, signal, isHostBusy } = options;
   progress('restarting every service once');
   const how = { clock, progress, signal, isHostBusy };
-  await backward(systems, (placed) =>
+  await inStopOrder(systems, (placed) =>
     placed.system
       .stop(placed.machines, how)
       .catch((error: unknown) => note(placed, 'did not end cleanly', error, options)),
   );
   const stoppedAt = clock.wallTime();
   const down: DownService[] = [];
-  await forward(systems, (placed) =>
+  await inStartOrder(systems, (placed) =>
     placed.system.form(placed.machines, how).catch(async (error: unknown) => {
       note(placed, 'did not come back from a clean restart', error, options);
       const found = await downAmong(await startedSince(stoppedAt, placed, roll), options);
@@ -80,9 +80,13 @@ export async function restartEverything(
 }
 
 /** Forming ends at the first node that fails. The nodes after it were never started, and are not to blame. */
-async function startedSince(wallTime: number, { system }: PlacedSystem, roll: Roll): Promise<Roll> {
+async function startedSince(
+  wallTime: number,
+  { system }: PlacedSystem,
+  roll: RunningServices,
+): Promise<RunningServices> {
   const own = [...roll].filter(([service]) => service.system === system.name);
-  const now = await allEnded(own.map(([service]) => service.state()));
+  const now = await allAfterSettled(own.map(([service]) => service.state()));
   return new Map(own.filter((_, index) => (now[index]?.startedAt ?? 0) >= wallTime));
 }
 
@@ -95,6 +99,6 @@ function note(
 ): void {
   signal?.throwIfAborted();
   const line = `${system.name} ${what}: ${messageOf(error)}`;
-  const where = { machine: machines[0]?.name ?? system.name, service: OWN_LINES };
+  const where = { machine: machines[0]?.name ?? system.name, service: HARNESS_LOG_SERVICE };
   recorder.record({ t: timeline.now(), type: 'log', ...where, line });
 }

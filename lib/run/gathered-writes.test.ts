@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { openAppendedFile } from './appended-file.ts';
-import { withGatheredWrites } from './gathered-writes.ts';
+import { withBufferedWrites } from './gathered-writes.ts';
 
 function gathering() {
   const writes: string[] = [];
-  const file = withGatheredWrites({
+  const file = withBufferedWrites({
     append: (text) => void writes.push(text),
     appendAndSync: async (text) => void writes.push(`${text}, synced`),
     [Symbol.asyncDispose]: async () => void writes.push('closed'),
@@ -29,7 +29,7 @@ test('a sync and closing flush the buffer in order', async () => {
 });
 
 test('a full disk is reported on closing', async () => {
-  const file = withGatheredWrites(openAppendedFile('/dev/full', { flags: 'a' }));
+  const file = withBufferedWrites(openAppendedFile('/dev/full', { flags: 'a' }));
   file.append('a');
   await expect(file[Symbol.asyncDispose]()).rejects.toThrow('ENOSPC');
 });

@@ -2,13 +2,13 @@ import { monotonicClock } from '../core/clock.ts';
 import type { AppendedFile } from './appended-file.ts';
 
 /** How long lines are buffered. A killed process loses at most this much of the file. */
-const GATHER_MS = 100;
+const BUFFER_MS = 100;
 
 /**
  * Buffers many lines into one write, because each write wakes a worker thread and then this thread
  * again.
  */
-export function withGatheredWrites(file: AppendedFile): AppendedFile {
+export function withBufferedWrites(file: AppendedFile): AppendedFile {
   let gathered = '';
   let cancel: (() => void) | undefined;
   let failure: unknown;
@@ -30,7 +30,7 @@ export function withGatheredWrites(file: AppendedFile): AppendedFile {
     append: (text) => {
       if (failure !== undefined) throw failure;
       gathered += text;
-      cancel ??= monotonicClock.alarm(GATHER_MS, flush);
+      cancel ??= monotonicClock.alarm(BUFFER_MS, flush);
     },
     appendAndSync: (text) => file.appendAndSync(take() + text),
     [Symbol.asyncDispose]: async () => {

@@ -1,8 +1,8 @@
 import { type Header, HISTORY_VERSION, type WorkloadFacts } from '../core/history.ts';
-import { inShell } from '../core/in-shell.ts';
+import { shellQuote } from '../core/in-shell.ts';
 import { defaultTiming, type Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
-import type { Vocabulary } from '../core/system.ts';
+import type { Injection } from '../core/schedule.ts';
+import type { DataModel } from '../core/system.ts';
 import { describeTarget } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 import type { Configs } from '../core/with-config.ts';
@@ -51,7 +51,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
       machines: topology.machines.map((machine) => machine.name),
     },
     workloads: workloads.map((workload) => factsOf(workload, topology)),
-    schedule: schedule.map(plannedBlow),
+    schedule: schedule.map(plannedFault),
     stabilityMs: timing?.stabilityMs ?? defaultTiming.stabilityMs,
     observeEveryMs: timing?.observeEveryMs ?? defaultTiming.observeEveryMs,
     expect: [...expect],
@@ -59,11 +59,11 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
     replay:
       options.replay ??
       [
-        `npx blackstart run ${inShell(file ?? name)} --seed ${seed}`,
-        ...(suites === undefined || file !== undefined ? [] : [`--suites ${inShell(suites)}`]),
-        ...(profile === undefined ? [] : [`--profile ${inShell(profile)}`]),
+        `npx blackstart run ${shellQuote(file ?? name)} --seed ${seed}`,
+        ...(suites === undefined || file !== undefined ? [] : [`--suites ${shellQuote(suites)}`]),
+        ...(profile === undefined ? [] : [`--profile ${shellQuote(profile)}`]),
         ...Object.entries(config).map(
-          ([system, folder]) => `--config ${inShell(`${system}=${folder}`)}`,
+          ([system, folder]) => `--config ${shellQuote(`${system}=${folder}`)}`,
         ),
       ].join(' '),
     versions: { ...versions },
@@ -102,11 +102,11 @@ export const factsOf = (workload: Workload, { machines, systems }: Topology): Wo
 const keepsOf = (
   { system, vocabulary }: Workload,
   systems: Topology['systems'],
-): NonNullable<Vocabulary['keeps']> =>
+): NonNullable<DataModel['keeps']> =>
   systems.find(({ name }) => name === system)?.vocabularies[vocabulary]?.keeps ?? (() => true);
 
 /** A scheduled fault in the format of a history. */
-export const plannedBlow = ({ when, jitterMs, tick, fault, target }: Blow): PlannedBlow => ({
+export const plannedFault = ({ when, jitterMs, tick, fault, target }: Injection): PlannedFault => ({
   ...when,
   jitterMs,
   ...(tick && { tick }),
@@ -116,4 +116,4 @@ export const plannedBlow = ({ when, jitterMs, tick, fault, target }: Blow): Plan
   target: describeTarget(target),
 });
 
-type PlannedBlow = Header['schedule'][number];
+type PlannedFault = Header['schedule'][number];

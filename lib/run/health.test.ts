@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
 import { virtualClock } from '../memory/virtual-clock.ts';
-import { health } from './health.ts';
+import { awaitHealthy } from './health.ts';
 import type { Observer } from './observer.ts';
-import type { Operator } from './operator.ts';
+import type { LoadGenerator } from './operator.ts';
 
 const operator = (
   workload: string,
   goodForMs: number,
   lastErrors: readonly string[] = [],
-): Operator => ({ workload, goodForMs: () => goodForMs, lastErrors: () => lastErrors }) as Operator;
+): LoadGenerator =>
+  ({ workload, goodForMs: () => goodForMs, lastErrors: () => lastErrors }) as LoadGenerator;
 
 const observer = (system: string, fullForMs: number, detail?: string): Observer =>
   ({ system, fullForMs: () => fullForMs, detail: () => detail }) as Observer;
@@ -22,7 +23,7 @@ test('the wait ends as soon as the cluster was healthy for the required time', a
     operators: [operator('bank', 3_000)],
     observers: [observer('galera', 3_000, '3 of 3 synced')],
   };
-  expect(await clock.run(() => health(witnesses, WANTED))).toEqual({
+  expect(await clock.run(() => awaitHealthy(witnesses, WANTED))).toEqual({
     steady: true,
     detail: 'for 3000 ms',
   });
@@ -33,7 +34,7 @@ test('the wait is extended while the cluster improves, up to the maximum', async
     const clock = virtualClock();
     const operators = [{ ...operator('bank', 0), goodForMs: () => goodForMs(clock.now()) }];
     const wanted = { forMs: 3_000, withinMs: 3_000, atMostMs: 9_000 };
-    const found = await clock.run(() => health({ clock, operators, observers: [] }, wanted));
+    const found = await clock.run(() => awaitHealthy({ clock, operators, observers: [] }, wanted));
     return { steady: found.steady, after: Math.round(clock.now() / 100) / 10 };
   };
   expect(await waited((now) => now / 2)).toEqual({ steady: true, after: 6 });
@@ -53,7 +54,7 @@ test('each unhealthy workload or system is named, with its last state', async ()
       observer('redis', 0),
     ],
   };
-  const { steady, detail } = await clock.run(() => health(witnesses, WANTED));
+  const { steady, detail } = await clock.run(() => awaitHealthy(witnesses, WANTED));
   expect(steady).toBe(false);
   expect(detail).toContain(
     'queue succeeded for 120 ms (last error: no answer; and: it is full); redundancy of rabbitmq full for 0 ms: 2 of 3 nodes run; redundancy of redis full for 0 ms: some machines were not polled yet',

@@ -1,11 +1,11 @@
 import type { Clock } from '../core/clock.ts';
 import { formatMs } from '../core/duration.ts';
 import { HarnessError } from '../core/errors.ts';
-import { eventually, type Look } from '../core/eventually.ts';
+import { eventually, type PollResult } from '../core/eventually.ts';
 import type { Timing } from '../core/scenario.ts';
 import { shortLine } from '../core/short-line.ts';
 import type { Observer } from './observer.ts';
-import type { Operator } from './operator.ts';
+import type { LoadGenerator } from './operator.ts';
 
 /**
  * A margin beyond the stability window, so that the measures later find a complete window in the
@@ -14,7 +14,7 @@ import type { Operator } from './operator.ts';
 const MARGIN_MS = 1_000;
 
 /** How long the cluster must be healthy to count as recovered, in ms. */
-export const wellForMs = ({ stabilityMs }: Pick<Timing, 'stabilityMs'>): number =>
+export const healthyForMs = ({ stabilityMs }: Pick<Timing, 'stabilityMs'>): number =>
   stabilityMs + MARGIN_MS;
 
 /**
@@ -25,9 +25,9 @@ export const steadyAtMostMs = ({ steadyWithinMs }: Pick<Timing, 'steadyWithinMs'
   3 * steadyWithinMs;
 
 /** The sources of information on the health of a cluster under load. */
-export interface Witnesses {
+export interface HealthSources {
   readonly clock: Clock;
-  readonly operators: readonly Operator[];
+  readonly operators: readonly LoadGenerator[];
   readonly observers: readonly Observer[];
   readonly signal?: AbortSignal | undefined;
 }
@@ -38,7 +38,7 @@ export interface Health {
   readonly detail: string;
 }
 
-export interface Wanted {
+export interface HealthWaitOptions {
   /** How long the cluster must be healthy. */
   readonly forMs: number;
   readonly withinMs: number;
@@ -52,18 +52,18 @@ export interface Wanted {
  * Waits until every client gets good responses and redundancy is full, both for an uninterrupted
  * time. A timeout is a finding about the cluster, not a failure of the harness.
  */
-export async function health(
-  { clock, operators, observers, signal }: Witnesses,
-  { forMs, withinMs, atMostMs = withinMs }: Wanted,
+export async function awaitHealthy(
+  { clock, operators, observers, signal }: HealthSources,
+  { forMs, withinMs, atMostMs = withinMs }: HealthWaitOptions,
 ): Promise<Health> {
   const what = `healthy for ${formatMs(forMs)}`;
   const since = clock.now();
   let state = 'not polled yet';
   const improvement = watchImprovement({ clock, operators, observers }, forMs);
-  const look = async (): Promise<Look<true>> => {
+  const poll = async (): Promise<PollResult<true>> => {
     const lacking = [
-      ...operators.filter((operator) => operator.goodForMs() < forMs).map(answered),
-      ...observers.filter((observer) => observer.fullForMs() < forMs).map(inWords),
+      ...operators.filter((operator) => operator.goodForMs() < forMs).map(describeWorkload),
+      ...observers.filter((observer) => observer.fullForMs() < forMs).map(describeRedundancy),
     ];
     if (lacking.length === 0) return { done: true };
     state = lacking.join('; ');
@@ -73,7 +73,7 @@ export async function health(
     throw new HarnessError('TIMEOUT', `${what}: timed out`, { hint: '' });
   };
   try {
-    await eventually(what, look, { clock, withinMs: atMostMs, signal });
+    await eventually(what, poll, { clock, withinMs: atMostMs, signal });
     return { steady: true, detail: `for ${forMs} ms` };
   } catch (error) {
     const waitedInVain = error instanceof HarnessError && error.code === 'TIMEOUT';
@@ -84,13 +84,13 @@ export async function health(
   }
 }
 
-function answered(operator: Operator): string {
+function describeWorkload(operator: LoadGenerator): string {
   const errors = operator.lastErrors().map((one) => shortLine(one));
   const last = errors.length === 0 ? '' : ` (last error: ${errors.join('; and: ')})`;
   return `${operator.workload} succeeded for ${ms(operator.goodForMs())}${last}`;
 }
 
-const inWords = ({ system, detail, fullForMs }: Observer): string =>
+const describeRedundancy = ({ system, detail, fullForMs }: Observer): string =>
   `redundancy of ${system} full for ${ms(fullForMs())}: ${detail() ?? 'some machines were not polled yet'}`;
 
 const ms = (value: number): string => `${Math.round(value)} ms`;
@@ -100,7 +100,7 @@ const ms = (value: number): string => `${Math.round(value)} ms`;
  * healthy for longer than ever before.
  */
 function watchImprovement(
-  { clock, operators, observers }: Witnesses,
+  { clock, operators, observers }: HealthSources,
   forMs: number,
 ): { readonly lastMsAgo: () => number } {
   const best: number[] = [];

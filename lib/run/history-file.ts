@@ -3,7 +3,7 @@ import { UsageError } from '../core/errors.ts';
 import type { Header, History, HistoryEvent, Recorder } from '../core/history.ts';
 import { HistoryParser } from '../core/parse-history.ts';
 import { openAppendedFile } from './appended-file.ts';
-import { withGatheredWrites } from './gathered-writes.ts';
+import { withBufferedWrites } from './gathered-writes.ts';
 
 /** A recorder that writes to a file. An event is buffered for at most 100 ms. */
 export interface HistoryFile extends Recorder, AsyncDisposable {}
@@ -15,7 +15,7 @@ const synced: ReadonlySet<HistoryEvent['type']> = new Set(['phase', 'injected', 
 export function createHistoryFile(path: string, header: Header): HistoryFile {
   const opened = openAppendedFile(path, { flags: 'wx' });
   opened.append(lineOf(header));
-  const file = withGatheredWrites(opened);
+  const file = withBufferedWrites(opened);
   const syncing = new Set<Promise<void>>();
   let closed = false;
   return {

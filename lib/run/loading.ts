@@ -2,18 +2,18 @@ import type { Clock } from '../core/clock.ts';
 import type { Recorder } from '../core/history.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { Load } from './loads.ts';
-import { type Operator, startOperator } from './operator.ts';
+import { type LoadGenerator, startLoadGenerator } from './operator.ts';
 
-export interface LoadingOptions {
+export interface LoadControllerOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly recorder: Recorder;
 }
 
 /** Controls the load on a cluster. Workloads can be started, stopped and resumed during a run. */
-export interface Loading extends AsyncDisposable {
+export interface LoadController extends AsyncDisposable {
   /** The workloads that are running now. */
-  readonly operators: readonly Operator[];
+  readonly operators: readonly LoadGenerator[];
   /** All workloads that were ever started. Each gets a final read. */
   readonly loads: readonly Load[];
   /**
@@ -26,8 +26,8 @@ export interface Loading extends AsyncDisposable {
 }
 
 /** Creates a controller with no workload running. */
-export function startLoading(options: LoadingOptions): Loading {
-  const operators: Operator[] = [];
+export function startLoadController(options: LoadControllerOptions): LoadController {
+  const operators: LoadGenerator[] = [];
   const loads = new Map<string, Load>();
   const nextIds = new Map<string, number>();
   const end = async (workload: string): Promise<void> => {
@@ -49,7 +49,7 @@ export function startLoading(options: LoadingOptions): Loading {
         const { name } = load.workload;
         const firstId = nextIds.get(name) ?? 0;
         loads.set(name, load);
-        operators.push(startOperator({ ...options, ...load, firstId, startedAt }));
+        operators.push(startLoadGenerator({ ...options, ...load, firstId, startedAt }));
       }
     },
     end,

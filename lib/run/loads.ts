@@ -1,7 +1,7 @@
 import type { Machine } from '../core/machine.ts';
-import type { System, Vocabulary } from '../core/system.ts';
+import type { DataModel, System } from '../core/system.ts';
 import type { Workload } from '../core/workload.ts';
-import { vocabularyOf } from './vocabulary-of.ts';
+import { dataModelOf } from './vocabulary-of.ts';
 
 /** A system with the machines that it runs on. */
 export interface PlacedSystem {
@@ -12,7 +12,7 @@ export interface PlacedSystem {
 /** A workload with the data model and the machines that it runs on. */
 export interface Load {
   readonly workload: Workload;
-  readonly vocabulary: Vocabulary;
+  readonly vocabulary: DataModel;
   readonly machines: readonly Machine[];
 }
 
@@ -34,9 +34,9 @@ export function loadsOf(
     ),
   }));
   const loads = workloads.map((workload) => {
-    const vocabulary = vocabularyOf(workload, systems);
+    const dataModel = dataModelOf(workload, systems);
     const home = placed.find(({ system }) => system.name === workload.system);
-    return { workload, vocabulary, machines: home?.machines ?? [] };
+    return { workload, vocabulary: dataModel, machines: home?.machines ?? [] };
   });
   return { systems: placed, loads };
 }

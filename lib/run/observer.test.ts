@@ -3,7 +3,7 @@ import type { HistoryEvent } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
 import type { Observation, System } from '../core/system.ts';
 import { startTimeline } from '../core/timeline.ts';
-import { soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster } from '../memory/toy-cluster.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { startObserver } from './observer.ts';
@@ -15,7 +15,7 @@ const primary = (name: string): Observation => ({
 /** Three machines that respond after 30, 20 and 10 ms. */
 async function observed(more: Partial<System> = {}) {
   const clock = virtualClock();
-  const [toy] = toyTopology(new ToyCluster(['a', 'b', 'c'], clock, soundDials)).systems;
+  const [toy] = toyTopology(new ToyCluster(['a', 'b', 'c'], clock, healthySettings)).systems;
   if (toy === undefined) throw new Error('a toy has a system');
   const slowness = new Map([
     ['a', 30],
@@ -53,7 +53,7 @@ test('redundancy gets the machines in topology order, regardless of which respon
 
 test.each([
   [{}, [10, 20, 30, 110, 120, 130, 210, 220, 230]],
-  [{ looksApartMs: 250 }, [10, 20, 30, 260, 270, 280]],
+  [{ minPollIntervalMs: 250 }, [10, 20, 30, 260, 270, 280]],
 ])('polls are aligned, and no more frequent than the system allows: %j', async (more, times) => {
   const looks = (await observed(more)).filter(({ type }) => type === 'observation');
   expect(looks.map(({ t }) => t)).toEqual(times);

@@ -14,7 +14,7 @@ export interface ObserverOptions {
   readonly system: System;
   readonly machines: readonly Machine[];
   /** The machines of all systems. */
-  readonly everybody?: readonly Machine[];
+  readonly allMachines?: readonly Machine[];
   /** The poll interval in ms, if the machine responds within it. */
   readonly everyMs: number;
 }
@@ -52,7 +52,7 @@ const inOrder = (
  */
 export function startObserver(options: ObserverOptions): Observer {
   const { clock, timeline, recorder, system, machines } = options;
-  const everyMs = Math.max(options.everyMs, system.looksApartMs ?? 0);
+  const everyMs = Math.max(options.everyMs, system.minPollIntervalMs ?? 0);
   const latest = new Map<string, Observation>();
   const hadRole = new Set<string>();
   const downSince = new Map<string, number>();
@@ -108,7 +108,7 @@ export function startObserver(options: ObserverOptions): Observer {
 
   const watchers = machines.map((machine) => ({
     machine,
-    watcher: system.watch(machine, machines, options.everybody),
+    watcher: system.watch(machine, machines, options.allMachines),
   }));
   const watching = watchers.map(({ machine, watcher }) => watch(machine.name, watcher));
   return {
@@ -119,7 +119,9 @@ export function startObserver(options: ObserverOptions): Observer {
       if (reported?.full !== true) return 0;
       // With infrequent polls, count only confirmed time, so that the recording does not end before
       // a poll has shown it.
-      return (system.looksApartMs === undefined ? clock.now() : reported.saidAt) - reported.since;
+      return (
+        (system.minPollIntervalMs === undefined ? clock.now() : reported.saidAt) - reported.since
+      );
     },
     detail: () => reported?.detail,
     [Symbol.asyncDispose]: async () => {

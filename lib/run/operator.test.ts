@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Outcome, Vocabulary } from '../core/system.ts';
+import type { DataModel, Outcome } from '../core/system.ts';
 import { startTimeline } from '../core/timeline.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { set } from '../workloads/set.ts';
-import { startOperator } from './operator.ts';
+import { startLoadGenerator } from './operator.ts';
 
 const noAnswer: Outcome = { type: 'info', error: { code: 'NO_ANSWER', message: 'no answer' } };
 const refused: Outcome = { type: 'fail', error: { code: '25006', message: 'a standby' } };
@@ -19,10 +19,10 @@ async function errorsOf(outcomeOf: (id: number) => Outcome): Promise<readonly st
     },
     [Symbol.asyncDispose]: async () => undefined,
   };
-  const vocabulary: Vocabulary = { prepare: async () => undefined, open: () => client };
+  const dataModel: DataModel = { prepare: async () => undefined, open: () => client };
   return clock.run(async () => {
-    await using operator = startOperator({
-      ...{ clock, timeline: startTimeline(clock), vocabulary, machines: [] },
+    await using operator = startLoadGenerator({
+      ...{ clock, timeline: startTimeline(clock), vocabulary: dataModel, machines: [] },
       recorder: { record: () => undefined },
       workload: set({ on: 'toy' }),
     });
@@ -52,7 +52,7 @@ test('the gap between two infrequent failed probes does not count as healthy tim
   };
   const mendedAt = clock.now() + 15_000;
   await clock.run(async () => {
-    await using operator = startOperator({
+    await using operator = startLoadGenerator({
       ...{ clock, timeline: startTimeline(clock), machines: [] },
       vocabulary: { prepare: async () => undefined, open: () => client },
       recorder: { record: () => undefined },

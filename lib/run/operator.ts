@@ -1,7 +1,7 @@
 import type { Clock } from '../core/clock.ts';
 import type { Recorder } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
-import type { Client, Vocabulary } from '../core/system.ts';
+import type { Client, DataModel } from '../core/system.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { Workload } from '../core/workload.ts';
 
@@ -10,12 +10,12 @@ import type { Workload } from '../core/workload.ts';
  */
 const SELDOM_MS = 1_000;
 
-export interface OperatorOptions {
+export interface LoadGeneratorOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly recorder: Recorder;
   readonly workload: Workload;
-  readonly vocabulary: Vocabulary;
+  readonly vocabulary: DataModel;
   readonly machines: readonly Machine[];
   /** The first operation id when a stopped workload resumes. Each id is used once. */
   readonly firstId?: number;
@@ -24,7 +24,7 @@ export interface OperatorOptions {
 }
 
 /** Generates the load of one running workload. */
-export interface Operator extends AsyncDisposable {
+export interface LoadGenerator extends AsyncDisposable {
   readonly workload: string;
   /** The first unused operation id. */
   nextId(): number;
@@ -49,11 +49,11 @@ export interface Operator extends AsyncDisposable {
  * Generates open-loop load. Operations start when they are due, whether or not earlier ones have
  * completed, so an outage is probed for as long as it lasts.
  */
-export function startOperator(options: OperatorOptions): Operator {
+export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator {
   const { clock, timeline, recorder, workload, vocabulary, machines, firstId = 0 } = options;
   const { name, lanes, ratePerSecond, timeoutMs, deadlineMs, settings = {} } = workload;
-  const clients: Client[] = Array.from({ length: lanes }, (_, lane) =>
-    vocabulary.open(machines, { clock, lane, timeoutMs, settings }),
+  const clients: Client[] = Array.from({ length: lanes }, (_, client) =>
+    vocabulary.open(machines, { clock, lane: client, timeoutMs, settings }),
   );
   const intervalMs = 1_000 / ratePerSecond;
   const { startedAt = clock.now() } = options;
@@ -67,13 +67,13 @@ export function startOperator(options: OperatorOptions): Operator {
   const act = async (id: number, due: number, client: Client): Promise<void> => {
     const operation = workload.operation(id);
     latenessMs = Math.max(latenessMs, clock.now() - due);
-    const lane = id % lanes;
+    const clientIndex = id % lanes;
     recorder.record({
       t: timeline.now(),
       type: 'invoke',
       workload: name,
       id,
-      lane,
+      lane: clientIndex,
       due: timeline.at(due),
       ...operation,
     });
@@ -103,7 +103,7 @@ export function startOperator(options: OperatorOptions): Operator {
     stopping.abort();
     await issuing;
     await Promise.all([...underWay.values()].map(({ done }) => done));
-    if (vocabulary.hangsUp) await hangUp();
+    if (vocabulary.disconnectsAfterLoad) await hangUp();
   };
   const hangUp = () =>
     Promise.all(clients.splice(0).map((client) => client[Symbol.asyncDispose]()));
@@ -120,9 +120,11 @@ export function startOperator(options: OperatorOptions): Operator {
       return Math.max(0, (oldest?.due ?? now) - notGoodAt - 2 * intervalMs);
     },
     lastErrors: () => {
-      const told = [errors.get('info'), errors.get('fail')].filter((one) => one !== undefined);
-      const latest = Math.max(...told.map(({ at }) => at));
-      return told.filter(({ at }) => at >= latest - 2 * timeoutMs).map(({ message }) => message);
+      const recorded = [errors.get('info'), errors.get('fail')].filter((one) => one !== undefined);
+      const latest = Math.max(...recorded.map(({ at }) => at));
+      return recorded
+        .filter(({ at }) => at >= latest - 2 * timeoutMs)
+        .map(({ message }) => message);
     },
     takeLatenessMs: () => {
       const latest = latenessMs;

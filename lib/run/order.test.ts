@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { System } from '../core/system.ts';
 import type { PlacedSystem } from './loads.ts';
-import { backward, forward } from './order.ts';
+import { inStartOrder, inStopOrder } from './order.ts';
 
 const placed = (name: string, after?: readonly string[]): PlacedSystem => ({
   system: {
@@ -20,7 +20,7 @@ const placed = (name: string, after?: readonly string[]): PlacedSystem => ({
 
 /** The starts (+) and ends (-) of actions that each take one turn of the event loop. */
 async function traced(
-  inOrder: typeof forward,
+  inOrder: typeof inStartOrder,
   systems: readonly PlacedSystem[],
 ): Promise<readonly string[]> {
   const trace: string[] = [];
@@ -34,16 +34,16 @@ async function traced(
 
 test('systems go one after another by default', async () => {
   const systems = [placed('a'), placed('b')];
-  expect(await traced(forward, systems)).toEqual(['+a', '-a', '+b', '-b']);
-  expect(await traced(backward, systems)).toEqual(['+b', '-b', '+a', '-a']);
+  expect(await traced(inStartOrder, systems)).toEqual(['+a', '-a', '+b', '-b']);
+  expect(await traced(inStopOrder, systems)).toEqual(['+b', '-b', '+a', '-a']);
 });
 
 test('independent systems go in parallel, and dependent ones wait', async () => {
   const systems = [placed('database', []), placed('queue', []), placed('edge', ['database'])];
-  const formed = await traced(forward, systems);
+  const formed = await traced(inStartOrder, systems);
   expect(formed.slice(0, 2)).toEqual(['+database', '+queue']);
   expect(formed.indexOf('+edge')).toBeGreaterThan(formed.indexOf('-database'));
-  const stopped = await traced(backward, systems);
+  const stopped = await traced(inStopOrder, systems);
   expect(stopped.slice(0, 2)).toEqual(['+edge', '+queue']);
   expect(stopped.indexOf('+database')).toBeGreaterThan(stopped.indexOf('-edge'));
 });
@@ -51,7 +51,7 @@ test('independent systems go in parallel, and dependent ones wait', async () => 
 test('a failure cancels the dependent systems, and the others run to their end', async () => {
   const ended: string[] = [];
   const systems = [placed('database', []), placed('queue', []), placed('edge', ['database'])];
-  const formed = forward(systems, async ({ system: { name } }) => {
+  const formed = inStartOrder(systems, async ({ system: { name } }) => {
     if (name === 'database') throw new Error('it ended');
     await new Promise((resolve) => setImmediate(resolve));
     ended.push(name);
@@ -62,7 +62,7 @@ test('a failure cancels the dependent systems, and the others run to their end',
 
 test('the first failure is thrown, and the other actions are aborted', async () => {
   const systems = [placed('slow', []), placed('broken', [])];
-  const formed = forward(systems, async ({ system: { name } }, failing) => {
+  const formed = inStartOrder(systems, async ({ system: { name } }, failing) => {
     if (name === 'broken') throw new Error('it ended');
     await new Promise((_, reject) => failing.addEventListener('abort', reject));
   });
@@ -71,7 +71,7 @@ test('the first failure is thrown, and the other actions are aborted', async () 
 
 test('a dependency on a later or unknown system is rejected', async () => {
   const systems = [placed('edge', ['database']), placed('database')];
-  await expect(forward(systems, async () => undefined)).rejects.toThrow(
+  await expect(inStartOrder(systems, async () => undefined)).rejects.toThrow(
     /edge comes after database/,
   );
 });

@@ -1,15 +1,15 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { PlacedSystem } from './loads.ts';
 
 /** The action for each system. The signal aborts as soon as another system's action has failed. */
 type Act = (placed: PlacedSystem, failing: AbortSignal) => Promise<void>;
 
 /** Acts on each system after the systems that it depends on. Independent systems go in parallel. */
-export const forward = (systems: readonly PlacedSystem[], act: Act): Promise<void> =>
+export const inStartOrder = (systems: readonly PlacedSystem[], act: Act): Promise<void> =>
   eachAfter(systems, (name) => before(name, systems), act);
 
 /** Acts on each system after the systems that depend on it. */
-export const backward = (systems: readonly PlacedSystem[], act: Act): Promise<void> =>
+export const inStopOrder = (systems: readonly PlacedSystem[], act: Act): Promise<void> =>
   eachAfter(systems.toReversed(), (name) => following(name, systems), act);
 
 /** The systems that a system depends on. */
@@ -50,5 +50,5 @@ async function eachAfter(
       }),
     );
   }
-  await allEnded([...begun.values()]);
+  await allAfterSettled([...begun.values()]);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seconds } from '../core/duration.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { afterRecovery, at, type Blow } from '../core/schedule.ts';
+import { afterRecovery, at, type Injection } from '../core/schedule.ts';
 import { all, one, rolling, staggered } from '../core/target.ts';
 import { kill } from '../faults/kill.ts';
 import { phaseSpans } from './phase-spans.ts';
@@ -9,7 +9,7 @@ import { phaseSpans } from './phase-spans.ts';
 const machines = [1, 2, 3].map((number) => ({ name: `toy-${number}`, services: [] }));
 const fault = kill({ downFor: seconds(10) });
 
-function chaosOf(schedule: readonly Blow[], jitters: readonly number[] = []) {
+function chaosOf(schedule: readonly Injection[], jitters: readonly number[] = []) {
   const scenario: Scenario = {
     name: 'test',
     title: '',
@@ -39,8 +39,8 @@ test('faults at fixed times overlap', () => {
 });
 
 test('a fault after recovery waits for the earlier ones, and then up to its timeout', () => {
-  const blows = [at(0, fault, one()), afterRecovery(fault, one(), { withinMs: seconds(20) })];
-  expect(chaosOf(blows).chaos).toEqual({ leastMs: 25_000, mostMs: 40_000 });
+  const injections = [at(0, fault, one()), afterRecovery(fault, one(), { withinMs: seconds(20) })];
+  expect(chaosOf(injections).chaos).toEqual({ leastMs: 25_000, mostMs: 40_000 });
 });
 
 test('a rolling fault takes its duration for each machine, and a staggered one adds its intervals', () => {

@@ -1,6 +1,6 @@
 import { type Scenario, type Timing, timingOf } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
-import { steadyAtMostMs, wellForMs } from './health.ts';
+import type { Injection } from '../core/schedule.ts';
+import { healthyForMs, steadyAtMostMs } from './health.ts';
 
 /** The minimum and maximum of a duration. */
 export interface Span {
@@ -21,12 +21,12 @@ export interface PhaseSpans {
  */
 export function phaseSpans(scenario: Scenario, jitters: readonly number[]): PhaseSpans {
   const timing = timingOf(scenario);
-  const well = wellForMs(timing);
+  const well = healthyForMs(timing);
   const machines = scenario.topology.machines.length;
   let chaos: Span = { leastMs: 0, mostMs: 0 };
-  for (const [index, blow] of scenario.schedule.entries()) {
-    const begin = beginOf(blow, chaos, well);
-    const lasts = (jitters[index] ?? 0) + lastsFor(blow, machines);
+  for (const [index, injection] of scenario.schedule.entries()) {
+    const begin = beginOf(injection, chaos, well);
+    const lasts = (jitters[index] ?? 0) + lastsFor(injection, machines);
     chaos = {
       leastMs: Math.max(chaos.leastMs, begin.leastMs + lasts),
       mostMs: Math.max(chaos.mostMs, begin.mostMs + lasts),
@@ -44,7 +44,7 @@ const settleOf = ({ recoverWithinMs }: Timing, well: number): Span => ({
   mostMs: recoverWithinMs,
 });
 
-const beginOf = ({ when }: Blow, before: Span, well: number): Span =>
+const beginOf = ({ when }: Injection, before: Span, well: number): Span =>
   'atMs' in when
     ? { leastMs: when.atMs, mostMs: when.atMs }
     : {
@@ -53,7 +53,7 @@ const beginOf = ({ when }: Blow, before: Span, well: number): Span =>
       };
 
 /** The time from a fault's first injection to its last heal. */
-function lastsFor({ fault, target: { selection, order } }: Blow, machines: number): number {
+function lastsFor({ fault, target: { selection, order } }: Injection, machines: number): number {
   if (order.order === 'together') return fault.lastsMs;
   const steps = stepsOf(selection, machines);
   return order.order === 'rolling'
@@ -61,7 +61,7 @@ function lastsFor({ fault, target: { selection, order } }: Blow, machines: numbe
     : (steps - 1) * order.everyMs + fault.lastsMs;
 }
 
-function stepsOf(selection: Blow['target']['selection'], machines: number): number {
+function stepsOf(selection: Injection['target']['selection'], machines: number): number {
   switch (selection.select) {
     case 'role':
     case 'machine':

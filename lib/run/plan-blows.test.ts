@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seconds } from '../core/duration.ts';
-import { afterRecovery, at, type Blow } from '../core/schedule.ts';
+import { afterRecovery, at, type Injection } from '../core/schedule.ts';
 import { all, machine, majority, minority, named, one, role, some } from '../core/target.ts';
 import { none } from '../faults/none.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import { soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster } from '../memory/toy-cluster.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
-import { planBlows } from './plan-blows.ts';
+import { planFaults } from './plan-blows.ts';
 
 const names = ['toy-1', 'toy-2', 'toy-3'];
-const topology = toyTopology(new ToyCluster(names, virtualClock(), soundDials));
+const topology = toyTopology(new ToyCluster(names, virtualClock(), healthySettings));
 const calm = none({ lasts: seconds(1) });
 
-const plan = (schedule: readonly Blow[], seed = 1) => planBlows({ schedule, topology }, seed);
+const plan = (schedule: readonly Injection[], seed = 1) => planFaults({ schedule, topology }, seed);
 
 const targets = [
   one(),
@@ -45,7 +45,9 @@ test('targets that are planned by name or by the seed are those of the run', asy
   await fc.assert(
     fc.asyncProperty(schedules, fc.nat(), async (schedule, seed) => {
       const { history } = await runInMemory({ schedule, seed, expect: [] });
-      const met = new Map(history.events.of('blow').map((blow) => [blow.index, blow.machines]));
+      const met = new Map(
+        history.events.of('blow').map((injection) => [injection.index, injection.machines]),
+      );
       for (const [index, { whom }] of plan(schedule, seed).entries()) {
         const isKnown = whom.by === 'name' || whom.by === 'seed';
         if (isKnown) expect([index, met.get(index)]).toEqual([index, whom.machines]);
@@ -69,17 +71,17 @@ test('the planned time includes the seeded jitter', async () => {
 });
 
 test('a role is known only at the injection, when its system reports it', () => {
-  const [blow] = plan([at(0, calm, role('primary'))]);
-  expect(blow?.whom).toEqual({ by: 'role', among: names });
+  const [injection] = plan([at(0, calm, role('primary'))]);
+  expect(injection?.whom).toEqual({ by: 'role', among: names });
 });
 
 test('targets are not planned if a fault at a fixed time may come before or after a fault after recovery', () => {
-  const [, blow] = plan([afterRecovery(calm, one()), at(seconds(9), calm, one())]);
-  expect(blow?.whom).toEqual({ by: 'seed-and-order', among: names });
+  const [, injection] = plan([afterRecovery(calm, one()), at(seconds(9), calm, one())]);
+  expect(injection?.whom).toEqual({ by: 'seed-and-order', among: names });
 });
 
 test('targets are not planned if two faults are due at the same time', () => {
   const tight = { jitterMs: 10 };
-  const [blow] = plan([at(0, calm, one(), tight), at(0, calm, one(), tight)]);
-  expect(blow?.whom).toMatchObject({ by: 'seed-and-order' });
+  const [injection] = plan([at(0, calm, one(), tight), at(0, calm, one(), tight)]);
+  expect(injection?.whom).toMatchObject({ by: 'seed-and-order' });
 });

@@ -1,11 +1,11 @@
 import { type Random, seededRandom } from '../core/random.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Observation } from '../core/system.ts';
 import { machinesFor, type Observations, resolveTarget, type Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 
 /** The machines that a fault will target, as far as that is known before the run. */
-export type Foreseen =
+export type PlannedTargets =
   /** These machines, in any case. */
   | { readonly by: 'name'; readonly machines: readonly string[] }
   /** These machines. They depend only on the seed, not on events before the fault. */
@@ -16,29 +16,29 @@ export type Foreseen =
   | { readonly by: 'seed-and-order'; readonly among: readonly string[] };
 
 /** A scheduled fault, and what is known about it before a run. */
-export interface PlannedBlow {
-  readonly blow: Blow;
+export interface PlannedFault {
+  readonly blow: Injection;
   /** Determined by the seed. */
   readonly jitterMs: number;
-  readonly whom: Foreseen;
+  readonly whom: PlannedTargets;
 }
 
 /** What a run with this seed would do. */
-export function planBlows(
-  { schedule, topology }: { readonly schedule: readonly Blow[]; readonly topology: Topology },
+export function planFaults(
+  { schedule, topology }: { readonly schedule: readonly Injection[]; readonly topology: Topology },
   seed: number,
-): readonly PlannedBlow[] {
+): readonly PlannedFault[] {
   const random = seededRandom(seed, 'schedule');
   const jitters = jittersOf(schedule, random);
   const isOrdered = hasKnownOrder(schedule, jitters);
-  const chosen = new Map<Blow, readonly string[]>();
-  for (const blow of inOrder(schedule, jitters)) {
-    chosen.set(blow, choose(blow.target, topology, random));
+  const chosen = new Map<Injection, readonly string[]>();
+  for (const injection of inOrder(schedule, jitters)) {
+    chosen.set(injection, choose(injection.target, topology, random));
   }
-  return schedule.map((blow, index) => ({
-    blow,
+  return schedule.map((injection, index) => ({
+    blow: injection,
     jitterMs: jitters[index] ?? 0,
-    whom: foresee(blow.target, topology, chosen.get(blow) ?? [], isOrdered),
+    whom: planTargets(injection.target, topology, chosen.get(injection) ?? [], isOrdered),
   }));
 }
 
@@ -49,7 +49,7 @@ const APART_MS = 50;
  * Whether targets are chosen in a known order: first for the faults at fixed times, then for the
  * others.
  */
-function hasKnownOrder(schedule: readonly Blow[], jitters: readonly number[]): boolean {
+function hasKnownOrder(schedule: readonly Injection[], jitters: readonly number[]): boolean {
   const first = schedule.findIndex(({ when }) => 'recoveredWithinMs' in when);
   const isMixed = first >= 0 && schedule.slice(first).some(({ when }) => 'atMs' in when);
   const times = schedule
@@ -59,12 +59,15 @@ function hasKnownOrder(schedule: readonly Blow[], jitters: readonly number[]): b
   return !isMixed && !isTight;
 }
 
-const inOrder = (schedule: readonly Blow[], jitters: readonly number[]): readonly Blow[] =>
+const inOrder = (
+  schedule: readonly Injection[],
+  jitters: readonly number[],
+): readonly Injection[] =>
   schedule
-    .map((blow, index) => {
-      const { when } = blow;
+    .map((injection, index) => {
+      const { when } = injection;
       const due = 'atMs' in when ? when.atMs + (jitters[index] ?? 0) : Number.POSITIVE_INFINITY;
-      return { blow, due, index };
+      return { blow: injection, due, index };
     })
     .toSorted((one, other) =>
       one.due === other.due ? one.index - other.index : one.due - other.due,
@@ -93,18 +96,18 @@ const machinesOf = ({ machines }: Topology, system: string): readonly string[] =
     .filter(({ services }) => services.some((service) => service.system === system))
     .map(({ name }) => name);
 
-function foresee(
+function planTargets(
   target: Target,
   topology: Topology,
   chosen: readonly string[],
   isOrdered: boolean,
-): Foreseen {
+): PlannedTargets {
   const { selection, system } = target;
-  const everybody = machinesFor(target, topology.machines);
-  const among = system === undefined ? everybody : machinesOf(topology, system);
+  const candidates = machinesFor(target, topology.machines);
+  const among = system === undefined ? candidates : machinesOf(topology, system);
   switch (selection.select) {
     case 'named':
-      if (selection.names.some((name) => !everybody.includes(name))) return { by: 'role', among };
+      if (selection.names.some((name) => !candidates.includes(name))) return { by: 'role', among };
       return { by: 'name', machines: chosen };
     case 'machine':
     case 'all':
@@ -121,5 +124,5 @@ function foresee(
 /**
  * The delay that is added to each fault. These are the first values that are drawn from the seed.
  */
-export const jittersOf = (schedule: readonly Blow[], random: Random): readonly number[] =>
+export const jittersOf = (schedule: readonly Injection[], random: Random): readonly number[] =>
   schedule.map(({ jitterMs }) => jitterMs * random.next());

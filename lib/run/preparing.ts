@@ -2,14 +2,14 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Load } from './loads.ts';
 
 /** Creates what workloads need before they start, such as tables and queues. */
-export interface Preparing {
+export interface LoadPreparer {
   /** Prepares a workload that is not started yet. */
   ahead(load: Load): Promise<void>;
   /** Prepares a workload that is about to start, unless `ahead` has already done so. */
   now(load: Load): Promise<void>;
 }
 
-export function startPreparing(): Preparing {
+export function createLoadPreparer(): LoadPreparer {
   const ahead: Load[] = [];
   return {
     ahead: async (load) => {

@@ -1,4 +1,4 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Clock } from '../core/clock.ts';
 import { HarnessError } from '../core/errors.ts';
 import type { Fencing } from '../core/fencing.ts';
@@ -8,7 +8,7 @@ import type { Service, ServiceState } from '../core/service.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { Observer } from './observer.ts';
 
-export interface RollCallOptions {
+export interface DownCheckOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly observers: readonly Observer[];
@@ -16,13 +16,13 @@ export interface RollCallOptions {
 }
 
 /** The services that are expected to run, with their states before the faults or the restart. */
-export type Roll = ReadonlyMap<Service, ServiceState>;
+export type RunningServices = ReadonlyMap<Service, ServiceState>;
 
 const LAST_LINES = 5;
 
 /** The services that run now. Only those can fail to come back. */
-export async function rollOf(machines: readonly Machine[]): Promise<Roll> {
-  const all = await allEnded(
+export async function runningServicesOf(machines: readonly Machine[]): Promise<RunningServices> {
+  const all = await allAfterSettled(
     machines
       .flatMap(({ services }) => services)
       .map(async (service) => [service, await service.state()] as const),
@@ -32,11 +32,11 @@ export async function rollOf(machines: readonly Machine[]): Promise<Roll> {
 
 /** The expected services that are down now, with their last log lines. */
 export async function downAmong(
-  roll: Roll,
-  options: RollCallOptions,
+  roll: RunningServices,
+  options: DownCheckOptions,
 ): Promise<readonly DownService[]> {
   const { observers, timeline } = options;
-  const own = await allEnded(
+  const own = await allAfterSettled(
     [...roll].map(async ([service, before]) => ({
       service,
       found: await troubleOf(service, before, options).catch(unlessRemoved),
@@ -58,7 +58,7 @@ export async function downAmong(
       ? troubled
       : [{ service: first.service, ...observed }];
   });
-  return allEnded(
+  return allAfterSettled(
     down
       // The cluster itself has ordered a fenced machine to be off.
       .filter(({ service }) => options.fencing?.keepsOff(service.machine) !== true)
@@ -83,7 +83,7 @@ interface Trouble extends Pick<DownService, 'state' | 'exitCode'> {
 async function troubleOf(
   service: Service,
   before: ServiceState,
-  { clock }: RollCallOptions,
+  { clock }: DownCheckOptions,
 ): Promise<Trouble | undefined> {
   const { running, exitCode, startedAt, endedAt } = await service.state();
   const onClock = (wallTime = clock.wallTime()) => clock.now() - (clock.wallTime() - wallTime);

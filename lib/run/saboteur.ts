@@ -1,9 +1,9 @@
-import type { CheckedBlow } from './check-schedule.ts';
+import type { CheckedFault } from './check-schedule.ts';
 import type { Health } from './health.ts';
 import { jittersOf } from './plan-blows.ts';
-import { type StrikeOptions, strike, whomNow } from './strike.ts';
+import { type InjectAndHealOptions, injectAndHeal, resolveTargetNow } from './strike.ts';
 
-export interface SaboteurOptions extends StrikeOptions {
+export interface RunScheduleOptions extends InjectAndHealOptions {
   /** Waits until the cluster is as healthy as it was before the first fault. */
   readonly recovered: (withinMs: number, signal: AbortSignal) => Promise<Health>;
 }
@@ -13,9 +13,9 @@ export interface SaboteurOptions extends StrikeOptions {
  * proven to be healed. Faults may overlap. Resolves when all are healed. If one causes a harness
  * failure, it waits for the others, so that none is still acting during the cleanup.
  */
-export async function sabotage(
-  schedule: readonly CheckedBlow[],
-  options: SaboteurOptions,
+export async function runSchedule(
+  schedule: readonly CheckedFault[],
+  options: RunScheduleOptions,
 ): Promise<void> {
   const { clock, random } = options;
   const startedAt = clock.now();
@@ -51,7 +51,10 @@ export async function sabotage(
     };
     const striking = due().then((isDue) =>
       isDue
-        ? strike(checked, index, whomNow(checked.blow.target, options), { ...options, signal })
+        ? injectAndHeal(checked, index, resolveTargetNow(checked.blow.target, options), {
+            ...options,
+            signal,
+          })
         : undefined,
     );
     struck.push(

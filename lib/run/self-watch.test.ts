@@ -3,7 +3,7 @@ import type { Clock } from '../core/clock.ts';
 import type { HistoryEvent } from '../core/history.ts';
 import type { Platform } from '../core/platform.ts';
 import { startTimeline } from '../core/timeline.ts';
-import { startSelfWatch } from './self-watch.ts';
+import { startSelfMonitor } from './self-watch.ts';
 
 const SECOND = 1_000;
 
@@ -33,10 +33,10 @@ async function watched(sleepsMs: readonly number[]) {
       waitedMs: 0,
       processors: null,
     }),
-    ailment: async () => undefined,
+    diagnose: async () => undefined,
     provision: () => Promise.reject(new Error('nothing is provisioned here')),
   };
-  const watch = startSelfWatch({
+  const watch = startSelfMonitor({
     platform,
     timeline: startTimeline(clock),
     recorder: { record: (event) => events.push(event) },

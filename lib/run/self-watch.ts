@@ -1,23 +1,23 @@
 import type { Recorder } from '../core/history.ts';
 import type { Platform } from '../core/platform.ts';
 import type { Timeline } from '../core/timeline.ts';
-import type { Operator } from './operator.ts';
+import type { LoadGenerator } from './operator.ts';
 
 const EVERY_MS = 1_000;
 
-export interface SelfWatchOptions {
+export interface SelfMonitorOptions {
   readonly platform: Platform;
   readonly timeline: Timeline;
   readonly recorder: Recorder;
-  readonly operators: readonly Operator[];
+  readonly operators: readonly LoadGenerator[];
 }
 
 /** Records the health of the harness itself, because a stall could fake an outage or hide one. */
-export function startSelfWatch(options: SelfWatchOptions): AsyncDisposable {
+export function startSelfMonitor(options: SelfMonitorOptions): AsyncDisposable {
   const { platform, timeline, recorder, operators } = options;
   const stopping = new AbortController();
   let due = platform.clock.now() + EVERY_MS;
-  const look = (): void => {
+  const sample = (): void => {
     const latenessMaxMs = Math.max(0, ...operators.map((operator) => operator.takeLatenessMs()));
     const vitals = platform.vitals();
     // The histogram misses a delay that ends with this sample, because the sample resets it.
@@ -39,7 +39,7 @@ export function startSelfWatch(options: SelfWatchOptions): AsyncDisposable {
       await platform.clock.sleep(EVERY_MS, stopping.signal).catch((error: unknown) => {
         if (!stopping.signal.aborted) throw error;
       });
-      look();
+      sample();
     }
   };
   const watching = watch();

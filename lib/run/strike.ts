@@ -1,4 +1,4 @@
-import { allEnded } from '../core/all-ended.ts';
+import { allAfterSettled } from '../core/all-ended.ts';
 import type { Capability } from '../core/capability.ts';
 import type { Clock } from '../core/clock.ts';
 import { HarnessError, messageOf } from '../core/errors.ts';
@@ -7,11 +7,11 @@ import { scopeOf } from '../core/fault-scope.ts';
 import type { Fencing } from '../core/fencing.ts';
 import type { Proof, Recorder } from '../core/history.ts';
 import type { Machine } from '../core/machine.ts';
-import { saidIn } from '../core/named-by.ts';
+import { reportedStateIn } from '../core/named-by.ts';
 import type { Cluster } from '../core/platform.ts';
 import type { Progress } from '../core/progress.ts';
 import { type Random, seededRandom } from '../core/random.ts';
-import type { SystemRhythm } from '../core/rhythm.ts';
+import type { SystemTimer } from '../core/rhythm.ts';
 import { awaitStartup } from '../core/running.ts';
 import type { AfterTick } from '../core/schedule.ts';
 import type { Service } from '../core/service.ts';
@@ -24,10 +24,10 @@ import {
 } from '../core/target.ts';
 import type { Timeline } from '../core/timeline.ts';
 import type { UndoStack } from '../core/undo.ts';
-import { awaitTick, type Ticking } from './await-tick.ts';
-import type { CheckedBlow } from './check-schedule.ts';
+import { awaitTick, type TickWatch } from './await-tick.ts';
+import type { CheckedFault } from './check-schedule.ts';
 
-export interface StrikeOptions {
+export interface InjectAndHealOptions {
   readonly run: string;
   readonly seed: number;
   readonly clock: Clock;
@@ -40,7 +40,7 @@ export interface StrikeOptions {
   readonly observations: () => Candidates['observations'];
   readonly fencing?: Fencing | undefined;
   /** The timers that faults wait for. */
-  readonly rhythms?: readonly SystemRhythm[] | undefined;
+  readonly timers?: readonly SystemTimer[] | undefined;
   readonly undo: UndoStack;
   readonly signal?: AbortSignal | undefined;
   /** Ends the fault early. It is healed and proven to be over, as at its planned end. */
@@ -53,9 +53,13 @@ export interface StrikeOptions {
 export type Steps = readonly (readonly string[])[];
 
 /** Resolves a target with the current observations. */
-export const whomNow = (
+export const resolveTargetNow = (
   target: Target,
-  { cluster, observations, random }: Pick<StrikeOptions, 'cluster' | 'observations' | 'random'>,
+  {
+    cluster,
+    observations,
+    random,
+  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'random'>,
 ): Steps =>
   resolveTarget(target, {
     machines: machinesFor(target, cluster.machines),
@@ -64,30 +68,31 @@ export const whomNow = (
   });
 
 /** Runs one scheduled fault, from its first injection to the proof that its last step is healed. */
-export async function strike(
-  checked: CheckedBlow,
+export async function injectAndHeal(
+  checked: CheckedFault,
   index: number,
   steps: Steps,
-  options: StrikeOptions,
+  options: InjectAndHealOptions,
 ): Promise<void> {
   const { clock, cure } = options;
   const { order } = checked.blow.target;
   if (order.order === 'together') {
     const [chosen = []] = steps;
-    return hit(checked, { index, step: undefined, chosen }, options);
+    return injectStep(checked, { index, step: undefined, chosen }, options);
   }
-  if (steps.length === 0) return hit(checked, { index, step: undefined, chosen: [] }, options);
+  if (steps.length === 0)
+    return injectStep(checked, { index, step: undefined, chosen: [] }, options);
   const under: Promise<void>[] = [];
   const startedAt = clock.now();
   for (const [step, chosen] of steps.entries()) {
     if (cure?.aborted === true) break;
-    const hitting = hit(checked, { index, step, chosen }, options);
+    const hitting = injectStep(checked, { index, step, chosen }, options);
     if (order.order === 'rolling') await hitting;
     else if (order.order === 'staggered') {
       hitting.catch(() => 'thrown by Promise.all below');
       under.push(hitting);
       if (step + 1 < steps.length) {
-        await untilCured(startedAt + (step + 1) * order.everyMs - clock.now(), options);
+        await untilHealDue(startedAt + (step + 1) * order.everyMs - clock.now(), options);
       }
     }
   }
@@ -95,9 +100,9 @@ export async function strike(
 }
 
 /** Sleeps for `ms`, or until the fault is ended early. */
-async function untilCured(
+async function untilHealDue(
   ms: number,
-  { clock, signal, cure }: Pick<StrikeOptions, 'clock' | 'signal' | 'cure'>,
+  { clock, signal, cure }: Pick<InjectAndHealOptions, 'clock' | 'signal' | 'cure'>,
 ): Promise<void> {
   if (cure === undefined) return clock.sleep(ms, signal);
   const either = AbortSignal.any([cure, ...(signal === undefined ? [] : [signal])]);
@@ -106,7 +111,7 @@ async function untilCured(
   });
 }
 
-interface Hit {
+interface InjectionStep {
   readonly index: number;
   /** Undefined if all machines are targeted at once. */
   readonly step: number | undefined;
@@ -115,10 +120,10 @@ interface Hit {
 }
 
 /** Runs one step of a fault, from its journal entry to the proof that it is healed. */
-async function hit(
-  { blow, fault }: CheckedBlow,
-  { index, step, chosen }: Hit,
-  options: StrikeOptions,
+async function injectStep(
+  { blow, fault }: CheckedFault,
+  { index, step, chosen }: InjectionStep,
+  options: InjectAndHealOptions,
 ): Promise<void> {
   const { run, seed, clock, timeline, recorder, progress, cluster, observations, undo } = options;
   const { target, fault: spec } = blow;
@@ -145,10 +150,10 @@ async function hit(
     ...(scope.note === undefined ? {} : { note: scope.note }),
   });
   if (all.machines.length === 0) return;
-  const idle = fault.befalls === 'services' ? await idleAmong(all.services) : [];
+  const idle = fault.affects === 'services' ? await stoppedAmong(all.services) : [];
   const context = { ...all, services: all.services.filter((service) => !idle.includes(service)) };
   if (context.services.length === 0 && idle.length > 0) {
-    const proofs = idle.map(proofOfIdleness);
+    const proofs = idle.map(alreadyDownProof);
     recorder.record({ t: timeline.now(), type: 'injected', ...place, uncertaintyMs: 0, proofs });
     return;
   }
@@ -159,21 +164,21 @@ async function hit(
     await fault.heal(context);
     await cluster.journal.finish(id);
   });
-  const missing = await looked(() => missingDataOf(context.machines, fault.needs));
+  const missing = await proofsOrFailure(() => missingDataOf(context.machines, fault.needs));
   const injectedAt = clock.wallTime();
   const harm = await fault.inject(context).catch(async (error: unknown) => {
     // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
     // fault must be healed now. If that fails, it is retried and reported at the end.
     if (options.cure !== undefined) {
-      const proofs = [notSo('the fault had been injected', error)];
+      const proofs = [failedProof('the fault had been injected', error)];
       await heal().catch((cause: unknown) =>
-        proofs.push(notSo('the partial fault was healed', cause)),
+        proofs.push(failedProof('the partial fault was healed', cause)),
       );
       recorder.record({ t: timeline.now(), type: 'healed', ...place, proofs });
     }
     throw error;
   });
-  const ofHarm = await looked(() => harm.prove());
+  const ofHarm = await proofsOrFailure(() => harm.prove());
   const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(harm)) ?? {};
   const onMissedTick = ofTick.every(({ holds }) => holds) ? undefined : options.onMissedTick;
   onMissedTick?.();
@@ -184,16 +189,16 @@ async function hit(
     uncertaintyMs: harm.uncertaintyMs,
     ...(harm.orderedAt === undefined ? {} : { orderedAt: timeline.at(harm.orderedAt) }),
     ...moment,
-    proofs: [...idle.map(proofOfIdleness), ...missing, ...ofHarm, ...(onMissedTick ? [] : ofTick)],
+    proofs: [...idle.map(alreadyDownProof), ...missing, ...ofHarm, ...(onMissedTick ? [] : ofTick)],
   });
-  await untilCured(harm.at + spec.lastsMs - clock.now(), options);
+  await untilHealDue(harm.at + spec.lastsMs - clock.now(), options);
   await heal();
   const healedAt = timeline.now();
   progress(`${spec.kind} at ${whom} healed`);
-  const look = () => looked(() => harm.proveHealed());
-  const proofs = [...(await (options.fencing?.undisturbed(look) ?? look()))];
+  const prove = () => proofsOrFailure(() => harm.proveHealed());
+  const proofs = [...(await (options.fencing?.undisturbed(prove) ?? prove()))];
   recorder.record({ t: healedAt, type: 'healed', ...place, proofs });
-  await allEnded(
+  await allAfterSettled(
     context.services.map(async (service) => {
       const { startedAt = Number.NEGATIVE_INFINITY } = await service.state();
       if (startedAt >= injectedAt) await awaitStartup(service, options);
@@ -204,21 +209,21 @@ async function hit(
 function untilTick(
   { of, afterMs, service }: AfterTick & Pick<Target, 'service'>,
   { machines, others }: FaultContext,
-  options: StrikeOptions,
-): Promise<Ticking> {
-  const rhythm = options.rhythms?.find(({ name }) => name === of);
-  if (rhythm === undefined) throw new RangeError(`no timer is called ${of}`);
-  options.progress(`waiting for ${rhythm.tick}`);
-  const said = options.observations().get(rhythm.system);
+  options: InjectAndHealOptions,
+): Promise<TickWatch> {
+  const timer = options.timers?.find(({ name }) => name === of);
+  if (timer === undefined) throw new RangeError(`no timer is called ${of}`);
+  options.progress(`waiting for ${timer.tick}`);
+  const said = options.observations().get(timer.system);
   const isOwn = ({ name }: Machine) => said?.has(name);
   const primaries = [...machines, ...others].filter(
     ({ name }) => said?.get(name)?.role === 'primary',
   );
   const met = { struck: machines.filter(isOwn), others: others.filter(isOwn), primaries, service };
-  return awaitTick({ ...options, rhythm, met, afterMs });
+  return awaitTick({ ...options, timer, met, afterMs });
 }
 
-const notSo = (claim: string, error: unknown): Proof => ({
+const failedProof = (claim: string, error: unknown): Proof => ({
   ...{ claim, vantage: 'harness', observed: messageOf(error), holds: false },
 });
 
@@ -228,7 +233,7 @@ const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
  * The services that are not running, after another fault or their own failure. A fault cannot
  * affect them.
  */
-async function idleAmong(services: readonly Service[]): Promise<readonly Service[]> {
+async function stoppedAmong(services: readonly Service[]): Promise<readonly Service[]> {
   const states = await Promise.all(services.map((service) => service.state()));
   return services.filter((_, index) => states[index]?.running === false);
 }
@@ -239,10 +244,12 @@ async function missingDataOf(
   needs: readonly Capability[],
 ): Promise<readonly Proof[]> {
   if (!needs.some((one) => one === 'disks' || one === 'faulty-disks')) return [];
-  return (await allEnded(machines.map(async (machine) => machine.missingData?.() ?? []))).flat();
+  return (
+    await allAfterSettled(machines.map(async (machine) => machine.missingData?.() ?? []))
+  ).flat();
 }
 
-const proofOfIdleness = (service: Service): Proof => ({
+const alreadyDownProof = (service: Service): Proof => ({
   claim: `${nameOf(service)} was running when the fault was due`,
   vantage: 'engine',
   observed: 'it was not running',
@@ -261,7 +268,7 @@ function contextOf(
     cluster,
     observations,
   }: Pick<FaultContext, 'id' | 'random'> &
-    Pick<StrikeOptions, 'clock' | 'cluster' | 'observations'>,
+    Pick<InjectAndHealOptions, 'clock' | 'cluster' | 'observations'>,
 ): FaultContext {
   const servicesOn = (machine: Machine) =>
     machine.services.filter(({ name }) => service === undefined || name === service);
@@ -276,13 +283,13 @@ function contextOf(
     others: cluster.machines.filter((machine) => !isTarget(machine)),
     services: machines.flatMap(servicesOn),
     clients: cluster.clients,
-    saidBy: saidIn(observations()),
+    reportedState: reportedStateIn(observations()),
   };
 }
 
 /** Turns an error while checking into a failed proof, so that it does not fail the harness. */
-async function looked(look: () => Promise<readonly Proof[]>): Promise<readonly Proof[]> {
-  return look().catch((error: unknown) => {
+async function proofsOrFailure(prove: () => Promise<readonly Proof[]>): Promise<readonly Proof[]> {
+  return prove().catch((error: unknown) => {
     if (error instanceof HarnessError) throw error;
     const observed = `the check failed: ${messageOf(error)}`;
     return [

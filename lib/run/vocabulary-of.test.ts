@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '../core/errors.ts';
-import { soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster } from '../memory/toy-cluster.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { register } from '../workloads/register.ts';
 import { set } from '../workloads/set.ts';
 import { checkWorkloads } from './vocabulary-of.ts';
 
-const topology = toyTopology(new ToyCluster(['a'], virtualClock(), soundDials));
+const topology = toyTopology(new ToyCluster(['a'], virtualClock(), healthySettings));
 
 test.each([
   ['a system that is not there', set(), /expected a system of the topology \(toy\), found galera/],

@@ -1,6 +1,6 @@
 import { UsageError } from '../core/errors.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { System, Vocabulary } from '../core/system.ts';
+import type { DataModel, System } from '../core/system.ts';
 import type { Workload } from '../core/workload.ts';
 
 /** Rejects workloads that no system of the topology supports, before anything is started. */
@@ -8,7 +8,7 @@ export function checkWorkloads({
   workloads,
   topology,
 }: Pick<Scenario, 'workloads' | 'topology'>): void {
-  for (const workload of workloads) vocabularyOf(workload, topology.systems);
+  for (const workload of workloads) dataModelOf(workload, topology.systems);
 }
 
 /**
@@ -16,10 +16,10 @@ export function checkWorkloads({
  *
  * @throws UsageError that lists the available systems or data models
  */
-export function vocabularyOf(
+export function dataModelOf(
   { name, system: on, vocabulary }: Workload,
   systems: readonly System[],
-): Vocabulary {
+): DataModel {
   const system = systems.find((one) => one.name === on);
   const found = system?.vocabularies[vocabulary];
   if (found !== undefined) return found;

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Scenario } from '../core/scenario.ts';
 import { faults } from '../faults/index.ts';
-import * as door from '../index.ts';
+import * as api from '../index.ts';
 import { measures } from '../measures/index.ts';
 import { documentSchema, type WrittenDocument } from './document.ts';
 import { documentOf } from './document-of.ts';
-import { wordedExpectations } from './expectation-words.ts';
+import { namedAssertions } from './expectation-words.ts';
 import { scenarioOf } from './scenario-of.ts';
-import { written, yamlOf } from './write-scenario.ts';
+import { encodeDocument, yamlOf } from './write-scenario.ts';
 import { suiteOf } from './write-suite.ts';
 
 const ms = fc.integer({ min: 1, max: 600_000 });
@@ -139,7 +139,7 @@ const document = fc.record(
       }),
     ),
     schedule: fc.array(fc.oneof(timed, recovered), { maxLength: 4 }),
-    expect: fc.array(fc.oneof(fc.constantFrom(...wordedExpectations.keys()), bound), {
+    expect: fc.array(fc.oneof(fc.constantFrom(...namedAssertions.keys()), bound), {
       maxLength: 4,
     }),
     timing: fc.record({ steadyMs: duration, stabilityMs: duration }, { requiredKeys: [] }),
@@ -169,7 +169,7 @@ function evaluated(code: string): Scenario {
   const [imports = '', rest = ''] = code.split(/ from 'blackstart';\n/, 2);
   const words = imports.replace('import', 'const');
   const make = rest.replace(/export const \w+ = /, 'return ');
-  return new Function('api', `${words} = api;\n${make}`)(door);
+  return new Function('api', `${words} = api;\n${make}`)(api);
 }
 
 test('every scenario file can be converted to an equivalent suite', () => {
@@ -177,7 +177,7 @@ test('every scenario file can be converted to an equivalent suite', () => {
     fc.property(document, (file) => {
       const made = documentOf(scenarioIn(file));
       if ('because' in made) throw new Error(made.because.join('; '));
-      const scenario = evaluated(suiteOf({ document: made, written: written(made, '/') }));
+      const scenario = evaluated(suiteOf({ document: made, written: encodeDocument(made, '/') }));
       expect(comparable(scenario)).toEqual(data(file));
     }),
     { numRuns: 200 },
@@ -187,7 +187,7 @@ test('every scenario file can be converted to an equivalent suite', () => {
 function writtenAgain(file: unknown): WrittenDocument {
   const made = documentOf(scenarioIn(file));
   if ('because' in made) throw new Error(made.because.join('; '));
-  return written(made, '/');
+  return encodeDocument(made, '/');
 }
 
 test('every scenario file can be written back with the same meaning', () => {

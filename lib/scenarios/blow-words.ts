@@ -1,12 +1,16 @@
 import type { FaultSpec } from '../core/fault.ts';
-import { afterRecovery, at, type Blow } from '../core/schedule.ts';
+import { afterRecovery, at, type Injection } from '../core/schedule.ts';
 import type { Target } from '../core/target.ts';
-import { AFTER_RECOVERY, type BlowWords } from './document.ts';
+import { AFTER_RECOVERY, type ScheduleEntry } from './document.ts';
 import type { Named } from './named.ts';
-import { wordsOfTarget } from './target-words.ts';
+import { targetEntryOf } from './target-words.ts';
 
 /** Builds a scheduled fault from its entry in a scenario file. */
-export function blowOf(words: BlowWords, fault: FaultSpec, target: Target): Blow {
+export function injectionOfEntry(
+  words: ScheduleEntry,
+  fault: FaultSpec,
+  target: Target,
+): Injection {
   const { at: when, withinMs, jitterMs, tick } = words;
   const moment = { tick, ...(jitterMs === undefined ? {} : { jitterMs }) };
   return when === AFTER_RECOVERY
@@ -15,15 +19,15 @@ export function blowOf(words: BlowWords, fault: FaultSpec, target: Target): Blow
 }
 
 /** The same scheduled fault with default options. */
-const usual = (blow: Blow): Blow =>
-  'atMs' in blow.when
-    ? at(blow.when.atMs, blow.fault, blow.target)
-    : afterRecovery(blow.fault, blow.target);
+const withDefaults = (injection: Injection): Injection =>
+  'atMs' in injection.when
+    ? at(injection.when.atMs, injection.fault, injection.target)
+    : afterRecovery(injection.fault, injection.target);
 
 /** Converts a scheduled fault to its entry in a scenario file, omitting defaults. */
-export function wordsOfBlow(blow: Blow, fault: Named): BlowWords {
-  const { when, jitterMs, tick, target } = blow;
-  const expected = usual(blow);
+export function scheduleEntryOf(injection: Injection, fault: Named): ScheduleEntry {
+  const { when, jitterMs, tick, target } = injection;
+  const expected = withDefaults(injection);
   const within = 'recoveredWithinMs' in when ? when.recoveredWithinMs : undefined;
   const usually =
     'recoveredWithinMs' in expected.when ? expected.when.recoveredWithinMs : undefined;
@@ -33,6 +37,6 @@ export function wordsOfBlow(blow: Blow, fault: Named): BlowWords {
     ...(jitterMs === expected.jitterMs ? {} : { jitterMs }),
     ...(tick && { tick }),
     fault,
-    target: wordsOfTarget(target),
+    target: targetEntryOf(target),
   };
 }

@@ -5,7 +5,7 @@ import type { ScenarioDocument, WrittenDocument } from './document.ts';
 import { documentOf } from './document-of.ts';
 import { scenarioOf } from './scenario-of.ts';
 import { chosenName, withOptions } from './with-options.ts';
-import { written, yamlOf } from './write-scenario.ts';
+import { encodeDocument, yamlOf } from './write-scenario.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 
@@ -27,7 +27,7 @@ export function changedScenario(
   { topology = {}, workloads = {} }: OptionChanges,
   folder: string = packageFolder,
 ): ChangedScenario {
-  const before = written(inFile(scenario), folder);
+  const before = encodeDocument(inFile(scenario), folder);
   const names = before.workloads.map(chosenName);
   const strange = Object.keys(workloads).find((name) => !names.includes(name));
   if (strange !== undefined) {

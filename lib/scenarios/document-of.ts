@@ -4,9 +4,9 @@ import type { AnyFault, FaultSpec } from '../core/fault.ts';
 import { originOf } from '../core/recipe.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { faults } from '../faults/index.ts';
-import { wordsOfBlow } from './blow-words.ts';
+import { scheduleEntryOf } from './blow-words.ts';
 import type { ScenarioDocument } from './document.ts';
-import { wordsOfExpectation } from './expectation-words.ts';
+import { assertionEntryOf } from './expectation-words.ts';
 import { type Named, nameOf } from './named.ts';
 
 /** The reasons why a scenario cannot be written as a file. */
@@ -30,13 +30,13 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
     title,
     topology: named(`topology ${topology.name}`, topology),
     workloads: workloads.map((workload) => named(`workload ${workload.name}`, workload)),
-    schedule: schedule.map((blow, index) => {
-      const fault = faultWords(blow.fault);
+    schedule: schedule.map((injection, index) => {
+      const fault = faultEntryOf(injection.fault);
       if (fault === undefined)
         because.push(`fault ${index + 1}: no fault kind produces these settings`);
-      return wordsOfBlow(blow, fault ?? '');
+      return scheduleEntryOf(injection, fault ?? '');
     }),
-    expect: expect.map(wordsOfExpectation),
+    expect: expect.map(assertionEntryOf),
     ...(timing === undefined ? {} : { timing }),
   };
   return because.length === 0 ? document : { because };
@@ -45,16 +45,16 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
 /** The keys that faults use for their duration. `undefined` is for a fault without one. */
 const LASTS = ['lasts', 'downFor', 'offFor', undefined];
 
-type Told = Readonly<Record<string, unknown>>;
+type Settings = Readonly<Record<string, unknown>>;
 
 /**
  * Converts a fault to scenario file syntax, omitting defaults. It uses only the fault's settings,
  * which a history also stores.
  */
-function faultWords(spec: FaultSpec): Named | undefined {
+function faultEntryOf(spec: FaultSpec): Named | undefined {
   const fault = faults.find(({ kind }) => kind === spec.kind);
   if (fault === undefined) return undefined;
-  const told = LASTS.flatMap((lasts): Told[] => {
+  const told = LASTS.flatMap((lasts): Settings[] => {
     const duration = lasts === undefined ? {} : { [lasts]: spec.lastsMs };
     const settings = Object.entries(spec.settings).filter(([, value]) => value !== null);
     const lists = settings.map(([name, value]) => [name, asList(value)] as const);
@@ -67,13 +67,13 @@ function faultWords(spec: FaultSpec): Named | undefined {
 const asList = (value: unknown): unknown =>
   typeof value === 'string' ? value.split(' ').filter((name) => name !== '') : value;
 
-function makes({ recipe }: AnyFault, told: Told, spec: FaultSpec): boolean {
+function makes({ recipe }: AnyFault, told: Settings, spec: FaultSpec): boolean {
   return z.safeEncode(recipe.options, told).success && isDeepStrictEqual(recipe.make(told), spec);
 }
 
 /** Removes the settings that equal their defaults. */
-const shortest = (fault: AnyFault, told: Told, spec: FaultSpec): Told =>
-  Object.keys(told).reduce<Told>((kept, name) => {
+const shortest = (fault: AnyFault, told: Settings, spec: FaultSpec): Settings =>
+  Object.keys(told).reduce<Settings>((kept, name) => {
     const { [name]: _, ...less } = kept;
     return makes(fault, less, spec) ? less : kept;
   }, told);

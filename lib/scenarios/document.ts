@@ -3,7 +3,7 @@ import { duration } from '../core/duration-schema.ts';
 import { faults } from '../faults/index.ts';
 import { topologies } from '../systems/index.ts';
 import { workloads } from '../workloads/index.ts';
-import { expectationSchema } from './expectation-words.ts';
+import { assertionSchema } from './expectation-words.ts';
 import { namedSchema } from './named.ts';
 import { targetSchema } from './target-words.ts';
 
@@ -11,7 +11,7 @@ export const AFTER_RECOVERY = 'after recovery';
 
 const positive = duration.refine((ms) => ms > 0, { error: 'expected more than 0' });
 
-export const blowSchema = z
+export const scheduleEntrySchema = z
   .strictObject({
     at: z
       .union([z.literal(AFTER_RECOVERY), duration], {
@@ -62,8 +62,8 @@ const schemaWith = (known: typeof topologies) =>
         .array(namedSchema('workload', workloads))
         .min(1)
         .describe('The load that runs during the whole scenario.'),
-      schedule: z.array(blowSchema).describe('The faults to inject.'),
-      expect: z.array(expectationSchema).describe('The assertions that must hold.'),
+      schedule: z.array(scheduleEntrySchema).describe('The faults to inject.'),
+      expect: z.array(assertionSchema).describe('The assertions that must hold.'),
       timing: z
         .strictObject({
           steadyMs: positive
@@ -115,7 +115,7 @@ export type WrittenDocument = z.input<DocumentSchema>;
 /** A scenario as parsed: durations in ms, folders as absolute paths. */
 export type ScenarioDocument = z.output<DocumentSchema>;
 
-export type BlowWords = ScenarioDocument['schedule'][number];
+export type ScheduleEntry = ScenarioDocument['schedule'][number];
 
 /** The JSON Schema for editors. */
 export const publishedScenarioSchema = (): object =>

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { duration, writeDuration } from '../core/duration-schema.ts';
-import { type Expectation, expectationSchema as expectationDataSchema } from '../core/history.ts';
+import { type Assertion, assertionSchema as assertionDataSchema } from '../core/history.ts';
 import { rateOf } from '../core/rate.ts';
 import * as suiteWords from '../measures/expectations.ts';
 import { measures } from '../measures/index.ts';
-import { inFiles } from './case.ts';
+import { toKebabCase } from './case.ts';
 import { foundOneOf } from './problem.ts';
 
 interface SuiteWord {
@@ -15,7 +15,7 @@ interface SuiteWord {
 }
 
 /** Every assertion and assertion factory that suites can use. */
-const suiteVocabulary: readonly SuiteWord[] = Object.entries(suiteWords).flatMap(([word, value]) =>
+const suiteAssertions: readonly SuiteWord[] = Object.entries(suiteWords).flatMap(([word, value]) =>
   wordsIn(word, value),
 );
 
@@ -27,10 +27,10 @@ function wordsIn(word: string, value: unknown): readonly SuiteWord[] {
 }
 
 /** The predefined assertions, by their name in scenario files, such as `nothing-lost`. */
-export const wordedExpectations: ReadonlyMap<string, Expectation> = new Map(
-  suiteVocabulary.flatMap(({ word, value }) => {
-    const { success, data } = expectationDataSchema.safeParse(value);
-    return success ? [[inFiles(word), data] as const] : [];
+export const namedAssertions: ReadonlyMap<string, Assertion> = new Map(
+  suiteAssertions.flatMap(({ word, value }) => {
+    const { success, data } = assertionDataSchema.safeParse(value);
+    return success ? [[toKebabCase(word), data] as const] : [];
   }),
 );
 
@@ -41,21 +41,21 @@ export function suiteWordFor(
 ): { readonly word: string; readonly told?: number } | undefined {
   const makes = (value: unknown, told: number) =>
     typeof value === 'function' && isDeepStrictEqual(value(told), { measure, atMost });
-  for (const { word, value } of suiteVocabulary) {
+  for (const { word, value } of suiteAssertions) {
     if (isDeepStrictEqual(value, { measure, atMost })) return { word };
   }
   // A minimum availability is the complement of a maximum share of failures.
   for (const told of [atMost, 100 - atMost]) {
-    const maker = suiteVocabulary.find(({ value }) => makes(value, told));
+    const maker = suiteAssertions.find(({ value }) => makes(value, told));
     if (maker !== undefined) return { word: maker.word, told };
   }
   return undefined;
 }
 
 /** An assertion in scenario file syntax. */
-export const expectationSchema = z.union(
+export const assertionSchema = z.union(
   [
-    z.enum([...wordedExpectations.keys()]),
+    z.enum([...namedAssertions.keys()]),
     z.strictObject({
       measure: z
         .enum(measures.map(({ name }) => name))
@@ -84,22 +84,22 @@ export const expectationSchema = z.union(
   ],
   {
     error: ({ input }) =>
-      `expected { measure, atMost } or the name of an assertion, ${foundOneOf([...wordedExpectations.keys()], input)}`,
+      `expected { measure, atMost } or the name of an assertion, ${foundOneOf([...namedAssertions.keys()], input)}`,
   },
 );
 
-export type ExpectationWords = z.output<typeof expectationSchema>;
+export type AssertionEntry = z.output<typeof assertionSchema>;
 
 /**
  * Parses an assertion. Returns an error message if it is invalid, such as a limit in the wrong
  * unit.
  */
-export function expectationOf(words: ExpectationWords): Expectation | string {
+export function assertionOf(words: AssertionEntry): Assertion | string {
   if (typeof words === 'string') {
-    return wordedExpectations.get(words) ?? `there is no assertion named '${words}'`;
+    return namedAssertions.get(words) ?? `there is no assertion named '${words}'`;
   }
   const { measure, ofBlow, ofWorkload, ofSystem, violatedInAtMost, confidence } = words;
-  const atMost = boundOf(words);
+  const atMost = limitOf(words);
   if (typeof atMost === 'string') return atMost;
   if (violatedInAtMost === undefined && confidence !== undefined)
     return 'expected violatedInAtMost together with confidence';
@@ -120,7 +120,7 @@ export function expectationOf(words: ExpectationWords): Expectation | string {
 export const isDuration = (measure: string): boolean =>
   measures.find(({ name }) => name === measure)?.unit === 'ms';
 
-function boundOf({ measure, atMost }: Exclude<ExpectationWords, string>): number | string {
+function limitOf({ measure, atMost }: Exclude<AssertionEntry, string>): number | string {
   if (typeof atMost === 'number') return atMost;
   const unit = measures.find(({ name }) => name === measure)?.unit;
   if (unit !== 'ms') return `expected a number (${measure} is a ${unit}), found '${atMost}'`;
@@ -131,10 +131,10 @@ function boundOf({ measure, atMost }: Exclude<ExpectationWords, string>): number
 }
 
 /** Converts an assertion to scenario file syntax. */
-export function wordsOfExpectation(expectation: Expectation): ExpectationWords {
-  const { measure, atMost, blow, workload, system, rate } = expectation;
+export function assertionEntryOf(assertion: Assertion): AssertionEntry {
+  const { measure, atMost, blow, workload, system, rate } = assertion;
   const isPlain = (blow ?? workload ?? system ?? rate) === undefined;
-  const word = [...wordedExpectations].find(
+  const word = [...namedAssertions].find(
     ([, { measure: name, atMost: most }]) => name === measure && most === atMost,
   );
   if (isPlain && word !== undefined) return word[0];

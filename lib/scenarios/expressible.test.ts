@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import type { Recipe } from '../core/recipe.ts';
 import { faults } from '../faults/index.ts';
-import * as door from '../index.ts';
+import * as api from '../index.ts';
 import { measures } from '../measures/index.ts';
 import { topologies } from '../systems/index.ts';
 import { workloads } from '../workloads/index.ts';
-import { inFiles, inSuites } from './case.ts';
-import { expectationSchema, wordedExpectations } from './expectation-words.ts';
+import { toCamelCase, toKebabCase } from './case.ts';
+import { assertionSchema, namedAssertions } from './expectation-words.ts';
 import { targetOf, targetSchema } from './target-words.ts';
 
 /** What suites can use and files cannot, with the reason. */
@@ -23,7 +23,7 @@ const suitesAlone: Readonly<Record<string, string>> = {
 /**
  * The values that lib/index.ts exports from these folders. Predictions are not part of a scenario.
  */
-const doorway = [
+const publicExports = [
   ...readFileSync(join(packageFolder, 'lib', 'index.ts'), 'utf8').matchAll(
     /^export \{([^}]*)\} from '\.\/(faults|workloads|systems)\/(?!.*\bprediction)/gm,
   ),
@@ -42,23 +42,26 @@ const recipes: Readonly<Record<string, readonly Recipe<object>[]>> = {
 };
 
 test('the public API exports everything that files can express', () =>
-  expect(doorway.length).toBeGreaterThan(40));
+  expect(publicExports.length).toBeGreaterThan(40));
 
-test.each(doorway)('files can express %s (%s), or there is a reason why not', (name, folder) => {
-  const value: unknown = Object.entries(door).find(([exported]) => exported === name)?.[1];
-  const known = recipes[folder]?.find(({ word }) => word === inFiles(name));
-  if (suitesAlone[name] !== undefined) return expect(known).toBeUndefined();
-  expect(known, `${name}: list it in lib/${folder}/index.ts`).toBeDefined();
-  expect(value).toHaveProperty('recipe', known);
-});
+test.each(publicExports)(
+  'files can express %s (%s), or there is a reason why not',
+  (name, folder) => {
+    const value: unknown = Object.entries(api).find(([exported]) => exported === name)?.[1];
+    const known = recipes[folder]?.find(({ word }) => word === toKebabCase(name));
+    if (suitesAlone[name] !== undefined) return expect(known).toBeUndefined();
+    expect(known, `${name}: list it in lib/${folder}/index.ts`).toBeDefined();
+    expect(value).toHaveProperty('recipe', known);
+  },
+);
 
 test('every reason refers to something that exists', () => {
-  const names = doorway.map(([name]) => name);
+  const names = publicExports.map(([name]) => name);
   expect(Object.keys(suitesAlone).filter((name) => !names.includes(name))).toEqual([]);
 });
 
 test.each(Object.values(recipes).flat())('suites have $word under the same name', ({ word }) => {
-  expect(Object.keys(door)).toContain(inSuites(word));
+  expect(Object.keys(api)).toContain(toCamelCase(word));
 });
 
 test('a fault has one name in files, histories and the list of faults', () => {
@@ -67,39 +70,39 @@ test('a fault has one name in files, histories and the list of faults', () => {
 
 test('every measure can have a limit', () => {
   for (const { name } of measures) {
-    expect(expectationSchema.safeParse({ measure: name, atMost: 1 })).toMatchObject({
+    expect(assertionSchema.safeParse({ measure: name, atMost: 1 })).toMatchObject({
       success: true,
     });
   }
 });
 
 /** The suite functions that create the limits which files write as `atMost`. */
-const expectationsOfSuites = readFileSync(
+const assertionsOfSuites = readFileSync(
   join(packageFolder, 'lib', 'measures', 'expectations.ts'),
   'utf8',
 ).matchAll(/^export const (\w+): Expectation/gm);
 
-test.each([...expectationsOfSuites].map(([, name = '']) => name))(
+test.each([...assertionsOfSuites].map(([, name = '']) => name))(
   'files have a name for %s',
   (name) => {
-    expect([...wordedExpectations.keys()]).toContain(inFiles(name));
+    expect([...namedAssertions.keys()]).toContain(toKebabCase(name));
   },
 );
 
 test.each([
-  ['one', door.one()],
-  ['all', door.all()],
-  ['minority', door.minority()],
-  ['majority', door.majority()],
-  ['primaries', door.primaries()],
-  ['replicas', door.replicas()],
-  [{ role: 'primary', of: 'edge' }, door.role('primary', { of: 'edge' })],
-  [{ machine: 2 }, door.machine(2)],
-  [{ named: ['a', 'b'] }, door.named('a', 'b')],
-  [{ some: 2 }, door.some(2)],
-  [{ machines: 'all', service: 'osd' }, door.service('osd', door.all())],
-  [{ machines: 'all', order: 'rolling' }, door.rolling(door.all())],
-  [{ machines: 'all', order: { everyMs: '2s' } }, door.staggered(door.all(), 2_000)],
+  ['one', api.one()],
+  ['all', api.all()],
+  ['minority', api.minority()],
+  ['majority', api.majority()],
+  ['primaries', api.primaries()],
+  ['replicas', api.replicas()],
+  [{ role: 'primary', of: 'edge' }, api.role('primary', { of: 'edge' })],
+  [{ machine: 2 }, api.machine(2)],
+  [{ named: ['a', 'b'] }, api.named('a', 'b')],
+  [{ some: 2 }, api.some(2)],
+  [{ machines: 'all', service: 'osd' }, api.service('osd', api.all())],
+  [{ machines: 'all', order: 'rolling' }, api.rolling(api.all())],
+  [{ machines: 'all', order: { everyMs: '2s' } }, api.staggered(api.all(), 2_000)],
 ])('the target %j in a file equals its counterpart in a suite', (words, target) => {
   expect(targetOf(targetSchema.parse(words))).toEqual(target);
 });

@@ -1,17 +1,17 @@
 import { z } from 'zod';
 import { UsageError } from '../core/errors.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Topology } from '../core/topology.ts';
 import type { Workload } from '../core/workload.ts';
 import { topologies } from '../systems/index.ts';
 import { workloads } from '../workloads/index.ts';
-import { blowSchema, documentSchema, type ScenarioDocument } from './document.ts';
-import { unserved } from './misfits.ts';
+import { documentSchema, type ScenarioDocument, scheduleEntrySchema } from './document.ts';
+import { workloadProblems } from './misfits.ts';
 import { namedSchema } from './named.ts';
 import { ownProductsHint } from './own-products-hint.ts';
 import { formatPath, type Path, type Problem } from './problem.ts';
-import { blowAt, make, scenarioOf } from './scenario-of.ts';
+import { faultAt, make, scenarioOf } from './scenario-of.ts';
 import { schemaProblems } from './schema-problems.ts';
 
 /** The hint for errors in a part of a scenario that is given in scenario file syntax. */
@@ -19,7 +19,7 @@ const hint =
   'docs/scenario-settings.md lists every topology, workload and fault with its settings.';
 
 /** Parses a whole scenario from scenario file syntax. */
-export function scenarioInWords(said: unknown): {
+export function parseScenario(said: unknown): {
   readonly document: ScenarioDocument;
   readonly scenario: Scenario;
 } {
@@ -32,7 +32,7 @@ export function scenarioInWords(said: unknown): {
 const topologySchema = () => z.strictObject({ topology: namedSchema('topology', topologies) });
 
 /** Parses a topology with its settings. */
-export function topologyInWords(said: unknown): Topology {
+export function parseTopology(said: unknown): Topology {
   const { topology: named } = checked(topologySchema(), { topology: said });
   const problems: Problem[] = [];
   const topology = make(named, topologies, ['topology'], (...found) => problems.push(...found));
@@ -41,25 +41,25 @@ export function topologyInWords(said: unknown): Topology {
 }
 
 /** Parses a fault and its target, and checks them against a topology. */
-export function blowInWords(
+export function parseFaultAndTarget(
   said: Readonly<Record<'fault' | 'target', unknown>>,
   topology: Topology,
-): Pick<Blow, 'fault' | 'target'> {
-  const words = checked(blowSchema, { at: 0, ...said });
+): Pick<Injection, 'fault' | 'target'> {
+  const words = checked(scheduleEntrySchema, { at: 0, ...said });
   const problems: Problem[] = [];
-  const blow = blowAt(words, 0, topology, (...found) => problems.push(...found));
-  if (blow === undefined || problems.length > 0) throw refusal(problems);
-  return blow;
+  const injection = faultAt(words, 0, topology, (...found) => problems.push(...found));
+  if (injection === undefined || problems.length > 0) throw refusal(problems);
+  return injection;
 }
 
 const loadSchema = z.strictObject({ load: namedSchema('workload', workloads) });
 
 /** Parses a workload, and checks that the topology supports it. */
-export function workloadInWords(said: unknown, topology: Topology): Workload {
+export function parseWorkload(said: unknown, topology: Topology): Workload {
   const { load } = checked(loadSchema, { load: said });
   const problems: Problem[] = [];
   const workload = make(load, workloads, ['load'], (...found) => problems.push(...found));
-  if (workload !== undefined) problems.push(...unserved(workload, topology, ['load']));
+  if (workload !== undefined) problems.push(...workloadProblems(workload, topology, ['load']));
   if (workload === undefined || problems.length > 0) throw refusal(problems);
   return workload;
 }

@@ -2,13 +2,13 @@ import { z } from 'zod';
 import { documentSchema } from './document.ts';
 import type { Named } from './named.ts';
 import { type Path, type Problem, valueAt } from './problem.ts';
-import { fitted } from './scenario-of.ts';
+import { buildParts } from './scenario-of.ts';
 
 /**
  * Cross-checks the valid parts of a document that failed its schema, so that the user sees all
  * problems at once.
  */
-export function misfitsBeside(known: readonly Problem[], document: unknown): readonly Problem[] {
+export function checkValidParts(known: readonly Problem[], document: unknown): readonly Problem[] {
   const { topology, workloads, schedule, expect } = documentSchema().shape;
   const sound = <Part>(schema: z.ZodType<Part>, path: Path): Part | undefined => {
     const isRefused = known.some((problem) => path.every((part, at) => part === problem.path[at]));
@@ -25,7 +25,7 @@ export function misfitsBeside(known: readonly Problem[], document: unknown): rea
     schedule: each(schedule, 'schedule'),
     expect: each(expect, 'expect'),
   };
-  fitted(parts, namedIn(document), (...problems) => found.push(...problems));
+  buildParts(parts, namedIn(document), (...problems) => found.push(...problems));
   return found;
 }
 

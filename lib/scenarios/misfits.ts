@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { UsageError } from '../core/errors.ts';
 import type { FaultSpec } from '../core/fault.ts';
-import type { Expectation } from '../core/history.ts';
+import type { Assertion } from '../core/history.ts';
 import type { Target } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
 import type { Workload } from '../core/workload.ts';
@@ -10,7 +10,7 @@ import { checkTarget } from '../run/check-target.ts';
 import { type Path, type Problem, show, valueAt } from './problem.ts';
 
 /** Reports a workload that no system supports, or whose settings its system refuses. */
-export function unserved(
+export function workloadProblems(
   { system, vocabulary, settings = {} }: Workload,
   { systems }: Topology,
   path: Path,
@@ -28,11 +28,11 @@ export function unserved(
   if (only !== undefined && typeof missing === 'string') {
     return [{ path, message: `${vocabulary} on ${only.name}: ${missing}` }];
   }
-  return unanswered({ system, vocabulary }, { systems }, path);
+  return unsupportedWorkload({ system, vocabulary }, { systems }, path);
 }
 
 /** Reports a workload that its system does not support, regardless of its settings. */
-export function unanswered(
+export function unsupportedWorkload(
   { system, vocabulary }: Pick<Workload, 'system' | 'vocabulary'>,
   { systems }: Pick<Topology, 'systems'>,
   path: Path,
@@ -47,7 +47,7 @@ export function unanswered(
 }
 
 /** Reports workloads with the same name, whose results could not be distinguished. */
-export const sameNames = (load: readonly (Workload | undefined)[]): readonly Problem[] =>
+export const duplicateNames = (load: readonly (Workload | undefined)[]): readonly Problem[] =>
   load.flatMap((workload, index) => {
     const isFirst = load.findIndex((other) => other?.name === workload?.name) === index;
     if (workload === undefined || isFirst) return [];
@@ -56,7 +56,7 @@ export const sameNames = (load: readonly (Workload | undefined)[]): readonly Pro
   });
 
 /** Reports a target that matches nothing in the topology. */
-export function astray(
+export function targetProblems(
   target: Target,
   topology: Topology,
   { path, index }: { readonly path: Path; readonly index: number },
@@ -93,8 +93,8 @@ export interface Known {
 }
 
 /** Reports an assertion that refers to a fault, workload or system that does not exist. */
-export function pointless(
-  { blow, workload, system }: Expectation,
+export function assertionProblems(
+  { blow, workload, system }: Assertion,
   { blows, workloads, systems }: Known,
   path: Path,
 ): readonly Problem[] {

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { ownConfigOf } from '../core/own-config.ts';
+import { findUserConfig } from '../core/own-config.ts';
 import type { Problem } from './problem.ts';
 
 /** An extra hint for an unknown topology: it may be a custom product that is defined nearby. */
@@ -10,8 +10,8 @@ export function ownProductsHint(problems: readonly Problem[], folder: string): s
       path.length === 1 && path[0] === 'topology' && message.includes('there are: '),
   );
   if (!isUnknown) return '';
-  const defined = ownConfigOf(folder);
-  const isRead = defined === ownConfigOf(process.cwd());
+  const defined = findUserConfig(folder);
+  const isRead = defined === findUserConfig(process.cwd());
   const where = isRead || defined === undefined ? 'the folder of that file' : dirname(defined);
   return ` Custom products are defined in blackstart.config.ts: run the command in ${where}, or in a subfolder.`;
 }

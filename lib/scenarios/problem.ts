@@ -1,5 +1,5 @@
 import { nearest } from '../core/nearest.ts';
-import { withStrangeSigns } from './strange-signs.ts';
+import { revealInvisible } from './strange-signs.ts';
 
 /** A location in a document: keys and list indexes, outermost first. */
 export type Path = readonly (string | number)[];
@@ -44,6 +44,6 @@ export function foundOneOf(known: readonly string[], value: unknown): string {
 /** Formats a value for a message, truncated if it is long. */
 export function show(value: unknown): string {
   if (value === undefined || value === null) return 'nothing';
-  const text = withStrangeSigns(typeof value === 'string' ? `'${value}'` : JSON.stringify(value));
+  const text = revealInvisible(typeof value === 'string' ? `'${value}'` : JSON.stringify(value));
   return text.length > LONGEST ? `${text.slice(0, LONGEST)}...` : text;
 }

@@ -34,7 +34,7 @@ function problemsOf(text: string): readonly string[] {
 }
 
 /** A file with one fault at the start of the schedule, in line 7. */
-const blow = (fault: string, target: string, more = '') =>
+const injection = (fault: string, target: string, more = '') =>
   `${galera}schedule:\n  - at: 1s\n    fault: ${fault}\n    target: ${target}\n${more}expect: []\n`;
 
 test('a YAML file gives the same scenario as a suite', () => {
@@ -181,67 +181,67 @@ test.each<[string, string, string]>([
   ],
   [
     'an unknown fault',
-    blow('{ killl: { downFor: 1s } }', 'one'),
+    injection('{ killl: { downFor: 1s } }', 'one'),
     "7:14: schedule[0].fault: expected a known key, found 'killl'; did you mean 'kill'?",
   ],
   [
     'a fault without its required settings',
-    blow('kill', 'one'),
+    injection('kill', 'one'),
     '7:12: schedule[0].fault: expected the settings of kill as well',
   ],
   [
     'two faults at once',
-    blow('{ kill: { downFor: 1s }, restart: {} }', 'one'),
+    injection('{ kill: { downFor: 1s }, restart: {} }', 'one'),
     '7:12: schedule[0].fault: expected one fault with its options, found kill, restart',
   ],
   [
     'an invalid duration',
-    blow('{ kill: { downFor: ten } }', 'one'),
+    injection('{ kill: { downFor: ten } }', 'one'),
     "7:31: schedule[0].fault.kill.downFor: expected a duration such as '10s', '250ms' or '1m30s', or a number of ms, found 'ten'",
   ],
   [
     'a negative duration',
-    blow('{ kill: { downFor: -1s } }', 'one'),
+    injection('{ kill: { downFor: -1s } }', 'one'),
     '7:31: schedule[0].fault.kill.downFor: expected a duration',
   ],
   [
     'settings that the fault refuses',
-    blow('{ cpu-starve: { lasts: 1s, cpus: 0 } }', 'one'),
+    injection('{ cpu-starve: { lasts: 1s, cpus: 0 } }', 'one'),
     '7:45: schedule[0].fault.cpu-starve.cpus: expected at least 0.01, found 0',
   ],
   [
     'settings that do not fit together',
-    blow('{ degrade: { lasts: 1s, delayMs: 5ms, jitterMs: 9ms } }', 'one'),
+    injection('{ degrade: { lasts: 1s, delayMs: 5ms, jitterMs: 9ms } }', 'one'),
     '7:23: schedule[0].fault.degrade: jitterMs: expected at most delayMs, found {"delayMs":5,"jitterMs":9',
   ],
   [
     'an unknown target',
-    blow('restart', 'everything'),
+    injection('restart', 'everything'),
     "8:13: schedule[0].target: expected a target such as { role: primary } or the name of one, found 'everything'",
   ],
   [
     'two targets',
-    blow('restart', '{ machine: 1, role: primary }'),
+    injection('restart', '{ machine: 1, role: primary }'),
     '8:13: schedule[0].target: expected one of role, machine, named, some, machines, found role, machine',
   ],
   [
     'a machine that is not there',
-    blow('restart', '{ named: [galera-9] }'),
+    injection('restart', '{ named: [galera-9] }'),
     "8:13: schedule[0].target: expected a machine of the topology (galera-1, galera-2, galera-3), found 'galera-9'",
   ],
   [
     'a number that no machine has',
-    blow('restart', '{ machine: 4 }'),
+    injection('restart', '{ machine: 4 }'),
     '8:13: schedule[0].target: expected the number of a machine of the topology',
   ],
   [
     'a service that is not there',
-    blow('restart', '{ machines: all, service: nginx }'),
+    injection('restart', '{ machines: all, service: nginx }'),
     "8:13: schedule[0].target: expected a service of the topology (mariadb), found 'nginx'",
   ],
   [
     'withinMs without after recovery',
-    blow('restart', 'one', '    withinMs: 3s\n'),
+    injection('restart', 'one', '    withinMs: 3s\n'),
     "9:15: schedule[0].withinMs: expected it only with 'at: after recovery', found '3s'",
   ],
   [
@@ -348,7 +348,7 @@ test('all line endings are accepted', () => {
 });
 
 test('an invisible character is named, with its position', () => {
-  const text = blow('kill', 'one').replace('1s', '1\u00a0s').replace('one', 'one\u200b');
+  const text = injection('kill', 'one').replace('1s', '1\u00a0s').replace('one', 'one\u200b');
   const problems = problemsOf(text);
   expect(problems[0]).toContain("found '1<U+00A0>s'");
   expect(problems).toContain(

@@ -3,14 +3,14 @@ import { readText } from '../core/config-texts.ts';
 import { messageOf, UsageError } from '../core/errors.ts';
 import { relativeTo } from '../core/folder-schema.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { strangeBlanks } from '../core/strange-blanks.ts';
+import { nonBreakingSpaceLines } from '../core/strange-blanks.ts';
 import { documentSchema } from './document.ts';
-import { misfitsBeside } from './misfits-beside.ts';
+import { checkValidParts } from './misfits-beside.ts';
 import { ownProductsHint } from './own-products-hint.ts';
 import { formatPath, type Problem } from './problem.ts';
 import { scenarioOf } from './scenario-of.ts';
 import { schemaProblems } from './schema-problems.ts';
-import { strangeSigns } from './strange-signs.ts';
+import { invisibleCharacters } from './strange-signs.ts';
 import { type ParsedYaml, parseYaml } from './yaml-positions.ts';
 
 const hint =
@@ -32,7 +32,7 @@ export function readScenario(path: string): Scenario {
     const checked = documentSchema().safeParse(parsed.value);
     if (!checked.success) {
       const problems = schemaProblems(documentSchema(), parsed.value, checked.error.issues);
-      throw refused(path, [...problems, ...misfitsBeside(problems, parsed.value)], parsed, text);
+      throw refused(path, [...problems, ...checkValidParts(problems, parsed.value)], parsed, text);
     }
     const scenario = scenarioOf(checked.data);
     if ('name' in scenario) return { ...scenario, file: path };
@@ -57,10 +57,10 @@ function read(path: string): string {
  */
 function causesOf(text: string, problems: readonly string[]): readonly string[] {
   const lines = new Set([
-    ...strangeBlanks(text),
+    ...nonBreakingSpaceLines(text),
     ...problems.map((one) => Number.parseInt(one, 10)),
   ]);
-  return strangeSigns(text)
+  return invisibleCharacters(text)
     .filter(({ line, what }) => lines.has(line) || what.startsWith('a NUL'))
     .map(
       ({ line, column, what }) =>

@@ -9,7 +9,7 @@ import { loadScenarios } from '../harness/scenarios.ts';
 import { headerOf } from '../run/header.ts';
 import { documentOf } from './document-of.ts';
 import { readScenario } from './read-scenario.ts';
-import { written, yamlOf } from './write-scenario.ts';
+import { encodeDocument, yamlOf } from './write-scenario.ts';
 import { suiteOf } from './write-suite.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
@@ -23,7 +23,7 @@ const builtIn = [
 function formsOf(scenario: Scenario) {
   const document = documentOf(scenario);
   if ('because' in document) throw new Error(`${scenario.name}: ${document.because.join('; ')}`);
-  return { document, written: written(document, folder) };
+  return { document, written: encodeDocument(document, folder) };
 }
 
 /** The parts of a scenario that can be compared. */
@@ -61,11 +61,11 @@ test.each(builtIn)('%s survives a round trip through JSON', (name, scenario) => 
 });
 
 test('each scenario survives a round trip through a file and a generated suite', async () => {
-  const door = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
+  const indexUrl = pathToFileURL(join(packageFolder, 'lib', 'index.ts')).href;
   const suites = join(folder, 'suites');
   mkdirSync(suites);
   for (const [name, scenario] of builtIn) {
-    const code = suiteOf(formsOf(scenario)).replace("from 'blackstart'", `from '${door}'`);
+    const code = suiteOf(formsOf(scenario)).replace("from 'blackstart'", `from '${indexUrl}'`);
     writeFileSync(join(suites, `${name}.ts`), code);
   }
   const read = await loadScenarios(suites);

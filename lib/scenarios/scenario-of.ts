@@ -2,23 +2,23 @@ import { chaos } from '../core/chaos.ts';
 import { messageOf, UsageError } from '../core/errors.ts';
 import type { Recipe } from '../core/recipe.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import type { Topology } from '../core/topology.ts';
 import type { Workload } from '../core/workload.ts';
 import { faults } from '../faults/index.ts';
 import { topologies } from '../systems/index.ts';
 import { workloads } from '../workloads/index.ts';
-import { blowOf } from './blow-words.ts';
-import type { BlowWords, ScenarioDocument } from './document.ts';
-import { expectationOf } from './expectation-words.ts';
+import { injectionOfEntry } from './blow-words.ts';
+import type { ScenarioDocument, ScheduleEntry } from './document.ts';
+import { assertionOf } from './expectation-words.ts';
 import {
-  astray,
+  assertionProblems,
+  duplicateNames,
   type Known,
-  pointless,
   refusedSettings,
-  sameNames,
-  unanswered,
-  unserved,
+  targetProblems,
+  unsupportedWorkload,
+  workloadProblems,
 } from './misfits.ts';
 import { chosen, type Named } from './named.ts';
 import type { Path, Problem } from './problem.ts';
@@ -30,7 +30,7 @@ export type Report = (...problems: readonly Problem[]) => void;
 export interface Parts {
   readonly topology: Named | undefined;
   readonly workloads: readonly (Named | undefined)[];
-  readonly schedule: readonly (BlowWords | undefined)[];
+  readonly schedule: readonly (ScheduleEntry | undefined)[];
   readonly expect: readonly (ScenarioDocument['expect'][number] | undefined)[];
 }
 
@@ -40,7 +40,7 @@ export interface Parts {
  */
 export function scenarioOf(document: ScenarioDocument): Scenario | readonly Problem[] {
   const problems: Problem[] = [];
-  const { topology, load, schedule, expect } = fitted(document, document.topology, (...found) =>
+  const { topology, load, schedule, expect } = buildParts(document, document.topology, (...found) =>
     problems.push(...found),
   );
   if (topology === undefined || problems.length > 0) return problems;
@@ -59,15 +59,15 @@ export function scenarioOf(document: ScenarioDocument): Scenario | readonly Prob
  * Builds the parts and reports inconsistencies. `meant` is the topology, even if its settings are
  * invalid.
  */
-export function fitted(parts: Parts, meant: Named | undefined, report: Report) {
+export function buildParts(parts: Parts, meant: Named | undefined, report: Report) {
   const topology =
     parts.topology === undefined
       ? undefined
       : make(parts.topology, topologies, ['topology'], report);
-  const systems = (topology ?? usual(meant))?.systems;
+  const systems = (topology ?? defaultTopology(meant))?.systems;
   const load = loadOf(parts, { topology, systems }, report);
   const schedule = parts.schedule.map((words, index) =>
-    words === undefined ? undefined : blowAt(words, index, topology, report),
+    words === undefined ? undefined : faultAt(words, index, topology, report),
   );
   const known: Known = {
     blows: schedule.length,
@@ -76,18 +76,17 @@ export function fitted(parts: Parts, meant: Named | undefined, report: Report) {
   };
   const expect = parts.expect.map((words, index) => {
     if (words === undefined) return undefined;
-    const expectation = expectationOf(words);
+    const assertion = assertionOf(words);
     const path = ['expect', index];
-    if (typeof expectation === 'string')
-      report({ path: [...path, 'atMost'], message: expectation });
-    else report(...pointless(expectation, known, path));
-    return typeof expectation === 'string' ? undefined : expectation;
+    if (typeof assertion === 'string') report({ path: [...path, 'atMost'], message: assertion });
+    else report(...assertionProblems(assertion, known, path));
+    return typeof assertion === 'string' ? undefined : assertion;
   });
   return { topology, load, schedule, expect };
 }
 
 /** The topology with default settings. Its systems do not depend on its settings. */
-function usual(named: Named | undefined): Topology | undefined {
+function defaultTopology(named: Named | undefined): Topology | undefined {
   const [word, ...others] = typeof named === 'object' ? Object.keys(named) : [named];
   if (others.length > 0) return undefined;
   const recipe = topologies.find((one) => one.word === word);
@@ -109,31 +108,31 @@ function loadOf(
     const path = ['workloads', index];
     const workload = one === undefined ? undefined : make(one, workloads, path, report);
     if (workload === undefined) return undefined;
-    if (topology !== undefined) report(...unserved(workload, topology, path));
-    else if (systems !== undefined) report(...unanswered(workload, { systems }, path));
+    if (topology !== undefined) report(...workloadProblems(workload, topology, path));
+    else if (systems !== undefined) report(...unsupportedWorkload(workload, { systems }, path));
     return workload;
   });
-  report(...sameNames(load));
+  report(...duplicateNames(load));
   return load;
 }
 
 /** Builds one scheduled fault and reports its problems. */
-export function blowAt(
-  words: BlowWords,
+export function faultAt(
+  words: ScheduleEntry,
   index: number,
   topology: Topology | undefined,
   report: Report,
-): Blow | undefined {
+): Injection | undefined {
   const path = ['schedule', index];
   const target = targetOf(words.target);
   if (topology !== undefined) {
-    report(...astray(target, topology, { path: [...path, 'target'], index }));
+    report(...targetProblems(target, topology, { path: [...path, 'target'], index }));
   }
   const specs = faults.map(({ recipe }) => recipe);
   const spec = make(words.fault, specs, [...path, 'fault'], report);
   if (spec === undefined) return undefined;
   report(...refusedSettings(spec, [...path, 'fault']));
-  return blowOf(words, spec, target);
+  return injectionOfEntry(words, spec, target);
 }
 
 const isThere = <T>(value: T | undefined): value is T => value !== undefined;

@@ -13,12 +13,14 @@ export const schemaProblems = (
   document: unknown,
   issues: readonly Issue[],
 ): readonly Problem[] =>
-  telling(issues).flatMap((issue) => problemsOf(issue, issue.path as Path, { schema, document }));
+  relevantIssues(issues).flatMap((issue) =>
+    problemsOf(issue, issue.path as Path, { schema, document }),
+  );
 
 /**
  * Drops the refinement errors of an object that has an unknown key, which is their likely cause.
  */
-function telling(issues: readonly Issue[]): readonly Issue[] {
+function relevantIssues(issues: readonly Issue[]): readonly Issue[] {
   const strangeAt = new Set(
     issues.filter(({ code }) => code === 'unrecognized_keys').map(({ path }) => path.join('.')),
   );
@@ -34,7 +36,7 @@ function problemsOf(issue: Issue, path: Path, context: Context): readonly Proble
   const value = valueAt(context.document, path);
   switch (issue.code) {
     case 'unrecognized_keys':
-      return issue.keys.map((key) => strange(key, path, context));
+      return issue.keys.map((key) => unknownKeyProblem(key, path, context));
     case 'invalid_union':
       return ofUnion(issue, path, context);
     case 'invalid_type':
@@ -88,7 +90,7 @@ const names: Readonly<Record<string, string>> = {
   boolean: 'true or false',
 };
 
-function strange(key: string, path: Path, { schema }: Context): Problem {
+function unknownKeyProblem(key: string, path: Path, { schema }: Context): Problem {
   const known = keysAt(schema, path);
   const expected =
     known.length === 0
@@ -112,7 +114,7 @@ function ofUnion(
     .filter((issues) => issues.some(isInside))
     .toSorted((one, other) => depth(other) - depth(one));
   if (meant !== undefined) {
-    return telling(meant).flatMap((one) =>
+    return relevantIssues(meant).flatMap((one) =>
       problemsOf(one, [...path, ...(one.path as Path)], context),
     );
   }

@@ -6,7 +6,7 @@ import { loadScenarios } from '../harness/scenarios.ts';
 import { publishedScenarioSchema } from './document.ts';
 import { documentOf } from './document-of.ts';
 import { settingsPage } from './settings-page.ts';
-import { written } from './write-scenario.ts';
+import { encodeDocument } from './write-scenario.ts';
 
 test('docs/scenario.schema.json is the schema that scenario files are read with', async () => {
   const schema = `${JSON.stringify(publishedScenarioSchema(), null, 2)}\n`;
@@ -28,7 +28,7 @@ test('editors accept every built-in scenario', async () => {
   for (const scenario of await loadScenarios()) {
     const document = documentOf(scenario);
     if ('because' in document) throw new Error(document.because.join());
-    const file: unknown = JSON.parse(JSON.stringify(written(document, packageFolder)));
+    const file: unknown = JSON.parse(JSON.stringify(encodeDocument(document, packageFolder)));
     expect(editors.safeParse(file).error, scenario.name).toBeUndefined();
   }
 });

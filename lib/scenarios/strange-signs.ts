@@ -1,5 +1,5 @@
 /** Characters that appear as a space or as nothing, but that a parser treats as ordinary text. */
-const STRANGE = /[\0\p{Zl}\p{Zp}\u{ad}\u{200b}-\u{200f}\u{2060}\u{feff}]|(?! )\p{Zs}/gu;
+const INVISIBLE = /[\0\p{Zl}\p{Zp}\u{ad}\u{200b}-\u{200f}\u{2060}\u{feff}]|(?! )\p{Zs}/gu;
 
 const NAMES: Readonly<Record<string, string>> = {
   '0000': 'a NUL',
@@ -12,7 +12,7 @@ const NAMES: Readonly<Record<string, string>> = {
 };
 
 /** A character that is invisible or resembles a space. Line and column count from 1. */
-export interface StrangeSign {
+export interface InvisibleCharacter {
   readonly line: number;
   readonly column: number;
   /** `a no-break space (U+00A0)`. */
@@ -20,9 +20,9 @@ export interface StrangeSign {
 }
 
 /** Finds all such characters, in order. */
-export const strangeSigns = (text: string): readonly StrangeSign[] =>
+export const invisibleCharacters = (text: string): readonly InvisibleCharacter[] =>
   text.split('\n').flatMap((content, index) =>
-    [...content.matchAll(STRANGE)].map(({ 0: sign, index: at }) => ({
+    [...content.matchAll(INVISIBLE)].map(({ 0: sign, index: at }) => ({
       line: index + 1,
       column: at + 1,
       what: `${NAMES[codeOf(sign)] ?? 'an invisible character'} (U+${codeOf(sign)})`,
@@ -30,8 +30,8 @@ export const strangeSigns = (text: string): readonly StrangeSign[] =>
   );
 
 /** Makes such characters visible: `1<U+00A0>s`. */
-export const withStrangeSigns = (text: string): string =>
-  text.replaceAll(STRANGE, (sign) => `<U+${codeOf(sign)}>`);
+export const revealInvisible = (text: string): string =>
+  text.replaceAll(INVISIBLE, (sign) => `<U+${codeOf(sign)}>`);
 
 const codeOf = (sign: string): string =>
   (sign.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');

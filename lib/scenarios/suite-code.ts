@@ -1,9 +1,9 @@
 import { relative, sep } from 'node:path';
-import { inSuites } from './case.ts';
+import { toCamelCase } from './case.ts';
 import type { Named } from './named.ts';
 
 /** Records that a name must be imported, and returns it. */
-export type Say = (word: string) => string;
+export type UseImport = (word: string) => string;
 
 /** A list up to this length is written on one line. */
 const FITS = 80;
@@ -16,34 +16,34 @@ export function list(items: readonly string[]): string {
 }
 
 /** The code that calls a recipe with its options. `written` is the same in file syntax. */
-export function call(named: Named, written: unknown, say: Say): string {
-  if (typeof named === 'string') return `${say(inSuites(named))}()`;
+export function call(named: Named, written: unknown, use: UseImport): string {
+  if (typeof named === 'string') return `${use(toCamelCase(named))}()`;
   const [[word, told] = ['', {}]] = Object.entries(named);
   const inFile = typeof written === 'object' && written !== null ? Object.values(written)[0] : {};
-  return `${say(inSuites(word))}(${literal(told, inFile, say)})`;
+  return `${use(toCamelCase(word))}(${literal(told, inFile, use)})`;
 }
 
 /** A value as code. `written` is the same value in file syntax. */
-export function literal(value: unknown, written: unknown, say: Say): string {
+export function literal(value: unknown, written: unknown, use: UseImport): string {
   if (typeof value === 'number') {
-    return typeof written === 'string' ? durationCode(value, say) : count(value);
+    return typeof written === 'string' ? durationCode(value, use) : count(value);
   }
-  if (typeof value === 'string') return textOrFolder(value, written, say);
+  if (typeof value === 'string') return textOrFolder(value, written, use);
   const of = (key: string | number): unknown => (written as Readonly<Record<string, unknown>>)[key];
   if (Array.isArray(value)) {
-    return `[${value.map((item, index) => literal(item, of(index), say)).join(', ')}]`;
+    return `[${value.map((item, index) => literal(item, of(index), use)).join(', ')}]`;
   }
   if (typeof value !== 'object' || value === null) return String(value);
   const entries = Object.entries(value).filter(([, inner]) => inner !== undefined);
-  const fields = entries.map(([key, inner]) => `${keyOf(key)}: ${literal(inner, of(key), say)}`);
+  const fields = entries.map(([key, inner]) => `${keyOf(key)}: ${literal(inner, of(key), use)}`);
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 
 /** A duration as code, with its unit. */
-export const durationCode = (ms: number, say: Say): string =>
+export const durationCode = (ms: number, use: UseImport): string =>
   ms % 1_000 === 0 || (ms > 1_000 && ms % 100 === 0)
-    ? `${say('seconds')}(${count(ms / 1_000)})`
-    : `${say('milliseconds')}(${count(ms)})`;
+    ? `${use('seconds')}(${count(ms / 1_000)})`
+    : `${use('milliseconds')}(${count(ms)})`;
 
 /** A number as code, with thousands separators. */
 export const count = (value: number): string =>
@@ -55,10 +55,10 @@ export const text = (value: string): string =>
 
 const FIXTURES = 'blackstart:fixtures/';
 
-function textOrFolder(value: string, written: unknown, say: Say): string {
+function textOrFolder(value: string, written: unknown, use: UseImport): string {
   if (typeof written !== 'string' || written === value) return text(value);
   if (written.startsWith(FIXTURES)) {
-    return `${say('fixtureFolder')}(${text(written.slice(FIXTURES.length))})`;
+    return `${use('fixtureFolder')}(${text(written.slice(FIXTURES.length))})`;
   }
   const fromHere = relative(process.cwd(), value);
   return text((fromHere.startsWith('..') ? value : fromHere).split(sep).join('/'));

@@ -49,14 +49,14 @@ export const targetSchema = z.union(
   },
 );
 
-type TargetWords = z.output<typeof targetSchema>;
-type TargetMap = Exclude<TargetWords, string>;
+type TargetEntry = z.output<typeof targetSchema>;
+type TargetMap = Exclude<TargetEntry, string>;
 
 const selectorsIn = (found: object): readonly string[] =>
   SELECTORS.filter((name) => name in found && found[name as keyof typeof found] !== undefined);
 
 /** Parses a target. */
-export function targetOf(words: TargetWords): Target {
+export function targetOf(words: TargetEntry): Target {
   if (typeof words === 'string') return { selection: groupNamed(words), order: together };
   const { of, service, order } = words;
   return {
@@ -89,7 +89,7 @@ function orderOf(order: TargetMap['order']): Order {
 }
 
 /** Converts a target to scenario file syntax. */
-export function wordsOfTarget({ selection, order, service, system }: Target): TargetWords {
+export function targetEntryOf({ selection, order, service, system }: Target): TargetEntry {
   const further = {
     ...(system === undefined ? {} : { of: system }),
     ...(service === undefined ? {} : { service }),

@@ -7,7 +7,7 @@ import type { Named } from './named.ts';
 /**
  * Encodes a document for a file in a folder: durations with units, paths relative to the folder.
  */
-export const written = (document: ScenarioDocument, folder: string): WrittenDocument =>
+export const encodeDocument = (document: ScenarioDocument, folder: string): WrittenDocument =>
   relativeTo(folder, () => z.encode(documentSchema(), document));
 
 /** Formats an encoded document as YAML, laid out as a person would write it. */

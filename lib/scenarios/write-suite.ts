@@ -1,19 +1,14 @@
-import type { Expectation } from '../core/history.ts';
+import type { Assertion } from '../core/history.ts';
 import type { Selection, Target } from '../core/target.ts';
-import { inSuites } from './case.ts';
+import { toCamelCase } from './case.ts';
 import {
   AFTER_RECOVERY,
-  type BlowWords,
   type ScenarioDocument,
+  type ScheduleEntry,
   type WrittenDocument,
 } from './document.ts';
-import {
-  type ExpectationWords,
-  expectationOf,
-  isDuration,
-  suiteWordFor,
-} from './expectation-words.ts';
-import { call, count, durationCode, list, literal, type Say, text } from './suite-code.ts';
+import { type AssertionEntry, assertionOf, isDuration, suiteWordFor } from './expectation-words.ts';
+import { call, count, durationCode, list, literal, text, type UseImport } from './suite-code.ts';
 import { targetOf } from './target-words.ts';
 
 /** A document as parsed and as written. Comparing the two identifies durations and folders. */
@@ -25,19 +20,21 @@ export interface BothForms {
 /** Generates the TypeScript source of a scenario, for use with `--suites`. */
 export function suiteOf({ document, written }: BothForms): string {
   const words = new Set(['chaos']);
-  const say: Say = (word) => {
+  const use: UseImport = (word) => {
     words.add(word);
     return word;
   };
   const { name, title, topology, workloads, schedule, expect, timing } = document;
-  const blows = schedule.map((blow, index) => blowCode(blow, written.schedule[index], say));
+  const injections = schedule.map((injection, index) =>
+    faultCode(injection, written.schedule[index], use),
+  );
   const fields = [
     `title: ${text(title)},`,
-    `topology: ${call(topology, written.topology, say)},`,
-    `workloads: ${list(workloads.map((one, index) => call(one, written.workloads[index], say)))},`,
-    `schedule: ${list(blows)},`,
-    `expect: ${list(expect.map((one) => expectationCode(one, say)))},`,
-    ...(timing === undefined ? [] : [`timing: ${literal(timing, written.timing, say)},`]),
+    `topology: ${call(topology, written.topology, use)},`,
+    `workloads: ${list(workloads.map((one, index) => call(one, written.workloads[index], use)))},`,
+    `schedule: ${list(injections)},`,
+    `expect: ${list(expect.map((one) => assertionCode(one, use)))},`,
+    ...(timing === undefined ? [] : [`timing: ${literal(timing, written.timing, use)},`]),
   ];
   const imports = [...words].toSorted((one, other) => one.localeCompare(other, 'en'));
   return [
@@ -53,47 +50,47 @@ export function suiteOf({ document, written }: BothForms): string {
 /** The variable name for a scenario. It avoids reserved words and imported names. */
 function variableFor(name: string, words: ReadonlySet<string>): string {
   const parts = name.split('-').filter((part) => part !== '');
-  const variable = inSuites(parts.join('-'));
+  const variable = toCamelCase(parts.join('-'));
   return parts.length === 1 || words.has(variable) ? `${variable}Scenario` : variable;
 }
 
-function blowCode(
-  blow: BlowWords,
+function faultCode(
+  injection: ScheduleEntry,
   written: WrittenDocument['schedule'][number] | undefined,
-  say: Say,
+  use: UseImport,
 ): string {
-  const { at, withinMs, jitterMs, tick } = blow;
+  const { at, withinMs, jitterMs, tick } = injection;
   const further = {
     ...(withinMs === undefined ? {} : { withinMs }),
     ...(jitterMs === undefined ? {} : { jitterMs }),
     ...(tick && { tick }),
   };
-  const options = Object.keys(further).length === 0 ? [] : [literal(further, written, say)];
+  const options = Object.keys(further).length === 0 ? [] : [literal(further, written, use)];
   const whatAndWhom = [
-    call(blow.fault, written?.fault, say),
-    targetCode(targetOf(blow.target), say),
+    call(injection.fault, written?.fault, use),
+    targetCode(targetOf(injection.target), use),
     ...options,
   ];
   return at === AFTER_RECOVERY
-    ? `${say('afterRecovery')}(${whatAndWhom.join(', ')})`
-    : `${say('at')}(${[literal(at, written?.at, say), ...whatAndWhom].join(', ')})`;
+    ? `${use('afterRecovery')}(${whatAndWhom.join(', ')})`
+    : `${use('at')}(${[literal(at, written?.at, use), ...whatAndWhom].join(', ')})`;
 }
 
-function targetCode({ selection, order, service, system }: Target, say: Say): string {
-  const selected = selectionCode(selection, system, say);
+function targetCode({ selection, order, service, system }: Target, use: UseImport): string {
+  const selected = selectionCode(selection, system, use);
   const ordered =
     order.order === 'rolling'
-      ? `${say('rolling')}(${selected})`
+      ? `${use('rolling')}(${selected})`
       : order.order === 'staggered'
-        ? `${say('staggered')}(${selected}, ${count(order.everyMs)})`
+        ? `${use('staggered')}(${selected}, ${count(order.everyMs)})`
         : selected;
-  return service === undefined ? ordered : `${say('service')}(${text(service)}, ${ordered})`;
+  return service === undefined ? ordered : `${use('service')}(${text(service)}, ${ordered})`;
 }
 
-function selectionCode(selection: Selection, system: string | undefined, say: Say): string {
+function selectionCode(selection: Selection, system: string | undefined, use: UseImport): string {
   const of = system === undefined ? [] : [`{ of: ${text(system)} }`];
   const among = (word: string, ...told: readonly string[]) =>
-    `${say(word)}(${[...told, ...of].join(', ')})`;
+    `${use(word)}(${[...told, ...of].join(', ')})`;
   const fixed = (code: string) =>
     system === undefined ? code : `{ ...${code}, system: ${text(system)} }`;
   switch (selection.select) {
@@ -102,38 +99,38 @@ function selectionCode(selection: Selection, system: string | undefined, say: Sa
     case 'some':
       return among('some', count(selection.count));
     case 'machine':
-      return fixed(`${say('machine')}(${selection.number})`);
+      return fixed(`${use('machine')}(${selection.number})`);
     case 'named':
-      return fixed(`${say('named')}(${selection.names.map(text).join(', ')})`);
+      return fixed(`${use('named')}(${selection.names.map(text).join(', ')})`);
     default:
       return among(selection.select);
   }
 }
 
-function expectationCode(words: ExpectationWords, say: Say): string {
-  const expectation = expectationOf(words);
-  if (typeof expectation === 'string') throw new RangeError(expectation);
-  const { blow, workload, system } = expectation;
+function assertionCode(words: AssertionEntry, use: UseImport): string {
+  const assertion = assertionOf(words);
+  if (typeof assertion === 'string') throw new RangeError(assertion);
+  const { blow, workload, system } = assertion;
   const wrappers = [
-    ...(system === undefined ? [] : [[say('ofSystem'), text(system)]]),
-    ...(workload === undefined ? [] : [[say('ofWorkload'), text(workload)]]),
-    ...(blow === undefined ? [] : [[say('ofBlow'), String(blow + 1)]]),
+    ...(system === undefined ? [] : [[use('ofSystem'), text(system)]]),
+    ...(workload === undefined ? [] : [[use('ofWorkload'), text(workload)]]),
+    ...(blow === undefined ? [] : [[use('ofBlow'), String(blow + 1)]]),
   ];
   return wrappers.reduce(
     (inner, [word, told]) => `${word}(${told}, ${inner})`,
-    boundCode(expectation, say),
+    limitCode(assertion, use),
   );
 }
 
-function boundCode({ measure, atMost, rate }: Expectation, say: Say): string {
+function limitCode({ measure, atMost, rate }: Assertion, use: UseImport): string {
   if (rate !== undefined) {
-    const bound = boundCode({ measure, atMost }, say);
-    return `${say('violatedInAtMost')}('${rate.percent} %', ${bound}, { confidence: ${rate.confidence} })`;
+    const limit = limitCode({ measure, atMost }, use);
+    return `${use('violatedInAtMost')}('${rate.percent} %', ${limit}, { confidence: ${rate.confidence} })`;
   }
   const found = suiteWordFor(measure, atMost);
   if (found === undefined) return `{ measure: ${text(measure)}, atMost: ${count(atMost)} }`;
   const [root = ''] = found.word.split('.');
-  say(root);
+  use(root);
   if (found.told === undefined) return found.word;
-  return `${found.word}(${isDuration(measure) ? durationCode(found.told, say) : count(found.told)})`;
+  return `${found.word}(${isDuration(measure) ? durationCode(found.told, use) : count(found.told)})`;
 }

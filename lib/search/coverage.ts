@@ -1,4 +1,4 @@
-import type { EventOf, Events, History, OtherType } from '../core/history.ts';
+import type { EventOf, Events, History, NonOperationType } from '../core/history.ts';
 import type { Move, SurvivalPromise } from '../core/promise.ts';
 import { describeMove } from './describe-move.ts';
 import { mayOverlap } from './may-overlap.ts';
@@ -21,13 +21,19 @@ export interface Tried {
 
 /** The faults of a run that were injected and verified, in the order of its schedule. */
 export function triedIn({ events }: History, moves: readonly Move[]): readonly Tried[] {
-  return events.recorded('blow').flatMap(({ event: blow, position }): Tried[] => {
-    const move = moves[blow.index];
-    const injected = events.of('injected').find((one) => isSame(one, blow));
+  return events.recorded('blow').flatMap(({ event: injection, position }): Tried[] => {
+    const move = moves[injection.index];
+    const injected = events.of('injected').find((one) => isSame(one, injection));
     if (move === undefined || injected === undefined) return [];
     if (!injected.proofs.every(({ holds }) => holds)) return [];
     const before = { events, position };
-    return [{ move: describeMove(move), state: stateAt(blow, before), role: roleOf(blow, before) }];
+    return [
+      {
+        move: describeMove(move),
+        state: stateAt(injection, before),
+        role: roleOf(injection, before),
+      },
+    ];
   });
 }
 
@@ -42,17 +48,17 @@ interface Before {
   readonly position: number;
 }
 
-const until = <Type extends OtherType>(
+const until = <Type extends NonOperationType>(
   type: Type,
   { events, position }: Before,
 ): readonly EventOf<Type>[] =>
   events.recorded(type).flatMap((one) => (one.position < position ? [one.event] : []));
 
-function stateAt(blow: EventOf<'blow'>, before: Before): State {
+function stateAt(injection: EventOf<'blow'>, before: Before): State {
   // A heal is recorded only after it is verified, so compare by time, not by position.
-  const healed = before.events.of('healed').filter(({ t }) => t <= blow.t);
+  const healed = before.events.of('healed').filter(({ t }) => t <= injection.t);
   const inForce = until('blow', before).some(
-    (harm) => !isSame(harm, blow) && !healed.some((one) => isSame(one, harm)),
+    (earlier) => !isSame(earlier, injection) && !healed.some((one) => isSame(one, earlier)),
   );
   if (inForce) return 'another harm';
   const last = new Map(until('redundancy', before).map(({ system, full }) => [system, full]));

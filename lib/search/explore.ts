@@ -5,13 +5,13 @@ import type { Report } from '../core/report.ts';
 import type { Scenario } from '../core/scenario.ts';
 import type { VerdictKind } from '../core/verdict.ts';
 import { type Coverage, coverageOf, type Tried, triedIn } from './coverage.ts';
-import { type Limit, type MadeSchedule, schedulesFrom } from './generate.ts';
+import { type GeneratedSchedule, type Limit, schedulesFrom } from './generate.ts';
 import { scenarioOfSchedule } from './scenario-of-schedule.ts';
 import { type Violation, violationIn } from './violation.ts';
 
 /** A generated schedule that is about to be run, with its scenario. */
 export interface Attempt {
-  readonly made: MadeSchedule;
+  readonly made: GeneratedSchedule;
   readonly scenario: Scenario;
 }
 

@@ -3,7 +3,7 @@
  * removed. The whole list must be known to fail. It follows Zeller and Hildebrandt's ddmin
  * ("Simplifying and Isolating Failure-Inducing Input", 2002).
  */
-export async function fewest<T>(
+export async function ddmin<T>(
   all: readonly T[],
   shows: (part: readonly T[]) => Promise<boolean>,
 ): Promise<readonly T[]> {

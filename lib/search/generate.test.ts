@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SurvivalPromise } from '../core/promise.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import { faults } from '../faults/index.ts';
-import { soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster } from '../memory/toy-cluster.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { checkSchedule } from '../run/check-schedule.ts';
 import { documentOf } from '../scenarios/document-of.ts';
 import { galera } from '../systems/galera/index.ts';
-import { type Limit, type MadeSchedule, schedulesFrom } from './generate.ts';
+import { type GeneratedSchedule, type Limit, schedulesFrom } from './generate.ts';
 import { promiseFor, promiseNamed, searchable } from './promises.ts';
 import { scenarioOfSchedule } from './scenario-of-schedule.ts';
 import { toyPromise } from './toy-promise.ts';
@@ -17,7 +17,7 @@ import { withUnpromisedMoves } from './unpromised-moves.ts';
 
 const toys = (count: number): SurvivalPromise => {
   const names = Array.from({ length: count }, (_, index) => `toy-${index + 1}`);
-  return toyPromise(toyTopology(new ToyCluster(names, virtualClock(), soundDials)));
+  return toyPromise(toyTopology(new ToyCluster(names, virtualClock(), healthySettings)));
 };
 
 const seeds = fc.integer({ min: 1, max: 2 ** 31 - 1 });
@@ -27,19 +27,19 @@ const first = (
   promise: SurvivalPromise,
   seed: number,
   limit?: Limit,
-): readonly MadeSchedule[] => schedulesFrom(promise, seed, limit).take(count).toArray();
+): readonly GeneratedSchedule[] => schedulesFrom(promise, seed, limit).take(count).toArray();
 
 /** A fault after recovery starts a new group, because all earlier faults are healed by then. */
-function groupsOf(schedule: readonly Blow[]): readonly (readonly Blow[])[] {
-  const groups: Blow[][] = [];
-  for (const blow of schedule) {
-    if ('recoveredWithinMs' in blow.when || groups.length === 0) groups.push([]);
-    groups.at(-1)?.push(blow);
+function groupsOf(schedule: readonly Injection[]): readonly (readonly Injection[])[] {
+  const groups: Injection[][] = [];
+  for (const injection of schedule) {
+    if ('recoveredWithinMs' in injection.when || groups.length === 0) groups.push([]);
+    groups.at(-1)?.push(injection);
   }
   return groups;
 }
 
-const namesIn = ({ target: { selection } }: Blow): readonly string[] =>
+const namesIn = ({ target: { selection } }: Injection): readonly string[] =>
   selection.select === 'named' ? selection.names : [];
 
 test('the same seed gives the same schedules, and another seed gives others', () => {

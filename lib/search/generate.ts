@@ -1,23 +1,23 @@
 import type { Aim, Move, SurvivalPromise } from '../core/promise.ts';
 import { type Random, seededRandom, shuffled } from '../core/random.ts';
 import { defaultTiming } from '../core/scenario.ts';
-import { afterRecovery, at, type Blow } from '../core/schedule.ts';
+import { afterRecovery, at, type Injection } from '../core/schedule.ts';
 import { named, service, type Target } from '../core/target.ts';
 import { mayOverlap } from './may-overlap.ts';
 
 /** A scheduled fault and the move that it was generated from. */
-export interface MadeBlow {
-  readonly blow: Blow;
+export interface GeneratedFault {
+  readonly blow: Injection;
   readonly move: Move;
 }
 
 /** One schedule of a search. */
-export interface MadeSchedule {
+export interface GeneratedSchedule {
   /** The position in the search, from 0. */
   readonly index: number;
   /** The seed of this schedule and of its run's random choices. */
   readonly seed: number;
-  readonly blows: readonly MadeBlow[];
+  readonly blows: readonly GeneratedFault[];
 }
 
 /**
@@ -36,7 +36,7 @@ export function* schedulesFrom(
   promise: SurvivalPromise,
   seed: number,
   limit: Limit = 'promised',
-): Generator<MadeSchedule, never> {
+): Generator<GeneratedSchedule, never> {
   const seeds = seededRandom(seed, 'search');
   let deck: readonly Move[] = [];
   for (let index = 0; ; index += 1) {
@@ -46,11 +46,11 @@ export function* schedulesFrom(
     if (opening === undefined) throw new RangeError('the guarantee has no moves');
     const own = 1 + Math.floor(seeds.next() * (SEEDS - 1));
     const random = seededRandom(own, 'blows');
-    yield { index, seed: own, blows: blowsFrom(opening, promise, { random, limit }) };
+    yield { index, seed: own, blows: faultsFrom(opening, promise, { random, limit }) };
   }
 }
 
-interface Chance {
+interface GeneratorOptions {
   readonly random: Random;
   readonly limit: Limit;
 }
@@ -63,34 +63,38 @@ const QUIET_MS = [500, 500, 2_000, 6_000] as const;
  * Builds a schedule: an opening fault, possibly a second one before the cluster has recovered, then
  * further faults one at a time, each after recovery.
  */
-function blowsFrom(opening: Move, promise: SurvivalPromise, chance: Chance): readonly MadeBlow[] {
-  const { random } = chance;
-  const further = Array.from({ length: random.pick(FURTHER) }, (): MadeBlow => {
+function faultsFrom(
+  opening: Move,
+  promise: SurvivalPromise,
+  options: GeneratorOptions,
+): readonly GeneratedFault[] {
+  const { random } = options;
+  const further = Array.from({ length: random.pick(FURTHER) }, (): GeneratedFault => {
     const move = random.pick(promise.moves);
-    const blow = afterRecovery(
-      move.fault(lasting(move, random)),
+    const injection = afterRecovery(
+      move.fault(randomDuration(move, random)),
       targetOf(move.aim, random.pick(promise.machines)),
       { jitterMs: random.pick(QUIET_MS) },
     );
-    return { blow, move };
+    return { blow: injection, move };
   });
-  return seenToTheEnd([...openingGroup(opening, promise, chance), ...further], promise);
+  return extendLastFault([...openingGroup(opening, promise, options), ...further], promise);
 }
 
 /** A margin, because probes are some milliseconds apart and a fault is injected slightly late. */
-const BESIDE_MS = 500;
+const MARGIN_MS = 500;
 
 /**
  * Extends the last fault to the stability window. A shorter one without downtime proves nothing.
  */
-function seenToTheEnd(
-  blows: readonly MadeBlow[],
+function extendLastFault(
+  injections: readonly GeneratedFault[],
   { timing }: SurvivalPromise,
-): readonly MadeBlow[] {
-  const seenMs = { ...defaultTiming, ...timing }.stabilityMs + BESIDE_MS;
-  return blows.map(({ blow, move }, index) => {
+): readonly GeneratedFault[] {
+  const seenMs = { ...defaultTiming, ...timing }.stabilityMs + MARGIN_MS;
+  return injections.map(({ blow, move }, index) => {
     const isShort = move.lastsMs[1] > 0 && blow.fault.lastsMs < seenMs;
-    if (index + 1 < blows.length || !isShort) return { blow, move };
+    if (index + 1 < injections.length || !isShort) return { blow, move };
     return { move, blow: { ...blow, fault: move.fault(seenMs) } };
   });
 }
@@ -98,19 +102,19 @@ function seenToTheEnd(
 /**
  * Time for verification and restart. A fault on a machine that is still down would have no effect.
  */
-const BACK_MS = 2_500;
+const RESTART_MS = 2_500;
 
 function openingGroup(
   opening: Move,
   { moves, machines, atOnce }: SurvivalPromise,
-  { random, limit }: Chance,
-): readonly MadeBlow[] {
+  { random, limit }: GeneratorOptions,
+): readonly GeneratedFault[] {
   const allowed = limit === 'beyond' ? machines.length : atOnce;
   const victims = shuffled(machines, random).slice(0, allowed);
-  const lastsMs = lasting(opening, random);
+  const lastsMs = randomDuration(opening, random);
   const startsMs = between([500, 3_000], random);
   const [victim = ''] = victims;
-  const first: MadeBlow = {
+  const first: GeneratedFault = {
     move: opening,
     blow: at(startsMs, opening.fault(lastsMs), targetOf(opening.aim, victim), { jitterMs: 0 }),
   };
@@ -125,12 +129,17 @@ function openingGroup(
   const move = random.pick(isDuring ? during : byName);
   const delayMs = isDuring
     ? between([0.2 * lastsMs, 0.8 * lastsMs], random)
-    : lastsMs + between([BACK_MS, 10_000], random);
-  const second: MadeBlow = {
+    : lastsMs + between([RESTART_MS, 10_000], random);
+  const second: GeneratedFault = {
     move,
-    blow: at(startsMs + delayMs, move.fault(lasting(move, random)), targetOf(move.aim, other), {
-      jitterMs: 0,
-    }),
+    blow: at(
+      startsMs + delayMs,
+      move.fault(randomDuration(move, random)),
+      targetOf(move.aim, other),
+      {
+        jitterMs: 0,
+      },
+    ),
   };
   return [first, second];
 }
@@ -140,7 +149,7 @@ function targetOf(aim: Aim, machine: string): Target {
   return aim.service === undefined ? named(machine) : service(aim.service, named(machine));
 }
 
-const lasting = ({ lastsMs }: Move, random: Random): number => between(lastsMs, random);
+const randomDuration = ({ lastsMs }: Move, random: Random): number => between(lastsMs, random);
 
 /** A log-uniform random time, rounded to 0.1 s: 1 s and 2 s differ more than 11 s and 12 s do. */
 function between([least, most]: readonly [number, number], random: Random): number {

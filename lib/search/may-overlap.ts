@@ -1,10 +1,10 @@
 import type { Move } from '../core/promise.ts';
 
 /** Faults that end or freeze processes while the machine keeps running. */
-const OF_PROCESSES: readonly string[] = ['kill', 'stop', 'pause'];
+const PROCESS_FAULTS: readonly string[] = ['kill', 'stop', 'pause'];
 
 /** Faults that leave the processes running and reachable for clients. */
-const OF_LINKS: readonly string[] = ['partition', 'degrade'];
+const LINK_FAULTS: readonly string[] = ['partition', 'degrade'];
 
 /**
  * Whether a second fault can be verified while the first is active. A process that has ended cannot
@@ -16,10 +16,10 @@ export function mayOverlap(
   second: Pick<Move, 'kind' | 'aim'>,
   where: 'same machine' | 'another machine',
 ): boolean {
-  if (!OF_PROCESSES.includes(second.kind)) return false;
-  if (OF_LINKS.includes(first.kind)) return true;
+  if (!PROCESS_FAULTS.includes(second.kind)) return false;
+  if (LINK_FAULTS.includes(first.kind)) return true;
   if (where === 'another machine') return first.aim.at === 'machine';
-  return isApart(first, second) && OF_PROCESSES.includes(first.kind);
+  return isApart(first, second) && PROCESS_FAULTS.includes(first.kind);
 }
 
 /** Whether two moves target different services of one machine. */

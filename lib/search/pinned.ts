@@ -1,13 +1,13 @@
 import type { Scenario } from '../core/scenario.ts';
 import { named } from '../core/target.ts';
-import { planBlows } from '../run/plan-blows.ts';
+import { planFaults } from '../run/plan-blows.ts';
 
 /**
  * The scenario with its seed's choices made explicit: the times, and the machines that are not
  * selected by role. Otherwise, dropping one fault would change the choices for the others.
  */
 export function pinned(scenario: Scenario, seed: number): Scenario {
-  const schedule = planBlows(scenario, seed).map(({ blow, jitterMs, whom }) => {
+  const schedule = planFaults(scenario, seed).map(({ blow, jitterMs, whom }) => {
     const { when, target } = blow;
     const names = whom.by === 'seed' ? whom.machines : undefined;
     const selection = names === undefined ? target.selection : named(...names).selection;

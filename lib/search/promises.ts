@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { UsageError } from '../core/errors.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import type { Promised, SurvivalPromise } from '../core/promise.ts';
+import type { ProductPromise, SurvivalPromise } from '../core/promise.ts';
 import type { Scenario } from '../core/scenario.ts';
 import type { Topology } from '../core/topology.ts';
 import { products } from '../systems/index.ts';
 
-const promised = (): readonly (readonly [word: string, Promised])[] =>
+const promised = (): readonly (readonly [word: string, ProductPromise])[] =>
   products.flatMap(({ topology, promise }) =>
     promise === undefined ? [] : [[topology.recipe.word, promise] as const],
   );
@@ -23,7 +23,7 @@ export const searchable = (): readonly string[] => promised().map(([word]) => wo
  *
  * @throws UsageError that lists the topologies with a guarantee
  */
-export const promiseNamed = (name: string): SurvivalPromise => promiseFor(wordsOf(name).usual());
+export const promiseNamed = (name: string): SurvivalPromise => promiseFor(promisedBy(name).usual());
 
 /**
  * The guarantee for the topology and workloads of a scenario.
@@ -34,7 +34,13 @@ export function promiseFor({
   topology,
   workloads,
 }: Pick<Scenario, 'topology' | 'workloads'>): SurvivalPromise {
-  const { usual: _, calledAlso: __, hosts, atOnce = minorityOf, ...words } = wordsOf(topology.name);
+  const {
+    usual: _,
+    calledAlso: __,
+    hosts,
+    atOnce = minorityOf,
+    ...words
+  } = promisedBy(topology.name);
   const machines = machinesWith(topology, hosts);
   const most = atOnce(machines.length);
   if (most > 0) return { ...words, topology, workloads, machines, atOnce: most };
@@ -46,7 +52,7 @@ export function promiseFor({
 
 const minorityOf = (machines: number): number => Math.ceil(machines / 2) - 1;
 
-function wordsOf(name: string): Promised {
+function promisedBy(name: string): ProductPromise {
   const [, found] =
     promised().find(([word, { calledAlso }]) => word === name || calledAlso === name) ?? [];
   if (found !== undefined) return found;

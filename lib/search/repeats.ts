@@ -19,7 +19,7 @@ export function parseRepeats(text: string): Repeats {
 }
 
 /** How many runs showed the violation, out of how many were needed to decide. */
-export interface Shown {
+export interface RepeatResult {
   readonly shown: number;
   readonly runs: number;
   readonly enough: 'yes' | 'no';
@@ -29,7 +29,7 @@ export interface Shown {
 export async function repeated(
   { needed, runs: most }: Repeats,
   run: (repeat: number) => Promise<boolean>,
-): Promise<Shown> {
+): Promise<RepeatResult> {
   let shown = 0;
   let runs = 0;
   while (shown < needed && most - runs >= needed - shown) {

@@ -4,7 +4,7 @@ import type { SurvivalPromise } from '../core/promise.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { rto } from '../measures/expectations.ts';
 import { describeMove } from './describe-move.ts';
-import type { MadeSchedule } from './generate.ts';
+import type { GeneratedSchedule } from './generate.ts';
 
 /** No setting predicts the downtime of combined faults. A longer one counts as not recovering. */
 const RECOVER_WITHIN_MS = seconds(90);
@@ -16,7 +16,7 @@ const RECOVER_WITHIN_MS = seconds(90);
 const SHORT_OF_END_MS = seconds(5);
 
 /** A schedule as a scenario. It asserts the topology's guarantees and that the cluster recovers. */
-export function scenarioOfSchedule(promise: SurvivalPromise, made: MadeSchedule): Scenario {
+export function scenarioOfSchedule(promise: SurvivalPromise, made: GeneratedSchedule): Scenario {
   const { topology, workloads, expect } = promise;
   const timing = { recoverWithinMs: RECOVER_WITHIN_MS, ...promise.timing };
   const comesBack = rto.all.atMost(timing.recoverWithinMs - SHORT_OF_END_MS);

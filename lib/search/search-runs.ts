@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import type { Scenario } from '../core/scenario.ts';
 import { STEP_SUMMARY } from '../harness/announce-run.ts';
-import { keepScenario } from '../harness/keep-scenario.ts';
+import { saveScenario } from '../harness/keep-scenario.ts';
 import { newRunId } from '../harness/run-id.ts';
 import { type RunOptions, type RunResult, runScenario } from '../harness/run-scenario.ts';
 import type { Attempt, AttemptRun } from './explore.ts';
@@ -29,10 +29,10 @@ export function exploreOn(
   return async ({ made, scenario }) => {
     const path = join(schedules, `${scenario.name}.yaml`);
     const number = `Schedule ${made.index + 1} of a search; its own seed is ${made.seed}.`;
-    const file = keepScenario(path, scenario, [number]) ? inWords(path) : undefined;
+    const file = saveScenario(path, scenario, [number]) ? relativePath(path) : undefined;
     const filed = file === undefined ? scenario : { ...scenario, file };
     const result = await runOf(filed, made.seed, folder, options);
-    return { report: result.report, folder: inWords(result.folder), file };
+    return { report: result.report, folder: relativePath(result.folder), file };
   };
 }
 
@@ -61,4 +61,4 @@ function withoutSummary(): NodeJS.ProcessEnv {
   return env;
 }
 
-const inWords = (path: string): string => relative(process.cwd(), path) || path;
+const relativePath = (path: string): string => relative(process.cwd(), path) || path;

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HarnessError } from '../core/errors.ts';
-import { ofBlow } from '../core/expectation-of.ts';
+import { ofFault } from '../core/expectation-of.ts';
 import { reportOf } from '../core/report.ts';
 import type { Scenario } from '../core/scenario.ts';
 import { at } from '../core/schedule.ts';
 import { one } from '../core/target.ts';
-import { blowsOf, withSchedule } from '../core/with-schedule.ts';
+import { faultsOf, withSchedule } from '../core/with-schedule.ts';
 import { kill } from '../faults/kill.ts';
 import { rto } from '../measures/expectations.ts';
 import { measures } from '../measures/index.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import { type Dials, soundDials, ToyCluster } from '../memory/toy-cluster.ts';
+import { healthySettings, ToyCluster, type ToySettings } from '../memory/toy-cluster.ts';
 import { toyTopology } from '../memory/toy-system.ts';
 import { virtualClock } from '../memory/virtual-clock.ts';
 import { type ExploreOptions, explore } from './explore.ts';
@@ -23,7 +23,7 @@ import { shrink } from './shrink.ts';
 import { toyPromise } from './toy-promise.ts';
 
 const topology = toyTopology(
-  new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), soundDials),
+  new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), healthySettings),
 );
 
 /** A clock on which every run takes a minute. */
@@ -38,13 +38,13 @@ function aMinuteARun() {
   };
 }
 
-async function inMemory(scenario: Scenario, seed: number, dials: Partial<Dials>) {
+async function inMemory(scenario: Scenario, seed: number, dials: Partial<ToySettings>) {
   const { schedule, expect: expected, timing } = scenario;
   const { history } = await runInMemory({ dials, schedule, expect: expected, seed, timing });
   return reportOf(history, measures);
 }
 
-const searchIn = (dials: Partial<Dials>, seed: number, minutes: number) => {
+const searchIn = (dials: Partial<ToySettings>, seed: number, minutes: number) => {
   const time = aMinuteARun();
   return explore({
     promise: toyPromise(topology),
@@ -69,7 +69,7 @@ test('a correct cluster keeps its guarantees under every schedule, and the cover
   expect(coverage.cells).toBeGreaterThan(coverage.triedCells);
 });
 
-test.each<[string, Partial<Dials>, string]>([
+test.each<[string, Partial<ToySettings>, string]>([
   ['late replication', { replication: 'late' }, 'lost-writes'],
   ['two that lead', { primaries: 'two' }, 'two-primaries'],
   ['an election that never comes', { recovery: 'never' }, 'rto.all'],
@@ -159,15 +159,15 @@ test('the choices of the seed stay the same when another fault is dropped', () =
     fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), (seed) => {
       const harm = kill({ downFor: 1_000 });
       const schedule = [1_000, 9_000, 17_000].map((time) => at(time, harm, one()));
-      const scenario = { ...scenarioOfFirst(), schedule, expect: [ofBlow(3, rto.all.atMost(1))] };
+      const scenario = { ...scenarioOfFirst(), schedule, expect: [ofFault(3, rto.all.atMost(1))] };
       const whole = pinned(scenario, seed);
-      const [first, , last] = blowsOf(whole);
+      const [first, , last] = faultsOf(whole);
       if (first === undefined || last === undefined) throw new Error('no faults');
       const less = withSchedule(whole, [first, last]);
       expect(pinned(less, seed + 1).schedule).toEqual([first.blow, last.blow]);
       expect(last.blow).toMatchObject({ jitterMs: 0, target: { selection: { select: 'named' } } });
       // The assertions on a fault are dropped with it.
-      expect(less.expect).toEqual([ofBlow(2, rto.all.atMost(1))]);
+      expect(less.expect).toEqual([ofFault(2, rto.all.atMost(1))]);
       expect(withSchedule(whole, [first]).expect).toEqual([]);
     }),
   );

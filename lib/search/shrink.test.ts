@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../core/errors.ts';
-import { fewest } from './fewer-blows.ts';
+import { ddmin } from './fewer-blows.ts';
 import { parseRepeats, repeated } from './repeats.ts';
 import { shortest } from './shortest.ts';
 
@@ -16,7 +16,7 @@ describe('the reduced list', () => {
         const needed = new Set(picked.filter((item) => item < all.length));
         const shows = async (part: readonly number[]) =>
           [...needed].every((item) => part.includes(item));
-        const left = await fewest(all, shows);
+        const left = await ddmin(all, shows);
         expect(new Set(left)).toEqual(needed.size === 0 ? new Set(left.slice(0, 1)) : needed);
       }),
     );
@@ -32,7 +32,7 @@ describe('the reduced list', () => {
           fc.pre(possible.length > 0);
           const holds = (part: readonly number[]) =>
             possible.some((cause) => cause.every((item) => part.includes(item)));
-          const left = await fewest(all, async (part) => holds(part));
+          const left = await ddmin(all, async (part) => holds(part));
           expect(holds(left)).toBe(true);
           expect(left).toEqual(left.toSorted((one, other) => one - other));
           if (left.length > 1) {

@@ -1,14 +1,14 @@
 import type { Report } from '../core/report.ts';
 import type { Scenario } from '../core/scenario.ts';
-import { blowsOf, type KeptBlow, withSchedule } from '../core/with-schedule.ts';
-import { fewest } from './fewer-blows.ts';
+import { faultsOf, type KeptFault, withSchedule } from '../core/with-schedule.ts';
+import { ddmin } from './fewer-blows.ts';
 import { pinned } from './pinned.ts';
-import { type Repeats, repeated, type Shown } from './repeats.ts';
+import { type RepeatResult, type Repeats, repeated } from './repeats.ts';
 import { shortest } from './shortest.ts';
-import { showsAgain, type Violation, violationIn } from './violation.ts';
+import { reproduces, type Violation, violationIn } from './violation.ts';
 
 /** One candidate and the result of its runs. */
-export interface Step extends Shown {
+export interface Step extends RepeatResult {
   /** A description of the change. */
   readonly what: string;
 }
@@ -57,7 +57,7 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
       ...(await repeated(repeats, async (repeat) => {
         const report = await run(scenario, seed + repeat);
         violation ??= violationIn(report);
-        return violation !== undefined && showsAgain(report, violation);
+        return violation !== undefined && reproduces(report, violation);
       })),
     };
     steps.push(step);
@@ -72,20 +72,22 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   });
 
   if (!(await shows(whole, 'with all faults'))) return end('not-shown', options.scenario);
-  const fewer = await fewest(blowsOf(whole), (part) =>
-    shows(withSchedule(whole, part), `with only ${blowsInWords(part)}`),
+  const fewer = await ddmin(faultsOf(whole), (part) =>
+    shows(withSchedule(whole, part), `with only ${faultsInWords(part)}`),
   );
-  const shorter = await shortened(fewer, (blows, what) => shows(withSchedule(whole, blows), what));
+  const shorter = await shortened(fewer, (injections, what) =>
+    shows(withSchedule(whole, injections), what),
+  );
   return end('shrunk', withSchedule(whole, shorter));
 }
 
 /** Shortens each fault in turn as far as possible. */
 async function shortened(
-  blows: readonly KeptBlow[],
-  shows: (blows: readonly KeptBlow[], what: string) => Promise<boolean>,
-): Promise<readonly KeptBlow[]> {
-  let all = blows;
-  for (const position of blows.keys()) {
+  injections: readonly KeptFault[],
+  shows: (injections: readonly KeptFault[], what: string) => Promise<boolean>,
+): Promise<readonly KeptFault[]> {
+  let all = injections;
+  for (const position of injections.keys()) {
     const lasting = (lastsMs: number) =>
       all.map((one, index) => (index === position ? lastingFor(one, lastsMs) : one));
     const { was, blow } = all[position] ?? {};
@@ -98,10 +100,10 @@ async function shortened(
   return all;
 }
 
-const lastingFor = ({ was, blow }: KeptBlow, lastsMs: number): KeptBlow => ({
+const lastingFor = ({ was, blow }: KeptFault, lastsMs: number): KeptFault => ({
   was,
   blow: { ...blow, fault: { ...blow.fault, lastsMs } },
 });
 
-const blowsInWords = (blows: readonly KeptBlow[]): string =>
-  `${blows.length === 1 ? 'fault' : 'faults'} ${blows.map(({ was }) => was + 1).join(', ')}`;
+const faultsInWords = (injections: readonly KeptFault[]): string =>
+  `${injections.length === 1 ? 'fault' : 'faults'} ${injections.map(({ was }) => was + 1).join(', ')}`;

@@ -12,7 +12,7 @@ import {
   oneMachine,
   pausing,
   stopping,
-  whoIs,
+  withRole,
 } from '../faults/moves.ts';
 import {
   noPhantoms,
@@ -35,7 +35,7 @@ export const toyPromise = (topology: Topology): SurvivalPromise => ({
     cuttingPower(oneMachine, between(1, 6)),
     isolating(oneMachine, between(1, 6)),
     degrading(oneMachine, between(2, 6)),
-    killing(whoIs('primary'), between(1, 6)),
+    killing(withRole('primary'), between(1, 6)),
     cuttingPower(group(all()), between(1, 3)),
   ],
   expect: [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never],

@@ -19,7 +19,7 @@ export function violationIn({ verdict }: Pick<Report, 'verdict'>): Violation | u
 }
 
 /** Whether a run fails in at least one of the same measures. */
-export const showsAgain = (
+export const reproduces = (
   report: Pick<Report, 'verdict'>,
   { measures }: Pick<Violation, 'measures'>,
 ): boolean => violationIn(report)?.measures.some((name) => measures.includes(name)) ?? false;

@@ -1,4 +1,4 @@
-import type { Bound } from './bound.ts';
+import type { RateInterval } from './bound.ts';
 import { percentAtLeast, percentAtMost } from './percent.ts';
 
 /**
@@ -7,14 +7,14 @@ import { percentAtLeast, percentAtMost } from './percent.ts';
  * The interval is one-sided if all trials or no trials failed, and two-sided otherwise. It is
  * rounded outwards.
  */
-export function boundInWords(bound: Bound): string {
+export function formatRateInterval(bound: RateInterval): string {
   const { failures, n, confidence } = bound;
   if (n === 0) return '0 of 0 trials: the rate is unknown';
   const trials = n === 1 ? 'trial' : 'trials';
   return `${failures} of ${n} ${trials}: ${rate(bound)} with ${percentAtLeast(confidence)} confidence`;
 }
 
-function rate({ failures, n, lower, upper, atLeast, atMost }: Bound): string {
+function rate({ failures, n, lower, upper, atLeast, atMost }: RateInterval): string {
   if (failures === 0) return `at most ${percentAtMost(atMost)}`;
   if (failures === n) return `at least ${percentAtLeast(atLeast)}`;
   return `${percentAtLeast(lower)} to ${percentAtMost(upper)}`;

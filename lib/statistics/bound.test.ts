@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { boundOf } from './bound.ts';
-import { boundInWords } from './bound-in-words.ts';
+import { clopperPearson } from './bound.ts';
+import { formatRateInterval } from './bound-in-words.ts';
 
 describe('Clopper-Pearson bounds', () => {
   test.each([
@@ -20,18 +20,18 @@ describe('Clopper-Pearson bounds', () => {
     [0, 20, 0, 0.1684],
     [1, 29, 0.0009, 0.1776],
   ])('%i of %i: %d to %d with 95 % confidence', (failures, n, lower, upper) => {
-    const bound = boundOf(failures, n);
+    const bound = clopperPearson(failures, n);
     expect(bound.lower).toBeCloseTo(lower, 4);
     expect(bound.upper).toBeCloseTo(upper, 4);
   });
 
   test('none of n: at most 1 - 0.05^(1/n), near 3 / n (the rule of three)', () => {
-    expect(boundOf(0, 10).atMost).toBeCloseTo(0.2589, 4);
-    expect(boundOf(0, 1_000).atMost).toBeCloseTo(1 - 0.05 ** (1 / 1_000), 14);
+    expect(clopperPearson(0, 10).atMost).toBeCloseTo(0.2589, 4);
+    expect(clopperPearson(0, 1_000).atMost).toBeCloseTo(1 - 0.05 ** (1 / 1_000), 14);
   });
 
   test('without trials the interval is 0 to 1', () => {
-    expect(boundOf(0, 0)).toMatchObject({ lower: 0, upper: 1, atLeast: 0, atMost: 1 });
+    expect(clopperPearson(0, 0)).toMatchObject({ lower: 0, upper: 1, atLeast: 0, atMost: 1 });
   });
 
   test.each([
@@ -40,17 +40,17 @@ describe('Clopper-Pearson bounds', () => {
     [0.5, 10],
     [0, Number.NaN],
   ])('%d failures in %d trials are rejected', (failures, n) => {
-    expect(() => boundOf(failures, n)).toThrow(RangeError);
+    expect(() => clopperPearson(failures, n)).toThrow(RangeError);
   });
 
   test.each([0, 1, Number.NaN])('a confidence of %d is rejected', (confidence) => {
-    expect(() => boundOf(0, 10, confidence)).toThrow(RangeError);
+    expect(() => clopperPearson(0, 10, confidence)).toThrow(RangeError);
   });
 
   test.each([1, 5, 10, 30])(
     'with %i trials the interval has the stated coverage for every rate',
     (n) => {
-      const bounds = Array.from({ length: n + 1 }, (_, failures) => boundOf(failures, n));
+      const bounds = Array.from({ length: n + 1 }, (_, failures) => clopperPearson(failures, n));
       for (let rate = 0.005; rate < 1; rate += 0.005) {
         const coverage = (covers: (bound: (typeof bounds)[number]) => boolean) =>
           bounds.reduce((sum, bound, k) => sum + (covers(bound) ? chance(k, n, rate) : 0), 0);
@@ -69,7 +69,7 @@ describe('Clopper-Pearson bounds', () => {
       [7, 12],
       [29, 30],
     ] as const) {
-      const { upper, lower } = boundOf(failures, n);
+      const { upper, lower } = clopperPearson(failures, n);
       const upTo = Array.from({ length: failures + 1 }, (_, k) => chance(k, n, upper));
       const from = Array.from({ length: n - failures + 1 }, (_, i) => chance(n - i, n, lower));
       expect(upTo.reduce((sum, each) => sum + each)).toBeCloseTo(0.025, 12);
@@ -84,10 +84,10 @@ describe('Clopper-Pearson bounds', () => {
     const confidences = fc.double({ min: 0.5, max: 0.99, noNaN: true });
     fc.assert(
       fc.property(counts, confidences, ([failures, n], confidence) => {
-        const { lower, upper, atLeast, atMost } = boundOf(failures, n, confidence);
-        expect(boundOf(failures + 1, n, confidence).upper).toBeGreaterThan(upper);
-        expect(boundOf(failures, n + 1, confidence).upper).toBeLessThan(upper);
-        expect(boundOf(failures, n, confidence + 0.005).upper).toBeGreaterThan(upper);
+        const { lower, upper, atLeast, atMost } = clopperPearson(failures, n, confidence);
+        expect(clopperPearson(failures + 1, n, confidence).upper).toBeGreaterThan(upper);
+        expect(clopperPearson(failures, n + 1, confidence).upper).toBeLessThan(upper);
+        expect(clopperPearson(failures, n, confidence + 0.005).upper).toBeGreaterThan(upper);
         expect(lower).toBeLessThanOrEqual(atLeast);
         expect(atLeast).toBeLessThanOrEqual(failures / n);
         expect(failures / n).toBeLessThan(atMost);
@@ -107,7 +107,7 @@ describe('formatted intervals', () => {
     [0, 0, '0 of 0 trials: the rate is unknown'],
     [0, 100_000, '0 of 100000 trials: at most 0.003 % with 95 % confidence'],
   ])('%i of %i', (failures, n, words) => {
-    expect(boundInWords(boundOf(failures, n))).toBe(words);
+    expect(formatRateInterval(clopperPearson(failures, n))).toBe(words);
   });
 });
 

@@ -4,7 +4,7 @@ import { binomialCdf } from './binomial.ts';
  * Confidence bounds on a failure rate, from `failures` in n independent trials. Rates are in [0,
  * 1].
  */
-export interface Bound {
+export interface RateInterval {
   readonly failures: number;
   readonly n: number;
   readonly confidence: number;
@@ -26,7 +26,7 @@ export interface Bound {
  * @param failures an integer from 0 to n
  * @param confidence in (0, 1)
  */
-export function boundOf(failures: number, n: number, confidence = 0.95): Bound {
+export function clopperPearson(failures: number, n: number, confidence = 0.95): RateInterval {
   assertCount(failures, n);
   if (!(confidence > 0 && confidence < 1)) {
     throw new RangeError(`confidence: expected a number between 0 and 1, got ${confidence}`);
@@ -66,6 +66,6 @@ function assertCount(failures: number, n: number): void {
   const counts = Number.isSafeInteger(failures) && Number.isSafeInteger(n);
   if (counts && failures >= 0 && failures <= n) return;
   throw new RangeError(
-    `boundOf: expected an integer number of failures from 0 to n, got ${failures} of ${n}`,
+    `limitOf: expected an integer number of failures from 0 to n, got ${failures} of ${n}`,
   );
 }

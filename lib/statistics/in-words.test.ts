@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { inWords } from './in-words.ts';
+import { formatTrialSummary } from './in-words.ts';
 import { literalTrials } from './literal-trials.ts';
 import { percentAtLeast, percentAtMost } from './percent.ts';
 import { summarizeTrials } from './summarize-trials.ts';
@@ -27,17 +27,17 @@ test.each([
     'median 60 ms to 100 ms, maximum > 100 ms, true median at least 3 ms with 75 % confidence only: 3 trials are too few for 95 % (n = 3, 1 censored)',
   ],
 ])('%j is formatted', (trials, words) => {
-  expect(inWords(summarizeTrials(literalTrials(...trials)))).toBe(words);
+  expect(formatTrialSummary(summarizeTrials(literalTrials(...trials)))).toBe(words);
 });
 
 test('a known resolution is shown next to the number', () => {
   const summary = summarizeTrials([{ kind: 'known', value: 6_200, resolution: 100 }]);
-  expect(inWords(summary)).toBe('6.20 s ± 100 ms (n = 1: one trial proves little)');
+  expect(formatTrialSummary(summary)).toBe('6.20 s ± 100 ms (n = 1: one trial proves little)');
 });
 
 test('a censored count is shown with "at least"', () => {
   const summary = summarizeTrials(literalTrials('> 3'));
-  expect(inWords(summary, { unit: 'count' })).toBe(
+  expect(formatTrialSummary(summary, { unit: 'count' })).toBe(
     'at least 3 (n = 1, 1 censored: one trial proves little)',
   );
 });

@@ -13,17 +13,17 @@ type Unit = Pick<Measure, 'unit'>;
  * One trial: `6.20 s (n = 1: one trial proves little)`. More trials: the median, the maximum, and
  * the median's confidence interval. A censored duration begins with `>`, which means "at least".
  */
-export function inWords(summary: TrialSummary, unit: Unit = { unit: 'ms' }): string {
+export function formatTrialSummary(summary: TrialSummary, unit: Unit = { unit: 'ms' }): string {
   const { median, maximum, interval, resolution } = summary;
   if (median === undefined || maximum === undefined) return `unknown (${countsOf(summary)})`;
-  const point = `${spanInWords(median, unit)}${resolutionInWords(resolution, unit)}`;
+  const point = `${formatSpan(median, unit)}${formatResolution(resolution, unit)}`;
   if (interval === undefined) return `${point} (${countsOf(summary, ': one trial proves little')})`;
-  const most = spanInWords(maximum, unit);
-  const where = intervalInWords(interval, summary.n, unit);
+  const most = formatSpan(maximum, unit);
+  const where = formatInterval(interval, summary.n, unit);
   return `median ${point}, maximum ${most}, true median ${where} (${countsOf(summary)})`;
 }
 
-function spanInWords({ atLeast, atMost }: Span, unit: Unit): string {
+function formatSpan({ atLeast, atMost }: Span, unit: Unit): string {
   if (atLeast === atMost) return formatValue(unit, atLeast);
   if (atMost < Number.POSITIVE_INFINITY) {
     return `${formatValue(unit, atLeast)} to ${formatValue(unit, atMost)}`;
@@ -31,11 +31,11 @@ function spanInWords({ atLeast, atMost }: Span, unit: Unit): string {
   return `${unit.unit === 'ms' ? '> ' : 'at least '}${formatValue(unit, atLeast)}`;
 }
 
-function resolutionInWords(resolution: number, unit: Unit): string {
+function formatResolution(resolution: number, unit: Unit): string {
   return resolution > 0 ? ` ± ${formatValue(unit, resolution)}` : '';
 }
 
-function intervalInWords(interval: QuantileInterval, n: number, unit: Unit): string {
+function formatInterval(interval: QuantileInterval, n: number, unit: Unit): string {
   const { lower, upper, coverage, confidence, reached } = interval;
   const from = formatValue(unit, lower);
   const where =

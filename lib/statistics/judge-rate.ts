@@ -1,6 +1,6 @@
 import type { Rate } from '../core/history.ts';
 import { binomialCdf } from './binomial.ts';
-import { boundOf } from './bound.ts';
+import { clopperPearson } from './bound.ts';
 import { percentAtLeast, percentAtMost } from './percent.ts';
 
 export interface Tally {
@@ -26,11 +26,11 @@ export function judgeRate(rate: Rate, { held, violated, unknown }: Tally): RateV
   const unseen = unknown === 0 ? '' : `, and inconclusive in ${unknown}`;
   const words = (bound: string) =>
     `violated in ${violated} of ${n} ${n === 1 ? 'trial' : 'trials'}${unseen}: ${bound} with ${percentAtLeast(confidence)} confidence, expected at most ${percent} %`;
-  const { atLeast } = boundOf(violated, n, confidence);
+  const { atLeast } = clopperPearson(violated, n, confidence);
   if (atLeast > percent / 100)
     return { kind: 'fail', because: words(`at least ${percentAtLeast(atLeast)}`) };
   const because = words(
-    `at most ${percentAtMost(boundOf(violated + unknown, n, confidence).atMost)}`,
+    `at most ${percentAtMost(clopperPearson(violated + unknown, n, confidence).atMost)}`,
   );
   const missing = trialsNeeded(rate, violated + unknown) - n;
   return missing <= 0

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Expectation } from '../core/history.ts';
+import type { Assertion } from '../core/history.ts';
 import { judge } from '../core/verdict.ts';
 import { lostWrites, nothingLost } from '../measures/expectations.ts';
 import { literalHistory } from '../measures/literal-history.ts';
 import { lostWrites as measure } from '../measures/lost-writes.ts';
-import { expectationOf, wordsOfExpectation } from '../scenarios/expectation-words.ts';
+import { assertionEntryOf, assertionOf } from '../scenarios/expectation-words.ts';
 import { judgeRate } from './judge-rate.ts';
 import { judgeTrials } from './judge-trials.ts';
 
@@ -31,7 +31,7 @@ const half = lostWrites.inAtMost('50 %');
 /** A run for each count of lost writes. */
 const runs = (
   lost: number[],
-  { expected = [half] as Expectation[], doubts = [] as string[], scenario = 'a' } = {},
+  { expected = [half] as Assertion[], doubts = [] as string[], scenario = 'a' } = {},
 ) =>
   lost.map((value, index) => {
     const history = literalHistory([], { run: `${scenario}-${index}`, scenario, expect: expected });
@@ -70,6 +70,6 @@ test.each([
 });
 
 test('a rate is preserved in a file, and a share must have a percent sign', () => {
-  expect(expectationOf(wordsOfExpectation(half))).toEqual(half);
+  expect(assertionOf(assertionEntryOf(half))).toEqual(half);
   expect(() => lostWrites.inAtMost('0.5')).toThrow("found '0.5'");
 });

@@ -1,5 +1,5 @@
 import { formatSubject } from '../core/format-subject.ts';
-import type { Expectation, Rate } from '../core/history.ts';
+import type { Assertion, Rate } from '../core/history.ts';
 import type { Report } from '../core/report.ts';
 import { type Verdict, type VerdictKind, worst } from '../core/verdict.ts';
 import { judgeRate, type RateVerdict } from './judge-rate.ts';
@@ -48,17 +48,17 @@ function ratesIn(runs: readonly Run[]): readonly RateVerdict[] {
   const all = runs.flatMap(({ verdict }) =>
     verdict.judgements.map(({ expectation }) => expectation),
   );
-  return [...new Map(all.map((one) => [JSON.stringify(one), one]))].flatMap(([key, expectation]) =>
-    expectation.rate === undefined
+  return [...new Map(all.map((one) => [JSON.stringify(one), one]))].flatMap(([key, assertion]) =>
+    assertion.rate === undefined
       ? []
-      : named(runs, key, { ...expectation, rate: expectation.rate }),
+      : judgeRateAssertion(runs, key, { ...assertion, rate: assertion.rate }),
   );
 }
 
-function named(
+function judgeRateAssertion(
   runs: readonly Run[],
   key: string,
-  { measure, rate, blow, workload, system }: Expectation & { rate: Rate },
+  { measure, rate, blow, workload, system }: Assertion & { rate: Rate },
 ): RateVerdict {
   const trials = runs.map(({ verdict }) =>
     worst(

@@ -8,7 +8,7 @@ const SHUFFLES = 1_999;
  * neighbours, compared with shuffles. Unlike a correlation, it also detects a sawtooth, wherever
  * its jump is.
  */
-export function neighboursAlike(row: readonly number[], random: Random): number {
+export function serialDependenceP(row: readonly number[], random: Random): number {
   const ranks = row.map((value) =>
     row.reduce((sum, other) => sum + Number(other < value) + Number(other <= value), 0),
   );

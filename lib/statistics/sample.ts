@@ -28,7 +28,7 @@ export interface Sample {
 
 /** Sorts trials. A trial whose value is NaN or -Infinity becomes unknown. */
 export function sampleOf(trials: readonly Trial[]): Sample {
-  const sound = trials.map(soundTrial);
+  const sound = trials.map(validatedTrial);
   const known = sound.filter((trial) => trial.kind === 'known');
   const censored = sound.filter((trial) => trial.kind === 'censored');
   const unknown = sound.filter((trial) => trial.kind === 'unknown');
@@ -58,7 +58,7 @@ export function orderStatistic({ atLeast, atMost }: Sample, rank: number): Span 
   return { atLeast: lower, atMost: upper };
 }
 
-function soundTrial(trial: Trial): Trial {
+function validatedTrial(trial: Trial): Trial {
   if (trial.kind === 'unknown') return trial;
   const bound = trial.kind === 'known' ? trial.value : trial.atLeast;
   if (bound > Number.NEGATIVE_INFINITY) return trial;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Random, seededRandom } from '../core/random.ts';
-import { capitalAfter, chanceOfSeparation } from './sequential.ts';
+import { capitalAfter, separationProbability } from './sequential.ts';
 
 test('clear wins multiply the capital, and a tie leaves it unchanged', () => {
   const [first, second, third] = capitalAfter([
@@ -41,7 +41,7 @@ test.each<[string, (random: Random) => number]>([
 );
 
 test('four values above four others have a probability of 1 in 70', () => {
-  expect(1 / chanceOfSeparation(4, 4)).toBeCloseTo(70);
-  expect(1 / chanceOfSeparation(5, 7)).toBeCloseTo(792);
-  expect(924 * chanceOfSeparation(6, 6, 1)).toBeCloseTo(7);
+  expect(1 / separationProbability(4, 4)).toBeCloseTo(70);
+  expect(1 / separationProbability(5, 7)).toBeCloseTo(792);
+  expect(924 * separationProbability(6, 6, 1)).toBeCloseTo(7);
 });

@@ -49,5 +49,5 @@ function winningsOf({ low, high }: Pair): number {
  * The probability that `count` values, except for `outliers`, all exceed `others` values from the
  * same distribution.
  */
-export const chanceOfSeparation = (count: number, others: number, outliers = 0): number =>
+export const separationProbability = (count: number, others: number, outliers = 0): number =>
   Math.exp(logChoose(others + outliers, outliers) - logChoose(count + others, count));

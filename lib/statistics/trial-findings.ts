@@ -1,4 +1,4 @@
-import { cautionOf, excuseOf } from '../core/caution.ts';
+import { hostDelayOf, stallEffectOf } from '../core/caution.ts';
 import type { Finding, Measure, Subject } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import { judge } from '../core/verdict.ts';
@@ -15,7 +15,7 @@ export interface TrialFinding {
   readonly caution: string;
 }
 
-export const brief = ({ name, unit, kind }: Measure): TrialFinding['measure'] => ({
+export const briefMeasure = ({ name, unit, kind }: Measure): TrialFinding['measure'] => ({
   name,
   unit,
   kind,
@@ -34,9 +34,9 @@ export function trialFindings(
   const { judgements } = judge({ history, measures: [measure], doubts, expect: anything });
   return judgements.map(({ finding }) => {
     const inconclusive = whyInconclusive(measure, finding, { history, verdict });
-    const excuse = excuseOf(measure, finding, history);
+    const excuse = hostDelayOf(measure, finding, history);
     return {
-      measure: brief(measure),
+      measure: briefMeasure(measure),
       subject: finding.subject,
       finding,
       span: inconclusive === undefined ? spanOf(finding, excuse?.upToMs ?? 0) : undefined,
@@ -55,7 +55,7 @@ function whyInconclusive(
   if (measure.kind === 'safety' && isSeen(finding)) return undefined;
   const [reason] = verdict.doubts;
   if (reason !== undefined) return reason;
-  const caution = cautionOf(measure, finding, history);
+  const caution = stallEffectOf(measure, finding, history);
   return caution.kind === 'doubtful' ? caution.because : undefined;
 }
 

@@ -1,6 +1,6 @@
 import { seededRandom, shuffled } from '../core/random.ts';
 import { holm } from '../statistics/holm.ts';
-import { neighboursAlike } from '../statistics/neighbours-alike.ts';
+import { serialDependenceP } from '../statistics/neighbours-alike.ts';
 import type { TrialFinding } from '../statistics/trial-findings.ts';
 import type { SweptRun } from './swept-run.ts';
 
@@ -31,7 +31,7 @@ export interface Curve {
  * The significance level for all curves of a sweep together: how often a dependence on timing is
  * reported if there is none.
  */
-const BY_CHANCE = 0.05;
+const SIGNIFICANCE_LEVEL = 0.05;
 
 export function curvesOf(runs: readonly SweptRun[]): readonly Curve[] {
   const random = seededRandom(0, 'curves');
@@ -56,13 +56,13 @@ export function curvesOf(runs: readonly SweptRun[]): readonly Curve[] {
     }));
   });
   const varying = curves.filter(({ points }) => varies(points));
-  const chances = varying.map(({ points }) =>
-    neighboursAlike(
+  const pValues = varying.map(({ points }) =>
+    serialDependenceP(
       points.map(({ value, isCensored }) => (isCensored ? Infinity : value)),
       random,
     ),
   );
-  const depends = holm(chances, BY_CHANCE);
+  const depends = holm(pValues, SIGNIFICANCE_LEVEL);
   return curves.map((curve) => ({
     ...curve,
     dependsOnMoment: depends[varying.indexOf(curve)] ?? false,

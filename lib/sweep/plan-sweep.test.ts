@@ -2,9 +2,9 @@ import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { keepScenario } from '../harness/keep-scenario.ts';
+import { saveScenario } from '../harness/keep-scenario.ts';
 import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
-import { awaitedRhythms } from '../predictions/rhythms-of.ts';
+import { awaitedTimers } from '../predictions/rhythms-of.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
 import { planSweep } from './plan-sweep.ts';
 
@@ -56,10 +56,10 @@ test('the scenario file of an offset waits for the same tick, and is rejected if
   const [flushesFirst] = chooseScenarios(scenarios, ['redis-all-power']);
   if (run === undefined || flushesFirst === undefined) throw new RangeError('no run');
   const file = join(folder.path, 'moment.yaml');
-  keepScenario(file, run.scenario);
+  saveScenario(file, run.scenario);
   const { schedule } = readScenario(file);
   expect(schedule).toEqual(run.scenario.schedule);
-  expect(() => awaitedRhythms({ ...flushesFirst, schedule })).toThrow("found 'appendfsync'");
+  expect(() => awaitedTimers({ ...flushesFirst, schedule })).toThrow("found 'appendfsync'");
 });
 
 test.each([

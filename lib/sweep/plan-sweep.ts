@@ -1,11 +1,11 @@
 import { UsageError } from '../core/errors.ts';
 import { seededRandom, shuffled } from '../core/random.ts';
 import type { Scenario } from '../core/scenario.ts';
-import type { Blow } from '../core/schedule.ts';
+import type { Injection } from '../core/schedule.ts';
 import { describeTarget } from '../core/target.ts';
 import type { Topology } from '../core/topology.ts';
-import { blowsOf, type KeptBlow, withSchedule } from '../core/with-schedule.ts';
-import { rhythmsMetBy, rhythmsOf } from '../predictions/rhythms-of.ts';
+import { faultsOf, type KeptFault, withSchedule } from '../core/with-schedule.ts';
+import { periodicTimersFor, periodicTimersOf } from '../predictions/rhythms-of.ts';
 
 export interface SweepOptions {
   /** The fault's number, from 1. Required if the scenario has several faults. */
@@ -46,7 +46,7 @@ export interface SweepPlan extends Pick<SweepOptions, 'moments' | 'trials' | 'se
   readonly runs: readonly PlannedRun[];
 }
 
-const RUNS_AT_MOST = 500;
+const MAX_RUNS = 500;
 
 /**
  * Plans runs that inject one fault of a scenario at offsets spread evenly over a period. Each round has every offset, in a
@@ -60,26 +60,26 @@ export function planSweep(
   options: SweepOptions,
 ): SweepPlan {
   const { moments, trials, seed } = options;
-  if (moments < 2 || moments * trials > RUNS_AT_MOST) {
+  if (moments < 2 || moments * trials > MAX_RUNS) {
     throw new UsageError(
-      `sweep: expected at least 2 moments and at most ${RUNS_AT_MOST} runs, found --moments ${moments} --trials ${trials}`,
+      `sweep: expected at least 2 moments and at most ${MAX_RUNS} runs, found --moments ${moments} --trials ${trials}`,
       { hint: 'The number of runs is --moments times --trials, and each run uses a new cluster.' },
     );
   }
-  const { was, blow } = chosenBlow(scenario, options.blow);
+  const { was, blow } = chosenFault(scenario, options.blow);
   const timer = chosenTimer(blow, topology, options);
   const all = Array.from({ length: moments }, (_, index) => {
     const afterMs = Math.round((index * timer.periodMs) / moments);
     return {
       moment: index + 1,
       afterMs,
-      scenario: withSchedule(scenario, [{ was, blow: aimed(blow, timer, afterMs) }]),
+      scenario: withSchedule(scenario, [{ was, blow: atOffset(blow, timer, afterMs) }]),
     };
   });
   const random = seededRandom(seed, 'sweep');
   return {
-    ...{ scenario: scenario.name, blow: blowWords(blow), timer, moments, trials, seed },
-    otherTimers: rhythmsMetBy(blow, topology).flatMap(({ name }) =>
+    ...{ scenario: scenario.name, blow: describeSweptFault(blow), timer, moments, trials, seed },
+    otherTimers: periodicTimersFor(blow, topology).flatMap(({ name }) =>
       name === timer.name ? [] : name,
     ),
     runs: Array.from({ length: trials }, () => shuffled(all, random))
@@ -88,39 +88,46 @@ export function planSweep(
   };
 }
 
-function chosenBlow(scenario: Scenario, number: number | undefined): KeptBlow {
-  const blows = blowsOf(scenario);
-  const chosen = number === undefined && blows.length > 1 ? undefined : blows[(number ?? 1) - 1];
+function chosenFault(scenario: Scenario, number: number | undefined): KeptFault {
+  const injections = faultsOf(scenario);
+  const chosen =
+    number === undefined && injections.length > 1 ? undefined : injections[(number ?? 1) - 1];
   if (chosen === undefined) {
-    const listed = blows.map(({ was, blow }) => `--fault ${was + 1}: ${blowWords(blow)}`);
+    const listed = injections.map(
+      ({ was, blow }) => `--fault ${was + 1}: ${describeSweptFault(blow)}`,
+    );
     throw new UsageError(
       number === undefined
-        ? `${scenario.name}: expected one fault to sweep, found ${blows.length}`
-        : `--fault: expected at most ${blows.length}, found ${number}`,
+        ? `${scenario.name}: expected one fault to sweep, found ${injections.length}`
+        : `--fault: expected at most ${injections.length}, found ${number}`,
       { hint: ['A sweep injects one fault and leaves out the others.', ...listed].join('\n    ') },
     );
   }
   if (chosen.blow.target.order.order === 'together') return chosen;
   throw new UsageError(
-    `${scenario.name}: expected a fault that is injected in one step, found ${blowWords(chosen.blow)}`,
+    `${scenario.name}: expected a fault that is injected in one step, found ${describeSweptFault(chosen.blow)}`,
     { hint: 'Target one machine, or several machines together.' },
   );
 }
 
-function chosenTimer(blow: Blow, topology: Topology, { timer, period }: SweepOptions): SweptTimer {
+function chosenTimer(
+  injection: Injection,
+  topology: Topology,
+  { timer, period }: SweepOptions,
+): SweptTimer {
   if (period !== undefined) return { name: undefined, periodMs: period, tick: undefined };
-  const known = rhythmsOf(topology);
-  const wanted = timer ?? blow.tick?.of;
-  const rhythm =
+  const known = periodicTimersOf(topology);
+  const wanted = timer ?? injection.tick?.of;
+  const tick =
     wanted === undefined
-      ? rhythmsMetBy(blow, topology)[0]
+      ? periodicTimersFor(injection, topology)[0]
       : known.find(({ name }) => name === wanted);
-  if (rhythm !== undefined)
-    return { name: rhythm.name, periodMs: rhythm.periodMs, tick: rhythm.sources && rhythm.tick };
+  if (tick !== undefined)
+    return { name: tick.name, periodMs: tick.periodMs, tick: tick.sources && tick.tick };
   const choices = known.map(({ name }) => `--timer ${name}, or `).join('');
   throw new UsageError(
     wanted === undefined
-      ? `sweep: with these files, no known timer affects this fault: ${blowWords(blow)}`
+      ? `sweep: with these files, no known timer affects this fault: ${describeSweptFault(injection)}`
       : `--timer: expected a timer that ${topology.name} has with these files, found '${wanted}'`,
     {
       hint: `Give ${choices}a period to sweep over, such as --period 1s. docs/sweep.md lists the timers.`,
@@ -128,7 +135,11 @@ function chosenTimer(blow: Blow, topology: Topology, { timer, period }: SweepOpt
   );
 }
 
-function aimed({ when, fault, target }: Blow, { name, tick }: SweptTimer, afterMs: number): Blow {
+function atOffset(
+  { when, fault, target }: Injection,
+  { name, tick }: SweptTimer,
+  afterMs: number,
+): Injection {
   const atMs = 'atMs' in when ? when.atMs : 0;
   const moment =
     name === undefined || tick === undefined
@@ -137,4 +148,5 @@ function aimed({ when, fault, target }: Blow, { name, tick }: SweptTimer, afterM
   return { ...moment, jitterMs: 0, fault, target };
 }
 
-const blowWords = ({ fault, target }: Blow): string => `${fault.kind} at ${describeTarget(target)}`;
+const describeSweptFault = ({ fault, target }: Injection): string =>
+  `${fault.kind} at ${describeTarget(target)}`;

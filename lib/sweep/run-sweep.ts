@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 import { failedToBegin } from '../core/errors.ts';
 import type { Progress } from '../core/progress.ts';
 import { STEP_SUMMARY } from '../harness/announce-run.ts';
-import { keepScenario } from '../harness/keep-scenario.ts';
+import { saveScenario } from '../harness/keep-scenario.ts';
 import { type RunOptions, runScenario } from '../harness/run-scenario.ts';
 import type { SweepPlan } from './plan-sweep.ts';
 import { type SweptRun, sweptRun } from './swept-run.ts';
@@ -30,7 +30,7 @@ export async function runSweep(
     const progress: Progress = (activity) =>
       options.progress(`run ${runs.length + 1} of ${plan.runs.length}`, activity);
     try {
-      const kept = keepScenario(file, scenario) ? { ...scenario, file } : scenario;
+      const kept = saveScenario(file, scenario) ? { ...scenario, file } : scenario;
       const result = await runScenario(kept, {
         ...options,
         seed,
@@ -51,7 +51,7 @@ export async function runSweep(
         findings: [],
       });
     }
-    if (isInVain(runs)) break;
+    if (isPointless(runs)) break;
   }
   return runs;
 }
@@ -60,6 +60,6 @@ export async function runSweep(
  * Whether more runs are pointless: a run could not be executed, or the first two have no known
  * offset.
  */
-const isInVain = (runs: readonly SweptRun[]): boolean =>
+const isPointless = (runs: readonly SweptRun[]): boolean =>
   runs.some(({ verdict }) => verdict === 'error' || verdict === 'skipped') ||
   (runs.length > 1 && runs.every(({ moment }) => moment === undefined));

@@ -21,12 +21,12 @@ const DRAWN = ['rto.all', 'lost-writes', 'rpo'];
 /** @param afterMs the targeted offset, which is used if no tick can be observed */
 export function sweptRun(report: Report, afterMs: number, folder: string): SweptRun {
   const { history, verdict, measurements } = report;
-  const [blow] = history.events.of('blow');
-  const [harm] = history.events.of('injected');
-  const asAimed = blow &&
-    harm && {
+  const [injection] = history.events.of('blow');
+  const [injected] = history.events.of('injected');
+  const asAimed = injection &&
+    injected && {
       ms: afterMs,
-      resolutionMs: Math.ceil(Math.abs(harm.t - blow.t) + harm.uncertaintyMs),
+      resolutionMs: Math.ceil(Math.abs(injected.t - injection.t) + injected.uncertaintyMs),
     };
   const isJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
   const drawn = DRAWN.flatMap((name) =>
@@ -34,7 +34,7 @@ export function sweptRun(report: Report, afterMs: number, folder: string): Swept
   );
   return {
     ...{ folder, verdict: verdict.kind, because: verdict.because },
-    moment: history.header.schedule[0]?.tick === undefined ? asAimed : harm?.sinceTick,
+    moment: history.header.schedule[0]?.tick === undefined ? asAimed : injected?.sinceTick,
     findings: isJudged ? drawn.flatMap(({ measure }) => trialFindings(measure, report)) : [],
   };
 }

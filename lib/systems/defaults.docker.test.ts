@@ -51,7 +51,11 @@ async function printed(image: string, script: string): Promise<string> {
   return read;
 }
 
-async function hold(system: string, name: string, lines: readonly string[]): Promise<void> {
+async function expectDefaults(
+  system: string,
+  name: string,
+  lines: readonly string[],
+): Promise<void> {
   const path = join(import.meta.dirname, system, 'defaults', name);
   const text = `${lines.join('\n')}\n`;
   if (process.env['BLACKSTART_WRITE_DEFAULTS'] === '1') writeFileSync(path, text);
@@ -69,7 +73,7 @@ function valuesIn(system: string, name: string, text: string): ReadonlyMap<strin
 }
 
 /** Whether a value is empty or host-specific. */
-const isOfHost = (value: string): boolean =>
+const isHostSpecific = (value: string): boolean =>
   value === '' || value.startsWith('/') || value.includes('/tmp/') || value.includes(HOST);
 
 const MARIADB = `
@@ -89,7 +93,7 @@ test('the defaults of MariaDB and Galera match the server', async () => {
     /^(thread-pool-size|open-files-limit|wsrep-node|back-log|host-cache-size|aria-checkpoint-interval)/;
   const variables = [...table.matchAll(/^([a-z][\w-]+) +(\S.*)$/gm)]
     .filter(([, name = '']) => !others.test(name))
-    .filter(([, , value = '']) => !isOfHost(value) && value !== '(No default value)')
+    .filter(([, , value = '']) => !isHostSpecific(value) && value !== '(No default value)')
     .map(([, name, value]) => `${name} = ${value}`);
   const options = provider
     .split(';')
@@ -97,7 +101,7 @@ test('the defaults of MariaDB and Galera match the server', async () => {
     .filter(
       (option) => /^[\w.]+ = \S/.test(option) && !/^(base_|gmcast\.l|ist\.)|\/tmp/.test(option),
     );
-  await hold('galera', 'galera.cnf', [
+  await expectDefaults('galera', 'galera.cnf', [
     ...['[mysqld]', ...variables],
     `wsrep_provider_options = "${options.join('; ')}"`,
   ]);
@@ -112,7 +116,7 @@ async function redisLines(): Promise<readonly string[]> {
   const found: Record<string, string> = JSON.parse(await printed('redis', REDIS));
   const ofMachine = /^(port|unixsocket|daemonize|logfile|dir|slave-|min-slaves-|bio_|.*-ziplist-)/;
   return Object.entries(found)
-    .filter(([name, value]) => !ofMachine.test(name) && !isOfHost(value))
+    .filter(([name, value]) => !ofMachine.test(name) && !isHostSpecific(value))
     .toSorted()
     .flatMap(([name, value]) =>
       name === 'client-output-buffer-limit'
@@ -122,7 +126,7 @@ async function redisLines(): Promise<readonly string[]> {
 }
 
 test('the defaults of Redis match the server', async () => {
-  await hold('redis', 'redis.conf', await redisLines());
+  await expectDefaults('redis', 'redis.conf', await redisLines());
 });
 
 const SENTINEL = `
@@ -154,7 +158,7 @@ test('the defaults of Sentinel match the server', async () => {
   const server = (await redisLines()).map((line) =>
     line.replace(/^protected-mode yes$/, 'protected-mode no'),
   );
-  await hold('redis', 'sentinel.conf', [...server, ...lines, ...OF_SOURCE]);
+  await expectDefaults('redis', 'sentinel.conf', [...server, ...lines, ...OF_SOURCE]);
 });
 
 /** OSDs, monitors and clients have different defaults, so each is queried. */
@@ -171,14 +175,14 @@ test('the defaults of Ceph match the daemons', async () => {
     .map((told) => told.split('\n').flatMap(cephLine));
   // Keeps every name: a name that is not listed is not a setting in this version.
   const others = kinds.map((lines) => lines.filter((line) => !all.includes(line)));
-  await hold('ceph', 'ceph.conf', ['[global]', ...all, ...others.flat()]);
+  await expectDefaults('ceph', 'ceph.conf', ['[global]', ...all, ...others.flat()]);
 });
 
 function cephLine(line: string): readonly string[] {
   if (line.startsWith('[')) return [line];
   const [, name, value = ''] = /^(\w+) = (.*)$/.exec(line) ?? [];
   if (name === undefined) return [];
-  const isOwn = isOfHost(value) || /^(name|cluster|host|fsid|mon_host)$/.test(name);
+  const isOwn = isHostSpecific(value) || /^(name|cluster|host|fsid|mon_host)$/.test(name);
   return [isOwn ? `${name} =` : `${name} = ${value}`];
 }
 
@@ -197,10 +201,10 @@ test('the defaults of Keystone match the server', async () => {
     ...opts
       .filter(({ default: value }) => ['string', 'number', 'boolean'].includes(typeof value))
       .map(({ name, default: value }) => [name.replaceAll('-', '_'), String(value)] as const)
-      .filter(([, value]) => !isOfHost(value) && !value.includes('\n'))
+      .filter(([, value]) => !isHostSpecific(value) && !value.includes('\n'))
       .map((option) => option.join(' = ')),
   ]);
-  await hold('keystone', 'keystone.conf', lines);
+  await expectDefaults('keystone', 'keystone.conf', lines);
 });
 
 test('the defaults of memcached match the server', async () => {
@@ -208,7 +212,7 @@ test('the defaults of memcached match the server', async () => {
   const found = [...help.matchAll(/^-(\w), (?:(?!\n-)[^(])*\(default: (\d[\w.]*)/gm)];
   const lines = found.map(([, letter, value]) => `-${letter} ${value}`);
   expect(lines).toContain('-m 64');
-  await hold('memcached', 'memcached.conf', lines);
+  await expectDefaults('memcached', 'memcached.conf', lines);
 });
 
 const RABBITMQ = `
@@ -220,5 +224,5 @@ erl -noshell -name defaults@127.0.0.1 -pa /usr/lib/rabbitmq/lib/rabbitmq_server-
 
 test('the defaults of RabbitMQ match the server', async () => {
   const found = await printed('rabbitmq', RABBITMQ);
-  await hold('rabbitmq', 'advanced.config', [found.trimEnd()]);
+  await expectDefaults('rabbitmq', 'advanced.config', [found.trimEnd()]);
 });

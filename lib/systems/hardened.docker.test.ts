@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { withOperatorsFiles } from '../configuration/operators-files.ts';
 import { chaos } from '../core/chaos.ts';
 import { monotonicClock } from '../core/clock.ts';
-import { askHttp, keptConnection } from '../core/http.ts';
+import { keepAliveAgent, requestHttp } from '../core/http.ts';
 import { type Machine, serviceOf } from '../core/machine.ts';
 import { fixtureFolder } from '../core/package-folder.ts';
 import { silent } from '../core/progress.ts';
@@ -35,9 +35,9 @@ describe('HAProxy', () => {
   test('with option socket-stats, a listener is not counted as a server', async () => {
     const cluster = await formed(edge(), { edge: fixtureFolder('field/haproxy-socket-stats') });
     const { address, services } = cluster.machine(1);
-    const page = await askHttp(
+    const page = await requestHttp(
       { address, port: STATS_PORT, path: '/stats;csv' },
-      { agent: keptConnection(), withinMs: WITHIN_MS },
+      { agent: keepAliveAgent(), withinMs: WITHIN_MS },
     );
     expect(page.body).toContain('public,sock-1,');
     await cluster.untilObserved(1, {

@@ -1,5 +1,5 @@
 import { UsageError } from '../core/errors.ts';
-import type { ProcessorNeeds, Product } from '../core/product.ts';
+import type { CpuNeeds, Product } from '../core/product.ts';
 import type { Recipe } from '../core/recipe.ts';
 import type { Topology } from '../core/topology.ts';
 import { cephProduct } from './ceph/product.ts';
@@ -43,10 +43,10 @@ export const productNamed = (system: string): Product | undefined =>
  * The CPU needs of topologies, by topology name. Topologies that are not listed have not been
  * measured.
  */
-export const processorNeeds = (): ReadonlyMap<string, ProcessorNeeds> =>
+export const cpuNeeds = (): ReadonlyMap<string, CpuNeeds> =>
   new Map(
-    products.flatMap(({ name, processor, processorOfLarger }) =>
-      Object.entries({ ...(processor && { [name]: processor }), ...processorOfLarger }),
+    products.flatMap(({ name, cpu, cpuOfLarger }) =>
+      Object.entries({ ...(cpu && { [name]: cpu }), ...cpuOfLarger }),
     ),
   );
 
@@ -85,16 +85,16 @@ export function addProduct(product: Product): void {
   // two machines.
   const { promise } = product;
   const added = promise && { promise: { atOnce: () => 1, ...promise } };
-  know([...products.filter((one) => !namesakes.includes(one)), { ...product, ...added }]);
+  setProducts([...products.filter((one) => !namesakes.includes(one)), { ...product, ...added }]);
 }
 
 /** Removes user-defined products. For tests that register some. */
-export const forgetOwnProducts = (): void => know([...ours]);
+export const forgetOwnProducts = (): void => setProducts([...ours]);
 
-function know(all: readonly Product[]): void {
+function setProducts(all: readonly Product[]): void {
   products = all;
   topologies = recipesOf(all);
 }
 
 /** The default topology for new users. It needs the fewest host resources. */
-export const beginnersTopology = (): Topology => galera();
+export const defaultTopology = (): Topology => galera();

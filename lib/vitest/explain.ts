@@ -5,7 +5,7 @@ import { evidenceLines } from '../reporters/evidence-lines.ts';
 import { formatFinding, formatSubject, symbols } from '../reporters/format.ts';
 import type { Judged } from './judged.ts';
 
-export interface Claim {
+export interface MatcherOutcome {
   /** After 'expected' or 'expected not': `to lose nothing`. */
   readonly claim: string;
   readonly verdict: Verdict;
@@ -16,17 +16,20 @@ export interface Claim {
  * The failure message of a matcher: the verdict, the findings with their events, the reasons for an
  * inconclusive run, and the replay command.
  */
-export function explain({ report, page }: Judged, { claim, verdict, isNot }: Claim): string {
+export function explain(
+  { report, page }: Judged,
+  { claim, verdict, isNot }: MatcherOutcome,
+): string {
   const { history } = report;
   const { header } = history;
   return [
     `${header.scenario}: expected${isNot ? ' not' : ''} ${claim}`,
     `${symbols[verdict.kind]} ${verdict.kind}: ${verdict.because}`,
-    ...(isStatement(verdict) ? [] : ['  this proves neither the assertion nor its negation']),
+    ...(isConclusive(verdict) ? [] : ['  this proves neither the assertion nor its negation']),
     '',
-    ...telling(verdict).flatMap((judgement) => findingLines(history, judgement)),
+    ...decidingJudgements(verdict).flatMap((judgement) => findingLines(history, judgement)),
     ...downLines(history),
-    ...doubtsOf(verdict).map((doubt) => `inconclusive: ${doubt}`),
+    ...inconclusiveReasons(verdict).map((reason) => `inconclusive: ${reason}`),
     ...(verdict.hint === undefined ? [] : [`next:   ${verdict.hint}`]),
     `again:  ${header.replay}`,
     ...(page === undefined ? [] : [`report: ${page}`]),
@@ -34,13 +37,13 @@ export function explain({ report, page }: Judged, { claim, verdict, isNot }: Cla
 }
 
 /** Whether a verdict says anything about the system under test. */
-export const isStatement = ({ kind }: Verdict): boolean => kind === 'pass' || kind === 'fail';
+export const isConclusive = ({ kind }: Verdict): boolean => kind === 'pass' || kind === 'fail';
 
 /** The judgements that determined the verdict. Empty if nothing was judged. */
-const telling = ({ kind, judgements }: Verdict): readonly Judgement[] =>
+const decidingJudgements = ({ kind, judgements }: Verdict): readonly Judgement[] =>
   judgements.filter(({ verdict }) => verdict === kind);
 
-const doubtsOf = ({ kind, doubts }: Verdict): readonly string[] =>
+const inconclusiveReasons = ({ kind, doubts }: Verdict): readonly string[] =>
   kind === 'error' || kind === 'skipped' ? [] : doubts;
 
 function findingLines(history: History, { measure, finding, verdict }: Judgement): string[] {

@@ -13,11 +13,11 @@ import { kill } from '../faults/kill.ts';
 import { none } from '../faults/none.ts';
 import { measures } from '../measures/index.ts';
 import { runInMemory } from '../memory/run-in-memory.ts';
-import type { Dials } from '../memory/toy-cluster.ts';
+import type { ToySettings } from '../memory/toy-cluster.ts';
 import { judgeFile } from './index.ts';
 
 async function toyReport(
-  dials: Partial<Dials> = {},
+  dials: Partial<ToySettings> = {},
   change: (history: History) => History = (history) => history,
 ): Promise<Report> {
   const { history } = await runInMemory({ dials });

@@ -1,7 +1,7 @@
 import type { MatcherState } from 'vitest';
 import { formatMs } from '../core/duration.ts';
 import { UsageError } from '../core/errors.ts';
-import type { Expectation } from '../core/history.ts';
+import type { Assertion } from '../core/history.ts';
 import type { Verdict } from '../core/verdict.ts';
 import {
   availability,
@@ -10,10 +10,10 @@ import {
   rto,
   twoPrimaries,
 } from '../measures/expectations.ts';
-import { explain, isStatement } from './explain.ts';
-import { hold } from './hold.ts';
+import { explain, isConclusive } from './explain.ts';
+import { judgeAssertion } from './hold.ts';
 import { type Judged, judgedFrom } from './judged.ts';
-import { meantBy, type RecoveryOptions } from './recovery.ts';
+import { type RecoveryOptions, subjectFilter } from './recovery.ts';
 
 export type { RecoveryOptions };
 
@@ -50,54 +50,59 @@ type State = Pick<MatcherState, 'isNot'>;
 export const matchers = {
   toPass(this: State, received: unknown) {
     const judged = judgedFrom(received);
-    return answer(this, judged, 'to pass', judged.report.verdict);
+    return matcherResult(this, judged, 'to pass', judged.report.verdict);
   },
   toRecoverWithin(this: State, received: unknown, ms: number, options: RecoveryOptions = {}) {
-    demand(ms >= 0, 'a duration in ms', ms);
+    assertArgument(ms >= 0, 'a duration in ms', ms);
     const judged = judgedFrom(received);
-    const expectation = rto[options.clock ?? 'all'].atMost(ms);
-    const isMeant = meantBy(judged.report.history.header, options);
-    const claim = `to recover within ${formatMs(ms)} (${expectation.measure})`;
-    return answer(this, judged, claim, hold(judged.report, expectation, isMeant));
+    const assertion = rto[options.clock ?? 'all'].atMost(ms);
+    const isMeant = subjectFilter(judged.report.history.header, options);
+    const claim = `to recover within ${formatMs(ms)} (${assertion.measure})`;
+    return matcherResult(this, judged, claim, judgeAssertion(judged.report, assertion, isMeant));
   },
   toLoseNothing(this: State, received: unknown) {
-    return answerFor(this, received, 'to lose nothing', nothingLost);
+    return matchAssertion(this, received, 'to lose nothing', nothingLost);
   },
   toHaveNoPhantoms(this: State, received: unknown) {
-    return answerFor(this, received, 'to have no phantoms', noPhantoms);
+    return matchAssertion(this, received, 'to have no phantoms', noPhantoms);
   },
   toNeverHaveTwoPrimaries(this: State, received: unknown) {
-    return answerFor(this, received, 'to never have two primaries', twoPrimaries.never);
+    return matchAssertion(this, received, 'to never have two primaries', twoPrimaries.never);
   },
   toStayAvailable(this: State, received: unknown, percent: number) {
-    demand(percent >= 0 && percent <= 100, 'a share in percent, from 0 to 100', percent);
-    const expectation = availability.atLeast(percent);
-    return answerFor(this, received, `to stay available for ${percent} %`, expectation);
+    assertArgument(percent >= 0 && percent <= 100, 'a share in percent, from 0 to 100', percent);
+    const assertion = availability.atLeast(percent);
+    return matchAssertion(this, received, `to stay available for ${percent} %`, assertion);
   },
 };
 
 /** Rejects an impossible limit, with which `.not` would always pass. */
-function demand(holds: boolean, what: string, found: number): void {
+function assertArgument(holds: boolean, what: string, found: number): void {
   if (holds) return;
   throw new UsageError(`expected ${what}, found ${found}`, {
     hint: 'For example toRecoverWithin(seconds(8)), toStayAvailable(99.9).',
   });
 }
 
-function answerFor(
+function matchAssertion(
   state: State,
   received: unknown,
   claim: string,
-  expectation: Expectation,
+  assertion: Assertion,
 ): MatcherResult {
   const judged = judgedFrom(received);
-  return answer(state, judged, claim, hold(judged.report, expectation));
+  return matcherResult(state, judged, claim, judgeAssertion(judged.report, assertion));
 }
 
 /** An inconclusive verdict fails the matcher, with or without `.not`. */
-function answer({ isNot }: State, judged: Judged, claim: string, verdict: Verdict): MatcherResult {
+function matcherResult(
+  { isNot }: State,
+  judged: Judged,
+  claim: string,
+  verdict: Verdict,
+): MatcherResult {
   return {
-    pass: isStatement(verdict) ? verdict.kind === 'pass' : isNot,
+    pass: isConclusive(verdict) ? verdict.kind === 'pass' : isNot,
     message: () => explain(judged, { claim, verdict, isNot }),
   };
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Header } from '../core/history.ts';
 import type { Subject } from '../core/measure.ts';
 import { literalHistory } from '../measures/literal-history.ts';
-import { meantBy } from './recovery.ts';
+import { subjectFilter } from './recovery.ts';
 
 const workload = (name: string, system: string): Header['workloads'][number] => ({
   name,
@@ -28,5 +28,5 @@ test.each([
   ['a fault with all its steps', { blow: 1 }, subjects.slice(0, 3)],
   ['both', { workload: 'keys', blow: 1 }, [subjects[1]]],
 ])('%s', (_, options, meant) => {
-  expect(subjects.filter(meantBy(header, options))).toEqual(meant);
+  expect(subjects.filter(subjectFilter(header, options))).toEqual(meant);
 });

@@ -18,7 +18,7 @@ export interface RecoveryOptions {
  * Returns a filter for the selected subjects. Throws a UsageError for a workload or fault that the
  * scenario does not have.
  */
-export function meantBy(
+export function subjectFilter(
   { workloads, schedule }: Header,
   { workload: name, blow }: RecoveryOptions,
 ): (subject: Subject) => boolean {

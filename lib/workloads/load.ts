@@ -36,7 +36,7 @@ export type LoadOptions = z.output<typeof loadOptions>;
 export const KEYSTONE_TIMEOUT_MS = 5_000;
 
 /** The default rate for a service of unknown capacity: a fifth of the usual rate. */
-export const carefulPace = { ratePerSecond: 20, lanes: 4 } satisfies LoadOptions;
+export const cautiousRate = { ratePerSecond: 20, lanes: 4 } satisfies LoadOptions;
 
 /** The operations of a workload, and the system that it targets by default. */
 export interface Load extends Pick<Workload, 'vocabulary' | 'settings' | 'operation'> {

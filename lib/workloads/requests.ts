@@ -3,7 +3,7 @@ import { ATTACHED_SYSTEM } from '../core/attached-project.ts';
 import { UsageError } from '../core/errors.ts';
 import { recipe } from '../core/recipe.ts';
 import type { Workload } from '../core/workload.ts';
-import { carefulPace, load, loadOptions } from './load.ts';
+import { cautiousRate, load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   path: z
@@ -80,6 +80,6 @@ function getsOf(
       settings: { url },
       operation: () => ({ f: 'get', value: url }),
     },
-    { ...carefulPace, ...options },
+    { ...cautiousRate, ...options },
   );
 }

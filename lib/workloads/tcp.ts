@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { ATTACHED_SYSTEM } from '../core/attached-project.ts';
 import { recipe } from '../core/recipe.ts';
 import type { Workload } from '../core/workload.ts';
-import { carefulPace, load, loadOptions } from './load.ts';
+import { cautiousRate, load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   port: z
@@ -24,6 +24,6 @@ function connects({ port, ...options }: z.output<typeof optionsSchema>): Workloa
       settings: { port },
       operation: () => ({ f: 'connect', value: port }),
     },
-    { ...carefulPace, ...options },
+    { ...cautiousRate, ...options },
   );
 }

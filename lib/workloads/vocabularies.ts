@@ -1,5 +1,5 @@
 /** The data models of workloads. Each has its own operations, which docs/measures.md lists. */
-export const vocabularies = [
+export const dataModels = [
   'bank',
   'block',
   'cache',
@@ -12,4 +12,4 @@ export const vocabularies = [
   'tcp',
 ] as const;
 
-export type VocabularyName = (typeof vocabularies)[number];
+export type DataModelName = (typeof dataModels)[number];

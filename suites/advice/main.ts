@@ -1,6 +1,6 @@
 // `npm run bench:advice [-- name prefix...]`: runs each mutation that slows recovery, and stores
 // its outages for score.test.ts.
-import { foundOutages } from '../../lib/advice/found-outages.ts';
+import { measuredOutages } from '../../lib/advice/found-outages.ts';
 import { runScenario } from '../../lib/harness/run-scenario.ts';
 import { keepMeasured } from './measured.ts';
 import { slowMutations } from './slow-mutations.ts';
@@ -13,7 +13,7 @@ for (const { name, scenario, asked } of await slowMutations()) {
   keepMeasured(name, {
     run: history.header.run,
     verdict: verdict.kind,
-    outages: foundOutages(report),
+    outages: measuredOutages(report),
   });
   console.log(`${name}: ${verdict.kind}, ${folder}`);
 }

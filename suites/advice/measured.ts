@@ -1,13 +1,13 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FoundOutage } from '../../lib/advice/found-outages.ts';
+import type { MeasuredOutage } from '../../lib/advice/found-outages.ts';
 import { fixtureFolder } from '../../lib/core/package-folder.ts';
 
 /** The stored result of a real run of a mutation: everything that advice needs from a run. */
 export interface Measured {
   readonly run: string;
   readonly verdict: string;
-  readonly outages: readonly FoundOutage[];
+  readonly outages: readonly MeasuredOutage[];
 }
 
 const folder = fixtureFolder('mutation-outages');

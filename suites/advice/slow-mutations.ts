@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Scenario } from '../../lib/core/scenario.ts';
 import { filesOf, readMutations } from '../../lib/gate/mutations/read-mutations.ts';
 import { chooseScenarios, loadScenarios } from '../../lib/harness/scenarios.ts';
-import type { Asked } from '../../lib/replay/parse-replay.ts';
+import type { RunArguments } from '../../lib/replay/parse-replay.ts';
 import { withTopologyOptions } from '../../lib/scenarios/changed-scenario.ts';
 
 /** A harmful mutation that slows recovery, with its options for `blackstart run`. */
@@ -12,7 +12,7 @@ export interface SlowMutation {
   /** The setting that it changes. */
   readonly setting: string | undefined;
   readonly scenario: Scenario;
-  readonly asked: Asked;
+  readonly asked: RunArguments;
 }
 
 export async function slowMutations(): Promise<readonly SlowMutation[]> {

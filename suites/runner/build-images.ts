@@ -1,7 +1,7 @@
 import type { TestProject } from 'vitest/node';
 import { showActivity } from '../../lib/cli/activity.ts';
 import { setUpFor } from '../../lib/harness/set-up-for.ts';
-import { readClaims } from '../support/claims.ts';
+import { readExpectedResults } from '../support/claims.ts';
 
 /**
  * Vitest's `globalSetup` for suites: builds the images of the selected test files before any test starts.
@@ -9,7 +9,7 @@ import { readClaims } from '../support/claims.ts';
  */
 export async function setup(project: TestProject): Promise<void> {
   const files = project.vitest.state.getPaths().filter((file) => project.matchesTestGlob(file));
-  const topologies = (await readClaims(files)).map(({ scenario }) => scenario.topology);
+  const topologies = (await readExpectedResults(files)).map(({ scenario }) => scenario.topology);
   using activity = showActivity();
   const { progress, confirm } = activity;
   await setUpFor(topologies, { env: process.env, progress, confirm });

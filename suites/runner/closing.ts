@@ -9,7 +9,7 @@ export interface Outcome {
   readonly tests: readonly TestResult[] | undefined;
 }
 
-export interface Closing {
+export interface Summary {
   readonly paragraphs: readonly string[];
   readonly succeeded: boolean;
 }
@@ -25,7 +25,7 @@ const SCENARIO_TESTS = /^suites\/(smoke\/)?[^/]+$/;
 /**
  * The summary of `npm test`: the tests that failed, were skipped or were not shown, and the counts.
  */
-export function closing(outcomes: readonly Outcome[]): Closing {
+export function summarize(outcomes: readonly Outcome[]): Summary {
   const tests = outcomes.flatMap((outcome) => outcome.tests ?? []);
   const skipped = tests.filter(({ state }) => state === 'skipped');
   const notShown = skipped.filter(({ note }) => note?.startsWith(NOT_SHOWN));

@@ -4,8 +4,8 @@ import { execa } from 'execa';
 import { UsageError } from '../../lib/core/errors.ts';
 import { connectDocker, ping } from '../../lib/engine/docker.ts';
 import { resolveEndpoint } from '../../lib/engine/endpoint.ts';
-import { sweep } from '../../lib/engine/sweep.ts';
-import { closing, type Outcome } from './closing.ts';
+import { removeAbandonedRuns } from '../../lib/engine/sweep.ts';
+import { type Outcome, summarize } from './closing.ts';
 import { type Deadline, deadlineFrom, timeoutOf } from './deadline.ts';
 import { selectionFrom, USAGE } from './selection.ts';
 import { type Step, stepsFor } from './steps.ts';
@@ -21,7 +21,7 @@ async function main(args: readonly string[]): Promise<boolean> {
   mkdirSync(folder, { recursive: true });
   const outcomes: Outcome[] = [];
   for (const step of steps) outcomes.push(await run(step, deadline));
-  const { paragraphs, succeeded } = closing(outcomes);
+  const { paragraphs, succeeded } = summarize(outcomes);
   for (const paragraph of paragraphs) console.log(`\n${paragraph}`);
   return succeeded;
 }
@@ -55,7 +55,7 @@ async function run(step: Step, deadline: Deadline | undefined): Promise<Outcome>
 /** Killed workers leave their containers running. */
 async function removeStoppedClusters(): Promise<void> {
   const docker = connectDocker(resolveEndpoint(process.env));
-  if ((await ping(docker)).answers) await sweep(docker, { kept: 'leave' });
+  if ((await ping(docker)).answers) await removeAbandonedRuns(docker, { kept: 'leave' });
 }
 
 function read(file: string): readonly TestResult[] {

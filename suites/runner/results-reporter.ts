@@ -18,7 +18,7 @@ export default class ResultsReporter implements Reporter {
       ...named(test),
       state: result.state,
       note: result.state === 'skipped' ? result.note : undefined,
-      errors: (result.errors ?? []).map(wordsOf),
+      errors: (result.errors ?? []).map(formatError),
     });
   }
 
@@ -39,13 +39,13 @@ const named = ({ id, module, fullName }: TestCase) => ({
 
 const failure = (file: string, errors: readonly SerializedError[]): TestResult => ({
   ...{ id: file, file, test: 'outside of its tests', state: 'failed' },
-  errors: errors.map(wordsOf),
+  errors: errors.map(formatError),
 });
 
-function wordsOf({ message, stack = '', cause, hint }: SerializedError): string {
+function formatError({ message, stack = '', cause, hint }: SerializedError): string {
   const thrown = stack.includes(message) ? stack : `${message}\n${stack}`;
   const words = typeof hint === 'string' ? `${thrown}\n${hint}` : thrown;
-  return cause === undefined ? words : `${words}\ncaused by ${wordsOf(cause)}`;
+  return cause === undefined ? words : `${words}\ncaused by ${formatError(cause)}`;
 }
 
 function keep(result: TestResult): void {

@@ -1,8 +1,8 @@
 import { passes, test } from '../support/claims.ts';
-import { aNodeStayedAway } from '../support/rabbitmq-defects.ts';
+import { aNodeStayedDown } from '../support/rabbitmq-defects.ts';
 import { smokeRabbitmq } from './scenarios.ts';
 
 test(
   'a mirrored queue recovers in time from a kill, a power cut and a partition, and loses no message',
-  passes(smokeRabbitmq, { unless: aNodeStayedAway }),
+  passes(smokeRabbitmq, { unless: aNodeStayedDown }),
 );

@@ -8,12 +8,12 @@ import {
   runScenario,
   type Scenario,
 } from '../../lib/index.ts';
-import { meanwhile } from './meanwhile.ts';
+import { outageLogs } from './meanwhile.ts';
 
 /**
  * The expected result of a scenario, as data. The control matrix uses it too (suites/controls.ts).
  */
-export interface Claim {
+export interface ExpectedResult {
   readonly scenario: Scenario;
   /** The exact set of measures that must fail. If it is empty, every assertion must pass. */
   readonly failsBy: readonly string[];
@@ -27,7 +27,10 @@ export interface Claim {
 type Exception = (report: Report, context: TestContext) => boolean;
 
 /** Expects every assertion to pass, with a conclusive run. */
-export const passes = (scenario: Scenario, more: Pick<Claim, 'unless'> = {}): Claim => ({
+export const passes = (
+  scenario: Scenario,
+  more: Pick<ExpectedResult, 'unless'> = {},
+): ExpectedResult => ({
   ...{ scenario, failsBy: [] },
   ...more,
 });
@@ -36,32 +39,38 @@ export const passes = (scenario: Scenario, more: Pick<Claim, 'unless'> = {}): Cl
 export const fails = (
   scenario: Scenario,
   failsBy: readonly [string, ...string[]],
-  more: Pick<Claim, 'unless'> = {},
-): Claim => ({ scenario, failsBy, ...more });
+  more: Pick<ExpectedResult, 'unless'> = {},
+): ExpectedResult => ({ scenario, failsBy, ...more });
 
-const claims: Claim[] = [];
+const expectedResults: ExpectedResult[] = [];
 let registersTests = true;
 
 /**
  * Loads suite test files without running them, and returns the expected results of all files loaded
  * so far. Afterwards, no suite that this process loads registers a test.
  */
-export async function readClaims(files: readonly string[]): Promise<readonly Claim[]> {
+export async function readExpectedResults(
+  files: readonly string[],
+): Promise<readonly ExpectedResult[]> {
   registersTests = false;
   for (const file of files) await import(pathToFileURL(file).href);
-  return claims;
+  return expectedResults;
 }
 
 /**
  * Registers a suite test: its name, the expected result, and optional further checks on the report.
  */
-export function test(sentence: string, claim: Claim, look?: (report: Report) => void): void {
-  claims.push(claim);
+export function test(
+  sentence: string,
+  expected: ExpectedResult,
+  check?: (report: Report) => void,
+): void {
+  expectedResults.push(expected);
   if (!registersTests) return;
   register(sentence, async (context) => {
-    const report = await runClaim(claim, context);
-    if (claim.unless?.(report, context) !== true) expectVerdict(report, claim.failsBy);
-    look?.(report);
+    const report = await runOrSkip(expected, context);
+    if (expected.unless?.(report, context) !== true) expectVerdict(report, expected.failsBy);
+    check?.(report);
   });
 }
 
@@ -69,7 +78,10 @@ export function test(sentence: string, claim: Claim, look?: (report: Report) => 
  * Runs the scenario of a test. If only the load on this host prevents the expected result, the test
  * is skipped, with a note that `npm test` counts.
  */
-async function runClaim({ scenario, failsBy }: Claim, context: TestContext): Promise<Report> {
+async function runOrSkip(
+  { scenario, failsBy }: ExpectedResult,
+  context: TestContext,
+): Promise<Report> {
   // The command that repeats the run must name a subfolder, as `blackstart run` does not search them.
   const folder = dirname(context.task.file.name);
   const { report } = await runScenario(scenario, {
@@ -82,7 +94,7 @@ async function runClaim({ scenario, failsBy }: Claim, context: TestContext): Pro
 }
 
 function expectVerdict(report: Report, failsBy: readonly string[]): void {
-  const words = consoleReport(report, { colour: 'no' }) + meanwhile(report);
+  const words = consoleReport(report, { colour: 'no' }) + outageLogs(report);
   const { kind, doubts, judgements } = report.verdict;
   expect(kind, words).toBe(failsBy.length === 0 ? 'pass' : 'fail');
   expect(doubts, words).toEqual([]);

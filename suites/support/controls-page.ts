@@ -1,13 +1,13 @@
 import type { Cell, Control } from '../controls.ts';
-import type { Claim } from './claims.ts';
+import type { ExpectedResult } from './claims.ts';
 
 /** Renders the control matrix as Markdown. The map has the expected results by scenario name. */
 export function controlsPage(
   controls: readonly Control[],
-  claims: ReadonlyMap<string, Claim>,
+  expectedResults: ReadonlyMap<string, ExpectedResult>,
 ): string {
   const cellsOf = (cells: readonly Cell[]) =>
-    cells.map((cell) => wordsOf(cell, claims)).join('<br>') || '–';
+    cells.map((cell) => formatCell(cell, expectedResults)).join('<br>') || '–';
   return [
     HEAD,
     '| known behaviour (source) | must fail | must pass |',
@@ -29,10 +29,10 @@ These failures, and their absence, are known from sources other than this harnes
 This page is generated from [suites/controls.ts](../suites/controls.ts). A test checks that every cell matches its suite.
 `;
 
-function wordsOf(cell: Cell, claims: ReadonlyMap<string, Claim>): string {
+function formatCell(cell: Cell, expectedResults: ReadonlyMap<string, ExpectedResult>): string {
   if ('file' in cell) return `${cell.shows} (${cell.file})`;
   const { suite, scenario, seen } = cell;
-  const { failsBy = [] } = claims.get(scenario) ?? {};
+  const { failsBy = [] } = expectedResults.get(scenario) ?? {};
   const measures = failsBy.length === 0 ? '' : `: ${failsBy.join(', ')}`;
   const count = seen === undefined ? '' : `; ${seen.red} of ${seen.of} failed`;
   return `\`${scenario}\`${measures} (${suite}${count})`;

@@ -5,7 +5,7 @@ import {
   degrade,
   diskSlow,
   diskStall,
-  ofBlow,
+  ofFault,
   type Report,
   rto,
   seconds,
@@ -14,7 +14,7 @@ import {
 /**
  * How long an outage may outlast its fault, while the backlog is processed and clients reconnect.
  */
-export const AFTERMATH_MS = seconds(4);
+export const CATCH_UP_MS = seconds(4);
 
 export const timing = {
   steadyMs: seconds(2),
@@ -36,10 +36,10 @@ type Target = Parameters<typeof afterRecovery>[1];
  * A schedule that injects each fault after recovery from the previous one. No outage may last much
  * longer than its fault.
  */
-export const eachForItsTime = (blows: readonly (readonly [Fault, Target])[]) => ({
-  schedule: blows.map(([fault, target]) => afterRecovery(fault, target)),
-  expect: blows.map(([{ lastsMs }], index) =>
-    ofBlow(index + 1, rto.all.atMost(lastsMs + AFTERMATH_MS)),
+export const limitedByDuration = (injections: readonly (readonly [Fault, Target])[]) => ({
+  schedule: injections.map(([fault, target]) => afterRecovery(fault, target)),
+  expect: injections.map(([{ lastsMs }], index) =>
+    ofFault(index + 1, rto.all.atMost(lastsMs + CATCH_UP_MS)),
   ),
   timing,
 });
@@ -48,9 +48,9 @@ export const eachForItsTime = (blows: readonly (readonly [Fault, Target])[]) => 
  * A measure's value for a fault, which is numbered from 1. NaN, which fails every comparison, if
  * there is none.
  */
-export function foundAfter({ measurements }: Report, name: string, blow: number): number {
+export function foundAfter({ measurements }: Report, name: string, injection: number): number {
   const found = measurements
     .find(({ measure }) => measure.name === name)
-    ?.findings.find(({ subject }) => subject.blow === blow - 1);
+    ?.findings.find(({ subject }) => subject.blow === injection - 1);
   return found?.status === 'known' ? found.value : Number.NaN;
 }

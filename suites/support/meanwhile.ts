@@ -6,7 +6,7 @@ const LINES = 40;
  * The service logs and host CPU pressure during the first outage that exceeded its limit. Empty if
  * there was none. It goes into the failure message, which is all that CI keeps of a failed test.
  */
-export function meanwhile({ history: { events }, verdict }: Report): string {
+export function outageLogs({ history: { events }, verdict }: Report): string {
   const finding = verdict.judgements.find(
     (one) => one.verdict === 'fail' && one.measure.kind === 'timing',
   )?.finding;

@@ -6,7 +6,7 @@ import { consoleReport, type Report } from '../../lib/index.ts';
  * message before it processes it, so such servers and volumes may never complete. Their rows must
  * exist, and every other assertion must pass.
  */
-export function ordersWereOnTheirWay(report: Report): boolean {
+export function ordersWereInFlight(report: Report): boolean {
   const words = consoleReport(report, { colour: 'no' });
   const { kind, doubts, judgements } = report.verdict;
   if (kind !== 'fail') return false;

@@ -32,12 +32,12 @@ export const takeoverMs = (options: PacemakerOptions = {}): number =>
  * Recoveries take seconds, so a 50 ms probe interval is enough. It leaves CPU time for several
  * clusters.
  */
-export const pace = { on: 'pacemaker', ratePerSecond: 20, lanes: 2 };
+export const clientLoad = { on: 'pacemaker', ratePerSecond: 20, lanes: 2 };
 
 export const timing = { steadyMs: seconds(1), stabilityMs: seconds(1), observeEveryMs: 200 };
 
-export const pages = { workloads: [requests(pace)], timing };
-export const rows = { workloads: [set({ ...pace, readEvery: 0 })], timing };
+export const pages = { workloads: [requests(clientLoad)], timing };
+export const rows = { workloads: [set({ ...clientLoad, readEvery: 0 })], timing };
 
 /** The timing for a scenario from which the cluster never recovers. */
 export const noReturn = { timing: { ...timing, recoverWithinMs: seconds(2) } };
@@ -57,14 +57,14 @@ export const fourLosses = [
 ];
 
 /** The machines that were fenced, in order. */
-export const shot = ({ history }: Report): readonly string[] =>
+export const fencedMachines = ({ history }: Report): readonly string[] =>
   history.events.of('fence').flatMap(({ power, machine }) => (power === 'off' ? machine : []));
 
 /**
  * The nodes that owned a virtual IP just before a fault (numbered from 1) was healed, or when the
  * load ended.
  */
-export function holders(
+export function addressOwners(
   { history: { header, events } }: Report,
   when: number | 'in the end',
   address = 1,

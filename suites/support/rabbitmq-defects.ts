@@ -16,20 +16,20 @@ const defectIn = ({ history }: Report): string | undefined =>
   )?.[1];
 
 /** The next fault is not injected while a node is still down. */
-const ITS_ABSENCE = /\bfault \d+ was not injected, because the cluster had not recovered/;
+const NOT_INJECTED = /\bfault \d+ was not injected, because the cluster had not recovered/;
 
 /**
  * Skips the test, with the reason, if one of these defects kept a node down after a partition.
  * The test still fails on any other failed assertion, on any other inconclusive result, and on an error.
  */
-export function aNodeStayedAway(report: Report, { skip }: TestContext): boolean {
+export function aNodeStayedDown(report: Report, { skip }: TestContext): boolean {
   const { kind, doubts, judgements } = report.verdict;
   const defect = defectIn(report);
   if (kind === 'pass' || defect === undefined) return false;
   const words = consoleReport(report, { colour: 'no' });
   expect(['fail', 'unknown'], words).toContain(kind);
   expect(
-    doubts.filter((doubt) => !ITS_ABSENCE.test(doubt)),
+    doubts.filter((doubt) => !NOT_INJECTED.test(doubt)),
     words,
   ).toEqual([]);
   const failed = judgements.filter(({ verdict }) => verdict === 'fail');

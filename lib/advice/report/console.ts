@@ -1,12 +1,12 @@
 import { relative } from 'node:path';
 import {
   type AdviceReport,
-  adviceSentence,
-  changeWords,
-  doubtWords,
-  dropped,
-  kept,
-  savingWords,
+  adviceSummary,
+  formatChange,
+  formatSaving,
+  inconclusiveLines,
+  keptAdvice,
+  rejectedAdvice,
 } from './words.ts';
 
 /** The number of outages that are shown for each change. The HTML report shows all. */
@@ -15,22 +15,22 @@ const SAVINGS = 3;
 /** The advice as text for a terminal. */
 export function adviceConsole(report: AdviceReport): string {
   const here = (path: string) => relative(process.cwd(), path);
-  const changes = kept(report).flatMap((advice, index) => [
+  const changes = keptAdvice(report).flatMap((advice, index) => [
     '',
-    `${index + 1}. ${changeWords(advice)}`,
-    ...advice.savings.slice(0, SAVINGS).map((saving) => `   saves:  ${savingWords(saving)}`),
+    `${index + 1}. ${formatChange(advice)}`,
+    ...advice.savings.slice(0, SAVINGS).map((saving) => `   saves:  ${formatSaving(saving)}`),
     ...(advice.proven === undefined ? [] : [`   tested: ${advice.proven.because}`]),
     `   risks:  ${advice.risk}`,
     `   source: ${advice.source}`,
     `   files:  ${here(advice.folder)}`,
     ...advice.patch.split('\n').map((line) => `     ${line}`),
   ]);
-  const others = dropped(report).map(
-    (advice) => `\nrejected: ${changeWords(advice)}: ${advice.proven?.because}`,
+  const others = rejectedAdvice(report).map(
+    (advice) => `\nrejected: ${formatChange(advice)}: ${advice.proven?.because}`,
   );
   return [
-    `${report.scenario}: ${adviceSentence(report)}`,
-    ...doubtWords(report),
+    `${report.scenario}: ${adviceSummary(report)}`,
+    ...inconclusiveLines(report),
     ...changes,
     ...others,
   ].join('\n');

@@ -3,21 +3,21 @@ import { historyOf } from '../../core/event-log.ts';
 import { reportOf } from '../../core/report.ts';
 import { measures } from '../../measures/index.ts';
 import { runInMemory } from '../../memory/run-in-memory.ts';
-import { doubtOf, foundOutages } from '../found-outages.ts';
+import { inconclusiveReasonOf, measuredOutages } from '../found-outages.ts';
 import { adviceConsole } from './console.ts';
 import { adviceHtml } from './html.ts';
 import { adviceJson } from './json.ts';
 
 test('advice from an inconclusive run gives the reason in every output format', async () => {
   const { history } = await runInMemory();
-  expect(doubtOf(reportOf(history, measures))).toBeUndefined();
+  expect(inconclusiveReasonOf(reportOf(history, measures))).toBeUndefined();
   const events = [...history.events].filter(({ type }) => type !== 'end');
   const cut = reportOf(historyOf(history.header, events), measures);
   const report = {
     run: 'a',
     scenario: 'b',
-    outages: foundOutages(cut),
-    doubt: doubtOf(cut),
+    outages: measuredOutages(cut),
+    doubt: inconclusiveReasonOf(cut),
     advice: [],
   };
   for (const text of [

@@ -5,12 +5,12 @@ import { type Html, html } from '../../reporters/html/markup.ts';
 import type { WrittenAdvice } from '../write-advice.ts';
 import {
   type AdviceReport,
-  adviceSentence,
-  changeWords,
-  doubtWords,
-  dropped,
-  kept,
-  savingWords,
+  adviceSummary,
+  formatChange,
+  formatSaving,
+  inconclusiveLines,
+  keptAdvice,
+  rejectedAdvice,
 } from './words.ts';
 
 /**
@@ -19,13 +19,13 @@ import {
  */
 export function adviceHtml(report: AdviceReport, folder: string): string {
   const section = (title: string) => (advice: WrittenAdvice) =>
-    changeSection(`${title}${changeWords(advice)}`, advice, folder);
+    changeSection(`${title}${formatChange(advice)}`, advice, folder);
   return documentOf({
     style: readAssets().style,
     title: `advice: ${report.scenario}`,
-    body: html`<section><h1>${adviceSentence(report)}</h1>${doubtWords(report).map((words) => html`<p>${words}</p>`)}
+    body: html`<section><h1>${adviceSummary(report)}</h1>${inconclusiveLines(report).map((words) => html`<p>${words}</p>`)}
 <p class="soft">${report.scenario}, run <a href="report.html">${report.run}</a></p></section>
-${kept(report).map(section(''))}${dropped(report).map(section('Rejected: '))}`,
+${keptAdvice(report).map(section(''))}${rejectedAdvice(report).map(section('Rejected: '))}`,
   });
 }
 
@@ -34,7 +34,7 @@ function changeSection(title: string, advice: WrittenAdvice, folder: string): Ht
   const shown =
     proven && html`${proven.because} (<a href="${relative(folder, proven.page)}">gate report</a>)`;
   return html`<section><h2>${title}</h2>
-<p><b>Predicted saving:</b> ${savings.map(savingWords).join('. Also ')}.</p>
+<p><b>Predicted saving:</b> ${savings.map(formatSaving).join('. Also ')}.</p>
 <p><b>Tested:</b> ${shown ?? 'not yet. Use --prove to test it with the gate.'}</p>
 <p><b>Risks:</b> ${risk} <span class="soft">Source: ${source}</span></p>
 <pre style="white-space:pre-wrap;overflow-wrap:anywhere">${patch}</pre>

@@ -1,11 +1,11 @@
-import { type AdviceReport, adviceSentence } from './words.ts';
+import { type AdviceReport, adviceSummary } from './words.ts';
 
 /** The advice as JSON. File contents are left out, because they may contain secrets. */
 export const adviceJson = (report: AdviceReport): object => ({
   format: 'blackstart-advice',
   version: 1,
   ...report,
-  summary: adviceSentence(report),
+  summary: adviceSummary(report),
   advice: report.advice.map(({ before: _, after, ...advice }) => ({
     ...advice,
     files: [...after.keys()],

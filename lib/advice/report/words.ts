@@ -1,7 +1,7 @@
 import { formatMs } from '../../core/duration.ts';
 import { formatSubject } from '../../core/format-subject.ts';
-import type { Advice, OtherValue } from '../advise.ts';
-import type { FoundOutage } from '../found-outages.ts';
+import type { Advice, SettingChange } from '../advise.ts';
+import type { MeasuredOutage } from '../found-outages.ts';
 import type { Saving } from '../savings-of.ts';
 import type { WrittenAdvice } from '../write-advice.ts';
 
@@ -9,34 +9,34 @@ import type { WrittenAdvice } from '../write-advice.ts';
 export interface AdviceReport {
   readonly run: string;
   readonly scenario: string;
-  readonly outages: readonly FoundOutage[];
+  readonly outages: readonly MeasuredOutage[];
   /** Why the run that measured the outages is inconclusive. */
   readonly doubt?: string | undefined;
   readonly advice: readonly WrittenAdvice[];
 }
 
-export const changeWords = ({ system, together, ...first }: Advice): string =>
-  `${system}: ${valueWords(first)}${together === undefined ? '' : `, with ${valueWords(together)}`}`;
+export const formatChange = ({ system, together, ...first }: Advice): string =>
+  `${system}: ${formatSettingChange(first)}${together === undefined ? '' : `, with ${formatSettingChange(together)}`}`;
 
-const valueWords = ({ setting, from = 'its default', to }: OtherValue): string =>
+const formatSettingChange = ({ setting, from = 'its default', to }: SettingChange): string =>
   `${setting} from ${from} to ${to}`;
 
-export const savingWords = ({ savesMs, ms, foretold, ...subject }: Saving): string =>
+export const formatSaving = ({ savesMs, ms, foretold, ...subject }: Saving): string =>
   `about ${formatMs(savesMs)} of ${formatMs(ms)} (${formatSubject(subject)}); predicted after the change: ${formatMs(foretold.minMs)} to ${formatMs(foretold.maxMs)}`;
 
 /** The advice that the gate has confirmed, or has not tested. */
-export const kept = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
+export const keptAdvice = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
   advice.filter(({ proven }) => proven?.holds !== false);
 
-export const dropped = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
+export const rejectedAdvice = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
   advice.filter(({ proven }) => proven?.holds === false);
 
-export const doubtWords = ({ doubt }: AdviceReport): readonly string[] =>
+export const inconclusiveLines = ({ doubt }: AdviceReport): readonly string[] =>
   doubt === undefined ? [] : [`This advice is based on an inconclusive run: ${doubt}`];
 
 /** A one-sentence summary. */
-export function adviceSentence(report: AdviceReport): string {
-  const { length } = kept(report);
+export function adviceSummary(report: AdviceReport): string {
+  const { length } = keptAdvice(report);
   const changes = length === 1 ? '1 change' : `${length} changes`;
   if (report.outages.length === 0) return 'There is no advice, because no outage was measured.';
   if (report.advice.length === 0) {

@@ -11,16 +11,16 @@ export function findAbortedReads(operations: Operations, versions: Versions, rep
   writers.forEach((writer, place) => {
     if (!failed(operations, appends[writer])) return;
     const read = reads[readUntil.findIndex((until) => until > place)];
-    if (read !== undefined) see(operations, appends[writer] as number, read, report);
+    if (read !== undefined) reportAbortedRead(operations, appends[writer] as number, read, report);
   });
   for (const { writer, read } of strays) {
     if (failed(operations, appends[writer])) {
-      see(operations, appends[writer] as number, read, report);
+      reportAbortedRead(operations, appends[writer] as number, read, report);
     }
   }
 }
 
-function see(operations: Operations, append: number, read: number, report: Report) {
+function reportAbortedRead(operations: Operations, append: number, read: number, report: Report) {
   report('G1a', () => {
     const writer = operations.nodeOf[append] as number;
     const reader = operations.nodeOf[read] as number;

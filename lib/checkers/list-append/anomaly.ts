@@ -72,9 +72,9 @@ export interface Anomaly {
 }
 
 /** An anomaly as a detector reports it, before it is checked against an isolation level. */
-export type Sighting = Omit<Anomaly, 'violation'>;
+export type DetectedAnomaly = Omit<Anomaly, 'violation'>;
 
 /**
  * Receives anomalies. `see` builds the explanation, and is called only for anomalies that are kept.
  */
-export type Report = (type: AnomalyType, see: () => Omit<Sighting, 'type'>) => void;
+export type Report = (type: AnomalyType, see: () => Omit<DetectedAnomaly, 'type'>) => void;

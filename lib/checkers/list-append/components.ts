@@ -2,7 +2,7 @@ import type { Graph } from './graph.ts';
 import { scratch } from './scratch.ts';
 
 /** Marks a vertex that is on no cycle. */
-export const ALONE = -1;
+export const NO_COMPONENT = -1;
 
 /** Strongly connected components with at least two vertices. */
 export interface Components {
@@ -18,7 +18,7 @@ export interface Components {
  * that a long chain of transactions cannot overflow the call stack.
  */
 export function componentsOf({ vertices, start, to, kind }: Graph, mask: number): Components {
-  const of = scratch(Int32Array, vertices).fill(ALONE);
+  const of = scratch(Int32Array, vertices).fill(NO_COMPONENT);
   const index = scratch(Int32Array, vertices);
   const low = scratch(Int32Array, vertices);
   const cursor = scratch(Int32Array, vertices);
@@ -88,7 +88,7 @@ export function componentsOf({ vertices, start, to, kind }: Graph, mask: number)
 export function membersOf({ of, count }: Components): readonly (readonly number[])[] {
   const members = Array.from({ length: count }, (): number[] => []);
   of.forEach((component, vertex) => {
-    if (component !== ALONE) members[component]?.push(vertex);
+    if (component !== NO_COMPONENT) members[component]?.push(vertex);
   });
   return members;
 }

@@ -43,8 +43,8 @@ export function addDependencies(
   const { reads, readUntil } = versions;
   const authors = authorsOf(operations, versions);
   addWriteOrder(authors, keyIndex, edges);
-  const previous = carried(authors);
-  const following = carriedBack(authors);
+  const previous = fillForward(authors);
+  const following = fillBackward(authors);
   const readers: number[] = [];
   for (let index = 0; index < reads.length; index++) {
     const until = readUntil[index] as number;
@@ -85,7 +85,7 @@ function addWriteOrder(authors: readonly number[], keyIndex: number, edges: Edge
 }
 
 /** For each position, its author or else the nearest earlier author. */
-function carried(authors: readonly number[]): readonly number[] {
+function fillForward(authors: readonly number[]): readonly number[] {
   const last = authors.slice();
   for (let place = 1; place < last.length; place++) {
     if (last[place] === NOWHERE) last[place] = last[place - 1] as number;
@@ -94,7 +94,7 @@ function carried(authors: readonly number[]): readonly number[] {
 }
 
 /** For each position, its author or else the nearest later author. */
-function carriedBack(authors: readonly number[]): readonly number[] {
+function fillBackward(authors: readonly number[]): readonly number[] {
   const next = authors.slice();
   for (let place = next.length - 2; place >= 0; place--) {
     if (next[place] === NOWHERE) next[place] = next[place + 1] as number;

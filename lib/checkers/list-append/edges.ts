@@ -38,11 +38,11 @@ export interface Block {
   readonly key: Int32Array;
 }
 
-const LEAST = 16;
-const MOST = 2 ** 20;
+const MIN_BLOCK_SIZE = 16;
+const MAX_BLOCK_SIZE = 2 ** 20;
 
 export function noEdges(nodes: number): Edges {
-  return { nodes, vertices: nodes, length: 0, blocks: [emptyBlock(LEAST)] };
+  return { nodes, vertices: nodes, length: 0, blocks: [emptyBlock(MIN_BLOCK_SIZE)] };
 }
 
 export function addRelay(edges: Edges): number {
@@ -52,7 +52,7 @@ export function addRelay(edges: Edges): number {
 /** Adds an edge, unless it leads from a vertex to itself. */
 export function addEdge(edges: Edges, from: number, to: number, kind: number, key = NO_KEY) {
   if (from === to) return;
-  const block = roomyBlock(edges);
+  const block = blockWithSpace(edges);
   const place = block.length++;
   edges.length++;
   block.from[place] = from;
@@ -65,10 +65,10 @@ export function addEdge(edges: Edges, from: number, to: number, kind: number, ke
  * Returns the last block. If it is full, adds a block as large as all earlier ones (up to a
  * maximum), so nothing is copied.
  */
-function roomyBlock({ blocks, length }: Edges): Block {
+function blockWithSpace({ blocks, length }: Edges): Block {
   const last = blocks.at(-1) as Block;
   if (last.length < last.from.length) return last;
-  const block = emptyBlock(Math.min(length, MOST));
+  const block = emptyBlock(Math.min(length, MAX_BLOCK_SIZE));
   blocks.push(block);
   return block;
 }

@@ -1,5 +1,5 @@
 import { type CycleName, type CycleType, cycleTypes, type Order } from './anomaly.ts';
-import { ALONE, componentsOf } from './components.ts';
+import { componentsOf, NO_COMPONENT } from './components.ts';
 import { type Hop, nameOfCycle, simpleCycles } from './cycle.ts';
 import { DATA, PROCESS, REALTIME, RELAY, RW, WR, WW } from './edges.ts';
 import type { Graph } from './graph.ts';
@@ -130,7 +130,7 @@ function seedsByRegion({ vertices, from, to, kind }: Graph, regions: Int32Array,
   for (let edge = 0; edge < to.length; edge++) {
     if (((kind[edge] as number) & kinds) === 0) continue;
     const region = regions[from[edge] as number] as number;
-    if (region === ALONE || regions[(to[edge] as number) + half] !== region) continue;
+    if (region === NO_COMPONENT || regions[(to[edge] as number) + half] !== region) continue;
     const others = seeds.get(region);
     if (others === undefined) seeds.set(region, [edge]);
     else others.push(edge);

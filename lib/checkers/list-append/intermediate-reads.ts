@@ -1,7 +1,7 @@
 import type { Report } from './anomaly.ts';
 import { idOf, microOpAt, nameOf, type Operations } from './operations.ts';
 import { listAt, type Versions } from './versions.ts';
-import { listWords } from './words.ts';
+import { formatList } from './words.ts';
 
 /**
  * G1b: a transaction read an intermediate state of another transaction, not its final state.
@@ -22,7 +22,7 @@ export function findIntermediateReads(operations: Operations, versions: Versions
     if (nodeOf[later] !== node || reader === node || transactions[node]?.outcome === 'fail') return;
     report('G1b', () => ({
       transactions: [idOf(operations, node), idOf(operations, reader)],
-      explanation: `${nameOf(operations, reader)} read ${listWords(listAt(operations, read))} of key ${key}, which ends with ${microOpAt(operations, append).value} from ${nameOf(operations, node)}. But ${nameOf(operations, node)} appended ${microOpAt(operations, later).value} after it, so no other transaction should have seen that intermediate state.`,
+      explanation: `${nameOf(operations, reader)} read ${formatList(listAt(operations, read))} of key ${key}, which ends with ${microOpAt(operations, append).value} from ${nameOf(operations, node)}. But ${nameOf(operations, node)} appended ${microOpAt(operations, later).value} after it, so no other transaction should have seen that intermediate state.`,
     }));
   });
 }

@@ -1,7 +1,7 @@
 import type { Report } from './anomaly.ts';
 import { idOf, nameOf, type Operations } from './operations.ts';
 import type { MicroOp, Transaction } from './transaction.ts';
-import { listWords } from './words.ts';
+import { formatList } from './words.ts';
 
 /**
  * Finds committed transactions that contradict themselves. Each kind is reported once per
@@ -13,7 +13,7 @@ import { listWords } from './words.ts';
  */
 export function findContradictions(operations: Operations, report: Report) {
   operations.transactions.forEach((transaction, node) => {
-    if (transaction.outcome !== 'ok' || !comesBack(operations, node)) return;
+    if (transaction.outcome !== 'ok' || !repeatsKey(operations, node)) return;
     const internal = internalCase(transaction);
     const future = futureCase(transaction);
     const transactions = [idOf(operations, node)];
@@ -28,7 +28,7 @@ export function findContradictions(operations: Operations, report: Report) {
 }
 
 /** Whether a transaction uses a key twice. Most do not, and so need no full check. */
-function comesBack({ keyOf, firstOp }: Operations, node: number): boolean {
+function repeatsKey({ keyOf, firstOp }: Operations, node: number): boolean {
   const first = firstOp[node] as number;
   const end = firstOp[node + 1] as number;
   for (let op = first + 1; op < end; op++) {
@@ -51,7 +51,7 @@ function internalCase({ ops }: Transaction): string | undefined {
       );
     if (!holds) {
       const after = before === undefined ? `a list that ends with` : 'exactly';
-      return `read ${listWords(op.value)} of key ${op.key}, but its own earlier operations imply ${after} ${listWords(expected)}.`;
+      return `read ${formatList(op.value)} of key ${op.key}, but its own earlier operations imply ${after} ${formatList(expected)}.`;
     }
   }
   return undefined;

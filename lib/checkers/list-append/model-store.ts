@@ -30,27 +30,27 @@ export function runModel(
   programs: readonly Program[],
   schedule: readonly number[],
   isolation: Isolation,
-  lanes = 3,
+  clients = 3,
 ): readonly Transaction[] {
   const committed = new Map<number, readonly number[]>();
-  const running: (Running | undefined)[] = Array.from({ length: lanes });
+  const running: (Running | undefined)[] = Array.from({ length: clients });
   const history: Transaction[] = [];
   let begun = 0;
   let now = 0;
-  const moves = programs.reduce((sum, { ops }) => sum + ops.length + 2, 0) * (lanes + 1);
+  const moves = programs.reduce((sum, { ops }) => sum + ops.length + 2, 0) * (clients + 1);
   for (let move = 0; move < moves; move++) {
     now++;
-    step(((schedule[move % Math.max(1, schedule.length)] ?? 0) + move) % lanes);
+    step(((schedule[move % Math.max(1, schedule.length)] ?? 0) + move) % clients);
   }
   return history;
 
-  function step(lane: number) {
-    const mine = running[lane];
+  function step(client: number) {
+    const mine = running[client];
     const program = programs[begun];
     if (mine !== undefined) advance(mine);
     else if (program !== undefined) {
       const snapshot = new Map(committed);
-      running[lane] = { id: begun++, lane, program, invokedAt: now, snapshot, ops: [] };
+      running[client] = { id: begun++, lane: client, program, invokedAt: now, snapshot, ops: [] };
     }
   }
 

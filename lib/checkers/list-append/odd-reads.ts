@@ -1,7 +1,7 @@
 import type { Report } from './anomaly.ts';
 import { idOf, nameOf, type Operations } from './operations.ts';
 import { distinct, listAt, NOWHERE, UNPLACED, type Versions } from './versions.ts';
-import { listWords } from './words.ts';
+import { formatList } from './words.ts';
 
 /**
  * Garbage read: an element that no transaction appended (Elle, section 6). Reported once per
@@ -38,7 +38,7 @@ export function findDuplicateElements(operations: Operations, versions: Versions
     const reader = operations.nodeOf[read] as number;
     report('duplicate-elements', () => ({
       transactions: [idOf(operations, reader)],
-      explanation: `${nameOf(operations, reader)} read ${twice} more than once in key ${key}: ${listWords(list)}. Without duplicates, the order is ${listWords(order)}.`,
+      explanation: `${nameOf(operations, reader)} read ${twice} more than once in key ${key}: ${formatList(list)}. Without duplicates, the order is ${formatList(order)}.`,
     }));
   });
 }
@@ -57,7 +57,7 @@ export function findIncompatibleOrders(operations: Operations, versions: Version
     ];
     report('incompatible-order', () => ({
       transactions: [...new Set([idOf(operations, other), idOf(operations, reader)])],
-      explanation: `${nameOf(operations, other)} read ${listWords(order.slice(0, place + 1))} in key ${key}, but ${nameOf(operations, reader)} read ${listWords(list.slice(0, place + 1))}: no single order of appends produces both lists.`,
+      explanation: `${nameOf(operations, other)} read ${formatList(order.slice(0, place + 1))} in key ${key}, but ${nameOf(operations, reader)} read ${formatList(list.slice(0, place + 1))}: no single order of appends produces both lists.`,
     }));
   });
 }

@@ -93,10 +93,10 @@ function edgesOf(history: readonly Transaction[], withOrders: boolean): readonly
     for (const other of happened) {
       if (one.outcome !== 'ok') continue;
       const ends = { from: one.id, to: other.id };
-      const sameLane = one.lane === other.lane;
+      const sameClient = one.lane === other.lane;
       const isAtOnce = one.settledAt === other.invokedAt && one.invokedAt < one.settledAt;
       if (one.settledAt < other.invokedAt) edges.push({ ...ends, kind: 'realtime' });
-      if (sameLane && (one.settledAt < other.invokedAt || isAtOnce)) {
+      if (sameClient && (one.settledAt < other.invokedAt || isAtOnce)) {
         edges.push({ ...ends, kind: 'process' });
       }
     }

@@ -27,8 +27,8 @@ export function addOrder(
     addAxis(times, nodes, REALTIME, edges);
     return;
   }
-  const lanes = Map.groupBy(nodes, (node) => transactions[node]?.lane);
-  for (const lane of lanes.values()) addAxis(times, lane, PROCESS, edges);
+  const clients = Map.groupBy(nodes, (node) => transactions[node]?.lane);
+  for (const client of clients.values()) addAxis(times, client, PROCESS, edges);
 }
 
 /** Times per node. `endedAt` is NaN unless the transaction was acknowledged. */

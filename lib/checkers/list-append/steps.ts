@@ -5,7 +5,7 @@ import { PROCESS, REALTIME, RW, WR, WW } from './edges.ts';
 import { idOf, microOpAt, nameOf, type Operations } from './operations.ts';
 import type { Transaction } from './transaction.ts';
 import { inferVersions, listAt, type Versions } from './versions.ts';
-import { listWords } from './words.ts';
+import { formatList } from './words.ts';
 
 /**
  * Explains why one transaction of a cycle comes before the next. The hop's vertices must be nodes.
@@ -13,11 +13,11 @@ import { listWords } from './words.ts';
 export function explainHop(operations: Operations, hop: Hop): Step {
   const ends = { from: idOf(operations, hop.from), to: idOf(operations, hop.to) };
   if (hop.kind === PROCESS || hop.kind === REALTIME) {
-    const explanation = orderWords(operations, hop);
+    const explanation = explainOrder(operations, hop);
     return { ...ends, kind: kindNames[hop.kind], values: [], explanation };
   }
   const versions = inferVersions(operations, hop.key);
-  const { values, explanation } = dataWords(operations, hop, versions);
+  const { values, explanation } = explainDependency(operations, hop, versions);
   const kind = kindNames[hop.kind as typeof WW];
   return { ...ends, kind, key: versions.key, values, explanation };
 }
@@ -30,7 +30,7 @@ const kindNames = {
   [REALTIME]: 'realtime',
 } as const;
 
-function orderWords(operations: Operations, { from, to, kind }: Hop): string {
+function explainOrder(operations: Operations, { from, to, kind }: Hop): string {
   const [one, other] = [from, to].map((node) => operations.transactions[node] as Transaction) as [
     Transaction,
     Transaction,
@@ -40,23 +40,27 @@ function orderWords(operations: Operations, { from, to, kind }: Hop): string {
   return `${where}${first} ended at ${one.settledAt} ms, before ${second} began at ${other.invokedAt} ms`;
 }
 
-interface Words {
+interface Explanation {
   readonly values: readonly number[];
   readonly explanation: string;
 }
 
-function dataWords(operations: Operations, hop: Hop, versions: Versions): Words {
+function explainDependency(operations: Operations, hop: Hop, versions: Versions): Explanation {
   switch (hop.kind) {
     case WW:
-      return writeWords(operations, hop, versions);
+      return explainWriteWrite(operations, hop, versions);
     case WR:
-      return readWords(operations, hop, versions);
+      return explainWriteRead(operations, hop, versions);
     default:
-      return overwriteWords(operations, hop, versions);
+      return explainReadWrite(operations, hop, versions);
   }
 }
 
-function writeWords(operations: Operations, { from, to }: Hop, versions: Versions): Words {
+function explainWriteWrite(
+  operations: Operations,
+  { from, to }: Hop,
+  versions: Versions,
+): Explanation {
   const { order, key } = versions;
   const places = placesOf(operations, versions);
   const unseen = unseenOf(operations, versions, to);
@@ -72,7 +76,11 @@ function writeWords(operations: Operations, { from, to }: Hop, versions: Version
   };
 }
 
-function readWords(operations: Operations, { from, to }: Hop, versions: Versions): Words {
+function explainWriteRead(
+  operations: Operations,
+  { from, to }: Hop,
+  versions: Versions,
+): Explanation {
   const { order, key, reads, readUntil } = versions;
   const places = placesOf(operations, versions);
   const lastBefore = (until: number) => places.findLast(({ place }) => place < until);
@@ -84,11 +92,15 @@ function readWords(operations: Operations, { from, to }: Hop, versions: Versions
   const list = listAt(operations, reads[index] as number);
   return {
     values: [value],
-    explanation: `${nameOf(operations, to)} read ${listWords(list)} of key ${key} and so saw ${nameOf(operations, from)}'s append of ${value}`,
+    explanation: `${nameOf(operations, to)} read ${formatList(list)} of key ${key} and so saw ${nameOf(operations, from)}'s append of ${value}`,
   };
 }
 
-function overwriteWords(operations: Operations, { from, to }: Hop, versions: Versions): Words {
+function explainReadWrite(
+  operations: Operations,
+  { from, to }: Hop,
+  versions: Versions,
+): Explanation {
   const { order, key, reads, readUntil } = versions;
   const places = placesOf(operations, versions);
   const unseen = unseenOf(operations, versions, to);
@@ -107,7 +119,7 @@ function overwriteWords(operations: Operations, { from, to }: Hop, versions: Ver
   const list = listAt(operations, reads[index] as number);
   return {
     values: [value],
-    explanation: `${nameOf(operations, from)} read ${listWords(list)} of key ${key} and so did not see ${nameOf(operations, to)}'s append of ${value}`,
+    explanation: `${nameOf(operations, from)} read ${formatList(list)} of key ${key} and so did not see ${nameOf(operations, to)}'s append of ${value}`,
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Report } from './anomaly.ts';
 import { idOf, microOpAt, nameOf, type Operations } from './operations.ts';
 import type { Versions } from './versions.ts';
-import { listWords } from './words.ts';
+import { formatList } from './words.ts';
 
 /**
  * Dirty update: a committed append builds on a failed one (Elle's list-append analysis).
@@ -43,7 +43,7 @@ export function findLostUpdates(operations: Operations, versions: Versions, repo
     if (nodes.length < 2) continue;
     report('lost-update', () => ({
       transactions: nodes.map((node) => idOf(operations, node)),
-      explanation: `${nodes.map((node) => nameOf(operations, node)).join(', ')} each read ${listWords(order.slice(0, until))} of key ${key}, appended to it and committed: none of them can have seen another's append.`,
+      explanation: `${nodes.map((node) => nameOf(operations, node)).join(', ')} each read ${formatList(order.slice(0, until))} of key ${key}, appended to it and committed: none of them can have seen another's append.`,
     }));
   }
 }

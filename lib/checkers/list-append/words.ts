@@ -1,7 +1,7 @@
 const SHOWN = 3;
 
 /** Formats a list for explanations. Only its last elements are shown. */
-export function listWords(list: readonly number[]): string {
+export function formatList(list: readonly number[]): string {
   const last = list.slice(-SHOWN).join(', ');
   return list.length > SHOWN ? `[.. ${last}]` : `[${last}]`;
 }

@@ -1,4 +1,4 @@
-import { latestEffect, type Newest, newestOf, nothingYet, type Origin } from './timeline.ts';
+import { initialState, latestEffect, type Newest, newestOf, type Origin } from './timeline.ts';
 import type { ObjectRead, ObjectReadReference, ObjectWrite } from './types.ts';
 
 /** A read during the run, or a final read. A final read begins and ends at Infinity. */
@@ -30,7 +30,7 @@ export interface Judgement {
   readonly invertedBy: Origin | undefined;
 }
 
-const sound = {
+const noAnomaly = {
   corrupt: false,
   phantom: undefined,
   held: undefined,
@@ -44,7 +44,7 @@ const sound = {
  * write before it, or of a concurrent write (Lamport, "On interprocess communication", 1986, part
  * II). Also checks for new-old inversion, which an atomic register forbids.
  */
-export function judge(
+export function judgeReads(
   writes: readonly ObjectWrite[],
   reads: readonly AnyRead[],
 ): readonly Judgement[] {
@@ -54,7 +54,7 @@ export function judge(
   const content = newestOf(done.filter(({ checksum }) => checksum !== undefined).map(witness));
   const deletion = newestOf(done.filter(({ checksum }) => checksum === undefined).map(witness));
   const possible = origins.filter(({ outcome }) => outcome !== 'fail');
-  const byChecksum = Map.groupBy([nothingYet, ...possible], ({ checksum }) => checksum);
+  const byChecksum = Map.groupBy([initialState, ...possible], ({ checksum }) => checksum);
   const failed = new Map(
     origins.filter(({ outcome }) => outcome === 'fail').map((one) => [one.checksum, one.write]),
   );
@@ -71,10 +71,10 @@ export function judge(
     if (held !== undefined) return outdated(read, held, { content, deletion, seen });
     const early = byChecksum.get(read.checksum)?.[0]?.write;
     if (early !== undefined)
-      return { ...sound, read, phantom: { kind: 'before-sent', write: early } };
+      return { ...noAnomaly, read, phantom: { kind: 'before-sent', write: early } };
     const write = failed.get(read.checksum);
-    if (write !== undefined) return { ...sound, read, phantom: { kind: 'failed', write } };
-    return { ...sound, read, corrupt: true };
+    if (write !== undefined) return { ...noAnomaly, read, phantom: { kind: 'failed', write } };
+    return { ...noAnomaly, read, corrupt: true };
   });
 }
 
@@ -93,7 +93,7 @@ function outdated(
     return origin !== undefined && origin.invokedAt > latestEffect(held) ? origin : undefined;
   };
   return {
-    ...sound,
+    ...noAnomaly,
     read,
     held,
     staleFor: replacedBy(known.content),

@@ -12,7 +12,7 @@ export interface Witness {
 }
 
 /** The initial state: the object is absent. */
-export const nothingYet: Origin = {
+export const initialState: Origin = {
   checksum: undefined,
   invokedAt: Number.NEGATIVE_INFINITY,
   settledAt: Number.NEGATIVE_INFINITY,

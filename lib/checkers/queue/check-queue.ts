@@ -2,12 +2,12 @@ import { counted } from '../examples.ts';
 import { lossShape } from '../loss-shape.ts';
 import {
   appearances,
-  cameOut,
   type Message,
   mayBeConsumed,
   messagesOf,
   reference,
   timesConsumed,
+  wasDeliveredOrDrained,
 } from './messages.ts';
 import { orderViolations } from './order.ts';
 import type { LostMessage, QueueHistory, QueueResult, UnexpectedMessage } from './types.ts';
@@ -40,7 +40,9 @@ export function checkQueue(history: QueueHistory): QueueResult {
     redelivered: counted(repeated.filter((one) => !isDuplicated(one)).map(appearances)),
     unsettled: counted([...acknowledged, ...open].filter(isUnsettled).map(appearances)),
     recovered: counted(
-      open.filter(cameOut).flatMap(({ send }) => (send === undefined ? [] : [reference(send)])),
+      open
+        .filter(wasDeliveredOrDrained)
+        .flatMap(({ send }) => (send === undefined ? [] : [reference(send)])),
     ),
     unexpected: counted(messages.flatMap(unexpected)),
     orderViolations: counted(orderViolations(messages)),
@@ -76,7 +78,7 @@ function isUnsettled(message: Message): boolean {
 
 function unexpected(message: Message): readonly UnexpectedMessage[] {
   const { send, sentAt, deliveries } = message;
-  if (!cameOut(message)) return [];
+  if (!wasDeliveredOrDrained(message)) return [];
   if (send === undefined) return [{ ...appearances(message), kind: 'never-sent' }];
   const known = { ...appearances(message), id: send.id };
   if (send.outcome === 'fail') return [{ ...known, kind: 'failed' }];

@@ -33,7 +33,7 @@ export function messagesOf({ sends, deliveries, drained }: QueueHistory): readon
 }
 
 /** Whether a message was delivered or drained. */
-export function cameOut({ deliveries, drained }: Appearances): boolean {
+export function wasDeliveredOrDrained({ deliveries, drained }: Appearances): boolean {
   return deliveries.length + drained > 0;
 }
 

@@ -22,7 +22,7 @@ const action = fc.oneof(
  * Random operations on one key, with arbitrary results. They use few distinct times, so that many
  * start or end together.
  */
-export const anything: fc.Arbitrary<readonly RegisterOperation[]> = fc
+export const arbitraryOperations: fc.Arbitrary<readonly RegisterOperation[]> = fc
   .array(
     fc.record({
       action,
@@ -57,7 +57,7 @@ const intent = fc.record({
 type Values = 'unique' | 'few';
 
 /** Histories of correct registers: each operation takes effect at one instant. */
-export const correct = (values: Values): fc.Arbitrary<readonly RegisterOperation[]> =>
+export const correctOperations = (values: Values): fc.Arbitrary<readonly RegisterOperation[]> =>
   fc.array(intent, { maxLength: 60, size: 'max' }).map((intents) => {
     const held = new Map<number, RegisterValue>();
     const past = new Map<number, RegisterValue[]>();

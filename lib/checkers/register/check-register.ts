@@ -41,7 +41,7 @@ interface Subject {
   readonly operations: readonly RegisterOperation[];
 }
 
-type Answer =
+type KeyResult =
   | { readonly is: 'linearizable' }
   | { readonly is: 'stuck'; readonly stuck: StuckKey }
   | { readonly is: 'undecided'; readonly cap: keyof RegisterCaps; readonly subject: Subject };
@@ -93,10 +93,10 @@ function searchAll(
   subjects: readonly Subject[],
   { timeMs, memoryMiB }: RegisterCaps,
   { now }: Pick<Clock, 'now'>,
-): readonly Answer[] {
+): readonly KeyResult[] {
   const end = now() + timeMs;
   const bytes = memoryMiB * 2 ** 20;
-  const share = (subject: Subject, left: number): Answer => {
+  const share = (subject: Subject, left: number): KeyResult => {
     const time = now();
     return searchKey(subject, { until: time + (end - time) / left, now, bytes });
   };
@@ -106,10 +106,10 @@ function searchAll(
   return [...first.filter((answer) => !isLate(answer)), ...again];
 }
 
-const isLate = (answer: Answer): answer is Extract<Answer, { is: 'undecided' }> =>
+const isLate = (answer: KeyResult): answer is Extract<KeyResult, { is: 'undecided' }> =>
   answer.is === 'undecided' && answer.cap === 'timeMs';
 
-function searchKey(subject: Subject, limits: Limits): Answer {
+function searchKey(subject: Subject, limits: Limits): KeyResult {
   const history = keyHistory(subject.key, subject.operations);
   const found = search(history, limits);
   switch (found.found) {

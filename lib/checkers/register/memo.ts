@@ -10,9 +10,9 @@ export interface Visited {
 type OpenTaken = readonly number[];
 
 /** Size estimates for a string with its Map entry (without its characters), an array, and a Map. */
-const BYTES_AN_ENTRY = 96;
-const BYTES_A_SET = 48;
-const BYTES_A_FRONT = 256;
+const BYTES_PER_ENTRY = 96;
+const BYTES_PER_SET = 48;
+const BYTES_PER_FRONT = 256;
 
 const nothingTaken: readonly OpenTaken[] = [[]];
 
@@ -39,12 +39,12 @@ export class Memo {
     const text = textOf(configuration);
     const known = visited.get(text);
     if (known?.some((taken) => isWithin(taken, openTaken))) return false;
-    if (known === undefined) this.bytes += BYTES_AN_ENTRY + 2 * text.length;
+    if (known === undefined) this.bytes += BYTES_PER_ENTRY + 2 * text.length;
     if (openTaken.length === 0) {
       visited.set(text, nothingTaken);
       return true;
     }
-    this.bytes += BYTES_A_SET + 8 * openTaken.length;
+    this.bytes += BYTES_PER_SET + 8 * openTaken.length;
     const rest = known?.filter((taken) => !isWithin(openTaken, taken)) ?? [];
     visited.set(text, [...rest, [...openTaken]]);
     return true;
@@ -70,7 +70,7 @@ export class Memo {
     if (known !== undefined) return known;
     const visited = new Map<string, readonly OpenTaken[]>();
     this.#fronts[front] = visited;
-    this.bytes += BYTES_A_FRONT;
+    this.bytes += BYTES_PER_FRONT;
     return visited;
   }
 }
@@ -97,9 +97,9 @@ function textOf(configuration: Configuration): string {
 }
 
 /** V8 limits the number of arguments in one call. */
-const UNITS_A_CALL = 8_192;
+const UNITS_PER_CALL = 8_192;
 
 function fromUnits(units: number[]): string {
-  if (units.length <= UNITS_A_CALL) return String.fromCharCode.apply(undefined, units);
-  return fromUnits(units.slice(0, UNITS_A_CALL)) + fromUnits(units.slice(UNITS_A_CALL));
+  if (units.length <= UNITS_PER_CALL) return String.fromCharCode.apply(undefined, units);
+  return fromUnits(units.slice(0, UNITS_PER_CALL)) + fromUnits(units.slice(UNITS_PER_CALL));
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { anything, correct } from './arbitrary-registers.ts';
+import { arbitraryOperations, correctOperations } from './arbitrary-registers.ts';
 import { finalValues } from './brute-force.ts';
 import { checkRegister } from './check-register.ts';
 import type { ReadOperation, RegisterOperation } from './operation.ts';
@@ -21,7 +21,7 @@ function until(operations: readonly RegisterOperation[], time: number): Register
 describe('compared with a brute-force search', () => {
   test('the verdict is the same for any history', () => {
     fc.assert(
-      fc.property(anything, (operations) => {
+      fc.property(arbitraryOperations, (operations) => {
         const expected = finalValues(operations).size > 0 ? 'linearizable' : 'not-linearizable';
         expect(check(operations).verdict).toBe(expected);
       }),
@@ -31,7 +31,7 @@ describe('compared with a brute-force search', () => {
 
   test('the stuck operation is the first whose return leaves no order, and all possible values are listed', () => {
     fc.assert(
-      fc.property(anything, (operations) => {
+      fc.property(arbitraryOperations, (operations) => {
         const [found] = check(operations).keys;
         const stuck = operations.find(({ id }) => id === found?.stuck);
         if (found === undefined || stuck === undefined) return;
@@ -52,7 +52,7 @@ const tells = (operation: RegisterOperation): boolean => operation.outcome === '
 describe('correct registers', () => {
   test.each(['unique', 'few'] as const)('with %s values are linearizable', (values) => {
     fc.assert(
-      fc.property(correct(values), (operations) => {
+      fc.property(correctOperations(values), (operations) => {
         expect(check(operations)).toMatchObject({ verdict: 'linearizable', keys: [] });
       }),
       { numRuns: 500 },
@@ -87,23 +87,28 @@ const wrongWrites: Readonly<Record<string, (read: ReadOperation, all: Operations
 describe('one wrong read among correct ones is the reported operation', () => {
   test.each(Object.entries(wrongWrites))('%s', (_, wrong) => {
     fc.assert(
-      fc.property(correct('unique'), fc.nat(), fc.nat(), (operations, anyRead, anyWrite) => {
-        const injected = operations.flatMap((read) => {
-          if (read.f !== 'read' || read.outcome !== 'ok') return [];
-          const own = operations.filter(({ key }) => key === read.key);
-          return wrong(read, own).map(({ id }) => ({ ...read, output: id }));
-        });
-        fc.pre(injected.length > 0);
-        const read = injected[(anyRead * 61 + anyWrite) % injected.length] as ReadOperation;
-        expectStuck(operations, read);
-      }),
+      fc.property(
+        correctOperations('unique'),
+        fc.nat(),
+        fc.nat(),
+        (operations, anyRead, anyWrite) => {
+          const injected = operations.flatMap((read) => {
+            if (read.f !== 'read' || read.outcome !== 'ok') return [];
+            const own = operations.filter(({ key }) => key === read.key);
+            return wrong(read, own).map(({ id }) => ({ ...read, output: id }));
+          });
+          fc.pre(injected.length > 0);
+          const read = injected[(anyRead * 61 + anyWrite) % injected.length] as ReadOperation;
+          expectStuck(operations, read);
+        },
+      ),
       { numRuns: 300 },
     );
   });
 
   test('read of a value that was never written, and of an empty register after a write', () => {
     fc.assert(
-      fc.property(correct('unique'), fc.nat(), (operations, any) => {
+      fc.property(correctOperations('unique'), fc.nat(), (operations, any) => {
         const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
         fc.pre(reads.length > 0);
         const read = reads[any % reads.length] as ReadOperation;
@@ -127,7 +132,7 @@ function expectStuck(operations: Operations, read: ReadOperation): void {
 }
 
 test('the result is the same in any input order and on a second run', () => {
-  const shuffled = anything.chain((operations) =>
+  const shuffled = arbitraryOperations.chain((operations) =>
     fc.tuple(
       fc.constant(operations),
       fc.shuffledSubarray([...operations], { minLength: operations.length }),

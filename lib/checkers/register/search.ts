@@ -48,12 +48,12 @@ export function search(history: KeyHistory, { until, now, bytes }: Limits): Sear
         tried: 0,
       });
     }
-    if (!goOn(configuration, branches)) return { found: 'no order', memo };
+    if (!takeNextStep(configuration, branches)) return { found: 'no order', memo };
   }
 }
 
 /** Takes the next untried step, starting with the latest branch. Returns false if there is none. */
-function goOn(configuration: Configuration, branches: Branch[]): boolean {
+function takeNextStep(configuration: Configuration, branches: Branch[]): boolean {
   for (let branch = branches.at(-1); branch !== undefined; branch = branches.at(-1)) {
     const index = branch.untried[branch.tried];
     if (index !== undefined) {

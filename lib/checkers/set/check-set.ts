@@ -8,7 +8,7 @@ import { phantomsIn } from './phantoms.ts';
 import { inOrder, referrer } from './read-order.ts';
 import { recoveredIn } from './recovered.ts';
 import { Scanner } from './scanner.ts';
-import { lastWord, sweep } from './sweep.ts';
+import { presentAtEnd, scanReads } from './sweep.ts';
 import type { SetHistory, SetResult } from './types.ts';
 import { vanishedIn } from './vanished.ts';
 
@@ -26,8 +26,8 @@ export function checkSet({ adds, reads, finalReads }: SetHistory): SetResult {
   const ordered = inOrder(reads);
   const scanner = new Scanner(elements);
   const finals = scanFinals(finalReads, ordered.length, elements, scanner);
-  const last = lastWord({ elements, reads: ordered, finals, scanner });
-  const during = sweep({ elements, reads: ordered, finals, scanner, last });
+  const last = presentAtEnd({ elements, reads: ordered, finals, scanner });
+  const during = scanReads({ elements, reads: ordered, finals, scanner, last });
   const scanned = { elements, finals, seen: during.seen, referTo: referrer(ordered, finals) };
   return {
     attempted: elements.size,

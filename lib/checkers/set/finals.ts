@@ -1,10 +1,10 @@
 import { type Bits, combine, firstBits, noBits } from './bits.ts';
 import type { Elements } from './elements.ts';
-import type { Scanner, Sighting } from './scanner.ts';
+import type { ReadContents, Scanner } from './scanner.ts';
 import type { FinalRead } from './types.ts';
 
 /** A final read and its contents. */
-export interface ScannedFinal extends Sighting {
+export interface ScannedFinal extends ReadContents {
   readonly read: FinalRead;
   readonly position: number;
 }
@@ -42,7 +42,7 @@ export function scanFinals(
 }
 
 /** The elements in all of the reads. Empty if there are no reads. */
-export function intersection(reads: readonly Sighting[], size: number): Bits {
+export function intersection(reads: readonly ReadContents[], size: number): Bits {
   return reads
     .map(({ present }) => present)
     .reduce(
@@ -52,7 +52,7 @@ export function intersection(reads: readonly Sighting[], size: number): Bits {
 }
 
 /** The elements in at least one of the reads. */
-export function union(reads: readonly Sighting[], size: number): Bits {
+export function union(reads: readonly ReadContents[], size: number): Bits {
   return reads
     .map(({ present }) => present)
     .reduce((one, other) => combine(one, other, (a, b) => a | b), noBits(size));

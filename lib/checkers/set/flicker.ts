@@ -2,7 +2,7 @@ import { EXAMPLES, Worst } from '../examples.ts';
 import { type Bits, countBits, eachBit, noBits, wordOf } from './bits.ts';
 import { elementAt } from './counted-bits.ts';
 import type { Elements } from './elements.ts';
-import type { SweptRead } from './stale-reads.ts';
+import type { ScannedRead } from './stale-reads.ts';
 import type { Flicker, Read, SetResult } from './types.ts';
 
 interface Settings {
@@ -51,7 +51,7 @@ export class Flickers {
     this.#since = new Int32Array(size);
   }
 
-  inspect({ present, seen, position }: SweptRead): void {
+  inspect({ present, seen, position }: ScannedRead): void {
     const { last } = this.#settings;
     for (let word = 0; word < present.length; word += 1) {
       const absent = wordOf(seen, word) & ~wordOf(present, word) & wordOf(last, word);

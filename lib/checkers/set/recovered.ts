@@ -7,12 +7,12 @@ import type { ElementReference } from './types.ts';
 
 /** Elements with an unknown outcome that a final read contains. */
 export function recoveredIn({ anywhere }: Finals, elements: Elements): Counted<ElementReference> {
-  const recovered = combine(anywhere, unknownFate(elements), (held, open) => held & open);
+  const recovered = combine(anywhere, indeterminateElements(elements), (held, open) => held & open);
   return countedBits(recovered, (index) => elementAt(elements, index));
 }
 
 /** The elements that were not acknowledged and did not definitely fail. */
-export function unknownFate({ acknowledged, possible, size }: Elements) {
+export function indeterminateElements({ acknowledged, possible, size }: Elements) {
   return combine(
     firstBits(possible, size),
     firstBits(acknowledged, size),

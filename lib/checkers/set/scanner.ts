@@ -2,7 +2,7 @@ import { type Bits, noBits } from './bits.ts';
 import type { Elements } from './elements.ts';
 
 /** The contents of one read. */
-export interface Sighting {
+export interface ReadContents {
   readonly present: Bits;
   /** Values that were never sent, with how often the read contained them. */
   readonly strangers: ReadonlyMap<number, number>;
@@ -32,7 +32,7 @@ export class Scanner {
   }
 
   /** `position` identifies the read in findings. */
-  scan(elements: ArrayLike<number>, position: number): Sighting {
+  scan(elements: ArrayLike<number>, position: number): ReadContents {
     const { index, size } = this.#elements;
     const present = noBits(size);
     const strangers = new Map<number, number>();

@@ -5,7 +5,7 @@ import { acknowledgedBefore, type Elements } from './elements.ts';
 import type { Read, SetResult, StaleRead } from './types.ts';
 
 /** A read, as seen by the pass over all reads in order of invocation. */
-export interface SweptRead {
+export interface ScannedRead {
   readonly read: Read;
   /** From 0, in order of invocation. */
   readonly position: number;
@@ -29,7 +29,7 @@ export class StaleReads {
     this.late = noBits(elements.size);
   }
 
-  inspect(swept: SweptRead): void {
+  inspect(swept: ScannedRead): void {
     const { id, machine, invokedAt } = swept.read;
     const found = this.#missing(swept, acknowledgedBefore(this.#elements, invokedAt));
     if (found.missing === 0) return;
@@ -53,7 +53,7 @@ export class StaleReads {
   }
 
   /** Counts the indexes below `end` that a read lacks. -1 means that there is no such index. */
-  #missing({ present, seen }: SweptRead, end: number) {
+  #missing({ present, seen }: ScannedRead, end: number) {
     const found = { missing: 0, lost: 0, seenBefore: 0, first: -1, firstKept: -1 };
     for (let word = 0; word * 32 < end; word += 1) {
       const absent = below(end, word) & ~wordOf(present, word);

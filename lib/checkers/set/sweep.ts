@@ -16,7 +16,7 @@ interface Reads {
 }
 
 /** The findings from the reads during the run. */
-export interface Swept extends Pick<SetResult, 'flicker' | 'staleReads'> {
+export interface ReadFindings extends Pick<SetResult, 'flicker' | 'staleReads'> {
   readonly seen: Seen;
   /**
    * Elements that were seen or acknowledged before the final reads. Without final reads: before the
@@ -31,7 +31,7 @@ export interface Swept extends Pick<SetResult, 'flicker' | 'staleReads'> {
  * The elements that may have been added and are in every final read. Without final reads, the last
  * read is used.
  */
-export function lastWord({ elements, reads, finals, scanner }: Reads): Bits {
+export function presentAtEnd({ elements, reads, finals, scanner }: Reads): Bits {
   const possible = firstBits(elements.possible, elements.size);
   const read = reads.at(-1);
   if (finals.reads.length === 0 && read === undefined) return noBits(elements.size);
@@ -46,13 +46,13 @@ export function lastWord({ elements, reads, finals, scanner }: Reads): Bits {
  * Visits every read once, in order of invocation, together with the elements that were seen before
  * it began.
  */
-export function sweep({
+export function scanReads({
   elements,
   reads,
   finals,
   scanner,
   last,
-}: Reads & { readonly last: Bits }): Swept {
+}: Reads & { readonly last: Bits }): ReadFindings {
   const sightings = new Sightings(elements);
   const { seen } = sightings;
   const staleReads = new StaleReads(elements, finals.lost);

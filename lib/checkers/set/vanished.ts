@@ -3,7 +3,7 @@ import { countedBits, elementAt } from './counted-bits.ts';
 import { intersection, union } from './finals.ts';
 import { firstSeen } from './phantoms.ts';
 import type { Scanned } from './read-order.ts';
-import { unknownFate } from './recovered.ts';
+import { indeterminateElements } from './recovered.ts';
 import type { SetResult } from './types.ts';
 
 /**
@@ -21,7 +21,7 @@ export function vanishedIn(scanned: Scanned): SetResult['vanished'] {
   const sinceRun = gone(seen.bits, finals.reads);
   const sinceLive = gone(union(live, elements.size), restarted);
   const either = combine(sinceRun, sinceLive, (one, other) => one | other);
-  const vanished = combine(either, unknownFate(elements), (one, other) => one & other);
+  const vanished = combine(either, indeterminateElements(elements), (one, other) => one & other);
   return countedBits(vanished, (index) => ({
     ...elementAt(elements, index),
     seenBy: referTo(firstSeen(index, scanned)),

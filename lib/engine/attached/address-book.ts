@@ -1,7 +1,7 @@
 import type { Addresses } from '../nft-rules.ts';
 
 /** An address, and the network that it is in. */
-export interface Placed {
+export interface NetworkAddress {
   readonly network: string;
   readonly address: string;
 }
@@ -10,7 +10,7 @@ export interface Placed {
  * The last known addresses of each machine. Attached containers may get new ones when they restart.
  */
 export class AddressBook {
-  readonly #places = new Map<string, readonly Placed[]>();
+  readonly #places = new Map<string, readonly NetworkAddress[]>();
   readonly #addresses = new Map<string, readonly string[]>();
 
   /** A live view of the addresses by name. */
@@ -21,7 +21,7 @@ export class AddressBook {
   /**
    * Records addresses and returns whether they changed. A stopped machine keeps its last addresses.
    */
-  note(name: string, places: readonly Placed[]): boolean {
+  note(name: string, places: readonly NetworkAddress[]): boolean {
     const known = this.#addresses.get(name);
     if (places.length === 0 && known !== undefined) return false;
     const addresses = places.map(({ address }) => address);
@@ -47,7 +47,7 @@ export class AddressBook {
   }
 
   /** The IPv4 addresses. The agents support only IPv4. */
-  #four(name: string): readonly Placed[] {
+  #four(name: string): readonly NetworkAddress[] {
     return (this.#places.get(name) ?? []).filter(({ address }) => !address.includes(':'));
   }
 }

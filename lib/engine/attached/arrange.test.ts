@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { arrange, type FoundContainer } from './arrange.ts';
+import { type FoundContainer, groupIntoMachines } from './arrange.ts';
 
 const found = (service: string, more: Partial<FoundContainer> = {}): FoundContainer => ({
   container: `id-of-${service}-${more.number ?? '1'}`,
@@ -13,10 +13,10 @@ const found = (service: string, more: Partial<FoundContainer> = {}): FoundContai
 });
 
 const namesOf = (...all: readonly FoundContainer[]) =>
-  arrange('shop', all).machines.map(({ name }) => name);
+  groupIntoMachines('shop', all).machines.map(({ name }) => name);
 
 test('a container is a machine, named after its service', () => {
-  expect(arrange('shop', [found('web'), found('db')])).toMatchObject({
+  expect(groupIntoMachines('shop', [found('web'), found('db')])).toMatchObject({
     project: 'shop',
     machines: [
       { name: 'db', network: 'own', networks: ['shop_default'], services: [{ name: 'db' }] },
@@ -44,7 +44,7 @@ describe('containers that share a network', () => {
   test.each(['id-of-web-1', 'shop-web-1', 'id-of-w'])(
     'are services of one machine, its owner first: container:%s',
     (web) => {
-      expect(arrange('shop', [joining(web), found('web')]).machines).toMatchObject([
+      expect(groupIntoMachines('shop', [joining(web), found('web')]).machines).toMatchObject([
         { name: 'web', network: 'own', services: [{ name: 'web' }, { name: 'side' }] },
       ]);
     },
@@ -52,14 +52,14 @@ describe('containers that share a network', () => {
 
   test('are services of that machine also if they join it through another container', () => {
     const third = found('third', { networkMode: 'container:shop-side-1', networks: [] });
-    const [machine, ...more] = arrange('shop', [side, third, found('web')]).machines;
+    const [machine, ...more] = groupIntoMachines('shop', [side, third, found('web')]).machines;
     expect(machine?.services.map(({ name }) => name)).toEqual(['web', 'side', 'third']);
     expect(more).toEqual([]);
   });
 
   test('are separate machines if the owner of the network cannot be attached to', () => {
     const gone = found('web', { state: 'exited' });
-    expect(arrange('shop', [side, gone])).toMatchObject({
+    expect(groupIntoMachines('shop', [side, gone])).toMatchObject({
       machines: [{ name: 'side', network: 'foreign', networks: [] }],
       leftAlone: [{ name: 'shop-web-1', because: 'it is not running (exited)' }],
     });
@@ -70,7 +70,7 @@ test.each([
   ['host', 'host'],
   ['none', 'none'],
 ] as const)('in the network mode %s it has no network of its own', (networkMode, network) => {
-  const [machine] = arrange('shop', [found('web', { networkMode })]).machines;
+  const [machine] = groupIntoMachines('shop', [found('web', { networkMode })]).machines;
   expect(machine).toMatchObject({ network, networks: [] });
 });
 
@@ -79,7 +79,7 @@ test.each([
   ['a restarting container', { state: 'restarting' }, 'it is not running (restarting)'],
   ['a one-off container', { oneOff: true }, 'it is a one-off container of docker compose run'],
 ])('%s is left alone, with the reason', (_, more, because) => {
-  expect(arrange('shop', [found('web', more)])).toEqual({
+  expect(groupIntoMachines('shop', [found('web', more)])).toEqual({
     project: 'shop',
     machines: [],
     leftAlone: [{ name: 'shop-web-1', because }],

@@ -19,7 +19,10 @@ export interface FoundContainer extends Omit<AttachedService, 'name'> {
 }
 
 /** Groups containers into machines. Containers that share a network namespace form one machine. */
-export function arrange(project: string, found: readonly FoundContainer[]): AttachedProject {
+export function groupIntoMachines(
+  project: string,
+  found: readonly FoundContainer[],
+): AttachedProject {
   const ordered = found.toSorted(
     (one, other) =>
       one.service.localeCompare(other.service) || Number(one.number) - Number(other.number),

@@ -1,16 +1,16 @@
 import type Docker from 'dockerode';
-import { type AttachedMachine, NOTES } from '../../core/attached-project.ts';
+import { type AttachedMachine, NOTES_SERVICE } from '../../core/attached-project.ts';
 import { monotonicClock } from '../../core/clock.ts';
 import { HarnessError, messageOf } from '../../core/errors.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { MachineNetwork, Vantage } from '../../core/network.ts';
+import type { MachineNetwork, NetworkObserver } from '../../core/network.ts';
 import type { LogLine } from '../../core/platform.ts';
 import { noDisk } from '../no-disk.ts';
 import type { AddressBook } from './address-book.ts';
 import { type AttachedNetwork, attachedNetwork } from './attached-network.ts';
 import { attachedService } from './attached-service.ts';
 import { clientPort } from './client-port.ts';
-import { followed } from './followed.ts';
+import { followAcrossRestarts } from './followed.ts';
 import type { HelperOptions } from './helper.ts';
 import { listeningPorts } from './listening-ports.ts';
 import { restore } from './restore.ts';
@@ -42,7 +42,7 @@ const THIS_HOST = '127.0.0.1';
 export function attachedMachine(options: AttachedMachineOptions): BorrowedMachine {
   const { docker, found, book, onLog, moved } = options;
   const { name } = found;
-  const note = (line: string) => onLog({ machine: name, service: NOTES, line });
+  const note = (line: string) => onLog({ machine: name, service: NOTES_SERVICE, line });
   const network = networkOf(options, note);
   const address = () => (found.network === 'host' ? THIS_HOST : book.addressOf(name));
   /** The listening ports of its network namespace, from any of its containers. */
@@ -52,7 +52,9 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
     let pid = 0;
     let port: number | undefined;
     const isOwner = index === 0 && network !== undefined;
-    const logs = followed(docker, own, (line) => onLog({ machine: name, service: own.name, line }));
+    const logs = followAcrossRestarts(docker, own, (line) =>
+      onLog({ machine: name, service: own.name, line }),
+    );
     return attachedService({
       docker,
       machine: name,
@@ -110,7 +112,7 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
         });
         for (const what of done) note(`${own.name}: ${what}`);
       }
-      if (failures.length > 0) throw notAsFound(name, failures);
+      if (failures.length > 0) throw notRestoredError(name, failures);
     },
   };
 }
@@ -150,7 +152,7 @@ function withoutNetwork(machine: string): MachineNetwork {
 }
 
 /** An observer that shares no network with any other and receives nothing. */
-const nowhere = (name: string): Vantage => ({
+const nowhere = (name: string): NetworkObserver => ({
   name,
   address: '',
   meets: () => false,
@@ -168,7 +170,7 @@ const refuse = (): never => {
   );
 };
 
-const notAsFound = (machine: string, failures: readonly unknown[]): HarnessError =>
+const notRestoredError = (machine: string, failures: readonly unknown[]): HarnessError =>
   new HarnessError(
     'NOT_AS_FOUND',
     `${machine} could not be restored to its original state: ${failures.map(messageOf).join('; ')}`,

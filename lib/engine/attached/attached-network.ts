@@ -1,15 +1,15 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../core/clock.ts';
 import { messageOf } from '../../core/errors.ts';
-import { inTurns } from '../../core/in-turn.ts';
+import { serialQueue } from '../../core/in-turn.ts';
 import type { Instant } from '../../core/instant.ts';
-import type { MachineNetwork, NetworkRule, Vantage } from '../../core/network.ts';
+import type { MachineNetwork, NetworkObserver, NetworkRule } from '../../core/network.ts';
 import { type Agent, startAgent } from '../agent.ts';
 import { machineNetwork } from '../machine-network.ts';
-import { HEARING_PORT } from '../vantage.ts';
+import { PROBE_PORT } from '../vantage.ts';
 import type { AddressBook } from './address-book.ts';
-import { attachedVantage } from './attached-vantage.ts';
-import { FORGET_RULES, forgetRules } from './forget-rules.ts';
+import { attachedObserver } from './attached-vantage.ts';
+import { REMOVE_RULES, removeRules } from './forget-rules.ts';
 import { type HelperOptions, joinHelper } from './helper.ts';
 import { devicesOf, listeningAt } from './seen-inside.ts';
 
@@ -27,7 +27,7 @@ export interface AttachedNetworkOptions {
 
 /** Controls the network of an attached container, through an agent in a helper container. */
 export interface AttachedNetwork extends MachineNetwork {
-  readonly vantage: Vantage;
+  readonly vantage: NetworkObserver;
   /** Removes all rules. */
   leave(): Promise<void>;
   /**
@@ -56,7 +56,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
   const { docker, machine, owner, book, note } = options;
   const { degrader } = options.helper;
   const inForce = new Map<string, NetworkRule>();
-  const inTurn = inTurns();
+  const inTurn = serialQueue();
   let helper: Docker.Container | undefined;
   let life: string | undefined;
   let joined: Joined | undefined;
@@ -72,10 +72,10 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
     part();
     const joining = life;
     helper = await joinHelper(docker, owner, options.helper, helper);
-    await forgetRules(docker, helper);
+    await removeRules(docker, helper);
     const agent = await startAgent(docker, helper, {
-      hearingPort: HEARING_PORT,
-      finally: FORGET_RULES,
+      hearingPort: PROBE_PORT,
+      finally: REMOVE_RULES,
     });
     const devices = await devicesOf(agent);
     const network = machineNetwork({
@@ -130,14 +130,14 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
         });
       }),
     hasRule: (name) => inTurn(async () => (await joinIfItRuns())?.network.hasRule(name) ?? false),
-    vantage: attachedVantage(machine, book, async () => (await inTurn(joinIfItRuns))?.agent),
+    vantage: attachedObserver(machine, book, async () => (await inTurn(joinIfItRuns))?.agent),
     lives: (now) => {
       if (now === life) return;
       life = now;
-      if (inForce.size > 0 && now !== undefined) inTurn(renew).catch(told(note));
+      if (inForce.size > 0 && now !== undefined) inTurn(renew).catch(noteFailure(note));
     },
     renew: async () => {
-      if (inForce.size > 0) await inTurn(renew).catch(told(note));
+      if (inForce.size > 0) await inTurn(renew).catch(noteFailure(note));
     },
     settled: () => inTurn(async () => undefined),
     listening: () => inTurn(async () => listeningAt((await joinIfItRuns())?.agent)),
@@ -147,15 +147,15 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
         const last = helper;
         if (last === undefined || joined === undefined || joined.life !== life) return;
         part();
-        await forgetRules(docker, last).catch(async () => {
+        await removeRules(docker, last).catch(async () => {
           helper = await joinHelper(docker, owner, options.helper, last);
-          await forgetRules(docker, helper);
+          await removeRules(docker, helper);
         });
       }),
   };
 }
 
-const told = (note: (line: string) => void) => (error: unknown) =>
+const noteFailure = (note: (line: string) => void) => (error: unknown) =>
   note(`the active rules could not be applied again: ${messageOf(error)}`);
 
 function thisInstant(): Instant {

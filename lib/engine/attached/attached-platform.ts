@@ -1,19 +1,19 @@
 import type Docker from 'dockerode';
-import { allEnded } from '../../core/all-ended.ts';
-import { type AttachedProject, placesOf } from '../../core/attached-project.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
+import { type AttachedProject, servicesWithMachines } from '../../core/attached-project.ts';
 import { type Journal, noJournal } from '../../core/journal.ts';
 import type { Cluster, Platform, ProvisionOptions } from '../../core/platform.ts';
 import { labels, runLabels } from '../labels.ts';
 import type { LinkDegrader } from '../machine-network.ts';
-import { observedEngine } from '../observed-engine.ts';
+import { monitorDocker } from '../observed-engine.ts';
 import { thisProcess } from '../owner.ts';
-import { goFirst } from '../punctuality.ts';
+import { useRealTimePriority } from '../punctuality.ts';
 import { machineContainerName } from '../run-containers.ts';
 import { removeRun } from '../sweep.ts';
 import { AddressBook } from './address-book.ts';
 import { attachedMachine, type BorrowedMachine } from './attached-machine.ts';
 import { assertFree } from './find-project.ts';
-import { hostPlaces, hostVantages } from './host-places.ts';
+import { hostAddresses, hostObservers } from './host-places.ts';
 
 export interface AttachedPlatformOptions {
   readonly docker: Docker;
@@ -29,19 +29,19 @@ export interface AttachedPlatformOptions {
 export function attachedPlatform(options: AttachedPlatformOptions): Platform {
   const { docker, versions, project } = options;
   const containers = new Map(
-    placesOf(project).map(({ machine, service }) => [
+    servicesWithMachines(project).map(({ machine, service }) => [
       service.container,
       `${machine.name}/${service.name}`,
     ]),
   );
   return {
     versions,
-    ...observedEngine({ docker, containers, hint: ENGINE_GONE }),
+    ...monitorDocker({ docker, containers, hint: DOCKER_GONE_HINT }),
     provision: async (_, provisioning) => {
       await using unfinished = new AsyncDisposableStack();
       // Our labelled helper containers are removed last.
       unfinished.defer(() => removeRun(docker, provisioning.run));
-      unfinished.use(goFirst());
+      unfinished.use(useRealTimePriority());
       const built = await attach(options, provisioning, unfinished);
       const attached = unfinished.move();
       return {
@@ -66,7 +66,7 @@ async function attach(
   };
   progress(`joining the networks of ${project.machines.length} machines`);
   const networks = [...new Set(project.machines.flatMap((machine) => machine.networks))];
-  const clients = cleanUp.use(await hostVantages(book, await hostPlaces(docker, networks)));
+  const clients = cleanUp.use(await hostObservers(book, await hostAddresses(docker, networks)));
   const machines: BorrowedMachine[] = project.machines.map((found) =>
     attachedMachine({
       ...{ docker, found, book, onLog },
@@ -82,14 +82,14 @@ async function attach(
     }),
   );
   cleanUp.defer(async () => {
-    await allEnded(machines.map((machine) => machine.letGo()));
+    await allAfterSettled(machines.map((machine) => machine.letGo()));
   });
   signal?.throwIfAborted();
-  await allEnded(machines.map((machine) => machine.join()));
+  await allAfterSettled(machines.map((machine) => machine.join()));
   // If two processes attached at the same time, at least one now sees the other's helpers.
   await assertFree(docker, project.project, run);
   return { machines, clients };
 }
 
-const ENGINE_GONE =
+const DOCKER_GONE_HINT =
   "See the Docker daemon's log. `blackstart clean` heals the faults that are left in the project's containers.";

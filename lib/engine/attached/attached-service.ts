@@ -7,10 +7,10 @@ import { HarnessError, UsageError } from '../../core/errors.ts';
 import type { Service } from '../../core/service.ts';
 import { serviceStateOf } from '../container-state.ts';
 import { demultiplex } from '../demultiplex.ts';
-import { Door } from '../door.ts';
+import { PauseLock } from '../door.ts';
 import { exec } from '../exec.ts';
 import { cpuShare } from '../pulse.ts';
-import { pauseWhenItFreezes, statusOf, unlessAlready, unlessEnded } from '../refused-orders.ts';
+import { pauseWithRetry, statusOf, unlessAlready, unlessEnded } from '../refused-orders.ts';
 import { reach } from '../tcp.ts';
 import { limitAttached } from './found-limits.ts';
 import { hasProcess, memoryLimit, watchFreezer, watchProcess } from './kernel-view.ts';
@@ -40,7 +40,7 @@ export function attachedService(options: AttachedServiceOptions): Service {
   const { docker, machine, found, address, ownsNetwork } = options;
   const clock: Clock = monotonicClock;
   const container = docker.getContainer(found.container);
-  const door = new Door();
+  const pauseLock = new PauseLock();
   const inspect = async (): Promise<Docker.ContainerInspectInfo> => {
     const info = await container.inspect().catch(unlessRemoved(found.containerName));
     options.seen(info);
@@ -72,7 +72,7 @@ export function attachedService(options: AttachedServiceOptions): Service {
       await container.kill({ signal: 'SIGKILL' }).catch(unlessEnded);
     },
     pause: async () => {
-      await door.close(() => pauseWhenItFreezes(container, clock));
+      await pauseLock.close(() => pauseWithRetry(container, clock));
     },
     resume: async () => {
       if ((await inspect()).State.Paused) await container.unpause();
@@ -85,7 +85,7 @@ export function attachedService(options: AttachedServiceOptions): Service {
       return bytes / MIB >= total / MIB - 1 ? undefined : bytes / MIB;
     },
     cpuShare: (how) =>
-      door.enter(async () => {
+      pauseLock.enter(async () => {
         const tools = ['sh', '-c', 'command -v date && command -v getconf'];
         const isThere = await exec(docker, container, tools).then(
           ({ exitCode }) => exitCode === 0,
@@ -117,7 +117,7 @@ export function attachedService(options: AttachedServiceOptions): Service {
       const outputs = demultiplex(docker, Readable.from([said]));
       return (await Promise.all(outputs.map((output) => text(output)))).join('').split('\n');
     },
-    exec: (command) => door.enter(() => exec(docker, container, command)),
+    exec: (command) => pauseLock.enter(() => exec(docker, container, command)),
     reach: (port = options.port()) => {
       if (port === undefined) throw new RangeError(`${machine}/${found.name} has no port`);
       return reach({ address: address(), port }, { withinMs: REACH_WITHIN_MS });

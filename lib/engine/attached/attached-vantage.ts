@@ -1,17 +1,17 @@
-import type { Vantage } from '../../core/network.ts';
+import type { NetworkObserver } from '../../core/network.ts';
 import type { Agent } from '../agent.ts';
-import { agentVantage } from '../vantage.ts';
+import { agentObserver } from '../vantage.ts';
 import type { AddressBook } from './address-book.ts';
 
 /**
  * The network observer of an attached machine, at its current address. It is silent while the
  * machine is stopped.
  */
-export function attachedVantage(
+export function attachedObserver(
   name: string,
   book: AddressBook,
   agentNow: () => Promise<Agent | undefined>,
-): Vantage {
+): NetworkObserver {
   return {
     name,
     get address() {
@@ -25,19 +25,19 @@ export function attachedVantage(
       const agent = await agentNow();
       const address = book.addressFrom(name, to.name);
       if (agent === undefined || address === undefined) return;
-      await agentVantage(name, '', agent).send({ ...to, address }, datagrams);
+      await agentObserver(name, '', agent).send({ ...to, address }, datagrams);
     },
     heard: async (token) => {
       const agent = await agentNow();
       if (agent === undefined) return [];
-      const receipts = await agentVantage(name, '', agent).heard(token);
-      return receipts.map((receipt) => heardAs(receipt, book));
+      const receipts = await agentObserver(name, '', agent).heard(token);
+      return receipts.map((receipt) => withPrimaryAddress(receipt, book));
     },
   };
 }
 
 /** Replaces the sender's address in a receipt with that machine's primary address. */
-export function heardAs<Heard extends { readonly from: string }>(
+export function withPrimaryAddress<Heard extends { readonly from: string }>(
   receipt: Heard,
   book: AddressBook,
 ): Heard {

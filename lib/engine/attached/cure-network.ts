@@ -3,13 +3,13 @@ import { HarnessError, messageOf } from '../../core/errors.ts';
 import { helperRun, labels } from '../labels.ts';
 import { statusOf } from '../refused-orders.ts';
 import { removeRun } from '../sweep.ts';
-import { forgetRules } from './forget-rules.ts';
+import { removeRules } from './forget-rules.ts';
 
 /**
  * Removes all Blackstart rules, of any process, from the network of an attached container. It uses
  * a temporary helper container. A stopped container has no rules.
  */
-export async function cureNetwork(docker: Docker, container: string): Promise<void> {
+export async function healNetwork(docker: Docker, container: string): Promise<void> {
   const short = container.slice(0, 12);
   const { run, labels: marks } = helperRun(`cure-${short}`);
   await using cleanUp = new AsyncDisposableStack();
@@ -23,7 +23,7 @@ export async function cureNetwork(docker: Docker, container: string): Promise<vo
       HostConfig: { NetworkMode: `container:${container}`, CapAdd: ['NET_ADMIN'] },
     });
     await helper.start();
-    await forgetRules(docker, helper);
+    await removeRules(docker, helper);
   } catch (error) {
     if (!(await isRunning(docker, container))) return;
     throw error;

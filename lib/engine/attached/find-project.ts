@@ -3,7 +3,7 @@ import type { AttachedProject, PublishedPort } from '../../core/attached-project
 import { UsageError } from '../../core/errors.ts';
 import { labels } from '../labels.ts';
 import { ownerState } from '../owner.ts';
-import { arrange, type FoundContainer } from './arrange.ts';
+import { type FoundContainer, groupIntoMachines } from './arrange.ts';
 
 /** The labels that Compose puts on its containers. */
 export const composeLabels = {
@@ -38,7 +38,7 @@ export async function findProject(docker: Docker, project: string): Promise<Atta
   assertForeign(project, found);
   await assertFree(docker, project);
   const containers = await Promise.all(found.map(({ Id }) => foundContainer(docker, Id)));
-  const arranged = arrange(
+  const arranged = groupIntoMachines(
     project,
     containers.filter((one) => one !== undefined),
   );

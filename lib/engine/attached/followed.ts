@@ -5,7 +5,7 @@ import { messageOf } from '../../core/errors.ts';
 import { type Following, followLogs } from '../service-logs.ts';
 
 /** Follows a container's log from now on, across restarts. */
-export function followed(
+export function followAcrossRestarts(
   docker: Docker,
   found: AttachedService,
   onLine: (line: string) => void,

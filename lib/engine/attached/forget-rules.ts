@@ -8,7 +8,7 @@ import { RULES } from '../nft-rules.ts';
  * A script that removes all our rules from the network namespace that it runs in, and prints any
  * that remain. Our rules are recognised by name.
  */
-export const FORGET_RULES = `
+export const REMOVE_RULES = `
 ours() { nft list tables | grep ' ${RULES}'; }
 ours | while read -r table family name; do nft delete table "$family" "$name"; done
 tc qdisc show | while read -r qdisc kind handle dev device rest; do
@@ -18,8 +18,8 @@ done
 `;
 
 /** Removes all our rules. Rejects with the remaining rules if there are any. */
-export async function forgetRules(docker: Docker, helper: Docker.Container): Promise<void> {
-  const { exitCode, output } = await exec(docker, helper, ['sh', '-c', FORGET_RULES]);
+export async function removeRules(docker: Docker, helper: Docker.Container): Promise<void> {
+  const { exitCode, output } = await exec(docker, helper, ['sh', '-c', REMOVE_RULES]);
   if (exitCode === 0) return;
   throw new HarnessError(
     'RULES',

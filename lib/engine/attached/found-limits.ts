@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
-import type { FoundLimits } from '../../core/attached-project.ts';
+import type { ContainerLimits } from '../../core/attached-project.ts';
 import type { Limits } from '../../core/service.ts';
-import { updateAsItIs } from '../limits.ts';
+import { updateInAnyState } from '../limits.ts';
 
 const PERIOD_US = 100_000;
 const MIB = 2 ** 20;
@@ -14,7 +14,7 @@ const NANO = 1e9;
 export async function limitAttached(
   docker: Docker,
   container: Docker.Container,
-  found: FoundLimits,
+  found: ContainerLimits,
   { cpus, memoryMiB }: Limits,
 ): Promise<void> {
   const now = limitsNow(await container.inspect());
@@ -25,13 +25,13 @@ export async function limitAttached(
       ? {}
       : memoryUpdate(found, memoryMiB, all)),
   };
-  if (Object.keys(wanted).length > 0) await updateAsItIs(container, wanted);
+  if (Object.keys(wanted).length > 0) await updateInAnyState(container, wanted);
 }
 
 /** The current limits, as Docker stores them. */
 export const limitsNow = ({
   HostConfig: { NanoCpus, CpuQuota, CpuPeriod, Memory, MemorySwap },
-}: Docker.ContainerInspectInfo): FoundLimits => ({
+}: Docker.ContainerInspectInfo): ContainerLimits => ({
   nanoCpus: NanoCpus ?? 0,
   cpuQuota: CpuQuota ?? 0,
   cpuPeriod: CpuPeriod ?? 0,
@@ -40,20 +40,24 @@ export const limitsNow = ({
 });
 
 /** Whether the effective limits are equal. A limit of all the host's memory counts as no limit. */
-export const sameLimits = (one: FoundLimits, other: FoundLimits, memoryTotal: number): boolean =>
-  sameCpus(one, other) && sameMemory(one, other, memoryTotal);
+export const sameLimits = (
+  one: ContainerLimits,
+  other: ContainerLimits,
+  memoryTotal: number,
+): boolean => sameCpus(one, other) && sameMemory(one, other, memoryTotal);
 
-const sameCpus = (one: FoundLimits, other: FoundLimits): boolean => cpusOf(one) === cpusOf(other);
+const sameCpus = (one: ContainerLimits, other: ContainerLimits): boolean =>
+  cpusOf(one) === cpusOf(other);
 
-const cpusOf = ({ nanoCpus, cpuQuota, cpuPeriod }: FoundLimits): number => {
+const cpusOf = ({ nanoCpus, cpuQuota, cpuPeriod }: ContainerLimits): number => {
   if (nanoCpus > 0) return nanoCpus / NANO;
   return cpuQuota > 0 ? cpuQuota / (cpuPeriod || PERIOD_US) : Number.POSITIVE_INFINITY;
 };
 
-const sameMemory = (one: FoundLimits, other: FoundLimits, total: number): boolean =>
+const sameMemory = (one: ContainerLimits, other: ContainerLimits, total: number): boolean =>
   memoryOf(one, total) === memoryOf(other, total);
 
-const memoryOf = ({ memory }: FoundLimits, total: number): number =>
+const memoryOf = ({ memory }: ContainerLimits, total: number): number =>
   memory === 0 || memory >= total ? Number.POSITIVE_INFINITY : memory;
 
 /**
@@ -61,7 +65,7 @@ const memoryOf = ({ memory }: FoundLimits, total: number): number =>
  * container/container_unix.go). It also cannot remove a period. So a container without a period
  * never gets one, or its owner could no longer run `docker update --cpus`.
  */
-export function cpuUpdate(found: FoundLimits, cpus: number | undefined): object {
+export function cpuUpdate(found: ContainerLimits, cpus: number | undefined): object {
   if (found.nanoCpus > 0) {
     return { NanoCpus: cpus === undefined ? found.nanoCpus : Math.round(cpus * NANO) };
   }
@@ -74,7 +78,11 @@ export function cpuUpdate(found: FoundLimits, cpus: number | undefined): object 
 }
 
 /** Docker cannot remove a memory limit, so the host's total memory is set instead. */
-function memoryUpdate(found: FoundLimits, memoryMiB: number | undefined, total: number): object {
+function memoryUpdate(
+  found: ContainerLimits,
+  memoryMiB: number | undefined,
+  total: number,
+): object {
   if (memoryMiB !== undefined) return { Memory: Math.round(memoryMiB * MIB), MemorySwap: -1 };
   return { Memory: found.memory || total, MemorySwap: found.memorySwap || -1 };
 }

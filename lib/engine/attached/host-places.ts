@@ -1,16 +1,16 @@
 import { networkInterfaces } from 'node:os';
 import type Docker from 'dockerode';
-import { CLIENTS, type Receipt, type Vantage } from '../../core/network.ts';
+import { CLIENTS, type NetworkObserver, type Receipt } from '../../core/network.ts';
 import { overlaps } from '../subnet.ts';
-import { hostVantage } from '../vantage.ts';
-import type { AddressBook, Placed } from './address-book.ts';
-import { heardAs } from './attached-vantage.ts';
+import { hostObserver } from '../vantage.ts';
+import type { AddressBook, NetworkAddress } from './address-book.ts';
+import { withPrimaryAddress } from './attached-vantage.ts';
 
 /** This host's addresses in these networks. It has none in a network that is not bridged to it. */
-export async function hostPlaces(
+export async function hostAddresses(
   docker: Docker,
   networks: readonly string[],
-): Promise<readonly Placed[]> {
+): Promise<readonly NetworkAddress[]> {
   const own = Object.values(networkInterfaces()).flatMap((all) => all ?? []);
   const places = await Promise.all(
     networks.map(async (network) => {
@@ -26,15 +26,15 @@ export async function hostPlaces(
 }
 
 /** The network observer on this host, with one socket in each network. */
-export async function hostVantages(
+export async function hostObservers(
   book: AddressBook,
-  places: readonly Placed[],
-): Promise<Vantage & Disposable> {
-  const own = new Map<string, Vantage & Disposable>();
+  places: readonly NetworkAddress[],
+): Promise<NetworkObserver & Disposable> {
+  const own = new Map<string, NetworkObserver & Disposable>();
   for (const { address } of places) {
     // Skip an address whose port another process already listens on.
-    const vantage = await hostVantage(address).catch(() => undefined);
-    if (vantage !== undefined) own.set(address, vantage);
+    const observer = await hostObserver(address).catch(() => undefined);
+    if (observer !== undefined) own.set(address, observer);
   }
   book.note(
     CLIENTS,
@@ -51,11 +51,11 @@ export async function hostVantages(
     },
     heard: async (token) => {
       const all: Receipt[] = [];
-      for (const vantage of own.values()) all.push(...(await vantage.heard(token)));
-      return all.map((receipt) => heardAs(receipt, book));
+      for (const observer of own.values()) all.push(...(await observer.heard(token)));
+      return all.map((receipt) => withPrimaryAddress(receipt, book));
     },
     [Symbol.dispose]: () => {
-      for (const vantage of own.values()) vantage[Symbol.dispose]();
+      for (const observer of own.values()) observer[Symbol.dispose]();
     },
   };
 }

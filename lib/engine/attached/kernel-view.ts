@@ -20,7 +20,7 @@ export const hasProcess = ({ container, pid }: Watched): boolean =>
 
 const cgroupsOf = (pid: number): string => readIfThere(`/proc/${pid}/cgroup`) ?? '';
 
-const LOOK_MS = 2;
+const POLL_MS = 2;
 
 /** Watches for the time at which a process exits. Sees nothing if it runs on another kernel. */
 export function watchProcess(watched: Watched, clock: Clock): DeathWatch {
@@ -33,7 +33,7 @@ export function watchProcess(watched: Watched, clock: Clock): DeathWatch {
         goneAt = clock.now();
         return;
       }
-      await clock.sleep(LOOK_MS);
+      await clock.sleep(POLL_MS);
     }
   })();
   return {
@@ -65,7 +65,7 @@ export function watchFreezer(watched: Watched, clock: Clock): PulseWatch | undef
   const stopping = new AbortController();
   let thawedAt = clock.now();
   let gapMs = BEAT_MS;
-  const look = () => {
+  const poll = () => {
     if (!hasProcess(watched) || isFrozen(path)) return;
     const now = clock.now();
     gapMs = now - thawedAt;
@@ -74,11 +74,11 @@ export function watchFreezer(watched: Watched, clock: Clock): PulseWatch | undef
   const watching = (async () => {
     while (!stopping.signal.aborted) {
       await clock.sleep(BEAT_MS, stopping.signal).catch(() => 'it is enough');
-      look();
+      poll();
     }
   })();
   return {
-    toldBy: 'the kernel’s freezer',
+    reportedBy: 'the kernel’s freezer',
     last: () => ({ at: thawedAt, uncertaintyMs: Math.max(BEAT_MS, gapMs) + BEAT_MS }),
     [Symbol.asyncDispose]: async () => {
       stopping.abort();

@@ -32,7 +32,7 @@ export async function restore(
 }
 
 /** How a container differs from its original state; empty if it does not. Changes nothing. */
-export async function unlikeFound(
+export async function changesSinceAttach(
   docker: Docker,
   found: Pick<AttachedService, 'container' | 'limits'>,
 ): Promise<readonly string[]> {

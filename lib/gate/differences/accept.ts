@@ -1,6 +1,6 @@
 import { matchesGlob } from 'node:path';
 import { type Difference, matchesPattern } from '../../configuration/difference.ts';
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 
 /**
  * Accepts a `not judged` difference if an `--accept` pattern matches it. Otherwise adds a hint on
@@ -11,10 +11,10 @@ export function withAccepted(difference: Difference, patterns: readonly string[]
   const { file, setting } = difference;
   const pattern = patterns.find((one) => namesFile(one, file) || namesSetting(one, setting));
   if (pattern !== undefined) {
-    return { ...difference, status: 'accepted', reason: `by --accept ${inShell(pattern)}` };
+    return { ...difference, status: 'accepted', reason: `by --accept ${shellQuote(pattern)}` };
   }
   const name = setting ?? file;
-  const option = `--accept${name.startsWith('-') ? '=' : ' '}${inShell(name)}`;
+  const option = `--accept${name.startsWith('-') ? '=' : ' '}${shellQuote(name)}`;
   return { ...difference, next: `review it yourself, then add ${option}` };
 }
 

@@ -1,10 +1,10 @@
 import { relative } from 'node:path';
 import type { Difference } from '../../configuration/difference.ts';
-import { onMachineOf } from '../../configuration/each-machine.ts';
+import { copyOnSameMachine } from '../../configuration/each-machine.ts';
 import type { Files } from '../../configuration/files.ts';
 import type { Layer, LayerFile } from '../../configuration/layer.ts';
-import { leftOut } from '../../configuration/left-out.ts';
-import { onTop } from '../../configuration/on-top.ts';
+import { missingFiles } from '../../configuration/left-out.ts';
+import { overlay } from '../../configuration/on-top.ts';
 import { originOf } from '../../configuration/place-in.ts';
 import { inReadingOrder } from '../../configuration/reading-order.ts';
 
@@ -27,7 +27,7 @@ export interface WrittenPair {
  * machine.
  */
 export function writtenInFolders(candidate: Layer, baseline: Layer): readonly WrittenPair[] {
-  const { stay } = leftOut(baseline.files, candidate.files);
+  const { stay } = missingFiles(baseline.files, candidate.files);
   const sides = [inReadingOrder(baseline.files), inReadingOrder(candidate.files, stay)] as const;
   const folderOf = ({ path }: LayerFile): string =>
     pathsOf(candidate).includes(path) ? candidate.folder : baseline.folder;
@@ -37,7 +37,11 @@ export function writtenInFolders(candidate: Layer, baseline: Layer): readonly Wr
   );
   return [undefined, ...[...machines.values()].map(([machine]) => machine)].map((machine) => {
     const written = (files: readonly LayerFile[]): Written =>
-      stack(new Map(), machine ? files.map((file) => onMachineOf(machine, file)) : files, folderOf);
+      stack(
+        new Map(),
+        machine ? files.map((file) => copyOnSameMachine(machine, file)) : files,
+        folderOf,
+      );
     return { before: written(sides[0]), after: written(sides[1]) };
   });
 }
@@ -69,7 +73,7 @@ function stack(
   order: readonly LayerFile[],
   folderOf: (file: LayerFile) => string,
 ): Written {
-  const { files, places } = onTop(
+  const { files, places } = overlay(
     { files: order, whole: [], order },
     { files: below, places: new Map() },
   );

@@ -9,7 +9,7 @@ import { chaos } from '../../core/chaos.ts';
 import { edge } from '../../systems/edge/index.ts';
 import { galera } from '../../systems/galera/index.ts';
 import { redisSentinel } from '../../systems/redis/index.ts';
-import { NothingToTell } from '../nothing-to-tell.ts';
+import { VerdictWithoutRuns } from '../nothing-to-tell.ts';
 import { prepareGate } from '../prepare-gate.ts';
 import { defaultMargin } from '../verdict/margin.ts';
 
@@ -152,7 +152,7 @@ function gate(candidate: string, accept: readonly string[] = [], baseline = toda
     const lines = outlook.differences.map(differenceLine);
     return { canPass: outlook.plan.outOfSight?.length === 0, lines, because: '' };
   } catch (error) {
-    if (!(error instanceof NothingToTell)) throw error;
+    if (!(error instanceof VerdictWithoutRuns)) throw error;
     const lines = error.differences.map(differenceLine);
     return { canPass: error.verdict === 'pass', lines, because: error.message };
   }

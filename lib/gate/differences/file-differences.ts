@@ -2,7 +2,7 @@ import { relative } from 'node:path';
 import type { Difference } from '../../configuration/difference.ts';
 import type { Files } from '../../configuration/files.ts';
 import type { Layer } from '../../configuration/layer.ts';
-import { leftOut } from '../../configuration/left-out.ts';
+import { missingFiles } from '../../configuration/left-out.ts';
 import { copiesOf } from './as-written.ts';
 import { type ChangedPath, changedPaths, pathKey } from './changed-paths.ts';
 
@@ -75,7 +75,7 @@ function whyNotJudged(
   const layer = change === 'removed' ? baseline : candidate;
   if (layer?.read.includes(file) !== true) return 'no run uses this file';
   if (change === 'removed') {
-    const { gone } = leftOut(layer.files, candidate.files);
+    const { gone } = missingFiles(layer.files, candidate.files);
     const isGone = gone.some((one) => copiesOf(layer, one).includes(file));
     // An included file is compared as lines of the file that includes it.
     const isPart = !layer.files.some((one) => copiesOf(layer, one).includes(file));

@@ -7,7 +7,7 @@ import { readLayer } from '../../configuration/layer.ts';
 import { chaos } from '../../core/chaos.ts';
 import { controlPlane } from '../../systems/control-plane/index.ts';
 import { compareFiles } from '../arms.ts';
-import { NothingToTell } from '../nothing-to-tell.ts';
+import { VerdictWithoutRuns } from '../nothing-to-tell.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -44,7 +44,7 @@ function said(was: string, is: string): string {
     compareFiles([scenario], { baseline, candidate: layer('candidate', is) });
     return 'runs';
   } catch (error) {
-    if (!(error instanceof NothingToTell)) throw error;
+    if (!(error instanceof VerdictWithoutRuns)) throw error;
     return [`${error.verdict}: ${error.message}`, ...error.differences.map(differenceLine)].join(
       '\n',
     );

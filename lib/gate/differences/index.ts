@@ -7,7 +7,7 @@ import { type WrittenPair, writtenInFolders, writtenOnScenario } from './as-writ
 import { fileDifferences } from './file-differences.ts';
 import { newRisks } from './new-risks.ts';
 import { orderDifferences, settingDifferences } from './setting-differences.ts';
-import { unreadLines } from './unread-lines.ts';
+import { unparsedLines } from './unread-lines.ts';
 
 /** Differences that need attention come first. */
 const ORDER: readonly DifferenceStatus[] = [
@@ -56,5 +56,5 @@ function fromScenarios(candidate: Layer, arms: readonly Arms[]): readonly Differ
 const differencesIn = (pair: WrittenPair, arms: readonly Arms[]): readonly Difference[] => [
   ...settingDifferences(pair, arms),
   ...orderDifferences(pair, arms),
-  ...unreadLines(pair),
+  ...unparsedLines(pair),
 ];

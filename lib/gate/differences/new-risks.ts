@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import type { Difference } from '../../configuration/difference.ts';
 import type { Layer, LayerFile } from '../../configuration/layer.ts';
-import { leftOut } from '../../configuration/left-out.ts';
+import { missingFiles } from '../../configuration/left-out.ts';
 import { inReadingOrder, textsLike } from '../../configuration/reading-order.ts';
 import type { Risks } from '../../core/file-kind.ts';
 
@@ -12,7 +12,7 @@ import type { Risks } from '../../core/file-kind.ts';
 export function newRisks(candidate: Layer, baseline: Layer | undefined): readonly Difference[] {
   if (baseline === undefined) return [];
   const before = inReadingOrder(baseline.files);
-  const after = inReadingOrder(candidate.files, leftOut(before, candidate.files).stay);
+  const after = inReadingOrder(candidate.files, missingFiles(before, candidate.files).stay);
   const isChanged = ({ system, name, text }: LayerFile): boolean =>
     !before.some((one) => one.system === system && one.name === name && one.text === text);
   const files = candidate.files.toSorted(

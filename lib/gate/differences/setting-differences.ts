@@ -8,14 +8,14 @@ import {
   forAnyMachine,
   isNotUnderstood,
   keyOf,
+  maskedSettings,
   notUnderstoodKey,
   settingsIn,
-  shownSettings,
 } from '../../configuration/settings-in.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { shortList } from '../../core/short-list.ts';
 import type { Arms } from '../arms.ts';
-import { whyBeyondRuns } from '../beyond-runs.ts';
+import { whyUntestable } from '../beyond-runs.ts';
 import { isReordered } from '../order-of.ts';
 import type { Written, WrittenPair } from './as-written.ts';
 import { exercisedAmong } from './exercised.ts';
@@ -43,7 +43,7 @@ export function settingDifferences(
     name: scenario.name,
     exercised: exercisedAmong(changed, inRun),
   }));
-  return shownSettings(changed).map((shown, index) => {
+  return maskedSettings(changed).map((shown, index) => {
     const setting = changed[index] ?? shown;
     const [program = '', ...rest] = shown.where.split(': ');
     const { kind, ...place } = places.get(setting.where) ?? { file: [program, ...rest].join('/') };
@@ -91,7 +91,7 @@ function judge(
   if (kind !== undefined && isHarmless(kind, name, [setting.before, setting.after])) {
     return { status: 'harmless', reason: HARMLESS };
   }
-  const why = whyBeyondRuns(setting);
+  const why = whyUntestable(setting);
   if (why !== undefined)
     return { status: 'not judged', reason: `runs cannot test it, because ${why}` };
   return exercisedBy(scenarios);
@@ -128,9 +128,9 @@ function placesIn(
 ): readonly (readonly [string, Place])[] {
   return kindsIn(files).flatMap((kind) => {
     const { settings, notUnderstood } = kind.read(filesOf(files, kind.system));
-    const textOf = (one: FoundSetting): string => `${keyOf(kind.program, one)} ${one.value}`;
+    const textOf = (one: ParsedSetting): string => `${keyOf(kind.program, one)} ${one.value}`;
     const known = new Set(kind.read(filesOf(other, kind.system)).settings.map(textOf));
-    const isNew = (one: FoundSetting): number => Number(!known.has(textOf(one)));
+    const isNew = (one: ParsedSetting): number => Number(!known.has(textOf(one)));
     const placeOf = ({ file, line }: { file: string; line: number }): Place => {
       const path = `${kind.system}/${file}`;
       return { kind, ...(originOf(path, line) ?? { file: `${path} of the scenario` }) };

@@ -6,7 +6,7 @@ export const notJudged = (differences: readonly Difference[]): readonly Differen
   differences.filter(({ status }) => status === 'not judged');
 
 /** Why these differences prevent a pass; undefined if they do not. */
-export function notJudgedWords(differences: readonly Difference[]): string | undefined {
+export function describeNotJudged(differences: readonly Difference[]): string | undefined {
   const [first, ...more] = notJudged(differences);
   if (first === undefined) return undefined;
   return more.length === 0
@@ -15,7 +15,7 @@ export function notJudgedWords(differences: readonly Difference[]): string | und
 }
 
 /** A suffix for the verdict that lists what the user accepted; empty if nothing was accepted. */
-export function acceptedWords(differences: readonly Difference[]): string {
+export function describeAccepted(differences: readonly Difference[]): string {
   const names = differences
     .filter(({ status }) => status === 'accepted')
     .map(({ file, setting }) => (setting === undefined ? file : `${setting} in ${file}`));

@@ -3,7 +3,7 @@ import type { Difference } from '../../configuration/difference.ts';
 import { fileKinds, type KnownFile } from '../../configuration/file-kinds.ts';
 import { filesOf } from '../../configuration/files.ts';
 import { knownNamesOf } from '../../configuration/known-names.ts';
-import type { Reading, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedConfig } from '../../core/found-setting.ts';
 import type { Written, WrittenPair } from './as-written.ts';
 import { isOfKind } from './setting-differences.ts';
 
@@ -20,13 +20,13 @@ const WORD = /\w+/g;
  * Each test parses the whole file again. After this many words in one file, the rest are not
  * judged.
  */
-const MOST_TESTS = 300;
+const MAX_TESTS = 300;
 
 /**
  * Changed lines with a word, outside comments, that Blackstart's parser ignores. Without this
  * check, a change in a parser's blind spot would be reported as `same meaning`.
  */
-export function unreadLines({ before, after }: WrittenPair): readonly Difference[] {
+export function unparsedLines({ before, after }: WrittenPair): readonly Difference[] {
   const files = [...new Set([...before.files.keys(), ...after.files.keys()])].flatMap((path) => {
     const kind = fileKinds().find((one) => isOfKind(one, path));
     const [was = '', is = ''] = [before.files.get(path), after.files.get(path)];
@@ -132,7 +132,7 @@ function ignoredAmong(
   for (const word of words.filter((one) => !isInSetting(one))) {
     if (ignored.has(word.line)) continue;
     tests += 1;
-    if (tests > MOST_TESTS || !matters(word)) ignored.add(word.line);
+    if (tests > MAX_TESTS || !matters(word)) ignored.add(word.line);
   }
   return [...ignored];
 }
@@ -141,13 +141,13 @@ function ignoredAmong(
  * Parses the files, and leaves out settings that this version of the product ignores. The user's
  * version may know them.
  */
-function read(kind: KnownFile, texts: Texts): Reading {
+function read(kind: KnownFile, texts: ConfigTexts): ParsedConfig {
   const { settings, notUnderstood } = (kind.readAll ?? kind.read)(texts);
-  const isIgnored = kind.names && knownNamesOf(kind, kind.names).isPassedOver;
+  const isIgnored = kind.names && knownNamesOf(kind, kind.names).isIgnored;
   return { settings: settings.filter((one) => !isIgnored?.(one)), notUnderstood };
 }
 
-const meaningOf = ({ settings, notUnderstood }: Reading): string =>
+const meaningOf = ({ settings, notUnderstood }: ParsedConfig): string =>
   JSON.stringify([
     settings.map(({ section, name, value }) => [section, name, value]),
     notUnderstood.length,

@@ -3,11 +3,11 @@ import Table from 'cli-table3';
 import type { ConsoleOptions } from '../../reporters/console.ts';
 import type { CatchRow, CatchTable, Outcome } from './catch-table.ts';
 import {
-  effortWords,
-  measureWords,
+  formatEffort,
+  formatMeasures,
+  formatTallies,
   outcomeLabel,
   outcomeSymbols,
-  tallyWords,
 } from './catch-words.ts';
 
 const colours = {
@@ -37,15 +37,15 @@ export function catchConsole(table: CatchTable, { colour }: ConsoleOptions): str
       ({ mutation, outcome, result }) =>
         `  ${outcomeLabel(outcome)}: ${mutation.name}: ${result?.because}`,
     ),
-    ...tallyWords(table).map((words) => `  ${words}`),
+    ...formatTallies(table).map((words) => `  ${words}`),
   ].join('\n');
 }
 
 const cells = (row: CatchRow, colour: ConsoleOptions['colour']): string[] => [
   paint(row.outcome, colour),
   `${row.mutation.name}\n${row.mutation.effect}: ${row.mutation.kind}`,
-  measureWords(row),
-  effortWords(row),
+  formatMeasures(row),
+  formatEffort(row),
   row.result?.foretold.join(', ') ?? '',
 ];
 

@@ -1,11 +1,11 @@
 import { escapeMarkdown } from '../../reporters/escape-markdown.ts';
 import type { CatchRow, CatchTable } from './catch-table.ts';
 import {
-  effortWords,
-  measureWords,
+  formatEffort,
+  formatMeasures,
+  formatTallies,
   outcomeLabel,
   outcomeSymbols,
-  tallyWords,
 } from './catch-words.ts';
 
 /**
@@ -16,7 +16,7 @@ export function catchMarkdown(table: CatchTable): string {
   const of = (effect: CatchRow['mutation']['effect']) =>
     table.rows.filter(({ mutation }) => mutation.effect === effect);
   return [
-    ...tallyWords(table).map((words) => `- ${words}`),
+    ...formatTallies(table).map((words) => `- ${words}`),
     '',
     '## Harmful',
     '',
@@ -47,7 +47,7 @@ function cells(row: CatchRow): readonly string[] {
     `${mutation.name} (${mutation.kind}; ${mutation.scenarios.join(', ')})`,
     mutation.did,
     mutation.costs,
-    measureWords(row),
-    effortWords(row),
+    formatMeasures(row),
+    formatEffort(row),
   ];
 }

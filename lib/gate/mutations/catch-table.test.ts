@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { catchTable, isKept, outcomeOf } from './catch-table.ts';
+import { catchTable, hasStoredVerdict, outcomeOf } from './catch-table.ts';
 import type { Mutation } from './mutation.ts';
 import type { MutationResult } from './mutation-result.ts';
 
@@ -67,6 +67,6 @@ test.each<[MutationResult['endedBy'], string, boolean]>([
   const passed = measured({ mutation: 'good', verdict: 'pass', against: [] });
   const results = [passed, { ...passed, verdict: 'unknown' as const, endedBy }];
   expect(catchTable([held], results).rows[0]?.outcome).toBe(outcome);
-  expect(isKept(held, results)).toBe(kept);
-  expect(isKept(held, [...results, passed])).toBe(true);
+  expect(hasStoredVerdict(held, results)).toBe(kept);
+  expect(hasStoredVerdict(held, [...results, passed])).toBe(true);
 });

@@ -29,7 +29,7 @@ export interface Tally {
   readonly notRun: number;
 }
 
-export interface HeldMutation {
+export interface DigestedMutation {
   readonly mutation: Mutation;
   /** A digest of the current inputs of its runs. */
   readonly digest: string;
@@ -40,12 +40,12 @@ export interface HeldMutation {
  * measured with other files, scenarios or limits counts as not run.
  */
 export function catchTable(
-  held: readonly HeldMutation[],
+  held: readonly DigestedMutation[],
   results: readonly MutationResult[],
 ): CatchTable {
   const rows = held.map((one): CatchRow => {
     const { mutation } = one;
-    const result = standingResult(one, results);
+    const result = currentResult(one, results);
     return { mutation, result, outcome: outcomeOf(mutation, result) };
   });
   const of = (effect: Mutation['effect']) =>
@@ -54,8 +54,11 @@ export function catchTable(
 }
 
 /** Whether the mutation has a current `pass` or `fail` result, so that it need not be run again. */
-export function isKept(held: HeldMutation, results: readonly MutationResult[]): boolean {
-  const result = standingResult(held, results);
+export function hasStoredVerdict(
+  held: DigestedMutation,
+  results: readonly MutationResult[],
+): boolean {
+  const result = currentResult(held, results);
   return result !== undefined && isSettled(result);
 }
 
@@ -63,8 +66,8 @@ export function isKept(held: HeldMutation, results: readonly MutationResult[]): 
  * The result that counts. An inconclusive gate that used all of its pairs overrides an earlier
  * verdict. A gate that was cut short does not.
  */
-function standingResult(
-  { mutation, digest }: HeldMutation,
+function currentResult(
+  { mutation, digest }: DigestedMutation,
   results: readonly MutationResult[],
 ): MutationResult | undefined {
   const own = results.filter((one) => one.mutation === mutation.name && one.digest === digest);

@@ -5,14 +5,14 @@ import { withProfile } from '../../core/profile.ts';
 import type { Scenario } from '../../core/scenario.ts';
 import { chooseScenarios } from '../../harness/scenarios.ts';
 import { changedScenario } from '../../scenarios/changed-scenario.ts';
-import { type Arms, underBoth } from '../arms.ts';
-import type { HeldMutation } from './catch-table.ts';
+import { type Arms, armsOfScenarios } from '../arms.ts';
+import type { DigestedMutation } from './catch-table.ts';
 import { fingerprint } from './fingerprint.ts';
 import type { Mutation } from './mutation.ts';
 import { filesOf } from './read-mutations.ts';
 
 /** A mutation with its scenarios and its digest. */
-export interface Held extends HeldMutation {
+export interface ResolvedMutation extends DigestedMutation {
   readonly scenarios: readonly Scenario[];
 }
 
@@ -20,7 +20,7 @@ export interface Held extends HeldMutation {
  * Finds a mutation's scenarios, and computes a digest of all inputs of its runs. Throws
  * `UsageError` for an unknown scenario.
  */
-export function holdMutation(mutation: Mutation, known: readonly Scenario[]): Held {
+export function resolveMutation(mutation: Mutation, known: readonly Scenario[]): ResolvedMutation {
   const scenarios = chooseScenarios(known, mutation.scenarios);
   const made = scenarios.map((scenario) => [
     factsOf(scenario),
@@ -48,7 +48,7 @@ function armsIn(mutation: Mutation, scenario: Scenario): readonly unknown[] {
 
 /** Both arms of a mutation that changes files, whether or not it changes a run. */
 export const mutationArms = (mutation: Mutation, scenarios: readonly Scenario[]): readonly Arms[] =>
-  underBoth(scenarios, {
+  armsOfScenarios(scenarios, {
     baseline: { kind: 'profile', name: mutation.baseline },
     candidate: readLayer(mutation.name, filesOf(mutation)),
   });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { GateTrial } from '../run/trial.ts';
 import { simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from '../verdict/judge-gate.ts';
-import { measuresAgainst } from './measures-against.ts';
+import { failedMeasures } from './measures-against.ts';
 
 const trial = (changes: Partial<GateTrial>): GateTrial => ({
   ...{ scenario: 'a-blow', arm: 'baseline', pair: 0, seed: 1 },
@@ -18,7 +18,7 @@ const plan = simulatedPlan({ scenarios: { 'a-blow': [] } });
 const fourTimes = (both: readonly GateTrial[]) =>
   [0, 1, 2, 3].flatMap((pair) => both.map((one) => ({ ...one, pair })));
 const against = (trials: readonly GateTrial[]) =>
-  measuresAgainst(judgeGate({ plan, trials }), trials);
+  failedMeasures(judgeGate({ plan, trials }), trials);
 
 test('every assertion that the candidate fails is listed, not only the first', () => {
   const claims = (verdict: 'pass' | 'fail') => [

@@ -9,7 +9,7 @@ export const DOES_NOT_START = 'does not start';
  * The names of all measures that are evidence against a failed candidate; empty if it did not fail.
  * A gate stops at the first certain reason, but the same samples may show several.
  */
-export function measuresAgainst(
+export function failedMeasures(
   judgement: Pick<GateJudgement, 'kind' | 'comparisons' | 'regressions' | 'rates'>,
   trials: readonly GateTrial[],
 ): readonly string[] {

@@ -12,12 +12,12 @@ import { measures } from '../../measures/index.ts';
 import { checkSchedule } from '../../run/check-schedule.ts';
 import { changedScenario } from '../../scenarios/changed-scenario.ts';
 import { readScenario } from '../../scenarios/read-scenario.ts';
-import { foretell } from '../predicted-times.ts';
+import { predictScenario } from '../predicted-times.ts';
 import { defaultMargin } from '../verdict/margin.ts';
 import { DOES_NOT_FORM, NOT_STEADY } from '../verdict/regressions.ts';
 import { writeArms } from '../write-arms.ts';
 import { catchTable } from './catch-table.ts';
-import { holdMutation, mutationArms } from './hold-mutation.ts';
+import { mutationArms, resolveMutation } from './hold-mutation.ts';
 import { DOES_NOT_START } from './measures-against.ts';
 import { mutationKinds, publishedMutationSchema } from './mutation.ts';
 import { mutationsPage } from './mutations-page.ts';
@@ -48,7 +48,7 @@ test('docs/mutation.schema.json is the schema that mutations are read with', asy
 test('docs/mutations.md matches the stored results', async () => {
   const results = readResults(join(packageFolder, 'reports', 'sample', 'mutations.jsonl'));
   const table = catchTable(
-    mutations.map((mutation) => holdMutation(mutation, known)),
+    mutations.map((mutation) => resolveMutation(mutation, known)),
     results,
   );
   const path = join(packageFolder, 'docs', 'mutations.md');
@@ -75,7 +75,7 @@ describe('each mutation can be measured', () => {
   const names = [...measures.map(({ name }) => name), DOES_NOT_START, DOES_NOT_FORM, NOT_STEADY];
 
   test.each(mutations)('$name: its scenarios and its measures exist', (mutation) => {
-    const { scenarios, digest } = holdMutation(mutation, known);
+    const { scenarios, digest } = resolveMutation(mutation, known);
     expect(scenarios).toHaveLength(mutation.scenarios.length);
     expect(digest).toMatch(/^[0-9a-f]{12}$/);
     const systems = scenarios.flatMap(({ topology }) => topology.systems.map(({ name }) => name));
@@ -102,7 +102,7 @@ describe('one change each', () => {
       for (const arms of mutationArms(mutation, chooseScenarios(known, mutation.scenarios))) {
         expect([...new Set(arms.changes.map(({ system }) => system))]).toEqual([mutation.system]);
         const folders = writeArms(arms, join(folder, mutation.name));
-        const unread = foretell(arms, folders).times.flatMap(({ of }) =>
+        const unread = predictScenario(arms, folders).times.flatMap(({ of }) =>
           'why' in of.candidate ? [of.candidate.why] : [],
         );
         expect(unread.filter((why) => why !== 'the fault is healed before it is detected')).toEqual(
@@ -131,7 +131,7 @@ describe('one change each', () => {
 test.each(harmless.filter((one) => ofFiles.includes(one)))(
   'nothing in the files of $name keeps it from passing',
   (mutation) => {
-    const { outlook } = prepareMutation(holdMutation(mutation, known), {
+    const { outlook } = prepareMutation(resolveMutation(mutation, known), {
       ...{
         pairs: 1,
         seed: 1,

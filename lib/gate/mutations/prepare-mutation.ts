@@ -4,7 +4,7 @@ import { type PrepareGateOptions, prepareGate } from '../prepare-gate.ts';
 import { prepareOptionsGate } from '../prepare-options-gate.ts';
 import { gateTrials } from '../run/gate-trials.ts';
 import type { TrialRunOptions } from '../run/trial-runner.ts';
-import type { Held } from './hold-mutation.ts';
+import type { ResolvedMutation } from './hold-mutation.ts';
 import { filesOf } from './read-mutations.ts';
 
 export interface PrepareMutationOptions
@@ -16,14 +16,20 @@ export interface PrepareMutationOptions
  * Prepares the same gate that a user's change would get, for a mutation of files or of scenario
  * options.
  */
-export function prepareMutation(held: Held, options: PrepareMutationOptions): ReadyGate {
+export function prepareMutation(
+  held: ResolvedMutation,
+  options: PrepareMutationOptions,
+): ReadyGate {
   const { settings, baseline: profile, folder: candidate } = held.mutation;
   return settings === undefined
     ? ofFiles(held, options)
     : prepareOptionsGate({ ...options, scenarios: held.scenarios, settings, profile, candidate });
 }
 
-function ofFiles({ mutation, scenarios }: Held, options: PrepareMutationOptions): ReadyGate {
+function ofFiles(
+  { mutation, scenarios }: ResolvedMutation,
+  options: PrepareMutationOptions,
+): ReadyGate {
   const candidate = readLayer(mutation.name, filesOf(mutation));
   const baseline = { kind: 'profile', name: mutation.baseline } as const;
   const prepared = prepareGate({ ...options, scenarios, baseline, candidate });

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { loadScenarios } from '../../harness/scenarios.ts';
 import { defaultMargin } from '../verdict/margin.ts';
 import { outcomeOf } from './catch-table.ts';
-import { holdMutation } from './hold-mutation.ts';
+import { resolveMutation } from './hold-mutation.ts';
 import { prepareMutation } from './prepare-mutation.ts';
 import { readMutations } from './read-mutations.ts';
 import { runMutation } from './run-mutation.ts';
@@ -23,7 +23,7 @@ test.for([
 ] as const)('%s is %s, on real containers', async ([name, outcome, against]) => {
   const mutation = readMutations().find((one) => one.name === name);
   if (mutation === undefined) throw new RangeError(`no mutation ${name}`);
-  const held = holdMutation(mutation, await loadScenarios());
+  const held = resolveMutation(mutation, await loadScenarios());
   const result = await runMutation(
     held,
     prepareMutation(held, {

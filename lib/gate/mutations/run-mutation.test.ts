@@ -5,9 +5,9 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { reportOf } from '../../core/report.ts';
 import { measures } from '../../measures/index.ts';
 import { runInMemory } from '../../memory/run-in-memory.ts';
-import type { Dials } from '../../memory/toy-cluster.ts';
+import type { ToySettings } from '../../memory/toy-cluster.ts';
 import { virtualClock } from '../../memory/virtual-clock.ts';
-import type { GateOutlook } from '../gate-report.ts';
+import type { GatePreview } from '../gate-report.ts';
 import { gateTrialOf } from '../run/trial.ts';
 import { defaultMargin } from '../verdict/margin.ts';
 import { outcomeOf } from './catch-table.ts';
@@ -38,9 +38,9 @@ const sampling = [{ name: 'toy-kill', repeats: false, clusterMs: 0, faults: [fau
  * A mutation that changes a parameter of the toy cluster, with the predictions that its files would
  * give.
  */
-async function toyMutation(mutation: Mutation, dials: Partial<Dials>, loses = 'all of it') {
+async function toyMutation(mutation: Mutation, dials: Partial<ToySettings>, loses = 'all of it') {
   const setting = { system: 'toy', knob: 'replication' };
-  const outlook: GateOutlook = {
+  const outlook: GatePreview = {
     ...{ id: 'a-gate', startedAt: '2026-01-01T00:00:00.000Z', budgetMs: undefined },
     ...{
       baseline: 'profile hardened',

@@ -1,11 +1,11 @@
 import { cpus, totalmem } from 'node:os';
 import { monotonicClock } from '../../core/clock.ts';
-import { type CarryOutOptions, carryOutGate, type ReadyGate } from '../carry-out-gate.ts';
-import type { GateOutlook } from '../gate-report.ts';
-import type { NothingToTell } from '../nothing-to-tell.ts';
-import { movedParts } from '../predicted-times.ts';
-import type { Held } from './hold-mutation.ts';
-import { measuresAgainst } from './measures-against.ts';
+import { type ExecuteOptions, executeGate, type ReadyGate } from '../carry-out-gate.ts';
+import type { GatePreview } from '../gate-report.ts';
+import type { VerdictWithoutRuns } from '../nothing-to-tell.ts';
+import { changedPhases } from '../predicted-times.ts';
+import type { ResolvedMutation } from './hold-mutation.ts';
+import { failedMeasures } from './measures-against.ts';
 import type { MutationResult } from './mutation-result.ts';
 
 /**
@@ -14,21 +14,21 @@ import type { MutationResult } from './mutation-result.ts';
  * conditions.
  */
 export async function runMutation(
-  { mutation, digest }: Held,
+  { mutation, digest }: ResolvedMutation,
   ready: ReadyGate,
-  { clock = monotonicClock, ...told }: CarryOutOptions = {},
+  { clock = monotonicClock, ...events }: ExecuteOptions = {},
 ): Promise<MutationResult> {
   const beganAt = clock.now();
   const { outlook } = ready;
-  const { report } = await carryOutGate(ready, { clock, ...told });
+  const { report } = await executeGate(ready, { clock, ...events });
   const { trials, judgement, endedBy, plan } = report;
   return {
     ...{ format: 'blackstart-mutation-result', version: 1 },
     ...{ mutation: mutation.name, digest, startedAt: outlook.startedAt },
     durationMs: Math.round(clock.now() - beganAt),
     ...{ verdict: judgement.kind, because: judgement.because },
-    against: [...measuresAgainst(judgement, trials)],
-    foretold: [...foretold(outlook)],
+    against: [...failedMeasures(judgement, trials)],
+    foretold: [...predictedSettings(outlook)],
     ...{ pairs: judgement.pairs, runs: trials.length, endedBy, seed: plan.seed },
     replay: judgement.evidence.map(({ trial }) => trial.replay),
     machine: thisMachine(),
@@ -37,8 +37,8 @@ export async function runMutation(
 
 /** The result of a mutation that is decided without a run. */
 export const resultWithoutRuns = (
-  { mutation, digest }: Held,
-  { verdict, message }: NothingToTell,
+  { mutation, digest }: ResolvedMutation,
+  { verdict, message }: VerdictWithoutRuns,
   seed: number,
 ): MutationResult => ({
   ...{ format: 'blackstart-mutation-result', version: 1 },
@@ -53,9 +53,9 @@ const thisMachine = (): string => `${cpus().length} CPUs, ${(totalmem() / 2 ** 3
  * The settings that are predicted to have an effect. They are recorded for comparison, and never
  * affect the verdict.
  */
-function foretold({ durability, predictions }: GateOutlook): ReadonlySet<string> {
+function predictedSettings({ durability, predictions }: GatePreview): ReadonlySet<string> {
   return new Set([
     ...durability.map(({ knob, before, after }) => `${knob} ${before.value} -> ${after.value}`),
-    ...predictions.flatMap(movedParts).map(({ knob }) => knob),
+    ...predictions.flatMap(changedPhases).map(({ knob }) => knob),
   ]);
 }

@@ -3,17 +3,17 @@ import type { Progress } from '../../core/progress.ts';
 import { newSeed } from '../../harness/run-id.ts';
 import type { ReadyGate } from '../carry-out-gate.ts';
 import type { CompareOptions } from '../compare-configurations.ts';
-import { NothingToTell } from '../nothing-to-tell.ts';
+import { VerdictWithoutRuns } from '../nothing-to-tell.ts';
 import { showProgress } from '../report/progress.ts';
 import type { Margin } from '../verdict/margin.ts';
-import { isKept } from './catch-table.ts';
-import type { Held } from './hold-mutation.ts';
+import { hasStoredVerdict } from './catch-table.ts';
+import type { ResolvedMutation } from './hold-mutation.ts';
 import type { MutationResult } from './mutation-result.ts';
 import { type PrepareMutationOptions, prepareMutation } from './prepare-mutation.ts';
 import { addResult, readResults } from './results-file.ts';
 import { resultWithoutRuns, runMutation } from './run-mutation.ts';
 
-export interface OpenMutationsOptions extends CompareOptions {
+export interface PendingMutationsOptions extends CompareOptions {
   /** The results file. New results are appended to it. */
   readonly results: string;
   readonly pairs: number;
@@ -28,13 +28,13 @@ export interface OpenMutationsOptions extends CompareOptions {
  * Runs the mutations that have no stored verdict, one gate at a time. Each result is stored as soon
  * as its gate ends.
  */
-export async function runOpenMutations(
-  held: readonly Held[],
-  { results, pairs, margin, seed, budgetMs, reports, ...run }: OpenMutationsOptions,
+export async function runPendingMutations(
+  held: readonly ResolvedMutation[],
+  { results, pairs, margin, seed, budgetMs, reports, ...run }: PendingMutationsOptions,
 ): Promise<void> {
   const { progress, signal } = run;
   const beganAt = monotonicClock.now();
-  for (const one of unsettled(held, results)) {
+  for (const one of pendingMutations(held, results)) {
     const leftMs = budgetMs === undefined ? undefined : budgetMs - (monotonicClock.now() - beganAt);
     if (leftMs !== undefined && leftMs <= 0) return;
     const { name } = one.mutation;
@@ -55,7 +55,7 @@ export async function runOpenMutations(
 }
 
 async function measure(
-  held: Held,
+  held: ResolvedMutation,
   options: PrepareMutationOptions,
   display: CompareOptions,
 ): Promise<MutationResult> {
@@ -64,14 +64,17 @@ async function measure(
   try {
     prepared = prepareMutation(held, options);
   } catch (error) {
-    if (!(error instanceof NothingToTell)) throw error;
+    if (!(error instanceof VerdictWithoutRuns)) throw error;
     return resultWithoutRuns(held, error, options.seed);
   }
   const progress: Progress = (activity, detail) => display.progress(`${name}: ${activity}`, detail);
   return runMutation(held, prepared, showProgress(prepared.outlook.plan, { ...display, progress }));
 }
 
-function unsettled(held: readonly Held[], results: string): readonly Held[] {
+function pendingMutations(
+  held: readonly ResolvedMutation[],
+  results: string,
+): readonly ResolvedMutation[] {
   const known = readResults(results);
-  return held.filter((one) => !isKept(one, known));
+  return held.filter((one) => !hasStoredVerdict(one, known));
 }

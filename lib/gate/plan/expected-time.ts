@@ -1,9 +1,9 @@
 import type { UsualTimes } from '../../core/product.ts';
 import { type Scenario, timingOf } from '../../core/scenario.ts';
-import { wellForMs } from '../../run/health.ts';
+import { healthyForMs } from '../../run/health.ts';
 import { productNamed } from '../../systems/index.ts';
 import { type PredictedTime, timeOf } from '../predicted-times.ts';
-import { fewestOf, type GatePlan, type PlannedFault, type PlannedScenario } from './plan.ts';
+import { type GatePlan, minSamplesOf, type PlannedFault, type PlannedScenario } from './plan.ts';
 import { mayHealEarly } from './repetition.ts';
 
 /** Defaults for a product that does not define its own times. */
@@ -21,7 +21,7 @@ export const expectedMs = ({ sampling }: Pick<GatePlan, 'sampling'>): number =>
  * minimum.
  */
 export const usualPairs = (fault: PlannedFault): number =>
-  fewestOf(fault) + Number(fault.isCompared);
+  minSamplesOf(fault) + Number(fault.isCompared);
 
 /** The time that the given number of pairs of each fault takes, including their clusters. */
 export function scenarioMs(
@@ -42,7 +42,7 @@ export function sampleMsOf(
   index: number,
   times: readonly PredictedTime[],
 ): number {
-  const stableMs = wellForMs(timingOf(scenario));
+  const stableMs = healthyForMs(timingOf(scenario));
   const lastsMs = scenario.schedule[index]?.fault.lastsMs ?? 0;
   const predicted = times.flatMap(({ of }) => timeOf(of.baseline) ?? []);
   const failoverMs = Math.max(...predicted.map(({ minMs, maxMs }) => (minMs + maxMs) / 2));

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { seconds } from '../../core/duration.ts';
-import { ofBlow } from '../../core/expectation-of.ts';
+import { ofFault } from '../../core/expectation-of.ts';
 import type { Scenario } from '../../core/scenario.ts';
-import { afterRecovery, at, type Blow } from '../../core/schedule.ts';
+import { afterRecovery, at, type Injection } from '../../core/schedule.ts';
 import { all, one, rolling } from '../../core/target.ts';
 import { kill } from '../../faults/kill.ts';
 import { partition } from '../../faults/partition.ts';
@@ -12,7 +12,7 @@ import { galera } from '../../systems/galera/index.ts';
 import { expectedMs } from './expected-time.ts';
 import { planSampling } from './plan-sampling.ts';
 
-const scenario = (name: string, schedule: Blow[], more: Partial<Scenario> = {}): Scenario => ({
+const scenario = (name: string, schedule: Injection[], more: Partial<Scenario> = {}): Scenario => ({
   ...{ name, title: '', topology: galera({ nodes: 3 }), workloads: [], expect: [], schedule },
   ...more,
 });
@@ -80,7 +80,7 @@ test.each([
 );
 
 test('a fault with a time limit is compared, and is expected to end early', () => {
-  const limited = planOf(scenario('a', [killed], { expect: [ofBlow(1, rto.all.atMost(9_000))] }));
+  const limited = planOf(scenario('a', [killed], { expect: [ofFault(1, rto.all.atMost(9_000))] }));
   const unlimited = planOf(scenario('a', [killed], { expect: [nothingLost] }));
   const [one, other] = [limited, unlimited].map(({ sampling }) => sampling[0]?.faults[0]);
   expect([one?.isCompared, other?.isCompared]).toEqual([true, false]);

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/scenario.ts';
-import type { Blow } from '../../core/schedule.ts';
+import type { Injection } from '../../core/schedule.ts';
 import { describeTarget } from '../../core/target.ts';
-import { type DurabilityChange, isOfPartition, losesMore } from '../durability-changes.ts';
+import { type DurabilityChange, losesMore, needsPartition } from '../durability-changes.ts';
 import { type PredictedTime, timeOf } from '../predicted-times.ts';
 import { clusterMsOf, sampleMsOf } from './expected-time.ts';
 import type { GatePlan, PlannedFault, PlannedScenario } from './plan.ts';
@@ -36,13 +36,13 @@ function planScenario(
   { scenario, times }: Predicted,
   losses: readonly DurabilityChange[],
 ): PlannedScenario {
-  const faults = scenario.schedule.map((blow, index): PlannedFault => {
+  const faults = scenario.schedule.map((injection, index): PlannedFault => {
     const own = times.filter((time) => time.blow === index);
-    const mayLose = losses.some((change) => canShow(blow, change));
+    const mayLose = losses.some((change) => canShow(injection, change));
     const risk = own.some(isLonger) ? 'slower' : mayLose ? 'loss' : undefined;
     return {
       index,
-      name: `${blow.fault.kind} at ${describeTarget(blow.target)}`,
+      name: `${injection.fault.kind} at ${describeTarget(injection.target)}`,
       isCompared: limitsOf(scenario, index).some(({ measure }) => comparedTimes.includes(measure)),
       ...(risk && { risk }),
       sampleMs: sampleMsOf(scenario, index, own),
@@ -62,8 +62,11 @@ export function isLonger({ of }: PredictedTime): boolean {
  * Whether this fault can cause the predicted data loss. Other nodes still have what one node loses,
  * so a loss needs a fault of all nodes, or a partition in which both sides accept writes.
  */
-function canShow({ fault, target: { selection, order } }: Blow, change: DurabilityChange): boolean {
-  if (isOfPartition(change)) return fault.kind === 'partition';
+function canShow(
+  { fault, target: { selection, order } }: Injection,
+  change: DurabilityChange,
+): boolean {
+  if (needsPartition(change)) return fault.kind === 'partition';
   const isAll =
     selection.select === 'all' || (selection.select === 'named' && selection.names.length > 2);
   return isAll && order.order === 'together' && fault.kind !== 'partition';

@@ -47,17 +47,17 @@ export interface PlannedFault {
 export const DEFAULT_PAIRS = 20;
 
 /** An assertion must hold in this many samples of each fault. */
-export const FEWEST_SAMPLES = 3;
+export const MIN_SAMPLES = 3;
 
 /** The fewest pairs that can show that a time is no worse, or that a loss is not random. */
-export const FEWEST_PAIRS = 4;
+export const MIN_PAIRS = 4;
 
 /** This many pairs can show that a time is no worse even if one sample is an outlier. */
-export const SECOND_LOOK = 6;
+export const PAIRS_WITH_OUTLIER = 6;
 
 /** The number of samples that a fault needs if all of them are clear. */
-export const fewestOf = ({ isCompared }: PlannedFault): number =>
-  isCompared ? FEWEST_PAIRS : FEWEST_SAMPLES;
+export const minSamplesOf = ({ isCompared }: PlannedFault): number =>
+  isCompared ? MIN_PAIRS : MIN_SAMPLES;
 
 /** A, B, B, A, A, B ...: a host that gets slower or faster affects both arms alike. */
 export const orderOf = (pair: number): readonly [Arm, Arm] =>

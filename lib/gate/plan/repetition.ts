@@ -1,5 +1,5 @@
 // Which faults of a scenario can be repeated on one cluster, and which assertions belong to each of them.
-import type { Expectation } from '../../core/history.ts';
+import type { Assertion } from '../../core/history.ts';
 import type { Scenario } from '../../core/scenario.ts';
 
 /** Recovery times that are compared between the arms. */
@@ -8,7 +8,7 @@ export const comparedTimes: readonly string[] = ['rto.all', 'rto.redundancy', 'l
 /** Measures that are known as soon as the cluster has recovered from a fault. */
 export const recoveryTimes: readonly string[] = [...comparedTimes, 'rto.any', 'rto.servers'];
 
-const isPerFault = ({ measure }: Expectation): boolean =>
+const isPerFault = ({ measure }: Assertion): boolean =>
   recoveryTimes.includes(measure) || measure === 'rpo';
 
 /**
@@ -18,17 +18,17 @@ const isPerFault = ({ measure }: Expectation): boolean =>
  */
 export function canRepeat({ schedule, expect }: Scenario): boolean {
   const isOneByOne = schedule.slice(1).every(({ when }) => 'recoveredWithinMs' in when);
-  const holdsForAnyLength = (one: Expectation): boolean =>
+  const holdsForAnyLength = (one: Assertion): boolean =>
     one.rate === undefined && (isPerFault(one) || (one.atMost === 0 && one.blow === undefined));
   return schedule.length > 0 && isOneByOne && expect.every(holdsForAnyLength);
 }
 
 /** The assertions about one fault, by its position. */
-export const limitsOf = ({ expect }: Scenario, index: number): readonly Expectation[] =>
+export const limitsOf = ({ expect }: Scenario, index: number): readonly Assertion[] =>
   expect.filter((one) => isPerFault(one) && (one.blow ?? index) === index);
 
 /** The assertions about a whole run. */
-export const runAssertions = ({ expect }: Scenario): readonly Expectation[] =>
+export const runAssertions = ({ expect }: Scenario): readonly Assertion[] =>
   expect.filter((one) => !isPerFault(one));
 
 /**
@@ -36,12 +36,12 @@ export const runAssertions = ({ expect }: Scenario): readonly Expectation[] =>
  * scenario limits the failover time and has no assertion about the rest of the fault's duration.
  */
 export function mayHealEarly(scenario: Scenario, index: number): boolean {
-  const blow = scenario.schedule[index];
+  const injection = scenario.schedule[index];
   const limits = limitsOf(scenario, index);
-  if (blow?.target.order.order !== 'together') return false;
-  const isSettledByThen = ({ measure, atMost }: Expectation): boolean =>
+  if (injection?.target.order.order !== 'together') return false;
+  const isSettledByThen = ({ measure, atMost }: Assertion): boolean =>
     measure === 'rto.redundancy'
-      ? atMost >= blow.fault.lastsMs
+      ? atMost >= injection.fault.lastsMs
       : ['rto.all', 'rto.any'].includes(measure);
   return limits.some(({ measure }) => measure === 'rto.all') && limits.every(isSettledByThen);
 }

@@ -10,18 +10,18 @@ import type { Comparison } from '../verdict/comparison.ts';
 import type { GateVerdict } from '../verdict/gate-judgement.ts';
 import { nameOf } from '../verdict/groups.ts';
 import type { Rate } from '../verdict/rate.ts';
-import { differenceWords } from './difference-words.ts';
+import { formatTimeDifference } from './difference-words.ts';
 import {
-  aboutWords,
-  againWords,
-  armWords,
-  caveatWords,
-  comparisonWords,
+  formatArm,
+  formatArmRate,
+  formatCaveat,
+  formatComparison,
+  formatExceededPrediction,
+  formatPrediction,
+  formatRepeatedPairs,
+  formatSubjectOrRun,
   gateSymbols,
   isWorthARow,
-  predictedWords,
-  rateWords,
-  surpriseWords,
 } from './words.ts';
 
 const colours = { pass: 'green', fail: 'red', unknown: 'yellow', error: 'magenta' } as const;
@@ -45,10 +45,10 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
   return [
     ...(table.length === 0 ? [] : [table.toString()]),
     ...(watched === 0 ? [] : [`  without a limit, shown only in the report: ${watched} more`]),
-    ...surprises.map((one) => `  slower than predicted: ${surpriseWords(one)}`),
+    ...surprises.map((one) => `  slower than predicted: ${formatExceededPrediction(one)}`),
     ...(kind === 'unknown' ? unshown.map(({ why }) => `  missing evidence: ${why}`) : []),
     ...faults.map((words) => `  the baseline itself fails: ${words}`),
-    ...report.caveats.map((one) => `  found in the files: ${caveatWords(one)}`),
+    ...report.caveats.map((one) => `  found in the files: ${formatCaveat(one)}`),
     ...report.differences.map((one) => `  ${differenceLine(one)}`),
     ...syntaxLines(report.syntax).map((line) => `  ${line}`),
     `${paint(kind, colour)}: ${because}`,
@@ -56,7 +56,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
       ({ trial }) =>
         `  run:    ${trial.replay}${trial.folder ? `\n          ${trial.folder}` : ''}`,
     ),
-    ...againWords(report.setAside).map((words) => `  repeated: ${words}`),
+    ...formatRepeatedPairs(report.setAside).map((words) => `  repeated: ${words}`),
     `  next:   ${next}`,
     `  again:  ${again}  (${trials.length} runs, ${formatMs(report.durationMs)})`,
   ].join('\n');
@@ -74,16 +74,16 @@ function comparisonRow(comparison: Comparison, report: GateReport): string[] {
   const predicted = predictedFor(comparison, report);
   const cell = (arm: 'baseline' | 'candidate') =>
     [
-      armWords(comparison, arm),
-      ...(predicted === undefined ? [] : [`predicted ${predictedWords(predicted.of[arm])}`]),
+      formatArm(comparison, arm),
+      ...(predicted === undefined ? [] : [`predicted ${formatPrediction(predicted.of[arm])}`]),
     ].join('\n');
   return [
-    comparisonWords(comparison),
+    formatComparison(comparison),
     measure.name,
-    `${nameOf(comparison)}\n${aboutWords(subject)}`,
+    `${nameOf(comparison)}\n${formatSubjectOrRun(subject)}`,
     cell('baseline'),
     cell('candidate'),
-    differenceWords(comparison),
+    formatTimeDifference(comparison),
   ];
 }
 
@@ -95,9 +95,9 @@ function rateRow(rate: Rate): string[][] {
     [
       verdict === 'more often' ? '✕ more often' : '– info only',
       measure.name,
-      `${scenario}\n${aboutWords(subject)}`,
-      rateWords(rate, 'baseline'),
-      rateWords(rate, 'candidate'),
+      `${scenario}\n${formatSubjectOrRun(subject)}`,
+      formatArmRate(rate, 'baseline'),
+      formatArmRate(rate, 'candidate'),
       `p = ${rate.probability.toPrecision(2)}`,
     ],
   ];

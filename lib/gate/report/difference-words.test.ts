@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import { compare } from '../verdict/comparison.ts';
 import { defaultMargin } from '../verdict/margin.ts';
-import { differenceWords } from './difference-words.ts';
+import { formatTimeDifference } from './difference-words.ts';
 
 const subject = { blow: 0, workload: 'set' };
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
@@ -18,10 +18,10 @@ const found = (value: number, machine: 'sound' | 'slow' = 'sound'): TrialFinding
 const inPair = (one: TrialFinding, pair: number) => ({ ...one, pair, isFirst: true });
 
 const difference = (baseline: readonly TrialFinding[], candidate: readonly TrialFinding[]) =>
-  differenceWords(
+  formatTimeDifference(
     compare(
       {
-        ...{ scenario: 'mine', measure, subject, isClaimed: true },
+        ...{ scenario: 'mine', measure, subject, hasAssertion: true },
         of: { baseline: baseline.map(inPair), candidate: candidate.map(inPair) },
       },
       { margin: defaultMargin, planned: 4, comparisons: 1 },

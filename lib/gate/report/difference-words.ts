@@ -14,12 +14,12 @@ const WIDE_MS = 500;
  * How much longer the candidate takes, with the confidence interval: `+120 ms (-300 ms to +540
  * ms)`.
  */
-export function differenceWords(comparison: Comparison): string {
+export function formatTimeDifference(comparison: Comparison): string {
   const { measure, estimate, interval } = comparison;
   if (estimate === undefined) return UNKNOWN;
   const difference = isWidened(comparison, estimate)
-    ? rangeWords(withoutEmptyEnds(estimate, comparison), measure)
-    : middleWords(estimate, measure);
+    ? formatRange(withoutEmptyEnds(estimate, comparison), measure)
+    : formatMidpoint(estimate, measure);
   if (interval === undefined) {
     return difference === UNKNOWN
       ? UNKNOWN
@@ -48,19 +48,19 @@ function withoutEmptyEnds({ atLeast, atMost }: Span, { spans }: Comparison): Spa
   };
 }
 
-const rangeWords = (span: Span, unit: Unit): string =>
+const formatRange = (span: Span, unit: Unit): string =>
   isClosed(span)
     ? `${signed(span.atLeast, unit)} to ${signed(span.atMost, unit)}`
-    : openWords(span, unit);
+    : formatUnbounded(span, unit);
 
 /** The midpoint of the range that the resolution allows. An unbounded range is shown as such. */
-const middleWords = (span: Span, unit: Unit): string =>
-  isClosed(span) ? signed((span.atLeast + span.atMost) / 2, unit) : openWords(span, unit);
+const formatMidpoint = (span: Span, unit: Unit): string =>
+  isClosed(span) ? signed((span.atLeast + span.atMost) / 2, unit) : formatUnbounded(span, unit);
 
 const isClosed = ({ atLeast, atMost }: Span): boolean =>
   Number.isFinite(atLeast) && Number.isFinite(atMost);
 
-function openWords({ atLeast, atMost }: Span, unit: Unit): string {
+function formatUnbounded({ atLeast, atMost }: Span, unit: Unit): string {
   if (Number.isFinite(atLeast)) return `at least ${signed(atLeast, unit)}`;
   return Number.isFinite(atMost) ? `at most ${signed(atMost, unit)}` : UNKNOWN;
 }

@@ -11,7 +11,7 @@ const [WIDTH, LEFT, RIGHT] = [320, 6, 26];
  * plus the margin. An arrow is an outage that did not end, and a bar is the range of uncertainty of
  * a value.
  */
-export function dots({ spans, of }: Comparison, margin: Margin): Html {
+export function dotPlot({ spans, of }: Comparison, margin: Margin): Html {
   const all = [...spans.baseline, ...spans.candidate];
   if (all.length === 0) return html``;
   const limit = withMargin(margin, middleOf(spans.baseline));

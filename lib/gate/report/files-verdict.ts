@@ -3,7 +3,7 @@ import { differenceLine } from '../../configuration/difference.ts';
 import { escapeMarkdown } from '../../reporters/escape-markdown.ts';
 import { documentOf } from '../../reporters/html/document.ts';
 import { html } from '../../reporters/html/markup.ts';
-import type { NothingToTell } from '../nothing-to-tell.ts';
+import type { VerdictWithoutRuns } from '../nothing-to-tell.ts';
 import { type SyntaxCheck, syntaxLines } from '../syntax/syntax-check.ts';
 import { GATE_VERSION, gateExitCodes } from './json.ts';
 import { gateSymbols } from './words.ts';
@@ -17,7 +17,7 @@ export type FilesVerdict = Readonly<Record<'console' | 'json' | 'markdown' | 'ht
  * finding.
  */
 export function filesVerdict(
-  { verdict, message, differences }: NothingToTell,
+  { verdict, message, differences }: VerdictWithoutRuns,
   syntax: readonly SyntaxCheck[] = [],
 ): FilesVerdict {
   const [sentence = '', ...findings] = message.split('\n').map((line) => line.trim());
@@ -60,11 +60,11 @@ const BY_FILES = 'decided from the files, without a run';
  * Writes the reports to the same paths as a gate with runs does, so that a pipeline always finds
  * them.
  */
-export function writeFilesVerdict(said: FilesVerdict, folder: string): Omit<GateFiles, 'patch'> {
+export function writeFilesVerdict(reports: FilesVerdict, folder: string): Omit<GateFiles, 'patch'> {
   const files = gateFiles(folder);
   mkdirSync(folder, { recursive: true });
-  writeFileSync(files.html, said.html);
-  writeFileSync(files.json, `${said.json}\n`);
-  writeFileSync(files.summary, `${said.markdown}\n`);
+  writeFileSync(files.html, reports.html);
+  writeFileSync(files.json, `${reports.json}\n`);
+  writeFileSync(files.summary, `${reports.markdown}\n`);
   return files;
 }

@@ -4,7 +4,7 @@ import { gateHtml } from './html.ts';
 import { gateJson } from './json.ts';
 import { literalGate } from './literal-gate.ts';
 import { gateMarkdown } from './markdown.ts';
-import { outlookReport } from './outlook.ts';
+import { previewReport } from './outlook.ts';
 
 const plain = { colour: 'no' } as const;
 const unwrapped = (text: string) => text.replaceAll(/[│\s]+/g, ' ');
@@ -18,7 +18,7 @@ const cells = (text: string, column: number) =>
 
 describe('before the first run', () => {
   test('it lists the differences and their predicted effect', () => {
-    const text = outlookReport(literalGate(), plain);
+    const text = previewReport(literalGate(), plain);
     expect(text).toContain('-a = <1>\n+a = 2');
     expect(text).toContain(
       '  exercised: galera/zz.cnf line 1: a: <1> -> 2 (by the runs of galera-kill).\n',
@@ -32,7 +32,7 @@ describe('before the first run', () => {
   });
 
   test('it lists the faults without a prediction, next to the predictions', () => {
-    expect(outlookReport(literalGate(), plain)).toContain(
+    expect(previewReport(literalGate(), plain)).toContain(
       'no prediction for some or all workloads, so runs will measure: galera-kill (faults 2, 3)\n',
     );
   });
@@ -42,7 +42,7 @@ describe('before the first run', () => {
       ...change,
       patch: `${change.patch}\n${'+# why\n'.repeat(40)}`,
     }));
-    const text = outlookReport(literalGate({ changes: long }), plain);
+    const text = previewReport(literalGate({ changes: long }), plain);
     expect(text).not.toContain('+# why');
     expect(text).toContain('a: <1> -> 2');
   });
@@ -52,7 +52,7 @@ describe('before the first run', () => {
     const changes = literalGate().changes.map((one) => ({ ...one, patch: `+# ${long}` }));
     const settings = [{ where: `galera: ${long}`, before: undefined, after: long }];
     const gate = literalGate({ changes, settings });
-    expect(outlookReport(gate, plain).length).toBeLessThan(10_000);
+    expect(previewReport(gate, plain).length).toBeLessThan(10_000);
     expect(gateMarkdown(gate).length).toBeLessThan(10_000);
   });
 
@@ -65,7 +65,7 @@ describe('before the first run', () => {
     ];
     const said = 'a candidate file replaces the whole file of the same name';
     const says = (settings: typeof gone, changes: ReturnType<typeof changed>) =>
-      outlookReport(literalGate({ settings, changes }), plain).includes(said);
+      previewReport(literalGate({ settings, changes }), plain).includes(said);
     const shorter = changed('baseline/mine/a', '-a\n-b\n-c\n+d');
     expect(says(gone, shorter)).toBe(true);
     expect(says(gone.slice(1), shorter)).toBe(false);
@@ -73,7 +73,7 @@ describe('before the first run', () => {
     expect(says(gone, changed('/dev/null', '+d'))).toBe(false);
     const caveats = [{ where: 'mine/a line 1', words: 'did you mean a?', meant: 'a' }];
     const misspelt = literalGate({ settings: gone, changes: shorter, caveats });
-    expect(outlookReport(misspelt, plain)).not.toContain(said);
+    expect(previewReport(misspelt, plain)).not.toContain(said);
   });
 
   test('nothing is predicted from a file with lines that its product cannot parse', () => {
@@ -90,7 +90,7 @@ describe('before the first run', () => {
         { where: 'redis: hz', before: '10', after: '20' },
       ],
     });
-    const text = outlookReport(gate, plain);
+    const text = previewReport(gate, plain);
     expect(text).toContain(
       'found in the files: galera does not understand this line (galera/a.cnf line 1)',
     );
@@ -109,7 +109,7 @@ describe('before the first run', () => {
       },
     ];
     const words = 'flush 1 -> 0: may lose a second (before: nothing)';
-    expect(outlookReport(literalGate({ durability }), plain)).toContain(`durability: ${words}`);
+    expect(previewReport(literalGate({ durability }), plain)).toContain(`durability: ${words}`);
     expect(gateHtml(literalGate({ durability }))).toContain('flush 1 -&gt; 0: may lose a second');
   });
 
@@ -117,10 +117,10 @@ describe('before the first run', () => {
     const [time] = literalGate().predictions;
     const same =
       time === undefined ? [] : [{ ...time, of: { ...time.of, candidate: time.of.baseline } }];
-    expect(outlookReport(literalGate({ predictions: same }), plain)).toContain(
+    expect(previewReport(literalGate({ predictions: same }), plain)).toContain(
       'no formula uses the changed settings; 1 predicted recovery time: the same for baseline and candidate',
     );
-    expect(outlookReport(literalGate({ predictions: [] }), plain)).toContain(
+    expect(previewReport(literalGate({ predictions: [] }), plain)).toContain(
       'no formula is known for these faults',
     );
   });
@@ -212,13 +212,13 @@ test('every report names a pair that was discarded after running side by side, w
 
 test('a dry run shows how long a pass should take, and whether the budget is enough', () => {
   const expected = 'expected time to a pass: about 2 min on two fast cores';
-  expect(outlookReport(literalGate(), plain)).toContain(expected);
-  expect(outlookReport(literalGate(), plain)).not.toContain('--budget');
+  expect(previewReport(literalGate(), plain)).toContain(expected);
+  expect(previewReport(literalGate(), plain)).not.toContain('--budget');
   const plan = { ...literalGate().plan, pairs: 2 };
-  expect(outlookReport(literalGate({ plan }), plain)).toMatch(
+  expect(previewReport(literalGate({ plan }), plain)).toMatch(
     /the gate cannot pass with --trials below 3$/,
   );
-  expect(outlookReport(literalGate({ budgetMs: 60_000 }), plain)).toContain(
+  expect(previewReport(literalGate({ budgetMs: 60_000 }), plain)).toContain(
     '--budget is too short',
   );
 });

@@ -5,24 +5,24 @@ import { documentOf } from '../../reporters/html/document.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
 import type { GateReport } from '../gate-report.ts';
 import { predictedFor } from '../predicted-for.ts';
-import { movedParts } from '../predicted-times.ts';
+import { changedPhases } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
 import { nameOf } from '../verdict/groups.ts';
 import { describeMargin } from '../verdict/margin.ts';
-import { differenceWords } from './difference-words.ts';
-import { dots } from './dots.ts';
+import { formatTimeDifference } from './difference-words.ts';
+import { dotPlot } from './dots.ts';
 import {
-  aboutWords,
-  againWords,
-  armWords,
-  caveatWords,
-  comparisonWords,
-  durabilityWords,
+  formatArm,
+  formatArmRate,
+  formatCaveat,
+  formatChangedPhase,
+  formatComparison,
+  formatDurabilityChange,
+  formatExceededPrediction,
+  formatPrediction,
+  formatRepeatedPairs,
+  formatSubjectOrRun,
   gateSymbols,
-  movedWords,
-  predictedWords,
-  rateWords,
-  surpriseWords,
 } from './words.ts';
 
 /** A gate's report as one self-contained HTML page without scripts. */
@@ -46,7 +46,7 @@ function summary(report: GateReport): Html {
   return html`<header class="${kind}">
 <h1><b>${gateSymbols[kind]} ${kind}</b> ${candidate} against ${baseline}</h1>
 <p>${because}</p>
-${caveats.map((one) => html`<p><b>Found in the files:</b> ${caveatWords(one)}</p>`)}
+${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
 <p><b>Next:</b> ${next}</p>
 ${kind === 'unknown' && unshown.length > 0 ? html`<ul>${unshown.map(({ why }) => html`<li>${why}</li>`)}</ul>` : undefined}
 ${faults.length > 0 ? html`<p>The baseline itself fails:</p><ul>${faults.map((words) => html`<li>${words}</li>`)}</ul>` : undefined}
@@ -66,7 +66,7 @@ const differences = ({
 }: GateReport): Html => html`<section>
 <h2>Differences</h2>
 <ul>${all.map((one) => html`<li>${differenceLine(one)}</li>`)}${syntaxLines(syntax).map((line) => html`<li>${line}</li>`)}</ul>
-${durability.map((one) => html`<p><b>Durability:</b> ${durabilityWords(one)}</p>`)}
+${durability.map((one) => html`<p><b>Durability:</b> ${formatDurabilityChange(one)}</p>`)}
 ${translations.length === 0 ? undefined : html`<p>Host-specific settings, which the runs do not test:</p><ul>${translations.map((one) => html`<li>${translationWords(one)}</li>`)}</ul>`}
 ${changes.map(({ patch }) => html`<pre>${patch.split('\n').map(patchLine)}</pre>`)}
 </section>`;
@@ -87,11 +87,11 @@ function predictions(report: GateReport): Html | undefined {
     (
       time,
     ) => html`<tr><td>${time.workload}, fault ${time.blow + 1}<small>${time.scenario}</small></td>
-<td>${predictedWords(time.of.baseline)}</td><td>${predictedWords(time.of.candidate)}</td>
-<td>${movedParts(time).map((part) => html`${movedWords(part)}<br>`)}</td></tr>`,
+<td>${formatPrediction(time.of.baseline)}</td><td>${formatPrediction(time.of.candidate)}</td>
+<td>${changedPhases(time).map((part) => html`${formatChangedPhase(part)}<br>`)}</td></tr>`,
   )}</tbody>
 </table></div>
-${report.surprises.map((one) => html`<p><b>Slower than predicted:</b> ${surpriseWords(one)}</p>`)}
+${report.surprises.map((one) => html`<p><b>Slower than predicted:</b> ${formatExceededPrediction(one)}</p>`)}
 </section>`;
 }
 
@@ -106,11 +106,11 @@ function comparisons(report: GateReport): Html | undefined {
 <tbody>${judgement.comparisons.map((one) => {
     const predicted = predictedFor(one, report);
     const cell = (arm: 'baseline' | 'candidate') =>
-      html`${armWords(one, arm)}${predicted === undefined ? undefined : html`<small>predicted ${predictedWords(predicted.of[arm])}</small>`}`;
-    return html`<tr><td>${comparisonWords(one)}</td>
-<td>${one.measure.name}<small>${aboutWords(one.subject)}<br>${nameOf(one)}</small></td>
-<td>${dots(one, plan.margin)}</td><td>${cell('baseline')}</td><td>${cell('candidate')}</td>
-<td>${differenceWords(one)}</td></tr>`;
+      html`${formatArm(one, arm)}${predicted === undefined ? undefined : html`<small>predicted ${formatPrediction(predicted.of[arm])}</small>`}`;
+    return html`<tr><td>${formatComparison(one)}</td>
+<td>${one.measure.name}<small>${formatSubjectOrRun(one.subject)}<br>${nameOf(one)}</small></td>
+<td>${dotPlot(one, plan.margin)}</td><td>${cell('baseline')}</td><td>${cell('candidate')}</td>
+<td>${formatTimeDifference(one)}</td></tr>`;
   })}</tbody>
 </table></div>
 </section>`;
@@ -126,8 +126,8 @@ function rates({ judgement }: GateReport): Html | undefined {
 <tbody>${seen.map(
     (
       rate,
-    ) => html`<tr><td>${rate.measure.name}<small>${aboutWords(rate.subject)}<br>${rate.scenario}</small></td>
-<td>${rateWords(rate, 'baseline')}</td><td>${rateWords(rate, 'candidate')}</td><td>p = ${rate.probability.toPrecision(2)}</td></tr>`,
+    ) => html`<tr><td>${rate.measure.name}<small>${formatSubjectOrRun(rate.subject)}<br>${rate.scenario}</small></td>
+<td>${formatArmRate(rate, 'baseline')}</td><td>${formatArmRate(rate, 'candidate')}</td><td>p = ${rate.probability.toPrecision(2)}</td></tr>`,
   )}</tbody>
 </table></div>
 </section>`;
@@ -135,7 +135,7 @@ function rates({ judgement }: GateReport): Html | undefined {
 
 const runs = ({ trials, setAside }: GateReport): Html => html`<section>
 <h2>Runs, in order</h2>
-${setAside.length === 0 ? undefined : html`<p>Repeated with one run at a time:</p><ul>${againWords(setAside).map((words) => html`<li>${words}</li>`)}</ul>`}
+${setAside.length === 0 ? undefined : html`<p>Repeated with one run at a time:</p><ul>${formatRepeatedPairs(setAside).map((words) => html`<li>${words}</li>`)}</ul>`}
 <div class="wide"><table>
 <thead><tr><th>Pair</th><th>Scenario</th><th>Arm</th><th>Samples</th><th>Verdict</th><th>Rerun</th></tr></thead>
 <tbody>${trials.map(

@@ -2,7 +2,7 @@ import type { Span } from '../../statistics/sample.ts';
 import type { Arm } from '../arms.ts';
 import type { GateReport } from '../gate-report.ts';
 import { expectedMs } from '../plan/expected-time.ts';
-import { movedParts, type PredictedTime } from '../predicted-times.ts';
+import { changedPhases, type PredictedTime } from '../predicted-times.ts';
 import type { GateTrial } from '../run/trial.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import { smallestVisible } from '../verdict/conclude.ts';
@@ -87,7 +87,7 @@ function predictionValue(time: PredictedTime) {
     ...{ scenario, blow, workload },
     baseline: arm('baseline'),
     candidate: arm('candidate'),
-    moved: movedParts(time).map(({ before, after, ...part }) => ({
+    moved: changedPhases(time).map(({ before, after, ...part }) => ({
       ...part,
       before: before ?? null,
       after: after ?? null,
@@ -96,14 +96,14 @@ function predictionValue(time: PredictedTime) {
 }
 
 function comparisonValue(comparison: Comparison) {
-  const { scenario, measure, subject, isClaimed, spans, estimate, interval } = comparison;
+  const { scenario, measure, subject, hasAssertion, spans, estimate, interval } = comparison;
   return {
-    ...{ scenario, measure: measure.name, subject, claimed: isClaimed },
+    ...{ scenario, measure: measure.name, subject, claimed: hasAssertion },
     verdict: comparison.verdict,
     pairs: comparison.pairs,
     part: comparison.part ?? null,
     decidedAfterPairs: comparison.decidedAfter ?? null,
-    withinScatterMs: comparison.withinScatter ?? null,
+    withinScatterMs: comparison.withinNoise ?? null,
     baselineMs: spans.baseline.map(spanValue),
     candidateMs: spans.candidate.map(spanValue),
     differenceMs: estimate === undefined ? null : spanValue(estimate),

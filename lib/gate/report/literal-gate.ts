@@ -45,7 +45,7 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
   const after = [8_000, 8_100, 8_200].map((value, pair) => found(value, pair, 'known'));
   const comparison = compare(
     {
-      ...{ scenario: 'galera-kill', fault, measure, subject, isClaimed: true },
+      ...{ scenario: 'galera-kill', fault, measure, subject, hasAssertion: true },
       of: { baseline: before, candidate: [...after, found(60_000, 3, 'open')] },
     },
     { margin: defaultMargin, planned: 4, comparisons: 1 },
@@ -97,7 +97,11 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
         },
       },
     ],
-    notForetold: [1, 2].map((blow) => ({ scenario: 'galera-kill', blow, workload: 'set' })),
+    notForetold: [1, 2].map((injection) => ({
+      scenario: 'galera-kill',
+      blow: injection,
+      workload: 'set',
+    })),
     durability: [],
     again: 'npx blackstart gate --candidate my-change --seed 7',
     trials: runs,

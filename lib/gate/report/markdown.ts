@@ -4,24 +4,24 @@ import { shortLine } from '../../core/short-line.ts';
 import { escapeMarkdown, fenced } from '../../reporters/escape-markdown.ts';
 import type { GateReport } from '../gate-report.ts';
 import { predictedFor } from '../predicted-for.ts';
-import { movedParts } from '../predicted-times.ts';
+import { changedPhases } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import { nameOf } from '../verdict/groups.ts';
 import { describeMargin } from '../verdict/margin.ts';
-import { differenceWords } from './difference-words.ts';
+import { formatTimeDifference } from './difference-words.ts';
 import {
-  aboutWords,
-  againWords,
-  armWords,
-  caveatWords,
-  comparisonWords,
-  durabilityWords,
+  formatArm,
+  formatArmRate,
+  formatCaveat,
+  formatChangedPhase,
+  formatComparison,
+  formatDurabilityChange,
+  formatExceededPrediction,
+  formatPrediction,
+  formatRepeatedPairs,
+  formatSubjectOrRun,
   gateSymbols,
-  movedWords,
-  predictedWords,
-  rateWords,
-  surpriseWords,
 } from './words.ts';
 
 /** A longer diff is cut off. The HTML report has all of it. */
@@ -40,7 +40,7 @@ export function gateMarkdown(report: GateReport): string {
     `### ${gateSymbols[kind]} ${kind}: ${escapeMarkdown(candidate)} against ${escapeMarkdown(baseline)}`,
     escapeMarkdown(because),
     ...(kind === 'pass' ? [] : [`**Next:** ${escapeMarkdown(next)}`]),
-    ...listed('Found in the files', report.caveats.map(caveatWords)),
+    ...listed('Found in the files', report.caveats.map(formatCaveat)),
     ...listed('The baseline itself fails', judgement.faults),
     ...listed(
       'Missing evidence',
@@ -48,12 +48,12 @@ export function gateMarkdown(report: GateReport): string {
     ),
     ...comparisonTable(report),
     ...rateTable(report),
-    ...listed('Slower than predicted', report.surprises.map(surpriseWords)),
-    ...listed('Repeated with one run at a time', againWords(report.setAside)),
+    ...listed('Slower than predicted', report.surprises.map(formatExceededPrediction)),
+    ...listed('Repeated with one run at a time', formatRepeatedPairs(report.setAside)),
     ...listed('Predicted changes in recovery time', movedIn(report)),
     ...listed('Differences', report.differences.map(differenceLine)),
     ...listed('Syntax', syntaxLines(report.syntax)),
-    ...listed('Durability', report.durability.map(durabilityWords)),
+    ...listed('Durability', report.durability.map(formatDurabilityChange)),
     ...listed('Host-specific settings, not tested', report.translations.map(translationWords)),
     ...listed('Kept from the baseline', report.kept),
     ...listed('Removed (the candidate has the product’s main file, but not these)', report.gone),
@@ -70,11 +70,11 @@ function comparisonTable(report: GateReport): readonly string[] {
   const { comparisons } = report.judgement;
   if (comparisons.length === 0) return [];
   const rows = comparisons.map((one) => [
-    comparisonWords(one),
-    `${one.measure.name} of ${aboutWords(one.subject)} (${nameOf(one)})`,
+    formatComparison(one),
+    `${one.measure.name} of ${formatSubjectOrRun(one.subject)} (${nameOf(one)})`,
     cell(one, 'baseline', report),
     cell(one, 'candidate', report),
-    differenceWords(one),
+    formatTimeDifference(one),
   ]);
   const head = ['', 'Recovery time', 'Baseline', 'Candidate', 'Difference'];
   return [[line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n')];
@@ -82,10 +82,10 @@ function comparisonTable(report: GateReport): readonly string[] {
 
 function cell(one: Comparison, arm: 'baseline' | 'candidate', report: GateReport): string {
   const predicted = predictedFor(one, report);
-  const words = armWords(one, arm);
+  const words = formatArm(one, arm);
   return predicted === undefined
     ? words
-    : `${words}; predicted ${predictedWords(predicted.of[arm])}`;
+    : `${words}; predicted ${formatPrediction(predicted.of[arm])}`;
 }
 
 function rateTable({ judgement }: GateReport): readonly string[] {
@@ -93,9 +93,9 @@ function rateTable({ judgement }: GateReport): readonly string[] {
   if (seen.length === 0) return [];
   const head = ['Anomaly', 'Baseline', 'Candidate', 'p-value'];
   const rows = seen.map((rate) => [
-    `${rate.measure.name} of ${aboutWords(rate.subject)} (${rate.scenario})`,
-    rateWords(rate, 'baseline'),
-    rateWords(rate, 'candidate'),
+    `${rate.measure.name} of ${formatSubjectOrRun(rate.subject)} (${rate.scenario})`,
+    formatArmRate(rate, 'baseline'),
+    formatArmRate(rate, 'candidate'),
     `p = ${rate.probability.toPrecision(2)}`,
   ]);
   return [[line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n')];
@@ -103,8 +103,9 @@ function rateTable({ judgement }: GateReport): readonly string[] {
 
 const movedIn = ({ predictions }: GateReport): readonly string[] =>
   predictions.flatMap((time) =>
-    movedParts(time).map(
-      (part) => `${time.scenario}, ${time.workload}, fault ${time.blow + 1}: ${movedWords(part)}`,
+    changedPhases(time).map(
+      (part) =>
+        `${time.scenario}, ${time.workload}, fault ${time.blow + 1}: ${formatChangedPhase(part)}`,
     ),
   );
 

@@ -6,25 +6,25 @@ import { shortLine, shortLines } from '../../core/short-line.ts';
 import { shortList } from '../../core/short-list.ts';
 import type { ConsoleOptions } from '../../reporters/console.ts';
 import { describeBaseline } from '../baseline.ts';
-import { areBeyondRuns } from '../beyond-runs.ts';
+import { areUntestable } from '../beyond-runs.ts';
 import type { Change } from '../changes.ts';
 import type { DurabilityChange } from '../durability-changes.ts';
-import type { GateOutlook } from '../gate-report.ts';
-import { isForetold } from '../is-foretold.ts';
+import type { GatePreview } from '../gate-report.ts';
+import { canPredict } from '../is-foretold.ts';
 import { expectedMs } from '../plan/expected-time.ts';
-import { FEWEST_SAMPLES } from '../plan/plan.ts';
-import { movedParts, type PredictedTime } from '../predicted-times.ts';
+import { MIN_SAMPLES } from '../plan/plan.ts';
+import { changedPhases, type PredictedTime } from '../predicted-times.ts';
 import { syntaxLines } from '../syntax/syntax-check.ts';
 import { describeMargin } from '../verdict/margin.ts';
-import { prospects } from './prospects.ts';
-import { siteLines } from './site-lines.ts';
+import { previewSummary } from './prospects.ts';
+import { hostSpecificLines } from './site-lines.ts';
 import {
-  blowsWords,
-  caveatWords,
-  durabilityWords,
-  minutesWords,
-  movedWords,
-  predictedWords,
+  formatCaveat,
+  formatChangedPhase,
+  formatDurabilityChange,
+  formatFaults,
+  formatMinutes,
+  formatPrediction,
 } from './words.ts';
 
 /** A longer diff is not printed. The HTML report and `candidate.diff` have it. */
@@ -36,20 +36,20 @@ const LONGEST = 1_000;
 /**
  * What a gate prints before the first run: the differences, their predicted effect, and the plan.
  */
-export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions): string {
+export function previewReport(outlook: GatePreview, { colour }: ConsoleOptions): string {
   const { baseline, candidate, changes, settings, caveats, plan, budgetMs } = outlook;
   const patches = changes
     .map(({ patch }) => shortLines(patch))
     .map((patch) => (colour === 'yes' ? painted(patch) : patch));
   const isLong = changes.flatMap(({ patch }) => patch.split('\n')).length > PATCH_LINES;
-  const limit = budgetMs === undefined ? '' : `, for at most ${limitWords(budgetMs)}`;
+  const limit = budgetMs === undefined ? '' : `, for at most ${formatBudget(budgetMs)}`;
   const unread = caveats.flatMap((one) => one.unread ?? []);
   const read = settings.filter(
     (one) =>
       !isNotUnderstood(one) && !unread.some((program) => one.where.startsWith(`${program}: `)),
   );
-  const isBeyond = areBeyondRuns(read);
-  const isFirstLook =
+  const isBeyond = areUntestable(read);
+  const lacksBaseline =
     baseline === describeBaseline({ kind: 'own' }) && outlook.translations.length > 0;
   return [
     `candidate ${candidate} against ${baseline}`,
@@ -57,53 +57,54 @@ export function outlookReport(outlook: GateOutlook, { colour }: ConsoleOptions):
     ...(isLong ? [] : [...patches, '']),
     'differences:',
     ...outlook.differences.map((one) => `  ${differenceLine(one)}`),
-    ...(isMostlyDropped(read, caveats) && isInPlace(changes) ? [IN_PLACE] : []),
+    ...(isMostlyDropped(read, caveats) && shrinksExistingFile(changes) ? [REPLACES_FILE_HINT] : []),
     ...syntaxLines(outlook.syntax),
     '',
-    ...caveats.map((one) => `found in the files: ${shortLine(caveatWords(one), LONGEST)}`),
+    ...caveats.map((one) => `found in the files: ${shortLine(formatCaveat(one), LONGEST)}`),
     ...(caveats.length === 0 ? [] : ['']),
-    ...(isForetold(caveats)
+    ...(canPredict(caveats)
       ? [
           predictionTable(outlook.predictions, isBeyond),
           ...(isBeyond || outlook.notForetold.length === 0 || outlook.predictions.length === 0
             ? []
             : [
-                `no prediction for some or all workloads, so runs will measure: ${blowsWords(outlook.notForetold)}`,
+                `no prediction for some or all workloads, so runs will measure: ${formatFaults(outlook.notForetold)}`,
               ]),
           ...outlook.durability.map(lineOfDurability),
         ]
       : []),
-    ...siteLines(outlook.translations).map((line) => `host-specific: ${shortLine(line, LONGEST)}`),
+    ...hostSpecificLines(outlook.translations).map(
+      (line) => `host-specific: ${shortLine(line, LONGEST)}`,
+    ),
     ...namesIn('kept from the baseline, because the candidate has no such file', outlook.kept),
     ...namesIn(
       'removed, because the candidate has the product’s main file but not these',
       outlook.gone,
     ),
-    ...(isFirstLook ? [NO_BASELINE] : []),
+    ...(lacksBaseline ? [NO_BASELINE] : []),
     '',
-    ...prospects(outlook).map((line) => shortLine(line, LONGEST)),
+    ...previewSummary(outlook).map((line) => shortLine(line, LONGEST)),
     `up to ${plan.pairs} ${plan.pairs === 1 ? 'sample' : 'samples'} of each fault of ${plan.scenarios.join(', ')}${limit}; a regression is a recovery that is slower by more than ${describeMargin(plan.margin)}`,
-    expectedWords(outlook),
+    formatExpectedTime(outlook),
   ].join('\n');
 }
 
-function expectedWords({ plan, budgetMs = Number.POSITIVE_INFINITY }: GateOutlook): string {
-  if (plan.pairs < FEWEST_SAMPLES)
-    return `the gate cannot pass with --trials below ${FEWEST_SAMPLES}`;
+function formatExpectedTime({ plan, budgetMs = Number.POSITIVE_INFINITY }: GatePreview): string {
+  if (plan.pairs < MIN_SAMPLES) return `the gate cannot pass with --trials below ${MIN_SAMPLES}`;
   const ms = expectedMs(plan);
   const short = ms > budgetMs ? '; --budget is too short for that' : '';
-  return `expected time to a pass: about ${minutesWords(ms)} on two fast cores, or twice that if the host cannot run two clusters at once${short}`;
+  return `expected time to a pass: about ${formatMinutes(ms)} on two fast cores, or twice that if the host cannot run two clusters at once${short}`;
 }
 
 const lineOfDurability = (one: DurabilityChange): string =>
-  `durability: ${shortLine(durabilityWords(one), LONGEST)}`;
+  `durability: ${shortLine(formatDurabilityChange(one), LONGEST)}`;
 
 /** Usually shown to a user who gives a file with only the changed lines. */
-const IN_PLACE =
+const REPLACES_FILE_HINT =
   'most settings are no longer set: a candidate file replaces the whole file of the same name. Give the complete file, not only the changed lines.';
 
 /** Whether one of the files existed before and has more lines removed than added. */
-const isInPlace = (changes: readonly Change[]): boolean =>
+const shrinksExistingFile = (changes: readonly Change[]): boolean =>
   changes.some(({ patch }) => {
     const count = (sign: string) =>
       patch.split('\n').filter((line) => line.startsWith(sign) && !line.startsWith(sign.repeat(3)))
@@ -117,7 +118,7 @@ const isInPlace = (changes: readonly Change[]): boolean =>
  */
 function isMostlyDropped(
   settings: readonly ChangedSetting[],
-  caveats: GateOutlook['caveats'],
+  caveats: GatePreview['caveats'],
 ): boolean {
   const meant = new Set(caveats.map((one) => one.meant));
   const dropped = settings.filter(
@@ -128,7 +129,7 @@ function isMostlyDropped(
 }
 
 /** Formats a budget in whole minutes if possible, as it was probably typed. */
-const limitWords = (ms: number): string =>
+const formatBudget = (ms: number): string =>
   ms % 60_000 === 0 ? `${ms / 60_000} min` : `${ms / 1_000} s`;
 
 const namesIn = (what: string, names: readonly string[]): readonly string[] =>
@@ -152,12 +153,12 @@ const painted = (patch: string): string =>
     })
     .join('\n');
 
-const isMoved = (time: PredictedTime): boolean => {
+const isChanged = (time: PredictedTime): boolean => {
   const { baseline, candidate } = time.of;
   const isUnknown = (one: typeof baseline) => 'why' in one && one.else === undefined;
   // If the fault ends before either arm detects it, the two predictions may be the same.
-  const isSame = predictedWords(baseline) === predictedWords(candidate);
-  return movedParts(time).length > 0 || !isSame || isUnknown(baseline) || isUnknown(candidate);
+  const isSame = formatPrediction(baseline) === formatPrediction(candidate);
+  return changedPhases(time).length > 0 || !isSame || isUnknown(baseline) || isUnknown(candidate);
 };
 
 /**
@@ -165,7 +166,7 @@ const isMoved = (time: PredictedTime): boolean => {
  * one line.
  */
 function predictionTable(predictions: readonly PredictedTime[], isBeyond: boolean): string {
-  const moved = predictions.filter(isMoved);
+  const moved = predictions.filter(isChanged);
   const same = predictions.length - moved.length;
   const rest = `${same} predicted recovery ${same === 1 ? 'time' : 'times'}: the same for baseline and candidate`;
   if (moved.length === 0) {
@@ -183,9 +184,9 @@ function predictionTable(predictions: readonly PredictedTime[], isBeyond: boolea
     ...moved.map((time) => [
       time.scenario,
       `${time.workload}, fault ${time.blow + 1}`,
-      predictedWords(time.of.baseline),
-      predictedWords(time.of.candidate),
-      movedParts(time).map(movedWords).join('\n'),
+      formatPrediction(time.of.baseline),
+      formatPrediction(time.of.candidate),
+      changedPhases(time).map(formatChangedPhase).join('\n'),
     ]),
   );
   return [table.toString(), ...(same > 0 ? [rest] : [])].join('\n');

@@ -6,8 +6,8 @@ import type { Sample } from '../run/outcome.ts';
 import type { GateEvents } from '../run/run-gate.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import type { GateJudgement } from '../verdict/gate-judgement.ts';
-import { differenceWords } from './difference-words.ts';
-import { comparisonWords, figureWords, isWorthARow, minutesWords } from './words.ts';
+import { formatTimeDifference } from './difference-words.ts';
+import { formatComparison, formatFigure, formatMinutes, isWorthARow } from './words.ts';
 
 /** Where a running gate shows its progress. */
 export interface Display {
@@ -71,10 +71,11 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
   };
 }
 
-const differenceOf = (one: Comparison): string => `${figureWords(one)} ${differenceWords(one)}`;
+const differenceOf = (one: Comparison): string =>
+  `${formatFigure(one)} ${formatTimeDifference(one)}`;
 
 const rowOf = (one: Comparison): string =>
-  `${comparisonWords(one).padEnd(15)}${one.fault?.name ?? one.scenario}: ${differenceOf(one)}`;
+  `${formatComparison(one).padEnd(15)}${one.fault?.name ?? one.scenario}: ${differenceOf(one)}`;
 
 /**
  * `[########------------] about 4 min left`. An undecided fault is expected to need at least one
@@ -101,6 +102,6 @@ function barOf(
     if (scenario.faults.some((fault) => leftOf(fault) > 0)) leftMs += scenarioMs(scenario, leftOf);
   }
   const done = Math.round(BAR_WIDTH * (1 - leftMs / Math.max(1, allMs)));
-  const left = leftMs === 0 ? 'ending' : `about ${minutesWords(leftMs)} left`;
+  const left = leftMs === 0 ? 'ending' : `about ${formatMinutes(leftMs)} left`;
   return `[${'#'.repeat(done).padEnd(BAR_WIDTH, '-')}] ${left}`;
 }

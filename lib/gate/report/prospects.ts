@@ -1,18 +1,18 @@
 import { isSlower } from '../fitted-blow.ts';
-import type { GateOutlook } from '../gate-report.ts';
-import { isForetold } from '../is-foretold.ts';
+import type { GatePreview } from '../gate-report.ts';
+import { canPredict } from '../is-foretold.ts';
 import { timeOf } from '../predicted-times.ts';
 import { withMargin } from '../verdict/margin.ts';
-import { blowsWords } from './words.ts';
+import { formatFaults } from './words.ts';
 
 /** A summary of what to expect from the runs, for users who read only the last lines. */
-export function prospects({
+export function previewSummary({
   predictions,
   caveats,
   added = [],
   plan: { margin, outOfSight = [] },
-}: Pick<GateOutlook, 'predictions' | 'caveats' | 'plan' | 'added'>): readonly string[] {
-  if (!isForetold(caveats)) return [];
+}: Pick<GatePreview, 'predictions' | 'caveats' | 'plan' | 'added'>): readonly string[] {
+  if (!canPredict(caveats)) return [];
   const slower = predictions.filter(({ of }) => {
     const [before, after] = [timeOf(of.baseline), timeOf(of.candidate)];
     if (before === undefined || after === undefined) return false;
@@ -23,7 +23,7 @@ export function prospects({
   });
   const more = outOfSight.length > 1 ? ` (and ${outOfSight.length - 1} more)` : '';
   return [
-    ...(slower.length === 0 ? [] : [`predicted to be slower: ${blowsWords(slower)}`]),
+    ...(slower.length === 0 ? [] : [`predicted to be slower: ${formatFaults(slower)}`]),
     ...added.map((one) => `scenario added to test it: ${one}`),
     ...(outOfSight.length === 0
       ? []

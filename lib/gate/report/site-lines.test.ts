@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { siteLines } from './site-lines.ts';
+import { hostSpecificLines } from './site-lines.ts';
 
 test('the settings that a file leaves to the harness are shown in one line', () => {
   expect(
-    siteLines([
+    hostSpecificLines([
       { where: 'a.cnf line 1', setting: 'port', said: '3307' },
       { where: 'b.cnf line 1', setting: 'name', said: 'cloud', becomes: 'run' },
       { where: 'a.cnf line 12', setting: 'datadir', said: '/srv' },

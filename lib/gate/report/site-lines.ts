@@ -4,7 +4,7 @@ import { type Translation, translationWords } from '../../configuration/translat
  * Host-specific settings for a terminal: one line for each translated setting, and one line per
  * file for the settings that the harness supplies.
  */
-export function siteLines(translations: readonly Translation[]): readonly string[] {
+export function hostSpecificLines(translations: readonly Translation[]): readonly string[] {
   const files = Map.groupBy(translations, ({ where }) => where.replace(/ line \d+$/, ''));
   return [...files].flatMap(([file, own]) => {
     const left = new Set(own.flatMap((one) => (isLeft(one) ? one.setting : [])));

@@ -3,7 +3,7 @@ import { formatMs } from '../../core/duration.ts';
 import { formatSubject } from '../../core/format-subject.ts';
 import { formatValue } from '../../core/format-value.ts';
 import type { Subject } from '../../core/measure.ts';
-import type { Extent } from '../../core/prediction.ts';
+import type { DurationRange } from '../../core/prediction.ts';
 import { shortList } from '../../core/short-list.ts';
 import type { Unpredicted } from '../../predictions/predict-blow.ts';
 import { trialOf } from '../../reporters/trial-of.ts';
@@ -11,9 +11,9 @@ import type { Span, Trial } from '../../statistics/sample.ts';
 import { summarizeTrials } from '../../statistics/summarize-trials.ts';
 import type { Arm } from '../arms.ts';
 import type { DurabilityChange } from '../durability-changes.ts';
-import type { BlowOf, MovedPart, PredictedTime } from '../predicted-times.ts';
+import type { ChangedPhase, FaultSubject, PredictedTime } from '../predicted-times.ts';
 import type { GateTrial } from '../run/trial.ts';
-import type { Surprise } from '../surprises.ts';
+import type { ExceededPrediction } from '../surprises.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import type { GateVerdict } from '../verdict/gate-judgement.ts';
 import type { Rate } from '../verdict/rate.ts';
@@ -30,11 +30,11 @@ export const gateSymbols: Readonly<Record<GateVerdict, string>> = {
 /**
  * The result of a comparison. A time without a limit is shown for information, unless it is worse.
  */
-export function comparisonWords({
+export function formatComparison({
   verdict,
-  isClaimed,
+  hasAssertion,
   leansWorse,
-  withinScatter,
+  withinNoise,
 }: Comparison): string {
   switch (verdict) {
     case 'worse':
@@ -43,28 +43,28 @@ export function comparisonWords({
       return '✓ no worse';
     case 'open':
       if (leansWorse) return '? maybe worse';
-      if (!isClaimed) return '– info only';
-      return withinScatter === undefined ? '? inconclusive' : '~ within noise';
+      if (!hasAssertion) return '– info only';
+      return withinNoise === undefined ? '? inconclusive' : '~ within noise';
   }
 }
 
 /** A short report leaves out the times that have no limit and are not worse. */
-export const isWorthARow = ({ isClaimed, verdict, leansWorse }: Comparison): boolean =>
-  isClaimed || leansWorse || verdict === 'worse';
+export const isWorthARow = ({ hasAssertion, verdict, leansWorse }: Comparison): boolean =>
+  hasAssertion || leansWorse || verdict === 'worse';
 
 /** `rto.all of set`. */
-export function figureWords({
+export function formatFigure({
   measure,
   subject: { blow: _, step: __, ...subject },
 }: Series): string {
-  return `${measure.name} of ${aboutWords(subject)}`;
+  return `${measure.name} of ${formatSubjectOrRun(subject)}`;
 }
 
 /** `set, fault 1`. */
-export const aboutWords = (subject: Subject): string => formatSubject(subject) || 'the run';
+export const formatSubjectOrRun = (subject: Subject): string => formatSubject(subject) || 'the run';
 
 /** One arm's values over all its runs: `median 6.20 s (5.31 s to 7.12 s), n = 4`. */
-export function armWords({ measure, of }: Series, arm: Arm): string {
+export function formatArm({ measure, of }: Series, arm: Arm): string {
   const trials = of[arm].map((one): Trial => {
     if (one.span === undefined) return { kind: 'unknown', reason: one.caution };
     return trialOf(one.finding);
@@ -83,11 +83,11 @@ export function armWords({ measure, of }: Series, arm: Arm): string {
     open.length === 0 && least === Math.max(...known)
       ? ''
       : ` (${formatValue(measure, least)} to ${most})`;
-  return `${range === '' ? '' : 'median '}${spanWords(median, measure)}${range}, n = ${n}${aside}`;
+  return `${range === '' ? '' : 'median '}${formatSpan(median, measure)}${range}, n = ${n}${aside}`;
 }
 
 /** The pairs that were discarded after running side by side, each with the reason. */
-export function againWords(setAside: readonly GateTrial[]): readonly string[] {
+export function formatRepeatedPairs(setAside: readonly GateTrial[]): readonly string[] {
   const pairs = Map.groupBy(setAside, ({ scenario, pair }) => `${scenario}, pair ${pair + 1}`);
   return [...pairs].map(([name, runs]) => {
     const why = runs.find(({ heldUp }) => heldUp !== undefined)?.heldUp ?? '';
@@ -96,30 +96,31 @@ export function againWords(setAside: readonly GateTrial[]): readonly string[] {
 }
 
 /** `7 min`, rounded up. */
-export const minutesWords = (ms: number): string => `${Math.ceil(ms / 60_000)} min`;
+export const formatMinutes = (ms: number): string => `${Math.ceil(ms / 60_000)} min`;
 
 /** `2 of 10`, by arm. */
-export const rateWords = ({ of }: Rate, arm: Arm): string => `${of[arm].events} of ${of[arm].n}`;
+export const formatArmRate = ({ of }: Rate, arm: Arm): string =>
+  `${of[arm].events} of ${of[arm].n}`;
 
 /** `5.00 s to 8.25 s`. */
-export function predictedWords(predicted: PredictedTime['of'][Arm]): string {
+export function formatPrediction(predicted: PredictedTime['of'][Arm]): string {
   if (isUnpredicted(predicted)) {
     const { why, else: later } = predicted;
     if (later === undefined) return `no prediction: ${why}`;
     return Number.isFinite(later.minMs)
-      ? `until the fault ends: detection takes ${extentWords(later)}`
+      ? `until the fault ends: detection takes ${formatExtent(later)}`
       : 'until the fault ends';
   }
-  return extentWords(predicted);
+  return formatExtent(predicted);
 }
 
 /** `redis-power (faults 2, 3)`. */
-export function blowsWords(all: readonly BlowOf[]): string {
+export function formatFaults(all: readonly FaultSubject[]): string {
   const scenarios = Map.groupBy(all, ({ scenario }) => scenario);
   return shortList(
     [...scenarios].map(([scenario, of]) => {
-      const blows = [...new Set(of.map(({ blow }) => blow + 1))];
-      return `${scenario} (${blows.length === 1 ? 'fault' : 'faults'} ${blows.join(', ')})`;
+      const injections = [...new Set(of.map(({ blow }) => blow + 1))];
+      return `${scenario} (${injections.length === 1 ? 'fault' : 'faults'} ${injections.join(', ')})`;
     }),
   );
 }
@@ -131,18 +132,18 @@ const PHASE_LABELS: Readonly<Record<string, string>> = {
 };
 
 /** `evs.suspect_timeout: detection 5.00 s -> 2.00 s`. */
-export const movedWords = ({ part, knob, before, after }: MovedPart): string =>
-  `${knob}: ${PHASE_LABELS[part] ?? part} ${extentWords(before)} -> ${extentWords(after)}`;
+export const formatChangedPhase = ({ part, knob, before, after }: ChangedPhase): string =>
+  `${knob}: ${PHASE_LABELS[part] ?? part} ${formatExtent(before)} -> ${formatExtent(after)}`;
 
 /** `innodb_flush_log_at_trx_commit 1 -> 0: may lose a second of writes ...`. */
-export const durabilityWords = ({ knob, before, after }: DurabilityChange): string =>
+export const formatDurabilityChange = ({ knob, before, after }: DurabilityChange): string =>
   `${knob} ${before.value} -> ${after.value}: may lose ${after.loses} (before: ${before.loses})`;
 
 /** `redis does not start with appendonly 'on': expected yes or no (redis/redis.conf line 3)`. */
-export const caveatWords = ({ where, words }: FoundCaveat): string => `${words} (${where})`;
+export const formatCaveat = ({ where, words }: FoundCaveat): string => `${words} (${where})`;
 
 /** Describes samples that took longer than predicted. */
-export function surpriseWords(surprise: Surprise): string {
+export function formatExceededPrediction(surprise: ExceededPrediction): string {
   const { scenario, arm, blow, workload, predictedMaxMs, measuredMs, pairs } = surprise;
   const runs = pairs.length === 1 ? 'a sample' : `${pairs.length} samples`;
   return `${scenario}, ${workload}, fault ${blow + 1}: ${runs} of the ${arm} took up to ${formatMs(measuredMs)}, but the predicted maximum is ${formatMs(predictedMaxMs)}`;
@@ -151,7 +152,7 @@ export function surpriseWords(surprise: Surprise): string {
 export const isUnpredicted = (predicted: PredictedTime['of'][Arm]): predicted is Unpredicted =>
   'why' in predicted;
 
-function extentWords(extent: Extent | undefined): string {
+function formatExtent(extent: DurationRange | undefined): string {
   if (extent === undefined) return '(not involved)';
   const { minMs, maxMs, ends } = extent;
   if (minMs === Number.POSITIVE_INFINITY) {
@@ -166,7 +167,7 @@ function extentWords(extent: Extent | undefined): string {
 
 type Unit = Series['measure'];
 
-function spanWords({ atLeast, atMost }: Span, unit: Unit): string {
+function formatSpan({ atLeast, atMost }: Span, unit: Unit): string {
   if (atLeast === atMost) return formatValue(unit, atLeast);
   if (atMost === Number.POSITIVE_INFINITY) return `> ${formatValue(unit, atLeast)}`;
   return `${formatValue(unit, atLeast)} to ${formatValue(unit, atMost)}`;

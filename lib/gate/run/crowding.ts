@@ -3,19 +3,19 @@
 import type { Sample } from './outcome.ts';
 import type { GateTrial } from './trial.ts';
 
-const FEWEST_SPOILT = 4;
+const MIN_UNUSABLE = 4;
 
 /** Whether a slow host has made most samples of a pair of runs unusable. */
-export function isCrowded(samples: readonly Sample[]): boolean {
-  const spoilt = samples.filter(isSpoilt).length;
-  return spoilt >= FEWEST_SPOILT && 2 * spoilt > samples.length;
+export function isHostOverloaded(samples: readonly Sample[]): boolean {
+  const spoilt = samples.filter(isUnusable).length;
+  return spoilt >= MIN_UNUSABLE && 2 * spoilt > samples.length;
 }
 
 /**
  * Whether a slow host made a sample unusable. The host is briefly slow during most black starts,
  * which matters only if it hides the sample's result.
  */
-function isSpoilt({ heldUp, isProven, claims, findings }: Sample): boolean {
+function isUnusable({ heldUp, isProven, claims, findings }: Sample): boolean {
   const isLimited = (name: string): boolean => claims.some(({ measure }) => measure.name === name);
   const isBlurred = findings.some(
     ({ measure, span, caution }) =>

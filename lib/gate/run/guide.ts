@@ -2,18 +2,18 @@ import type { Sample } from './outcome.ts';
 import type { GateTrial, TrialKey } from './trial.ts';
 
 /** Runs one scenario under one arm, on a new cluster. */
-export type RunTrial = (key: TrialKey, guide: Guide) => Promise<GateTrial>;
+export type RunTrial = (key: TrialKey, guide: TrialControl) => Promise<GateTrial>;
 
 /** The interface between a run and its gate while the cluster is running. */
-export interface Guide {
+export interface TrialControl {
   /** Whether the gate chooses the faults. If not, the run follows the schedule of its scenario. */
   readonly repeats: boolean;
   /** The next sample to take; undefined if the run is to end. */
-  next(): Promise<SampleOrder | undefined>;
+  next(): Promise<SampleRequest | undefined>;
   onSample(sample: Sample): void;
   /** The cluster is under load, and this host has room for a second one. */
   onRoom(): void;
   onActivity(activity: string): void;
 }
 
-export type SampleOrder = Pick<Sample, 'fault' | 'pair'>;
+export type SampleRequest = Pick<Sample, 'fault' | 'pair'>;

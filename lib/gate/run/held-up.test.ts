@@ -3,10 +3,15 @@ import type { EventOf, HistoryEvent } from '../../core/history.ts';
 import { reportOf } from '../../core/report.ts';
 import { rto } from '../../measures/expectations.ts';
 import { measures } from '../../measures/index.ts';
-import { blowAt, goodProbes, literalHistory, probeEvents } from '../../measures/literal-history.ts';
-import { heldUpIn } from './held-up.ts';
+import {
+  faultAt,
+  goodProbes,
+  literalHistory,
+  probeEvents,
+} from '../../measures/literal-history.ts';
+import { slowHostEffectIn } from './held-up.ts';
 
-const BLOW = 5_000;
+const INJECTION = 5_000;
 const END = 30_000;
 
 const looks = (seen: Partial<EventOf<'harness'>>): readonly HistoryEvent[] =>
@@ -29,14 +34,14 @@ interface Run {
 }
 
 function heldUp({ host, awayMs, isProven = true }: Run): string | undefined {
-  const probes = [...goodProbes(0, BLOW), ...goodProbes(BLOW + awayMs, END - 100)];
+  const probes = [...goodProbes(0, INJECTION), ...goodProbes(INJECTION + awayMs, END - 100)];
   const history = literalHistory([
     { t: 4_000, type: 'steadiness', steady: true, detail: '' },
-    ...[blowAt(BLOW), ...probeEvents(probes), ...host],
-    { t: BLOW + 500, type: 'healed', index: 0, proofs: [{ ...proof, holds: isProven }] },
+    ...[faultAt(INJECTION), ...probeEvents(probes), ...host],
+    { t: INJECTION + 500, type: 'healed', index: 0, proofs: [{ ...proof, holds: isProven }] },
     { t: END, type: 'end', outcome: 'complete' },
   ]);
-  return heldUpIn(reportOf(history, measures, [rto.all.atMost(2_000)]), ['rto.all']);
+  return slowHostEffectIn(reportOf(history, measures, [rto.all.atMost(2_000)]), ['rto.all']);
 }
 
 test('a slow host blurs a time within its limit, and hides one that exceeds the limit or never ends', () => {
@@ -61,6 +66,6 @@ test.each([
 ])('a cluster that did not form, with %s', (code, host, words) => {
   const error = { code, message: 'it did not form', hint: '' };
   const history = literalHistory([...host, { t: END, type: 'end', outcome: 'error', error }]);
-  const found = heldUpIn(reportOf(history, measures, []), ['rto.all']);
+  const found = slowHostEffectIn(reportOf(history, measures, []), ['rto.all']);
   expect(found?.slice(0, 18)).toBe(words);
 });

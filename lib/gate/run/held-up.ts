@@ -1,6 +1,6 @@
 import { busyHostIn } from '../../core/busy-host.ts';
-import { cautionOf, excuseOf } from '../../core/caution.ts';
-import { type Doubt, doubtsWithCause } from '../../core/doubts.ts';
+import { hostDelayOf, stallEffectOf } from '../../core/caution.ts';
+import { type InconclusiveReason, inconclusiveReasonsWithCause } from '../../core/doubts.ts';
 import type { Finding, Measure } from '../../core/measure.ts';
 import type { Report } from '../../core/report.ts';
 
@@ -10,7 +10,7 @@ import type { Report } from '../../core/report.ts';
  *
  * @param times names of the measures whose times are compared
  */
-export function heldUpIn(
+export function slowHostEffectIn(
   { history, verdict, measurements }: Report,
   times: readonly string[],
 ): string | undefined {
@@ -18,7 +18,7 @@ export function heldUpIn(
   if (end?.error !== undefined) {
     return end.error.code === 'TIMEOUT' ? busyHostIn(history)?.because : undefined;
   }
-  const doubts = doubtsWithCause(history);
+  const doubts = inconclusiveReasonsWithCause(history);
   const unknown = verdict.judgements.filter((one) => one.verdict === 'unknown');
   const isAboutHostAlone =
     doubts.every(isOfHost) &&
@@ -35,13 +35,16 @@ export function heldUpIn(
 }
 
 /** A reason has a hint if the host was slow while the harness waited for the cluster. */
-const isOfHost = ({ about, hint }: Doubt): boolean => about === 'host' || hint !== undefined;
+const isOfHost = ({ about, hint }: InconclusiveReason): boolean =>
+  about === 'host' || hint !== undefined;
 
 function blurOf(
   measure: Measure,
   finding: Finding,
   history: Report['history'],
 ): string | undefined {
-  const caution = cautionOf(measure, finding, history);
-  return caution.kind === 'none' ? excuseOf(measure, finding, history)?.because : caution.because;
+  const caution = stallEffectOf(measure, finding, history);
+  return caution.kind === 'none'
+    ? hostDelayOf(measure, finding, history)?.because
+    : caution.because;
 }

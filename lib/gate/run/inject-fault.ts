@@ -1,17 +1,17 @@
 import type { HistoryEvent } from '../../core/history.ts';
 import { seededRandom } from '../../core/random.ts';
-import type { SystemRhythm } from '../../core/rhythm.ts';
-import type { CheckedBlow } from '../../run/check-schedule.ts';
+import type { SystemTimer } from '../../core/rhythm.ts';
+import type { CheckedFault } from '../../run/check-schedule.ts';
 import type { SteadyStage } from '../../run/stage.ts';
-import { strike, whomNow } from '../../run/strike.ts';
+import { injectAndHeal, resolveTargetNow } from '../../run/strike.ts';
 
-export interface Injection {
-  readonly checked: CheckedBlow;
+export interface InjectOptions {
+  readonly checked: CheckedFault;
   /** Its position among the faults of this run. */
   readonly index: number;
   /** Seeds the random choice of the target. It is the same for both samples of a pair. */
   readonly purpose: string;
-  readonly rhythms: readonly SystemRhythm[];
+  readonly timers: readonly SystemTimer[];
   /** If given, the fault is healed once service has been back for this long. */
   readonly healAfterStableMs: number | undefined;
   readonly onMissedTick: (() => void) | undefined;
@@ -20,10 +20,10 @@ export interface Injection {
 const POLL_MS = 100;
 
 /** Injects a fault and heals it. Resolves to the time for which it was active, in ms. */
-export async function injectFault(injection: Injection, stage: SteadyStage): Promise<number> {
-  const { checked, index, purpose, rhythms, healAfterStableMs, onMissedTick } = injection;
+export async function injectFault(injection: InjectOptions, stage: SteadyStage): Promise<number> {
+  const { checked, index, purpose, timers, healAfterStableMs, onMissedTick } = injection;
   const { clock, timeline, operators, signal } = stage;
-  const steps = whomNow(checked.blow.target, {
+  const steps = resolveTargetNow(checked.blow.target, {
     ...stage,
     random: seededRandom(stage.seed, purpose),
   });
@@ -32,7 +32,7 @@ export async function injectFault(injection: Injection, stage: SteadyStage): Pro
     stage.recorder.record(event);
     if (event.type === 'injected') injectedAt = event.t;
   };
-  const cure = new AbortController();
+  const healing = new AbortController();
   let heldMs = checked.blow.fault.lastsMs;
   const healIfBack = (stableMs: number): void => {
     if (injectedAt === undefined) return;
@@ -41,11 +41,11 @@ export async function injectFault(injection: Injection, stage: SteadyStage): Pro
     // If no client has noticed the fault, its effect may still come.
     if (goodMs < stableMs || goodMs >= sinceMs) return;
     heldMs = Math.min(heldMs, Math.round(sinceMs));
-    cure.abort();
+    healing.abort();
   };
-  const options = { ...stage, rhythms, onMissedTick, recorder: { record }, cure: cure.signal };
-  const over = strike(checked, index, steps, options).then(() => true);
-  while (healAfterStableMs !== undefined && !cure.signal.aborted && signal?.aborted !== true) {
+  const options = { ...stage, timers, onMissedTick, recorder: { record }, cure: healing.signal };
+  const over = injectAndHeal(checked, index, steps, options).then(() => true);
+  while (healAfterStableMs !== undefined && !healing.signal.aborted && signal?.aborted !== true) {
     if (await Promise.race([over, clock.sleep(POLL_MS)])) break;
     healIfBack(healAfterStableMs);
   }

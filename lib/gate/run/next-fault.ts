@@ -1,5 +1,5 @@
 import type { Arm } from '../arms.ts';
-import { FEWEST_PAIRS, SECOND_LOOK } from '../plan/plan.ts';
+import { MIN_PAIRS, PAIRS_WITH_OUTLIER } from '../plan/plan.ts';
 import type { Need } from '../verdict/gate-judgement.ts';
 import { usefulOfBaseline } from '../verdict/sequential-tests.ts';
 import type { Quota } from './next-pair.ts';
@@ -41,7 +41,7 @@ export function nextFault({ quotas, needs, own, other }: Choice): Quota | undefi
   if (awaited !== undefined && ['idle', 'sampling'].includes(other.phase)) return undefined;
   const allowed = (quota: Quota): number => {
     const theirs = countOf(other, quota);
-    if (other.phase === 'later') return aloneOf(quota, quotas);
+    if (other.phase === 'later') return samplesWhenAlone(quota, quotas);
     if (other.phase === 'over') return theirs;
     // A slow candidate leaves the baseline time for more samples, which confirm a regression
     // sooner.
@@ -66,10 +66,10 @@ const BATCH = 7;
  * yet, and another cluster would cost more than a few spare samples. The first pair of clusters
  * samples only the fault at risk.
  */
-function aloneOf(quota: Quota, all: readonly Quota[]): number {
+function samplesWhenAlone(quota: Quota, all: readonly Quota[]): number {
   const atRisk = all.find(({ fault, firstPair }) => fault.risk === 'slower' && firstPair === 0);
   if (quota.fewest === quota.most) return quota.most;
   if (atRisk !== undefined) return quota === atRisk ? BATCH : 0;
-  if (quota.fewest === 0) return SECOND_LOOK;
-  return quota.fewest + (quota.fault.isCompared ? SECOND_LOOK - FEWEST_PAIRS : 0);
+  if (quota.fewest === 0) return PAIRS_WITH_OUTLIER;
+  return quota.fewest + (quota.fault.isCompared ? PAIRS_WITH_OUTLIER - MIN_PAIRS : 0);
 }

@@ -1,7 +1,7 @@
 import {
-  FEWEST_PAIRS,
-  fewestOf,
   type GatePlan,
+  MIN_PAIRS,
+  minSamplesOf,
   type PlannedFault,
   type PlannedScenario,
 } from '../plan/plan.ts';
@@ -69,9 +69,9 @@ function quotasOf({ scenario, runs, needs, pairs }: SoFar): readonly Quota[] {
     const awaitsRead = takes.includes('final read') || (fault.risk === 'loss' && runs.length === 0);
     if (needsNewCluster) return exactly(1);
     if (takes.includes('new cluster')) return exactly(Math.min(1, left));
-    if (awaitsRead) return { ...exactly(Math.min(FEWEST_PAIRS, left)), awaitsRead };
+    if (awaitsRead) return { ...exactly(Math.min(MIN_PAIRS, left)), awaitsRead };
     const proven = own.filter(({ arm, isProven }) => arm === 'candidate' && isProven).length;
-    const fewest = Math.max(0, fewestOf(fault) - proven);
+    const fewest = Math.max(0, minSamplesOf(fault) - proven);
     return { fault, firstPair, fewest: Math.min(fewest, left), most: left };
   });
   const possible = all.filter(({ most }) => most > 0);

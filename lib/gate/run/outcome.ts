@@ -1,7 +1,7 @@
 import type { Measure, Subject } from '../../core/measure.ts';
 import type { Report } from '../../core/report.ts';
 import type { Judgement } from '../../core/verdict.ts';
-import { brief, type TrialFinding, trialFindings } from '../../statistics/trial-findings.ts';
+import { briefMeasure, type TrialFinding, trialFindings } from '../../statistics/trial-findings.ts';
 import type { Arm } from '../arms.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 
@@ -11,7 +11,7 @@ export interface Outcome {
   readonly arm: Arm;
   /** From 0. */
   readonly pair: number;
-  readonly claims: readonly Claim[];
+  readonly claims: readonly AssertionResult[];
   readonly findings: readonly TrialFinding[];
 }
 
@@ -36,7 +36,7 @@ export interface Sample extends Outcome {
 }
 
 /** An assertion, and whether it held. */
-export interface Claim {
+export interface AssertionResult {
   readonly measure: Pick<Measure, 'name' | 'unit' | 'kind'>;
   readonly subject: Subject;
   readonly atMost: number;
@@ -44,10 +44,10 @@ export interface Claim {
   readonly because: string;
 }
 
-export type Shown = Pick<Outcome, 'claims' | 'findings'>;
+export type Results = Pick<Outcome, 'claims' | 'findings'>;
 
 /** The assertions of a report, and the findings that a gate compares. */
-export function shownIn(report: Report): Shown {
+export function resultsIn(report: Report): Results {
   const { history, verdict, measurements } = report;
   const isAsserted = ({ name }: Measure): boolean =>
     history.header.expect.some(({ measure }) => measure === name);
@@ -56,31 +56,40 @@ export function shownIn(report: Report): Shown {
     claims: verdict.judgements
       // Nodes that stay down are compared separately, in `stayedAway`.
       .filter(({ measure }) => !measure.implied || isAsserted(measure))
-      .map(claimOf),
+      .map(assertionResultOf),
     findings: (isJudged ? measurements : [])
       .filter(({ measure }) => measure.kind === 'safety' || comparedTimes.includes(measure.name))
       .flatMap(({ measure }) => trialFindings(measure, report)),
   };
 }
 
-const claimOf = ({ measure, finding, expectation, verdict, because }: Judgement): Claim => ({
-  ...{ measure: brief(measure), subject: finding.subject, atMost: expectation.atMost },
+const assertionResultOf = ({
+  measure,
+  finding,
+  expectation,
+  verdict,
+  because,
+}: Judgement): AssertionResult => ({
+  ...{ measure: briefMeasure(measure), subject: finding.subject, atMost: expectation.atMost },
   ...{ verdict, because },
 });
 
-type About = Pick<Claim, 'measure' | 'subject'>;
+type About = Pick<AssertionResult, 'measure' | 'subject'>;
 
 /** The assertions and findings that match. */
-export const filterShown = (
-  { claims, findings }: Shown,
+export const filterResults = (
+  { claims, findings }: Results,
   matches: (one: About) => boolean,
-): Shown => ({
+): Results => ({
   claims: claims.filter(matches),
   findings: findings.filter(matches),
 });
 
 /** The same results, attributed to this fault of the scenario. */
-export function aboutFault({ claims, findings }: Shown, blow: number): Shown {
-  const moved = <T extends About>(one: T): T => ({ ...one, subject: { ...one.subject, blow } });
+export function aboutFault({ claims, findings }: Results, injection: number): Results {
+  const moved = <T extends About>(one: T): T => ({
+    ...one,
+    subject: { ...one.subject, blow: injection },
+  });
   return { claims: claims.map(moved), findings: findings.map(moved) };
 }

@@ -6,7 +6,7 @@ import { readLayer } from '../../configuration/layer.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { chooseScenarios, loadScenarios } from '../../harness/scenarios.ts';
 import { readBaseline } from '../baseline.ts';
-import { carryOutGate } from '../carry-out-gate.ts';
+import { executeGate } from '../carry-out-gate.ts';
 import { prepareGate } from '../prepare-gate.ts';
 import { defaultMargin } from '../verdict/margin.ts';
 import { gateTrials } from './gate-trials.ts';
@@ -24,7 +24,7 @@ async function gate(baseline: string, candidate: string, scenario: string, pairs
     scenarios: chooseScenarios(await loadScenarios(), [scenario]),
   });
   const run = gateTrials(prepared, { progress: console.error });
-  const { report } = await carryOutGate({ ...prepared, run });
+  const { report } = await executeGate({ ...prepared, run });
   return report;
 }
 

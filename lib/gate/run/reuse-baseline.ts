@@ -1,4 +1,4 @@
-import { FEWEST_PAIRS } from '../plan/plan.ts';
+import { MIN_PAIRS } from '../plan/plan.ts';
 import { isSame } from '../verdict/assertions.ts';
 import { type Margin, withMargin } from '../verdict/margin.ts';
 import type { BaselineStore } from './baseline-store.ts';
@@ -53,7 +53,7 @@ export const reusingBaseline =
         }
       },
     });
-    keep(trial, store);
+    storeSamples(trial, store);
     return { ...trial, samples: [...trial.samples, ...reused] };
   };
 
@@ -74,23 +74,23 @@ function agrees(sample: Sample, stored: readonly Sample[], margin: Margin): bool
     const { atLeast = Number.NaN, atMost = Number.NaN } = one.span ?? {};
     return atMost >= shortest - tolerance && atLeast <= longest + tolerance;
   });
-  return isSound(sample) && isInRange;
+  return isValid(sample) && isInRange;
 }
 
 /**
  * Stores a run's samples. Keeping only the good samples of a fault would make the baseline seem
  * better than it is, so one bad sample deletes all stored samples of that fault.
  */
-function keep({ samples, claims, stayedAway }: GateTrial, store: BaselineStore): void {
-  const isRunSound = stayedAway === undefined && claims.every(({ verdict }) => verdict === 'pass');
+function storeSamples({ samples, claims, unrecovered }: GateTrial, store: BaselineStore): void {
+  const isRunSound = unrecovered === undefined && claims.every(({ verdict }) => verdict === 'pass');
   for (const [setUp, all] of Map.groupBy(samples, (sample) => sample.setUp)) {
     if (setUp === undefined) continue;
-    if (!isRunSound || !all.every(isSound)) store.write(setUp, []);
-    else if (all.length >= FEWEST_PAIRS) store.write(setUp, all);
+    if (!isRunSound || !all.every(isValid)) store.write(setUp, []);
+    else if (all.length >= MIN_PAIRS) store.write(setUp, all);
   }
 }
 
-const isSound = ({ isProven, notRecovered, claims, findings }: Sample): boolean =>
+const isValid = ({ isProven, notRecovered, claims, findings }: Sample): boolean =>
   isProven &&
   notRecovered === undefined &&
   claims.every(({ verdict }) => verdict === 'pass') &&

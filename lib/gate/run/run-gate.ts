@@ -4,10 +4,10 @@ import type { Arm } from '../arms.ts';
 import { scenarioMs } from '../plan/expected-time.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { PredictedTime } from '../predicted-times.ts';
-import { withAdvice } from '../verdict/advice.ts';
+import { withNextStep } from '../verdict/advice.ts';
 import type { GateJudgement, Need } from '../verdict/gate-judgement.ts';
 import { judgeGate } from '../verdict/judge-gate.ts';
-import { isCrowded, isEvidence, neverBegan } from './crowding.ts';
+import { isEvidence, isHostOverloaded, neverBegan } from './crowding.ts';
 import type { RunTrial } from './guide.ts';
 import { nextPair, type PairPlan } from './next-pair.ts';
 import type { Sample } from './outcome.ts';
@@ -50,7 +50,7 @@ export interface GateResult {
  */
 export async function runGate(options: RunGateOptions): Promise<GateResult> {
   const { plan, predictions = [], clock, budgetMs = Number.POSITIVE_INFINITY } = options;
-  const run = unbroken(options.run);
+  const run = catchingStartFailures(options.run);
   const endBy = clock.now() + budgetMs;
   const trials: GateTrial[] = [];
   const setAside: GateTrial[] = [];
@@ -67,7 +67,7 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
   };
   const end = (ranOutOf: 'pairs' | 'budget'): GateResult => {
     const endedBy = judgement.isSure ? 'sure' : ranOutOf;
-    const advised = withAdvice(judgement, { plan, predictions, trials, endedBy });
+    const advised = withNextStep(judgement, { plan, predictions, trials, endedBy });
     return { trials, setAside, endedBy, judgement: advised };
   };
 
@@ -83,7 +83,7 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
     options.onPair?.(next);
     const ended = await runPair(next, {
       ...{ run, clock, endBy, seed: plan.seed + pair, start: starts.get(name) ?? 'if room' },
-      needs: () => (isBeside && isCrowded(samples) ? undefined : needs()),
+      needs: () => (isBeside && isHostOverloaded(samples) ? undefined : needs()),
       onSideBySide: () => {
         isBeside = true;
       },
@@ -105,7 +105,10 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
     tookMs.set(name, clock.now() - beganAt);
     const runs = trials.filter((trial) => trial.scenario === name);
     const latest = runs.filter((trial) => trial.pair === pair);
-    if (isBeside && (latest.some(neverBegan) || isCrowded(runs.flatMap((one) => one.samples)))) {
+    if (
+      isBeside &&
+      (latest.some(neverBegan) || isHostOverloaded(runs.flatMap((one) => one.samples)))
+    ) {
       starts.set(name, 'in turn');
       options.onInTurn?.(name);
       if (!latest.some(isEvidence)) setAside.push(...trials.splice(-latest.length));
@@ -128,7 +131,7 @@ const moreOfCompared = ({ sampling }: GatePlan): readonly Need[] =>
  * Turns a failure to start a run into a trial with the verdict `error`. For the first run, the
  * error is thrown.
  */
-function unbroken(run: RunTrial): RunTrial {
+function catchingStartFailures(run: RunTrial): RunTrial {
   let runsBefore = 0;
   return async (key, guide) => {
     const before = runsBefore;

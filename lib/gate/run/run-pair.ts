@@ -1,9 +1,9 @@
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import type { Clock } from '../../core/clock.ts';
 import type { Arm } from '../arms.ts';
 import { orderOf } from '../plan/plan.ts';
 import type { Need } from '../verdict/gate-judgement.ts';
-import type { RunTrial, SampleOrder } from './guide.ts';
+import type { RunTrial, SampleRequest } from './guide.ts';
 import { type ArmState, countOf, nextFault } from './next-fault.ts';
 import type { PairPlan, Quota } from './next-pair.ts';
 import type { Sample } from './outcome.ts';
@@ -71,7 +71,7 @@ export async function runPair(
     return undefined;
   };
 
-  const next = async (own: ArmState, other: ArmState): Promise<SampleOrder | undefined> => {
+  const next = async (own: ArmState, other: ArmState): Promise<SampleRequest | undefined> => {
     if (start === 'if room' && own.phase === 'forming' && other.phase === 'later') {
       const cancel = clock.alarm(WAIT_FOR_ROOM_MS, changed.resolve);
       await changed.promise.then(cancel);
@@ -127,7 +127,7 @@ export async function runPair(
   };
   const begun = runArm(first, second, startSecond);
   if (start === 'at once') startSecond();
-  await allEnded([begun, begun.catch(() => {}).then(() => beside)]);
+  await allAfterSettled([begun, begun.catch(() => {}).then(() => beside)]);
   if (beside === undefined && needs() !== undefined) await runArm(second, first, () => {});
   return isOutOfTime ? 'out of time' : 'done';
 }

@@ -1,11 +1,17 @@
-import { doubtsOf } from '../../core/doubts.ts';
+import { inconclusiveReasonsOf } from '../../core/doubts.ts';
 import type { History } from '../../core/history.ts';
 import type { Report } from '../../core/report.ts';
 import { judge } from '../../core/verdict.ts';
 import { lossesByFault } from '../../measures/lost-to-fault.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import { isSame } from '../verdict/assertions.ts';
-import { aboutFault, type Claim, filterShown, type Sample, type Shown } from './outcome.ts';
+import {
+  type AssertionResult,
+  aboutFault,
+  filterResults,
+  type Results,
+  type Sample,
+} from './outcome.ts';
 import { LIVE_MEASURES } from './sample-report.ts';
 import { type GateTrial, gateTrialOf, type TrialKey } from './trial.ts';
 
@@ -22,13 +28,13 @@ interface SampledRun {
  * counts only once.
  */
 export function sampledTrialOf(report: Report, { key, samples, folder }: SampledRun): GateTrial {
-  const run = gateTrialOf(withoutDoubtsOfFaults(report), key, folder);
+  const run = gateTrialOf(ignoringUnprovenFaults(report), key, folder);
   const losses = run.findings.filter(({ measure }) => measure.name === 'lost-writes');
   const attributed = losses.map((loss) => attribute(loss, run.claims, report.history));
   const whole = samples.map((sample, index): Sample => {
     const final = run.samples.find(({ fault }) => fault === index) ?? NOTHING;
     const added = [
-      filterShown(final, ({ measure }) => !LIVE_MEASURES.includes(measure.name)),
+      filterResults(final, ({ measure }) => !LIVE_MEASURES.includes(measure.name)),
       ...attributed.map((lossOf) => lossOf(index)),
     ].map((shown) => aboutFault(shown, sample.fault));
     // A fault that is not proven can show a failure, but not its absence.
@@ -49,11 +55,11 @@ export function sampledTrialOf(report: Report, { key, samples, folder }: Sampled
   return {
     ...run,
     ...{ verdict: report.verdict.kind, because: report.verdict.because, samples: whole },
-    ...filterShown(run, (one) => !inSamples.some((found) => isSame(found, one))),
+    ...filterResults(run, (one) => !inSamples.some((found) => isSame(found, one))),
   };
 }
 
-const NOTHING: Shown = { claims: [], findings: [] };
+const NOTHING: Results = { claims: [], findings: [] };
 
 const isAboveZero = ({ span }: TrialFinding): boolean => (span?.atLeast ?? 0) > 0;
 
@@ -61,8 +67,8 @@ const isAboveZero = ({ span }: TrialFinding): boolean => (span?.atLeast ?? 0) > 
  * Judges the run again, ignoring unproven faults. Each sample records whether its own fault was
  * proven, and the final read is valid either way.
  */
-function withoutDoubtsOfFaults({ history, measurements }: Report): Report {
-  const doubts = doubtsOf({ ...history, header: { ...history.header, schedule: [] } });
+function ignoringUnprovenFaults({ history, measurements }: Report): Report {
+  const doubts = inconclusiveReasonsOf({ ...history, header: { ...history.header, schedule: [] } });
   const measures = measurements.map(({ measure }) => measure);
   return { history, measurements, verdict: judge({ history, measures, doubts }) };
 }
@@ -70,9 +76,9 @@ function withoutDoubtsOfFaults({ history, measurements }: Report): Report {
 /** The part of a workload's lost writes that each sample caused; nothing if that can't be determined. */
 function attribute(
   loss: TrialFinding,
-  claims: readonly Claim[],
+  claims: readonly AssertionResult[],
   history: History,
-): (index: number) => Shown {
+): (index: number) => Results {
   const { subject, span, finding } = loss;
   const counts = span && lossesByFault(history, subject.workload ?? '');
   return (index) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { seconds } from '../../core/duration.ts';
 import { seededRandom } from '../../core/random.ts';
 import { reportOf } from '../../core/report.ts';
-import type { SystemRhythm } from '../../core/rhythm.ts';
+import type { SystemTimer } from '../../core/rhythm.ts';
 import { afterRecovery, at } from '../../core/schedule.ts';
 import { role } from '../../core/target.ts';
 import { kill } from '../../faults/kill.ts';
@@ -11,7 +11,7 @@ import { longestOutage, nothingLost, rto } from '../../measures/expectations.ts'
 import { measures } from '../../measures/index.ts';
 import { type MemoryRunOptions, runInMemory } from '../../memory/run-in-memory.ts';
 import type { Sample } from './outcome.ts';
-import { momentOf, phaseOf } from './phase.ts';
+import { injectionTimeOf, phaseOf } from './phase.ts';
 import { sampledTrialOf } from './sampled-trial.ts';
 import { samplerOf } from './sampler.ts';
 
@@ -23,7 +23,7 @@ const calm = afterRecovery(none({ lasts: seconds(6) }), role('primary'));
 async function sampled(
   faults: readonly number[],
   options: MemoryRunOptions = {},
-  timers: readonly SystemRhythm[] = [],
+  timers: readonly SystemTimer[] = [],
 ) {
   const orders = faults.map((fault, place) => ({
     fault,
@@ -112,8 +112,8 @@ test('a fault that is not proven gives a sample without any time', async () => {
   ).toEqual([]);
 });
 
-const timer = (ticks: 'seen' | 'missing'): SystemRhythm => ({
-  ...{ system: 'toy', name: 'ping', tick: 'a ping', periodMs: 1_000, isMetBy: () => true },
+const timer = (ticks: 'seen' | 'missing'): SystemTimer => ({
+  ...{ system: 'toy', name: 'ping', tick: 'a ping', periodMs: 1_000, isRelevantTo: () => true },
   sources: () => [
     async (onTick, clock) => {
       let cancel = () => {};
@@ -155,11 +155,11 @@ test('a timer whose ticks do not appear invalidates no sample, and is waited for
 });
 
 test('a timer whose ticks cannot be observed gets a random phase of its whole period', () => {
-  const timers = [{ name: 'net_ticktime', tick: '', periodMs: 2_500, isMetBy: () => true }];
+  const timers = [{ name: 'net_ticktime', tick: '', periodMs: 2_500, isRelevantTo: () => true }];
   const random = seededRandom(1, 'moments');
   const delays = Array.from(
     { length: 100 },
-    () => momentOf(killed, { timers, pair: 0, random }).delayMs,
+    () => injectionTimeOf(killed, { timers, pair: 0, random }).delayMs,
   );
   const fifths = new Set(delays.map((ms) => Math.floor(ms / 500)));
   expect(fifths).toEqual(new Set([0, 1, 2, 3, 4]));

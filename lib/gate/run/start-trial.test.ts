@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '../../core/errors.ts';
 import { startTrial } from './start-trial.ts';
-import type { TrialOrder } from './trial-order.ts';
+import type { TrialRequest } from './trial-order.ts';
 
-const order: TrialOrder = {
+const order: TrialRequest = {
   key: { scenario: 'no-such', arm: 'baseline', pair: 0, seed: 1 },
   ...{ scenario: 'no-such.yaml', suites: undefined, profile: undefined, config: {} },
   reports: 'reports',

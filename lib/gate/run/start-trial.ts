@@ -2,13 +2,13 @@ import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { HarnessError, UsageError } from '../../core/errors.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import type { Guide } from './guide.ts';
+import type { TrialControl } from './guide.ts';
 import type { GateTrial } from './trial.ts';
-import type { TrialNext, TrialOrder, TrialStart, TrialWord } from './trial-order.ts';
+import type { TrialMessage, TrialNext, TrialRequest, TrialStart } from './trial-order.ts';
 
 export interface StartTrialOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
-  readonly guide: Guide;
+  readonly guide: TrialControl;
   /** Aborts the run. It cleans up before it ends. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -19,7 +19,7 @@ export interface StartTrialOptions {
  * its own lateness.
  */
 export async function startTrial(
-  order: TrialOrder,
+  order: TrialRequest,
   { env, guide, signal }: StartTrialOptions,
 ): Promise<GateTrial> {
   const child = fork(join(packageFolder, 'bin', 'blackstart.js'), ['trial'], {
@@ -34,7 +34,7 @@ export async function startTrial(
   signal?.addEventListener('abort', interrupt, { once: true });
   try {
     return await new Promise<GateTrial>((resolve, reject) => {
-      child.on('message', (word: TrialWord) => {
+      child.on('message', (word: TrialMessage) => {
         if (word.says === 'progress') guide.onActivity(word.activity);
         if (word.says === 'room') guide.onRoom();
         if (word.says === 'sample') guide.onSample(word.sample);
@@ -46,7 +46,7 @@ export async function startTrial(
       child.once('close', (code, by) => {
         // A process that was interrupted while loading its code has nothing to clean up or report.
         if (signal?.aborted === true) reject(signal.reason);
-        else reject(died(by ?? `code ${code}`, errors.join('').trim()));
+        else reject(processDiedError(by ?? `code ${code}`, errors.join('').trim()));
       });
       send({ ...order, repeats: guide.repeats });
     });
@@ -55,13 +55,17 @@ export async function startTrial(
   }
 }
 
-function failureOf({ code, message, hint }: Extract<TrialWord, { says: 'failed' }>): HarnessError {
+function failureOf({
+  code,
+  message,
+  hint,
+}: Extract<TrialMessage, { says: 'failed' }>): HarnessError {
   return code === 'USAGE'
     ? new UsageError(message, { hint })
     : new HarnessError(code, message, { hint });
 }
 
-const died = (by: string, said: string): HarnessError =>
+const processDiedError = (by: string, output: string): HarnessError =>
   new HarnessError('RUN_DIED', `the run’s process ended with ${by} and returned no result`, {
-    hint: said === '' ? 'It printed no error.' : `It printed:\n${said}`,
+    hint: output === '' ? 'It printed no error.' : `It printed:\n${output}`,
   });

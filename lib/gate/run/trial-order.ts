@@ -1,12 +1,12 @@
 import type { Configs } from '../../core/with-config.ts';
-import type { SampleOrder } from './guide.ts';
+import type { SampleRequest } from './guide.ts';
 import type { Sample } from './outcome.ts';
 import type { GateTrial, TrialKey } from './trial.ts';
 
 /**
  * The request to a child process for one run. It has only values that a command line could give.
  */
-export interface TrialOrder {
+export interface TrialRequest {
   readonly key: TrialKey;
   /** A scenario's name or file path. */
   readonly scenario: string;
@@ -17,17 +17,17 @@ export interface TrialOrder {
 }
 
 /** The first message to the child process. */
-export interface TrialStart extends TrialOrder {
+export interface TrialStart extends TrialRequest {
   readonly repeats: boolean;
 }
 
 /** The response to `ready`. */
 export interface TrialNext {
-  readonly next: SampleOrder | undefined;
+  readonly next: SampleRequest | undefined;
 }
 
-/** A message from the child process: a call of its `Guide`, or its result. */
-export type TrialWord =
+/** A message from the child process: a call of its `TrialControl`, or its result. */
+export type TrialMessage =
   | { readonly says: 'progress'; readonly activity: string }
   | { readonly says: 'room' }
   | { readonly says: 'ready' }

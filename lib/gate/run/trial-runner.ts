@@ -5,14 +5,14 @@ import { setUpFor } from '../../harness/set-up-for.ts';
 import type { RunTrial } from './guide.ts';
 import { startTrial } from './start-trial.ts';
 import type { TrialKey } from './trial.ts';
-import type { TrialOrder } from './trial-order.ts';
+import type { TrialRequest } from './trial-order.ts';
 
 export type TrialRunOptions = Pick<RunOptions, 'suites' | 'progress' | 'confirm' | 'signal'>;
 
 /** What differs from run to run. */
-export interface ArmOfRun extends Pick<TrialOrder, 'profile' | 'reports'> {
+export interface ArmOfRun extends Pick<TrialRequest, 'profile' | 'reports'> {
   readonly scenario: Scenario;
-  readonly config?: TrialOrder['config'];
+  readonly config?: TrialRequest['config'];
 }
 
 /**

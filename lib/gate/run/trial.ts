@@ -4,9 +4,15 @@ import type { Report } from '../../core/report.ts';
 import type { VerdictKind } from '../../core/verdict.ts';
 import type { Arm } from '../arms.ts';
 import { comparedTimes } from '../plan/repetition.ts';
-import { stayedAwayIn } from '../verdict/stayed-away.ts';
-import { heldUpIn } from './held-up.ts';
-import { type Claim, filterShown, type Outcome, type Sample, shownIn } from './outcome.ts';
+import { notRecoveredIn } from '../verdict/stayed-away.ts';
+import { slowHostEffectIn } from './held-up.ts';
+import {
+  type AssertionResult,
+  filterResults,
+  type Outcome,
+  resultsIn,
+  type Sample,
+} from './outcome.ts';
 
 /** Identifies a run of a gate. Pairs count from 0, and both arms of a pair have the same seed. */
 export interface TrialKey {
@@ -30,7 +36,7 @@ export interface GateTrial extends TrialKey, Outcome {
   /** How a slow host made a result unknown or less precise. */
   readonly heldUp?: string | undefined;
   /** What did not recover after a fault, unless a slow host is the only cause. */
-  readonly stayedAway?: string | undefined;
+  readonly unrecovered?: string | undefined;
   /** Whether this host was short of CPUs during the run. */
   readonly onSlowHost?: boolean;
   readonly samples: readonly Sample[];
@@ -45,10 +51,10 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   const { history, verdict } = report;
   const end = history.events.of('end').at(-1);
   const steadiness = history.events.of('steadiness').filter(({ index }) => index === undefined);
-  const heldUp = heldUpIn(report, comparedTimes);
-  const stayedAway = stayedAwayIn(report);
+  const heldUp = slowHostEffectIn(report, comparedTimes);
+  const stayedAway = notRecoveredIn(report);
   const onSlowHost = busyHostIn(history) !== undefined;
-  const { claims, findings } = shownIn(report);
+  const { claims, findings } = resultsIn(report);
   const shown = { findings, claims: claims.map((claim) => unlessDown(claim, stayedAway)) };
   const injected = new Set(history.events.of('injected').map(({ index }) => index));
   const { scenario, arm, pair } = key;
@@ -58,12 +64,12 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     because: verdict.because,
     steady: steadiness.every(({ steady }) => steady) ? 'yes' : onSlowHost ? 'slow host' : 'no',
     error: end?.outcome === 'complete' ? undefined : end?.error,
-    stayedAway: heldUp === undefined || verdict.kind === 'fail' ? stayedAway : undefined,
-    ...filterShown(shown, ({ subject }) => subject.blow === undefined),
+    unrecovered: heldUp === undefined || verdict.kind === 'fail' ? stayedAway : undefined,
+    ...filterResults(shown, ({ subject }) => subject.blow === undefined),
     samples: [...injected].map((fault) => ({
       ...{ scenario, arm, pair, fault, heldUp, run: pair, isFirst: true },
       isProven: verdict.doubts.length === 0,
-      ...filterShown(shown, ({ subject }) => subject.blow === fault),
+      ...filterResults(shown, ({ subject }) => subject.blow === fault),
     })),
     replay: history.header.replay,
   };
@@ -73,7 +79,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
  * A run in which the cluster did not recover can show that an assertion fails, but not that it
  * holds.
  */
-const unlessDown = (claim: Claim, stayedAway: string | undefined): Claim =>
+const unlessDown = (claim: AssertionResult, stayedAway: string | undefined): AssertionResult =>
   claim.verdict === 'pass' && stayedAway !== undefined
     ? { ...claim, verdict: 'unknown', because: `${claim.because}, but ${stayedAway}` }
     : claim;

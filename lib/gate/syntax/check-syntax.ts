@@ -43,7 +43,7 @@ class NotRun extends Error {}
  * Some checkers stop at their first error. The check is repeated without that line, up to this many
  * times.
  */
-const MOST_ROUNDS = 6;
+const MAX_ROUNDS = 6;
 
 async function checkPair(pair: PairToCheck, sandbox: Sandbox): Promise<Outcome> {
   const { checker, after } = pair;
@@ -52,7 +52,7 @@ async function checkPair(pair: PairToCheck, sandbox: Sandbox): Promise<Outcome> 
   const shared: string[] = [];
   for await (const { files, errors } of rounds(checker, withoutLines(after, skipped), sandbox)) {
     known ??= await errorsOfBaseline(pair, sandbox);
-    const fresh = errors.filter((error) => !known?.includes(withoutPlace(error)));
+    const fresh = errors.filter((error) => !known?.includes(withoutLineNumbers(error)));
     const mistakes = fresh.filter((error) => !checker.isLimitOfImage?.(error, files));
     if (mistakes.length > 0) return { status: 'refused', errors: mistakes };
     if (fresh.length > 0) {
@@ -77,7 +77,7 @@ async function errorsOfBaseline(
   if (before === undefined) return [];
   const all: string[] = [];
   for await (const { errors } of rounds(checker, before, sandbox)) all.push(...errors);
-  return all.map(withoutPlace);
+  return all.map(withoutLineNumbers);
 }
 
 interface Round {
@@ -95,7 +95,7 @@ async function* rounds(
   sandbox: Sandbox,
 ): AsyncGenerator<Round> {
   let files = given;
-  for (let round = 0; round < MOST_ROUNDS; round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     const errors = await errorsOf(checker, files, sandbox);
     if (errors.length === 0) return;
     yield { files, errors };
@@ -128,7 +128,7 @@ async function errorsOf(
 }
 
 /** Removes line numbers, so that an error is still recognised if its line has moved. */
-const withoutPlace = (error: string): string =>
+const withoutLineNumbers = (error: string): string =>
   error.replaceAll(/(\/[\w.@+-]+:|\bline:? )\d+/gi, '$1');
 
 interface Line {

@@ -1,8 +1,8 @@
 import { basename, dirname, join, posix, relative } from 'node:path';
-import { onMachineOf } from '../../configuration/each-machine.ts';
+import { copyOnSameMachine } from '../../configuration/each-machine.ts';
 import type { KnownFile } from '../../configuration/file-kinds.ts';
 import type { Layer, LayerFile } from '../../configuration/layer.ts';
-import { leftOut } from '../../configuration/left-out.ts';
+import { missingFiles } from '../../configuration/left-out.ts';
 import { inReadingOrder } from '../../configuration/reading-order.ts';
 import { INCLUDED } from '../../core/file-kind.ts';
 import type { FilesToCheck, SyntaxChecker } from '../../core/syntax-checker.ts';
@@ -27,7 +27,7 @@ export function pairsToCheck(
   baseline: Layer | undefined,
 ): readonly PairToCheck[] {
   const older = inReadingOrder(baseline?.files ?? []);
-  const newer = inReadingOrder(candidate.files, leftOut(older, candidate.files).stay);
+  const newer = inReadingOrder(candidate.files, missingFiles(older, candidate.files).stay);
   const kept = keptParts(candidate, baseline);
   return [...Map.groupBy(newer, ({ kind }) => kind)].flatMap(([kind, files]) => {
     const { checker } = kind;
@@ -70,7 +70,7 @@ const keyOf = ({ texts, mains }: FilesToCheck): string =>
  */
 function onSameMachine(machine: LayerFile, file: LayerFile): LayerFile {
   const nameOf = ({ home }: LayerFile): string | undefined => home?.split('/')[0];
-  const exact = onMachineOf(machine, file);
+  const exact = copyOnSameMachine(machine, file);
   if (exact !== file) return exact;
   return file.machines?.find((one) => nameOf(one) === nameOf(machine)) ?? file;
 }

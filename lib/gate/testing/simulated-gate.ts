@@ -2,7 +2,7 @@ import type { Clock } from '../../core/clock.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import { DEFAULT_PAIRS, type GatePlan, type PlannedFault } from '../plan/plan.ts';
 import type { RunTrial } from '../run/guide.ts';
-import type { Claim, Sample, Shown } from '../run/outcome.ts';
+import type { AssertionResult, Results, Sample } from '../run/outcome.ts';
 import type { GateTrial, TrialKey } from '../run/trial.ts';
 import { defaultMargin } from '../verdict/margin.ts';
 
@@ -63,21 +63,21 @@ export const simulatedRuns =
     const isUp = changes.error === undefined && (changes.steady ?? 'yes') === 'yes';
     if (isUp && room === 'for two') guide.onRoom();
     for (let order = isUp && (await guide.next()); order; order = await guide.next()) {
-      const { fault: blow } = order;
-      const fault = scenarios[key.scenario]?.[blow];
-      if (fault === undefined) throw new RangeError(`${key.scenario} has no fault ${blow}`);
+      const { fault: injection } = order;
+      const fault = scenarios[key.scenario]?.[injection];
+      if (fault === undefined) throw new RangeError(`${key.scenario} has no fault ${injection}`);
       const place = { ...key, ...order, run: key.pair };
-      const isFirst = !samples.some((one) => one.fault === blow);
+      const isFirst = !samples.some((one) => one.fault === injection);
       const { rtoMs, redundancyMs, lost = 0, ...rest } = fault.costs({ ...place, isFirst });
       await clock.sleep(Math.max(rtoMs + SETTLING_MS, redundancyMs ?? 0));
       const times = [
-        figure('rto.all', blow, rtoMs, fault.limitMs),
-        ...(redundancyMs === undefined ? [] : [figure('rto.redundancy', blow, redundancyMs)]),
+        figure('rto.all', injection, rtoMs, fault.limitMs),
+        ...(redundancyMs === undefined ? [] : [figure('rto.redundancy', injection, redundancyMs)]),
       ];
       const sample = { ...place, isFirst, isProven: true, ...rest };
-      const known = (all: readonly Shown[]) => together(sample.isProven ? all : []);
+      const known = (all: readonly Results[]) => together(sample.isProven ? all : []);
       guide.onSample({ ...sample, ...known(times) });
-      samples.push({ ...sample, ...known([...times, figure('lost-writes', blow, lost, 0)]) });
+      samples.push({ ...sample, ...known([...times, figure('lost-writes', injection, lost, 0)]) });
       if (rest.notRecovered !== undefined) break;
     }
     await clock.sleep(ENDING_MS);
@@ -87,7 +87,7 @@ export const simulatedRuns =
     };
   };
 
-const together = (all: readonly Shown[]): Shown => ({
+const together = (all: readonly Results[]): Results => ({
   claims: all.flatMap(({ claims }) => claims),
   findings: all.flatMap(({ findings }) => findings),
 });
@@ -98,17 +98,17 @@ const together = (all: readonly Shown[]): Shown => ({
  */
 export function figure(
   name: string,
-  blow: number | undefined,
+  injection: number | undefined,
   value: number,
   atMost?: number,
-): Shown {
+): Results {
   const isTime = name.startsWith('rto');
   const measure: TrialFinding['measure'] = isTime
     ? { name, unit: 'ms', kind: 'timing' }
     : { name, unit: 'count', kind: 'safety' };
-  const subject = { workload: 'set', ...(blow === undefined ? {} : { blow }) };
+  const subject = { workload: 'set', ...(injection === undefined ? {} : { blow: injection }) };
   const resolution = isTime ? RESOLUTION_MS : 0;
-  const claimOf = (limit: number): Claim => ({
+  const claimOf = (limit: number): AssertionResult => ({
     ...{ measure, subject, atMost: limit, verdict: value > limit ? 'fail' : 'pass' },
     because: `${name} is ${value}, expected at most ${limit}`,
   });

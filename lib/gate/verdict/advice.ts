@@ -1,7 +1,7 @@
-import { DEFAULT_PAIRS, FEWEST_PAIRS } from '../plan/plan.ts';
+import { DEFAULT_PAIRS, MIN_PAIRS } from '../plan/plan.ts';
 import { isLonger } from '../plan/plan-sampling.ts';
 import type { PredictedTime } from '../predicted-times.ts';
-import { type Comparison, mustBeShown } from './comparison.ts';
+import { blocksPass, type Comparison } from './comparison.ts';
 import { median } from './difference.ts';
 import type { GateJudgement } from './gate-judgement.ts';
 import { type GateRuns, judgeGate } from './judge-gate.ts';
@@ -13,15 +13,15 @@ interface Ended extends GateRuns {
 }
 
 /** The gate never suggests more pairs than this. */
-const MOST_PAIRS = 60;
+const MAX_SUGGESTED_PAIRS = 60;
 
 /** Adds the next step for a gate that ran out of samples or time. The verdict does not change. */
-export function withAdvice(judgement: GateJudgement, ended: Ended): GateJudgement {
+export function withNextStep(judgement: GateJudgement, ended: Ended): GateJudgement {
   if (judgement.next !== '') return judgement;
   const { plan, endedBy } = ended;
-  const open = judgement.comparisons.filter(mustBeShown);
+  const open = judgement.comparisons.filter(blocksPass);
   const needed = Math.max(0, ...open.map((one) => enoughPairs(one, plan.margin)));
-  const enough = needed > plan.pairs && needed <= MOST_PAIRS ? needed : undefined;
+  const enough = needed > plan.pairs && needed <= MAX_SUGGESTED_PAIRS ? needed : undefined;
   const more = Math.max(DEFAULT_PAIRS, 2 * plan.pairs);
   const advice = (): string => {
     if (endedBy === 'budget') return 'The time budget ran out. Increase --budget.';
@@ -31,16 +31,16 @@ export function withAdvice(judgement: GateJudgement, ended: Ended): GateJudgemen
       return `Inspect the runs that show it. More samples may determine whether the change is the cause: --trials ${more}.`;
     }
     if (enough !== undefined) return `About ${enough} pairs would be enough: --trials ${enough}.`;
-    if (needed <= MOST_PAIRS || plan.pairs < DEFAULT_PAIRS)
+    if (needed <= MAX_SUGGESTED_PAIRS || plan.pairs < DEFAULT_PAIRS)
       return `Take more samples: --trials ${more}.`;
     return 'The difference is close to the margin, or the times vary too much, so more samples are unlikely to help. Use --margin to set how much slower is acceptable.';
   };
-  return { ...judgement, enough, next: `${advice()}${withScatter(ended)}` };
+  return { ...judgement, enough, next: `${advice()}${noiseHint(ended)}` };
 }
 
 /** An estimate: an interval narrows with the square root of the number of pairs. */
 function enoughPairs({ pairs, estimate, interval, spans }: Comparison, margin: Margin): number {
-  if (estimate === undefined || interval === undefined) return Math.max(FEWEST_PAIRS, pairs + 1);
+  if (estimate === undefined || interval === undefined) return Math.max(MIN_PAIRS, pairs + 1);
   const usual = median(spans.baseline.map(({ atLeast }) => atLeast));
   const allowed = withMargin(margin, usual) - usual;
   const ratio =
@@ -52,7 +52,7 @@ function enoughPairs({ pairs, estimate, interval, spans }: Comparison, margin: M
 }
 
 /** Suggests a margin that allows for noise, if only the baseline's own variance prevents a pass. */
-function withScatter({ plan, predictions, trials }: Ended): string {
+function noiseHint({ plan, predictions, trials }: Ended): string {
   const margin = { ...plan.margin, scatter: true } as const;
   if (predictions.some(isLonger)) return '';
   if (judgeGate({ trials, plan: { ...plan, margin } }).kind !== 'pass') return '';

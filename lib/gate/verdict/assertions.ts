@@ -1,12 +1,12 @@
 import { formatSubject } from '../../core/format-subject.ts';
 import type { Subject } from '../../core/measure.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import type { Claim, Outcome } from '../run/outcome.ts';
+import type { AssertionResult, Outcome } from '../run/outcome.ts';
 
 type About = Pick<TrialFinding, 'measure' | 'subject'>;
 
 /** The subject as a prefix for a sentence; empty for a whole run. */
-export function aboutOf({ subject }: { readonly subject: Subject }): string {
+export function subjectPrefix({ subject }: { readonly subject: Subject }): string {
   const words = formatSubject(subject);
   return words === '' ? '' : `${words}: `;
 }
@@ -19,8 +19,10 @@ export const labelOf = ({ measure, subject }: About): string =>
   `${measure.name} of ${formatSubject(subject) || 'the run'}`;
 
 /** The same assertion in another run or sample. */
-export const claimIn = ({ claims }: Outcome, claim: Claim): Claim | undefined =>
-  claims.find((one) => keyOf(one) === keyOf(claim));
+export const assertionIn = (
+  { claims }: Outcome,
+  claim: AssertionResult,
+): AssertionResult | undefined => claims.find((one) => keyOf(one) === keyOf(claim));
 
 /** A key that identifies an assertion. */
-export const keyOf = (claim: Claim): string => `${labelOf(claim)} ${claim.atMost}`;
+export const keyOf = (claim: AssertionResult): string => `${labelOf(claim)} ${claim.atMost}`;

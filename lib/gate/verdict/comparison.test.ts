@@ -6,7 +6,7 @@ import { compare } from './comparison.ts';
 import { type Margin, withMargin } from './margin.ts';
 
 const defaultMargin: Margin = { share: 0.1, ms: 500 };
-const withScatter: Margin = { ...defaultMargin, scatter: true };
+const withNoise: Margin = { ...defaultMargin, scatter: true };
 
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
 const subject = { blow: 0, workload: 'set' };
@@ -28,7 +28,7 @@ function compared(baseline: Findings, candidate: Findings, planned = 20, margin 
     all.flatMap((one, pair) => (one === undefined ? [] : [{ ...one, pair, isFirst: true }]));
   const of = { baseline: valuesOf(baseline), candidate: valuesOf(candidate) };
   return compare(
-    { scenario: 'a', measure, subject, isClaimed: true, of },
+    { scenario: 'a', measure, subject, hasAssertion: true, of },
     { margin, planned, comparisons: 1 },
   );
 }
@@ -160,18 +160,18 @@ describe('if a slow host has made some baseline runs unusable', () => {
 
 describe('a time that varies by more than the margin under the baseline', () => {
   const allowing = (baseline: readonly Span[], candidate: readonly Span[]) =>
-    comparisonOf(baseline, candidate, 10, withScatter);
+    comparisonOf(baseline, candidate, 10, withNoise);
   const wide = [9_000, 15_000, 11_000, 13_000].map(exactly);
   const later = (ms: number) => wide.toReversed().map(({ atLeast }) => exactly(atLeast + ms));
 
   test('stays undecided, and counts as within the noise only if the margin allows that', () => {
-    expect(allowing(wide, later(0))).toMatchObject({ verdict: 'open', withinScatter: 6_000 });
-    expect(comparisonOf(wide, later(0))).not.toHaveProperty('withinScatter');
+    expect(allowing(wide, later(0))).toMatchObject({ verdict: 'open', withinNoise: 6_000 });
+    expect(comparisonOf(wide, later(0))).not.toHaveProperty('withinNoise');
   });
 
   test('the same applies to a time whose resolution is coarser than the margin', () => {
     const coarse = six.map(() => ({ atLeast: 7_000, atMost: 9_000 }));
-    expect(allowing(coarse, coarse)).toMatchObject({ verdict: 'open', withinScatter: 2_000 });
+    expect(allowing(coarse, coarse)).toMatchObject({ verdict: 'open', withinNoise: 2_000 });
   });
 
   test.each([
@@ -181,36 +181,34 @@ describe('a time that varies by more than the margin under the baseline', () => 
     ['that once never ended under the baseline', [...wide.slice(1), openFrom(60_000)], later(0)],
     ['with only three runs', wide.slice(1), wide.slice(1)],
   ])('it does not apply to a time %s', (_, baseline, candidate) => {
-    expect(allowing(baseline, candidate)).not.toHaveProperty('withinScatter');
+    expect(allowing(baseline, candidate)).not.toHaveProperty('withinNoise');
   });
 
   test('it does not apply to a time that a slow host has blurred', () => {
     const blurred = wide.map((span) => ({ ...found(span), caution: 'the harness was late' }));
-    expect(compared(blurred, later(0).map(found), 10, withScatter)).not.toHaveProperty(
-      'withinScatter',
-    );
+    expect(compared(blurred, later(0).map(found), 10, withNoise)).not.toHaveProperty('withinNoise');
   });
 
   test('one blurred baseline run does not add to the noise of the others', () => {
     const blurred = { ...found({ atLeast: 8_000, atMost: 20_000 }), caution: 'the host was slow' };
-    const { withinScatter } = compared(
+    const { withinNoise } = compared(
       [...wide.map(found), blurred],
       later(0).map(found),
       10,
-      withScatter,
+      withNoise,
     );
-    expect(withinScatter).toBe(6_000);
+    expect(withinNoise).toBe(6_000);
   });
 
   test('simulated from 9 to 13 s: the same time passes in 95 of 100 gates, and 3 s more in fewer than 5', () => {
     const random = seededRandom(1, 'scatter');
-    const through = (moreMs: number, margin = withScatter) => {
+    const through = (moreMs: number, margin = withNoise) => {
       const draw = (from: number) =>
         Array.from({ length: 20 }, () => exactly(from + 4_000 * random.next()));
       const all = Array.from({ length: 300 }, () =>
         comparisonOf(draw(9_000), draw(9_000 + moreMs), 20, margin),
       );
-      return all.filter((one) => one.verdict === 'no worse' || one.withinScatter).length / 300;
+      return all.filter((one) => one.verdict === 'no worse' || one.withinNoise).length / 300;
     };
     expect(through(0, defaultMargin)).toBeLessThan(0.8);
     expect(through(0)).toBeGreaterThan(0.95);

@@ -33,7 +33,7 @@ export interface Comparison extends Series {
    * Set if an undecided comparison is shown to be within the margin plus this value: the range of
    * the baseline's own samples.
    */
-  readonly withinScatter?: number;
+  readonly withinNoise?: number;
 }
 
 /** Compares one figure of the candidate with the baseline's. It may be called after every sample. */
@@ -46,8 +46,8 @@ export function compare(series: Series, given: TestOptions): Comparison {
   const worse = all.filter(
     (one) => one.candidate.atLeast > withMargin(margin, one.baseline.atMost),
   );
-  const scatter = margin.scatter ? scatterOf(of.baseline, margin) : undefined;
-  const usable = pairsOf(withoutSpoilt(of.baseline, margin, scatter ?? 0), of.candidate);
+  const noise = margin.scatter ? noiseOf(of.baseline, margin) : undefined;
+  const usable = pairsOf(withoutImprecise(of.baseline, margin, noise ?? 0), of.candidate);
   const found = {
     ...{ ...series, spans, pairs: usable.length },
     awaitsBaseline: lacksOnlyBaseline(spans, { ...given, margin }, measure.unit),
@@ -61,12 +61,12 @@ export function compare(series: Series, given: TestOptions): Comparison {
     shownWithinAfter(usable, (baseline) => withMargin(margin, baseline) + moreMs, given.planned);
   const decidedAfter = found.leansWorse ? undefined : within(0);
   if (decidedAfter !== undefined) return { ...found, verdict: 'no worse', decidedAfter };
-  const isWithinScatter = scatter && isFoundWithin(spans, margin) && within(scatter);
+  const isWithinNoise = noise && isFoundWithin(spans, margin) && within(noise);
   return {
     ...found,
     verdict: 'open',
     decidedAfter,
-    ...(isWithinScatter && { withinScatter: scatter }),
+    ...(isWithinNoise && { withinNoise: noise }),
   };
 }
 
@@ -74,13 +74,13 @@ export function compare(series: Series, given: TestOptions): Comparison {
  * Whether this comparison still prevents a pass: it is undecided, and it has an assertion or the
  * candidate was worse in most pairs.
  */
-export const mustBeShown = ({
-  isClaimed,
+export const blocksPass = ({
+  hasAssertion,
   leansWorse,
   verdict,
-  withinScatter,
+  withinNoise,
 }: Comparison): boolean =>
-  verdict === 'open' && withinScatter === undefined && (leansWorse || isClaimed);
+  verdict === 'open' && withinNoise === undefined && (leansWorse || hasAssertion);
 
 const spansOf = (values: readonly Value[]): readonly Span[] =>
   values.flatMap(({ span }) => span ?? []);
@@ -96,25 +96,25 @@ const pairsOf = (before: readonly Value[], after: readonly Value[]): readonly Sp
  * to 6 s" would count against an identical candidate. Candidate times are never dropped, because
  * the candidate may be what slows the host.
  */
-function withoutSpoilt(
+function withoutImprecise(
   baseline: readonly Value[],
   margin: Margin,
-  scatter: number,
+  noise: number,
 ): readonly Value[] {
   const usual = median(spansOf(baseline).map(({ atMost }) => atMost));
-  const limit = withMargin(margin, usual) - usual + scatter;
+  const limit = withMargin(margin, usual) - usual + noise;
   return baseline.filter(
     ({ caution, span }) => caution === '' || !(span && span.atMost - span.atLeast > limit),
   );
 }
 
 /** The range of the baseline's own times; undefined if it is within the margin, or one of them never ended. */
-function scatterOf(baseline: readonly Value[], margin: Margin): number | undefined {
+function noiseOf(baseline: readonly Value[], margin: Margin): number | undefined {
   const clear = spansOf(baseline.filter(({ caution }) => caution === ''));
   const shortest = Math.min(...clear.map(({ atLeast }) => atLeast));
   const longest = Math.max(...clear.map(({ atMost }) => atMost));
-  const isScattered = Number.isFinite(longest) && longest > withMargin(margin, shortest);
-  return isScattered ? longest - shortest : undefined;
+  const isNoisy = Number.isFinite(longest) && longest > withMargin(margin, shortest);
+  return isNoisy ? longest - shortest : undefined;
 }
 
 /** Whether the medians are within the margin, regardless of statistical confidence. */

@@ -2,7 +2,7 @@ import { formatValue } from '../../core/format-value.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { GateTrial } from '../run/trial.ts';
 import { labelOf } from './assertions.ts';
-import { type Comparison, mustBeShown } from './comparison.ts';
+import { blocksPass, type Comparison } from './comparison.ts';
 import { median } from './difference.ts';
 import type { Conclusion, GateJudgement } from './gate-judgement.ts';
 import { nameOf, ofArm, runsOf } from './groups.ts';
@@ -21,9 +21,9 @@ type Concluded = Conclusion & Pick<GateJudgement, 'isSure'>;
  */
 export function conclude(found: Found, plan: GatePlan, trials: readonly GateTrial[]): Concluded {
   const sure = { isSure: true, evidence: [] };
-  const worse = whatIsWorse(found, trials);
+  const worse = regressionReason(found, trials);
   if (worse !== undefined) return { ...sure, kind: 'fail', next: NEXT_WORSE, ...worse };
-  const open = whatIsOpen(found, trials);
+  const open = inconclusiveReason(found, trials);
   if (open !== undefined)
     return { kind: 'unknown', isSure: false, evidence: [], next: '', ...open };
   const [hidden] = plan.outOfSight ?? [];
@@ -50,7 +50,7 @@ const NEXT_WORSE =
 
 type Reason = Pick<Conclusion, 'because'> & Partial<Pick<Conclusion, 'evidence'>>;
 
-function whatIsWorse(
+function regressionReason(
   { comparisons, rates }: Found,
   trials: readonly GateTrial[],
 ): Reason | undefined {
@@ -77,7 +77,7 @@ function whatIsWorse(
   };
 }
 
-function whatIsOpen(found: Found, trials: readonly GateTrial[]): Reason | undefined {
+function inconclusiveReason(found: Found, trials: readonly GateTrial[]): Reason | undefined {
   const [suspected] = found.regressions;
   if (suspected !== undefined) {
     const { words, outcomes } = suspected;
@@ -86,16 +86,16 @@ function whatIsOpen(found: Found, trials: readonly GateTrial[]): Reason | undefi
       evidence: runsOf(outcomes, trials).map((trial) => ({ trial, words })),
     };
   }
-  const [open, ...others] = found.comparisons.filter(mustBeShown);
+  const [open, ...others] = found.comparisons.filter(blocksPass);
   if (open === undefined) return found.unshown[0] && { because: found.unshown[0].why };
   const pairs = open.pairs === 1 ? 'one pair' : `${open.pairs} pairs`;
   return {
-    because: `inconclusive: ${pairs} of samples cannot determine whether ${named(open)} is worse by more than the margin${andMore(others)}${blurredIn(open)}`,
+    because: `inconclusive: ${pairs} of samples cannot determine whether ${named(open)} is worse by more than the margin${andMore(others)}${slowHostNote(open)}`,
   };
 }
 
 /** Names a slow host as the cause, so that the reader does not search for it in the product. */
-function blurredIn({ of }: Comparison): string {
+function slowHostNote({ of }: Comparison): string {
   const all = [...of.baseline, ...of.candidate];
   const blurred = all.filter(({ caution }) => caution !== '');
   const [first] = blurred;
@@ -106,29 +106,31 @@ function blurredIn({ of }: Comparison): string {
 
 /** What a pass has shown about recovery times, and what it has not. */
 function timesOf(comparisons: readonly Comparison[]): string {
-  const scattered = comparisons.flatMap((one) =>
-    one.isClaimed && one.withinScatter !== undefined
-      ? `${named(one)} with a range of ${formatValue(one.measure, one.withinScatter)}`
+  const noisy = comparisons.flatMap((one) =>
+    one.hasAssertion && one.withinNoise !== undefined
+      ? `${named(one)} with a range of ${formatValue(one.measure, one.withinNoise)}`
       : [],
   );
-  const watched = comparisons.filter(({ isClaimed, verdict }) => !isClaimed && verdict === 'open');
+  const watched = comparisons.filter(
+    ({ hasAssertion, verdict }) => !hasAssertion && verdict === 'open',
+  );
   const least = smallestVisible(comparisons);
   return [
     least === undefined
       ? 'No recovery time has a limit, so the pass does not cover recovery times'
       : `For every recovery time with a limit, the samples rule out a slowdown of more than ${formatValue({ unit: 'ms' }, least)}`,
-    ...(scattered.length > 0 ? [`${SCATTERED}: ${scattered.join(', ')}`] : []),
+    ...(noisy.length > 0 ? [`${WITHIN_NOISE}: ${noisy.join(', ')}`] : []),
     ...(watched.length > 0 ? [`${NOT_RULED_OUT} ${watched.length} without a limit`] : []),
   ].join('; ');
 }
 
-const SCATTERED = 'only shown to be within the margin plus the baseline’s own noise';
+const WITHIN_NOISE = 'only shown to be within the margin plus the baseline’s own noise';
 const NOT_RULED_OUT = 'a regression is not ruled out for';
 
 /** The largest slowdown that the samples have not ruled out for some time with a limit, in ms. */
 export function smallestVisible(comparisons: readonly Comparison[]): number | undefined {
   const ends = comparisons
-    .filter(({ isClaimed, measure }) => isClaimed && measure.unit === 'ms')
+    .filter(({ hasAssertion, measure }) => hasAssertion && measure.unit === 'ms')
     .map(({ interval }) => interval?.atMost ?? Number.POSITIVE_INFINITY);
   return ends.length === 0 ? undefined : Math.max(0, ...ends);
 }

@@ -9,7 +9,7 @@ import type { Series, Value } from './series.ts';
  * no limit.
  */
 export function splitIfDependent(series: Series, margin: Margin): readonly Series[] {
-  const isSplit = series.isClaimed ? dependsOnEarlier(series, margin) : isGrossAtFirst(series);
+  const isSplit = series.hasAssertion ? dependsOnEarlier(series, margin) : isGrossAtFirst(series);
   if (!isSplit) return [series];
   const only = (isFirst: boolean): Series['of'] => ({
     baseline: series.of.baseline.filter((value) => value.isFirst === isFirst),
@@ -17,7 +17,7 @@ export function splitIfDependent(series: Series, margin: Margin): readonly Serie
   });
   return [
     { ...series, part: 'first', of: only(true) },
-    { ...series, part: 'later', of: only(false), isClaimed: false },
+    { ...series, part: 'later', of: only(false), hasAssertion: false },
   ];
 }
 

@@ -4,14 +4,14 @@ import type { GateTrial } from '../run/trial.ts';
 import type { Conclusion } from './gate-judgement.ts';
 import { runsOf } from './groups.ts';
 import { isUnformed, type Regression } from './regressions.ts';
-import { stayedAway } from './stayed-away.ts';
+import { unrecoveredRuns } from './stayed-away.ts';
 
 /**
  * A verdict that does not depend on comparing times; undefined if there is none. A harness error is
  * no evidence about either arm. A candidate with a confirmed regression fails, even if the baseline
  * has other problems. A baseline that does not run or is not steady allows no comparison.
  */
-export function fewRuns(
+export function earlyVerdict(
   trials: readonly GateTrial[],
   { hasSlip = false }: Pick<GatePlan, 'hasSlip'>,
   regressions: readonly Regression[],
@@ -85,8 +85,8 @@ function candidateFails(
   const sure = regressions.find(({ isSure }) => isSure);
   if (sure !== undefined) return failed(sure.words, runsOf(sure.outcomes, trials));
   for (const [scenario, runs] of Map.groupBy(trials, (trial) => trial.scenario)) {
-    const away = stayedAway(runs);
-    if (away?.isSure) return failed(`${scenario}: ${away.words}`, away.runs);
+    const unrecovered = unrecoveredRuns(runs);
+    if (unrecovered?.isSure) return failed(`${scenario}: ${unrecovered.words}`, unrecovered.runs);
   }
   return undefined;
 }

@@ -2,7 +2,7 @@ import type { GateTrial } from '../run/trial.ts';
 import type { Comparison } from './comparison.ts';
 import type { Rate } from './rate.ts';
 import type { Regression } from './regressions.ts';
-import type { Unshown } from './unshown.ts';
+import type { MissingEvidence } from './unshown.ts';
 
 export type GateVerdict = 'pass' | 'fail' | 'unknown' | 'error';
 
@@ -21,7 +21,7 @@ export interface GateJudgement {
   readonly regressions: readonly Regression[];
   readonly rates: readonly Rate[];
   /** Assertions that were not seen to hold often enough under the candidate. */
-  readonly unshown: readonly Unshown[];
+  readonly unshown: readonly MissingEvidence[];
   /** The assertions that the baseline itself fails, in sentences. */
   readonly faults: readonly string[];
   /** The questions that are still undecided. */

@@ -1,17 +1,17 @@
 import type { GatePlan } from '../plan/plan.ts';
 import type { Sample } from '../run/outcome.ts';
 import type { GateTrial } from '../run/trial.ts';
-import { type Comparison, compare, mustBeShown } from './comparison.ts';
+import { blocksPass, type Comparison, compare } from './comparison.ts';
 import { conclude, type Found } from './conclude.ts';
 import { splitIfDependent } from './dependence.ts';
-import { fewRuns } from './few-runs.ts';
+import { earlyVerdict } from './few-runs.ts';
 import type { GateJudgement, Need } from './gate-judgement.ts';
 import { type Group, groupsOf, nameOf, paired } from './groups.ts';
-import { withNeverBack } from './never-back.ts';
+import { withUnrecoveredBaseline } from './never-back.ts';
 import { rateOf } from './rate.ts';
 import { isLoss, regressionsIn, takesOf } from './regressions.ts';
 import { comparedSeries, countedSeries } from './series.ts';
-import { unshownIn } from './unshown.ts';
+import { missingEvidenceIn } from './unshown.ts';
 import { violationsOfBaseline } from './violations.ts';
 
 /** What a gate has measured so far. */
@@ -26,17 +26,17 @@ export interface GateRuns {
 export function judgeGate({ plan, trials, live = [] }: GateRuns): GateJudgement {
   const groups = plan.sampling.flatMap((scenario) => groupsOf(scenario, trials, live));
   const found = findingsOf(groups, plan, trials);
-  const few = fewRuns(trials, plan, found.regressions);
+  const few = earlyVerdict(trials, plan, found.regressions);
   const { isSure, ...conclusion } = few ? { ...few, isSure: true } : conclude(found, plan, trials);
   const needs = [
     ...found.regressions,
     ...found.unshown.filter(({ takes }) => takes !== 'nothing'),
-    ...found.comparisons.filter(mustBeShown).map(needOf),
+    ...found.comparisons.filter(blocksPass).map(needOf),
   ];
   const losses = baselineLosses(groups);
   // Nothing passes before the final read.
   const isRead = live.length === 0 || conclusion.kind !== 'pass';
-  const judgement = withNeverBack(
+  const judgement = withUnrecoveredBaseline(
     { ...found, ...conclusion, isSure: isSure && isRead, needs: isSure ? [] : needs },
     trials,
   );
@@ -57,7 +57,7 @@ function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly G
     regressions: groups.flatMap(regressionsIn),
     rates: counted.map((one) => rateOf(one, counted.length)),
     unshown: groups.flatMap((group) =>
-      unshownIn(
+      missingEvidenceIn(
         group,
         trials.filter(({ scenario }) => scenario === group.scenario),
       ),

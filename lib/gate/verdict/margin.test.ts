@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultMargin, describeMargin, formatMargin, parseMargin, withMargin } from './margin.ts';
 
-const withScatter = { ...defaultMargin, scatter: true } as const;
+const withNoise = { ...defaultMargin, scatter: true } as const;
 
 test('a quarter or a second, whichever is more', () => {
   expect([0, 1_000, 5_000, 20_000].map((time) => withMargin(defaultMargin, time))).toEqual([
@@ -23,8 +23,8 @@ test.each([
 });
 
 test('noise is allowed for only on request, and a formatted margin is parsed back unchanged', () => {
-  expect(formatMargin(withScatter)).toBe('25%,1000ms,scatter');
-  for (const margin of [withScatter, defaultMargin, { share: 0, ms: 0 }]) {
+  expect(formatMargin(withNoise)).toBe('25%,1000ms,scatter');
+  for (const margin of [withNoise, defaultMargin, { share: 0, ms: 0 }]) {
     expect(parseMargin(formatMargin(margin))).toEqual(margin);
   }
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { orderOf } from '../plan/plan.ts';
-import { mayBeChance } from './may-be-chance.ts';
+import { mayBeRandom } from './may-be-chance.ts';
 
 test.each([
   [1, 1, 0, 1, true],
@@ -19,7 +19,7 @@ test.each([
     { events: row[0], n: row[1] },
     { events: row[2], n: row[3] },
   ];
-  expect(mayBeChance({ baseline, candidate })).toBe(row[4]);
+  expect(mayBeRandom({ baseline, candidate })).toBe(row[4]);
 });
 
 /** The exact probability that a gate blames the candidate, if it tests after every run. */
@@ -38,7 +38,7 @@ function blamed(pairs: number, rates: Readonly<Record<'baseline' | 'candidate', 
       .map((all) =>
         all.reduce((a, b) => ({ tally: a.tally, probability: a.probability + b.probability })),
       )
-      .filter(({ tally }) => mayBeChance(tally));
+      .filter(({ tally }) => mayBeRandom(tally));
   }
   return 1 - open.reduce((sum, { probability }) => sum + probability, 0);
 }

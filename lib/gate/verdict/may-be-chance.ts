@@ -26,7 +26,7 @@ const LEVEL = 0.12;
  *
  * @param comparisons how many such tests share that error rate
  */
-export const mayBeChance = ({ baseline, candidate }: Pick<Tally, Arm>, comparisons = 1): boolean =>
+export const mayBeRandom = ({ baseline, candidate }: Pick<Tally, Arm>, comparisons = 1): boolean =>
   fisher(baseline, candidate) > LEVEL / comparisons / Math.max(1, baseline.n + candidate.n);
 
 /** Whether the problem occurred in a larger share of the candidate's runs, significantly or not. */

@@ -1,4 +1,4 @@
-import { FEWEST_SAMPLES } from '../plan/plan.ts';
+import { MIN_SAMPLES } from '../plan/plan.ts';
 import type { GateTrial } from '../run/trial.ts';
 import type { GateJudgement } from './gate-judgement.ts';
 
@@ -6,7 +6,7 @@ import type { GateJudgement } from './gate-judgement.ts';
  * Handles a baseline that fails to recover in every run of a scenario. More runs would give no time
  * to compare with, so an `unknown` verdict reports this first, and the scenario is not run again.
  */
-export function withNeverBack(
+export function withUnrecoveredBaseline(
   judgement: GateJudgement,
   trials: readonly GateTrial[],
 ): GateJudgement {
@@ -14,16 +14,16 @@ export function withNeverBack(
     trials.filter(({ arm }) => arm === 'baseline'),
     ({ scenario }) => scenario,
   );
-  const hopeless = new Map([...baselines].filter(([, runs]) => isNeverBack(runs)));
+  const hopeless = new Map([...baselines].filter(([, runs]) => neverRecovers(runs)));
   const [runs = []] = hopeless.values();
   const [first] = runs;
   if (first === undefined || judgement.isSure || judgement.kind !== 'unknown') return judgement;
   const isSlow = runs.some(({ onSlowHost }) => onSlowHost);
   return {
     ...judgement,
-    because: `the baseline itself does not recover in ${runs.length} of ${runs.length} runs of ${first.scenario} (${first.stayedAway})${isSlow ? '; this host was slow in some of them' : ''}`,
+    because: `the baseline itself does not recover in ${runs.length} of ${runs.length} runs of ${first.scenario} (${first.unrecovered})${isSlow ? '; this host was slow in some of them' : ''}`,
     next: isSlow ? NEXT_SLOW : NEXT,
-    evidence: runs.map((trial) => ({ trial, words: trial.stayedAway ?? '' })),
+    evidence: runs.map((trial) => ({ trial, words: trial.unrecovered ?? '' })),
     needs: judgement.needs.filter(({ scenario }) => !hopeless.has(scenario)),
   };
 }
@@ -33,5 +33,5 @@ const NEXT =
 const NEXT_SLOW =
   'Inspect those runs. The cause may be this host (`npx blackstart doctor`), or a setting that both folders have.';
 
-const isNeverBack = (runs: readonly GateTrial[]): boolean =>
-  runs.length >= FEWEST_SAMPLES && runs.every(({ stayedAway }) => stayedAway !== undefined);
+const neverRecovers = (runs: readonly GateTrial[]): boolean =>
+  runs.length >= MIN_SAMPLES && runs.every(({ unrecovered }) => unrecovered !== undefined);

@@ -1,6 +1,6 @@
 import { type Counted, fisher } from '../../statistics/two-rates.ts';
 import type { Arm } from '../arms.ts';
-import { mayBeChance } from './may-be-chance.ts';
+import { mayBeRandom } from './may-be-chance.ts';
 import type { Series, Value } from './series.ts';
 
 /**
@@ -23,7 +23,7 @@ export function rateOf({ scenario, measure, subject, of }: Series, comparisons: 
   return {
     ...{ scenario, measure, subject, of: counted },
     probability: fisher(counted.baseline, counted.candidate),
-    verdict: mayBeChance(counted, comparisons) ? 'open' : 'more often',
+    verdict: mayBeRandom(counted, comparisons) ? 'open' : 'more often',
   };
 }
 

@@ -1,10 +1,10 @@
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import type { Outcome, Sample } from '../run/outcome.ts';
 import type { GateTrial } from '../run/trial.ts';
-import { aboutOf, isSame, keyOf, labelOf } from './assertions.ts';
+import { isSame, keyOf, labelOf, subjectPrefix } from './assertions.ts';
 import type { Need } from './gate-judgement.ts';
 import { type Group, nameOf, ofArm, paired } from './groups.ts';
-import { isMoreFrequent, mayBeChance, type Tally, tallyOf } from './may-be-chance.ts';
+import { isMoreFrequent, mayBeRandom, type Tally, tallyOf } from './may-be-chance.ts';
 import { failedUnder, hasFailed, violationsOfBaseline } from './violations.ts';
 
 /**
@@ -55,7 +55,7 @@ export function regressionsIn(group: Group): readonly Regression[] {
         ...{ about, scenario, fault: fault?.index, takes: fault ? takes : 'new cluster' },
         words: `${nameOf(group)}: ${what} ${counts}${detail ? `: ${detail}` : ''}`,
         outcomes: tally.outcomes,
-        isSure: !mayBeChance(tally),
+        isSure: !mayBeRandom(tally),
         isUrgent: 2 * candidate.events > candidate.n,
       };
     });
@@ -86,7 +86,12 @@ function losses(outcomes: readonly (GateTrial | Sample)[]): readonly Problem[] {
       const [first] = tally.outcomes.map(lossIn);
       const note = first?.finding.note ? ` (${first.finding.note})` : '';
       return {
-        ...{ about: 'lost-writes', takes: 'final read', tally, what: `${aboutOf(subject)}${what}` },
+        ...{
+          about: 'lost-writes',
+          takes: 'final read',
+          tally,
+          what: `${subjectPrefix(subject)}${what}`,
+        },
         detail: `${(first?.span?.atLeast ?? 0).toLocaleString('en')} in the first${note}`,
       };
     };
@@ -143,7 +148,7 @@ function assertions(outcomes: readonly (GateTrial | Sample)[]): readonly Problem
     const tally = tallyOf(outcomes, (outcome) => hasFailed(outcome, claim));
     const isRare = tally.candidate.events - tally.baseline.events <= OUTLIERS * tally.candidate.n;
     const isCompared = kind !== 'safety' && (isRare || ofBaseline.includes(keyOf(claim)));
-    if (isCompared && mayBeChance(tally)) return [];
+    if (isCompared && mayBeRandom(tally)) return [];
     return [{ about, takes: takesOf(about), tally, what: 'an assertion fails', detail: words }];
   });
 }

@@ -5,8 +5,8 @@
 // early. The betting test may run after every pair. It decides noisy cases, and cases in which the
 // phase of a timer makes the pairs differ from each other.
 import type { Span } from '../../statistics/sample.ts';
-import { capitalAfter, chanceOfSeparation } from '../../statistics/sequential.ts';
-import { FEWEST_PAIRS, FEWEST_SAMPLES, SECOND_LOOK } from '../plan/plan.ts';
+import { capitalAfter, separationProbability } from '../../statistics/sequential.ts';
+import { MIN_PAIRS, MIN_SAMPLES, PAIRS_WITH_OUTLIER } from '../plan/plan.ts';
 import { type Margin, withMargin } from './margin.ts';
 
 /**
@@ -34,9 +34,9 @@ export interface TestOptions {
  * The sample counts at which the separation test checks for a pass. One failover in twenty takes
  * far longer than the others, so the second check allows one outlier.
  */
-const LOOKS = [
-  { count: FEWEST_PAIRS, outliers: 0 },
-  { count: SECOND_LOOK, outliers: 1 },
+const INTERIM_TESTS = [
+  { count: MIN_PAIRS, outliers: 0 },
+  { count: PAIRS_WITH_OUTLIER, outliers: 1 },
 ];
 
 /**
@@ -53,15 +53,15 @@ export function shownWithinAfter(
     low: candidate.atMost,
     high: limitOf(baseline.atLeast),
   }));
-  const looks = planned === FEWEST_SAMPLES ? [{ count: planned, outliers: 0 }] : LOOKS;
-  const separated = looks.find(({ count, outliers }) => {
+  const interimTests = planned === MIN_SAMPLES ? [{ count: planned, outliers: 0 }] : INTERIM_TESTS;
+  const separated = interimTests.find(({ count, outliers }) => {
     const first = pairs.slice(0, count);
     const lowest = Math.min(...first.map(({ high }) => high));
     return first.length === count && first.filter(({ low }) => low > lowest).length <= outliers;
   });
   if (separated !== undefined) return separated.count;
-  const errorLeft = looks.reduce(
-    (left, { count, outliers }) => left - chanceOfSeparation(count, count, outliers),
+  const errorLeft = interimTests.reduce(
+    (left, { count, outliers }) => left - separationProbability(count, count, outliers),
     FALSE_PASS,
   );
   return capitalAfter(pairs).findIndex((capital) => capital * errorLeft >= 1) + 1 || undefined;
@@ -147,7 +147,7 @@ function sizesFor(error: number, planned: number): Sizes | undefined {
   for (let candidate = 1; candidate <= planned; candidate += 1) {
     const most = Math.min(planned, BASELINE_AHEAD * candidate);
     for (let baseline = candidate; baseline <= most; baseline += 1) {
-      if (chanceOfSeparation(candidate, baseline) <= error) return { baseline, candidate };
+      if (separationProbability(candidate, baseline) <= error) return { baseline, candidate };
     }
   }
   return undefined;

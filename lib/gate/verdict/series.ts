@@ -15,7 +15,7 @@ export interface Series {
   readonly measure: TrialFinding['measure'];
   readonly subject: Subject;
   /** Whether the scenario has an assertion about it; only then must it be shown to be no worse. */
-  readonly isClaimed: boolean;
+  readonly hasAssertion: boolean;
   /** If a sample depends on the one before: which samples of each cluster these are. */
   readonly part?: 'first' | 'later';
   /** In the order of the pairs. */
@@ -43,8 +43,8 @@ export function comparedSeries(group: Group): readonly Series[] {
 }
 
 /** The longest outage is made of the same outages as the RTO, so it counts only if it has a limit. */
-const isTime = ({ measure: { name }, isClaimed }: Series): boolean =>
-  name === 'longest-outage' ? isClaimed : comparedTimes.includes(name);
+const isTime = ({ measure: { name }, hasAssertion }: Series): boolean =>
+  name === 'longest-outage' ? hasAssertion : comparedTimes.includes(name);
 
 /**
  * Safety anomalies that have no assertion. RPO is left out, because it would count the same loss
@@ -52,11 +52,12 @@ const isTime = ({ measure: { name }, isClaimed }: Series): boolean =>
  */
 export const countedSeries = (group: Group): readonly Series[] =>
   seriesOf(group).filter(
-    ({ measure: { kind, name }, isClaimed }) => kind === 'safety' && name !== 'rpo' && !isClaimed,
+    ({ measure: { kind, name }, hasAssertion }) =>
+      kind === 'safety' && name !== 'rpo' && !hasAssertion,
   );
 
 function seriesOf({ scenario, fault, outcomes }: Group): readonly Series[] {
-  const claimed = new Set(outcomes.flatMap(({ claims }) => claims).map(labelOf));
+  const asserted = new Set(outcomes.flatMap(({ claims }) => claims).map(labelOf));
   const values = outcomes.flatMap((outcome) =>
     outcome.findings.map((found) => ({
       ...{ ...found, arm: outcome.arm, pair: outcome.pair },
@@ -65,7 +66,7 @@ function seriesOf({ scenario, fault, outcomes }: Group): readonly Series[] {
   );
   return [...Map.groupBy(values, labelOf)].flatMap(([label, all]) =>
     all.slice(0, 1).map(({ measure, subject }) => ({
-      ...{ scenario, fault, measure, subject, isClaimed: claimed.has(label) },
+      ...{ scenario, fault, measure, subject, hasAssertion: asserted.has(label) },
       of: { baseline: ofArm(all, 'baseline'), candidate: ofArm(all, 'candidate') },
     })),
   );

@@ -2,7 +2,12 @@ import { expect, test } from 'vitest';
 import { reportOf } from '../../core/report.ts';
 import { rto } from '../../measures/expectations.ts';
 import { measures } from '../../measures/index.ts';
-import { blowAt, goodProbes, literalHistory, probeEvents } from '../../measures/literal-history.ts';
+import {
+  faultAt,
+  goodProbes,
+  literalHistory,
+  probeEvents,
+} from '../../measures/literal-history.ts';
 import { gateTrialOf } from '../run/trial.ts';
 import { simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge-gate.ts';
@@ -13,7 +18,7 @@ function reportWhere(isBack: boolean, cpuPressurePercent = 10) {
   const down = isBack ? [] : [{ ...node, state: 'exited', exitCode: 1 } as const];
   const history = literalHistory([
     { t: 4_000, type: 'steadiness', steady: true, detail: '' },
-    blowAt(5_000),
+    faultAt(5_000),
     ...Array.from({ length: 12 }, (_, second) => ({
       ...({ t: second * 1_000, type: 'harness', loopDelayMaxMs: 1, latenessMaxMs: 1 } as const),
       ...{ cpuStealPercent: 0, cpuPressurePercent },

@@ -10,7 +10,7 @@ import type { GateTrial } from '../run/trial.ts';
  * Describes what did not recover in time after a fault. Undefined if all recovered, or if a fault
  * or its healing is not proven.
  */
-export function stayedAwayIn({ history, verdict }: Report): string | undefined {
+export function notRecoveredIn({ history, verdict }: Report): string | undefined {
   const { events } = history;
   const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
   if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
@@ -28,7 +28,7 @@ export function stayedAwayIn({ history, verdict }: Report): string | undefined {
  * The runs of one scenario that did not fully recover, if the candidate has more of them than the
  * baseline.
  */
-export interface StayedAway {
+export interface UnrecoveredRuns {
   readonly runs: readonly GateTrial[];
   readonly words: string;
   /**
@@ -42,21 +42,22 @@ export interface StayedAway {
 const SURE_AFTER = 4;
 
 /** @param trials the runs of one scenario */
-export function stayedAway(trials: readonly GateTrial[]): StayedAway | undefined {
+export function unrecoveredRuns(trials: readonly GateTrial[]): UnrecoveredRuns | undefined {
   const of = (arm: Arm) => {
     const all = trials.filter((trial) => trial.arm === arm);
-    return { all: all.length, away: all.filter((trial) => trial.stayedAway !== undefined) };
+    return { all: all.length, away: all.filter((trial) => trial.unrecovered !== undefined) };
   };
   const [before, after] = [of('baseline'), of('candidate')];
   // A slow host may be the cause, so such a run counts neither for nor against the candidate.
-  const beyondDoubt = (runs: readonly GateTrial[]) => runs.filter((run) => !run.onSlowHost).length;
-  if (after.away.length <= beyondDoubt(before.away)) return undefined;
+  const countOnHealthyHost = (runs: readonly GateTrial[]) =>
+    runs.filter((run) => !run.onSlowHost).length;
+  if (after.away.length <= countOnHealthyHost(before.away)) return undefined;
   const slow = [...before.away, ...after.away].some((run) => run.onSlowHost);
   return {
     runs: after.away,
-    words: `the cluster did not fully recover in ${after.away.length} of ${after.all} runs of the candidate, and in ${before.away.length} of ${before.all} of the baseline (${after.away[0]?.stayedAway})${slow ? '; this host was slow in some of them' : ''}`,
+    words: `the cluster did not fully recover in ${after.away.length} of ${after.all} runs of the candidate, and in ${before.away.length} of ${before.all} of the baseline (${after.away[0]?.unrecovered})${slow ? '; this host was slow in some of them' : ''}`,
     isSure:
-      beyondDoubt(after.away) === after.all &&
+      countOnHealthyHost(after.away) === after.all &&
       before.away.length === 0 &&
       Math.min(before.all, after.all) >= SURE_AFTER,
   };

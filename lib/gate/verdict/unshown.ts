@@ -1,15 +1,15 @@
-import { FEWEST_SAMPLES, type PlannedScenario } from '../plan/plan.ts';
-import type { Claim, Outcome, Sample } from '../run/outcome.ts';
+import { MIN_SAMPLES, type PlannedScenario } from '../plan/plan.ts';
+import type { AssertionResult, Outcome, Sample } from '../run/outcome.ts';
 import type { GateTrial } from '../run/trial.ts';
-import { aboutOf, claimIn, keyOf } from './assertions.ts';
+import { assertionIn, keyOf, subjectPrefix } from './assertions.ts';
 import type { Need } from './gate-judgement.ts';
 import { type Group, nameOf, ofArm, paired } from './groups.ts';
 import { takesOf } from './regressions.ts';
-import { stayedAway } from './stayed-away.ts';
+import { unrecoveredRuns } from './stayed-away.ts';
 import { violationsOfBaseline } from './violations.ts';
 
 /** An assertion that was not seen to hold often enough under the candidate. */
-export interface Unshown extends Need {
+export interface MissingEvidence extends Need {
   /** A sentence. */
   readonly why: string;
 }
@@ -20,8 +20,11 @@ export interface Unshown extends Need {
  *
  * @param runs the finished runs of its scenario
  */
-export function unshownIn(group: Group, runs: readonly GateTrial[]): readonly Unshown[] {
-  const unshown = (why: string, takes: Need['takes']): Unshown => ({
+export function missingEvidenceIn(
+  group: Group,
+  runs: readonly GateTrial[],
+): readonly MissingEvidence[] {
+  const unshown = (why: string, takes: Need['takes']): MissingEvidence => ({
     ...{ scenario: group.scenario, fault: group.fault?.index, takes, isUrgent: false },
     why: `${nameOf(group)} ${why}`,
   });
@@ -33,12 +36,12 @@ export function unshownIn(group: Group, runs: readonly GateTrial[]): readonly Un
   }
   const taken = ofArm(paired(group.outcomes), 'candidate');
   const proven = taken.filter(({ isProven }) => isProven);
-  if (proven.length < FEWEST_SAMPLES) {
+  if (proven.length < MIN_SAMPLES) {
     const of =
       proven.length < taken.length
         ? ` (out of ${taken.length}; in the others the fault was not proven)`
         : '';
-    const why = `had ${samplesOf(proven)}${of}, but at least ${FEWEST_SAMPLES} are needed`;
+    const why = `had ${samplesOf(proven)}${of}, but at least ${MIN_SAMPLES} are needed`;
     return [unshown(why, 'sample')];
   }
   const runOf = ({ run }: Sample): readonly Outcome[] =>
@@ -49,14 +52,14 @@ export function unshownIn(group: Group, runs: readonly GateTrial[]): readonly Un
     seen.flat().flatMap((one) => one.claims.map((claim) => [keyOf(claim), claim])),
   );
   return [...claims.values()].flatMap((claim) => {
-    const results = seen.map((both) => both.flatMap((one) => claimIn(one, claim) ?? [])[0]);
+    const results = seen.map((both) => both.flatMap((one) => assertionIn(one, claim) ?? [])[0]);
     const mayFail = excused.some((one) => keyOf(one.claim) === keyOf(claim));
-    const isShown = (result: Claim | undefined): boolean =>
+    const isShown = (result: AssertionResult | undefined): boolean =>
       result === undefined || result.verdict === 'pass' || (mayFail && result.verdict === 'fail');
     const held = results.filter(isShown).length;
-    if (held >= FEWEST_SAMPLES) return [];
+    if (held >= MIN_SAMPLES) return [];
     const why = results.find((result) => !isShown(result))?.because;
-    const words = `${aboutOf(claim)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
+    const words = `${subjectPrefix(claim)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
     return [
       unshown(words, claim.subject.blow === undefined ? 'sample' : takesOf(claim.measure.name)),
     ];
@@ -69,16 +72,16 @@ function whyRunsFallShort(
   runs: readonly GateTrial[],
   { faults }: PlannedScenario,
 ): string | undefined {
-  const away = stayedAway(runs);
-  if (away !== undefined) return `may be worse: ${away.words}`;
+  const unrecovered = unrecoveredRuns(runs);
+  if (unrecovered !== undefined) return `may be worse: ${unrecovered.words}`;
   const samples = runs.flatMap((run) => run.samples);
   if (faults.length > 0) {
     const isEmpty = [...runs, ...samples].every(({ claims }) => claims.length === 0);
     return isEmpty && samples.length > 0 ? NO_ASSERTION : undefined;
   }
   const passed = ofArm(runs, 'candidate').filter(({ verdict }) => verdict === 'pass').length;
-  return passed < FEWEST_SAMPLES
-    ? `passed ${passed} times, but at least ${FEWEST_SAMPLES} passes are needed`
+  return passed < MIN_SAMPLES
+    ? `passed ${passed} times, but at least ${MIN_SAMPLES} passes are needed`
     : undefined;
 }
 

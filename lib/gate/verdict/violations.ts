@@ -1,11 +1,11 @@
 import type { Arm } from '../arms.ts';
-import type { Claim, Outcome } from '../run/outcome.ts';
-import { aboutOf, claimIn, isSame, keyOf } from './assertions.ts';
+import type { AssertionResult, Outcome } from '../run/outcome.ts';
+import { assertionIn, isSame, keyOf, subjectPrefix } from './assertions.ts';
 import { ofArm } from './groups.ts';
 
 /** An assertion that fails under one arm. */
 export interface Violation {
-  readonly claim: Claim;
+  readonly claim: AssertionResult;
   /** The message of its first failure. */
   readonly words: string;
   readonly count: number;
@@ -40,14 +40,14 @@ export function failedUnder(arm: Arm, outcomes: readonly Outcome[]): readonly Vi
  * Whether an assertion failed; undefined if the outcome could not show it. A passed run that has no
  * result for this subject counts as not failed.
  */
-export function hasFailed(outcome: Outcome, claim: Claim): boolean | undefined {
-  const verdict = claimIn(outcome, claim)?.verdict;
+export function hasFailed(outcome: Outcome, claim: AssertionResult): boolean | undefined {
+  const verdict = assertionIn(outcome, claim)?.verdict;
   if (verdict === undefined)
     return 'verdict' in outcome && outcome.verdict === 'pass' ? false : undefined;
   return verdict === 'unknown' ? undefined : verdict === 'fail';
 }
 
-function wordsOf({ findings }: Outcome, claim: Claim): string {
+function wordsOf({ findings }: Outcome, claim: AssertionResult): string {
   const note = findings.find((one) => isSame(one, claim))?.finding.note;
-  return `${aboutOf(claim)}${claim.because}${note ? ` (${note})` : ''}`;
+  return `${subjectPrefix(claim)}${claim.because}${note ? ` (${note})` : ''}`;
 }

@@ -1,11 +1,11 @@
 import type { History, WorkloadFacts } from '../../core/history.ts';
-import { onceAHistory } from '../once-a-history.ts';
+import { memoizePerWorkload } from '../once-a-history.ts';
 import type { Probe } from '../probes.ts';
 
 /**
  * The checks that a measure can run on a workload, whatever its data model. Each measure runs one.
  */
-export type Question =
+export type CheckName =
   | 'lost'
   | 'phantoms'
   | 'divergence'
@@ -38,29 +38,29 @@ export interface Count {
 }
 
 /** The checks of one data model. `answer` returns undefined if a check does not apply to it. */
-export interface Account {
+export interface DataModelChecks {
   readonly vocabulary: string;
-  answer(question: Question, history: History, workload: WorkloadFacts): Count | undefined;
+  answer(question: CheckName, history: History, workload: WorkloadFacts): Count | undefined;
 }
 
-export interface AccountPlan<Records> {
+export interface ChecksDefinition<Records> {
   readonly vocabulary: string;
   /**
    * Parses a workload's history. It is called once. A string result explains why parsing failed.
    */
   readonly open: (history: History, workload: WorkloadFacts) => Records | string;
   /** The checks that apply to this data model. */
-  readonly answers: { readonly [Asked in Question]?: (records: Records) => Count };
+  readonly answers: { readonly [Asked in CheckName]?: (records: Records) => Count };
 }
 
 /** Builds the checks of one data model, and caches their results. */
-export function account<Records extends object>({
+export function defineChecks<Records extends object>({
   vocabulary,
   open,
   answers,
-}: AccountPlan<Records>): Account {
-  const recordsOf = onceAHistory(open);
-  const countsOf = onceAHistory(() => new Map<Question, Count>());
+}: ChecksDefinition<Records>): DataModelChecks {
+  const recordsOf = memoizePerWorkload(open);
+  const countsOf = memoizePerWorkload(() => new Map<CheckName, Count>());
   return {
     vocabulary,
     answer: (question, history, workload) => {

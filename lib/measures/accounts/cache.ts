@@ -1,7 +1,12 @@
 import { z } from 'zod';
 import type { History, WorkloadFacts } from '../../core/history.ts';
-import { outcomeOf, type Spoken, speak, unanswered } from '../vocabulary.ts';
-import { account, type Count } from './account.ts';
+import {
+  findMissingResult,
+  outcomeOf,
+  type ParsedOperation,
+  parseOperations,
+} from '../vocabulary.ts';
+import { type Count, defineChecks } from './account.ts';
 
 /** The key of the entry, and the version that the operation creates. */
 const entry = z.tuple([z.int(), z.int()]);
@@ -60,16 +65,16 @@ type Latest = readonly { readonly storedAt: number; readonly begunAt: number }[]
  * The checks for a cache. A cache may evict any entry, so nothing counts as lost and there is no
  * final read. It must not return an entry that was replaced or never stored.
  */
-export const cache = account<Records>({
+export const cache = defineChecks<Records>({
   vocabulary: 'cache',
   open,
   answers: { staleReads: staleOf, phantoms: phantomsOf, missed: missedOf },
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = speak(history, workload, cacheSchema);
+  const spoken = parseOperations(history, workload, cacheSchema);
   if (typeof spoken === 'string') return spoken;
-  const silent = unanswered(spoken.filter(({ operation }) => operation.f === 'fetch'));
+  const silent = findMissingResult(spoken.filter(({ operation }) => operation.f === 'fetch'));
   if (silent !== undefined) return silent;
   const stores = new Map(spoken.flatMap(storeIn));
   const acknowledged = [...stores.values()].filter(({ storedAt }) => storedAt < Infinity);
@@ -87,7 +92,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
 function storeIn({
   probe,
   operation: { f, value, answer },
-}: Spoken<CacheOperation>): readonly (readonly [number, Store])[] {
+}: ParsedOperation<CacheOperation>): readonly (readonly [number, Store])[] {
   const outcome = outcomeOf(probe);
   const [key, version] = value;
   if (outcome === 'fail' || (f === 'fetch' && outcome === 'ok' && !answer?.stored)) return [];
@@ -95,7 +100,7 @@ function storeIn({
   return [[version, { f, key, begunAt: probe.invokedAt, storedAt }]];
 }
 
-function fetchIn({ probe, operation }: Spoken<CacheOperation>): readonly Fetch[] {
+function fetchIn({ probe, operation }: ParsedOperation<CacheOperation>): readonly Fetch[] {
   if (operation.f !== 'fetch' || probe.outcome !== 'ok' || operation.answer === undefined)
     return [];
   const { id, invokedAt: askedAt, settled: position } = probe;

@@ -1,5 +1,5 @@
 import type { History, WorkloadFacts } from '../../core/history.ts';
-import type { Account, Count, Question } from './account.ts';
+import type { CheckName, Count, DataModelChecks } from './account.ts';
 import { block } from './block.ts';
 import { cache } from './cache.ts';
 import { objects } from './objects.ts';
@@ -13,7 +13,7 @@ import { tcp } from './tcp.ts';
 /**
  * The checks of all data models. To add a data model, add a file in this folder and list it here.
  */
-const accounts: readonly Account[] = [
+const dataModels: readonly DataModelChecks[] = [
   set,
   queue,
   objects,
@@ -26,12 +26,12 @@ const accounts: readonly Account[] = [
 ];
 
 /** Runs a check on each workload whose data model supports it. */
-export function answersOf(
-  question: Question,
+export function runCheck(
+  question: CheckName,
   history: History,
 ): readonly { readonly workload: WorkloadFacts; readonly count: Count }[] {
   return history.header.workloads.flatMap((workload) => {
-    const account = accounts.find(({ vocabulary }) => vocabulary === workload.vocabulary);
+    const account = dataModels.find(({ vocabulary }) => vocabulary === workload.vocabulary);
     const count = account?.answer(question, history, workload);
     return count === undefined ? [] : [{ workload, count }];
   });

@@ -55,10 +55,10 @@ function shapeOf(lost: readonly Probe[], acknowledged: readonly Probe[]): string
   const isGone = (write: Probe) => gone.has(write);
   const first = acknowledged.findIndex(isGone);
   const last = acknowledged.findLastIndex(isGone);
-  return words[lossShape({ count: lost.length, first, last }, acknowledged.length)];
+  return shapeLabels[lossShape({ count: lost.length, first, last }, acknowledged.length)];
 }
 
-const words: Readonly<Record<LossShape, string>> = {
+const shapeLabels: Readonly<Record<LossShape, string>> = {
   none: 'none',
   prefix: 'the oldest writes',
   middle: 'consecutive writes in the middle',

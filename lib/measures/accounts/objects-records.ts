@@ -4,7 +4,7 @@ import { type Judged, judgeObjects } from '../../checkers/objects.ts';
 import type { History, Json, WorkloadFacts } from '../../core/history.ts';
 import { type FinalRead, type FinalReads, finalReads } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
-import { type Spoken, speak, unanswered } from '../vocabulary.ts';
+import { findMissingResult, type ParsedOperation, parseOperations } from '../vocabulary.ts';
 
 /** The version number for content that matches no version. */
 const DAMAGED = -1;
@@ -54,14 +54,14 @@ export interface ObjectsRecords extends FinalReads<Element> {
 }
 
 /** Parses the history of an `objects` or `block` workload. */
-export function openObjects(
+export function parseObjects(
   history: History,
   workload: WorkloadFacts,
   schema: z.ZodType<Operation> = objectsSchema,
 ): ObjectsRecords | string {
-  const spoken = speak(history, workload, schema);
+  const spoken = parseOperations(history, workload, schema);
   if (typeof spoken === 'string') return spoken;
-  const silent = unanswered(spoken.filter(({ operation: { f } }) => f === 'read'));
+  const silent = findMissingResult(spoken.filter(({ operation: { f } }) => f === 'read'));
   if (silent !== undefined) return silent;
   const finals = finalReads(history, workload, isElement);
   const writes = spoken.flatMap(writeIn);
@@ -82,7 +82,7 @@ const isElement = (element: Json): element is Element => elementSchema.safeParse
 function writeIn({
   probe,
   operation,
-}: Spoken<Operation>): readonly ObjectsRecords['writes'][number][] {
+}: ParsedOperation<Operation>): readonly ObjectsRecords['writes'][number][] {
   if (operation.f === 'read') return [];
   const { id, invokedAt, settledAt, outcome } = probe;
   const [of, written] = operation.value;
@@ -90,7 +90,7 @@ function writeIn({
   return [{ id, name: `${of}`, ...content, invokedAt, settledAt, outcome, probe }];
 }
 
-function readIn({ probe, operation }: Spoken<Operation>): readonly ObjectRead[] {
+function readIn({ probe, operation }: ParsedOperation<Operation>): readonly ObjectRead[] {
   if (operation.f !== 'read' || probe.outcome !== 'ok' || operation.answer === undefined) return [];
   const { id, invokedAt, settledAt } = probe;
   const [of] = operation.value;

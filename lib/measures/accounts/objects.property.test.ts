@@ -4,7 +4,7 @@ import type { HistoryEvent, Json } from '../../core/history.ts';
 import { corruptObjects } from '../corrupt-objects.ts';
 import { divergence } from '../divergence.ts';
 import {
-  blowAt,
+  faultAt,
   finalReadEvents,
   historyOfLoad,
   type LiteralOperation,
@@ -73,7 +73,7 @@ function eventsOf({ operations, held }: Run, onOne = held): readonly HistoryEven
   const [one = '', ...others] = MACHINES;
   const rest = others.map((machine) => [machine, listed(held)]);
   return [
-    blowAt(95_000),
+    faultAt(95_000),
     ...operationEvents(operations),
     ...finalReadEvents(Object.fromEntries([[one, listed(onOne)], ...rest]), { workload: 'load' }),
   ];

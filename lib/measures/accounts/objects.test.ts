@@ -5,7 +5,7 @@ import { corruptObjects } from '../corrupt-objects.ts';
 import { divergence } from '../divergence.ts';
 import { duplicates } from '../duplicates.ts';
 import {
-  blowAt,
+  faultAt,
   finalReadEvents,
   historyOfLoad,
   type LiteralOperation,
@@ -128,7 +128,7 @@ describe('lost objects', () => {
   test('the RPO covers all writes that were acknowledged after the surviving version', () => {
     const operations = [...written, write(5, 3)];
     const point = (elements: Json[]) =>
-      measure(rpo, operations, [blowAt(1_000), ...held(elements)]);
+      measure(rpo, operations, [faultAt(1_000), ...held(elements)]);
     expect(
       point([
         [5, 3],

@@ -3,13 +3,13 @@ import type { Judged } from '../../checkers/objects.ts';
 import { formatMs } from '../../core/duration.ts';
 import { placeOf } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
-import { type AccountPlan, account, type Count } from './account.ts';
+import { type ChecksDefinition, type Count, defineChecks } from './account.ts';
 import { differing, whyNeverDiffering } from './difference.ts';
 import { lossAmong, whyNeverLost } from './loss.ts';
-import { type ObjectsRecords, openObjects } from './objects-records.ts';
+import { type ObjectsRecords, parseObjects } from './objects-records.ts';
 
 /** Each node must have the latest version of each object. */
-export const objectsAnswers: AccountPlan<ObjectsRecords>['answers'] = {
+export const objectsChecks: ChecksDefinition<ObjectsRecords>['answers'] = {
   lost: lostOf,
   phantoms: phantomsOf,
   divergence: divergenceOf,
@@ -18,10 +18,10 @@ export const objectsAnswers: AccountPlan<ObjectsRecords>['answers'] = {
 };
 
 /** The checks for named objects. */
-export const objects = account<ObjectsRecords>({
+export const objects = defineChecks<ObjectsRecords>({
   vocabulary: 'objects',
-  open: (history, workload) => openObjects(history, workload),
-  answers: objectsAnswers,
+  open: (history, workload) => parseObjects(history, workload),
+  answers: objectsChecks,
 });
 
 /**

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import type { History, Json, WorkloadFacts } from '../../core/history.ts';
 import { type FinalRead, type FinalReads, finalReads } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
-import { speak } from '../vocabulary.ts';
-import { account, type Count } from './account.ts';
+import { parseOperations } from '../vocabulary.ts';
+import { type Count, defineChecks } from './account.ts';
 
 /**
  * The data model `orders`: a numbered request creates a resource, and the operation is `ok` when
@@ -31,14 +31,14 @@ interface Records extends FinalReads<Listed> {
 }
 
 /** The checks for orders. Every accepted order must be completed. */
-export const orders = account<Records>({
+export const orders = defineChecks<Records>({
   vocabulary: 'orders',
   open,
   answers: { lost: lostOf, phantoms: phantomsOf, duplicates: duplicatesOf },
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = speak(history, workload, ordersSchema);
+  const spoken = parseOperations(history, workload, ordersSchema);
   if (typeof spoken === 'string') return spoken;
   return {
     ...finalReads(history, workload, isListed),

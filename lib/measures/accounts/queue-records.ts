@@ -4,7 +4,12 @@ import type { Delivery, QueueResult } from '../../checkers/queue/types.ts';
 import type { History, WorkloadFacts } from '../../core/history.ts';
 import { type FinalRead, type FinalReads, finalReads, isNumber } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
-import { outcomeOf, type Spoken, speak, unanswered } from '../vocabulary.ts';
+import {
+  findMissingResult,
+  outcomeOf,
+  type ParsedOperation,
+  parseOperations,
+} from '../vocabulary.ts';
 
 /** Deliveries in order of arrival. */
 const deliveriesSchema = z.array(z.object({ value: z.number(), redelivered: z.boolean() }));
@@ -28,11 +33,11 @@ export interface QueueRecords extends FinalReads<number> {
 }
 
 type Sent = Probe & { readonly value: number };
-type Received = Spoken<Extract<z.infer<typeof queueSchema>, { readonly f: 'receive' }>>;
+type Received = ParsedOperation<Extract<z.infer<typeof queueSchema>, { readonly f: 'receive' }>>;
 
 /** Parses the history of a queue. */
-export function openQueue(history: History, workload: WorkloadFacts): QueueRecords | string {
-  const spoken = speak(history, workload, queueSchema);
+export function parseQueue(history: History, workload: WorkloadFacts): QueueRecords | string {
+  const spoken = parseOperations(history, workload, queueSchema);
   if (typeof spoken === 'string') return spoken;
   const sends = spoken.flatMap(({ probe, operation }) =>
     operation.f === 'send' ? [{ ...probe, value: operation.value }] : [],
@@ -40,7 +45,7 @@ export function openQueue(history: History, workload: WorkloadFacts): QueueRecor
   const receives = spoken.flatMap(({ probe, operation }) =>
     operation.f === 'receive' ? [{ probe, operation }] : [],
   );
-  const silent = unanswered(receives);
+  const silent = findMissingResult(receives);
   if (silent !== undefined) return silent;
   const reads = finalReads(history, workload, isNumber);
   const deliveries = receives.flatMap(deliveriesIn);

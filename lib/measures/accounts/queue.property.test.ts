@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../../core/history.ts';
 import { duplicates } from '../duplicates.ts';
 import {
-  blowAt,
+  faultAt,
   finalReadEvents,
   historyOfLoad,
   type LiteralOperation,
@@ -62,7 +62,7 @@ const anySoundRun = fc.array(step, { minLength: 5, maxLength: 60 }).map(simulate
 
 /** The messages are stored on several machines. No acknowledgement coincides with the fault. */
 const eventsOf = ({ operations, left }: Run, restarted = left): readonly HistoryEvent[] => [
-  blowAt(2_000.5),
+  faultAt(2_000.5),
   ...operationEvents(operations),
   ...finalReadEvents(shared(left), { workload: 'load', passes: ['live'] }),
   ...finalReadEvents(shared(restarted), { workload: 'load', passes: ['restarted'] }),

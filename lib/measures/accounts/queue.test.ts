@@ -4,7 +4,7 @@ import type { Measure } from '../../core/measure.ts';
 import { divergence } from '../divergence.ts';
 import { duplicates } from '../duplicates.ts';
 import {
-  blowAt,
+  faultAt,
   finalReadEvents,
   historyOfLoad,
   type LiteralOperation,
@@ -125,7 +125,7 @@ describe('lost messages', () => {
   });
 
   test('the RPO is determined by the oldest lost confirmation', () => {
-    const found = measure(rpo, three, [blowAt(1_000), ...left([0])]);
+    const found = measure(rpo, three, [faultAt(1_000), ...left([0])]);
     expect(found).toMatchObject({ status: 'known', value: 890, note: '2 lost' });
   });
 });

@@ -1,15 +1,15 @@
 import type { Probe } from '../probes.ts';
-import { account, type Count } from './account.ts';
+import { type Count, defineChecks } from './account.ts';
 import { lossAmong, type Place, whyNeverLost } from './loss.ts';
-import { check, leftIn, openQueue, type QueueRecords } from './queue-records.ts';
+import { check, leftIn, parseQueue, type QueueRecords } from './queue-records.ts';
 
 /**
  * The checks for a queue. A queue is one logical store, so its contents are the union of all
  * machines' reads in one pass. The pass `restarted` drains it.
  */
-export const queue = account<QueueRecords>({
+export const queue = defineChecks<QueueRecords>({
   vocabulary: 'queue',
-  open: openQueue,
+  open: parseQueue,
   answers: {
     lost: lostOf,
     phantoms: phantomsOf,

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { checkRequests, type Request, type RequestsResult } from '../../checkers/requests.ts';
 import type { History, WorkloadFacts } from '../../core/history.ts';
-import { type Spoken, speak } from '../vocabulary.ts';
-import { account, type Count } from './account.ts';
+import { type ParsedOperation, parseOperations } from '../vocabulary.ts';
+import { type Count, defineChecks } from './account.ts';
 
 /**
  * The responding backend, its status, and the backends that are allowed to respond. Null if none
@@ -33,14 +33,14 @@ interface Records {
 }
 
 /** The checks for requests. Requests store nothing, so there is no final read. */
-export const requests = account<Records>({
+export const requests = defineChecks<Records>({
   vocabulary: 'requests',
   open,
   answers: { failed: failedOf, misrouted: misroutedOf },
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = speak(history, workload, requestsSchema);
+  const spoken = parseOperations(history, workload, requestsSchema);
   if (typeof spoken === 'string') return spoken;
   const all = spoken.map(requestOf);
   return {
@@ -51,7 +51,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   };
 }
 
-function requestOf({ probe, operation }: Spoken<z.infer<typeof requestsSchema>>): Request {
+function requestOf({ probe, operation }: ParsedOperation<z.infer<typeof requestsSchema>>): Request {
   const { id, lane, due, settledAt, outcome } = probe;
   const { backend = null, status = null, expected } = operation.answer ?? {};
   return {

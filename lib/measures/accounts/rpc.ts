@@ -2,8 +2,8 @@ import { z } from 'zod';
 import type { History, WorkloadFacts } from '../../core/history.ts';
 import { type FinalRead, type FinalReads, finalReads, isNumber } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
-import { outcomeOf, speak } from '../vocabulary.ts';
-import { account, type Count } from './account.ts';
+import { outcomeOf, parseOperations } from '../vocabulary.ts';
+import { type Count, defineChecks } from './account.ts';
 import { lossAmong } from './loss.ts';
 
 /**
@@ -15,12 +15,12 @@ export const rpcSchema = z.discriminatedUnion('f', [
   z.object({ f: z.enum(['cast', 'fanout']), value: z.int(), answer: z.undefined().optional() }),
 ]);
 
-type Asked = Probe & { readonly number: number };
+type RpcRequest = Probe & { readonly number: number };
 
 interface Records extends FinalReads<number> {
-  readonly asked: ReadonlyMap<string, readonly Asked[]>;
+  readonly asked: ReadonlyMap<string, readonly RpcRequest[]>;
   /** The requests that each server executed, according to its last final read. */
-  readonly done: readonly Done[];
+  readonly done: readonly Executed[];
   /**
    * Whether every server was read. If not, an unread server may have executed a request that the
    * others lack.
@@ -28,14 +28,14 @@ interface Records extends FinalReads<number> {
   readonly areAllRead: boolean;
 }
 
-interface Done {
+interface Executed {
   readonly read: FinalRead<number>;
   /** How often each number was executed. */
   readonly times: ReadonlyMap<number, number>;
 }
 
 /** The checks for remote procedure calls. Each server records the requests that it executes. */
-export const rpc = account<Records>({
+export const rpc = defineChecks<Records>({
   vocabulary: 'rpc',
   open,
   answers: {
@@ -48,7 +48,7 @@ export const rpc = account<Records>({
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = speak(history, workload, rpcSchema);
+  const spoken = parseOperations(history, workload, rpcSchema);
   if (typeof spoken === 'string') return spoken;
   const all = spoken.map(({ probe, operation }) => ({ ...probe, number: operation.value }));
   const found = finalReads(history, workload, isNumber);
@@ -69,16 +69,16 @@ function timesIn(numbers: readonly number[]): ReadonlyMap<number, number> {
   return times;
 }
 
-const ofKind = ({ asked }: Records, f: string): readonly Asked[] => asked.get(f) ?? [];
+const ofKind = ({ asked }: Records, f: string): readonly RpcRequest[] => asked.get(f) ?? [];
 
 const withoutCalls = (records: Records): string | undefined =>
   ofKind(records, 'call').length === 0 ? 'the workload makes no calls' : undefined;
 
-const isDone = ({ done }: Records, number: number): boolean =>
+const wasExecuted = ({ done }: Records, number: number): boolean =>
   done.some(({ times }) => times.has(number));
 
-const isUndone = (records: Records, number: number): boolean =>
-  records.areAllRead && !isDone(records, number);
+const wasNeverExecuted = (records: Records, number: number): boolean =>
+  records.areAllRead && !wasExecuted(records, number);
 
 const evidenceOf = ({ done }: Records, some: readonly Probe[]): readonly number[] =>
   some.length === 0
@@ -96,7 +96,7 @@ function lostOf(records: Records): Count {
     },
   ];
   const missing = new Set(
-    answered.filter(({ number }) => isUndone(records, number)).map(({ id }) => id),
+    answered.filter(({ number }) => wasNeverExecuted(records, number)).map(({ id }) => id),
   );
   return {
     ...lossAmong(answered, places),
@@ -107,7 +107,7 @@ function lostOf(records: Records): Count {
 
 function vanishedOf(records: Records): Count {
   const taken = (f: string) => ofKind(records, f).filter(({ outcome }) => outcome === 'ok');
-  const casts = taken('cast').filter(({ number }) => isUndone(records, number));
+  const casts = taken('cast').filter(({ number }) => wasNeverExecuted(records, number));
   const lacking = records.done.map(({ read: { machine }, times }) => ({
     machine,
     fanouts: taken('fanout').filter(({ number }) => !times.has(number)),
@@ -131,7 +131,7 @@ function vanishedOf(records: Records): Count {
 /** Counts the executed calls whose outcome is unknown to the caller. */
 function unheardOf(records: Records): Count {
   const unanswered = ofKind(records, 'call').filter((call) => outcomeOf(call) === 'info');
-  const unheard = unanswered.filter(({ number }) => isDone(records, number));
+  const unheard = unanswered.filter(({ number }) => wasExecuted(records, number));
   return {
     value: unheard.length,
     evidence: evidenceOf(records, unheard),

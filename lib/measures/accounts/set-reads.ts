@@ -26,7 +26,7 @@ export function duplicatesOf(records: SetRecords): Count {
     ),
     note: examples
       .slice(0, 3)
-      .map(({ value, times, seen }) => `${value} appears ${times} times in ${readWords(seen)}`)
+      .map(({ value, times, seen }) => `${value} appears ${times} times in ${formatRead(seen)}`)
       .join('; '),
     missing: unreadable(records) ?? records.missing,
   };
@@ -75,5 +75,5 @@ function positionsOf(ids: readonly number[], { positions }: SetRecords): readonl
   return ids.flatMap((id) => positions.get(id) ?? []);
 }
 
-const readWords = (seen: ReadReference): string =>
+const formatRead = (seen: ReadReference): string =>
   'read' in seen ? `read #${seen.read}` : placeOf(seen);

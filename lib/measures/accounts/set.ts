@@ -3,8 +3,8 @@ import { checkSet } from '../../checkers/set/check-set.ts';
 import type { History, WorkloadFacts } from '../../core/history.ts';
 import { type FinalRead, finalReads, isNumber, placeOf } from '../final-reads.ts';
 import type { Probe } from '../probes.ts';
-import { speak } from '../vocabulary.ts';
-import { account, type Count } from './account.ts';
+import { parseOperations } from '../vocabulary.ts';
+import { type Count, defineChecks } from './account.ts';
 import { differing, whyNeverDiffering } from './difference.ts';
 import { lossAmong, whyNeverLost } from './loss.ts';
 import { duplicatesOf, flickerOf, type SetRecords, staleReadsOf } from './set-reads.ts';
@@ -25,7 +25,7 @@ interface Records extends SetRecords {
 type Added = Probe & { readonly value: number };
 
 /** The checks for a set. Each node must have all elements. */
-export const set = account<Records>({
+export const set = defineChecks<Records>({
   vocabulary: 'set',
   open,
   answers: {
@@ -43,7 +43,7 @@ export const set = account<Records>({
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = speak(history, workload, setSchema);
+  const spoken = parseOperations(history, workload, setSchema);
   if (typeof spoken === 'string') return spoken;
   const { reads: finals, missing } = finalReads(history, workload, isNumber);
   const adds = spoken.flatMap(({ probe, operation }) =>

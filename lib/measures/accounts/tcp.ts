@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { History, WorkloadFacts } from '../../core/history.ts';
-import { speak } from '../vocabulary.ts';
-import { account, type Count } from './account.ts';
+import { parseOperations } from '../vocabulary.ts';
+import { type Count, defineChecks } from './account.ts';
 
 /**
  * The data model `tcp`: connect to a host and port, such as `web:80`. The operation's machine is
@@ -21,14 +21,14 @@ interface Records {
 }
 
 /** The checks for connections. Connections store nothing, so there is no final read. */
-export const tcp = account<Records>({
+export const tcp = defineChecks<Records>({
   vocabulary: 'tcp',
   open,
   answers: { failed: failedOf },
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = speak(history, workload, tcpSchema);
+  const spoken = parseOperations(history, workload, tcpSchema);
   if (typeof spoken === 'string') return spoken;
   const refused = spoken.filter(({ probe }) => probe.outcome === 'fail');
   const good = spoken.filter(({ probe }) => probe.outcome === 'ok');

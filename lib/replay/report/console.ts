@@ -3,7 +3,13 @@ import { formatMs } from '../../core/duration.ts';
 import { formatValue } from '../../core/format-value.ts';
 import type { Measure } from '../../core/measure.ts';
 import { formatFinding, formatSubject, symbols } from '../../reporters/format.ts';
-import type { ComparedBlow, ComparedFinding, Comparison, Fell, Side } from '../compare-runs.ts';
+import type {
+  ComparedFault,
+  ComparedFinding,
+  Comparison,
+  InjectedAt,
+  Side,
+} from '../compare-runs.ts';
 import type { Difference } from '../differences.ts';
 
 /** The report of a replay. `comparison` is undefined until the new run has finished. */
@@ -67,7 +73,7 @@ export function replayReport(report: ReplayReport): string {
     wordWrap: true,
     colWidths: [17, 16, 31, 31, 18],
   });
-  table.push(...comparison.blows.map(blowRow), ...comparison.findings.map(findingRow));
+  table.push(...comparison.blows.map(faultRow), ...comparison.findings.map(findingRow));
   return [
     table.toString(),
     ...differencesIn(differences),
@@ -78,25 +84,25 @@ export function replayReport(report: ReplayReport): string {
   ].join('\n');
 }
 
-function blowRow({ blow, step, fault, was, is }: ComparedBlow): string[] {
+function faultRow({ blow, step, fault, was, is }: ComparedFault): string[] {
   const number = step === undefined ? `fault ${blow + 1}` : `fault ${blow + 1}.${step + 1}`;
-  return [fault, number, fellWords(was), fellWords(is), ''];
+  return [fault, number, describeInjection(was), describeInjection(is), ''];
 }
 
-const fellWords = (fell: Fell | undefined): string =>
+const describeInjection = (fell: InjectedAt | undefined): string =>
   fell === undefined ? 'not injected' : `at ${formatMs(fell.atMs)}: ${fell.machines.join(', ')}`;
 
 function findingRow({ measure, subject, atMost, was, is }: ComparedFinding): string[] {
   return [
     measure.name,
     formatSubject(subject),
-    sideWords(measure, was),
-    sideWords(measure, is),
+    describeSide(measure, was),
+    describeSide(measure, is),
     atMost === undefined ? '' : atMost === 0 ? 'none' : `at most ${formatValue(measure, atMost)}`,
   ];
 }
 
-function sideWords(measure: Pick<Measure, 'unit'>, side: Side | undefined): string {
+function describeSide(measure: Pick<Measure, 'unit'>, side: Side | undefined): string {
   if (side === undefined) return '';
   const sign = side.verdict === undefined ? '' : `${symbols[side.verdict]} `;
   return `${sign}${formatFinding(measure, side.finding)}`;

@@ -1,7 +1,7 @@
 import { formatMs } from '../../core/duration.ts';
 import type { Proof } from '../../core/history.ts';
 import type { Report } from '../../core/report.ts';
-import { type BlowFacts, blowsOf } from '../blows.ts';
+import { type FaultFacts, faultsOf } from '../blows.ts';
 import { type FenceFacts, fencesOf } from '../fences.ts';
 import { formatTime } from '../time.ts';
 import { faultWords } from '../wording.ts';
@@ -10,16 +10,16 @@ import { type Html, html } from './markup.ts';
 import { heldWord } from './verdict-words.ts';
 
 /** Every fault with its target, its proofs, and the service logs around it. */
-export function blowSection(report: Report): Html {
-  const blows = blowsOf(report.history);
-  return html`<section id="blows"><h2>${blows.length === 1 ? 'Fault' : 'Faults'}</h2>
-${blows.length === 0 ? html`<p class="empty">No fault was scheduled.</p>` : undefined}
-${blows.map(
-  (blow) => html`<article class="blow">
-<h3><span class="number">${blow.number}</span> ${deed(blow)}</h3>
-<p class="soft">${facts(blow)}</p>${blow.note === undefined ? undefined : html`<p><strong>Note:</strong> ${blow.note}</p>`}
-${proofTable(blow)}
-${formatLogs(selectLogs(report, blow))}
+export function faultSection(report: Report): Html {
+  const injections = faultsOf(report.history);
+  return html`<section id="blows"><h2>${injections.length === 1 ? 'Fault' : 'Faults'}</h2>
+${injections.length === 0 ? html`<p class="empty">No fault was scheduled.</p>` : undefined}
+${injections.map(
+  (injection) => html`<article class="blow">
+<h3><span class="number">${injection.number}</span> ${heading(injection)}</h3>
+<p class="soft">${facts(injection)}</p>${injection.note === undefined ? undefined : html`<p><strong>Note:</strong> ${injection.note}</p>`}
+${proofTable(injection)}
+${formatLogs(selectLogs(report, injection))}
 </article>`,
 )}${fencesOf(report.history).map(fenceArticle)}</section>`;
 }
@@ -35,13 +35,13 @@ ${proofTable(fence)}
 </article>`;
 }
 
-function deed({ fault, machines, target, from }: BlowFacts): string {
+function heading({ fault, machines, target, from }: FaultFacts): string {
   return from === undefined
     ? `${faultWords(fault).noun} on ${target}: not injected, or not observed`
     : faultWords(fault).done(machines);
 }
 
-function facts({ target, fault, settings, lastsMs, from, to }: BlowFacts): string {
+function facts({ target, fault, settings, lastsMs, from, to }: FaultFacts): string {
   const chosen = Object.entries(settings).map(([name, fact]) => `${name} ${fact}`);
   const words = [
     `fault ${fault}`,
@@ -55,7 +55,7 @@ function facts({ target, fault, settings, lastsMs, from, to }: BlowFacts): strin
 }
 
 /** The proofs are folded if all of them hold, and open otherwise. */
-function proofTable({ injectedProofs, healedProofs, from, to }: BlowFacts | FenceFacts): Html {
+function proofTable({ injectedProofs, healedProofs, from, to }: FaultFacts | FenceFacts): Html {
   const proofs = [...injectedProofs, ...healedProofs];
   const holding = proofs.filter(({ holds }) => holds).length;
   const isProven =

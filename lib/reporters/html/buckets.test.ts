@@ -3,9 +3,9 @@ import type { WorkloadFacts } from '../../core/history.ts';
 import type { Probe } from '../../measures/probes.ts';
 import { bucketsOf, bucketWidthMs } from './buckets.ts';
 
-const probe = (due: number, outcome: Probe['outcome'], tookMs: number, lane = 0): Probe => ({
+const probe = (due: number, outcome: Probe['outcome'], tookMs: number, client = 0): Probe => ({
   id: due,
-  lane,
+  lane: client,
   due,
   invokedAt: due,
   f: 'add',

@@ -65,13 +65,13 @@ function badStretches(buckets: readonly (readonly Probe[])[]): [number, number, 
   const stretches: [number, number, number][] = [];
   const open = new Map<number, [number, number, number]>();
   for (const [i, probes] of buckets.entries()) {
-    for (const [lane, own] of Map.groupBy(probes, (probe) => probe.lane)) {
-      const stretch = open.get(lane);
-      if (own.every(({ good }) => good)) open.delete(lane);
+    for (const [client, own] of Map.groupBy(probes, (probe) => probe.lane)) {
+      const stretch = open.get(client);
+      if (own.every(({ good }) => good)) open.delete(client);
       else if (stretch !== undefined) stretch[2] = i + 1;
       else {
-        const begun: [number, number, number] = [lane, i, i + 1];
-        open.set(lane, begun);
+        const begun: [number, number, number] = [client, i, i + 1];
+        open.set(client, begun);
         stretches.push(begun);
       }
     }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '../../core/measure.ts';
 import type { Report } from '../../core/report.ts';
-import { whoIs } from '../deaf-services.ts';
+import { processName } from '../deaf-services.ts';
 import { asJudged } from '../findings.ts';
 import { formatFinding } from '../format.ts';
 import { type Html, html } from './markup.ts';
@@ -14,10 +14,11 @@ export function deafSection(report: Report): Html | undefined {
   const { measure, findings } = found;
   const rows = findings
     .toSorted(
-      (one, other) => lengthOf(other) - lengthOf(one) || whoIs(one).localeCompare(whoIs(other)),
+      (one, other) =>
+        lengthOf(other) - lengthOf(one) || processName(one).localeCompare(processName(other)),
     )
     .map(
-      (finding) => html`<tr><th scope="row">${whoIs(finding)}</th>
+      (finding) => html`<tr><th scope="row">${processName(finding)}</th>
 <td data-head="Deaf for">${markOf(verdictOf(finding, report))}<b>${finding.status === 'unknown' ? 'unknown' : formatFinding(measure, asJudged(report, measure, finding))}</b></td>
 <td data-head="Details">${finding.status === 'unknown' ? finding.reason : finding.note}</td></tr>`,
     );

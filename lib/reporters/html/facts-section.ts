@@ -1,13 +1,13 @@
 import { formatMs } from '../../core/duration.ts';
 import type { EffectiveSettings } from '../../core/history.ts';
 import type { Report } from '../../core/report.ts';
-import { settingsTold } from '../other-settings.ts';
+import { reportedSettings } from '../other-settings.ts';
 import { type Html, html } from './markup.ts';
 
 /** The replay command, the set-up of the run, and the harness's own delays. */
 export function factsSection(report: Report): Html {
   const { header } = report.history;
-  const told = settingsTold(report.history);
+  const reported = reportedSettings(report.history);
   return html`<section id="facts"><h2>Repeat this run</h2>
 <p class="replay"><code id="replay">${header.replay}</code><button type="button" data-copy="replay">Copy</button></p>
 <div class="facts">
@@ -22,13 +22,13 @@ ${header.workloads.map((workload) =>
   }),
 )}
 ${list('Settings', { seed: header.seed, 'recovery must last': formatMs(header.stabilityMs), 'machines polled every': formatMs(header.observeEveryMs), 'history format': header.version })}
-${told.length === 0 ? undefined : list('Configured settings, as each system reported them', Object.fromEntries(told.map((one) => [one.system, toldWords(one)])))}
+${reported.length === 0 ? undefined : list('Configured settings, as each system reported them', Object.fromEntries(reported.map((one) => [one.system, settingsWords(one)])))}
 ${list('Versions', header.versions)}
-${list('Harness delays', selfWatch(report))}
+${list('Harness delays', harnessDelays(report))}
 </div></section>`;
 }
 
-function toldWords({ asInFiles, untold, others }: EffectiveSettings): string {
+function settingsWords({ asInFiles, untold, others }: EffectiveSettings): string {
   return [
     ...(untold === undefined ? [] : [`not available: ${untold}`]),
     ...(asInFiles === undefined ? [] : [`${asInFiles} in effect`]),
@@ -43,7 +43,7 @@ function list(title: string, facts: Readonly<Record<string, unknown>>): Html {
 }
 
 /** The worst delays that the harness measured in itself. A slow harness can look like an outage. */
-export function selfWatch({ history: { events } }: Report): Readonly<Record<string, string>> {
+export function harnessDelays({ history: { events } }: Report): Readonly<Record<string, string>> {
   const watched = events.of('harness');
   if (watched.length === 0) return { measured: 'no' };
   const worst = (values: readonly (number | null)[]): number | undefined => {

@@ -1,12 +1,12 @@
 import type { Report } from '../../core/report.ts';
 import { symbols } from '../format.ts';
 import { readAssets } from './assets.ts';
-import { blowSection } from './blow-section.ts';
+import { faultSection } from './blow-section.ts';
 import { deafSection } from './deaf-section.ts';
 import { documentOf } from './document.ts';
 import { evidence } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
-import { expectations } from './judgements.ts';
+import { assertions } from './judgements.ts';
 import { html, jsonMarkup } from './markup.ts';
 import { phasesSection } from './phases-section.ts';
 import { recoverySection, servicesSection } from './services-section.ts';
@@ -28,8 +28,8 @@ export function htmlReport(report: Report): string {
 ${servicesSection(report)}${evidence(report)}
 ${phasesSection(report)}${deafSection(report)}
 ${timelineSection(data)}${recoverySection(report)}
-${expectations(report)}
-${blowSection(report)}
+${assertions(report)}
+${faultSection(report)}
 ${factsSection(report)}`,
     data: html`<script type="application/json" id="timeline-data">${jsonMarkup(data)}</script>`,
   });

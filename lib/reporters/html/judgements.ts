@@ -7,7 +7,7 @@ import { type Html, html } from './markup.ts';
 import { verdictWord } from './verdict-words.ts';
 
 /** All assertions. Those that did not pass are visible, and the rest are folded. */
-export function expectations(report: Report): Html {
+export function assertions(report: Report): Html {
   const { judgements, notApplicable = [] } = report.verdict;
   const bad = judgements.filter(({ verdict }) => verdict !== 'pass');
   const held = judgements.filter(({ verdict }) => verdict === 'pass');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../../core/history.ts';
-import { blowsOf } from '../blows.ts';
+import { faultsOf } from '../blows.ts';
 import { known, literalReport, oneKill } from '../literal-report.ts';
 import { selectLogs } from './logs.ts';
 
@@ -12,7 +12,7 @@ test('of very many lines the first and last 200 are shown, and the rest are coun
     events: [...oneKill, ...flood],
     findings: { 'rto.all': [known(500)] },
   });
-  const excerpt = blowsOf(report.history).map((blow) => selectLogs(report, blow))[0];
+  const excerpt = faultsOf(report.history).map((injection) => selectLogs(report, injection))[0];
   expect(excerpt?.leftOut).toBe(600);
   expect(excerpt?.lines.map(({ line }) => line).slice(198, 202)).toEqual([
     'line 198',

@@ -1,6 +1,6 @@
 import type { EventOf } from '../../core/history.ts';
 import type { Report } from '../../core/report.ts';
-import type { BlowFacts } from '../blows.ts';
+import type { FaultFacts } from '../blows.ts';
 import type { LogsAround } from '../logs-around.ts';
 import { formatOffset, formatTime } from '../time.ts';
 import { type Html, html } from './markup.ts';
@@ -9,7 +9,7 @@ import { recoveriesOf } from './recoveries.ts';
 /** Service log lines around one fault. */
 export interface LogExcerpt {
   /** The time of the fault. The times of the lines are shown relative to it. */
-  readonly blowAt: number;
+  readonly faultAt: number;
   readonly lines: readonly EventOf<'log'>[];
   /** How many lines after the first half of `lines` are not shown. */
   readonly leftOut: number;
@@ -17,7 +17,7 @@ export interface LogExcerpt {
 
 const AROUND_MS = 1_000;
 /** The length of the excerpt if there is no recovery time. */
-const UNTOLD_MS = 10_000;
+const DEFAULT_LENGTH_MS = 10_000;
 /**
  * The number of lines for one fault, and for all faults together. They keep the page below 3 MB.
  */
@@ -29,34 +29,34 @@ const LINE_LENGTH = 600;
  * The lines from 1 s before a fault to 1 s after the last client recovered. If there are too many,
  * the middle is left out.
  */
-export function selectLogs(report: Report, blow: BlowFacts): LogExcerpt | undefined {
+export function selectLogs(report: Report, injection: FaultFacts): LogExcerpt | undefined {
   const { header, events } = report.history;
-  const { from } = blow;
+  const { from } = injection;
   if (from === undefined) return undefined;
   const ends = header.workloads.flatMap(({ name }) =>
     recoveriesOf(report, 'rto.all', { workload: name })
-      .filter((recovery) => recovery.blow === blow.index && recovery.step === blow.step)
-      .map(({ to }) => to ?? from + UNTOLD_MS),
+      .filter((recovery) => recovery.blow === injection.index && recovery.step === injection.step)
+      .map(({ to }) => to ?? from + DEFAULT_LENGTH_MS),
   );
-  const until = ends.length > 0 ? Math.max(...ends) : from + UNTOLD_MS;
+  const until = ends.length > 0 ? Math.max(...ends) : from + DEFAULT_LENGTH_MS;
   const lines = events
     .of('log')
     .filter(({ t, line }) => t >= from - AROUND_MS && t <= until + AROUND_MS && line.trim() !== '')
     .sort((one, other) => one.t - other.t);
   const half = Math.ceil(Math.min(SHOWN, SHOWN_IN_ALL / header.schedule.length) / 2);
-  if (lines.length <= 2 * half) return { blowAt: from, lines, leftOut: 0 };
+  if (lines.length <= 2 * half) return { faultAt: from, lines, leftOut: 0 };
   const shown = [...lines.slice(0, half), ...lines.slice(-half)];
-  return { blowAt: from, lines: shown, leftOut: lines.length - shown.length };
+  return { faultAt: from, lines: shown, leftOut: lines.length - shown.length };
 }
 
 /** The lines with times relative to the fault, folded, with a filter. */
 export function formatLogs(excerpt: LogExcerpt | undefined): Html | undefined {
   if (excerpt === undefined) return undefined;
-  const { blowAt, lines, leftOut } = excerpt;
+  const { faultAt, lines, leftOut } = excerpt;
   if (lines.length === 0) {
     return html`<p class="soft">The services logged nothing around this fault.</p>`;
   }
-  const rows = lines.map((line) => logLine(line, blowAt));
+  const rows = lines.map((line) => logLine(line, faultAt));
   const gap = html`<li class="gap">${leftOut.toLocaleString('en')} lines left out; the history has them all</li>`;
   const half = leftOut > 0 ? rows.length / 2 : rows.length;
   return html`<details class="logs"><summary>Service logs around the fault <span class="soft">${(lines.length + leftOut).toLocaleString('en')} lines, with times relative to the fault</span></summary>
@@ -65,8 +65,8 @@ export function formatLogs(excerpt: LogExcerpt | undefined): Html | undefined {
 </details>`;
 }
 
-const logLine = (event: EventOf<'log'>, blowAt: number): Html =>
-  logRow(event, formatOffset(event.t - blowAt));
+const logLine = (event: EventOf<'log'>, faultAt: number): Html =>
+  logRow(event, formatOffset(event.t - faultAt));
 
 /** One log line as a list item; `at` is its formatted time. */
 export function logRow({ machine, service, line }: EventOf<'log'>, at: string): Html {

@@ -2,7 +2,7 @@ import type { EventOf, Fact, History } from '../../core/history.ts';
 import { type Span, spansOf } from './spans.ts';
 
 /** The state that one system reported on one machine, over time. */
-export interface MachineLane {
+export interface MachineRow {
   readonly system: string;
   readonly machine: string;
   readonly spans: readonly Span[];
@@ -14,7 +14,7 @@ type Observation = EventOf<'observation'>;
 const STATE_WORDS = 12;
 
 /** One row for each machine and system, in the order of the topology. */
-export function machineLanes({ header, events }: History, shortestMs: number): MachineLane[] {
+export function machineRows({ header, events }: History, shortestMs: number): MachineRow[] {
   const observations = events.of('observation');
   const place = ({ machine }: Observation) => header.topology.machines.indexOf(machine);
   return [...Map.groupBy(observations, ({ system }) => system)].flatMap(([system, own]) => {
@@ -23,11 +23,11 @@ export function machineLanes({ header, events }: History, shortestMs: number): M
       machines: new Set(header.topology.machines),
       hasRoles: own.some(({ role }) => role === 'primary' || role === 'replica'),
     };
-    const lanes = Map.groupBy(
+    const rows = Map.groupBy(
       own.toSorted((one, other) => place(one) - place(other) || one.t - other.t),
       ({ machine }) => machine,
     );
-    return [...lanes].map(([machine, seen]) => ({
+    return [...rows].map(([machine, seen]) => ({
       system,
       machine,
       spans: spansOf(

@@ -7,12 +7,12 @@ import type { SplitOutage, SplitPhase } from '../../measures/outage-phases.ts';
 import { phaseProof } from '../phase-proof.ts';
 import {
   explainedOutages,
-  isOfAnotherWay,
-  mostly,
+  mainCause,
   overrun,
   ownerWords,
   PHASE_NAMES,
   partsOf,
+  predictsOtherPath,
   rangeWords,
   seenPhases,
   spanName,
@@ -37,7 +37,7 @@ function outageDetails(outage: SplitOutage, history: History, endMs: number): Ht
   const late = overrun(outage);
   return html`<details class="outage"><summary><span class="whose"><b>${formatSubject(outage.subject)}</b>: ${formatMs(outage.outageMs)}</span>
 <span class="phases" aria-hidden="true">${pieces(outage, endMs)}</span>
-<span class="why">${mostly(outage)}${late === undefined ? undefined : html`<br><b class="late">Longer than predicted:</b> ${late}`}</span></summary>
+<span class="why">${mainCause(outage)}${late === undefined ? undefined : html`<br><b class="late">Longer than predicted:</b> ${late}`}</span></summary>
 <table class="proofs"><thead><tr><th>Phase${outage.way === undefined ? '' : ` of ${outage.way}`}</th><th>Measured</th><th>Predicted</th><th>Ended by</th></tr></thead>
 <tbody>${outage.phases.map((phase) => phaseRow(outage, phase, history))}</tbody></table></details>`;
 }
@@ -54,17 +54,17 @@ function phaseRow(outage: SplitOutage, one: SplitPhase, history: History): Html 
     return html`<tr><td>${PHASE_NAMES[one.phase]}</td><td colspan="3" class="soft">not seen: its time is part of the next phase</td></tr>`;
   }
   const parts = partsOf(outage, one);
-  const foretold =
+  const predicted =
     parts.length > 0
       ? html`<b>${rangeWords(parts)}</b>${parts.map((part) => html`<span class="meaning">${rangeWords([part])}: ${ownerWords(part)}</span>`)}`
-      : html`<span class="soft">${whyNotForetold(outage)}</span>`;
-  return html`<tr><td>${PHASE_NAMES[one.phase]}</td><td data-head="measured"><b>${formatMs(one.ms)}</b> <small class="give">± ${formatMs(one.resolutionMs)}</small></td><td data-head="predicted">${foretold}</td><td data-head="ended by" class="line">${phaseProof(history, one)}</td></tr>`;
+      : html`<span class="soft">${whyNotPredicted(outage)}</span>`;
+  return html`<tr><td>${PHASE_NAMES[one.phase]}</td><td data-head="measured"><b>${formatMs(one.ms)}</b> <small class="give">± ${formatMs(one.resolutionMs)}</small></td><td data-head="predicted">${predicted}</td><td data-head="ended by" class="line">${phaseProof(history, one)}</td></tr>`;
 }
 
-function whyNotForetold(outage: SplitOutage): string {
+function whyNotPredicted(outage: SplitOutage): string {
   const { foretold } = outage;
   if (foretold === undefined) return 'no formula is known';
-  return isOfAnotherWay(outage)
+  return predictsOtherPath(outage)
     ? `${rangeWords([foretold])} in total, for ${foretold.way}`
     : 'included in the previous phase';
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { literalReport, oneKill } from '../literal-report.ts';
-import { powerLanes } from './power-lanes.ts';
+import { powerRows } from './power-lanes.ts';
 
 test('a machine without power is drawn differently from one whose services were killed, and from the others', () => {
   const [planned] = literalReport({}).history.header.schedule;
@@ -8,7 +8,7 @@ test('a machine without power is drawn differently from one whose services were 
     planned === undefined ? [] : [{ ...planned, fault: 'power-cycle', lastsMs: 4_000 }];
   const { history: cut } = literalReport({ header: { schedule }, events: oneKill });
   const { history: killed } = literalReport({ events: oneKill });
-  expect(powerLanes(cut)).toEqual([
+  expect(powerRows(cut)).toEqual([
     {
       machine: 'toy-1',
       spans: [
@@ -19,7 +19,7 @@ test('a machine without power is drawn differently from one whose services were 
     { machine: 'toy-2', spans: [] },
     { machine: 'toy-3', spans: [] },
   ]);
-  expect(powerLanes(killed)[0]?.spans).toEqual([
+  expect(powerRows(killed)[0]?.spans).toEqual([
     { from: 1_000, to: 6_000, look: 'blow', label: 'kill' },
   ]);
 });
@@ -28,7 +28,7 @@ test('a fault that was never observed as healed lasts to the end of the recordin
   const { history } = literalReport({
     events: [...oneKill.slice(0, 2), { t: 3_000, type: 'end', outcome: 'interrupted' }],
   });
-  expect(powerLanes(history)[0]?.spans).toEqual([
+  expect(powerRows(history)[0]?.spans).toEqual([
     { from: 1_000, to: 3_000, look: 'blow', label: 'kill' },
   ]);
 });

@@ -1,11 +1,11 @@
 import type { History } from '../../core/history.ts';
-import { type BlowFacts, blowsOf } from '../blows.ts';
+import { type FaultFacts, faultsOf } from '../blows.ts';
 import { fencesOf } from '../fences.ts';
 import { faultWords } from '../wording.ts';
 import type { Span } from './spans.ts';
 
 /** A machine with the faults that hit it. Outside the spans it had power and no fault. */
-export interface PowerLane {
+export interface PowerRow {
   readonly machine: string;
   readonly spans: readonly Span[];
 }
@@ -14,14 +14,14 @@ export interface PowerLane {
 const POWER: Readonly<Record<string, string>> = { 'power-cycle': 'no power', reboot: 'reboots' };
 
 /** One row for each machine, in the order of the topology. */
-export function powerLanes(history: History): readonly PowerLane[] {
-  const blows = blowsOf(history);
+export function powerRows(history: History): readonly PowerRow[] {
+  const injections = faultsOf(history);
   return history.header.topology.machines.map((machine) => ({
     machine,
     spans: [
-      ...blows
+      ...injections
         .filter(({ machines }) => machines.includes(machine))
-        .flatMap((blow) => spansOf(blow, history.events.endMs)),
+        .flatMap((injection) => spansOf(injection, history.events.endMs)),
       ...fencesOf(history)
         .filter((fence) => fence.machine === machine)
         .map(
@@ -37,15 +37,15 @@ export function powerLanes(history: History): readonly PowerLane[] {
 }
 
 /** One span for the fault until healing starts, and one for the healing. */
-function spansOf({ fault, from, to, lastsMs }: BlowFacts, endMs: number): readonly Span[] {
+function spansOf({ fault, from, to, lastsMs }: FaultFacts, endMs: number): readonly Span[] {
   if (from === undefined) return [];
   const label = POWER[fault] ?? faultWords(fault).noun;
   const until = to ?? endMs;
-  const cured = Math.min(from + lastsMs, until);
-  const harm = { from, to: cured, look: 'blow', label } as const;
-  if (until - cured < 1) return [harm];
+  const healsFrom = Math.min(from + lastsMs, until);
+  const active = { from, to: healsFrom, look: 'blow', label } as const;
+  if (until - healsFrom < 1) return [active];
   return [
-    harm,
-    { from: cured, to: until, look: 'cure', label: fault in POWER ? 'starts' : 'heals' },
+    active,
+    { from: healsFrom, to: until, look: 'cure', label: fault in POWER ? 'starts' : 'heals' },
   ];
 }

@@ -48,16 +48,16 @@ export function unknownWords({
 }
 
 /** The limit as text; empty if there is no assertion. */
-export function boundWords({ measure, bound }: ServiceCell): string {
-  if (bound === undefined) return '';
-  return bound === 0 ? 'none allowed' : `limit ${formatValue(measure, bound)}`;
+export function limitWords({ measure, limit }: ServiceCell): string {
+  if (limit === undefined) return '';
+  return limit === 0 ? 'none allowed' : `limit ${formatValue(measure, limit)}`;
 }
 
 /** The value as a bar, its resolution as a whisker, and its limit as a line across. */
-export function clockBar({ worst, bound, verdict }: ServiceCell, end: number): Html | undefined {
+export function clockBar({ worst, limit, verdict }: ServiceCell, end: number): Html | undefined {
   if (worst.status === 'unknown') return undefined;
   const length = lengthOf(worst);
   const share = (ms: number) => `${((Math.min(ms, end) / end) * 100).toFixed(2)}%`;
   const [left, right] = [Math.max(0, length - worst.resolution), length + worst.resolution];
-  return html`<span class="bar ${verdict ?? 'free'} ${worst.status}" aria-hidden="true"><i class="found" style="width:${share(length)}"></i><i class="blur" style="left:${share(left)};width:${share(right - left)}"></i>${bound ? html`<s style="left:${share(bound)}"></s>` : undefined}</span>`;
+  return html`<span class="bar ${verdict ?? 'free'} ${worst.status}" aria-hidden="true"><i class="found" style="width:${share(length)}"></i><i class="blur" style="left:${share(left)};width:${share(right - left)}"></i>${limit ? html`<s style="left:${share(limit)}"></s>` : undefined}</span>`;
 }

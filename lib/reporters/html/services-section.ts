@@ -9,7 +9,7 @@ import {
   servicesOf,
 } from '../services.ts';
 import { type Html, html } from './markup.ts';
-import { boundWords, clockBar, figureOf, lengthOf, markOf, unknownWords } from './service-cells.ts';
+import { clockBar, figureOf, lengthOf, limitWords, markOf, unknownWords } from './service-cells.ts';
 
 /** One row for each service: its RTO and limit, its RPO, its lost writes, and its other assertions. */
 export function servicesSection(report: Report): Html | undefined {
@@ -27,7 +27,7 @@ export function servicesSection(report: Report): Html | undefined {
 
 function keyRow(report: Report, row: ServiceRow, end: number): Html {
   const [rto, rpo, lost] = row.cells;
-  const limit = rto?.bound === undefined ? undefined : formatValue(rto.measure, rto.bound);
+  const limit = rto?.limit === undefined ? undefined : formatValue(rto.measure, rto.limit);
   return html`<tr>
 <th scope="row"><a href="#timeline" data-service="${row.workload}">${row.workload}</a><span class="meaning">${row.system}</span></th>
 <td data-head="RTO">${valueCell(rto, { end })}</td>
@@ -72,7 +72,7 @@ export function recoverySection(report: Report): Html | undefined {
   const cellsOf = ({ cells }: ServiceRow): readonly Html[] =>
     cells.map(
       (cell, column) =>
-        html`<td data-head="${titles[column]}">${valueCell(cell, { end: ends[column], remark: cell && boundWords(cell) })}</td>`,
+        html`<td data-head="${titles[column]}">${valueCell(cell, { end: ends[column], remark: cell && limitWords(cell) })}</td>`,
     );
   return html`<section id="recovery"><h2>Other recovery times</h2>
 <table class="services">
@@ -92,7 +92,7 @@ const heads = (titles: readonly string[]): readonly Html[] =>
 function endOf(rows: readonly ServiceRow[], column: number): number {
   const lengths = rows.flatMap(({ cells }) => {
     const cell = cells[column];
-    return cell === undefined ? [] : [cell.bound ?? 0, lengthOf(cell.worst)];
+    return cell === undefined ? [] : [cell.limit ?? 0, lengthOf(cell.worst)];
   });
   return Math.max(1, ...lengths) * 1.1;
 }

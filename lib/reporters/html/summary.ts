@@ -2,9 +2,9 @@ import { describeDown, downNodesIn } from '../../core/down-nodes.ts';
 import { formatMs } from '../../core/duration.ts';
 import type { Report } from '../../core/report.ts';
 import { symbols } from '../format.ts';
-import { lastRestart } from '../last-restart.ts';
-import { otherSettings } from '../other-settings.ts';
-import { sentenceOf } from '../sentence.ts';
+import { finalRestartProblems } from '../last-restart.ts';
+import { ignoredSettings } from '../other-settings.ts';
+import { summaryOf } from '../sentence.ts';
 import { type Html, html } from './markup.ts';
 
 /** The top of the page: the verdict, a short summary, and the reasons if the run did not pass. */
@@ -17,10 +17,10 @@ ${incompleteness(report)}
 <div class="badge"><b aria-hidden="true">${symbols[verdict.kind]}</b><span>${verdict.kind}</span></div>
 <div class="story">
 <h1>${header.title}</h1>
-<p class="sentence">${verdict.kind === 'skipped' ? 'This host lacks something that the scenario needs, so nothing was tested.' : sentenceOf(report)}</p>
+<p class="sentence">${verdict.kind === 'skipped' ? 'This host lacks something that the scenario needs, so nothing was tested.' : summaryOf(report)}</p>
 ${reasons(report)}${downNodes(report)}
-${listed('Settings not in effect:', otherSettings(history))}
-${listed('Problems in the final restart:', lastRestart(history))}
+${listed('Settings not in effect:', ignoredSettings(history))}
+${listed('Problems in the final restart:', finalRestartProblems(history))}
 <ul class="meta"><li><b>${header.scenario}</b></li><li>run ${header.run}</li><li>seed ${header.seed}</li><li><time datetime="${header.startedAt}">${header.startedAt.replace('T', ' ').replace(/\.\d+Z$/, ' UTC')}</time></li><li>${formatMs(endMs)} long</li></ul>
 </div>
 </header>`;

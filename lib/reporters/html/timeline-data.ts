@@ -1,11 +1,11 @@
 import type { History } from '../../core/history.ts';
 import type { Report } from '../../core/report.ts';
 import { probesOf } from '../../measures/probes.ts';
-import { type BlowFacts, blowsOf } from '../blows.ts';
+import { type FaultFacts, faultsOf } from '../blows.ts';
 import { type Buckets, bucketsOf, bucketWidthMs } from './buckets.ts';
-import { type MachineLane, machineLanes } from './machine-spans.ts';
+import { type MachineRow, machineRows } from './machine-spans.ts';
 import { type Operations, operationsOf } from './operations.ts';
-import { type PowerLane, powerLanes } from './power-lanes.ts';
+import { type PowerRow, powerRows } from './power-lanes.ts';
 import { type Recovery, recoveriesOf } from './recoveries.ts';
 import { type Span, spansOf } from './spans.ts';
 
@@ -27,12 +27,12 @@ export interface TimelineData {
   readonly view: readonly [from: number, to: number];
   readonly phases: readonly { readonly name: string; readonly from: number; readonly to: number }[];
   readonly blows: readonly Pick<
-    BlowFacts,
+    FaultFacts,
     'index' | 'step' | 'number' | 'label' | 'machines' | 'from' | 'to'
   >[];
   readonly workloads: readonly TimelineWorkload[];
-  readonly power: readonly PowerLane[];
-  readonly machines: readonly MachineLane[];
+  readonly power: readonly PowerRow[];
+  readonly machines: readonly MachineRow[];
   readonly redundancy: readonly {
     readonly system: string;
     readonly spans: readonly Span[];
@@ -60,7 +60,7 @@ export function timelineData(report: Report): TimelineData {
     bucketMs,
     view: viewOf(phases, endMs),
     phases,
-    blows: blowsOf(history).map(({ index, step, number, label, machines, from, to }) => ({
+    blows: faultsOf(history).map(({ index, step, number, label, machines, from, to }) => ({
       index,
       step,
       number,
@@ -81,11 +81,11 @@ export function timelineData(report: Report): TimelineData {
         ...bucketsOf(own, endMs, bucketMs),
       };
     }),
-    power: powerLanes(history),
-    machines: machineLanes(history, shortestMs),
-    redundancy: redundancyLanes(history, shortestMs).map((lane) => ({
-      ...lane,
-      away: recoveriesOf(report, 'rto.redundancy', { system: lane.system }),
+    power: powerRows(history),
+    machines: machineRows(history, shortestMs),
+    redundancy: redundancyRows(history, shortestMs).map((row) => ({
+      ...row,
+      away: recoveriesOf(report, 'rto.redundancy', { system: row.system }),
     })),
   };
 }
@@ -105,7 +105,7 @@ function viewOf(phases: TimelineData['phases'], endMs: number): TimelineData['vi
   return to > from ? [from, to] : [0, endMs];
 }
 
-function redundancyLanes({ header, events }: History, shortestMs: number) {
+function redundancyRows({ header, events }: History, shortestMs: number) {
   const reports = events.of('redundancy');
   return [...Map.groupBy(reports, ({ system }) => system)].map(([system, own]) => ({
     system,

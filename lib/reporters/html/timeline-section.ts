@@ -10,7 +10,7 @@ export function timelineSection({ blows, bucketMs, endMs, workloads }: TimelineD
   const total = workloads.reduce((sum, { operations }) => sum + operations.total, 0);
   return html`<section id="timeline"><div class="bar-of-tools"><h2>Timeline</h2>
 <div class="tools" role="group" aria-label="Part of the run">
-${blowChoice(blows)}
+${faultChoice(blows)}
 <button type="button" data-view="steady">Steady to settled</button><button type="button" data-view="all">Whole run</button><button type="button" data-copy="">Copy link to this view</button></div></div>
 ${workloads.length > 1 ? serviceButtons(workloads) : undefined}
 <div class="plot" id="plot" tabindex="0" role="slider" aria-label="Time in the run" aria-valuenow="0"></div>
@@ -30,12 +30,14 @@ ${workloads.length > 1 ? serviceButtons(workloads) : undefined}
 /** More faults than this are shown as a list instead of buttons. */
 const BUTTONS = 4;
 
-function blowChoice(blows: TimelineData['blows']): Html | undefined {
-  const fallen = blows.flatMap((blow, at) => (blow.from === undefined ? [] : [{ ...blow, at }]));
-  if (fallen.length <= BUTTONS) {
-    return html`${fallen.map(({ number, at }) => html`<button type="button" data-blow="${at}">Fault ${number}</button>`)}`;
+function faultChoice(injections: TimelineData['blows']): Html | undefined {
+  const injected = injections.flatMap((injection, at) =>
+    injection.from === undefined ? [] : [{ ...injection, at }],
+  );
+  if (injected.length <= BUTTONS) {
+    return html`${injected.map(({ number, at }) => html`<button type="button" data-blow="${at}">Fault ${number}</button>`)}`;
   }
-  return html`<select id="blow" aria-label="Fault to show"><option value="">Go to a fault</option>${fallen.map(
+  return html`<select id="blow" aria-label="Fault to show"><option value="">Go to a fault</option>${injected.map(
     ({ number, label, at }) => html`<option value="${at}">${number}: ${label}</option>`,
   )}</select>`;
 }

@@ -2,14 +2,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { type VerdictKind, worst } from '../../core/verdict.ts';
 import { worstOf } from '../findings.ts';
 import type { Drift } from './drift.ts';
-import { type Steadiness, steadinessOf } from './flakiness.ts';
+import { type Flakiness, flakinessOf } from './flakiness.ts';
 import type { Series } from './series.ts';
 import { setupOf } from './setup.ts';
 import type { StoredFinding, StoredResults, StoredRun } from './stored-run.ts';
 import { systemOf } from './system-of.ts';
 
 /** A series and its drift, if it has one. */
-export interface WatchedSeries extends Series {
+export interface SeriesWithDrift extends Series {
   readonly drift: Drift | undefined;
 }
 
@@ -23,10 +23,10 @@ export interface Cell {
   readonly of: number;
   /** The longest time to full recovery (`rto.all`). */
   readonly reading: StoredFinding | undefined;
-  readonly isDoubtful: boolean;
+  readonly isInconclusive: boolean;
   /** Flakiness over the recent runs that have the same setup as the newest run. */
-  readonly steadiness: Steadiness;
-  readonly drifting: readonly WatchedSeries[];
+  readonly steadiness: Flakiness;
+  readonly drifting: readonly SeriesWithDrift[];
 }
 
 export interface CellSources {
@@ -34,7 +34,7 @@ export interface CellSources {
   readonly runs: readonly StoredRun[];
   /** The runs that the cell summarizes. */
   readonly shown: readonly StoredRun[];
-  readonly series: readonly WatchedSeries[];
+  readonly series: readonly SeriesWithDrift[];
 }
 
 /** One cell of the matrix. */
@@ -47,8 +47,8 @@ export function cellOf(system: string | undefined, { runs, shown, series }: Cell
     runs: kinds.filter((one) => one === kind).length,
     of: kinds.length,
     reading: system === undefined ? undefined : readingOf(shown, system),
-    isDoubtful: shown.some(({ results }) => results.doubts.length > 0),
-    steadiness: steadinessOf(
+    isInconclusive: shown.some(({ results }) => results.doubts.length > 0),
+    steadiness: flakinessOf(
       sameSetup(runs).flatMap(({ results }) => verdictIn(results, system) ?? []),
     ),
     drifting: series.filter(

@@ -1,15 +1,15 @@
 import { formatMs } from '../../core/duration.ts';
 import type { TrialSummary } from '../../statistics/summarize-trials.ts';
 import { type Html, html } from '../html/markup.ts';
-import type { WatchedSeries } from './cell.ts';
-import { blurLines, heightOf, pointOf } from './point.ts';
+import type { SeriesWithDrift } from './cell.ts';
+import { errorBars, heightOf, pointOf } from './point.ts';
 import { rules } from './rules.ts';
 import { type Scale, scaleOf, size } from './scale.ts';
 import type { Point } from './series.ts';
 import type { StoredRun } from './stored-run.ts';
 
 /** Data shared by all charts of a scenario. */
-export interface Drawn {
+export interface ChartRuns {
   /** The runs that are drawn, oldest first. */
   readonly runs: readonly StoredRun[];
   /** Indexes of the runs whose setup differs from that of the previous run. */
@@ -20,11 +20,11 @@ export interface Drawn {
  * Charts one recovery time across runs: a point per run, the median with its confidence interval,
  * and the limit.
  */
-export function chartOf(series: WatchedSeries, { runs, changes }: Drawn): Html {
+export function chartOf(series: SeriesWithDrift, { runs, changes }: ChartRuns): Html {
   const places = new Map(runs.map((run, index) => [run, index]));
   const points = series.points.filter(({ run }) => places.has(run));
   const bands = bandsOf(series, places);
-  const bound = points.at(-1)?.bound;
+  const bound = points.at(-1)?.limit;
   const scale = scaleOf(runs.length, timesOf(points, bands, bound));
   const { width, height, left } = size;
   const top = scale.mostMs / 1.05;
@@ -32,8 +32,8 @@ export function chartOf(series: WatchedSeries, { runs, changes }: Drawn): Html {
 <line class="axis" x1="${left}" x2="${width}" y1="${scale.y(0)}" y2="${scale.y(0)}"/><text class="tick" x="${left - 5}" y="${scale.y(0) + 4}">0</text><text class="tick" x="${left - 5}" y="${scale.y(top) + 4}">${formatMs(top)}</text>
 ${changeLines(changes, scale)}
 ${bands.map((band) => bandOf(band, scale))}
-${bound === undefined || bound === 0 ? undefined : boundLine(bound, scale)}
-${blurLines(points, places, scale)}${points.map((point) => pointOf(point, places.get(point.run) ?? 0, scale))}
+${bound === undefined || bound === 0 ? undefined : limitLine(bound, scale)}
+${errorBars(points, places, scale)}${points.map((point) => pointOf(point, places.get(point.run) ?? 0, scale))}
 </svg>`;
 }
 
@@ -48,7 +48,7 @@ interface Band {
  * window.
  */
 function bandsOf(
-  { points, summary, drift }: WatchedSeries,
+  { points, summary, drift }: SeriesWithDrift,
   places: ReadonlyMap<StoredRun, number>,
 ): readonly Band[] {
   const comparable = points.filter(({ isComparable }) => isComparable);
@@ -106,7 +106,7 @@ function bandOf({ from, to, summary: { median, interval } }: Band, { x, y, mostM
   return html`${area}${line}`;
 }
 
-function boundLine(bound: number, { y, mostMs }: Scale): Html {
+function limitLine(bound: number, { y, mostMs }: Scale): Html {
   const isBeyond = bound > mostMs;
   const at = isBeyond ? 3 : y(bound);
   const words = `limit ${formatMs(bound)}${isBeyond ? ', above the chart' : ''}`;

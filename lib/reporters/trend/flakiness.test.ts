@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../core/random.ts';
 import type { VerdictKind } from '../../core/verdict.ts';
-import { chanceToBeMarked, steadinessOf } from './flakiness.ts';
+import { flakinessOf, flakyProbability } from './flakiness.ts';
 import { rules } from './rules.ts';
 
 const times = <T>(count: number, make: (index: number) => T): readonly T[] =>
@@ -24,17 +24,17 @@ describe('a scenario that both passed and failed is flaky', () => {
     ['failed once, within the last runs', ['fail', ...times(19, () => 'pass' as const)], true],
     ['failed once, before those', ['fail', ...times(20, () => 'pass' as const)], false],
   ])('%s', (_, verdicts, isFlaky) => {
-    expect(steadinessOf(verdicts).isFlaky).toBe(isFlaky);
+    expect(flakinessOf(verdicts).isFlaky).toBe(isFlaky);
   });
 
   test('unknown runs do not push other runs out of the window', () => {
     const unknown = times(100, () => 'unknown' as const);
-    expect(steadinessOf(['fail', ...unknown, 'pass']).isFlaky).toBe(true);
+    expect(flakinessOf(['fail', ...unknown, 'pass']).isFlaky).toBe(true);
   });
 });
 
 test('the failure rate has a confidence interval', () => {
-  const { failed } = steadinessOf(['pass', 'unknown', 'fail', 'pass', 'pass']);
+  const { failed } = flakinessOf(['pass', 'unknown', 'fail', 'pass', 'pass']);
   expect(failed).toMatchObject({ failures: 1, n: 4, confidence: 0.95 });
   expect(failed.lower).toBeCloseTo(0.0063, 4);
   expect(failed.upper).toBeCloseTo(0.8059, 4);
@@ -45,11 +45,8 @@ describe('the stated probability', () => {
   test.each([0.02, 0.1, 0.3, 0.5, 0.9])(
     'matches how often cells with failure rate %s are marked',
     (q) => {
-      const said = chanceToBeMarked(q, rules.flakyRuns);
-      const marked = times(
-        SEEDS,
-        (seed) => steadinessOf(failing(q, rules.flakyRuns, seed)).isFlaky,
-      );
+      const said = flakyProbability(q, rules.flakyRuns);
+      const marked = times(SEEDS, (seed) => flakinessOf(failing(q, rules.flakyRuns, seed)).isFlaky);
       const found = marked.filter(Boolean).length / SEEDS;
       expect(Math.abs(found - said)).toBeLessThan(
         4 * Math.sqrt((said * (1 - said)) / SEEDS) + 1e-9,
@@ -58,6 +55,6 @@ describe('the stated probability', () => {
   );
 
   test('is zero for a deterministic outcome', () => {
-    expect([chanceToBeMarked(0, 20), chanceToBeMarked(1, 20)]).toEqual([0, 0]);
+    expect([flakyProbability(0, 20), flakyProbability(1, 20)]).toEqual([0, 0]);
   });
 });

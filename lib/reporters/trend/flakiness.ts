@@ -1,30 +1,30 @@
 import type { VerdictKind } from '../../core/verdict.ts';
-import { type Bound, boundOf } from '../../statistics/bound.ts';
+import { clopperPearson, type RateInterval } from '../../statistics/bound.ts';
 import { rules } from './rules.ts';
 
 /** How consistently a scenario passed or failed. */
-export interface Steadiness {
+export interface Flakiness {
   /** Whether it both passed and failed with the same setup. */
   readonly isFlaky: boolean;
   /** The failure rate, with its confidence interval. */
-  readonly failed: Bound;
+  readonly failed: RateInterval;
 }
 
 /**
  * A scenario is flaky if it both passed and failed in the recent runs of one setup. A deterministic
  * outcome is never flaky. A scenario that fails with probability q is marked after n runs with
- * probability `chanceToBeMarked(q, n)`.
+ * probability `flakyProbability(q, n)`.
  *
  * @param verdicts the verdicts of one setup, oldest first; only pass and fail count
  */
-export function steadinessOf(verdicts: readonly VerdictKind[]): Steadiness {
+export function flakinessOf(verdicts: readonly VerdictKind[]): Flakiness {
   const decided = verdicts
     .filter((kind) => kind === 'pass' || kind === 'fail')
     .slice(-rules.flakyRuns);
   const failures = decided.filter((kind) => kind === 'fail').length;
   return {
     isFlaky: failures > 0 && failures < decided.length,
-    failed: boundOf(failures, decided.length, rules.confidence),
+    failed: clopperPearson(failures, decided.length, rules.confidence),
   };
 }
 
@@ -32,4 +32,4 @@ export function steadinessOf(verdicts: readonly VerdictKind[]): Steadiness {
  * The probability that n independent runs, each failing with probability q, include both a pass and
  * a failure.
  */
-export const chanceToBeMarked = (q: number, n: number): number => 1 - q ** n - (1 - q) ** n;
+export const flakyProbability = (q: number, n: number): number => 1 - q ** n - (1 - q) ** n;

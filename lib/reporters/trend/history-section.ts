@@ -1,11 +1,11 @@
-import { boundInWords } from '../../statistics/bound-in-words.ts';
-import { inWords } from '../../statistics/in-words.ts';
+import { formatRateInterval } from '../../statistics/bound-in-words.ts';
+import { formatTrialSummary } from '../../statistics/in-words.ts';
 import { type Html, html } from '../html/markup.ts';
 import { verdictWord } from '../html/verdict-words.ts';
-import type { WatchedSeries } from './cell.ts';
-import { chartOf, type Drawn } from './chart.ts';
-import { hrefOf, type Surroundings } from './links.ts';
-import { markSigns, marksOfAll, markWords } from './marks.ts';
+import type { SeriesWithDrift } from './cell.ts';
+import { type ChartRuns, chartOf } from './chart.ts';
+import { hrefOf, type PageContext } from './links.ts';
+import { markBadges, markSigns, marksOfAll } from './marks.ts';
 import { idOf } from './matrix-section.ts';
 import { rules } from './rules.ts';
 import { runTable } from './run-table.ts';
@@ -13,10 +13,10 @@ import type { Point } from './series.ts';
 import { differences, setupOf } from './setup.ts';
 import type { StoredRun } from './stored-run.ts';
 import { isMarked, type Row, type Trend } from './trend.ts';
-import { counted, driftInWords } from './write.ts';
+import { counted, describeDrift } from './write.ts';
 
 /** Each scenario's recovery times across runs. Flaky and drifting scenarios are expanded. */
-export function historySection({ rows }: Trend, surroundings: Surroundings): Html {
+export function historySection({ rows }: Trend, surroundings: PageContext): Html {
   return html`<section id="histories"><h2>Recovery times across runs</h2>
 ${legend}
 ${rows.map((row) => history(row, surroundings))}
@@ -35,17 +35,17 @@ const legend: Html = html`<ul class="legend">
 <li><svg class="chart wide" viewBox="0 0 34 14"><line class="change" x1="17" x2="17" y1="0" y2="14"/></svg> setup changed</li>
 </ul>`;
 
-function history(row: Row, surroundings: Surroundings): Html {
+function history(row: Row, surroundings: PageContext): Html {
   const { scenario, title, whole, cells, runs, series } = row;
   const marks = marksOfAll(whole, cells);
   const drawn = runs.slice(-rules.drawnRuns);
   const changes = changesOf(drawn);
   const drawing = { runs: drawn, changes: [...changes.keys()].map((run) => drawn.indexOf(run)) };
   return html`<details class="history" id="${idOf(scenario)}"${isMarked(row) ? html` open` : undefined} data-pages="${pagesOf(drawn, surroundings)}">
-<summary><b class="name">${scenario}</b> ${whole.kind === undefined ? undefined : verdictWord(whole.kind)} ${markWords(marks)}<span class="soft">${counted(runs.length, 'run')}</span></summary>
+<summary><b class="name">${scenario}</b> ${whole.kind === undefined ? undefined : verdictWord(whole.kind)} ${markBadges(marks)}<span class="soft">${counted(runs.length, 'run')}</span></summary>
 <p>${title}</p>
 ${marks.map(({ kind, because }) => html`<p class="because"><b class="mark ${kind}"><span aria-hidden="true">${markSigns[kind]}</span></b> ${because}.</p>`)}
-<p class="soft">Last ${rules.flakyRuns} passed or failed runs with the newest setup: failed in ${boundInWords(whole.steadiness.failed)}.</p>
+<p class="soft">Last ${rules.flakyRuns} passed or failed runs with the newest setup: failed in ${formatRateInterval(whole.steadiness.failed)}.</p>
 ${series.length === 0 ? html`<p class="empty">No recovery time was measured.</p>` : undefined}
 ${series.map((one) => seriesRow(one, drawing))}
 <h3>Last runs</h3>
@@ -54,10 +54,12 @@ ${runTable({ runs: drawn.slice(-rules.flakyRuns), columns: 'without', changesAt:
 `;
 }
 
-function seriesRow(series: WatchedSeries, drawing: Drawn): Html {
+function seriesRow(series: SeriesWithDrift, drawing: ChartRuns): Html {
   const { measure, subject, summary, drift, points } = series;
   const words =
-    drift === undefined ? inWords(summary) : `${inWords(summary)}; ${driftInWords(drift)}`;
+    drift === undefined
+      ? formatTrialSummary(summary)
+      : `${formatTrialSummary(summary)}; ${describeDrift(drift)}`;
   const drawn = points.some(isWorthDrawing) ? chartOf(series, drawing) : undefined;
   return html`<div class="series"><div><b class="name">${measure}</b> ${subject}<span class="meaning">${words}</span></div>${drawn}</div>
 `;
@@ -80,5 +82,5 @@ function changesOf(runs: readonly StoredRun[]): ReadonlyMap<StoredRun, readonly 
 }
 
 /** The link targets of a chart's points, in order; `-` if the run's folder was removed. */
-const pagesOf = (runs: readonly StoredRun[], { hasPage }: Surroundings): string =>
+const pagesOf = (runs: readonly StoredRun[], { hasPage }: PageContext): string =>
   runs.map(({ folder }) => (hasPage(folder) ? hrefOf(folder) : '-')).join(' ');

@@ -1,6 +1,6 @@
 import type { Span } from '../../statistics/sample.ts';
 import type { TrialSummary } from '../../statistics/summarize-trials.ts';
-import type { Cell, WatchedSeries } from './cell.ts';
+import type { Cell, SeriesWithDrift } from './cell.ts';
 import type { Drift } from './drift.ts';
 import { rules } from './rules.ts';
 import type { Row, Trend } from './trend.ts';
@@ -46,7 +46,7 @@ function cellValue({ kind, runs, of, steadiness: { isFlaky, failed } }: Cell): o
   };
 }
 
-function seriesValue({ measure, subject, system, summary, drift }: WatchedSeries): object {
+function seriesValue({ measure, subject, system, summary, drift }: SeriesWithDrift): object {
   return {
     ...{ measure, subject, system },
     ...summaryValue(summary),

@@ -2,7 +2,7 @@ import { type Html, html } from '../html/markup.ts';
 import type { StoredRun } from './stored-run.ts';
 
 /** What the page needs to know besides the runs. */
-export interface Surroundings {
+export interface PageContext {
   /** One message for each line of the store that could not be read. */
   readonly damage: readonly string[];
   /** Whether a run's folder still has its HTML report. */
@@ -10,10 +10,10 @@ export interface Surroundings {
 }
 
 /** A link to a run's report, or plain text if its folder was removed. */
-export function toRun(
+export function linkToRun(
   { folder }: StoredRun,
   words: Html | string,
-  { hasPage }: Surroundings,
+  { hasPage }: PageContext,
 ): Html {
   return hasPage(folder)
     ? html`<a href="${hrefOf(folder)}">${words}</a>`

@@ -13,7 +13,7 @@ export interface LiteralRun {
   /** Time to full recovery; `never` if the recording ended first, after 60 s. */
   readonly rtoMs?: number | 'never' | 'unknown';
   readonly resolutionMs?: number;
-  readonly boundMs?: number;
+  readonly limitMs?: number;
   readonly fault?: string;
   readonly system?: string;
   readonly versions?: Readonly<Record<string, string>>;
@@ -30,7 +30,7 @@ export function literalRun({
   doubts = [],
   rtoMs = 1_000,
   resolutionMs = 10,
-  boundMs = 5_000,
+  limitMs = 5_000,
   fault = 'kill',
   system = 'toy',
   versions = { configuration: 'a' },
@@ -48,7 +48,7 @@ export function literalRun({
       ...(hint === undefined ? {} : { hint }),
       topology: { name: system, machines: [`${system}-1`] },
       workloads: [{ name: 'set', system }],
-      expectations: [{ ...measured, atMost: boundMs, verdict: held, because, finding }],
+      expectations: [{ ...measured, atMost: limitMs, verdict: held, because, finding }],
       measurements: [{ ...measured, ...finding }],
       blows: [{ blow: 0, fault, target: 'role primary', machines: [`${system}-1`], proven: true }],
       replay: `npx blackstart run ${scenario} --seed ${seed}`,

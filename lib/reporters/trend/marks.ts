@@ -1,6 +1,6 @@
 import { type Html, html } from '../html/markup.ts';
 import type { Cell } from './cell.ts';
-import { driftInWords, flakyInWords } from './write.ts';
+import { describeDrift, describeFlakiness } from './write.ts';
 
 /** A mark on a cell: its kind, shown as a symbol and a word, and the reason. */
 export interface Mark {
@@ -17,11 +17,13 @@ export const markSigns: Readonly<Record<Mark['kind'], string>> = {
 /** All marks of a cell. */
 export function marksOf({ steadiness, drifting }: Cell): readonly Mark[] {
   return [
-    ...(steadiness.isFlaky ? [{ kind: 'flaky', because: flakyInWords(steadiness) } as const] : []),
+    ...(steadiness.isFlaky
+      ? [{ kind: 'flaky', because: describeFlakiness(steadiness) } as const]
+      : []),
     ...drifting.flatMap(({ measure, subject, drift }) =>
       drift === undefined
         ? []
-        : [{ kind: drift.direction, because: `${measure} of ${subject}: ${driftInWords(drift)}` }],
+        : [{ kind: drift.direction, because: `${measure} of ${subject}: ${describeDrift(drift)}` }],
     ),
   ];
 }
@@ -41,7 +43,7 @@ export const marksOfAll = (whole: Cell, cells: readonly Cell[]): readonly Mark[]
 ];
 
 /** Renders the marks of a cell, each kind once. */
-export function markWords(marks: readonly Mark[]): readonly Html[] {
+export function markBadges(marks: readonly Mark[]): readonly Html[] {
   return [...Map.groupBy(marks, ({ kind }) => kind)].map(
     ([kind, all]) =>
       html`<span class="mark ${kind}" title="${all.map(({ because }) => because).join('; ')}"><b aria-hidden="true">${markSigns[kind]}</b> ${kind}</span>`,

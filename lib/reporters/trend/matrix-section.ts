@@ -2,17 +2,17 @@ import { symbols } from '../format.ts';
 import { type Html, html } from '../html/markup.ts';
 import { verdictWord } from '../html/verdict-words.ts';
 import type { Cell } from './cell.ts';
-import { hrefOf, type Surroundings } from './links.ts';
-import { marksOf, marksOfWhole, markWords } from './marks.ts';
+import { hrefOf, type PageContext } from './links.ts';
+import { markBadges, marksOf, marksOfWhole } from './marks.ts';
 import { rules } from './rules.ts';
 import type { StoredRun } from './stored-run.ts';
 import { isMarked, type Row, type Trend } from './trend.ts';
-import { formatInstant, runInWords, shortFinding } from './write.ts';
+import { describeRun, formatInstant, shortFinding } from './write.ts';
 
 /**
  * The matrix of scenarios and systems, with the verdicts and downtimes of the latest nightly run.
  */
-export function matrixSection(trend: Trend, surroundings: Surroundings): Html {
+export function matrixSection(trend: Trend, surroundings: PageContext): Html {
   const { rows, systems } = trend;
   return html`<section id="matrix"><h2>Scenarios by system</h2>
 <p class="soft">Each cell shows the worst result of the latest nightly run: the verdict of the assertions about that system, and its longest time to full recovery (<span class="name">rto.all</span>). Small squares are a scenario's last ${rules.flakyRuns} runs, the newest on the right.</p>
@@ -31,12 +31,12 @@ ${own.map((row) => rowOf(row, systems, surroundings))}</tbody>
 </section>`;
 }
 
-function rowOf(row: Row, systems: readonly string[], surroundings: Surroundings): Html {
+function rowOf(row: Row, systems: readonly string[], surroundings: PageContext): Html {
   const { scenario, title, whole, cells, runs } = row;
   return html`<tr class="row${row.isOfNight ? '' : ' absent'}" data-show="${showsUnder(row)}">
 <th scope="row"><a class="scenario" href="#${idOf(scenario)}" title="${title}">${scenario}</a>
 <span class="strip">${runs.slice(-rules.flakyRuns).map((run) => square(run, surroundings))}</span></th>
-<td class="verdict">${verdictOf(row)}${markWords(marksOfWhole(whole, cells))}</td>
+<td class="verdict">${verdictOf(row)}${markBadges(marksOfWhole(whole, cells))}</td>
 ${systems.map((system) => {
   const cell = cells.find((one) => one.system === system);
   return cell === undefined ? html`<td class="none"></td>` : cellOf(cell, system);
@@ -68,20 +68,20 @@ function verdictOf({ whole, was, isOfNight, shown }: Row): Html {
 }
 
 function cellOf(cell: Cell, system: string): Html {
-  const { kind, reading, isDoubtful } = cell;
+  const { kind, reading, isInconclusive } = cell;
   const number = reading === undefined ? '' : shortFinding(reading);
   const sign = kind === undefined ? '·' : symbols[kind];
-  const words = `${system}: ${kind ?? 'no assertion'}${isDoubtful ? ', inconclusive' : ''}`;
-  return html`<td class="cell ${kind ?? 'nothing'}" data-head="${system}"><span class="found"><span class="sign" role="img" aria-label="${words}" title="${words}">${sign}</span> <span class="number">${number}${isDoubtful && number !== '' ? '?' : ''}</span></span>${markWords(marksOf(cell))}</td>`;
+  const words = `${system}: ${kind ?? 'no assertion'}${isInconclusive ? ', inconclusive' : ''}`;
+  return html`<td class="cell ${kind ?? 'nothing'}" data-head="${system}"><span class="found"><span class="sign" role="img" aria-label="${words}" title="${words}">${sign}</span> <span class="number">${number}${isInconclusive && number !== '' ? '?' : ''}</span></span>${markBadges(marksOf(cell))}</td>`;
 }
 
 /**
  * One run in the strip of recent runs. It is not focusable: keyboard and phone users find the same
  * links in the details.
  */
-function square(run: StoredRun, { hasPage }: Surroundings): Html {
+function square(run: StoredRun, { hasPage }: PageContext): Html {
   const { verdict } = run.results;
-  const words = runInWords(run);
+  const words = describeRun(run);
   return hasPage(run.folder)
     ? html`<a class="square ${verdict}" tabindex="-1" href="${hrefOf(run.folder)}" title="${words}">${symbols[verdict]}</a>`
     : html`<span class="square ${verdict}" title="${words} (its folder was removed)">${symbols[verdict]}</span>`;

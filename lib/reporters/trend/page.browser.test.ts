@@ -31,7 +31,7 @@ const runs: readonly LiteralRun[] = [
 ];
 
 /** The page in a browser, and the errors that it caused. */
-interface Look {
+interface OpenedPage {
   readonly page: Page;
   readonly complaints: readonly string[];
 }
@@ -57,7 +57,10 @@ describe.runIf(program !== undefined)(`the trend page in Chromium${reason}`, () 
     rmSync(folder, { recursive: true });
   });
 
-  async function open(options: Parameters<Browser['newPage']>[0] = {}, hash = ''): Promise<Look> {
+  async function open(
+    options: Parameters<Browser['newPage']>[0] = {},
+    hash = '',
+  ): Promise<OpenedPage> {
     const page = await browser.newPage(options);
     const complaints: string[] = [];
     page.on('console', (message) => {
@@ -149,7 +152,8 @@ describe.runIf(program !== undefined)(`the trend page in Chromium${reason}`, () 
   test.each(['light', 'dark'] as const)('%s: text has enough contrast', async (colorScheme) => {
     const { page } = await open({ colorScheme });
     const contrasts: [string, number][] = [];
-    for (const selector of worded) contrasts.push([selector, await contrastOf(page, selector)]);
+    for (const selector of textSelectors)
+      contrasts.push([selector, await contrastOf(page, selector)]);
     expect(contrasts.filter(([, contrast]) => !(contrast >= 4.5))).toEqual([]);
     await page.close();
   });
@@ -167,7 +171,7 @@ describe.runIf(program !== undefined)(`the trend page in Chromium${reason}`, () 
 });
 
 /** Selectors of text that must be readable. */
-const worded = [
+const textSelectors = [
   ...[
     '.sentence',
     '.soft',

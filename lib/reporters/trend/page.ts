@@ -4,7 +4,7 @@ import { documentOf } from '../html/document.ts';
 import { type Html, html } from '../html/markup.ts';
 import { attentionSection } from './attention-section.ts';
 import { historySection } from './history-section.ts';
-import type { Surroundings } from './links.ts';
+import type { PageContext } from './links.ts';
 import { matrixSection } from './matrix-section.ts';
 import { shapes } from './point.ts';
 import { rules } from './rules.ts';
@@ -18,7 +18,7 @@ import { counted } from './write.ts';
  * The trend as one self-contained HTML page. It loads no other resource, and links to each run's
  * report.
  */
-export function trendPage(trend: Trend, surroundings: Surroundings): string {
+export function trendPage(trend: Trend, surroundings: PageContext): string {
   const kind = verdictOf(trend);
   const last = trend.rows.length === 0 ? 'No runs' : `${symbols[kind]} ${kind}: latest nightly run`;
   return documentOf({
@@ -29,7 +29,7 @@ ${trend.rows.length === 0 ? undefined : sections(trend, surroundings)}`,
   });
 }
 
-function sections(trend: Trend, surroundings: Surroundings): Html {
+function sections(trend: Trend, surroundings: PageContext): Html {
   const runs = trend.runs.slice(-rules.listedRuns);
   const all = counted(trend.runs.length, 'run');
   const which =

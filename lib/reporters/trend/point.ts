@@ -38,7 +38,7 @@ export const heightOf = (finding: Point['finding']): number | undefined =>
       : undefined;
 
 /** Error bars for the resolution of each value, if they are long enough to be visible. */
-export function blurLines(
+export function errorBars(
   points: readonly Point[],
   places: ReadonlyMap<StoredRun, number>,
   { x, y }: Scale,

@@ -1,6 +1,6 @@
 import { type Html, html } from '../html/markup.ts';
 import { verdictWord } from '../html/verdict-words.ts';
-import { type Surroundings, toRun } from './links.ts';
+import { linkToRun, type PageContext } from './links.ts';
 import type { StoredRun } from './stored-run.ts';
 import { formatInstant } from './write.ts';
 
@@ -15,7 +15,7 @@ export interface RunTable {
 /** A table of runs, newest first, each with its verdict, the reason and a link to its report. */
 export function runTable(
   { runs, columns, changesAt = () => [] }: RunTable,
-  surroundings: Surroundings,
+  surroundings: PageContext,
 ): Html {
   const isWith = columns === 'with scenario';
   return html`<table class="runs"><thead><tr><th>Verdict</th><th>Started</th>${isWith ? html`<th>Scenario</th>` : undefined}<th>Seed</th><th>Reason</th></tr></thead>
@@ -26,7 +26,7 @@ export function runTable(
       changes.length === 0
         ? undefined
         : html`<span class="meaning">setup changed: ${changes.join(', ')}</span>`;
-    return html`<tr><td>${verdictWord(verdict)}</td><td>${toRun(run, formatInstant(startedAt), surroundings)}</td>${isWith ? html`<td>${scenario}</td>` : undefined}<td data-head="seed">${seed}</td><td>${because}${changed}</td></tr>
+    return html`<tr><td>${verdictWord(verdict)}</td><td>${linkToRun(run, formatInstant(startedAt), surroundings)}</td>${isWith ? html`<td>${scenario}</td>` : undefined}<td data-head="seed">${seed}</td><td>${because}${changed}</td></tr>
 `;
   })}</tbody></table>`;
 }

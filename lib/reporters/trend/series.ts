@@ -8,7 +8,7 @@ import type { StoredFinding, StoredRun, StoredSubject } from './stored-run.ts';
 import { systemOf } from './system-of.ts';
 
 /** The recovery time measures, usually from shortest to longest. */
-const CLOCKS: readonly string[] = ['rto.any', 'rto.all', 'rto.performance', 'rto.redundancy'];
+const RTO_MEASURES: readonly string[] = ['rto.any', 'rto.all', 'rto.performance', 'rto.redundancy'];
 
 /** One run's value in a series. */
 export interface Point {
@@ -17,7 +17,7 @@ export interface Point {
   /** Why the value is inconclusive and not counted; undefined if it counts or there is no value. */
   readonly doubt: string | undefined;
   /** The strictest limit that the value was checked against, and the verdict of that check. */
-  readonly bound: number | undefined;
+  readonly limit: number | undefined;
   readonly verdict: 'pass' | 'fail' | 'unknown' | undefined;
   /** Whether the run has the same fault plan as the newest run. */
   readonly isComparable: boolean;
@@ -42,7 +42,7 @@ export function seriesOf(runs: readonly StoredRun[]): readonly Series[] {
   const plan = planOf(newest.results);
   const found = runs.flatMap((run) => pointsOf(run, planOf(run.results) === plan));
   const grouped = Map.groupBy(found, ({ key }) => key);
-  return [...grouped.values()].flatMap((all) => seriesFrom(all)).toSorted(byBlowAndClock);
+  return [...grouped.values()].flatMap((all) => seriesFrom(all)).toSorted(byInjectionAndMeasure);
 }
 
 interface Found extends Point {
@@ -77,7 +77,7 @@ function pointsOf(run: StoredRun, isComparable: boolean): readonly Found[] {
   const { measurements, expectations } = run.results;
   return measurements.flatMap((raw): Found[] => {
     const { measure, subject } = raw;
-    if (!CLOCKS.includes(measure)) return [];
+    if (!RTO_MEASURES.includes(measure)) return [];
     const key = keyOf(measure, subject);
     const held = expectations
       .filter((one) => one.measure === measure && keyOf(measure, one.finding.subject) === key)
@@ -85,9 +85,9 @@ function pointsOf(run: StoredRun, isComparable: boolean): readonly Found[] {
       .at(0);
     const finding = held?.finding ?? raw;
     const verdict = held?.verdict;
-    const doubt = doubtOf(run, finding, verdict);
-    const bound = held?.atMost;
-    return [{ key, measure, subject, run, finding, doubt, bound, verdict, isComparable }];
+    const doubt = inconclusiveReason(run, finding, verdict);
+    const limit = held?.atMost;
+    return [{ key, measure, subject, run, finding, doubt, limit, verdict, isComparable }];
   });
 }
 
@@ -95,7 +95,7 @@ const keyOf = (measure: string, { blow, step, workload, system }: StoredSubject)
   [measure, blow, step, workload, system].join('\n');
 
 /** Why a value is inconclusive, if it is. Such a value is shown but not counted. */
-function doubtOf(
+function inconclusiveReason(
   { results: { verdict, doubts, because } }: StoredRun,
   finding: StoredFinding,
   held: Point['verdict'],
@@ -111,10 +111,12 @@ function doubtOf(
     : undefined;
 }
 
-function byBlowAndClock(one: Series, other: Series): number {
+function byInjectionAndMeasure(one: Series, other: Series): number {
   const place = ({ points, measure }: Series) => {
     const subject = points.at(-1)?.finding.subject;
-    return ((subject?.blow ?? 0) * 1_000 + (subject?.step ?? 0)) * 10 + CLOCKS.indexOf(measure);
+    return (
+      ((subject?.blow ?? 0) * 1_000 + (subject?.step ?? 0)) * 10 + RTO_MEASURES.indexOf(measure)
+    );
   };
   return place(one) - place(other);
 }

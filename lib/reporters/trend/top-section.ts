@@ -1,7 +1,7 @@
 import type { VerdictKind } from '../../core/verdict.ts';
 import { symbols } from '../format.ts';
 import { type Html, html } from '../html/markup.ts';
-import type { Surroundings } from './links.ts';
+import type { PageContext } from './links.ts';
 import { isMarked, type Row, type Trend } from './trend.ts';
 import { counted, formatInstant } from './write.ts';
 
@@ -9,7 +9,7 @@ import { counted, formatInstant } from './write.ts';
  * The page header: the period of the latest nightly run, and a filter tile with a count for each
  * verdict.
  */
-export function topSection(trend: Trend, { damage }: Surroundings): Html {
+export function topSection(trend: Trend, { damage }: PageContext): Html {
   const { night, rows, runs } = trend;
   return html`<header class="top">
 ${damageNotice(damage)}
@@ -17,7 +17,7 @@ ${damageNotice(damage)}
 ${
   night === undefined
     ? html`<p class="sentence">No run has been stored yet.</p>`
-    : html`<p class="sentence">${nightSentence(trend)}</p>
+    : html`<p class="sentence">${nightlySummary(trend)}</p>
 <p class="soft">Latest nightly run: all runs that started from <time datetime="${night.from}">${formatInstant(night.from)}</time> to <time datetime="${night.until}">${formatInstant(night.until)}</time>. The store holds ${counted(runs.length, 'run')} of ${counted(rows.length, 'scenario')}.</p>
 ${tiles(rows)}`
 }
@@ -29,7 +29,7 @@ function damageNotice(damage: readonly string[]): Html | undefined {
   return html`<p class="notice"><b>Part of the store could not be read:</b> ${damage.slice(0, 5).join('; ')}${damage.length > 5 ? ` and ${damage.length - 5} more` : ''}. The other runs are shown below. Run <code>blackstart trend --rebuild</code> to rebuild the store from the run folders.</p>`;
 }
 
-function nightSentence({ rows }: Trend): string {
+function nightlySummary({ rows }: Trend): string {
   const shown = rows.filter(({ isOfNight }) => isOfNight);
   const runs = shown.reduce((sum, row) => sum + row.shown.length, 0);
   const absent = rows.length - shown.length;

@@ -70,7 +70,7 @@ describe('flaky', () => {
 
   test.each<[string, LiteralRun]>([
     ['a version', { versions: { configuration: 'b' } }],
-    ['an assertion', { boundMs: 500 }],
+    ['an assertion', { limitMs: 500 }],
     ['the plan', { fault: 'pause' }],
   ])('a different outcome after a change of %s is not flaky', (_, change) => {
     const row = onlyRow({}, {}, { ...change, verdict: 'fail' }, { ...change, verdict: 'fail' });

@@ -1,5 +1,5 @@
 import { type VerdictKind, worst } from '../../core/verdict.ts';
-import { type Cell, cellOf, type WatchedSeries } from './cell.ts';
+import { type Cell, cellOf, type SeriesWithDrift } from './cell.ts';
 import { type Drifts, driftsOf } from './drift.ts';
 import { rules } from './rules.ts';
 import { type Series, seriesOf } from './series.ts';
@@ -22,7 +22,7 @@ export interface Row {
   readonly whole: Cell;
   /** One cell per system. */
   readonly cells: readonly Cell[];
-  readonly series: readonly WatchedSeries[];
+  readonly series: readonly SeriesWithDrift[];
 }
 
 /** The results of many runs, compared over time. */
@@ -40,13 +40,13 @@ export interface Trend {
 
 /** Computes the trend. It is a pure function of the stored runs. */
 export function trendOf(runs: readonly StoredRun[]): Trend {
-  const night = nightOf(runs);
+  const night = nightlyWindow(runs);
   const drafts = [...Map.groupBy(runs, ({ results }) => results.scenario).values()].map((own) => ({
     runs: own,
     series: seriesOf(own),
   }));
   const drifts = driftsOf(drafts.flatMap(({ series }) => series.map(({ trials }) => trials)));
-  const watched = watching(
+  const watched = withDrifts(
     drafts.flatMap(({ series }) => series),
     drifts,
   );
@@ -68,11 +68,14 @@ export function trendOf(runs: readonly StoredRun[]): Trend {
   };
 }
 
-function watching(series: readonly Series[], drifts: Drifts): ReadonlyMap<Series, WatchedSeries> {
+function withDrifts(
+  series: readonly Series[],
+  drifts: Drifts,
+): ReadonlyMap<Series, SeriesWithDrift> {
   return new Map(series.map((one, index) => [one, { ...one, drift: drifts.found[index] }]));
 }
 
-function nightOf(runs: readonly StoredRun[]): Trend['night'] {
+function nightlyWindow(runs: readonly StoredRun[]): Trend['night'] {
   const until = runs.at(-1)?.results.startedAt;
   if (until === undefined) return undefined;
   const earliest = Date.parse(until) - rules.nightMs;
@@ -82,7 +85,7 @@ function nightOf(runs: readonly StoredRun[]): Trend['night'] {
 
 function rowOf(
   runs: readonly StoredRun[],
-  series: readonly WatchedSeries[],
+  series: readonly SeriesWithDrift[],
   night: Trend['night'],
 ): Row {
   const inNight = runs.filter(({ results }) => results.startedAt >= (night?.from ?? ''));

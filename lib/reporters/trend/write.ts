@@ -1,9 +1,9 @@
 import { formatValue } from '../../core/format-value.ts';
-import { boundInWords } from '../../statistics/bound-in-words.ts';
+import { formatRateInterval } from '../../statistics/bound-in-words.ts';
 import type { Span } from '../../statistics/sample.ts';
 import { formatFinding } from '../format.ts';
 import type { Drift } from './drift.ts';
-import type { Steadiness } from './flakiness.ts';
+import type { Flakiness } from './flakiness.ts';
 import type { StoredFinding, StoredRun } from './stored-run.ts';
 
 const ms = { unit: 'ms' } as const;
@@ -19,19 +19,19 @@ export function shortFinding(finding: StoredFinding): string {
 export const formatInstant = (iso: string): string => `${iso.slice(0, 16).replace('T', ' ')} UTC`;
 
 /** Explains why a cell is flaky, with its failure rate. */
-export function flakyInWords({ failed }: Steadiness): string {
-  return `flaky: with the same setup it failed in ${boundInWords(failed)}`;
+export function describeFlakiness({ failed }: Flakiness): string {
+  return `flaky: with the same setup it failed in ${formatRateInterval(failed)}`;
 }
 
 /** Explains a drift: both medians and the p-value. */
-export function driftInWords({ direction, recent, earlier, test }: Drift): string {
+export function describeDrift({ direction, recent, earlier, test }: Drift): string {
   return [
-    `${direction}: median ${spanInWords(recent.median)} in the last ${recent.n} runs,`,
-    `${spanInWords(earlier.median)} in the ${earlier.n} before (p = ${test.p.toPrecision(2)})`,
+    `${direction}: median ${formatSpan(recent.median)} in the last ${recent.n} runs,`,
+    `${formatSpan(earlier.median)} in the ${earlier.n} before (p = ${test.p.toPrecision(2)})`,
   ].join(' ');
 }
 
-function spanInWords(span: Span | undefined): string {
+function formatSpan(span: Span | undefined): string {
   if (span === undefined) return 'unknown';
   const { atLeast, atMost } = span;
   return atMost === Number.POSITIVE_INFINITY
@@ -40,7 +40,7 @@ function spanInWords(span: Span | undefined): string {
 }
 
 /** A one-line description of a run. */
-export function runInWords({ results }: StoredRun): string {
+export function describeRun({ results }: StoredRun): string {
   return `${results.verdict}, ${formatInstant(results.startedAt)}, seed ${results.seed}: ${results.because}`;
 }
 

@@ -22,13 +22,13 @@ export interface ExplorationReport extends Exploration {
 /** A search as text: what was tried, what was found, and what to do next. */
 export function exploreReport(report: ExplorationReport): string {
   const { runs, topology, seed, coverage, tookMs, again, folder } = report;
-  const inDoubt = runs.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'fail');
+  const inconclusive = runs.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'fail');
   return [
     `${topology}: ${count(runs.length, 'schedule')} from seed ${seed} in ${formatMs(tookMs)}: ${verdictsOf(runs)}`,
     limits(report),
     coverageTable(coverage),
     `tried: ${coverage.triedCells} of ${coverage.cells} combinations of a fault and a cluster state`,
-    ...inDoubt.map(
+    ...inconclusive.map(
       ({ verdict, scenario, because }) => `${symbols[verdict]} ${scenario}: ${because}`,
     ),
     ...outcome(report),
@@ -90,11 +90,11 @@ function coverageTable({ rows }: Coverage): string {
 
 function rowOf({ move, tried, roles }: CoverageRow): string[] {
   const times = (state: State) => (tried[state] === undefined ? '·' : String(tried[state]));
-  const met = Object.entries(roles).map(([role, often]) => `${roleWords(role)} ${often}`);
+  const met = Object.entries(roles).map(([role, often]) => `${roleLabel(role)} ${often}`);
   return [move, ...states.map(times), met.join(', ')];
 }
 
-const roleWords = (role: string): string => (role === 'none' ? 'down' : role);
+const roleLabel = (role: string): string => (role === 'none' ? 'down' : role);
 
 const count = (number: number, what: string): string =>
   `${number} ${what}${number === 1 ? '' : 's'}`;

@@ -1,5 +1,5 @@
 import { formatMs } from '../../core/duration.ts';
-import type { Blow } from '../../core/schedule.ts';
+import type { Injection } from '../../core/schedule.ts';
 import { describeTarget } from '../../core/target.ts';
 import { symbols } from '../../reporters/format.ts';
 import type { Repeats } from '../repeats.ts';
@@ -10,7 +10,7 @@ export interface ShrinkReport extends Shrunk {
   readonly repeats: Repeats;
   readonly seed: number;
   /** The original schedule. */
-  readonly before: readonly Blow[];
+  readonly before: readonly Injection[];
   /**
    * The file of the smallest scenario. Undefined if there is none, or it cannot be written as a
    * file.
@@ -36,7 +36,7 @@ export function shrinkReport(report: ShrinkReport): string {
   return [
     `${symbols.fail} ${violation?.measures.join(', ')}: ${violation?.because}`,
     `${count(before.length, 'fault')} lasting ${formatMs(lasting(before))} -> ${count(schedule.length, 'fault')} lasting ${formatMs(lasting(schedule))}, in ${count(runs, 'run')}`,
-    ...schedule.map((blow, index) => `  ${index + 1}  ${describeBlow(blow)}`),
+    ...schedule.map((injection, index) => `  ${index + 1}  ${describeFault(injection)}`),
     `  ${judged}`,
     ...(file === undefined ? [] : [`  saved:  ${file}`]),
     `  again:  ${replay}`,
@@ -48,13 +48,13 @@ export function shrinkReport(report: ShrinkReport): string {
 export const stepLine = ({ what, shown, runs, enough }: Step): string =>
   `${enough === 'yes' ? 'still fails' : 'does not fail'} ${what} (${shown} of ${count(runs, 'run')})`;
 
-export function describeBlow({ when, fault, target }: Blow): string {
+export function describeFault({ when, fault, target }: Injection): string {
   const time = 'atMs' in when ? `at ${formatMs(when.atMs)}` : 'after recovery';
   const lasts = fault.lastsMs === 0 ? '' : ` for ${formatMs(fault.lastsMs)}`;
   return `${time}: ${fault.kind}${lasts} at ${describeTarget(target)}`;
 }
 
-const lasting = (schedule: readonly Blow[]): number =>
+const lasting = (schedule: readonly Injection[]): number =>
   schedule.reduce((sum, { fault }) => sum + fault.lastsMs, 0);
 
 const count = (number: number, what: string): string =>
@@ -68,8 +68,8 @@ export const shrinkJson = (report: ShrinkReport): object => {
     version: 1,
     ...{ outcome, scenario: report.scenario.name, seed, repeats, runs },
     violation: violation ?? null,
-    before: before.map(describeBlow),
-    after: report.scenario.schedule.map(describeBlow),
+    before: before.map(describeFault),
+    after: report.scenario.schedule.map(describeFault),
     file: file ?? null,
     ...{ replay, folder, steps },
   };

@@ -4,25 +4,25 @@ import type { SweepPlan } from '../plan-sweep.ts';
 import type { SweepReport } from '../sweep-report.ts';
 import {
   curveName,
-  curveSentence,
+  describeCurve,
+  describePlan,
+  formatPoint,
+  formatSweepVerdict,
   isWorthDrawing,
-  planWords,
-  pointWords,
-  toldCurves,
-  verdictWords,
+  shownCurves,
 } from './words.ts';
 
 const BAR = 40;
 
 export const planConsole = (plan: SweepPlan): string =>
-  `${plan.scenario}: ${planWords(plan).join('\n  ')}`;
+  `${plan.scenario}: ${describePlan(plan).join('\n  ')}`;
 
 /** A sweep as text for a terminal: one bar for each run, sorted by offset. */
 export function sweepConsole(report: SweepReport): string {
   const { plan, runs } = report;
-  const curves = toldCurves(report).flatMap((curve) => [
+  const curves = shownCurves(report).flatMap((curve) => [
     '',
-    `${curveName(curve)}: ${curveSentence(curve, plan.timer)}`,
+    `${curveName(curve)}: ${describeCurve(curve, plan.timer)}`,
     ...(isWorthDrawing(curve) && curve.measure.name !== 'rpo' ? bars(curve) : []),
   ]);
   const firstOfKind = runs.flatMap(({ verdict, because }, index) =>
@@ -30,13 +30,13 @@ export function sweepConsole(report: SweepReport): string {
       ? `  run ${index + 1}, ${verdict}: ${because}`
       : [],
   );
-  return [...curves, '', verdictWords(report), ...firstOfKind].join('\n');
+  return [...curves, '', formatSweepVerdict(report), ...firstOfKind].join('\n');
 }
 
 function bars(curve: Curve): readonly string[] {
   const most = Math.max(...curve.points.map(({ value }) => value));
   return curve.points.map((point) => {
     const bar = '█'.repeat(Math.ceil((BAR * point.value) / most));
-    return `  ${formatMs(point.atMs).padStart(8)} ${bar.padEnd(BAR)} ${pointWords(curve, point)}`;
+    return `  ${formatMs(point.atMs).padStart(8)} ${bar.padEnd(BAR)} ${formatPoint(curve, point)}`;
   });
 }

@@ -3,7 +3,7 @@ import { formatValue } from '../../core/format-value.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
 import type { Curve, Point } from '../curves.ts';
 import type { SweptTimer } from '../plan-sweep.ts';
-import { curveName, pointWords, sinceWords } from './words.ts';
+import { curveName, formatOrigin, formatPoint } from './words.ts';
 
 const PLOT = { left: 66, top: 14, width: 324, height: 170 };
 const QUARTERS = [0, 0.25, 0.5, 0.75, 1];
@@ -12,7 +12,7 @@ const QUARTERS = [0, 0.25, 0.5, 0.75, 1];
  * Plots one dot for each run over one period, with a line for its resolution. An arrow marks a
  * lower bound.
  */
-export function drawing(curve: Curve, timer: SweptTimer): Html {
+export function plot(curve: Curve, timer: SweptTimer): Html {
   const { measure, points } = curve;
   const endMs = Math.max(timer.periodMs, ...points.map(({ atMs }) => atMs));
   const top = 4 * roundUp(Math.max(...points.map(({ value }) => value)) / 4);
@@ -24,12 +24,12 @@ export function drawing(curve: Curve, timer: SweptTimer): Html {
     const shape = isCensored
       ? html`<path d="M${x(atMs) - 5} ${y(value)}h10l-5 -10z"/>`
       : html`<path d="M${x(atMs)} ${y(value - resolution)}V${y(value + resolution)}"/><circle cx="${x(atMs)}" cy="${y(value)}" r="3.5"/>`;
-    return html`<g class="run"><title>run ${run}, at ${formatMs(atMs)}: ${pointWords(curve, point)}</title>${shape}</g>`;
+    return html`<g class="run"><title>run ${run}, at ${formatMs(atMs)}: ${formatPoint(curve, point)}</title>${shape}</g>`;
   };
   const scale = (share: number): Html =>
     html`<path class="rule" d="M${x(0)} ${y(share * top)}H${x(endMs)}"/><text x="${x(0) - 8}" y="${y(share * top) + 4}" text-anchor="end">${formatValue(measure, share * top)}</text><text x="${x(share * timer.periodMs)}" y="${y(0) + 20}">${formatMs(share * timer.periodMs)}</text>`;
   return html`<svg class="curve ${measure.kind}" viewBox="0 0 420 230" text-anchor="middle" role="img" aria-label="${curveName(curve)} over the period; the table of runs has its values">
-${QUARTERS.map(scale)}${points.map(mark)}<text x="${x(endMs / 2)}" y="${y(0) + 40}">fault injected this long ${sinceWords(timer)}</text></svg>`;
+${QUARTERS.map(scale)}${points.map(mark)}<text x="${x(endMs / 2)}" y="${y(0) + 40}">fault injected this long ${formatOrigin(timer)}</text></svg>`;
 }
 
 /** Rounds up to a whole number with one significant digit. */

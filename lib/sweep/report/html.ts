@@ -4,16 +4,16 @@ import { readAssets } from '../../reporters/html/assets.ts';
 import { documentOf } from '../../reporters/html/document.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
 import type { SweepReport } from '../sweep-report.ts';
-import { drawing } from './drawing.ts';
+import { plot } from './drawing.ts';
 import {
   curveName,
-  curveSentence,
+  describeCurve,
+  describePlan,
+  formatOrigin,
+  formatPoint,
+  formatSweepVerdict,
   isWorthDrawing,
-  planWords,
-  pointWords,
-  sinceWords,
-  toldCurves,
-  verdictWords,
+  shownCurves,
 } from './words.ts';
 
 const STYLE = `
@@ -30,27 +30,27 @@ const STYLE = `
 /** A sweep as an HTML page in its folder. */
 export function sweepHtml(report: SweepReport, folder: string): string {
   const { plan } = report;
-  const curves = toldCurves(report).map(
+  const curves = shownCurves(report).map(
     (curve) =>
-      html`<section><h2>${curveName(curve)}</h2>${isWorthDrawing(curve) ? drawing(curve, plan.timer) : undefined}<p>${curveSentence(curve, plan.timer)}</p></section>`,
+      html`<section><h2>${curveName(curve)}</h2>${isWorthDrawing(curve) ? plot(curve, plan.timer) : undefined}<p>${describeCurve(curve, plan.timer)}</p></section>`,
   );
   return documentOf({
     style: readAssets().style + STYLE,
     title: `sweep: ${plan.scenario}`,
-    body: html`<section><h1>Sweep of ${plan.scenario}</h1><h2>${verdictWords(report)}</h2><p>${planWords(plan).join(' ')}</p></section>
+    body: html`<section><h1>Sweep of ${plan.scenario}</h1><h2>${formatSweepVerdict(report)}</h2><p>${describePlan(plan).join(' ')}</p></section>
 <div class="curves">${curves}</div>${runsSection(report, folder)}`,
   });
 }
 
 function runsSection(report: SweepReport, below: string): Html {
-  const curves = toldCurves(report);
+  const curves = shownCurves(report);
   const rows = report.runs
     .map((run, index) => ({ ...run, number: index + 1 }))
     .toSorted((one, other) => (one.moment?.ms ?? Infinity) - (other.moment?.ms ?? Infinity))
     .map(({ number, folder, moment, verdict, because }) => {
       const cells = curves.map((curve) => {
         const point = curve.points.find(({ run }) => run === number);
-        return html`<td data-head="${curveName(curve)}">${point ? pointWords(curve, point) : 'unknown'}</td>`;
+        return html`<td data-head="${curveName(curve)}">${point ? formatPoint(curve, point) : 'unknown'}</td>`;
       });
       const link =
         folder === undefined
@@ -58,5 +58,5 @@ function runsSection(report: SweepReport, below: string): Html {
           : html`<a href="${relative(below, join(folder, 'report.html'))}">run ${number}</a>`;
       return html`<tr><td>${link}</td><td data-head="at">${moment ? `${formatMs(moment.ms)} ± ${formatMs(moment.resolutionMs)}` : 'not seen'}</td>${cells}<td><b>${verdict}</b>: ${because}</td></tr>`;
     });
-  return html`<section class="swept"><h2>Runs</h2><table><thead><tr><th>Report</th><th>${sinceWords(report.plan.timer)}</th>${curves.map((curve) => html`<th>${curveName(curve)}</th>`)}<th>Verdict</th></tr></thead><tbody>${rows}</tbody></table></section>`;
+  return html`<section class="swept"><h2>Runs</h2><table><thead><tr><th>Report</th><th>${formatOrigin(report.plan.timer)}</th>${curves.map((curve) => html`<th>${curveName(curve)}</th>`)}<th>Verdict</th></tr></thead><tbody>${rows}</tbody></table></section>`;
 }

@@ -1,6 +1,6 @@
 import type { SweepPlan } from '../plan-sweep.ts';
 import type { SweepReport } from '../sweep-report.ts';
-import { curveSentence } from './words.ts';
+import { describeCurve } from './words.ts';
 
 export const planJson = ({ runs, timer, ...plan }: SweepPlan): object => ({
   ...{ format: 'blackstart-sweep', version: 1, ...plan },
@@ -13,5 +13,5 @@ export const sweepJson = ({ plan, runs, curves, verdict }: SweepReport): object 
   ...planJson(plan),
   verdict,
   runs: runs.map(({ findings: _, ...run }) => ({ ...run, moment: run.moment ?? null })),
-  curves: curves.map((curve) => ({ ...curve, summary: curveSentence(curve, plan.timer) })),
+  curves: curves.map((curve) => ({ ...curve, summary: describeCurve(curve, plan.timer) })),
 });

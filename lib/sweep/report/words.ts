@@ -6,7 +6,7 @@ import type { SweepPlan, SweptTimer } from '../plan-sweep.ts';
 import type { SweepReport } from '../sweep-report.ts';
 
 /** Describes the plan, and the event from which offsets are measured. */
-export function planWords({
+export function describePlan({
   blow,
   timer,
   otherTimers,
@@ -29,7 +29,7 @@ export function planWords({
   ];
 }
 
-export const sinceWords = ({ tick = 'the first offset' }: SweptTimer): string => `after ${tick}`;
+export const formatOrigin = ({ tick = 'the first offset' }: SweptTimer): string => `after ${tick}`;
 
 const NAMES: Readonly<Record<string, string>> = {
   'rto.all': 'outage',
@@ -40,7 +40,7 @@ const NAMES: Readonly<Record<string, string>> = {
 export const curveName = ({ measure, workload }: Curve): string =>
   `${NAMES[measure.name]} of ${workload}`;
 
-export function pointWords({ measure }: Curve, { value, resolution, isCensored }: Point): string {
+export function formatPoint({ measure }: Curve, { value, resolution, isCensored }: Point): string {
   if (isCensored) return `at least ${formatValue(measure, value)}`;
   return `${formatValue(measure, value)}${resolution > 0 ? ` ± ${formatValue(measure, resolution)}` : ''}`;
 }
@@ -49,11 +49,11 @@ export function pointWords({ measure }: Curve, { value, resolution, isCensored }
 export const isWorthDrawing = ({ points }: Curve): boolean => points.some(({ value }) => value > 0);
 
 /** The curves to show. RPO is left out if nothing was lost. */
-export const toldCurves = ({ curves }: SweepReport): readonly Curve[] =>
+export const shownCurves = ({ curves }: SweepReport): readonly Curve[] =>
   curves.filter((curve) => curve.measure.name !== 'rpo' || isWorthDrawing(curve));
 
 /** Summarises a curve: its range of values, and whether they depend on timing. */
-export function curveSentence(curve: Curve, timer: SweptTimer): string {
+export function describeCurve(curve: Curve, timer: SweptTimer): string {
   const { points, unknown, dependsOnMoment } = curve;
   const byValue = points.toSorted((one, other) => one.value - other.value);
   const [least, most] = [byValue[0], byValue.at(-1)];
@@ -62,11 +62,11 @@ export function curveSentence(curve: Curve, timer: SweptTimer): string {
   const spared = points.filter(({ value, isCensored }) => value === 0 && !isCensored);
   if (spared.length === points.length) return `None in ${counted(points.length)}.${rest}`;
   if (least.value === most.value)
-    return `${pointWords(curve, most)} in ${counted(points.length)}.${rest}`;
+    return `${formatPoint(curve, most)} in ${counted(points.length)}.${rest}`;
   const at = ({ atMs }: Point) => formatMs(atMs);
   const range = dependsOnMoment
-    ? `It depends on timing: from ${pointWords(curve, least)} at ${at(least)} to ${pointWords(curve, most)} at ${at(most)} ${sinceWords(timer)}.`
-    : `From ${pointWords(curve, least)} to ${pointWords(curve, most)}; no dependence on timing was found in ${counted(points.length)}.`;
+    ? `It depends on timing: from ${formatPoint(curve, least)} at ${at(least)} to ${formatPoint(curve, most)} at ${at(most)} ${formatOrigin(timer)}.`
+    : `From ${formatPoint(curve, least)} to ${formatPoint(curve, most)}; no dependence on timing was found in ${counted(points.length)}.`;
   const none =
     spared.length === 0
       ? ''
@@ -74,7 +74,7 @@ export function curveSentence(curve: Curve, timer: SweptTimer): string {
   return `${range}${none}${rest}`;
 }
 
-export function verdictWords({ plan, runs, verdict }: SweepReport): string {
+export function formatSweepVerdict({ plan, runs, verdict }: SweepReport): string {
   const kinds = [...Map.groupBy(runs, (run) => run.verdict)].map(
     ([kind, { length }]) => `${length} ${kind}`,
   );

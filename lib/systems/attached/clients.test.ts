@@ -5,8 +5,8 @@ import { afterEach, expect, test } from 'vitest';
 import { monotonicClock } from '../../core/clock.ts';
 import { literalMachine, literalProject } from '../../core/literal-project.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { LaneOptions, WorkloadSettings } from '../../core/system.ts';
-import { connects } from './connects.ts';
+import type { WorkloadClientOptions, WorkloadSettings } from '../../core/system.ts';
+import { tcpConnects } from './connects.ts';
 import { httpRequests } from './http-requests.ts';
 import { attachedSystem } from './index.ts';
 
@@ -29,7 +29,7 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-const lane = (settings: WorkloadSettings): LaneOptions => ({
+const clientIndex = (settings: WorkloadSettings): WorkloadClientOptions => ({
   ...{ clock: monotonicClock, lane: 0, timeoutMs: 500, settings },
 });
 
@@ -44,7 +44,7 @@ const answering = (status: number) =>
 async function request(status: number) {
   const port = await listen(answering(status));
   const url = `http://web:${port}/health?deep=1`;
-  await using client = httpRequests(project).open(machines, lane({ url }));
+  await using client = httpRequests(project).open(machines, clientIndex({ url }));
   return await client.invoke({ f: 'get', value: url });
 }
 
@@ -78,7 +78,7 @@ test('if nothing listens, the request was not sent', async () => {
   const port = await listen(createServer());
   servers.pop()?.close();
   const url = `http://web:${port}/`;
-  await using client = httpRequests(project).open(machines, lane({ url }));
+  await using client = httpRequests(project).open(machines, clientIndex({ url }));
   expect(await client.invoke({ f: 'get', value: url })).toMatchObject({
     ...{ type: 'fail', error: { code: 'NOT_SENT' } },
   });
@@ -88,7 +88,7 @@ test('an accepted connection is a success, and a refused one a definite failure'
   const port = await listen(createServer((socket) => socket.on('error', () => undefined)));
   const knock = async () => {
     const value = `web:${port}`;
-    await using client = connects(project).open(machines, lane({ port: value }));
+    await using client = tcpConnects(project).open(machines, clientIndex({ port: value }));
     return await client.invoke({ f: 'connect', value });
   };
   expect(await knock()).toEqual({ type: 'ok', machine: 'web' });
@@ -101,8 +101,8 @@ test('an accepted connection is a success, and a refused one a definite failure'
 test('if a port does not respond, the result is indeterminate', async () => {
   // The address range reserved for documentation: no host uses it.
   const nowhere = [{ name: 'web', address: '192.0.2.1' } as Machine];
-  await using client = connects(project).open(nowhere, {
-    ...lane({ port: 'web:9' }),
+  await using client = tcpConnects(project).open(nowhere, {
+    ...clientIndex({ port: 'web:9' }),
     timeoutMs: 50,
   });
   const outcome = await client.invoke({ f: 'connect', value: 'web:9' });

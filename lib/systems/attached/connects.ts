@@ -3,46 +3,49 @@ import type { AttachedProject } from '../../core/attached-project.ts';
 import { codeOf, messageOf } from '../../core/errors.ts';
 import type {
   Client,
-  LaneOptions,
+  DataModel,
   Outcome,
-  Vocabulary,
+  WorkloadClientOptions,
   WorkloadSettings,
 } from '../../core/system.ts';
 import {
   type Destination,
-  type Door,
+  dataModelAt,
   destinationOf,
-  doorsOf,
-  type Nowhere,
-  vocabularyAt,
+  type Endpoint,
+  endpointsOf,
+  type InvalidDestination,
 } from './destination.ts';
 
 /**
  * The `tcp` data model: connects to a port of a project and disconnects without sending anything.
  * Each operation has its own connection, so one that hangs does not block others.
  */
-export const connects = (project: AttachedProject): Vocabulary =>
-  vocabularyAt(
-    (settings) => askedOf(settings, project),
+export const tcpConnects = (project: AttachedProject): DataModel =>
+  dataModelAt(
+    (settings) => destinationIn(settings, project),
     (asked, machines, { clock, lane, timeoutMs }) =>
-      clientOf(doorsOf(asked, machines, lane), { clock, timeoutMs }),
+      clientOf(endpointsOf(asked, machines, lane), { clock, timeoutMs }),
   );
 
-function askedOf({ port }: WorkloadSettings, project: AttachedProject): Destination | Nowhere {
+function destinationIn(
+  { port }: WorkloadSettings,
+  project: AttachedProject,
+): Destination | InvalidDestination {
   const [, host = '', number] = String(port).match(/^(.+):(\d+)$/) ?? [];
   return destinationOf({ host, port: Number(number) }, project);
 }
 
-type Patience = Pick<LaneOptions, 'clock' | 'timeoutMs'>;
+type Timeouts = Pick<WorkloadClientOptions, 'clock' | 'timeoutMs'>;
 
 /** A client that moves on to the next endpoint after a failed connection. */
-function clientOf(doors: readonly Door[], patience: Patience): Client {
+function clientOf(endpoints: readonly Endpoint[], patience: Timeouts): Client {
   let attempts = 0;
   return {
     invoke: async () => {
-      const door = doors[attempts % doors.length];
-      if (door === undefined) throw new RangeError('a client needs an endpoint');
-      const outcome = await knock(door, patience);
+      const endpoint = endpoints[attempts % endpoints.length];
+      if (endpoint === undefined) throw new RangeError('a client needs an endpoint');
+      const outcome = await tryConnect(endpoint, patience);
       if (outcome.type !== 'ok') attempts += 1;
       return outcome;
     },
@@ -53,9 +56,9 @@ function clientOf(doors: readonly Door[], patience: Patience): Client {
 /** After these errors, the connection was certainly not accepted. */
 const DEFINITE: readonly string[] = ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH'];
 
-function knock(
-  { name: machine, address, port }: Door,
-  { clock, timeoutMs }: Patience,
+function tryConnect(
+  { name: machine, address, port }: Endpoint,
+  { clock, timeoutMs }: Timeouts,
 ): Promise<Outcome> {
   return new Promise((settle) => {
     const socket = connect({ host: address, port });

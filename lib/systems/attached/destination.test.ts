@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { literalMachine, literalProject, literalService } from '../../core/literal-project.ts';
 import type { Machine } from '../../core/machine.ts';
-import { destinationOf, doorsOf } from './destination.ts';
+import { destinationOf, endpointsOf } from './destination.ts';
 
 const published = [
   { address: '0.0.0.0', port: 8080, to: 80 },
@@ -60,8 +60,8 @@ test('clients start with different replicas, and use the current address of each
       }) as Machine,
   );
   const destination = { machines: ['web-1', 'web-2'], port: 80 };
-  expect(doorsOf(destination, machines, 0).map(({ name }) => name)).toEqual(['web-1', 'web-2']);
-  const [first] = doorsOf(destination, machines, 1);
+  expect(endpointsOf(destination, machines, 0).map(({ name }) => name)).toEqual(['web-1', 'web-2']);
+  const [first] = endpointsOf(destination, machines, 1);
   expect(first).toMatchObject({ name: 'web-2', address: '172.18.0.3', port: 80 });
   addresses.set('web-2', '172.18.0.9');
   expect(first?.address).toBe('172.18.0.9');

@@ -1,6 +1,11 @@
-import { type AttachedProject, placesOf } from '../../core/attached-project.ts';
+import { type AttachedProject, servicesWithMachines } from '../../core/attached-project.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Client, LaneOptions, Vocabulary, WorkloadSettings } from '../../core/system.ts';
+import type {
+  Client,
+  DataModel,
+  WorkloadClientOptions,
+  WorkloadSettings,
+} from '../../core/system.ts';
 
 /** What a client of an attached project connects to. */
 export interface Destination {
@@ -14,7 +19,7 @@ export interface Destination {
 }
 
 /** Why an address is not a valid destination, in one sentence. */
-export interface Nowhere {
+export interface InvalidDestination {
   readonly because: string;
 }
 
@@ -27,26 +32,26 @@ const THIS_HOST = ['localhost', '127.0.0.1', '0.0.0.0', '::1'];
 export function destinationOf(
   { host, port }: { readonly host: string; readonly port: number },
   project: AttachedProject,
-): Destination | Nowhere {
-  const places = placesOf(project);
+): Destination | InvalidDestination {
+  const places = servicesWithMachines(project);
   const byName = project.machines.filter(
     ({ name, services }) => name === host || services.some((service) => service.name === host),
   );
   if (byName.length > 0) return atMachines(byName, port);
   const published = places.find(({ service }) =>
-    service.published.some((one) => one.port === port && leadsTo(one.address, host)),
+    service.published.some((one) => one.port === port && isReachableAt(one.address, host)),
   );
   if (published !== undefined) {
     const address = THIS_HOST.includes(host) ? '127.0.0.1' : host;
     return { machines: [published.machine.name], address, port };
   }
-  return { because: `expected ${known(project)}, found ${host}:${port}` };
+  return { because: `expected ${validDestinations(project)}, found ${host}:${port}` };
 }
 
 function atMachines(
   machines: readonly AttachedProject['machines'][number][],
   port: number,
-): Destination | Nowhere {
+): Destination | InvalidDestination {
   const lonely = machines.find(({ network }) => network !== 'own');
   if (lonely === undefined) return { machines: machines.map(({ name }) => name), port };
   const why =
@@ -57,12 +62,12 @@ function atMachines(
 }
 
 /** Whether a port that is published on `address` can be reached at `host`. */
-const leadsTo = (address: string, host: string): boolean =>
+const isReachableAt = (address: string, host: string): boolean =>
   address === host || (THIS_HOST.includes(host) && THIS_HOST.includes(address));
 
 /** `a service of shop (web, db) or a published port (127.0.0.1:8080)`. */
-function known(project: AttachedProject): string {
-  const places = placesOf(project);
+function validDestinations(project: AttachedProject): string {
+  const places = servicesWithMachines(project);
   const names = [...new Set(places.map(({ service }) => service.name))];
   const ports = places.flatMap(({ service }) =>
     service.published.map(
@@ -77,10 +82,10 @@ function known(project: AttachedProject): string {
  * A data model for a service of which only the address is known. `read` gets that from a workload's
  * settings.
  */
-export const vocabularyAt = <Asked extends object>(
-  read: (settings: WorkloadSettings) => Asked | Nowhere,
-  open: (asked: Asked, machines: readonly Machine[], options: LaneOptions) => Client,
-): Vocabulary => ({
+export const dataModelAt = <Asked extends object>(
+  read: (settings: WorkloadSettings) => Asked | InvalidDestination,
+  open: (asked: Asked, machines: readonly Machine[], options: WorkloadClientOptions) => Client,
+): DataModel => ({
   refuses: (settings) => {
     const asked = read(settings);
     return 'because' in asked ? asked.because : undefined;
@@ -94,7 +99,7 @@ export const vocabularyAt = <Asked extends object>(
 });
 
 /** The current address and port of one machine. */
-export interface Door {
+export interface Endpoint {
   readonly name: string;
   readonly address: string;
   readonly port: number;
@@ -104,14 +109,14 @@ export interface Door {
  * The endpoints of a destination, in the order in which a client tries them. Clients start with
  * different machines.
  */
-export function doorsOf(
+export function endpointsOf(
   { machines: names, address, port }: Destination,
   machines: readonly Machine[],
-  lane: number,
-): readonly Door[] {
+  client: number,
+): readonly Endpoint[] {
   const own = machines.filter(({ name }) => names.includes(name));
   return own.map((_, index) => {
-    const machine = own[(lane + index) % own.length];
+    const machine = own[(client + index) % own.length];
     if (machine === undefined) throw new RangeError('a destination has machines');
     return {
       name: machine.name,

@@ -1,15 +1,15 @@
 import type { AttachedProject } from '../../core/attached-project.ts';
 import { codeOf, messageOf } from '../../core/errors.ts';
 import { connectHttp } from '../../core/http-connection.ts';
-import { openLane, type Session } from '../../core/lane.ts';
-import type { Outcome, Vocabulary, WorkloadSettings } from '../../core/system.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
+import type { DataModel, Outcome, WorkloadSettings } from '../../core/system.ts';
 import {
   type Destination,
-  type Door,
+  dataModelAt,
   destinationOf,
-  doorsOf,
-  type Nowhere,
-  vocabularyAt,
+  type Endpoint,
+  endpointsOf,
+  type InvalidDestination,
 } from './destination.ts';
 
 const BACK_OFF_MS = 50;
@@ -25,28 +25,31 @@ const HTTP_PORT = 80;
  * GET requests to a URL of a project, with one persistent connection per client. The service is
  * unknown, so any status below 500 is a success, whatever the body.
  */
-export const httpRequests = (project: AttachedProject): Vocabulary =>
-  vocabularyAt(
-    (settings) => askedOf(settings, project),
+export const httpRequests = (project: AttachedProject): DataModel =>
+  dataModelAt(
+    (settings) => requestTargetOf(settings, project),
     (asked, machines, { clock, lane, timeoutMs }) =>
-      openLane({
+      openFailoverClient({
         clock,
         timeoutMs,
-        machines: doorsOf(asked.destination, machines, lane),
+        machines: endpointsOf(asked.destination, machines, lane),
         backOffMs: BACK_OFF_MS,
-        connect: (door, withinMs) =>
-          openSession(door, asked, Math.min(withinMs, CONNECT_WITHIN_MS)),
+        connect: (endpoint, withinMs) =>
+          openSession(endpoint, asked, Math.min(withinMs, CONNECT_WITHIN_MS)),
       }),
   );
 
-interface Asked {
+interface RequestTarget {
   readonly destination: Destination;
   /** The Host header, for virtual hosts. */
   readonly host: string;
   readonly path: string;
 }
 
-function askedOf({ url }: WorkloadSettings, project: AttachedProject): Asked | Nowhere {
+function requestTargetOf(
+  { url }: WorkloadSettings,
+  project: AttachedProject,
+): RequestTarget | InvalidDestination {
   if (typeof url !== 'string') {
     return { because: 'expected a url, found none: url=http://<service>:<port>/<path>' };
   }
@@ -59,8 +62,12 @@ function askedOf({ url }: WorkloadSettings, project: AttachedProject): Asked | N
   return { destination, host, path: `${pathname}${search}` };
 }
 
-async function openSession(door: Door, { host, path }: Asked, withinMs: number): Promise<Session> {
-  const connection = await connectHttp(door, withinMs);
+async function openSession(
+  endpoint: Endpoint,
+  { host, path }: RequestTarget,
+  withinMs: number,
+): Promise<Session> {
+  const connection = await connectHttp(endpoint, withinMs);
   return {
     get broken() {
       return connection.closed;
@@ -69,7 +76,7 @@ async function openSession(door: Door, { host, path }: Asked, withinMs: number):
     execute: async () => {
       try {
         const { status } = await connection.ask({ path, headers: { host } }, ANSWER_WITHIN_MS);
-        return outcomeOf(status, door);
+        return outcomeOf(status, endpoint);
       } catch (thrown) {
         connection.destroy();
         const error = { code: codeOf(thrown), message: messageOf(thrown) };
@@ -81,7 +88,7 @@ async function openSession(door: Door, { host, path }: Asked, withinMs: number):
 }
 
 /** A 5xx status is indeterminate: the request may have been processed. */
-function outcomeOf(status: number, { name: machine }: Door): Outcome {
+function outcomeOf(status: number, { name: machine }: Endpoint): Outcome {
   const value = { backend: null, status };
   if (status < SERVER_ERROR) return { type: 'ok', machine, value };
   const error = { code: `HTTP_${status}`, message: 'error response from the server' };

@@ -2,7 +2,7 @@ import { ATTACHED_SYSTEM, type AttachedProject } from '../../core/attached-proje
 import type { Fact } from '../../core/history.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { Observation, Redundancy, System, Watcher } from '../../core/system.ts';
-import { connects } from './connects.ts';
+import { tcpConnects } from './connects.ts';
 import { httpRequests } from './http-requests.ts';
 
 /**
@@ -15,8 +15,8 @@ export const attachedSystem = (project: AttachedProject): System => ({
   form: async () => undefined,
   stop: async () => undefined,
   watch: watchContainers,
-  redundancy: allRun,
-  vocabularies: { requests: httpRequests(project), tcp: connects(project) },
+  redundancy: allRunning,
+  vocabularies: { requests: httpRequests(project), tcp: tcpConnects(project) },
 });
 
 /** Docker's state for a container that is neither stopped nor paused. */
@@ -36,10 +36,10 @@ function watchContainers(machine: Machine): Watcher {
   };
 }
 
-type Told = Readonly<Record<string, Fact>>;
+type ContainerFacts = Readonly<Record<string, Fact>>;
 
 /** The container's state. If Docker does not respond, that is recorded as an observation too. */
-const stateOf = (service: Machine['services'][number]): Promise<Told> =>
+const stateOf = (service: Machine['services'][number]): Promise<ContainerFacts> =>
   service.state().then(
     ({ told = {} }) => told,
     () => ({ container: 'unknown' }),
@@ -47,7 +47,7 @@ const stateOf = (service: Machine['services'][number]): Promise<Told> =>
 
 /** Prefixes the facts with the service name if a machine has several services. */
 function named(
-  told: Told,
+  told: ContainerFacts,
   services: Machine['services'],
   index: number,
 ): readonly (readonly [string, Fact])[] {
@@ -56,7 +56,7 @@ function named(
 }
 
 /** Whether all containers are still running. This is not real redundancy. */
-function allRun(observations: ReadonlyMap<string, Observation>): Redundancy {
+function allRunning(observations: ReadonlyMap<string, Observation>): Redundancy {
   const up = [...observations.values()].filter(({ reachable }) => reachable).length;
   return {
     full: up === observations.size,

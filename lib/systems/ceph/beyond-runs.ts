@@ -1,11 +1,11 @@
-import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
-import { ofClientsDeath } from './client-cache.ts';
+import { isLess, whyUntestable } from '../../core/beyond-runs.ts';
+import { untestedCacheSettings } from './client-cache.ts';
 
 /** Waiting up to an hour hardly increases the risk of losing a second disk. */
 const LONG_S = 3_600;
 
 /** docs.ceph.com/en/pacific/rados/configuration, and OSDMonitor::tick (src/mon/OSDMonitor.cc). */
-const ofDisks = whyBeyondRuns([
+const untestedDiskSettings = whyUntestable([
   {
     ...{ names: /^mon_osd_down_out_interval$/, isRisky: (after) => after === 0 },
     why: 'no run loses a disk permanently; with 0 an OSD is never marked out, and its data has one copy less until an operator does so',
@@ -31,5 +31,5 @@ const ofDisks = whyBeyondRuns([
   },
 ]);
 
-export const beyondCephRuns: typeof ofDisks = (...setting) =>
-  ofClientsDeath(...setting) ?? ofDisks(...setting);
+export const untestedCephSettings: typeof untestedDiskSettings = (...setting) =>
+  untestedCacheSettings(...setting) ?? untestedDiskSettings(...setting);

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import { monotonicClock } from '../../core/clock.ts';
 import type { Json } from '../../core/history.ts';
 import type { Machine } from '../../core/machine.ts';
@@ -14,7 +14,7 @@ import { setUp } from '../../engine/set-up.ts';
 import { cephBlocks } from './blocks.ts';
 import { classify } from './errors.ts';
 import { formCeph } from './form.ts';
-import { askOnce, clientMachine } from './gateway.ts';
+import { clientMachine, requestOnce } from './gateway.ts';
 import { ceph } from './index.ts';
 import { CEPH, CLIENT_MACHINE, POOL } from './port.ts';
 
@@ -60,7 +60,7 @@ async function invoke(f: string, ...value: readonly number[]): Promise<Outcome> 
 }
 
 const each = (f: string, ...version: readonly number[]): Promise<readonly Outcome[]> =>
-  allEnded(NUMBERS.map((block) => invoke(f, block, ...version)));
+  allAfterSettled(NUMBERS.map((block) => invoke(f, block, ...version)));
 
 /** The blocks on each machine's OSD, and the blocks as a client reads them. */
 async function readEverywhere(): Promise<readonly (readonly Json[])[]> {
@@ -92,7 +92,7 @@ async function rados(script: string): Promise<void> {
 
 test('a request for a missing image definitely fails, because nothing was sent', async () => {
   const asked = { do: 'read_block', pool: POOL, image: 'nowhere', place: 0, block: 0 };
-  const refused = await askOnce(clientMachine(machines), asked, z.unknown(), WITHIN_MS).then(
+  const refused = await requestOnce(clientMachine(machines), asked, z.unknown(), WITHIN_MS).then(
     () => undefined,
     (error: unknown) => classify(error),
   );
@@ -134,7 +134,7 @@ test('unflushed writes are acknowledged without any OSD, and are lost when the c
   const acknowledged = NUMBERS.map(() => 'ok');
   expect((await each('write', 10)).map(({ type }) => type)).toEqual(acknowledged);
   const osds = [2, 3].map((number) => service(`${CEPH}-${number}`, 'osd'));
-  await allEnded(osds.map((osd) => osd.kill()));
+  await allAfterSettled(osds.map((osd) => osd.kill()));
   // With fewer copies than min_size no I/O is served. The primary was osd.3, which was read last,
   // so no write reaches any OSD.
   expect((await each('write-unflushed', 11)).map(({ type }) => type)).toEqual(acknowledged);

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { askGateway } from '../../core/gateway.ts';
+import { requestGateway } from '../../core/gateway.ts';
 import type { Json } from '../../core/history.ts';
-import type { Conversation } from '../../core/json-conversation.ts';
+import type { JsonConnection } from '../../core/json-conversation.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Operation, Vocabulary, WorkloadSettings } from '../../core/system.ts';
-import { askOnce, clientMachine, openCephLane } from './gateway.ts';
+import type { DataModel, Operation, WorkloadSettings } from '../../core/system.ts';
+import { clientMachine, openCephClient, requestOnce } from './gateway.ts';
 import { CLIENT_MACHINE, IMAGE, osdOf, POOL } from './port.ts';
 
 const CREATE_WITHIN_MS = 10_000;
@@ -27,19 +27,24 @@ const layoutSchema = z.object({ blocks: z.int().positive(), imageMiB: z.int().po
  * `write` is acknowledged after a flush. `write-unflushed` is acknowledged when librbd has accepted
  * it, so the data may exist only in its cache.
  */
-export function cephBlocks(): Vocabulary {
+export function cephBlocks(): DataModel {
   let prepared: { readonly gateway: Machine; readonly places: readonly number[] } | undefined;
   return {
     prepare: async (machines, settings) => {
       const gateway = clientMachine(machines);
       const bytes = layoutSchema.parse(settings).imageMiB * MIB;
-      await askOnce(gateway, { do: 'create_image', ...disk, bytes }, doneSchema, CREATE_WITHIN_MS);
-      prepared = { gateway, places: placesOf(settings) };
+      await requestOnce(
+        gateway,
+        { do: 'create_image', ...disk, bytes },
+        doneSchema,
+        CREATE_WITHIN_MS,
+      );
+      prepared = { gateway, places: offsetsOf(settings) };
     },
     open: (machines, options) => {
-      const places = placesOf(options.settings);
-      return openCephLane(machines, options, (conversation, operation) =>
-        carryOut(conversation, places, operation),
+      const places = offsetsOf(options.settings);
+      return openCephClient(machines, options, (conversation, operation) =>
+        execute(conversation, places, operation),
       );
     },
     readAll: (machine) => {
@@ -50,7 +55,7 @@ export function cephBlocks(): Vocabulary {
 }
 
 /** The offset of each block. Blocks are spread evenly over the image. */
-function placesOf(settings: WorkloadSettings): readonly number[] {
+function offsetsOf(settings: WorkloadSettings): readonly number[] {
   const { blocks, imageMiB } = layoutSchema.parse(settings);
   const apart = Math.floor((imageMiB * MIB) / BLOCK_BYTES / blocks) * BLOCK_BYTES;
   return Array.from({ length: blocks }, (_, block) => block * apart);
@@ -66,12 +71,12 @@ async function listBlocks(
 ): Promise<readonly Json[]> {
   const source = name === CLIENT_MACHINE ? {} : { from_osd: osdOf(name) };
   const list = { do: 'list_blocks', ...disk, places, ...source };
-  return (await askOnce(gateway, list, listSchema, LIST_WITHIN_MS)).blocks;
+  return (await requestOnce(gateway, list, listSchema, LIST_WITHIN_MS)).blocks;
 }
 
 /** Runs an operation. Returns the version for a read, and undefined for a write. */
-async function carryOut(
-  conversation: Conversation,
+async function execute(
+  conversation: JsonConnection,
   places: readonly number[],
   { f, value }: Operation,
 ): Promise<number | null | undefined> {
@@ -81,11 +86,11 @@ async function carryOut(
     case 'write':
     case 'write-unflushed': {
       const write = { do: 'write_block', ...where, version, flush: f === 'write' };
-      await askGateway(conversation, write, doneSchema);
+      await requestGateway(conversation, write, doneSchema);
       return undefined;
     }
     case 'read':
-      return (await askGateway(conversation, { do: 'read_block', ...where }, versionSchema))
+      return (await requestGateway(conversation, { do: 'read_block', ...where }, versionSchema))
         .version;
     default:
       throw new RangeError(`block: expected write, write-unflushed or read, found ${f}`);

@@ -1,4 +1,4 @@
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 import { errorsIn, type SyntaxChecker } from '../../core/syntax-checker.ts';
 
 /**
@@ -9,6 +9,6 @@ export const cephChecker: SyntaxChecker = {
   name: 'ceph-conf',
   image: 'ceph',
   home: '/etc/ceph',
-  script: ({ mains }) => [`ceph-conf -c ${inShell(mains[0] ?? '')} --show-config-value fsid`],
+  script: ({ mains }) => [`ceph-conf -c ${shellQuote(mains[0] ?? '')} --show-config-value fsid`],
   errors: (output) => errorsIn(output, /^global_init: (.+)$/gm),
 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cacheLosses, ofClientsDeath } from './client-cache.ts';
+import { cacheLosses, untestedCacheSettings } from './client-cache.ts';
 import { readCephConf } from './read-conf.ts';
 
 function lossWith(text: string): string | undefined {
@@ -23,9 +23,9 @@ test.each(['rbd cache = false', 'rbd cache policy = writethrough', 'rbd cache ma
 
 test('a cache setting is reported as untested unless its value is safe', () => {
   const name = 'rbd_cache_writethrough_until_flush';
-  expect(ofClientsDeath(name, ['1', '0'], 'client')).toBe('no client dies during a run');
-  expect(ofClientsDeath(name, ['0', '1'], 'client')).toBeUndefined();
+  expect(untestedCacheSettings(name, ['1', '0'], 'client')).toBe('no client dies during a run');
+  expect(untestedCacheSettings(name, ['0', '1'], 'client')).toBeUndefined();
   // An invalid value, so Ceph uses the default.
-  expect(ofClientsDeath(name, ['1', 'yes'], 'client')).toBeUndefined();
-  expect(ofClientsDeath('osd_heartbeat_grace', ['20', '60'], 'osd')).toBeUndefined();
+  expect(untestedCacheSettings(name, ['1', 'yes'], 'client')).toBeUndefined();
+  expect(untestedCacheSettings('osd_heartbeat_grace', ['20', '60'], 'osd')).toBeUndefined();
 });

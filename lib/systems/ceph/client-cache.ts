@@ -1,7 +1,7 @@
 import { type DurabilitySetting, NOTHING_LOST } from '../../core/durability.ts';
 import type { FileKind } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
-import { isTaken } from './options.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
+import { isValidValue } from './options.ts';
 
 /**
  * The settings of librbd's client-side cache, with their defaults (docs.ceph.com, RBD
@@ -21,12 +21,12 @@ const KNOBS = Object.keys(DEFAULTS) as Knob[];
  * The data that is lost when a client dies: writes that were acknowledged but not flushed. A guest
  * that never flushes is safe if librbd stays in writethrough mode until the first flush.
  */
-export function cacheLosses(settings: readonly FoundSetting[]): readonly DurabilitySetting[] {
+export function cacheLosses(settings: readonly ParsedSetting[]): readonly DurabilitySetting[] {
   const valueFor = (knob: Knob): string =>
     ['client.admin', 'client', 'global'].flatMap(
       (section) =>
         settings.findLast(
-          (one) => one.section === section && one.name === knob && isTaken(knob, one.value),
+          (one) => one.section === section && one.name === knob && isValidValue(knob, one.value),
         )?.value ?? [],
     )[0] ?? DEFAULTS[knob];
   const keepsBack =
@@ -49,7 +49,7 @@ const SAFE: Readonly<Record<string, string>> = {
 };
 
 /** Cache settings that runs cannot test, because clients stay alive for the whole run. */
-export const ofClientsDeath: NonNullable<FileKind['beyondRuns']> = (name, values) =>
+export const untestedCacheSettings: NonNullable<FileKind['untestable']> = (name, values) =>
   (name in SAFE || name === 'rbd_cache_max_dirty_age') &&
   inEffect(name, values.at(-1)) !== SAFE[name]
     ? 'no client dies during a run'
@@ -57,6 +57,6 @@ export const ofClientsDeath: NonNullable<FileKind['beyondRuns']> = (name, values
 
 /** Ceph uses the default if a value is invalid. */
 const inEffect = (name: string, value = ''): string | undefined =>
-  isTaken(name, value)
+  isValidValue(name, value)
     ? value
     : KNOBS.filter((knob) => knob === name).map((knob) => DEFAULTS[knob])[0];

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import { monotonicClock } from '../../core/clock.ts';
 import { eventually } from '../../core/eventually.ts';
 import type { Machine } from '../../core/machine.ts';
@@ -13,7 +13,7 @@ import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/set-up.ts';
 import { classify } from './errors.ts';
 import { type Copies, formCeph } from './form.ts';
-import { askOnce, clientMachine } from './gateway.ts';
+import { clientMachine, requestOnce } from './gateway.ts';
 import { ceph } from './index.ts';
 import { cephObjects } from './objects.ts';
 import { CEPH } from './port.ts';
@@ -61,7 +61,7 @@ const osds = (...numbers: readonly number[]): readonly Service[] =>
   numbers.map((number) => service(`${CEPH}-${number}`, 'osd'));
 
 const command = (words: Readonly<Record<string, unknown>>): Promise<unknown> =>
-  askOnce(
+  requestOnce(
     clientMachine(machines),
     { do: 'command', command: words },
     z.object({ output: z.unknown() }),
@@ -80,7 +80,7 @@ async function invoke(f: string, ...value: readonly number[]): Promise<Outcome> 
 }
 
 const write = (version: number): Promise<readonly Outcome[]> =>
-  allEnded(NAMES.map((name) => invoke('write', name, version)));
+  allAfterSettled(NAMES.map((name) => invoke('write', name, version)));
 
 const untilAcknowledged = (version: number): Promise<true> =>
   eventually(
@@ -113,7 +113,7 @@ async function readAll(): Promise<readonly unknown[]> {
   return eventually(
     'every object is read',
     async () => {
-      const read = await allEnded(NAMES.map((name) => invoke('read', name)));
+      const read = await allAfterSettled(NAMES.map((name) => invoke('read', name)));
       const open = read.filter(({ type }) => type !== 'ok').length;
       return open === 0
         ? { done: read.map(({ value }) => value) }
@@ -127,13 +127,13 @@ async function readAll(): Promise<readonly unknown[]> {
 async function leaveOneCopy(copies: Copies): Promise<void> {
   await form(copies);
   await untilAcknowledged(1);
-  await allEnded(osds(2, 3).map((osd) => osd.kill()));
+  await allAfterSettled(osds(2, 3).map((osd) => osd.kill()));
 }
 
 /** Kills the last OSD for good, as if its disk were destroyed, and starts the other two. */
 async function destroyTheLastCopy(): Promise<void> {
-  await allEnded(osds(1).map((osd) => osd.kill()));
-  await allEnded(osds(2, 3).map((osd) => osd.start()));
+  await allAfterSettled(osds(1).map((osd) => osd.kill()));
+  await allAfterSettled(osds(2, 3).map((osd) => osd.start()));
 }
 
 test('the setting that speeds up startup is removed once the cluster has formed', async () => {
@@ -148,7 +148,7 @@ test('the setting that speeds up startup is removed once the cluster has formed'
 
 test('a write to a missing pool definitely fails, because nothing was sent', async () => {
   const asked = { do: 'write', pool: 'nowhere', name: '1', version: 1 };
-  const refused = await askOnce(clientMachine(machines), asked, z.unknown(), WITHIN_MS).then(
+  const refused = await requestOnce(clientMachine(machines), asked, z.unknown(), WITHIN_MS).then(
     () => undefined,
     (error: unknown) => classify(error),
   );
@@ -172,7 +172,7 @@ test('min_size 1: writes acknowledged by a single copy are lost with that copy',
 });
 
 test('min_size 2: a single copy acknowledges no write, so recovery does not wait for it', async () => {
-  await allEnded(osds(1).map((osd) => osd.start()));
+  await allAfterSettled(osds(1).map((osd) => osd.start()));
   await leaveOneCopy({ size: 3, minSize: 2 });
   await untilPlacementGroupsAre(/undersized.*peered/);
   const second = await write(2);
@@ -184,7 +184,7 @@ test('min_size 2: a single copy acknowledges no write, so recovery does not wait
 
 test('a write definitely fails if the gateway has never reached a monitor', async () => {
   const monitors = [1, 2, 3].map((number) => service(`${CEPH}-${number}`, 'mon'));
-  await allEnded(monitors.map((monitor) => monitor.kill()));
+  await allAfterSettled(monitors.map((monitor) => monitor.kill()));
   const gateway = service('ceph-client', 'gateway');
   await gateway.kill();
   await gateway.start();
@@ -199,7 +199,7 @@ test('a write definitely fails if the gateway has never reached a monitor', asyn
     { clock: monotonicClock, withinMs: WITHIN_MS },
   );
   expect(refused.error.code).toBe('NOT_CONNECTED');
-  await allEnded(osds(1).map((osd) => osd.start()));
+  await allAfterSettled(osds(1).map((osd) => osd.start()));
   await form({ size: 3, minSize: 2 });
   expect(await invoke('read', 77)).toMatchObject({ type: 'ok', value: null });
 });

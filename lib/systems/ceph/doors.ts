@@ -1,14 +1,16 @@
-import { addressOf, type Door } from '../../core/door.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import { addressOf, type ConfiguredListener } from '../../core/door.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /** The settings that select the addresses a daemon listens on, and what connects to each. */
-const DOORS = [
+const LISTENERS = [
   { of: 'its clients', names: /^public_(addr|network|bind_addr)$/ },
   { of: 'other daemons', names: /^cluster_(addr|network|bind_addr)$/ },
 ];
 
-export const cephDoors = (settings: readonly FoundSetting[]): readonly Door[] => [
-  ...DOORS.map(({ of, names }) => ({
+export const cephListeners = (
+  settings: readonly ParsedSetting[],
+): readonly ConfiguredListener[] => [
+  ...LISTENERS.map(({ of, names }) => ({
     of,
     at: settings
       .filter(({ name }) => names.test(name))

@@ -1,6 +1,6 @@
-import { answered } from '../../core/answered.ts';
-import type { Effective } from '../../core/effective.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import { responseWithin } from '../../core/answered.ts';
+import type { EffectiveSettingsSource } from '../../core/effective.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import type { Service } from '../../core/service.ts';
 
 /**
@@ -24,7 +24,7 @@ const KINDS = ['mon', 'osd'];
  * Reads the effective configuration. All machines have the same file, but each daemon type has its
  * own section, so one monitor and one OSD are queried.
  */
-export const cephEffective: Effective = {
+export const cephEffective: EffectiveSettingsSource = {
   ask: async (machines, { withinMs }) => {
     const services = machines.flatMap((machine) => machine.services);
     const sections = await Promise.all(
@@ -34,15 +34,15 @@ export const cephEffective: Effective = {
         return `[${kind}]\n${settingLines(await configOf(daemon, withinMs))}\n`;
       }),
     );
-    return new Map([['ceph.conf', sections.join('')]]) satisfies Texts;
+    return new Map([['ceph.conf', sections.join('')]]) satisfies ConfigTexts;
   },
-  foretells:
+  usedByPredictions:
     /^(osd_heartbeat_(grace|interval)|osd_mon_report_interval|mon_osd_min_down_reporters|mon_lease.*|mon_election_timeout|paxos_propose_interval)$/,
 };
 
 async function configOf(daemon: Service, withinMs: number): Promise<string> {
   const command = ['python3', '-c', SCRIPT, `${withinMs / 1_000}`];
-  const { output } = await answered(
+  const { output } = await responseWithin(
     `${daemon.machine}/${daemon.name}`,
     withinMs,
     daemon.exec(command),

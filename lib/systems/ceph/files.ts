@@ -1,17 +1,17 @@
-import { type FileKind, ownedNames } from '../../core/file-kind.ts';
+import { type FileKind, hostSpecificNames } from '../../core/file-kind.ts';
 import { lastOf } from '../../core/found-setting.ts';
-import { inMemoryOnly } from '../../core/in-memory-only.ts';
-import { beyondCephRuns } from './beyond-runs.ts';
+import { volatileFolderCaveats } from '../../core/in-memory-only.ts';
+import { untestedCephSettings } from './beyond-runs.ts';
 import { cephChecker } from './checker.ts';
-import { cephDoors } from './doors.ts';
+import { cephListeners } from './doors.ts';
 import { cephNames } from './known-names.ts';
-import { withLeastCopies } from './pool-sizes.ts';
+import { withEffectiveMinSize } from './pool-sizes.ts';
 import { readCephConf } from './read-conf.ts';
 import { translateConf } from './translate-conf.ts';
 import { unreadSections } from './unread-sections.ts';
 import { cephValues } from './value-kinds.ts';
 
-const ofSite = ownedNames(
+const hostSpecific = hostSpecificNames(
   ...['fsid', 'mon_host', 'mon_initial_members', 'keyring', 'log_file', 'admin_socket', 'pid_file'],
   ...['(?:mon|osd|mds|mgr)_data', 'mon_addr', 'host', '(?:osd_)?crush_location'],
   '(?:public|cluster)_(?:addr|network|bind_addr)',
@@ -22,30 +22,30 @@ const ceph: FileKind = {
   program: 'ceph',
   checker: cephChecker,
   harmless: ['log_file', 'pid_file'],
-  read: (texts) => withLeastCopies(readCephConf(texts)),
+  read: (texts) => withEffectiveMinSize(readCephConf(texts)),
   values: cephValues,
   names: cephNames,
   caveats: (settings) => [
     ...unreadSections(settings),
-    ...inMemoryOnly('ceph', lastOf(settings, 'mon_data')),
+    ...volatileFolderCaveats('ceph', lastOf(settings, 'mon_data')),
   ],
-  doors: cephDoors,
+  listeners: cephListeners,
   inFolder: /^ceph\.conf$/,
   alone: /^ceph\.conf$/,
-  whenApart: ({ name }) =>
+  whenNodesDiffer: ({ name }) =>
     name === 'fsid' ? 'a daemon cannot join a cluster with a different fsid' : undefined,
-  telltale: /^\s*(osd|mon|mgr|rbd|ms)[_ -]\w[\w -]*=/m,
+  signature: /^\s*(osd|mon|mgr|rbd|ms)[_ -]\w[\w -]*=/m,
   settingsAreLines: true,
-  settingsAreAll: true,
+  settingsAreComplete: true,
   translate: translateConf,
-  beyondRuns: beyondCephRuns,
+  untestable: untestedCephSettings,
   // Ceph exits with "error reading config file. parse error", and aborts on a byte order mark
   // (16.2.15, `ceph-conf`).
-  endsAtBadLine: true,
+  failsOnBadLine: true,
   // It also exits if the last line has no newline, unless that line is a comment (16.2.15,
   // `ceph-mon --show-config-value`).
-  endsAtUnended: /^(?!\s*[#;])/,
-  owned: ofSite,
+  failsWithoutFinalNewline: /^(?!\s*[#;])/,
+  owned: hostSpecific,
 };
 
 export const cephFiles: readonly FileKind[] = [ceph];

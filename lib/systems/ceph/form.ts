@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { allEnded } from '../../core/all-ended.ts';
-import type { Look } from '../../core/eventually.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
+import type { PollResult } from '../../core/eventually.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -10,7 +10,7 @@ import {
 } from '../../core/forming.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { FormOptions } from '../../core/system.ts';
-import { askOnce, clientMachine } from './gateway.ts';
+import { clientMachine, requestOnce } from './gateway.ts';
 import { CEPH, POOL } from './port.ts';
 import { cephRedundancy, watchCeph } from './watch.ts';
 
@@ -49,8 +49,8 @@ export async function formCeph(
   const managers = servicesOf(machines, CEPH, ['mgr']);
   const others = [...servicesOf(machines, CEPH, ['osd', 'gateway']), ...managers.slice(0, 1)];
   const standby = managers.slice(1);
-  await allEnded(monitors.map(startUnlessRunning));
-  await allEnded(others.map(startUnlessRunning));
+  await allAfterSettled(monitors.map(startUnlessRunning));
+  await allAfterSettled(others.map(startUnlessRunning));
   const services = [...monitors, ...others];
   const waiting = { ...options, withinMs: FORM_WITHIN_MS };
   options.progress('waiting for a quorum of monitors');
@@ -59,11 +59,11 @@ export async function formCeph(
     `the pool keeps ${copies.size} copies`,
     async () => {
       await command(gateway, { prefix: 'config set', ...PUBLISH, value: PUBLISH_AFTER_S });
-      return keepCopies(gateway, copies);
+      return ensurePoolSizes(gateway, copies);
     },
     { ...waiting, services },
   );
-  await allEnded(standby.map(startUnlessRunning));
+  await allAfterSettled(standby.map(startUnlessRunning));
   options.progress('waiting for OSDs and placement groups');
   await untilRedundant(
     'the Ceph cluster has full redundancy',
@@ -84,7 +84,7 @@ export async function stopCeph(
 ): Promise<void> {
   for (const name of ['gateway', 'osd', 'mgr', 'mon']) {
     progress(`stopping every ${name}`);
-    await allEnded(
+    await allAfterSettled(
       servicesOf(machines, CEPH, [name]).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
     );
   }
@@ -96,7 +96,7 @@ const poolSchema = z.object({ output: z.object({ size: z.int(), min_size: z.int(
  * Sets the pool's sizes only if they differ: a change needs a new map, and every placement group
  * peers again.
  */
-async function keepCopies(gateway: Machine, copies: Copies): Promise<Look<true>> {
+async function ensurePoolSizes(gateway: Machine, copies: Copies): Promise<PollResult<true>> {
   const found = await command(gateway, { prefix: 'osd pool get', pool: POOL, var: 'all' });
   const { size, min_size: minSize } = poolSchema.parse(found).output;
   for (const change of changesOf({ size, minSize }, copies)) await command(gateway, change);
@@ -130,4 +130,4 @@ type Command = Readonly<Record<string, string | boolean>>;
 
 /** Sends a command to the monitors. Throws if they reject it. */
 const command = (gateway: Machine, words: Command) =>
-  askOnce(gateway, { do: 'command', command: words }, z.unknown(), COMMAND_WITHIN_MS);
+  requestOnce(gateway, { do: 'command', command: words }, z.unknown(), COMMAND_WITHIN_MS);

@@ -1,26 +1,26 @@
 import type { z } from 'zod';
 import * as gateway from '../../core/gateway.ts';
-import { type CarryOut, openGatewayLane } from '../../core/gateway-lane.ts';
+import { type GatewayOperation, openGatewayClient } from '../../core/gateway-lane.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Client, LaneOptions } from '../../core/system.ts';
+import type { Client, WorkloadClientOptions } from '../../core/system.ts';
 import { classify } from './errors.ts';
 import { CLIENT_MACHINE, GATEWAY_PORT } from './port.ts';
 
 /** Sends one request to the gateway on a new connection. The timeout includes connecting. */
-export const askOnce = <T>(
+export const requestOnce = <T>(
   machine: Machine,
-  question: gateway.Question,
+  question: gateway.GatewayRequest,
   answer: z.ZodType<T>,
   withinMs: number,
-): Promise<T> => gateway.askOnce(machine, question, answer, { port: GATEWAY_PORT, withinMs });
+): Promise<T> => gateway.requestOnce(machine, question, answer, { port: GATEWAY_PORT, withinMs });
 
 /** Opens a client of the cluster. It uses the gateway's librados, which locates the OSDs itself. */
-export const openCephLane = (
+export const openCephClient = (
   machines: readonly Machine[],
-  { clock, timeoutMs }: LaneOptions,
-  carryOut: CarryOut,
+  { clock, timeoutMs }: WorkloadClientOptions,
+  carryOut: GatewayOperation,
 ): Client =>
-  openGatewayLane({
+  openGatewayClient({
     ...{ clock, timeoutMs, carryOut, classify },
     gateway: clientMachine(machines),
     port: GATEWAY_PORT,

@@ -1,19 +1,19 @@
 import { type DurabilitySetting, NOTHING_LOST } from '../../core/durability.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { cacheLosses } from './client-cache.ts';
-import { isTaken } from './options.ts';
-import { leastCopies } from './pool-sizes.ts';
+import { isValidValue } from './options.ts';
+import { effectiveMinSize } from './pool-sizes.ts';
 import { readCephConf } from './read-conf.ts';
 
 /**
  * The data that may be lost with these settings. New pools get their sizes from the monitors'
  * defaults.
  */
-export function cephLosses(texts: Texts): readonly DurabilitySetting[] {
+export function cephLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
   const { settings } = readCephConf(texts);
   const size = numberOf(settings, 'osd_pool_default_size') ?? 3;
   const least = numberOf(settings, 'osd_pool_default_min_size') ?? 0;
-  const minSize = leastCopies(size, least);
+  const minSize = effectiveMinSize(size, least);
   return [
     {
       ...{ system: 'ceph', knob: 'osd_pool_default_min_size', value: `${minSize}` },
@@ -34,11 +34,11 @@ export function cephLosses(texts: Texts): readonly DurabilitySetting[] {
 }
 
 /** The value that monitors use: [mon] overrides [global]. */
-function numberOf(settings: readonly FoundSetting[], name: string): number | undefined {
+function numberOf(settings: readonly ParsedSetting[], name: string): number | undefined {
   const [value] = ['mon', 'global'].flatMap(
     (section) =>
       settings.findLast(
-        (one) => one.section === section && one.name === name && isTaken(name, one.value),
+        (one) => one.section === section && one.name === name && isValidValue(name, one.value),
       )?.value ?? [],
   );
   return value === undefined ? undefined : Number(value);

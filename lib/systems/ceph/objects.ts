@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { askGateway } from '../../core/gateway.ts';
+import { requestGateway } from '../../core/gateway.ts';
 import type { Json } from '../../core/history.ts';
-import type { Conversation } from '../../core/json-conversation.ts';
+import type { JsonConnection } from '../../core/json-conversation.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Operation, Vocabulary } from '../../core/system.ts';
-import { askOnce, clientMachine, openCephLane } from './gateway.ts';
+import type { DataModel, Operation } from '../../core/system.ts';
+import { clientMachine, openCephClient, requestOnce } from './gateway.ts';
 import { CLIENT_MACHINE, osdOf, POOL } from './port.ts';
 
 /** Listing waits until the placement groups have changed their primary, then reads every object. */
@@ -19,14 +19,14 @@ const nameSchema = z.union([z.string(), z.int()]);
  * The `objects` data model: named objects in a pool, accessed through librados. An object's content
  * is derived from its name and version, and is verified byte by byte on read.
  */
-export function cephObjects(): Vocabulary {
+export function cephObjects(): DataModel {
   let gateway: Machine | undefined;
   return {
     prepare: async (machines) => {
       gateway = clientMachine(machines);
       await listObjects(gateway, gateway);
     },
-    open: (machines, options) => openCephLane(machines, options, carryOut),
+    open: (machines, options) => openCephClient(machines, options, execute),
     readAll: (machine) => {
       if (gateway === undefined) throw new RangeError('readAll was called before prepare');
       return listObjects(gateway, machine);
@@ -38,25 +38,25 @@ export function cephObjects(): Vocabulary {
 async function listObjects(gateway: Machine, { name }: Machine): Promise<readonly Json[]> {
   const source = name === CLIENT_MACHINE ? {} : { from_osd: osdOf(name) };
   const list = { do: 'list', pool: POOL, ...source };
-  const { objects } = await askOnce(gateway, list, listSchema, LIST_WITHIN_MS);
+  const { objects } = await requestOnce(gateway, list, listSchema, LIST_WITHIN_MS);
   return objects.map(([written, version]) => [nameSchema.parse(JSON.parse(written)), version]);
 }
 
 /** Runs an operation. Returns the version for a read, and undefined otherwise. */
-async function carryOut(
-  conversation: Conversation,
+async function execute(
+  conversation: JsonConnection,
   { f, value }: Operation,
 ): Promise<number | null | undefined> {
   const [name, version] = z.tuple([nameSchema]).rest(z.int()).parse(value);
   const question = { do: f, pool: POOL, name: JSON.stringify(name) };
   switch (f) {
     case 'write':
-      await askGateway(conversation, { ...question, version }, doneSchema);
+      await requestGateway(conversation, { ...question, version }, doneSchema);
       return undefined;
     case 'read':
-      return (await askGateway(conversation, question, versionSchema)).version;
+      return (await requestGateway(conversation, question, versionSchema)).version;
     case 'delete':
-      await askGateway(conversation, question, doneSchema);
+      await requestGateway(conversation, question, doneSchema);
       return undefined;
     default:
       throw new RangeError(`objects: expected write, read or delete, found ${f}`);

@@ -73,14 +73,14 @@ const UNITS = 'KMGTPE';
  * Options with one value per cluster log channel. A value without a channel applies to all
  * (get_conf_str_map_helper).
  */
-const OF_CHANNELS = /^(mon_cluster_log|clog_to)_/;
+const PER_CHANNEL = /^(mon_cluster_log|clog_to)_/;
 
 /**
  * Normalizes a value as Ceph reads it: `TRUE` is 1, `4Ki` is 4096 for a size, and `.90` is 0.9 for
  * a float option.
  */
-export function inOneSpelling(name: string, said: string): string {
-  const value = OF_CHANNELS.test(name) ? said.replace(/^default=(\S*)$/, '$1') : said;
+export function normalizeValue(name: string, said: string): string {
+  const value = PER_CHANNEL.test(name) ? said.replace(/^default=(\S*)$/, '$1') : said;
   if (name === 'rbd_default_features') return featuresAsNumber(value);
   if (/^true$/i.test(value)) return '1';
   if (/^false$/i.test(value)) return '0';

@@ -55,7 +55,7 @@ function kindBy(byDefault: string): OptionKind {
  * The normalized values that Ceph accepts for each type. For other values it prints "parse error"
  * and uses the default.
  */
-export const TAKEN: Readonly<Record<OptionKind, RegExp>> = {
+export const VALID_VALUES: Readonly<Record<OptionKind, RegExp>> = {
   switch: /^-?\d+$/,
   'whole number': /^-?\d+$/,
   number: /^-?\d+(\.\d+)?(e[+-]?\d+)?$/,
@@ -82,8 +82,8 @@ export const optionRanges = (): readonly (readonly [string, readonly [number, nu
   Object.entries(RANGES);
 
 /** Whether Ceph accepts this value. If not, it uses the default. */
-export function isTaken(option: string, value: string): boolean {
+export function isValidValue(option: string, value: string): boolean {
   const [least, most] = RANGES[option] ?? [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY];
-  const isOfKind = TAKEN[kindOf(option) ?? 'text'].test(value);
+  const isOfKind = VALID_VALUES[kindOf(option) ?? 'text'].test(value);
   return isOfKind && !(Number(value) < least || Number(value) > most);
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { withLeastCopies } from './pool-sizes.ts';
+import { withEffectiveMinSize } from './pool-sizes.ts';
 import { readCephConf } from './read-conf.ts';
 
 const least = (...lines: readonly string[]) =>
-  withLeastCopies(readCephConf(new Map([['ceph.conf', `[global]\n${lines.join('\n')}\n`]])))
+  withEffectiveMinSize(readCephConf(new Map([['ceph.conf', `[global]\n${lines.join('\n')}\n`]])))
     .settings.filter(({ name }) => name === 'osd_pool_default_min_size')
     .map(({ value }) => value);
 

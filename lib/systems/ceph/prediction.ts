@@ -1,9 +1,9 @@
 import { configTexts } from '../../core/config-texts.ts';
-import { type Reading, unexpectedValue } from '../../core/found-setting.ts';
+import { type ParsedConfig, unexpectedValue } from '../../core/found-setting.ts';
 import type { Layers } from '../../core/layers.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { PredictedPart, Prediction } from '../../core/prediction.ts';
-import { isTaken } from './options.ts';
+import { isValidValue } from './options.ts';
 import { daemonSetting, readCephConf } from './read-conf.ts';
 
 /**
@@ -64,7 +64,7 @@ export function predictCephLoss(
 ): Prediction {
   const reading = readCephConf(configTexts(config));
   const knobs = knobsOf(reading);
-  const ways = detection(isToldAtOnce(loss, reading) ? loss : missedLike[loss], knobs);
+  const ways = detection(isReportedAtOnce(loss, reading) ? loss : detectedAs[loss], knobs);
   const [detected = []] = ways.toSorted((one, other) => sum(other, 'maxMs') - sum(one, 'maxMs'));
   const publish = knobs.paxos_propose_interval;
   const parts: readonly PredictedPart[] = [
@@ -79,7 +79,7 @@ export function predictCephLoss(
 }
 
 /** How each failure is detected if refused connections are not reported. */
-const missedLike = {
+const detectedAs = {
   'osd-killed': 'osd-silent',
   'osd-stopped': 'osd-silent',
   'machine-killed': 'machine-silent',
@@ -87,7 +87,7 @@ const missedLike = {
   'machine-silent': 'machine-silent',
 } as const;
 
-function isToldAtOnce(loss: CephLoss, reading: Reading): boolean {
+function isReportedAtOnce(loss: CephLoss, reading: ParsedConfig): boolean {
   const isOn = (name: string) => daemonSetting(reading, 'osd', name)?.value !== '0';
   // Without fast shutdown an OSD always notifies the monitors: OSD::shutdown, src/osd/OSD.cc.
   const saysGoodbye = !isOn('osd_fast_shutdown') || isOn('osd_fast_shutdown_notify_mon');
@@ -153,10 +153,10 @@ type Knobs = Readonly<Record<Knob, number>>;
  * Reads each setting as the daemon that uses it does. Monitors and OSDs both read the grace period,
  * and the longer value counts.
  */
-function knobsOf(reading: Reading): Knobs {
+function knobsOf(reading: ParsedConfig): Knobs {
   const read = (daemon: 'mon' | 'osd', name: Knob): number => {
     const setting = daemonSetting(reading, daemon, name);
-    const isSet = setting !== undefined && isTaken(name, setting.value);
+    const isSet = setting !== undefined && isValidValue(name, setting.value);
     const value = Number(isSet ? setting.value : defaults[name]);
     if (value > 0) return /_(factor|reporters)$/.test(name) ? value : value * 1_000;
     if (setting === undefined) throw new RangeError(`${name}: no default`);

@@ -8,7 +8,7 @@ import { cephFiles } from './files.ts';
 import { ceph } from './index.ts';
 import { cephLosses } from './losses.ts';
 import { CEPH } from './port.ts';
-import { cephPromise } from './promise.ts';
+import { cephGuarantees } from './promise.ts';
 import { cephRecovery } from './recovery.ts';
 
 export const cephProduct: Product = {
@@ -20,15 +20,15 @@ export const cephProduct: Product = {
   losses: cephLosses,
   costs: cephCosts,
   recovery: cephRecovery,
-  promise: cephPromise,
-  processor: { underLoadPercent: 58 },
+  promise: cephGuarantees,
+  cpu: { underLoadPercent: 58 },
   plainStart: {
     what: 'a mini Ceph',
     way: 'mkfs of monitors and OSDs, then the pool',
     // Follows Ceph's manual deployment guide. Each step starts as soon as its dependencies respond.
     topology: fromScratch,
     prepared: 'in the image',
-    boundMs: 8_000,
+    limitMs: 8_000,
   },
 };
 

@@ -1,4 +1,4 @@
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import { named } from '../../core/target.ts';
 import {
   between,
@@ -12,7 +12,7 @@ import {
   serviceOf,
   stallingDisk,
   stopping,
-  whoIs,
+  withRole,
 } from '../../faults/moves.ts';
 import {
   noPhantoms,
@@ -26,17 +26,17 @@ import { objects } from '../../workloads/objects.ts';
 import { ceph } from './index.ts';
 
 /** Ceph's guarantees, limited to those that its suites verify. */
-export const cephPromise: Promised = {
+export const cephGuarantees: ProductPromise = {
   usual: () => ({
     topology: ceph(),
     workloads: [objects({ ratePerSecond: 50 }), block({ ratePerSecond: 20 })],
   }),
   hosts: 'osd',
   moves: [
-    killing(serviceOf('osd', whoIs('primary')), between(3, 10)),
-    stopping(serviceOf('osd', whoIs('replica')), between(3, 10)),
-    killing(whoIs('primary'), between(8, 16)),
-    pausing(serviceOf('osd', whoIs('replica')), between(2, 20)),
+    killing(serviceOf('osd', withRole('primary')), between(3, 10)),
+    stopping(serviceOf('osd', withRole('replica')), between(3, 10)),
+    killing(withRole('primary'), between(8, 16)),
+    pausing(serviceOf('osd', withRole('replica')), between(2, 20)),
     cuttingPower(oneMachine, between(8, 20)),
     isolating(oneMachine, between(8, 20)),
     stallingDisk(oneMachine, between(1, 10)),

@@ -1,17 +1,22 @@
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
-import { rightPlace } from './known-names.ts';
-import { inOneSpelling } from './one-spelling.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
+import { correctSections } from './known-names.ts';
+import { normalizeValue } from './one-spelling.ts';
 
 /**
  * Parses ceph.conf as src/common/ConfUtils.cc does. Spaces, dashes and underscores in names are
  * equivalent. # and ; start a comment anywhere in a line. A backslash escapes the next character or
  * continues the line.
  */
-export function readCephConf(texts: Texts, file = 'ceph.conf'): Reading {
-  const notUnderstood: NotUnderstood[] = [];
+export function readCephConf(texts: ConfigTexts, file = 'ceph.conf'): ParsedConfig {
+  const notUnderstood: ParseProblem[] = [];
   // Settings before the first [section] are global (16.2.15, `ceph-conf --lookup`).
   let section: string | undefined = 'global';
-  const settings = joinedLines(texts.get(file) ?? '').flatMap(([text, line]): FoundSetting[] => {
+  const settings = joinedLines(texts.get(file) ?? '').flatMap(([text, line]): ParsedSetting[] => {
     const refuse = (why: string): [] => {
       notUnderstood.push({ file, line, why });
       return [];
@@ -26,18 +31,18 @@ export function readCephConf(texts: Texts, file = 'ceph.conf'): Reading {
     if (written === '') return refuse('expected a line like name = value');
     if (section === undefined) return refuse('a setting below an invalid [section] line');
     const name = written.trim().replaceAll(/[\s-]+/g, '_');
-    const meant = inOneSpelling(name, unquoted(value));
-    const place = rightPlace(section, name);
+    const meant = normalizeValue(name, unquoted(value));
+    const place = correctSections(section, name);
     // The setting has no effect in this section. It gets a different name, so that no other code
     // treats it as effective.
-    const away = place === undefined ? '' : ` outside of ${place}`;
+    const misplaced = place === undefined ? '' : ` outside of ${place}`;
     return [
       {
         file,
         line,
         section,
-        written: `${written.trim()}${away}`,
-        name: `${name}${away}`,
+        written: `${written.trim()}${misplaced}`,
+        name: `${name}${misplaced}`,
         value: meant,
       },
     ];
@@ -50,10 +55,10 @@ export function readCephConf(texts: Texts, file = 'ceph.conf'): Reading {
  * last occurrence wins.
  */
 export function daemonSetting(
-  { settings }: Reading,
+  { settings }: ParsedConfig,
   daemon: 'mon' | 'osd' | 'mgr',
   name: string,
-): FoundSetting | undefined {
+): ParsedSetting | undefined {
   const named = settings.filter((one) => one.name === name);
   const of = (section: string) => named.findLast((one) => one.section === section);
   return of(daemon) ?? of('global');

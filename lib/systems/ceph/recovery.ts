@@ -1,4 +1,4 @@
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import type { Recovery } from '../../core/recovery.ts';
 import { CEPH } from './port.ts';
 
@@ -8,7 +8,7 @@ const MONITORS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-confi
 /** Adds a setting to [global], because both monitors and OSDs must read it. */
 const addToGlobal =
   (name: string) =>
-  (texts: Texts, value: string): Texts =>
+  (texts: ConfigTexts, value: string): ConfigTexts =>
     new Map(texts).set(
       'ceph.conf',
       (texts.get('ceph.conf') ?? '').replace(/^\s*\[global\].*/m, `$&\n${name} = ${value}`),

@@ -1,4 +1,4 @@
-import type { ForAll } from '../../core/file-kind.ts';
+import type { TranslatedFile } from '../../core/file-kind.ts';
 import { isKnownOption } from './known-names.ts';
 import { readCephConf, withWholeLines } from './read-conf.ts';
 
@@ -6,14 +6,14 @@ import { readCephConf, withWholeLines } from './read-conf.ts';
  * The sections that the daemons and clients of a run read: their own name, their type, and
  * [global].
  */
-const READ = /^(global|(mon|mgr)(\.ceph-[1-3])?|osd(\.[1-3])?|client(\.admin)?)$/;
+const USED_SECTIONS = /^(global|(mon|mgr)(\.ceph-[1-3])?|osd(\.[1-3])?|client(\.admin)?)$/;
 
 /**
  * Adapts a ceph.conf for a run. Removes the sections of daemons that no machine of a run has, such
  * as `[client.rgw.stor1]`. Also removes settings that Ceph has dropped: Ceph silently ignores them,
  * but the image rejects unknown names as possible typos.
  */
-export function translateConf(given: string): ForAll {
+export function translateConf(given: string): TranslatedFile {
   // Join continued lines first. Otherwise the continuation of a removed line would be read as a
   // line of its own.
   const text = withWholeLines(given);
@@ -25,9 +25,11 @@ export function translateConf(given: string): ForAll {
   });
   const strange = heads
     .map((head, at) => ({ ...head, end: heads[at + 1]?.index ?? lines.length }))
-    .filter(({ name }) => !READ.test(name));
+    .filter(({ name }) => !USED_SECTIONS.test(name));
   for (const { index, end } of strange) lines.fill('', index, end);
-  const dropped = settings.filter((one) => READ.test(one.section) && !isKnownOption(one.name));
+  const dropped = settings.filter(
+    (one) => USED_SECTIONS.test(one.section) && !isKnownOption(one.name),
+  );
   for (const { line } of dropped) lines[line - 1] = '';
   return {
     text: lines.join('\n'),

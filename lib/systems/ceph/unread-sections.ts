@@ -1,12 +1,12 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { nearest } from '../../core/nearest.ts';
 
 /** The daemon and client types (src/common/entity_name.cc). Section names must match exactly. */
 const KINDS = ['global', 'mon', 'mgr', 'osd', 'mds', 'client', 'auth'];
 
 /** Warns about sections that Ceph never reads, such as `[osds]` or `[Global]`. */
-export function unreadSections(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function unreadSections(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const unread = settings.filter(({ section }) => !KINDS.includes(section.split('.')[0] ?? ''));
   return [...Map.groupBy(unread, ({ section }) => section)].flatMap(([section, [setting]]) => {
     if (setting === undefined) return [];

@@ -1,8 +1,8 @@
 import { ignored, type ValueKind } from '../../core/value-kind.ts';
-import { isTaken, kindOf, type OptionKind, optionRanges, TAKEN } from './options.ts';
+import { isValidValue, kindOf, type OptionKind, optionRanges, VALID_VALUES } from './options.ts';
 
 const kind = (of: OptionKind, expected: string): ValueKind => ({
-  ...{ isOf: (name) => kindOf(name) === of, takes: TAKEN[of] },
+  ...{ isOf: (name) => kindOf(name) === of, takes: VALID_VALUES[of] },
   ...{ expected, otherwise: ignored },
 });
 
@@ -17,7 +17,7 @@ export const cephValues: readonly ValueKind[] = [
   },
   ...optionRanges().map(
     ([name, [least, most]]): ValueKind => ({
-      ...{ isOf: (one) => one === name, takes: { test: (value) => isTaken(name, value) } },
+      ...{ isOf: (one) => one === name, takes: { test: (value) => isValidValue(name, value) } },
       ...{
         expected: `a number ${most < Number.MAX_SAFE_INTEGER ? `from ${least} to ${most}` : `of at least ${least}`}`,
         otherwise: ignored,

@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { monotonicClock } from '../../core/clock.ts';
-import { askGateway } from '../../core/gateway.ts';
-import { type Conversation, converse } from '../../core/json-conversation.ts';
+import { requestGateway } from '../../core/gateway.ts';
+import { connectJsonLines, type JsonConnection } from '../../core/json-conversation.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
 import { CLIENT_MACHINE, GATEWAY_PORT, MON_STATUS_PORT } from './port.ts';
 
 /** A machine that does not report its status within this time counts as unreachable. */
-const ANSWER_WITHIN_MS = 500;
+const POLL_TIMEOUT_MS = 500;
 
 const monSchema = z.object({
   state: z.string(),
@@ -35,31 +35,31 @@ const healthSchema = z.object({
 export const watchCeph = (machine: Machine): Watcher =>
   machine.name === CLIENT_MACHINE
     ? watcher(
-        () => converse(machine, GATEWAY_PORT, ANSWER_WITHIN_MS),
-        async (asked) => healthOf(await askGateway(asked, { do: 'health' }, healthSchema)),
+        () => connectJsonLines(machine, GATEWAY_PORT, POLL_TIMEOUT_MS),
+        async (asked) => healthOf(await requestGateway(asked, { do: 'health' }, healthSchema)),
       )
     : watcher(
-        () => converse(machine, MON_STATUS_PORT, ANSWER_WITHIN_MS),
+        () => connectJsonLines(machine, MON_STATUS_PORT, POLL_TIMEOUT_MS),
         async (asked) => roleOf(monSchema.parse(await asked.ask({}))),
       );
 
 /** Reuses a connection as long as it responds in time. */
 function watcher(
-  connect: () => Promise<Conversation>,
-  look: (conversation: Conversation) => Promise<Observation>,
+  connect: () => Promise<JsonConnection>,
+  poll: (conversation: JsonConnection) => Promise<Observation>,
 ): Watcher {
-  let conversation: Conversation | undefined;
+  let conversation: JsonConnection | undefined;
   const drop = () => {
     conversation?.close();
     conversation = undefined;
   };
   const ask = async (): Promise<Observation> => {
     if (conversation === undefined || conversation.closed) conversation = await connect();
-    return look(conversation);
+    return poll(conversation);
   };
   return {
     observe: async () => {
-      const answer = await within(monotonicClock, ANSWER_WITHIN_MS, ask()).catch(
+      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, ask()).catch(
         () => 'late' as const,
       );
       if (answer !== 'late') return answer.value;

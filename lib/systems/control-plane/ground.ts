@@ -1,13 +1,13 @@
 import { virtualAddress } from '../edge/names.ts';
 import { API_PORT } from '../keystone/names.ts';
 import { issueToken } from '../keystone/token.ts';
-import type { Ground } from '../openstack/ground.ts';
+import type { Infrastructure } from '../openstack/ground.ts';
 
 /** The account in images/galera/accounts.sql that has all privileges. */
 const ACCOUNT = 'blackstart:blackstart';
 
 /** The infrastructure that the control plane provides to the other OpenStack services. */
-export const ground: Ground = {
+export const infrastructure: Infrastructure = {
   systems: ['galera', 'rabbitmq', 'memcached', 'keystone', 'edge'],
   broker: 'rabbitmq',
   api: (machine) => virtualAddress(machine),

@@ -17,7 +17,7 @@ import { MEMCACHED_PORT } from '../memcached/port.ts';
 import { OPENSTACK, openstack } from '../openstack/index.ts';
 import { rabbitmq } from '../rabbitmq/index.ts';
 import { redisSentinel } from '../redis/index.ts';
-import { ground } from './ground.ts';
+import { infrastructure } from './ground.ts';
 import { type ControlPlaneOptions, optionsSchema } from './options.ts';
 
 export type { ControlPlaneOptions };
@@ -62,7 +62,14 @@ function controllersTogether({
   ];
   const cloud =
     services === 'all'
-      ? [openstack({ controllers, overlays: layers(OPENSTACK), ground, instanceHa })]
+      ? [
+          openstack({
+            controllers,
+            overlays: layers(OPENSTACK),
+            ground: infrastructure,
+            instanceHa,
+          }),
+        ]
       : [];
   const controllersAlone = together(
     { name: 'control-plane', machine: 'controller' },

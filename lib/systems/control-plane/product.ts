@@ -9,7 +9,7 @@ export const controlPlaneProduct: Product = {
   usualMs: { cluster: 100_000, rejoin: 12_000 },
   promise: controlPlanePromise,
   // Under the load of its suites: 115 to 125 % on a host that takes 2.2 times as long as the reference.
-  processor: { underLoadPercent: 55, idleAtMostPercent: 40 },
+  cpu: { underLoadPercent: 55, idleAtMostPercent: 40 },
   // 130 % on a host that takes 1.5 times as long.
-  processorOfLarger: { [OPENSTACK]: { underLoadPercent: 88, idleAtMostPercent: 80 } },
+  cpuOfLarger: { [OPENSTACK]: { underLoadPercent: 88, idleAtMostPercent: 80 } },
 };

@@ -1,15 +1,15 @@
 import { seconds } from '../../core/duration.ts';
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import { all } from '../../core/target.ts';
 import {
   between,
   cuttingPower,
-  cuttingPowerUntilEachReturns,
+  cuttingPowerWithStaggeredReturn,
   group,
   killing,
   oneMachine,
   serviceOf,
-  whoIs,
+  withRole,
 } from '../../faults/moves.ts';
 import {
   noPhantoms,
@@ -25,16 +25,16 @@ import { tokens } from '../../workloads/tokens.ts';
 import { controlPlane } from './index.ts';
 
 /** The guarantees that its suites verify, and no others. */
-export const controlPlanePromise: Promised = {
+export const controlPlanePromise: ProductPromise = {
   usual: () => ({ topology: controlPlane({}), workloads: cloud }),
   moves: [
-    cuttingPower(whoIs('primary', 'edge'), between(8, 20)),
+    cuttingPower(withRole('primary', 'edge'), between(8, 20)),
     cuttingPower(oneMachine, between(8, 20)),
-    killing(serviceOf('mariadb', whoIs('primary', 'edge')), between(2, 6)),
-    killing(serviceOf('rabbitmq', whoIs('primary', 'rabbitmq')), between(2, 6)),
-    killing(serviceOf('redis', whoIs('primary', 'redis')), between(12, 16)),
-    killing(serviceOf('haproxy', whoIs('primary', 'edge')), between(2, 6)),
-    cuttingPowerUntilEachReturns(group(all({ of: 'edge' })), between(3, 8)),
+    killing(serviceOf('mariadb', withRole('primary', 'edge')), between(2, 6)),
+    killing(serviceOf('rabbitmq', withRole('primary', 'rabbitmq')), between(2, 6)),
+    killing(serviceOf('redis', withRole('primary', 'redis')), between(12, 16)),
+    killing(serviceOf('haproxy', withRole('primary', 'edge')), between(2, 6)),
+    cuttingPowerWithStaggeredReturn(group(all({ of: 'edge' })), between(3, 8)),
   ],
   expect: [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never],
   timing: { steadyMs: seconds(2), recoverWithinMs: seconds(120), observeEveryMs: 250 },

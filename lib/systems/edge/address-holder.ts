@@ -1,11 +1,11 @@
 import type { Machine } from '../../core/machine.ts';
-import type { Vantage } from '../../core/network.ts';
+import type { NetworkObserver } from '../../core/network.ts';
 import { type VirtualAddress, virtualAddress } from './names.ts';
 
 const DATAGRAM = { count: 1, gapMs: 0, bytes: 24 } as const;
 
 /** Determines, from inside a machine's network, whether the machine owns a virtual IP. */
-export interface HoldWatch {
+export interface VipOwnership {
   /** Rejects if the machine's agent does not respond. */
   holds(): Promise<boolean>;
 }
@@ -17,7 +17,7 @@ export interface HoldWatch {
 const TOKENS = 0xed6e_0000;
 
 /** The number of polls after which the datagrams that other machines received are discarded. */
-const SWEEP_EVERY = 50;
+const DISCARD_EVERY = 50;
 
 let watches = 0;
 
@@ -29,22 +29,22 @@ let watches = 0;
  * Otherwise the datagram goes to the owner of the virtual IP. Those datagrams are discarded
  * regularly, so that they do not pile up.
  */
-export function watchHold(
+export function watchVipOwnership(
   machine: Machine,
   all: readonly Machine[],
   which: VirtualAddress,
-): HoldWatch {
+): VipOwnership {
   watches += 1;
   const token = TOKENS + watches;
-  const virtual: Vantage = { ...machine.vantage, address: virtualAddress(machine, which) };
+  const virtual: NetworkObserver = { ...machine.vantage, address: virtualAddress(machine, which) };
   const others = all.filter(({ name }) => name !== machine.name);
-  let looks = 0;
+  let polls = 0;
   return {
     holds: async () => {
       const { vantage } = machine;
       await vantage.send(virtual, { ...DATAGRAM, token });
-      looks += 1;
-      const swept = looks % SWEEP_EVERY === 0 ? others : [];
+      polls += 1;
+      const swept = polls % DISCARD_EVERY === 0 ? others : [];
       const [heard] = await Promise.all([
         vantage.heard(token),
         ...swept.map((other) => other.vantage.heard(token)),

@@ -1,12 +1,15 @@
-import type { ForAll } from '../../core/file-kind.ts';
-import { definitionsInPlace } from './keepalived-definitions.ts';
+import type { TranslatedFile } from '../../core/file-kind.ts';
+import { definitionExpander } from './keepalived-definitions.ts';
 import { withoutMisspelt } from './misspelt-blocks.ts';
 import { readKeepalived } from './read-keepalived.ts';
 import { withoutRepeatedText } from './repeated-blocks.ts';
 
 /** Translates a text as keepalived interprets it, and reports the original line numbers. */
-export function asKeepalivedReads(text: string, translate: (text: string) => ForAll): ForAll {
-  const lines = definitionsInPlace()(text);
+export function translatePreprocessed(
+  text: string,
+  translate: (text: string) => TranslatedFile,
+): TranslatedFile {
+  const lines = definitionExpander()(text);
   const plain = withoutRepeatedText(lines.map((one) => one.text));
   // If a } is missing, blocks are misplaced rather than misspelled.
   const { notUnderstood } = readKeepalived(new Map([['keepalived.conf', plain]]));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bareTimes } from './bare-times.ts';
+import { unitlessTimes } from './bare-times.ts';
 import { readHaproxyInEffect } from './haproxy-in-effect.ts';
 
 const textsWith = (client: string) =>
@@ -13,7 +13,9 @@ const textsWith = (client: string) =>
 function found(client: string, before?: string): readonly string[] {
   const texts = textsWith(client);
   const beside = before === undefined ? {} : { before: textsWith(before) };
-  return bareTimes(readHaproxyInEffect(texts).settings, texts, beside).map(({ words }) => words);
+  return unitlessTimes(readHaproxyInEffect(texts).settings, texts, beside).map(
+    ({ words }) => words,
+  );
 }
 
 test.each([

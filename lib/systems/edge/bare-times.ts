@@ -1,6 +1,6 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { Beside } from '../../core/file-kind.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { CaveatContext } from '../../core/file-kind.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { readHaproxyInEffect } from './haproxy-in-effect.ts';
 import { isHaproxyTime } from './read-haproxy.ts';
 import { amountOf, HAPROXY_TIMES } from './units.ts';
@@ -10,8 +10,8 @@ import { writtenTime } from './written-time.ts';
  * Below these limits, a number without a unit was probably not meant as milliseconds. Idle timeouts
  * have a higher limit.
  */
-const LEAST_MS = 100;
-const LEAST_IDLE_MS = 1_000;
+const MIN_PLAUSIBLE_MS = 100;
+const MIN_PLAUSIBLE_IDLE_MS = 1_000;
 
 const IDLE = /^timeout (client|server|tunnel)$/;
 
@@ -19,10 +19,10 @@ const IDLE = /^timeout (client|server|tunnel)$/;
  * Warns about times without a unit that were probably meant in seconds, or in the baseline's unit.
  * HAProxy assumes milliseconds.
  */
-export function bareTimes(
-  settings: readonly FoundSetting[],
-  texts: Texts,
-  { before }: Beside,
+export function unitlessTimes(
+  settings: readonly ParsedSetting[],
+  texts: ConfigTexts,
+  { before }: CaveatContext,
 ): readonly Caveat[] {
   const earlier = before === undefined ? [] : readHaproxyInEffect(before).settings;
   const found = settings.flatMap((setting): readonly Caveat[] => {
@@ -33,7 +33,7 @@ export function bareTimes(
     if (digits === undefined || unit !== '' || Number(digits) === 0) return [];
     const was = earlier.find((one) => one.section === section && one.name === name);
     const meant = before && was && unitMeant(digits, writtenIn(was, before));
-    const isLittle = Number(digits) < (IDLE.test(name) ? LEAST_IDLE_MS : LEAST_MS);
+    const isLittle = Number(digits) < (IDLE.test(name) ? MIN_PLAUSIBLE_IDLE_MS : MIN_PLAUSIBLE_MS);
     if (meant === undefined && !isLittle) return [];
     const words = `haproxy interprets ${name} ${digits} as ${digits} ms; did you mean ${digits}${meant ?? 's'}?`;
     return [{ setting, words }];
@@ -48,7 +48,7 @@ interface Written {
 }
 
 /** A time as its author wrote it. */
-function writtenIn(setting: FoundSetting, texts: Texts): Written {
+function writtenIn(setting: ParsedSetting, texts: ConfigTexts): Written {
   const [, digits, unit] = /^(\d+)([a-z]*)/.exec(writtenTime(setting, texts)) ?? [];
   return { digits, unit };
 }

@@ -1,7 +1,7 @@
-import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
+import { isLess, whyUntestable } from '../../core/beyond-runs.ts';
 import { amountOf, NGINX_SIZES } from './units.ts';
 
-export const beyondNginxRuns: typeof inBytes = (name, values, section) =>
+export const untestedNginxSettings: typeof inBytes = (name, values, section) =>
   inBytes(
     name,
     values.map((value) => String(amountOf(value, NGINX_SIZES, ''))),
@@ -12,7 +12,7 @@ export const beyondNginxRuns: typeof inBytes = (name, values, section) =>
  * In a run, nginx responds with `return`, in a phase before limits and upstreams
  * (nginx.org/en/docs/dev/development_guide.html).
  */
-const inBytes = whyBeyondRuns([
+const inBytes = whyUntestable([
   {
     names: /^limit_(req|conn)(_zone|_dry_run)?$/,
     why: 'runs do not have your production traffic, and requests above this limit are rejected',

@@ -1,23 +1,23 @@
 import type { FileKind } from '../../core/file-kind.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { advertCaveats } from './advert-times.ts';
-import { bareTimes } from './bare-times.ts';
-import { cutTimes } from './cut-times.ts';
+import { unitlessTimes } from './bare-times.ts';
+import { multiUnitTimes } from './cut-times.ts';
 import { listeningCaveats } from './haproxy-listening.ts';
 import { ignoredLines } from './ignored-lines.ts';
-import { furtherAddresses, invalidAddresses } from './invalid-addresses.ts';
+import { extraAddresses, invalidAddresses } from './invalid-addresses.ts';
 import { keptSessions } from './kept-sessions.ts';
 import { misdirectedChecks } from './misdirected-checks.ts';
 import { missingTimeouts } from './missing-timeouts.ts';
 import { blockCaveats } from './misspelt-blocks.ts';
-import { newHeaders } from './new-headers.ts';
+import { newProxyHeaders } from './new-headers.ts';
 import { clearedCaveats } from './passed-over.ts';
 import { repeatedCaveats } from './repeated-blocks.ts';
 import { scriptCaveats } from './script-names.ts';
 import { slowerChecks } from './slower-checks.ts';
 import { slowerUpstreams } from './slower-upstreams.ts';
 import { strictCaveats } from './strict-vrrp.ts';
-import { versionLists } from './version-lists.ts';
+import { versionListChecks } from './version-lists.ts';
 import { weakWeights } from './weak-weights.ts';
 import { weakerChecks } from './weaker-checks.ts';
 
@@ -28,11 +28,11 @@ export const haproxyCaveats: Caveats = (settings, texts, beside) => [
   ...listeningCaveats(texts),
   ...missingTimeouts(texts),
   ...ignoredLines(texts),
-  ...bareTimes(settings, texts, beside),
+  ...unitlessTimes(settings, texts, beside),
   ...misdirectedChecks(texts),
-  ...versionLists(texts),
-  ...newHeaders(texts, beside.before, beside.plainPorts?.()),
-  ...cutTimes(texts),
+  ...versionListChecks(texts),
+  ...newProxyHeaders(texts, beside.before, beside.plainPorts?.()),
+  ...multiUnitTimes(texts),
   ...weakerChecks(texts, beside.before),
   ...keptSessions(texts, beside.before),
   ...slowerChecks(texts, beside.before),
@@ -47,14 +47,14 @@ export const keepalivedCaveats: Caveats = (settings, texts, { machines }) => [
   ...blockCaveats(settings),
   ...(hasConditions(texts) ? [] : scriptCaveats(settings)),
   ...invalidAddresses(settings),
-  ...furtherAddresses(settings),
+  ...extraAddresses(settings),
 ];
 
 /**
  * Whether there are conditional lines, such as `@high priority 170`. A setting that seems missing
  * may be among them.
  */
-const hasConditions = (texts: Texts): boolean =>
+const hasConditions = (texts: ConfigTexts): boolean =>
   [...texts.values()].some((text) => /^\s*@\w/m.test(text));
 
 export const nginxCaveats: Caveats = (_, texts, { before }) => slowerUpstreams(texts, before);

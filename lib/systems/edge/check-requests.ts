@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 const SEND = /^send(?: (?:meth|uri|ver) \S+)+$/;
 
@@ -7,7 +7,7 @@ const SEND = /^send(?: (?:meth|uri|ver) \S+)+$/;
  * httpchk` becomes `option httpchk GET /`. Checks with headers, a body or several requests are
  * unchanged.
  */
-export function withOneCheckRequest(settings: readonly FoundSetting[]): readonly FoundSetting[] {
+export function withOneCheckRequest(settings: readonly ParsedSetting[]): readonly ParsedSetting[] {
   const [send, ...more] = settings.filter(
     ({ name, value }) => name === 'http-check' && /^(send|connect)\b/.test(value),
   );

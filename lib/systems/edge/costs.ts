@@ -33,10 +33,10 @@ function edgeLossOf({ service, how, role }: Loss): EdgeLoss | undefined {
   if (service === KEEPALIVED) return how === 'leaves' ? 'holder-stopped' : undefined;
   if (service !== undefined) return undefined;
   if (role === 'replica') return how === 'silent' ? 'backend-silent' : 'backend-killed';
-  const holder = {
+  const master = {
     dies: 'holder-killed',
     silent: 'holder-silent',
     leaves: 'holder-stopped',
   } as const;
-  return holder[how];
+  return master[how];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cutTimes } from './cut-times.ts';
+import { multiUnitTimes } from './cut-times.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
 const withTime = (time: string) =>
@@ -16,7 +16,7 @@ test.each([
 ])('HAProxy interprets %s as %s', (written, taken) => {
   const texts = withTime(written);
   expect(readHaproxy(texts).settings).toEqual(readHaproxy(withTime(taken)).settings);
-  expect(cutTimes(texts).map(({ words }) => words)).toEqual([
+  expect(multiUnitTimes(texts).map(({ words }) => words)).toEqual([
     expect.stringContaining(`timeout server ${written} as ${taken}`),
     expect.stringContaining(`inter ${written} as ${taken}`),
   ]);
@@ -25,6 +25,6 @@ test.each([
 test.each(['90s', '500ms', '5000', '10x'])(
   '%s has at most one unit and gives no warning',
   (time) => {
-    expect(cutTimes(withTime(time))).toEqual([]);
+    expect(multiUnitTimes(withTime(time))).toEqual([]);
   },
 );

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { haproxyDoors, nginxDoors } from './doors.ts';
+import { haproxyListenAddresses, nginxListenAddresses } from './doors.ts';
 
-const shown = (doors: ReturnType<typeof haproxyDoors>) =>
+const shown = (doors: ReturnType<typeof haproxyListenAddresses>) =>
   doors.map(({ of, at, isForAdmin }) => [
     of,
     at.map(({ address, isLocal }) => `${address}${isLocal ? ' (local)' : ''}`).join(' '),
@@ -24,7 +24,7 @@ listen stats
   bind 127.0.0.1:9000
   stats enable
 `;
-  expect(shown(haproxyDoors(new Map([['haproxy.cfg', text]])))).toEqual([
+  expect(shown(haproxyListenAddresses(new Map([['haproxy.cfg', text]])))).toEqual([
     ['database', '127.0.0.1:3306 (local) 10.0.0.9:3306 /run/database.sock (local)'],
     ['web', '[::1]:80 (local)'],
     ['stats', '127.0.0.1:9000 (local)', 'admin'],
@@ -33,7 +33,7 @@ listen stats
 
 describe('nginx has a listener for each server name', () => {
   const doorsOf = (http: string) =>
-    shown(nginxDoors(new Map([['nginx.conf', `http { ${http} }`]])));
+    shown(nginxListenAddresses(new Map([['nginx.conf', `http { ${http} }`]])));
 
   test('with all its addresses', () => {
     const web = 'server { server_name a; listen 127.0.0.1:80; }';

@@ -1,5 +1,5 @@
-import { addressOf, type Door } from '../../core/door.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import { addressOf, type ConfiguredListener } from '../../core/door.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { listenersIn } from './listeners.ts';
 import { type Statement, statementsIn } from './nginx-statements.ts';
 import { readHaproxy } from './read-haproxy.ts';
@@ -8,7 +8,7 @@ import { readHaproxy } from './read-haproxy.ts';
  * The listeners of every frontend and listen section, by name. One without servers is an admin
  * page.
  */
-export const haproxyDoors = (texts: Texts): readonly Door[] =>
+export const haproxyListenAddresses = (texts: ConfigTexts): readonly ConfiguredListener[] =>
   listenersIn(readHaproxy(texts)).map(({ section, binds, backends }) => ({
     of: section.replace(/^\w+ /, ''),
     at: binds.flatMap((setting) =>
@@ -24,7 +24,7 @@ const FILE = 'nginx.conf';
 /**
  * nginx's listeners, grouped by server_name. A server without `listen` listens on every address.
  */
-export function nginxDoors(texts: Texts): readonly Door[] {
+export function nginxListenAddresses(texts: ConfigTexts): readonly ConfiguredListener[] {
   const servers = serversIn(statementsIn(texts.get(FILE) ?? '') ?? []);
   const nameOf = (server: Statement) => valuesOf(server, 'server_name').join(' ');
   return [...Map.groupBy(servers, nameOf)].map(([name, same]) => {

@@ -1,11 +1,11 @@
-import type { Effective } from '../../core/effective.ts';
+import type { EffectiveSettingsSource } from '../../core/effective.ts';
 
 /**
  * HAProxy and nginx do not report their effective settings, but they log the lines that they
  * ignore. images/edge does not start keepalived with a keyword that it would ignore.
  */
-export const edgeEffective: Effective = {
-  passesOver: new RegExp(
+export const edgeEffective: EffectiveSettingsSource = {
+  ignoredInLog: new RegExp(
     [
       // [WARNING]  (9) : config : 'option forwardfor' ignored for frontend 'f' as it requires HTTP mode.
       /config : (.+?) (?:will be )?ignored for /,

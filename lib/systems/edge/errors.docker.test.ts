@@ -59,8 +59,8 @@ async function ask(
   to: RequestsTo,
   { lane = 0, timeoutMs = 1_000, meanwhile = async () => undefined as unknown } = {},
 ): Promise<Outcome> {
-  const lanes = { clock: monotonicClock, lane, timeoutMs, settings: { to } };
-  await using client = edgeRequests.open(machines, lanes);
+  const clients = { clock: monotonicClock, lane, timeoutMs, settings: { to } };
+  await using client = edgeRequests.open(machines, clients);
   const [outcome] = await Promise.all([client.invoke({ f: 'get', value: null }), meanwhile()]);
   return outcome;
 }
@@ -68,14 +68,14 @@ async function ask(
 const stopAll = (name: string) =>
   Promise.all(servicesNamed(name).map((service) => service.stop({ withinMs: WITHIN_MS })));
 
-const everybody = ['edge-1', 'edge-2', 'edge-3'];
+const allMachines = ['edge-1', 'edge-2', 'edge-3'];
 
 test('a response names the backend and the HAProxy that it came through', async () => {
   const outcome = await ask('virtual-address');
   expect(outcome).toMatchObject({
     type: 'ok',
     machine: 'edge-1',
-    value: { status: 200, expected: everybody, backend: expect.stringMatching(/^edge-[123]$/) },
+    value: { status: 200, expected: allMachines, backend: expect.stringMatching(/^edge-[123]$/) },
   });
   expect(await ask('each-machine', { lane: 1 })).toMatchObject({ type: 'ok', machine: 'edge-2' });
   expect(await ask('each-backend', { lane: 2 })).toMatchObject({
@@ -114,7 +114,7 @@ test('a server that accepts a request and is then marked DOWN: it may have been 
     },
     { clock: monotonicClock, withinMs: WITHIN_MS },
   );
-  const asked = everybody.map(() => ask('each-machine', { timeoutMs: 8_000 }));
+  const asked = allMachines.map(() => ask('each-machine', { timeoutMs: 8_000 }));
   const outcomes = await Promise.all(asked);
   await silence;
   await nginx?.start();
@@ -146,7 +146,7 @@ test('a 503 from HAProxy itself: no server received the request', async () => {
   expect(outcome).toMatchObject({
     type: 'fail',
     machine: 'edge-1',
-    value: { backend: null, status: 503, expected: everybody },
+    value: { backend: null, status: 503, expected: allMachines },
   });
 });
 

@@ -1,10 +1,10 @@
-import { type FileKind, ownedNames } from '../../core/file-kind.ts';
-import { beyondNginxRuns } from './beyond-runs.ts';
+import { type FileKind, hostSpecificNames } from '../../core/file-kind.ts';
+import { untestedNginxSettings } from './beyond-runs.ts';
 import { haproxyCaveats, keepalivedCaveats, nginxCaveats } from './caveats.ts';
-import { haproxyDoors, nginxDoors } from './doors.ts';
+import { haproxyListenAddresses, nginxListenAddresses } from './doors.ts';
 import { haproxyChecker } from './haproxy-checker.ts';
 import { readHaproxyInEffect } from './haproxy-in-effect.ts';
-import { idleTimes } from './idle-times.ts';
+import { untestedIdleTimeouts } from './idle-times.ts';
 import { orderOfHaproxy, orderOfKeepalived, orderOfNginx } from './in-order.ts';
 import { keepalivedChecker } from './keepalived-checker.ts';
 import { readKeepalivedInEffect } from './keepalived-in-effect.ts';
@@ -31,14 +31,14 @@ const haproxy: FileKind = {
   inOrder: orderOfHaproxy,
   values: haproxyValues,
   caveats: haproxyCaveats,
-  doors: (_, texts) => haproxyDoors(texts),
-  beyondRuns: idleTimes,
-  isOneWhole: true,
-  endsAtBadLine: true,
+  listeners: (_, texts) => haproxyListenAddresses(texts),
+  untestable: untestedIdleTimeouts,
+  isInterdependent: true,
+  failsOnBadLine: true,
   // "will not start (no listener)" (2.6.12, `haproxy -c`).
   whenEmpty: 'haproxy does not start: it has no listener',
   // "Missing LF on last line, file might have been truncated", whatever the line contains (2.6.12, `haproxy -c`).
-  endsAtUnended: /^/,
+  failsWithoutFinalNewline: /^/,
   inFolder: /^haproxy\.cfg$/,
   alone: /^haproxy\.cfg$/,
   homes: ['haproxy'],
@@ -49,7 +49,7 @@ const haproxy: FileKind = {
     return isIts && all.includes(`${folder}haproxy.cfg`) ? 'haproxy.cfg' : undefined;
   },
   joins: true,
-  telltale: /^\s*(frontend|backend|listen|defaults)\b/m,
+  signature: /^\s*(frontend|backend|listen|defaults)\b/m,
   translate: translateHaproxy,
   owned: ({ name, written, value }) => {
     if (name === 'bind') return { key: name, value: value.split(' ')[0] ?? '' };
@@ -67,14 +67,14 @@ const haproxy: FileKind = {
 };
 
 /** The keepalived settings that may differ between machines. */
-const OF_MACHINE =
+const PER_MACHINE =
   /^(priority|advert_int|state|router_id|unicast_src_ip|mcast_src_ip|notification_email_from|smtp_helo_name)$/;
 
 /**
  * Adverts are dropped if one of these differs: "received an invalid passwd!"
  * (keepalived/vrrp/vrrp.c).
  */
-const HEARD_BY = /^(virtual_router_id|auth_type|auth_pass|vrrp_version|version)$/;
+const MUST_MATCH = /^(virtual_router_id|auth_type|auth_pass|vrrp_version|version)$/;
 
 const keepalived: FileKind = {
   program: 'keepalived.conf',
@@ -92,12 +92,12 @@ const keepalived: FileKind = {
   deployed: (path) => /^keepalived\/(keepalived\.conf)$/.exec(path)?.[1],
   inserts: { home: '/etc/keepalived', find: includesOfKeepalived },
   ofHarness: HARNESS_LINES,
-  ofMachine: ({ section, name }) => OF_MACHINE.test(name) || /\bunicast_peer$/.test(section),
-  whenApart: ({ name }) =>
-    HEARD_BY.test(name)
+  ofMachine: ({ section, name }) => PER_MACHINE.test(name) || /\bunicast_peer$/.test(section),
+  whenNodesDiffer: ({ name }) =>
+    MUST_MATCH.test(name)
       ? 'keepalived ignores adverts from machines that differ in these lines, so several machines own the virtual IP at once'
       : undefined,
-  telltale: /^\s*vrrp_(instance|script)\b/m,
+  signature: /^\s*vrrp_(instance|script)\b/m,
   translate: (text, own, _, other) => translateKeepalived(text, own, other),
   owned: ({ section, name, value }) => {
     const [, list] = /\b(unicast_peer|virtual_ipaddress)$/.exec(section) ?? [];
@@ -127,12 +127,12 @@ const nginx: FileKind = {
   read: readNginxInEffect,
   inOrder: orderOfNginx,
   caveats: nginxCaveats,
-  endsAtBadLine: true,
-  beyondRuns: beyondNginxRuns,
+  failsOnBadLine: true,
+  untestable: untestedNginxSettings,
   risks: nginxRisks,
   renamesSections: true,
-  caveatsBeside: sharedLimits,
-  doors: (_, texts) => nginxDoors(texts),
+  crossProgramCaveats: sharedLimits,
+  listeners: (_, texts) => nginxListenAddresses(texts),
   // 'no "events" section in configuration' (1.22.1, `nginx -t`).
   whenEmpty: 'nginx does not start: it has no events section',
   inFolder: /^nginx\.conf$/,
@@ -140,9 +140,9 @@ const nginx: FileKind = {
   homes: ['nginx'],
   deployed: (path) => /^nginx\/(nginx\.conf)$/.exec(path)?.[1],
   inserts: { home: '/etc/nginx', find: includesOfNginx },
-  telltale: /^\s*(http|events)\s*\{/m,
+  signature: /^\s*(http|events)\s*\{/m,
   translate: translateNginx,
-  owned: ownedNames('listen', 'pid'),
+  owned: hostSpecificNames('listen', 'pid'),
 };
 
 export const edgeFiles: readonly FileKind[] = [haproxy, keepalived, nginx];

@@ -1,7 +1,7 @@
-import { allEnded } from '../../core/all-ended.ts';
-import type { Look } from '../../core/eventually.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
+import type { PollResult } from '../../core/eventually.ts';
 import {
-  type PatienceOptions,
+  type StartupWaitOptions,
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
@@ -18,7 +18,7 @@ import { BACKEND_PORT, EDGE, HAPROXY, KEEPALIVED, NGINX, STATS_PORT } from './na
 const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 10_000;
 
-type Patience = Omit<PatienceOptions, 'services'>;
+type WaitOptions = Omit<StartupWaitOptions, 'services'>;
 
 /**
  * Starts the stopped services in the order nginx, HAProxy, keepalived. Otherwise HAProxy would mark
@@ -35,7 +35,7 @@ export async function formEdge(
     [NGINX, BACKEND_PORT],
     [HAPROXY, STATS_PORT],
   ] as const) {
-    await allEnded(
+    await allAfterSettled(
       servicesOf(machines, EDGE, [name]).map(async (service) => {
         await startUnlessRunning(service);
         await untilAccepts(service, port, { ...waiting, everyMs: 20 });
@@ -44,7 +44,7 @@ export async function formEdge(
   }
   const keepaliveds = servicesOf(machines, EDGE, [KEEPALIVED]);
   await startFirst(keepaliveds, machines, { watch, waiting });
-  await allEnded(keepaliveds.map(startUnlessRunning));
+  await allAfterSettled(keepaliveds.map(startUnlessRunning));
   options.progress('waiting for one machine to take the virtual IP');
   await untilRedundant(
     'the load balancer is fully redundant',
@@ -61,7 +61,7 @@ export async function formEdge(
 async function startFirst(
   keepaliveds: readonly Service[],
   machines: readonly Machine[],
-  { watch, waiting }: Pick<System, 'watch'> & { readonly waiting: Patience },
+  { watch, waiting }: Pick<System, 'watch'> & { readonly waiting: WaitOptions },
 ): Promise<void> {
   const [first] = keepaliveds;
   const states = await Promise.all(keepaliveds.map((service) => service.state()));
@@ -71,7 +71,7 @@ async function startFirst(
   await using watcher = watch(machine, machines);
   await whileRunning(
     `${machine.name}/${KEEPALIVED} has a state`,
-    async (): Promise<Look<true>> => {
+    async (): Promise<PollResult<true>> => {
       const { keepalived } = (await watcher.observe()).state;
       return /INIT|no answer/.test(String(keepalived))
         ? { state: `${keepalived}` }
@@ -88,7 +88,7 @@ export async function stopEdge(
 ): Promise<void> {
   for (const name of [KEEPALIVED, HAPROXY, NGINX]) {
     progress(`stopping ${name}`);
-    await allEnded(
+    await allAfterSettled(
       servicesOf(machines, EDGE, [name]).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
     );
   }
@@ -100,13 +100,14 @@ function inDetail(
 ): Redundancy {
   const states = [...observations].map(
     ([name, { state }]) =>
-      `${name}: keepalived ${state['keepalived']}${isDeaf(state) ? DEAF : ''}, servers ${state['servers']}`,
+      `${name}: keepalived ${state['keepalived']}${dropsVipTraffic(state) ? DROPS_VIP_TRAFFIC : ''}, servers ${state['servers']}`,
   );
   return { full, detail: [detail, ...states].join('; ') };
 }
 
 /** Whether keepalived reports MASTER although packets to its virtual IP are not received. */
-const isDeaf = ({ keepalived, holds }: Observation['state']): boolean =>
+const dropsVipTraffic = ({ keepalived, holds }: Observation['state']): boolean =>
   holds === '' && /MASTER/.test(String(keepalived));
 
-const DEAF = ', but drops packets to its virtual IP (vrrp_strict and no_accept cause this)';
+const DROPS_VIP_TRAFFIC =
+  ', but drops packets to its virtual IP (vrrp_strict and no_accept cause this)';

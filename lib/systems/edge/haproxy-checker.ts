@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 import { standInCertificate } from '../../core/stand-in-certificate.ts';
 import {
   makeFolder,
@@ -27,7 +27,7 @@ export const haproxyChecker: SyntaxChecker = {
     `cd ${HOME}`,
     ...wordsIn(files, /\$\{?([A-Za-z_]\w*)/g).map((name) => `export ${name}="\${${name}:-1}"`),
     ...standIns(files),
-    `haproxy -c ${files.mains.map((path) => `-f ${inShell(path)}`).join(' ')}`,
+    `haproxy -c ${files.mains.map((path) => `-f ${shellQuote(path)}`).join(' ')}`,
   ],
   errors: (output) =>
     errorsIn(
@@ -36,7 +36,7 @@ export const haproxyChecker: SyntaxChecker = {
       /^(?:\[ALERT\]\s+\(\d+\) : (?:config : )?|(?=Configuration file has no error but))(.+)$/gm,
     ).filter((error) => !/^(Error\(s\) found in|Fatal errors found in)/.test(error)),
   isLimitOfImage: (error, files) =>
-    OF_IMAGE.test(error) || OF_LATER_VERSIONS.test(error) || hasVariable(error, files),
+    IMAGE_LIMITS.test(error) || NEWER_KEYWORDS.test(error) || hasVariable(error, files),
 };
 
 function standIns(files: FilesToCheck): readonly string[] {
@@ -78,11 +78,11 @@ function standIns(files: FilesToCheck): readonly string[] {
 const ERROR_PAGE = 'HTTP/1.0 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n';
 
 /** Files without a stand-in, features that Debian does not build, and keywords of versions before 2.6. */
-const OF_IMAGE =
+const IMAGE_LIMITS =
   /No such file|(?:could not|cannot|unable to|failed to) open|\blua[.-]|\bquic[46]@|not supported any ?more|no longer supported|not (?:built|compiled)|'(?:51d|wurfl|deviceatlas|da-csv)/i;
 
 /** Common keywords of 2.7 to 3.2. */
-const OF_LATER_VERSIONS =
+const NEWER_KEYWORDS =
   /unknown (?:keyword|option)[^']*'(?:tune\.[\w.-]+|crt-store|traces|acme|ssl-f-use|guid(?:-prefix)?|thread-groups?|cpu-(?:policy|set)|stats-file|limited-quic|ocsp-update[\w.-]*|(?:ssl-default-\w+-)?(?:client-)?sigalgs|ssl-default-server-curves|ssl-security-level|default-crt|shards?|init-state|hash-key|pool-conn-name|strict-maxconn|log-(?:bufsize|steps|profile)|accept-unsafe-violations-in-http-\w+)'|'client-hs'/;
 
 /** The value of an environment variable is in the user's systemd unit. */

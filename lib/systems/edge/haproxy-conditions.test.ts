@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { takenLines } from './haproxy-conditions.ts';
+import { activeLines } from './haproxy-conditions.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
 const timeout = (condition: string) => {
@@ -36,7 +36,7 @@ test.each([
 
 test('the first true branch is read, and no branch inside an inactive one', () => {
   const text = '.if 0\n.if 1\na\n.endif\n.elif 1\nb\n.elif 1\nc\n.else\nd\n.endif\ne';
-  expect(takenLines(text)).toEqual({ text: '\n\n\n\n\nb\n\n\n\n\n\ne', notUnderstood: [] });
+  expect(activeLines(text)).toEqual({ text: '\n\n\n\n\nb\n\n\n\n\n\ne', notUnderstood: [] });
 });
 
 test.each([
@@ -44,5 +44,5 @@ test.each([
   ['.if 1', '.if without .endif'],
   ['.alert "no"', 'an .alert, which stops HAProxy'],
 ])('HAProxy rejects %s', (text, why) => {
-  expect(takenLines(text).notUnderstood).toEqual([{ line: 1, why }]);
+  expect(activeLines(text).notUnderstood).toEqual([{ line: 1, why }]);
 });

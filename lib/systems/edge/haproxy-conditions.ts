@@ -1,10 +1,10 @@
-import type { NotUnderstood } from '../../core/found-setting.ts';
+import type { ParseProblem } from '../../core/found-setting.ts';
 
 /** haproxy.cfg without its inactive branches, and the conditional lines that HAProxy rejects. */
-export interface TakenLines {
+export interface ActiveLines {
   /** Line numbers are unchanged. */
   readonly text: string;
-  readonly notUnderstood: readonly Omit<NotUnderstood, 'file'>[];
+  readonly notUnderstood: readonly Omit<ParseProblem, 'file'>[];
 }
 
 /** A block from .if to .endif. */
@@ -18,10 +18,10 @@ interface Block {
  * Selects the branches that HAProxy 2.6 on Debian 12 would read (configuration manual, 2.4,
  * "Conditional blocks").
  */
-export function takenLines(text: string): TakenLines {
+export function activeLines(text: string): ActiveLines {
   // Most files have no conditional blocks.
   if (!/^\s*\./m.test(text)) return { text, notUnderstood: [] };
-  const notUnderstood: Omit<NotUnderstood, 'file'>[] = [];
+  const notUnderstood: Omit<ParseProblem, 'file'>[] = [];
   const blocks: Block[] = [];
   const variables = new Map<string, string>();
   const lines = text.split('\n').map((line, index) => {
@@ -78,9 +78,9 @@ function isTrue(condition: string, variables: Variables): boolean | undefined {
     ),
   );
   while (/\([^()]*\)/.test(left)) {
-    left = left.replaceAll(/\(([^()]*)\)/g, (_, inner) => digitOf(isAny(inner)));
+    left = left.replaceAll(/\(([^()]*)\)/g, (_, inner) => digitOf(evaluateFlat(inner)));
   }
-  return isAny(left);
+  return evaluateFlat(left);
 }
 
 /** An unknown term becomes `?`, which makes the whole expression unknown. */
@@ -88,7 +88,7 @@ const digitOf = (value: boolean | undefined): string =>
   value === undefined ? '?' : value ? '1' : '0';
 
 /** Evaluates an expression without parentheses; && has higher precedence than ||. */
-function isAny(text: string): boolean | undefined {
+function evaluateFlat(text: string): boolean | undefined {
   if (!/^\s*(!\s*)*\d+(\s*(&&|\|\|)\s*(!\s*)*\d+)*\s*$/.test(text)) return undefined;
   const holds = (term: string) =>
     Number(/\d+/.exec(term)) > 0 !== (term.split('!').length % 2 === 0);

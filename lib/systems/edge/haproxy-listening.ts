@@ -1,10 +1,10 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { proxySettings } from './proxy-settings.ts';
 import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
 
 /** Warns about proxies that have no bind, that share an address, or that have no server. */
-export function listeningCaveats(texts: Texts): readonly Caveat[] {
+export function listeningCaveats(texts: ConfigTexts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   return [...unbound(reading), ...boundTwice(reading), ...withoutServers(reading)];
 }
@@ -22,7 +22,7 @@ function unbound({ settings, begins }: HaproxyReading): readonly Caveat[] {
     }));
 }
 
-const headOf = (section: string, line: number): FoundSetting => {
+const headOf = (section: string, line: number): ParsedSetting => {
   const [name = '', value = ''] = section.split(' ');
   return { file: 'haproxy.cfg', line, section, written: name, name, value };
 };
@@ -50,7 +50,7 @@ function boundTwice({ settings }: HaproxyReading): readonly Caveat[] {
 }
 
 /** Settings with which a proxy has a server, finds one itself, or responds without one. */
-const ANSWERS =
+const CAN_RESPOND =
   /^(server .+|server-template|dispatch|transparent|redirect|stats .+|use-fcgi-app|use-server|option (transparent|http_proxy)|http-request (return|redirect|deny|reject|tarpit|use-service|auth|set-dst|do-resolve)|tcp-request|errorfile|errorloc\d*|http-error|monitor-uri|disabled|stick-table|default_backend|use_backend)$/;
 
 /**
@@ -66,7 +66,7 @@ function withoutServers(reading: HaproxyReading): readonly Caveat[] {
     );
   return [...reading.begins]
     .filter(([section]) => /^(listen|backend) /.test(section) && isNamed(section))
-    .filter(([section]) => !settingsOf(section).some(({ name }) => ANSWERS.test(name)))
+    .filter(([section]) => !settingsOf(section).some(({ name }) => CAN_RESPOND.test(name)))
     .map(([section, line]) => ({
       setting: headOf(section, line),
       words: `haproxy cannot serve requests to ${section}: it has no server`,

@@ -1,23 +1,23 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
 import { proxySettings } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
 /** Settings that work only in HTTP mode. */
-const OF_HTTP = /^(http-(request|response|after-response)\b.*|cookie|option forwardfor)$/;
+const HTTP_ONLY = /^(http-(request|response|after-response)\b.*|cookie|option forwardfor)$/;
 
 /**
  * Lines that HAProxy ignores with a warning: "ignored for proxy ... as they require HTTP mode",
  * "without 'option httpchk'" (2.6.12).
  */
-export function ignoredLines(texts: Texts): readonly Caveat[] {
+export function ignoredLines(texts: ConfigTexts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
   return reading.settings.flatMap((setting) => {
     const { section, name } = setting;
     if (!/^(frontend|listen|backend) /.test(section)) return [];
     const all = settingsOf(section);
-    if (OF_HTTP.test(name) && (lastOf(all, 'mode')?.value ?? 'tcp') === 'tcp') {
+    if (HTTP_ONLY.test(name) && (lastOf(all, 'mode')?.value ?? 'tcp') === 'tcp') {
       const words = `haproxy ignores ${name} of ${section}: it has mode tcp`;
       return [{ setting, words }];
     }

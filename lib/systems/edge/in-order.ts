@@ -1,11 +1,11 @@
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { readHaproxyInEffect } from './haproxy-in-effect.ts';
 import { nginxInEffect } from './nginx-in-effect.ts';
 import { type Statement, statementsIn } from './nginx-statements.ts';
 import { readKeepalived } from './read-keepalived.ts';
 
 /** The lines of HAProxy's proxies whose order matters: rules and servers. */
-export const orderOfHaproxy = (texts: Texts): readonly string[] =>
+export const orderOfHaproxy = (texts: ConfigTexts): readonly string[] =>
   readHaproxyInEffect(texts)
     .settings.filter(({ name, written }) => RULES.test(name) || /^server \S+$/.test(written))
     .map(({ section, name, value }) => `${section}: ${name} ${value}`)
@@ -21,7 +21,7 @@ const RULES = /^(acl|use_backend|use-server|redirect|http-|tcp-|stick|capture)/;
  */
 const LISTS = /(virtual_ipaddress(_excluded)?|virtual_routes|virtual_rules|static_\w+)$/;
 
-export const orderOfKeepalived = (texts: Texts): readonly string[] =>
+export const orderOfKeepalived = (texts: ConfigTexts): readonly string[] =>
   readKeepalived(texts)
     .settings.filter(({ section }) => LISTS.test(section))
     .map(({ section, name, value }) => `${section}: ${name} ${value}`);
@@ -33,7 +33,7 @@ const STEPS = /^(if|set|rewrite|return|break|allow|deny|add_header|include|acces
  * The lines of nginx.conf whose order matters, with their blocks, to distinguish blocks of the same
  * name.
  */
-export function orderOfNginx(texts: Texts): readonly string[] {
+export function orderOfNginx(texts: ConfigTexts): readonly string[] {
   const all = nginxInEffect(statementsIn(texts.get('nginx.conf') ?? '') ?? []);
   // The plain settings of these blocks are compared by name.
   const isOnce = ({ name, inner }: Statement) =>

@@ -38,7 +38,7 @@ const optionsSchema = z.strictObject({
 });
 
 /** Options that scenario files cannot set. */
-interface Further {
+interface InternalOptions {
   /**
    * HAProxy backends whose servers start after the load balancer. Its startup does not wait for
    * them.
@@ -46,7 +46,7 @@ interface Further {
   readonly later: readonly string[];
 }
 
-export type EdgeOptions = z.output<typeof optionsSchema> & Partial<Further>;
+export type EdgeOptions = z.output<typeof optionsSchema> & Partial<InternalOptions>;
 
 const SERVERS_OF_FIXTURES = 3;
 

@@ -1,5 +1,5 @@
 import type { ChangedLine } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 const HEADER = /^(\s*vrrp_instance\s+)"?([^\s"{]+)"?/;
 
@@ -10,7 +10,7 @@ const HEADER = /^(\s*vrrp_instance\s+)"?([^\s"{]+)"?/;
  */
 export function renameInstances(
   lines: string[],
-  settings: readonly FoundSetting[],
+  settings: readonly ParsedSetting[],
   ours: readonly string[],
 ): readonly ChangedLine[] {
   const headers = lines.flatMap((text, index) => {

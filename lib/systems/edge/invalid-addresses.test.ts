@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { furtherAddresses, invalidAddresses } from './invalid-addresses.ts';
+import { extraAddresses, invalidAddresses } from './invalid-addresses.ts';
 import { readKeepalivedInEffect } from './keepalived-in-effect.ts';
 
 const skipped = (address: string) =>
@@ -22,7 +22,7 @@ test.each(['10.20.0.310/24 dev bond0', '10.20.0.310', 'fe80::zz/64', 'vip.exampl
 test('the second of two addresses in a line is ignored', () => {
   const further = (line: string) => {
     const text = `vrrp_instance a {\n  virtual_ipaddress {\n    ${line}\n  }\n}\n`;
-    return furtherAddresses(readKeepalivedInEffect(new Map([['keepalived.conf', text]])).settings);
+    return extraAddresses(readKeepalivedInEffect(new Map([['keepalived.conf', text]])).settings);
   };
   expect(further('10.0.0.1/24, 10.0.0.2/24')).toMatchObject([
     { words: expect.stringContaining('10.0.0.2/24') },

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 import {
   standInFiles,
   standInFolders,
@@ -26,12 +26,12 @@ export const keepalivedChecker: SyntaxChecker = {
     ...standIns(files),
     // 2.2.7 ends its own check with SIGTERM if a script's user is not root. So make all users root.
     "sed -i -E 's/:x:[0-9]+:[0-9]+:/:x:0:0:/' /etc/passwd; sed -i -E 's/:x:[0-9]+:/:x:0:/' /etc/group",
-    `keepalived --config-test --use-file ${inShell(files.mains[0] ?? '')}`,
+    `keepalived --config-test --use-file ${shellQuote(files.mains[0] ?? '')}`,
   ],
   errors: (output) => errorsIn(output, /^(.+)$/gm).filter((line) => !NOTICE.test(line)),
   failsOnNotices: true,
   isLimitOfImage: (error, files) =>
-    OF_IMAGE.test(error) || (UNDEFINED.test(error) && isIncomplete(files)),
+    IMAGE_LIMITS.test(error) || (UNDEFINED.test(error) && isIncomplete(files)),
 };
 
 /** What the files of Blackstart's own scenarios include; see images/edge/edge-service. */
@@ -61,7 +61,7 @@ function standIns(files: FilesToCheck): readonly string[] {
     ]),
     ...standInHosts(words(/\ssmtp_server[ \t]+(\S+)/g)),
     ...[...new Set(['eth0', ...interfaces])].map((name, index) => {
-      const device = inShell(name);
+      const device = shellQuote(name);
       // Docker itself needs bridges, so every kernel has them.
       return `ip link add name ${device} up type bridge; ip address add 198.18.${index % 256}.1/24 dev ${device}`;
     }),
@@ -90,5 +90,5 @@ const NOTICE =
 const UNDEFINED = /not found|must be set|Unknown interface|No VIP|no configuration|\$\w/i;
 
 /** What depends on the kernel or on the machine, and keywords of 2.3. */
-const OF_IMAGE =
+const IMAGE_LIMITS =
   /^Terminated|IPVS|ip_vs|doesn't exist|No such file|Unknown keyword '(thread_timer_expired|v3_checksum_as_v2|use_symlink_paths|vmac_group|vrrp_nftables|fault_init_exit_delay|interface_up_down_delays|data_use_instance|json_version|iproute_\w+_dir)'/;

@@ -11,7 +11,7 @@ export interface PlainLine {
 const DEFINITION = /^\s*\$(\w+)=\s*(.*)$/s;
 
 /** The limit on substitutions in one line. Definitions can refer to each other many times. */
-const MOST_NAMES = 1_000;
+const MAX_SUBSTITUTIONS = 1_000;
 
 /**
  * Returns a function that expands definitions. Call it with the texts in keepalived's read order. A
@@ -19,7 +19,7 @@ const MOST_NAMES = 1_000;
  * "Parameter substitution"). Undefined names, such as the harness's per-machine values, are left
  * unchanged.
  */
-export function definitionsInPlace(): (text: string) => readonly PlainLine[] {
+export function definitionExpander(): (text: string) => readonly PlainLine[] {
   const known = new Map<string, string>();
   return (text) =>
     linesOf(text).flatMap(({ text: said, line }) => {
@@ -32,7 +32,7 @@ export function definitionsInPlace(): (text: string) => readonly PlainLine[] {
 }
 
 /** The maximum nesting of ~SEQ. Definitions could otherwise nest it without end. */
-const MOST_ROWS = 2;
+const MAX_SEQUENCE_DEPTH = 2;
 
 /** Expands a line. A multi-line definition or a ~SEQ gives several lines. */
 function linesAt(
@@ -41,12 +41,12 @@ function linesAt(
   known: ReadonlyMap<string, string>,
   rows = 0,
 ): readonly PlainLine[] {
-  const sequence = rows < MOST_ROWS ? sequenceIn(withoutComment(said)) : undefined;
+  const sequence = rows < MAX_SEQUENCE_DEPTH ? sequenceIn(withoutComment(said)) : undefined;
   if (sequence === undefined) {
     return expanded(said, known)
       .split('\n')
       .flatMap((text) =>
-        rows < MOST_ROWS && text !== said && sequenceIn(text) !== undefined
+        rows < MAX_SEQUENCE_DEPTH && text !== said && sequenceIn(text) !== undefined
           ? linesAt(line, text, known, rows + 1)
           : [{ text, line }],
       );
@@ -82,12 +82,12 @@ export const withoutComment = (text: string): string =>
     .join('\n');
 
 /** `${NAME}`, or `$NAME` followed by a separator. */
-const NAMED = /\$(?:\{(\w+)\}|(\w+)(?=[\s,)]|$))/g;
+const REFERENCE = /\$(?:\{(\w+)\}|(\w+)(?=[\s,)]|$))/g;
 
 function expanded(text: string, known: ReadonlyMap<string, string>): string {
-  let left = MOST_NAMES;
+  let left = MAX_SUBSTITUTIONS;
   const within = (part: string, names: readonly string[]): string =>
-    part.replaceAll(NAMED, (whole, inBraces, alone) => {
+    part.replaceAll(REFERENCE, (whole, inBraces, alone) => {
       const name: string = inBraces ?? alone;
       const value = names.includes(name) ? undefined : known.get(name);
       left -= 1;

@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import type { KnownNames } from '../../core/known-names.ts';
 import { KEEPALIVED_WORDS } from './keepalived-words.ts';
 
@@ -8,14 +8,14 @@ import { KEEPALIVED_WORDS } from './keepalived-words.ts';
 export const isKnownToKeepalived = ({
   section,
   name,
-}: Pick<FoundSetting, 'section' | 'name'>): boolean =>
+}: Pick<ParsedSetting, 'section' | 'name'>): boolean =>
   // A per-machine variable of the harness can expand to a whole line.
   name.startsWith('$') || KEEPALIVED_WORDS.get(blockOf(section))?.has(name) !== false;
 
 const blockOf = (section: string): string => section.split(' / ').at(-1)?.split(' ')[0] ?? '';
 
 export const keepalivedNames: KnownNames = {
-  has: (setting, told) => told.has(setting.name) || isKnownToKeepalived(setting),
+  has: (setting, reported) => reported.has(setting.name) || isKnownToKeepalived(setting),
   more: [...KEEPALIVED_WORDS.values()].flatMap((words) => [...words]),
   // It logs "Unknown keyword", and reads the next line (lib/parser.c).
   otherwise: 'ignored',

@@ -9,7 +9,7 @@ export interface Sequence {
 const SEQUENCE = /^\s*~SEQ(x?)\s*\(\s*([^\s,)]+)\s*,([^)]*)\)\s*(.*)$/s;
 
 /** The number of values in one byte of an address. */
-const MOST_VALUES = 256;
+const MAX_VALUES = 256;
 
 /**
  * Parses a ~SEQ line like add_seq in lib/parser.c. An invalid one, which keepalived ignores, has no
@@ -18,21 +18,21 @@ const MOST_VALUES = 256;
 export function sequenceIn(line: string): Sequence | undefined {
   const [, hex, name = '', numbers = '', text = ''] = SEQUENCE.exec(line) ?? [];
   if (hex === undefined) return undefined;
-  const [start, step, end] = rowOf(numbers.split(',').map((one) => Number(one.trim() || 'none')));
+  const [start, step, end] = rangeOf(numbers.split(',').map((one) => Number(one.trim() || 'none')));
   const count = Math.floor((end - start) / step) + 1;
-  const isValid = count > 0 && count <= MOST_VALUES && !(hex === 'x' && Math.min(start, end) < 0);
+  const isValid = count > 0 && count <= MAX_VALUES && !(hex === 'x' && Math.min(start, end) < 0);
   const values = Array.from({ length: isValid ? count : 0 }, (_, index) =>
     (start + index * step).toString(hex === 'x' ? 16 : 10),
   );
   return { name, text, values };
 }
 
-type Row = readonly [start: number, step: number, end: number];
+type Range = readonly [start: number, step: number, end: number];
 
 /**
  * One number is the end of a sequence that starts at 1 or -1. Two numbers are its start and end.
  */
-function rowOf([one = Number.NaN, two, three]: readonly number[]): Row {
+function rangeOf([one = Number.NaN, two, three]: readonly number[]): Range {
   if (two === undefined) return [one < 0 ? -1 : 1, one < 1 ? -1 : 1, one];
   return three === undefined ? [one, one <= two ? 1 : -1, two] : [one, two, three];
 }

@@ -1,6 +1,6 @@
 import type { Caveat } from '../../core/caveat.ts';
 import { formatMs } from '../../core/duration.ts';
-import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
 import { proxySettings, serversIn } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 import { amountOf, HAPROXY_TIMES } from './units.ts';
@@ -13,7 +13,10 @@ const LONG_MS = 60_000;
  * (configuration manual, 5.2, `on-marked-down`). No run shows this: its clients have their own
  * timeouts, but most connection pools do not.
  */
-export function keptSessions(texts: Texts, before: Texts = new Map()): readonly Caveat[] {
+export function keptSessions(
+  texts: ConfigTexts,
+  before: ConfigTexts = new Map(),
+): readonly Caveat[] {
   const ended = proxiesIn(before).flatMap(({ section, ends }) => (ends ? [section] : []));
   return proxiesIn(texts).flatMap(({ section, ends, setting, waitsMs }) => {
     if (ends || setting === undefined || !ended.includes(section) || waitsMs <= LONG_MS) return [];
@@ -23,7 +26,7 @@ export function keptSessions(texts: Texts, before: Texts = new Map()): readonly 
   });
 }
 
-function proxiesIn(texts: Texts) {
+function proxiesIn(texts: ConfigTexts) {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
   return [...reading.begins.keys()]

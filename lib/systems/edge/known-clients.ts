@@ -1,30 +1,30 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import type { NewLine } from './translate-listener.ts';
 
 /** An ACL that matches the source address, or a list in a file. */
-const KNOWS = /^(\S+) (?:.*\s-f\s|src\s)/;
+const CLIENT_ACL = /^(\S+) (?:.*\s-f\s|src\s)/;
 
-const LETS_IN = /\b(accept|allow)\b/;
-const REFUSES = /\b(reject|deny|silent-drop|tarpit)\b/;
+const ALLOWS = /\b(accept|allow)\b/;
+const DENIES = /\b(reject|deny|silent-drop|tarpit)\b/;
 
 /**
  * Replaces ACLs that list the user's clients with constants. The clients of a run are in no such
  * list and must be served, so the lists do not count as a difference.
  */
-export const clientLists = (own: readonly FoundSetting[]): readonly NewLine[] =>
+export const clientLists = (own: readonly ParsedSetting[]): readonly NewLine[] =>
   own.flatMap(({ line, name, value }): readonly NewLine[] => {
-    const acl = name === 'acl' ? KNOWS.exec(value)?.[1] : undefined;
+    const acl = name === 'acl' ? CLIENT_ACL.exec(value)?.[1] : undefined;
     if (acl === undefined) return [];
-    const becomes = `    acl ${acl} ${isForGuests(acl, own) ? 'always_true' : 'always_false'}`;
+    const becomes = `    acl ${acl} ${isAllowList(acl, own) ? 'always_true' : 'always_false'}`;
     return [{ line, key: name, value, becomes: [becomes] }];
   });
 
 /** Whether the ACL is an allow list. */
-const isForGuests = (acl: string, own: readonly FoundSetting[]): boolean =>
+const isAllowList = (acl: string, own: readonly ParsedSetting[]): boolean =>
   own.some(({ name, value }) => {
     const [rule = '', how = '', condition = ''] = `${name} ${value}`.split(/ (if|unless) /);
     const words = condition.replaceAll(/!\s+/g, '!').split(' ');
     const isWanted = words.includes(how === 'if' ? acl : `!${acl}`);
     const isUnwanted = words.includes(how === 'if' ? `!${acl}` : acl);
-    return (LETS_IN.test(rule) && isWanted) || (REFUSES.test(rule) && isUnwanted);
+    return (ALLOWS.test(rule) && isWanted) || (DENIES.test(rule) && isUnwanted);
   });

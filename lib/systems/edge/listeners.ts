@@ -1,14 +1,14 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
 
 /** A frontend or listen section, and the sections with its servers. */
 export interface Listener {
   readonly section: string;
-  readonly binds: readonly FoundSetting[];
+  readonly binds: readonly ParsedSetting[];
   readonly backends: readonly string[];
   readonly isTcp: boolean;
   /** Whether it redirects clients to HTTPS, which another section may serve. */
-  readonly sendsOn: boolean;
+  readonly redirectsToHttps: boolean;
 }
 
 /** Every frontend and listen of a file, in its order. */
@@ -34,7 +34,7 @@ export function listenersIn({ settings, inherits, begins }: HaproxyReading): rea
         ),
       ].filter(hasServers),
       isTcp: modeOf(section) !== 'http',
-      sendsOn: allOf(section).some(({ name, value }) =>
+      redirectsToHttps: allOf(section).some(({ name, value }) =>
         /\bredirect (?:scheme|prefix) https/.test(`${name} ${value}`),
       ),
     }));
@@ -48,7 +48,7 @@ const usual: Readonly<Record<string, { readonly ports: RegExp; readonly names: R
 };
 
 /** `10.0.0.5:3306`, `*:80`, `:::443 v4v6`. */
-export const portOf = ({ value }: FoundSetting): string =>
+export const portOf = ({ value }: ParsedSetting): string =>
   /:(\d+)$/.exec(value.split(' ')[0] ?? '')?.[1] ?? '';
 
 /** Whether the proxy may correspond to a proxy of some run. */
@@ -71,7 +71,9 @@ export function counterparts(
 ): ReadonlyMap<Listener, Listener> {
   const found = new Map<Listener, Listener>();
   const able = theirs.filter(({ backends }) => backends.length > 0);
-  const byUse = able.toSorted((one, other) => Number(one.sendsOn) - Number(other.sendsOn));
+  const byUse = able.toSorted(
+    (one, other) => Number(one.redirectsToHttps) - Number(other.redirectsToHttps),
+  );
   const ports = new Set(others.flatMap(({ binds }) => binds.map(portOf)));
   const inBoth = byUse.filter(
     ({ section, binds }) =>
@@ -79,7 +81,7 @@ export function counterparts(
   );
   const served = ours.filter(({ backends }) => backends.length > 0);
   for (const among of [inBoth, byUse]) {
-    for (const alike of ALIKE) {
+    for (const alike of MATCH_RULES) {
       for (const own of served.filter((one) => !found.has(one))) {
         const port = own.binds.map(portOf)[0] ?? '';
         const one = among.find(
@@ -93,8 +95,9 @@ export function counterparts(
 }
 
 /** Matching rules, from the strongest to the weakest. */
-const ALIKE: readonly ((one: Listener, port: string) => boolean)[] = [
-  ({ binds, sendsOn }, port) => !sendsOn && binds.some((bind) => portOf(bind) === port),
+const MATCH_RULES: readonly ((one: Listener, port: string) => boolean)[] = [
+  ({ binds, redirectsToHttps }, port) =>
+    !redirectsToHttps && binds.some((bind) => portOf(bind) === port),
   ({ binds }, port) => binds.some((bind) => usual[port]?.ports.test(portOf(bind))),
   ({ section, backends }, port) =>
     [section, ...backends].some((name) => usual[port]?.names.test(name)),

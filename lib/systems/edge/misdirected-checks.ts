@@ -1,17 +1,17 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
 import { portOf } from './listeners.ts';
 import { proxySettings, serversIn } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
 
 /** The protocols of well-known ports that are not HTTP. */
-const SPOKEN: Readonly<Record<string, string>> = { 3306: 'SQL', 5672: 'AMQP' };
+const PROTOCOLS: Readonly<Record<string, string>> = { 3306: 'SQL', 5672: 'AMQP' };
 
 /**
  * Warns about HTTP checks sent to a non-HTTP port. Without `port`, a check uses the server's port
  * (configuration manual, 5.2). The last check type wins.
  */
-export function misdirectedChecks(texts: Texts): readonly Caveat[] {
+export function misdirectedChecks(texts: ConfigTexts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
   return [...reading.begins.keys()].flatMap((section): readonly Caveat[] => {
@@ -27,8 +27,8 @@ export function misdirectedChecks(texts: Texts): readonly Caveat[] {
       const setting = lastOf(settings, `server ${name}`);
       if (setting === undefined || !server.has('check') || server.has('addr')) return [];
       const port = server.get('port')?.value ?? portOf(setting);
-      if (SPOKEN[port] === undefined) return [];
-      const words = `haproxy marks ${name} of ${section} DOWN: option httpchk sends HTTP to port ${port}, which expects ${SPOKEN[port]}`;
+      if (PROTOCOLS[port] === undefined) return [];
+      const words = `haproxy marks ${name} of ${section} DOWN: option httpchk sends HTTP to port ${port}, which expects ${PROTOCOLS[port]}`;
       return [{ setting, words, stops: true }];
     });
   });

@@ -1,18 +1,18 @@
-import type { Place } from '../../core/found-setting.ts';
+import type { SourceLocation } from '../../core/found-setting.ts';
 import { KEEPALIVED_WORDS } from './keepalived-words.ts';
 
 /** A line of keepalived.conf, split into words and braces. */
-export interface Line extends Place {
+export interface Line extends SourceLocation {
   readonly words: readonly string[];
 }
 
 interface Ended {
   readonly lines: readonly Line[];
   /** The start of each block whose } was added. */
-  readonly unended: readonly Place[];
+  readonly unended: readonly SourceLocation[];
 }
 
-interface Block extends Place {
+interface Block extends SourceLocation {
   readonly name: string;
 }
 
@@ -20,7 +20,7 @@ interface Block extends Place {
  * Adds missing closing braces, so that later lines do not appear to be inside the block. A block is
  * closed before the first keyword that belongs only to an outer block. Balanced input is unchanged.
  */
-export function withMissingEnds(lines: readonly Line[]): Ended {
+export function withClosingBraces(lines: readonly Line[]): Ended {
   const open: Block[] = [];
   /** The latest keyword. It names a block if a brace follows, even on the next line. */
   let latest: Block = { name: '', file: '', line: 0 };
@@ -32,7 +32,7 @@ export function withMissingEnds(lines: readonly Line[]): Ended {
       else if (word === '}') open.pop();
       else if (index === 0 || /^[{}]$/.test(words[index - 1] ?? '')) {
         latest = { name: word, file, line };
-        if (index === 0 && within && isAstray(word, open)) astray ??= { at, within };
+        if (index === 0 && within && belongsToOuterBlock(word, open)) astray ??= { at, within };
       }
     }
   }
@@ -40,7 +40,7 @@ export function withMissingEnds(lines: readonly Line[]): Ended {
   const { at, within } = astray;
   const { file, line } = within;
   const end = { file, line, words: ['}'] };
-  const rest = withMissingEnds([...lines.slice(0, at), end, ...lines.slice(at)]);
+  const rest = withClosingBraces([...lines.slice(0, at), end, ...lines.slice(at)]);
   return { lines: rest.lines, unended: [{ file, line }, ...rest.unended] };
 }
 
@@ -48,7 +48,7 @@ export function withMissingEnds(lines: readonly Line[]): Ended {
  * Whether a keyword is invalid in the innermost block, but valid in an outer one or at the top
  * level.
  */
-function isAstray(word: string, open: readonly Block[]): boolean {
+function belongsToOuterBlock(word: string, open: readonly Block[]): boolean {
   const [innermost, ...around] = ['', ...open.map(({ name }) => name)].toReversed();
   const isOf = (block = '') => KEEPALIVED_WORDS.get(block)?.has(word) === true;
   return !isOf(innermost) && around.some(isOf);

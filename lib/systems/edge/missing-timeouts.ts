@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { shortList } from '../../core/short-list.ts';
 import { proxySettings } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
@@ -10,7 +10,7 @@ const FILE = 'haproxy.cfg';
  * Warns about proxies without timeouts, which wait forever: "missing timeouts for ..."
  * (check_config_validity, src/cfgparse.c). A `defaults` section below a proxy does not apply to it.
  */
-export function missingTimeouts(texts: Texts): readonly Caveat[] {
+export function missingTimeouts(texts: ConfigTexts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
   const proxies = [...reading.begins].flatMap(([section, line]) => {

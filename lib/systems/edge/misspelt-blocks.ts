@@ -1,16 +1,16 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { isKnownToKeepalived } from './keepalived-names.ts';
 import { wordsOf } from './read-keepalived.ts';
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /** The placeholder value for the contents of an unknown block. */
 const OPENS = '{';
 
 /** Replaces each misspelled block and its contents with one unknown setting. */
 export function misspeltAsOne(settings: Settings): Settings {
-  const told = new Set<string>();
+  const seen = new Set<string>();
   return settings.flatMap((setting) => {
     const blocks = setting.section.split(' / ');
     const at = blocks.findIndex((block, index) => !isKnownIn(blocks.slice(0, index), block));
@@ -18,8 +18,8 @@ export function misspeltAsOne(settings: Settings): Settings {
     if (at < 0 || /^(global)?$/.test(setting.section)) return [setting];
     const [name = ''] = (blocks[at] ?? '').split(' ');
     const section = blocks.slice(0, at).join(' / ');
-    const isAgain = told.has(`${section}: ${name}`);
-    told.add(`${section}: ${name}`);
+    const isAgain = seen.has(`${section}: ${name}`);
+    seen.add(`${section}: ${name}`);
     return isAgain ? [] : [{ ...setting, section, written: name, name, value: OPENS }];
   });
 }
@@ -42,7 +42,7 @@ export const blockCaveats = (settings: Settings): readonly Caveat[] => {
     ...[...instances].flatMap(([instance, own]) => {
       const end = own.findIndex((one) => misspelt.includes(one));
       const setting = own[end];
-      const isAddress = ({ section }: FoundSetting) =>
+      const isAddress = ({ section }: ParsedSetting) =>
         section === `${instance} / virtual_ipaddress`;
       if (setting === undefined || own.slice(0, end).some(isAddress)) return [];
       return [

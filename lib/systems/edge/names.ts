@@ -1,4 +1,4 @@
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import type { Host } from '../../core/machine.ts';
 
 /** The system's name, in topologies, workloads and reports. */
@@ -15,7 +15,7 @@ export const FILES: readonly string[] = ['keepalived.conf', 'haproxy.cfg', 'ngin
  * The files that a file may include. The other programs' main files are excluded, although `*`
  * would match them.
  */
-export const includable = (texts: Texts, file: string): readonly string[] =>
+export const includable = (texts: ConfigTexts, file: string): readonly string[] =>
   [...texts.keys()].filter((name) => name === file || !FILES.includes(name));
 
 /** Where clients connect: HAProxy. */

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
 import { portOf } from './listeners.ts';
 import { proxySettings, serversIn } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
@@ -8,15 +8,15 @@ import { readHaproxy } from './read-haproxy.ts';
  * The ports of MariaDB, RabbitMQ and nginx. The same change may enable the PROXY protocol there, so
  * this is not judged without their files.
  */
-const MAY_BE_TOLD = /^(330[67]|567[12]|80|443|8080|8443|)$/;
+const MAY_ACCEPT_PROXY = /^(330[67]|567[12]|80|443|8080|8443|)$/;
 
 /**
  * Warns if send-proxy is added for servers that do not get it in the baseline. A receiver must not
  * guess whether the header is present (proxy-protocol.txt, 2), so they treat it as a bad request.
  */
-export function newHeaders(
-  texts: Texts,
-  before: Texts = new Map(),
+export function newProxyHeaders(
+  texts: ConfigTexts,
+  before: ConfigTexts = new Map(),
   plainPorts: readonly string[] = [],
 ): readonly Caveat[] {
   const plain = new Set(serversOf(before).flatMap(({ at, header }) => (header ? [] : [at.value])));
@@ -24,14 +24,14 @@ export function newHeaders(
     ({ at, header }) =>
       header &&
       plain.has(at.value) &&
-      (plainPorts.includes(portOf(at)) || !MAY_BE_TOLD.test(portOf(at))),
+      (plainPorts.includes(portOf(at)) || !MAY_ACCEPT_PROXY.test(portOf(at))),
   );
   if (first?.header === undefined) return [];
   const words = `with send-proxy, the servers of ${first.at.section} reject every request: each must be changed at the same time to expect the PROXY header`;
   return [{ setting: first.header, words, stops: true }];
 }
 
-function serversOf(texts: Texts) {
+function serversOf(texts: ConfigTexts) {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
   return [...reading.begins.keys()].map(settingsOf).flatMap((settings) =>

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 import { standInCertificate } from '../../core/stand-in-certificate.ts';
 import { standInFiles, standInFolders, standInHosts, standInUsers } from '../../core/stand-ins.ts';
 import {
@@ -19,13 +19,14 @@ export const nginxChecker: SyntaxChecker = {
   home: HOME,
   script: (files) => [
     ...standIns(files),
-    `nginx -t -q -c ${inShell(files.mains[0] ?? '')} -e stderr`,
+    `nginx -t -q -c ${shellQuote(files.mains[0] ?? '')} -e stderr`,
   ],
   errors: (output) => errorsIn(output, /\[emerg\] (?:\d+#\d+: )?(.+)$/gm),
   isLimitOfImage: (error, files) => {
     const [, directive] = /^unknown directive "([^"]+)"/.exec(error) ?? [];
-    if (directive !== undefined) return NGINX_WORDS.has(directive) || OF_MODULES.test(directive);
-    return OF_IMAGE.test(error) || (UNDEFINED.test(error) && missingIncludes(files).length > 0);
+    if (directive !== undefined)
+      return NGINX_WORDS.has(directive) || MODULE_DIRECTIVES.test(directive);
+    return IMAGE_LIMITS.test(error) || (UNDEFINED.test(error) && missingIncludes(files).length > 0);
   },
 };
 
@@ -67,11 +68,11 @@ function missingIncludes(files: FilesToCheck): readonly string[] {
   // Git keeps no empty folders: if one folder of includes was given, the others are empty.
   const hasFolders = paths.some((path) => path.includes('*') && isGiven(path));
   return paths.filter(
-    (path) => !isGiven(path) && !OF_PACKAGE.test(path) && !(hasFolders && path.includes('*')),
+    (path) => !isGiven(path) && !PACKAGED_FILES.test(path) && !(hasFolders && path.includes('*')),
   );
 }
 
-const OF_PACKAGE = /(mime\.types|_params|fastcgi\.conf|modules-enabled\/\*\.conf)$/;
+const PACKAGED_FILES = /(mime\.types|_params|fastcgi\.conf|modules-enabled\/\*\.conf)$/;
 
 const UNDEFINED =
   /^(unknown (log format|".*" variable)|zero size shared memory|no "|no servers|".*" zone ".*" is unknown|upstream ".*" may not have port)/;
@@ -80,9 +81,9 @@ const UNDEFINED =
  * Errors caused by the image: modules, files without a stand-in, IPv6 addresses, and parameters of
  * later versions or NGINX Plus.
  */
-const OF_IMAGE =
+const IMAGE_LIMITS =
   /^dlopen\(\)|No such file|^(bind|socket|mmap)\(|requires ngx_\w+_module|^invalid parameter "(quic|resolve|slow_start=.*|service=.*)"|^unknown "(geoip\w*|http3|upstream_last_\w+)" variable/;
 
 /** Directives of dynamic and third-party modules, and of versions after 1.22. */
-const OF_MODULES =
+const MODULE_DIRECTIVES =
   /^(stream|mail|rtmp|http[23]|ntlm|sticky|match|state|echo|check|fair|perl\w*|ssl_(early_data|certificate_cache|object_cache\w+)|keepalive_min_timeout|(http3|quic|more|lua|js|geoip2?|brotli|zstd|modsecurity|passenger|vhost_traffic|fancyindex|otel|opentracing|pagespeed|nchan|subs|upload|echo|check|health|xslt|image|auth_(pam|ldap|jwt)|dav_ext|set_(escape|unescape|md5))(_\w+)?|\w+_by_lua\w*|\w+_cache_purge)$/;

@@ -1,6 +1,6 @@
-import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedConfig, ParsedSetting } from '../../core/found-setting.ts';
 import { type Statement, statementsIn } from './nginx-statements.ts';
-import { ownDefaults } from './own-defaults.ts';
+import { edgeDefaults } from './own-defaults.ts';
 import { readNginx } from './read-nginx.ts';
 
 const FILE = 'nginx.conf';
@@ -9,12 +9,12 @@ const FILE = 'nginx.conf';
  * The settings of nginx.conf, without those in nested blocks that only repeat an inherited or
  * default value.
  */
-export function readNginxInEffect(texts: Texts): Reading {
+export function readNginxInEffect(texts: ConfigTexts): ParsedConfig {
   const { settings, notUnderstood } = readNginx(texts);
   const all = statementsIn(texts.get(FILE) ?? '') ?? [];
   const left = new Set(placesOf(nginxInEffect(all)));
   const gone = new Set(placesOf(all).filter((place) => !left.has(place)));
-  const isGone = ({ file, section, line, name, value }: FoundSetting) =>
+  const isGone = ({ file, section, line, name, value }: ParsedSetting) =>
     file === FILE && gone.has(`${section}: ${line} ${name} ${value}`);
   return { settings: settings.filter((one) => !isGone(one)), notUnderstood };
 }
@@ -34,7 +34,12 @@ const placesOf = (all: readonly Statement[], path: readonly string[] = []): read
 export const nginxInEffect = (all: readonly Statement[]): readonly Statement[] =>
   all.map((one) =>
     one.name === 'http' && one.inner !== undefined
-      ? { ...one, inner: one.inner.map((inner) => within(inner, saidIn(one.inner, DEFAULTS))) }
+      ? {
+          ...one,
+          inner: one.inner.map((inner) =>
+            withoutInherited(inner, inheritedValues(one.inner, DEFAULTS)),
+          ),
+        }
       : one,
   );
 
@@ -51,22 +56,22 @@ const UPSTREAM: Values = new Map([
  * A block without the values that it inherits anyway. An upstream has settings of the same names
  * with other defaults.
  */
-function within(block: Statement, around: Values): Statement {
+function withoutInherited(block: Statement, around: Values): Statement {
   const { name, inner } = block;
   if (inner === undefined) return block;
   if (name === 'upstream') {
     return { ...block, inner: inner.filter((one) => UPSTREAM.get(one.name) !== one.value) };
   }
-  const here = saidIn(inner, around);
+  const here = inheritedValues(inner, around);
   return {
     ...block,
     inner: inner
       .filter((one) => one.inner !== undefined || around.get(one.name) !== one.value)
-      .map((one) => within(one, here)),
+      .map((one) => withoutInherited(one, here)),
   };
 }
 
-const saidIn = (all: readonly Statement[] = [], around: Values): Values =>
+const inheritedValues = (all: readonly Statement[] = [], around: Values): Values =>
   new Map([
     ...around,
     ...all.flatMap(({ name, value, inner }) =>
@@ -76,7 +81,7 @@ const saidIn = (all: readonly Statement[] = [], around: Values): Values =>
 
 /** The defaults of the settings that a block inherits individually. */
 const DEFAULTS: Values = new Map(
-  readNginx(ownDefaults)
+  readNginx(edgeDefaults)
     .settings.filter(({ section }) => section === 'http')
     .map(({ name, value }) => [name, value]),
 );

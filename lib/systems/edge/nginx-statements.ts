@@ -1,4 +1,4 @@
-import { type Token, tokensOf, valueBehind } from './read-nginx.ts';
+import { argumentsOf, type Token, tokensOf } from './read-nginx.ts';
 
 /** A directive of nginx.conf, with the contents of its block if it has one. */
 export interface Statement {
@@ -31,7 +31,7 @@ export function statementsIn(text: string): readonly Statement[] | undefined {
     if (first === undefined || around === undefined) return undefined;
     around.found.push({
       ...{ name: first.text, line: first.line, from: first.from, to: token.to },
-      value: valueBehind(first, said.slice(1)),
+      value: argumentsOf(first, said.slice(1)),
       ...(closed === undefined ? {} : { inner: closed.found }),
     });
   }
@@ -39,8 +39,8 @@ export function statementsIn(text: string): readonly Statement[] | undefined {
 }
 
 /** The statements and all nested ones. */
-export const everyOf = (all: readonly Statement[]): readonly Statement[] =>
-  all.flatMap((one) => [one, ...everyOf(one.inner ?? [])]);
+export const allStatements = (all: readonly Statement[]): readonly Statement[] =>
+  all.flatMap((one) => [one, ...allStatements(one.inner ?? [])]);
 
 /**
  * Whether this is a stub_status location, or a server with only such locations. It serves no users.

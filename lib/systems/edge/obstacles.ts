@@ -1,12 +1,12 @@
-import type { Texts } from '../../core/found-setting.ts';
-import type { Cure, Obstacle } from '../../core/obstacle.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
+import type { Blocker, BlockerFix } from '../../core/obstacle.ts';
 import { withLines } from '../../core/with-lines.ts';
 import { readHaproxy } from './read-haproxy.ts';
 import { readKeepalived } from './read-keepalived.ts';
-import { asksForAnswer } from './server-checks.ts';
+import { expectsResponse } from './server-checks.ts';
 import { proxiesIn, serverLines, withWords } from './server-lines.ts';
 
-export const edgeObstacles: readonly Obstacle[] = [
+export const edgeBlockers: readonly Blocker[] = [
   {
     setting: 'server check',
     what: 'on, for every server',
@@ -19,7 +19,7 @@ export const edgeObstacles: readonly Obstacle[] = [
     what: 'GET /, if checks only open a connection',
     risk: 'A server that returns neither 2xx nor 3xx for GET / is marked DOWN. Use a path of your application.',
     source: 'https://docs.haproxy.org/2.6/configuration.html#4.2',
-    cure: askForAnswers,
+    cure: addHttpCheck,
   },
   {
     setting: 'track_script',
@@ -30,7 +30,7 @@ export const edgeObstacles: readonly Obstacle[] = [
   },
 ];
 
-function checkServers(texts: Texts): Cure | undefined {
+function checkServers(texts: ConfigTexts): BlockerFix | undefined {
   const unchecked = serverLines(texts, (server) => !server.has('check') && !server.has('track'));
   if (unchecked.length === 0) return undefined;
   const checked = (line: string) => withWords(line.replace(/\sno-check(?!\S)/, ''), 'check');
@@ -40,10 +40,10 @@ function checkServers(texts: Texts): Cure | undefined {
 /**
  * Adds an HTTP check. A TCP check is not enough: the kernel accepts connections for a hung process.
  */
-function askForAnswers(texts: Texts): Cure | undefined {
+function addHttpCheck(texts: ConfigTexts): BlockerFix | undefined {
   const firstServers = proxiesIn(readHaproxy(texts))
     .filter((settings) => settings.findLast(({ name }) => name === 'mode')?.value === 'http')
-    .filter((settings) => !asksForAnswer(settings))
+    .filter((settings) => !expectsResponse(settings))
     .flatMap((settings) => settings.find(({ name }) => name.startsWith('server ')) ?? []);
   if (firstServers.length === 0) return undefined;
   const asked = (line: string) => line.replace(/^\s*/, '$&option httpchk GET /\n$&');
@@ -54,7 +54,7 @@ function askForAnswers(texts: Texts): Cure | undefined {
  * Tracks an existing script. None is invented, because how to check HAProxy depends on the
  * deployment.
  */
-function trackScript(texts: Texts): Cure | undefined {
+function trackScript(texts: ConfigTexts): BlockerFix | undefined {
   const { settings } = readKeepalived(texts);
   const scripts = settings.filter(
     ({ section, name }) => section.startsWith('vrrp_script ') && name === 'script',

@@ -1,11 +1,11 @@
 import type { Caveat } from '../../core/caveat.ts';
 import type { ChangedLine } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { isKnownToKeepalived } from './keepalived-names.ts';
-import { trackedInVain } from './script-names.ts';
+import { undefinedChecks } from './script-names.ts';
 import { withoutSettings } from './without-settings.ts';
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /** The priority of the VRRP address owner, which always takes the address when it is up. */
 const OWNER = '255';
@@ -29,7 +29,7 @@ function clearedIn(settings: Settings): Settings {
   });
 }
 
-const isStrict = (one: FoundSetting, section: string, name: string): boolean =>
+const isStrict = (one: ParsedSetting, section: string, name: string): boolean =>
   one.section === section && one.name === name && !/^(false|off|no)$/i.test(one.value);
 
 /** Warns that these settings have no effect. */
@@ -43,16 +43,16 @@ export const clearedCaveats = (settings: Settings): readonly Caveat[] =>
  * Removes the settings that keepalived would ignore or clear, because the machines of a run do not
  * start with them. Returns them, so that they can be reported. Modifies `lines`.
  */
-export function leaveOutPassedOver(settings: Settings, lines: string[]): readonly ChangedLine[] {
+export function removeIgnoredSettings(settings: Settings, lines: string[]): readonly ChangedLine[] {
   const unknown = settings.filter((one) => !isKnownToKeepalived(one));
   const cleared = clearedIn(settings);
-  const vain = trackedInVain(settings);
-  withoutSettings(lines, [...unknown, ...cleared, ...vain]);
-  const told = (all: Settings, becomes: string) =>
+  const undefinedScripts = undefinedChecks(settings);
+  withoutSettings(lines, [...unknown, ...cleared, ...undefinedScripts]);
+  const changes = (all: Settings, becomes: string) =>
     all.map(({ line, name, value }) => ({ line, key: name, value: value || 'set', becomes }));
   return [
-    ...told(unknown, 'nothing: keepalived does not know it'),
-    ...told(vain, 'nothing: there is no such script'),
-    ...told(cleared, 'nothing: keepalived clears it if the state is MASTER'),
+    ...changes(unknown, 'nothing: keepalived does not know it'),
+    ...changes(undefinedScripts, 'nothing: there is no such script'),
+    ...changes(cleared, 'nothing: keepalived clears it if the state is MASTER'),
   ];
 }

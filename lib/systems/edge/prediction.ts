@@ -1,5 +1,5 @@
 import { configTexts } from '../../core/config-texts.ts';
-import { lastOf, type Reading } from '../../core/found-setting.ts';
+import { lastOf, type ParsedConfig } from '../../core/found-setting.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { PredictedPart, Prediction } from '../../core/prediction.ts';
 import { CLOSE_PRIORITY } from './names.ts';
@@ -40,7 +40,7 @@ export interface EdgePredictionOptions {
 const HIGHEST_PRIORITY = 250;
 const SECOND_PRIORITY = 150;
 /** VRRP reserves 255 for the address owner. */
-const MOST_PRIORITY = 254;
+const MAX_PRIORITY = 254;
 
 /** A client retries an unanswered connection after 500 ms, with a back-off of 50 ms. */
 const CLIENT_MS = 550;
@@ -78,7 +78,7 @@ export function predictEdgeLoss(loss: EdgeLoss, options: EdgePredictionOptions =
   };
 }
 
-const hasAddress = ({ settings }: Reading): boolean =>
+const hasAddress = ({ settings }: ParsedConfig): boolean =>
   settings.some(({ section }) => section.endsWith(' / virtual_ipaddress'));
 
 interface Timers extends VrrpTimers, CheckTimers {
@@ -155,10 +155,10 @@ function addressMoves(
 ): readonly PredictedPart[] {
   if (weight === 0) return [skew(timers)];
   const failed = HIGHEST_PRIORITY + Math.min(weight, 0);
-  const others = Math.min(timers.backupPriority + Math.max(weight, 0), MOST_PRIORITY);
+  const others = Math.min(timers.backupPriority + Math.max(weight, 0), MAX_PRIORITY);
   if (others > failed && preempt) {
-    const looksOn = part('decided', 'preempt_delay', preemptDelayMs, preemptDelayMs);
-    return [...(preemptDelayMs > 0 ? [looksOn] : []), ...masterDown(timers)];
+    const delay = part('decided', 'preempt_delay', preemptDelayMs, preemptDelayMs);
+    return [...(preemptDelayMs > 0 ? [delay] : []), ...masterDown(timers)];
   }
   return [never(others > failed ? 'nopreempt' : 'vrrp_script weight')];
 }

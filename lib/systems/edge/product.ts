@@ -6,7 +6,7 @@ import { edge } from './index.ts';
 import { EDGE } from './names.ts';
 import { edgePromise } from './promise.ts';
 import { edgeRecovery } from './recovery.ts';
-import { edgeRhythms } from './rhythms.ts';
+import { edgeTimers } from './rhythms.ts';
 
 export const edgeProduct: Product = {
   name: EDGE,
@@ -17,7 +17,7 @@ export const edgeProduct: Product = {
   effective: edgeEffective,
   costs: edgeCosts,
   recovery: edgeRecovery,
-  rhythms: edgeRhythms,
+  timers: edgeTimers,
   promise: edgePromise,
   plainStart: {
     what: 'three load balancers',
@@ -26,6 +26,6 @@ export const edgeProduct: Product = {
     topology: edge,
     atOnce: true,
     prepared: 'nothing',
-    boundMs: 4_000,
+    limitMs: 4_000,
   },
 };

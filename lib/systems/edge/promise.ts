@@ -1,5 +1,5 @@
 import { seconds } from '../../core/duration.ts';
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import { all, majority } from '../../core/target.ts';
 import {
   between,
@@ -11,19 +11,19 @@ import {
   pausing,
   restarting,
   stopping,
-  whoIs,
+  withRole,
 } from '../../faults/moves.ts';
 import { noMisrouted, twoPrimaries } from '../../measures/expectations.ts';
 import { requests } from '../../workloads/requests.ts';
 import { edge } from './index.ts';
 
 /** The guarantees that the suites have confirmed, and no others. */
-export const edgePromise: Promised = {
+export const edgePromise: ProductPromise = {
   usual: () => ({ topology: edge({ preempt: false }), workloads: [requests()] }),
   moves: [
-    stopping(whoIs('primary'), between(2, 6)),
-    cuttingPower(whoIs('primary'), between(4, 10)),
-    cuttingPower(whoIs('replica'), between(4, 10)),
+    stopping(withRole('primary'), between(2, 6)),
+    cuttingPower(withRole('primary'), between(4, 10)),
+    cuttingPower(withRole('replica'), between(4, 10)),
     killing(only('haproxy'), between(2, 6)),
     pausing(only('haproxy'), between(2, 6)),
     killing(only('nginx'), between(2, 6)),

@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
 
 /** Returns a proxy's settings, preceded by those of its defaults. The last value of a name wins. */
@@ -8,7 +8,7 @@ export function proxySettings(reading: HaproxyReading): (section: string) => Set
     [...ancestors(section, reading), section].flatMap((one) => bySection.get(one) ?? []);
 }
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /** The defaults sections that a section inherits from, the most distant first. */
 function ancestors(section: string, { inherits }: HaproxyReading): readonly string[] {
@@ -22,12 +22,12 @@ function ancestors(section: string, { inherits }: HaproxyReading): readonly stri
 }
 
 /** A server's options by name: its own, and those of the default-server lines above it. */
-export type Server = ReadonlyMap<string, FoundSetting>;
+export type Server = ReadonlyMap<string, ParsedSetting>;
 
 /** The servers of a proxy, by name. */
 export function serversIn(settings: Settings): ReadonlyMap<string, Server> {
-  const defaults = new Map<string, FoundSetting>();
-  const servers = new Map<string, Map<string, FoundSetting>>();
+  const defaults = new Map<string, ParsedSetting>();
+  const servers = new Map<string, Map<string, ParsedSetting>>();
   for (const setting of settings) {
     const [kind = '', ...words] = setting.name.split(' ');
     if (kind === 'default-server') set(defaults, words[0], setting);
@@ -41,7 +41,7 @@ export function serversIn(settings: Settings): ReadonlyMap<string, Server> {
 }
 
 /** Sets an option. `no-check` unsets `check`, and `enabled` unsets `disabled`. */
-function set(server: Map<string, FoundSetting>, option: string | undefined, to: FoundSetting) {
+function set(server: Map<string, ParsedSetting>, option: string | undefined, to: ParsedSetting) {
   if (option === undefined) return;
   if (option === 'enabled') server.delete('disabled');
   else if (option.startsWith('no-')) server.delete(option.slice('no-'.length));

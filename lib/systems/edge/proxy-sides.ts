@@ -3,7 +3,7 @@
  * (4.1). A frontend ignores backend settings, such as those inherited from `defaults`, and vice
  * versa.
  */
-const OF_CLIENTS = [
+const FRONTEND_SETTINGS = [
   ...['backlog', 'bind', 'capture .+', 'capture', 'clitcpka-.+', 'declare', 'default_backend'],
   ...['error-log-format', 'log-format', 'log-format-sd', 'maxconn', 'monitor', 'monitor-.+'],
   ...['rate-limit', 'timeout client', 'timeout client-fin', 'unique-id-.+', 'use_backend'],
@@ -13,7 +13,7 @@ const OF_CLIENTS = [
   ...['log-separate-errors', 'logasap', 'tcp-smart-accept', 'idle-close-on-response'].map(option),
 ];
 
-const OF_SERVERS = [
+const BACKEND_SETTINGS = [
   ...['balance', 'cookie', 'default-server .+', 'server .+', 'dispatch', 'external-check'],
   ...['force-persist', 'ignore-persist', 'persist', 'fullconn', 'hash-.+', 'http-check'],
   ...['http-reuse', 'http-send-name-header', 'load-server-state-from-file', 'retries', 'retry-on'],
@@ -32,8 +32,8 @@ function option(name: string): string {
 
 const any = (names: readonly string[]): RegExp => new RegExp(`^(?:${names.join('|')})$`);
 
-export const isForClients = (name: string): boolean => CLIENTS.test(name);
-export const isForServers = (name: string): boolean => SERVERS.test(name);
+export const isFrontendSetting = (name: string): boolean => CLIENTS.test(name);
+export const isBackendSetting = (name: string): boolean => SERVERS.test(name);
 
-const CLIENTS = any(OF_CLIENTS);
-const SERVERS = any(OF_SERVERS);
+const CLIENTS = any(FRONTEND_SETTINGS);
+const SERVERS = any(BACKEND_SETTINGS);

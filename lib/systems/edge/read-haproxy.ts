@@ -1,10 +1,15 @@
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
-import { takenLines } from './haproxy-conditions.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
+import { activeLines } from './haproxy-conditions.ts';
 import { SERVER_FLAGS, SERVER_VALUES } from './haproxy-words.ts';
-import { HAPROXY_TIMES, inOneSpelling, untilFirstUnit } from './units.ts';
+import { HAPROXY_TIMES, normalizeAmount, untilFirstUnit } from './units.ts';
 
 /** HAProxy's file, and its sections. */
-export interface HaproxyReading extends Reading {
+export interface HaproxyReading extends ParsedConfig {
   /** The defaults section that each section inherits from. */
   readonly inherits: ReadonlyMap<string, string>;
   /** The first line of each section, from 1. */
@@ -24,16 +29,16 @@ const TWO_WORDS = new Set(['option', 'timeout', 'stats', 'http-request', 'http-r
  * Parses haproxy.cfg as HAProxy 2.6 does (configuration manual, chapter 2). Each option of `server`
  * and `default-server` becomes a separate setting, in order.
  */
-export function readHaproxy(texts: Texts, file = 'haproxy.cfg'): HaproxyReading {
-  const notUnderstood: NotUnderstood[] = [];
+export function readHaproxy(texts: ConfigTexts, file = 'haproxy.cfg'): HaproxyReading {
+  const notUnderstood: ParseProblem[] = [];
   const inherits = new Map<string, string>();
   const begins = new Map<string, number>();
   const variables = new Map<string, string>();
   let section = '';
   let latest: string | undefined;
-  const taken = takenLines(texts.get(file) ?? '');
+  const taken = activeLines(texts.get(file) ?? '');
   for (const one of taken.notUnderstood) notUnderstood.push({ file, ...one });
-  const settings = taken.text.split('\n').flatMap((text, index): FoundSetting[] => {
+  const settings = taken.text.split('\n').flatMap((text, index): ParsedSetting[] => {
     const place = { file, line: index + 1 };
     const refuse = (why: string): [] => {
       notUnderstood.push({ ...place, why });
@@ -46,7 +51,7 @@ export function readHaproxy(texts: Texts, file = 'haproxy.cfg'): HaproxyReading 
     if (SECTIONS.has(first)) {
       const own = words.join(' ').replace(/ from \S+$/, '');
       const from = words.at(-2) === 'from' ? `defaults ${words.at(-1)}` : undefined;
-      section = first === 'defaults' ? another(own, begins) : own;
+      section = first === 'defaults' ? uniqueName(own, begins) : own;
       if (PROXIES.has(first) && !/^\S+ \S+$/.test(own))
         refuse('a section without exactly one name');
       if (isTaken(first, second, begins)) refuse(`a second section called ${second}`);
@@ -59,8 +64,8 @@ export function readHaproxy(texts: Texts, file = 'haproxy.cfg'): HaproxyReading 
     }
     if (section === '') return refuse('a line before any section');
     if (first === 'setenv' || first === 'presetenv') variables.set(second, rest.join(' '));
-    const found = (name: string, value: string): FoundSetting => ({
-      ...{ ...place, section, written: name, name, value: timesOnce(name, value) },
+    const found = (name: string, value: string): ParsedSetting => ({
+      ...{ ...place, section, written: name, name, value: normalizeTimes(name, value) },
       ...(isRepeated(name) && { adds: true }),
     });
     if (first === 'server' || first === 'default-server') {
@@ -89,7 +94,7 @@ const isTaken = (kind: string, name: string, known: ReadonlyMap<string, number>)
   );
 
 /** A unique name for a defaults section. Several can have the same name, or none. */
-function another(name: string, known: ReadonlyMap<string, number>): string {
+function uniqueName(name: string, known: ReadonlyMap<string, number>): string {
   let count = 1;
   while (known.has(count === 1 ? name : `${name} (${count})`)) count += 1;
   return count === 1 ? name : `${name} (${count})`;
@@ -101,15 +106,16 @@ const TIME =
 export const isHaproxyTime = (name: string): boolean => TIME.test(name);
 
 /** A time inside a longer value. */
-const WITHIN = /(?<=^(?:inspect-delay|nx|other|refused|timeout|valid|obsolete) |\bexpire )\w+/;
+const EMBEDDED_TIME =
+  /(?<=^(?:inspect-delay|nx|other|refused|timeout|valid|obsolete) |\bexpire )\w+/;
 
-function timesOnce(name: string, value: string): string {
+function normalizeTimes(name: string, value: string): string {
   const once = (text: string) =>
-    inOneSpelling(untilFirstUnit(text), HAPROXY_TIMES, name === 'stats refresh' ? 's' : 'ms');
+    normalizeAmount(untilFirstUnit(text), HAPROXY_TIMES, name === 'stats refresh' ? 's' : 'ms');
   if (TIME.test(name)) return once(value);
   // The last retry goes to another server, with or without the -1.
   if (name === 'option redispatch' && value === '-1') return '';
-  return /^(tcp-request|stick-table|hold)$/.test(name) ? value.replace(WITHIN, once) : value;
+  return /^(tcp-request|stick-table|hold)$/.test(name) ? value.replace(EMBEDDED_TIME, once) : value;
 }
 
 /**

@@ -1,8 +1,13 @@
-import type { Insert } from '../../core/file-kind.ts';
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
+import type { IncludeDirective } from '../../core/file-kind.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
 import { readWithIncludes } from '../../core/read-with-includes.ts';
-import { definitionsInPlace, withoutComment } from './keepalived-definitions.ts';
-import { type Line, withMissingEnds } from './missing-ends.ts';
+import { definitionExpander, withoutComment } from './keepalived-definitions.ts';
+import { type Line, withClosingBraces } from './missing-ends.ts';
 import { includable } from './names.ts';
 import { withoutRepeated } from './repeated-blocks.ts';
 
@@ -10,9 +15,9 @@ import { withoutRepeated } from './repeated-blocks.ts';
  * Parses keepalived.conf as lib/parser.c does. Blocks are in braces and named by the words before
  * them. Definitions like $NAME=text are expanded.
  */
-export function readKeepalived(texts: Texts, file = 'keepalived.conf'): Reading {
-  const notUnderstood: NotUnderstood[] = [];
-  const plainLines = definitionsInPlace();
+export function readKeepalived(texts: ConfigTexts, file = 'keepalived.conf'): ParsedConfig {
+  const notUnderstood: ParseProblem[] = [];
+  const plainLines = definitionExpander();
   const lines = readWithIncludes<Line>([file], includable(texts, file), (name, include) =>
     plainLines(texts.get(name) ?? '').flatMap(({ text, line }): readonly Line[] => {
       const words = wordsOf(text);
@@ -27,7 +32,7 @@ export function readKeepalived(texts: Texts, file = 'keepalived.conf'): Reading 
       return words.length === 0 ? [] : [{ file: name, line, words }];
     }),
   );
-  const ended = withMissingEnds(lines);
+  const ended = withClosingBraces(lines);
   for (const begin of ended.unended) notUnderstood.push({ ...begin, why: NO_END });
   const { lines: counting } = withoutRepeated(ended.lines);
   return { settings: settingsIn(counting, notUnderstood), notUnderstood };
@@ -37,19 +42,21 @@ const NO_END = 'a { without a }';
 
 function settingsIn(
   lines: readonly Line[],
-  notUnderstood: NotUnderstood[],
-): readonly FoundSetting[] {
+  notUnderstood: ParseProblem[],
+): readonly ParsedSetting[] {
   const path: string[] = [];
   /** The start of each block that is still open. */
   const open: Pick<Line, 'file' | 'line'>[] = [];
-  const settings: FoundSetting[] = [];
+  const settings: ParsedSetting[] = [];
   /** The words before a brace. The brace may be on the next line. */
   let before: Line | undefined;
   const say = (): void => {
     if (before === undefined) return;
     const { file, line, words } = before;
     const [written = '', ...value] = words;
-    const said = value.map((word) => (SECONDS.test(written) ? decimalOnce(word) : word)).join(' ');
+    const said = value
+      .map((word) => (SECONDS.test(written) ? normalizeDecimal(word) : word))
+      .join(' ');
     const setting = { written, name: written, value: said, adds: true } as const;
     settings.push({ file, line, section: path.join(' / '), ...setting });
     before = undefined;
@@ -79,11 +86,11 @@ function settingsIn(
 const SECONDS = /^(advert_int|interval|timeout|\w+_(delay|interval|refresh|timeout))$/;
 
 /** 1, 01 and 1.0 are the same. */
-const decimalOnce = (word: string): string =>
+const normalizeDecimal = (word: string): string =>
   /^\d+(\.\d*)?$/.test(word) ? `${Number(word)}` : word;
 
 /** The include directives of a text. */
-export const includesOfKeepalived = (text: string): readonly Insert[] =>
+export const includesOfKeepalived = (text: string): readonly IncludeDirective[] =>
   [...text.matchAll(/^[ \t]*include[ \t]+"?([^\s"]+)"?[^\n]*/gm)].map(
     ({ 0: { length }, 1: path = '', index }) => ({ from: index, to: index + length, path }),
   );

@@ -1,9 +1,14 @@
-import type { Insert } from '../../core/file-kind.ts';
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
+import type { IncludeDirective } from '../../core/file-kind.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
 import { readWithIncludes } from '../../core/read-with-includes.ts';
 import { includable } from './names.ts';
 import { NGINX_WORDS } from './nginx-words.ts';
-import { inOneSpelling, NGINX_SIZES, NGINX_TIMES } from './units.ts';
+import { NGINX_SIZES, NGINX_TIMES, normalizeAmount } from './units.ts';
 
 export interface Token {
   readonly file: string;
@@ -22,8 +27,8 @@ const TOKEN =
  * Parses nginx.conf as src/core/ngx_conf_file.c does: directives that end with ; and blocks in
  * braces.
  */
-export function readNginx(texts: Texts, file = 'nginx.conf'): Reading {
-  const notUnderstood: NotUnderstood[] = [];
+export function readNginx(texts: ConfigTexts, file = 'nginx.conf'): ParsedConfig {
+  const notUnderstood: ParseProblem[] = [];
   const tokens = readWithIncludes<Token>([file], includable(texts, file), (name, include) => {
     const all = tokensOf(name, texts.get(name) ?? '', notUnderstood);
     return all.flatMap((token, index) => {
@@ -39,7 +44,7 @@ const isInclude = (all: readonly Token[], at: number): boolean =>
   all[at]?.text === 'include' && !all[at].sign && (at === 0 || all[at - 1]?.sign === true);
 
 /** The include directives of a text. */
-export function includesOfNginx(text: string): readonly Insert[] {
+export function includesOfNginx(text: string): readonly IncludeDirective[] {
   const all = tokensOf('', text, []);
   return all.flatMap(({ from }, index) => {
     const [path, end] = all.slice(index + 1, index + 3);
@@ -51,7 +56,7 @@ export function includesOfNginx(text: string): readonly Insert[] {
 export function tokensOf(
   file: string,
   text: string,
-  notUnderstood: NotUnderstood[],
+  notUnderstood: ParseProblem[],
 ): readonly Token[] {
   const tokens: Token[] = [];
   const pattern = new RegExp(TOKEN);
@@ -74,13 +79,13 @@ export function tokensOf(
 
 function settingsIn(
   tokens: readonly Token[],
-  notUnderstood: NotUnderstood[],
-): readonly FoundSetting[] {
+  notUnderstood: ParseProblem[],
+): readonly ParsedSetting[] {
   const path: string[] = [];
   /** The first word of each block that is still open. */
   const open: Token[] = [];
   let words: Token[] = [];
-  const settings = tokens.flatMap((token): readonly FoundSetting[] => {
+  const settings = tokens.flatMap((token): readonly ParsedSetting[] => {
     if (!token.sign) {
       words.push(token);
       return [];
@@ -88,7 +93,7 @@ function settingsIn(
     const [first = token, ...rest] = words;
     const said = words.map(({ text }) => text).join(' ');
     const { file, line } = first;
-    if (runsOn(words, token) && !DATA.test(path.join(' / ')))
+    if (lacksSemicolon(words, token) && !DATA.test(path.join(' / ')))
       notUnderstood.push({ file, line, why: NO_END });
     words = [];
     if (token.text === '{') {
@@ -104,7 +109,7 @@ function settingsIn(
       });
     }
     if (token.text !== ';' || said === '') return [];
-    const value = valueBehind(first, rest);
+    const value = argumentsOf(first, rest);
     const section = path.join(' / ');
     return [{ file, line, section, written: first.text, name: first.text, value, adds: true }];
   });
@@ -132,7 +137,7 @@ const LISTS = /^(server_name|index|try_files|log_format|error_page|env|return|\w
  * Whether a missing ; made the directive on the next line an argument of this one. nginx rejects
  * that.
  */
-const runsOn = ([first, ...rest]: readonly Token[], end: Token): boolean =>
+const lacksSemicolon = ([first, ...rest]: readonly Token[], end: Token): boolean =>
   first !== undefined &&
   NGINX_WORDS.has(first.text) &&
   !LISTS.test(first.text) &&
@@ -166,18 +171,18 @@ const PARAMETER = /(?<=^(?:fail_timeout|slow_start|valid|inactive)=).+/;
  * The default parameters of an upstream server (ngx_http_upstream_server,
  * src/http/ngx_http_upstream.c).
  */
-const OF_EVERY_SERVER = /^(weight=1|max_fails=1|fail_timeout=10s|max_conns=0)$/;
+const SERVER_DEFAULTS = /^(weight=1|max_fails=1|fail_timeout=10s|max_conns=0)$/;
 
 /** The normalized arguments of a directive. */
-export const valueBehind = ({ text: name }: Token, words: readonly Token[]): string =>
+export const argumentsOf = ({ text: name }: Token, words: readonly Token[]): string =>
   words
-    .map(({ text }) => unitsOnce(name, text))
-    .filter((word) => name !== 'server' || !OF_EVERY_SERVER.test(word))
+    .map(({ text }) => normalizeUnits(name, text))
+    .filter((word) => name !== 'server' || !SERVER_DEFAULTS.test(word))
     .join(' ');
 
 /** Without a unit, times are in seconds and sizes in bytes. */
-function unitsOnce(name: string, word: string): string {
-  const time = (text: string) => inOneSpelling(text, NGINX_TIMES, 's');
+function normalizeUnits(name: string, word: string): string {
+  const time = (text: string) => normalizeAmount(text, NGINX_TIMES, 's');
   if (TIME.test(name)) return time(word);
-  return SIZE.test(name) ? inOneSpelling(word, NGINX_SIZES, '') : word.replace(PARAMETER, time);
+  return SIZE.test(name) ? normalizeAmount(word, NGINX_SIZES, '') : word.replace(PARAMETER, time);
 }

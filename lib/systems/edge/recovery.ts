@@ -1,13 +1,13 @@
-import type { Recovery, RecoveryWay } from '../../core/recovery.ts';
+import type { Recovery, RecoveryPath } from '../../core/recovery.ts';
 import { EDGE } from './names.ts';
-import { edgeObstacles } from './obstacles.ts';
+import { edgeBlockers } from './obstacles.ts';
 import { addToChecked, readServerLines } from './server-lines.ts';
 
 /**
  * A server that is marked DOWN gets no more requests, so one log line is detection, election and
  * failover.
  */
-const proxy = (backend: string, system: string): RecoveryWay => {
+const proxy = (backend: string, system: string): RecoveryPath => {
   const down = new RegExp(`Server ${backend}/\\S+ is DOWN`);
   return { name: 'the proxy', holdsUp: [system], noticed: down, decided: down, moved: down };
 };
@@ -29,7 +29,7 @@ export const edgeRecovery: Recovery = {
     proxy('database', 'galera'),
     proxy('keystone', 'keystone'),
   ],
-  obstacles: edgeObstacles,
+  blockers: edgeBlockers,
   timers: [
     {
       owns: /^advert_int/,

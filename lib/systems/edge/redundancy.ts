@@ -11,22 +11,22 @@ export function edgeRedundancy(
   addresses: readonly VirtualAddress[],
 ): Redundancy {
   const seen = [...observations];
-  const holders = addresses.map((which) =>
+  const masters = addresses.map((which) =>
     seen.filter(([, { state }]) => words(state['holds']).includes(which)).map(([name]) => name),
   );
   const balancing = seen.filter(
     ([, { state }]) => state['servers'] === 'unknown' || isComplete(state['servers']),
   );
-  const ready = seen.filter(([, { state }]) => canHold(state['keepalived']));
+  const ready = seen.filter(([, { state }]) => canTakeOver(state['keepalived']));
   const count = seen.length;
   const isHidden = seen.some(([, { state }]) => state['hidesServers'] === true);
   return {
     full:
-      holders.every(({ length }) => length === 1) &&
+      masters.every(({ length }) => length === 1) &&
       balancing.length === count &&
       ready.length === count,
     detail: [
-      ...holders.map((names, index) => `${nameOf(index, addresses)} at ${where(names)}`),
+      ...masters.map((names, index) => `${nameOf(index, addresses)} at ${ownerNames(names)}`),
       `${ready.length} of ${count} keepalived ready`,
       `${balancing.length} of ${count} HAProxy ${isHidden ? 'respond, but do not show their servers' : 'with all servers'}`,
     ].join(', '),
@@ -34,7 +34,7 @@ export function edgeRedundancy(
   };
 }
 
-const where = (names: readonly string[]): string => names.join(' and ') || 'no machine';
+const ownerNames = (names: readonly string[]): string => names.join(' and ') || 'no machine';
 
 /** A single address needs no name. */
 const nameOf = (index: number, addresses: readonly VirtualAddress[]): string =>
@@ -48,5 +48,5 @@ const isComplete = (servers: unknown): boolean => {
   return up === all && Number(all) > 0;
 };
 
-const canHold = (states: unknown): boolean =>
+const canTakeOver = (states: unknown): boolean =>
   words(states).every((state) => state === 'MASTER' || state === 'BACKUP');

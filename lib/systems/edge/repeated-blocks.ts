@@ -1,12 +1,12 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import type { Line } from './missing-ends.ts';
 import { wordsOf } from './read-keepalived.ts';
 
 interface Kept {
   readonly lines: readonly Line[];
   /** The blocks that are left out, each as one setting. */
-  readonly repeated: readonly FoundSetting[];
+  readonly repeated: readonly ParsedSetting[];
 }
 
 /**
@@ -23,7 +23,7 @@ export function withoutRepeated(lines: readonly Line[]): Kept {
   const words = lines.flatMap((line, at) => line.words.map((word) => ({ word, at })));
   const known = new Set<string>();
   const left = new Set<number>();
-  const repeated: FoundSetting[] = [];
+  const repeated: ParsedSetting[] = [];
   let depth = 0;
   let isAgain = false;
   for (const [index, { word }] of words.entries()) {
@@ -67,7 +67,7 @@ export function withoutRepeatedText(text: readonly string[]): string {
     .join('\n');
 }
 
-export const repeatedCaveats = (texts: Texts): readonly Caveat[] =>
+export const repeatedCaveats = (texts: ConfigTexts): readonly Caveat[] =>
   withoutRepeated(linesOf((texts.get(FILE) ?? '').split('\n'))).repeated.map((setting) => ({
     setting,
     words: `keepalived ignores a second ${setting.name} and uses the first`,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutRepeated } from './repeated-times.ts';
+import { withoutDefaultTimes } from './repeated-times.ts';
 
 const web = (times: string, options: string) =>
   `defaults\n  timeout connect 5s\n${times}listen web\n  server a a:1 check${options} rise 2\n`;
@@ -10,7 +10,7 @@ test.each([
   ['  timeout queue 5s\n  timeout  tarpit 5000 # as well\n', ''],
 ])('a time that repeats its default is removed: %j %j', (times, options) => {
   const inter = / inter \w+/.exec(options)?.[0] ?? '';
-  const made = withoutRepeated(web(times, options), web('', inter));
+  const made = withoutDefaultTimes(web(times, options), web('', inter));
   expect(made.replaceAll(/\n( # as well)?(?=\n)/g, '')).toBe(web('', inter));
 });
 
@@ -22,5 +22,5 @@ test.each([
     web('  timeout queue 7s\n', ''),
   ],
 ])('%s stays', (_, text, other) => {
-  expect(withoutRepeated(text, other)).toBe(text);
+  expect(withoutDefaultTimes(text, other)).toBe(text);
 });

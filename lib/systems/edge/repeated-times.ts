@@ -1,9 +1,9 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { proxySettings, serversIn } from './proxy-settings.ts';
 import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
 
 /** The setting that each of these defaults to (manual, 4.2 and 5.2). */
-const LIKE: Readonly<Record<string, string>> = {
+const DEFAULTS_TO: Readonly<Record<string, string>> = {
   'timeout queue': 'timeout connect',
   'timeout tarpit': 'timeout connect',
   'timeout http-keep-alive': 'timeout http-request',
@@ -17,7 +17,7 @@ const INTER = '2s';
  * Removes times that only repeat their default, if the other configuration does not set them. If
  * both set them they stay, because they may differ.
  */
-export function withoutRepeated(text: string, other: string | undefined): string {
+export function withoutDefaultTimes(text: string, other: string | undefined): string {
   if (other === undefined) return text;
   const [reading, others] = [text, other].map((one) =>
     readHaproxy(new Map([['haproxy.cfg', one]])),
@@ -25,7 +25,7 @@ export function withoutRepeated(text: string, other: string | undefined): string
   if (reading === undefined || others === undefined) return text;
   const lines = text.split('\n');
   const own = timesIn(reading);
-  for (const [name, like] of Object.entries(LIKE)) {
+  for (const [name, like] of Object.entries(DEFAULTS_TO)) {
     const isNamed = others.settings.some((one) => isCalled(one, name));
     const isRepeated = own.every((of) => !of.has(name) || of.get(name) === of.get(like));
     if (isNamed || !isRepeated) continue;
@@ -37,7 +37,7 @@ export function withoutRepeated(text: string, other: string | undefined): string
   return lines.join('\n');
 }
 
-const isCalled = ({ name }: FoundSetting, what: string): boolean =>
+const isCalled = ({ name }: ParsedSetting, what: string): boolean =>
   name === what || (/^(default-)?server /.test(name) && name.endsWith(` ${what}`));
 
 /** The effective settings of each proxy and each server. */

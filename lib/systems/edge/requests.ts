@@ -1,9 +1,9 @@
 import type { Json } from '../../core/history.ts';
-import type { HttpAnswer } from '../../core/http.ts';
+import type { HttpResponse } from '../../core/http.ts';
 import { connectHttp, type Endpoint } from '../../core/http-connection.ts';
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import type { Host, Machine } from '../../core/machine.ts';
-import type { Outcome, Vocabulary, WorkloadSettings } from '../../core/system.ts';
+import type { DataModel, Outcome, WorkloadSettings } from '../../core/system.ts';
 import { type Classified, classifyError, classifyStatus } from './errors.ts';
 import { BACKEND_PORT, PUBLIC_PORT, virtualAddress } from './names.ts';
 
@@ -26,7 +26,7 @@ const ANSWER_WITHIN_MS = 60_000;
  * connection is reopened. A result's machine is the one whose HAProxy forwarded the request, and
  * its value names the backend.
  */
-export const edgeRequests: Vocabulary = {
+export const edgeRequests: DataModel = {
   refuses: ({ url, address }) => {
     if (address !== undefined) return 'expected `to`, found an `address`: that is for Pacemaker';
     return url === undefined
@@ -35,7 +35,7 @@ export const edgeRequests: Vocabulary = {
   },
   prepare: async () => undefined,
   open: (machines, { clock, lane, timeoutMs, settings }) =>
-    openLane({
+    openFailoverClient({
       clock,
       timeoutMs,
       machines: endpointsOf(machines, lane, settings),
@@ -53,14 +53,14 @@ interface Destination extends Endpoint {
 /** Each client has one endpoint. It does not switch to another machine while its own is down. */
 function endpointsOf(
   machines: readonly Machine[],
-  lane: number,
+  client: number,
   { to = 'virtual-address' }: WorkloadSettings,
 ): readonly Destination[] {
-  const machine = machines[lane % machines.length];
+  const machine = machines[client % machines.length];
   if (machine === undefined) throw new RangeError('the load balancer has no machine');
   const { name, address } = machine;
-  const everybody = machines.map((one) => one.name);
-  const shared = { port: PUBLIC_PORT, expected: everybody };
+  const allMachines = machines.map((one) => one.name);
+  const shared = { port: PUBLIC_PORT, expected: allMachines };
   switch (to) {
     case 'virtual-address':
       return [{ name: 'virtual address', address: virtualAddress(machine), ...shared }];
@@ -102,12 +102,12 @@ async function openSession(
 
 const pathOf = (value: Json): string => (typeof value === 'string' ? value : '/');
 
-interface Where {
+interface Route {
   readonly machines: readonly Host[];
   readonly destination: Destination;
 }
 
-function outcomeOf({ status, headers }: HttpAnswer, { machines, destination }: Where): Outcome {
+function outcomeOf({ status, headers }: HttpResponse, { machines, destination }: Route): Outcome {
   const backend = headerOf(headers['x-backend']);
   const through = machines.find(
     ({ name, address }) => headers['x-edge'] === name || headers['x-through'] === address,

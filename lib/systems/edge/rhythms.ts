@@ -1,6 +1,6 @@
 import { configTexts } from '../../core/config-texts.ts';
 import type { Layers } from '../../core/layers.ts';
-import type { Rhythm } from '../../core/rhythm.ts';
+import type { PeriodicTimer } from '../../core/rhythm.ts';
 import { HAPROXY, NGINX } from './names.ts';
 import { readHaproxy } from './read-haproxy.ts';
 import { readKeepalived } from './read-keepalived.ts';
@@ -8,7 +8,7 @@ import { residentAsScript } from './resident-check.ts';
 import { checkTimers } from './server-checks.ts';
 import { vrrpTimers } from './vrrp-timers.ts';
 
-export function edgeRhythms(layers: Layers): readonly Rhythm[] {
+export function edgeTimers(layers: Layers): readonly PeriodicTimer[] {
   const texts = configTexts(layers);
   const keepalived = readKeepalived(texts);
   // The periods do not depend on which machine takes over.
@@ -26,16 +26,16 @@ export function edgeRhythms(layers: Layers): readonly Rhythm[] {
   ].filter(({ periodMs }) => Number.isFinite(periodMs));
 }
 
-const adverts = (periodMs: number): Rhythm => ({
+const adverts = (periodMs: number): PeriodicTimer => ({
   ...{ name: 'advert_int', tick: 'an advertisement', periodMs },
-  isMetBy: ({ loss }) =>
+  isRelevantTo: ({ loss }) =>
     loss !== undefined &&
     loss.service === undefined &&
     loss.role !== 'replica' &&
     loss.how !== 'leaves',
   sources: ({ primaries }) =>
     primaries.flatMap(
-      (holder) => holder.packets?.(`ip proto 112 and src host ${holder.address}`) ?? [],
+      (master) => master.packets?.(`ip proto 112 and src host ${master.address}`) ?? [],
     ),
 });
 
@@ -43,9 +43,9 @@ const adverts = (periodMs: number): Rhythm => ({
  * The health checks of the proxy that clients use after the fault. Each check is a new connection,
  * whereas clients keep theirs open.
  */
-const checks = (periodMs: number): Rhythm => ({
+const checks = (periodMs: number): PeriodicTimer => ({
   ...{ name: 'inter', tick: 'a check of the backend', periodMs },
-  isMetBy: ({ loss }) =>
+  isRelevantTo: ({ loss }) =>
     loss?.service === NGINX || (loss?.how === 'silent' && loss.service === undefined),
   sources: ({ struck: [backend], others, primaries, service }) => {
     const proxy = primaries.find((one) => service !== undefined || one !== backend) ?? others[0];
@@ -56,12 +56,12 @@ const checks = (periodMs: number): Rhythm => ({
   },
 });
 
-const scriptRuns = (periodMs: number): Rhythm => ({
+const scriptRuns = (periodMs: number): PeriodicTimer => ({
   ...{ name: 'vrrp_script', tick: 'a run of the script', periodMs },
-  isMetBy: ({ loss }) => loss?.service === HAPROXY,
+  isRelevantTo: ({ loss }) => loss?.service === HAPROXY,
 });
 
-const requestsOfScript: NonNullable<Rhythm['sources']> = ({ struck }) =>
+const requestsOfScript: NonNullable<PeriodicTimer['sources']> = ({ struck }) =>
   struck.flatMap(
     (one) =>
       one.packets?.('dst host 127.0.0.1 and dst port 8404 and tcp[tcpflags] & tcp-push != 0') ?? [],

@@ -1,5 +1,5 @@
 import type { ChangedLine } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 const NAME = 'virtual_router_id';
 
@@ -11,10 +11,10 @@ const SPARE = 200;
  * mistake, so it is kept.
  */
 export function routerIdsIn(
-  instances: readonly (readonly FoundSetting[])[],
-  meant: readonly (readonly FoundSetting[])[],
+  instances: readonly (readonly ParsedSetting[])[],
+  meant: readonly (readonly ParsedSetting[])[],
 ): readonly ChangedLine[] {
-  const idOf = (all: readonly FoundSetting[] = []) => all.findLast(({ name }) => name === NAME);
+  const idOf = (all: readonly ParsedSetting[] = []) => all.findLast(({ name }) => name === NAME);
   const ids = instances.flatMap((one) => idOf(one) ?? []);
   if (new Set(ids.map(({ value }) => value)).size < ids.length) return [];
   return instances.flatMap((one, index) => {

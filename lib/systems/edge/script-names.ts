@@ -1,11 +1,11 @@
 import type { Caveat } from '../../core/caveat.ts';
 import type { ChangedLine } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /** `script` or `process` if the setting is in a track_script or track_process block. */
-const trackedKind = ({ section }: FoundSetting): string | undefined =>
+const trackedKind = ({ section }: ParsedSetting): string | undefined =>
   / \/ track_(script|process)$/.exec(section)?.[1];
 
 /** The command of each script and the name of each tracked process, by check name. */
@@ -21,7 +21,7 @@ const scriptsIn = (settings: Settings): ReadonlyMap<string, string> =>
  * Tracked checks that are not defined: "track script %s not found, ignoring..."
  * (keepalived/vrrp/vrrp_track.c).
  */
-export function trackedInVain(settings: Settings): Settings {
+export function undefinedChecks(settings: Settings): Settings {
   // "No script set for vrrp_script ... - removing".
   const defined = new Set(
     [...scriptsIn(settings)].map(([name, runs]) => `${runs.split(' ')[0]} ${name}`),
@@ -33,7 +33,7 @@ export function trackedInVain(settings: Settings): Settings {
 }
 
 export function scriptCaveats(settings: Settings): readonly Caveat[] {
-  const vain = trackedInVain(settings);
+  const vain = undefinedChecks(settings);
   return vain.map((setting) => {
     const { section, name } = setting;
     const kind = trackedKind(setting);

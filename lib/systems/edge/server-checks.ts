@@ -1,6 +1,6 @@
 import {
-  type FoundSetting,
   lastOf,
+  type ParsedSetting,
   unexpectedValue,
   wholeNumber,
 } from '../../core/found-setting.ts';
@@ -41,19 +41,22 @@ export function checkTimers(reading: HaproxyReading, port = 80): CheckTimers {
 }
 
 /** The check timers in the settings of one proxy. */
-export function checkTimersIn(settings: readonly FoundSetting[]): CheckTimers {
+export function checkTimersIn(settings: readonly ParsedSetting[]): CheckTimers {
   const ofAll = settings.filter(({ name }) => !/^(default-)?server /.test(name));
   const [first = NEVER, ...more] = [...serversIn(settings).values()].map((server) =>
     timersOf(server, ofAll),
   );
-  return more.reduce((one, other) => (latest(other) > latest(one) ? other : one), first);
+  return more.reduce(
+    (one, other) => (maxDetectionMs(other) > maxDetectionMs(one) ? other : one),
+    first,
+  );
 }
 
 /** The longest time to detect a silent server. */
-export const latest = ({ interMs, fastInterMs, fall, connectMs }: CheckTimers): number =>
+export const maxDetectionMs = ({ interMs, fastInterMs, fall, connectMs }: CheckTimers): number =>
   interMs + (fall - 1) * fastInterMs + fall * connectMs;
 
-function publicSection(settings: readonly FoundSetting[]): string {
+function publicSection(settings: readonly ParsedSetting[]): string {
   const hasServers = (section: string) =>
     settings.some((one) => one.section === section && one.name.startsWith('server '));
   const behind = settings
@@ -63,7 +66,7 @@ function publicSection(settings: readonly FoundSetting[]): string {
   return behind.find(hasServers) ?? first;
 }
 
-function timersOf(server: Server, ofAll: readonly FoundSetting[]): CheckTimers {
+function timersOf(server: Server, ofAll: readonly ParsedSetting[]): CheckTimers {
   if (!server.has('check')) return NEVER;
   const interMs = durationOf(server.get('inter')) ?? 2_000;
   const answerMs = durationOf(lastOf(ofAll, 'timeout check'));
@@ -75,12 +78,12 @@ function timersOf(server: Server, ofAll: readonly FoundSetting[]): CheckTimers {
     rise: wholeNumber(server.get('rise')) ?? 2,
     // Without `timeout check` a check has the whole inter for both.
     connectMs: answerMs === undefined ? interMs : Math.min(connectMs, interMs),
-    answerMs: asksForAnswer(ofAll) ? (answerMs ?? interMs) : INFINITE,
+    answerMs: expectsResponse(ofAll) ? (answerMs ?? interMs) : INFINITE,
   };
 }
 
 /** Whether a check expects a response. By default it only connects. */
-export const asksForAnswer = (settings: readonly FoundSetting[]): boolean =>
+export const expectsResponse = (settings: readonly ParsedSetting[]): boolean =>
   settings.some(
     ({ name, value }) =>
       (/^option (httpchk|\w+-check)$/.test(name) &&
@@ -89,7 +92,7 @@ export const asksForAnswer = (settings: readonly FoundSetting[]): boolean =>
       (name === 'tcp-check' && value.startsWith('expect')),
   );
 
-function durationOf(setting: FoundSetting | undefined): number | undefined {
+function durationOf(setting: ParsedSetting | undefined): number | undefined {
   if (setting === undefined) return undefined;
   const microseconds = amountOf(setting.value, HAPROXY_TIMES, 'ms');
   if (microseconds !== undefined) return microseconds / 1_000;

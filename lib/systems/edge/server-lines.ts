@@ -1,4 +1,4 @@
-import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedConfig, ParsedSetting } from '../../core/found-setting.ts';
 import { withLines } from '../../core/with-lines.ts';
 import { proxySettings, type Server, serversIn } from './proxy-settings.ts';
 import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
@@ -7,7 +7,7 @@ import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
  * Parses haproxy.cfg, and renames each effective server option to `server <option>`, with its line
  * as the section.
  */
-export function readServerLines(texts: Texts): Reading {
+export function readServerLines(texts: ConfigTexts): ParsedConfig {
   const reading = readHaproxy(texts);
   const servers = proxiesIn(reading).flatMap((settings) => [...serversIn(settings).values()]);
   const options = new Map(
@@ -22,14 +22,14 @@ export function readServerLines(texts: Texts): Reading {
 }
 
 /** The settings of each proxy, preceded by those of its defaults. */
-export const proxiesIn = (reading: HaproxyReading): readonly (readonly FoundSetting[])[] =>
+export const proxiesIn = (reading: HaproxyReading): readonly (readonly ParsedSetting[])[] =>
   [...new Set(reading.settings.map(({ section }) => section))].map(proxySettings(reading));
 
 /** The lines of the matching servers. */
 export const serverLines = (
-  texts: Texts,
+  texts: ConfigTexts,
   isMeant: (server: Server) => boolean,
-): readonly FoundSetting[] =>
+): readonly ParsedSetting[] =>
   proxiesIn(readHaproxy(texts)).flatMap((settings) =>
     [...serversIn(settings)]
       .filter(([, server]) => isMeant(server))
@@ -43,7 +43,7 @@ export const withWords = (line: string, words: string): string =>
 /** Adds an option to every server that has checks enabled. */
 export const addToChecked =
   (option: string) =>
-  (texts: Texts, value: string): Texts =>
+  (texts: ConfigTexts, value: string): ConfigTexts =>
     withLines(
       texts,
       serverLines(texts, (server) => server.has('check')),

@@ -1,5 +1,5 @@
 /** Host-specific server options: TLS, names, addresses and ports. */
-const OF_SITE =
+const HOST_SPECIFIC =
   /^(ssl|no-ssl|check-ssl|verify|verifyhost|ca-file|crt|crl-file|sni|check-sni|alpn|check-alpn|ciphers|ciphersuites|force-\S+|no-sslv3|no-tls\S+|resolvers|source|addr|port)$/;
 
 /**
@@ -8,5 +8,5 @@ const OF_SITE =
  */
 const NOT_IN_A_RUN = /^(resolve-\S+|init-addr|(no-)?(check-)?send-proxy\S*)$/;
 
-export const isOfSite = (option: string): boolean => OF_SITE.test(option);
+export const isHostSpecific = (option: string): boolean => HOST_SPECIFIC.test(option);
 export const isNotInRun = (option: string): boolean => NOT_IN_A_RUN.test(option);

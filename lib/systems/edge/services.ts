@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { portOf } from './listeners.ts';
 import { STATS_PORT } from './names.ts';
 import type { HaproxyReading } from './read-haproxy.ts';
@@ -21,14 +21,14 @@ const STATUS = 'stats';
  * The name of the proxy on each port in a run. The user's proxy names often contain host-specific
  * numbers.
  */
-const CALLED: Readonly<Record<string, string>> = {
+const NAME_BY_PORT: Readonly<Record<string, string>> = {
   ...{ 80: 'web', 3306: 'database', 5000: 'keystone', [STATS_PORT]: STATUS },
 };
 
 /** Every proxy of a file, once. */
 export function servicesIn(
   { begins }: HaproxyReading,
-  settingsOf: (section: string) => readonly FoundSetting[],
+  settingsOf: (section: string) => readonly ParsedSetting[],
 ): readonly Service[] {
   const sections = [...begins.keys()].filter((one) => /^(frontend|listen|backend) /.test(one));
   const leads = new Map(
@@ -53,13 +53,13 @@ export function servicesIn(
     }),
   );
   const joined = new Set(own.values());
-  const called = [...leads.keys()].map((section) => calledBy(settingsOf(section)));
+  const called = [...leads.keys()].map((section) => nameByPort(settingsOf(section)));
   return sections
     .filter((section) => !joined.has(section))
     .map((section): Service => {
       if (section.startsWith('backend ')) return { name: section, servers: section };
       const backend = section.startsWith('listen ') ? section : own.get(section);
-      const usual = calledBy(settingsOf(section));
+      const usual = nameByPort(settingsOf(section));
       const isOne = called.filter((one) => one === usual).length === 1;
       const [kind, name] = (backend ?? section).split(/ (.*)/s);
       return {
@@ -71,16 +71,16 @@ export function servicesIn(
     });
 }
 
-const calledBy = (settings: readonly FoundSetting[]): string | undefined =>
-  settings.flatMap((one) => (one.name === 'bind' ? (CALLED[portOf(one)] ?? []) : []))[0];
+const nameByPort = (settings: readonly ParsedSetting[]): string | undefined =>
+  settings.flatMap((one) => (one.name === 'bind' ? (NAME_BY_PORT[portOf(one)] ?? []) : []))[0];
 
-interface Leads {
+interface Backends {
   readonly byRule: readonly string[];
   /** The last default_backend wins. */
   readonly byDefault?: readonly string[];
 }
 
-function backendsOf(settings: readonly FoundSetting[]): Leads {
+function backendsOf(settings: readonly ParsedSetting[]): Backends {
   const of = (name: string) =>
     settings
       .filter((one) => one.name === name)

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { portOf } from './listeners.ts';
 import { readHaproxy } from './read-haproxy.ts';
 import { readNginx } from './read-nginx.ts';
@@ -11,10 +11,10 @@ const ZONE = /^\$(?:binary_)?remote_addr .*\bzone=([^:\s]+)/;
  * and share one limit, unless nginx gets their real addresses (ngx_http_limit_req_module,
  * ngx_http_realip_module).
  */
-export function sharedLimits(texts: Texts): readonly Caveat[] {
+export function sharedLimits(texts: ConfigTexts): readonly Caveat[] {
   const { settings } = readNginx(texts);
-  const isTold = settings.some(({ name }) => name === 'real_ip_header');
-  if (isTold || !isBehindHaproxy(settings, texts)) return [];
+  const hasRealIp = settings.some(({ name }) => name === 'real_ip_header');
+  if (hasRealIp || !isBehindHaproxy(settings, texts)) return [];
   return settings
     .filter(({ name }) => /^limit_(req|conn)_zone$/.test(name))
     .flatMap((zone) => {
@@ -30,7 +30,7 @@ export function sharedLimits(texts: Texts): readonly Caveat[] {
     });
 }
 
-function isBehindHaproxy(settings: readonly FoundSetting[], texts: Texts): boolean {
+function isBehindHaproxy(settings: readonly ParsedSetting[], texts: ConfigTexts): boolean {
   const ports = new Set(
     settings
       .filter(({ name }) => name === 'listen')

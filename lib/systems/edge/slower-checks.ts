@@ -3,18 +3,18 @@
 // regression without a run.
 import type { Caveat } from '../../core/caveat.ts';
 import { formatMs } from '../../core/duration.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
-import { tried } from '../../core/in-one-message.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
+import { tryCollecting } from '../../core/in-one-message.ts';
 import { isUsual, listenersIn } from './listeners.ts';
 import { proxySettings } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
-import { type CheckTimers, checkTimersIn, latest } from './server-checks.ts';
+import { type CheckTimers, checkTimersIn, maxDetectionMs } from './server-checks.ts';
 
 /** How much the candidate's best case must exceed the baseline's worst case. */
-export const CLEARLY_MS = 5_000;
+export const MARGIN_MS = 5_000;
 
 interface Checked {
-  readonly setting: FoundSetting;
+  readonly setting: ParsedSetting;
   readonly timers: CheckTimers;
   /**
    * Whether only the primary passes the check, so that the check directs clients to a new primary.
@@ -26,16 +26,19 @@ interface Checked {
  * Warns about proxies that no run has and that react to a lost server much later than in the
  * baseline, or never.
  */
-export function slowerChecks(texts: Texts, before: Texts = new Map()): readonly Caveat[] {
+export function slowerChecks(
+  texts: ConfigTexts,
+  before: ConfigTexts = new Map(),
+): readonly Caveat[] {
   const today = checkedIn(before);
   return [...checkedIn(texts)].flatMap(([section, is]) => {
     const was = today.get(section);
-    const harm = was && harmOf(was, is);
-    return harm
+    const regression = was && regressionOf(was, is);
+    return regression
       ? [
           {
             setting: is.setting,
-            words: `haproxy, ${section}: ${harm}`,
+            words: `haproxy, ${section}: ${regression}`,
             stops: true,
             isBeyondRuns: true,
           },
@@ -44,7 +47,7 @@ export function slowerChecks(texts: Texts, before: Texts = new Map()): readonly 
   });
 }
 
-function harmOf(was: Checked, is: Checked): string | undefined {
+function regressionOf(was: Checked, is: Checked): string | undefined {
   const [then, now] = [was.timers, is.timers];
   if (!Number.isFinite(then.interMs)) return undefined;
   if (!Number.isFinite(now.interMs))
@@ -52,17 +55,17 @@ function harmOf(was: Checked, is: Checked): string | undefined {
   if (was.findsPrimary && !is.findsPrimary)
     return 'its check passes replicas as well as the primary, but replicas do not accept writes';
   const downMs = (now.fall - 1) * now.fastInterMs;
-  if (downMs > latest(then) + CLEARLY_MS)
-    return `a lost server stays in use for ${formatMs(downMs)} or more, instead of ${formatMs(latest(then))} at most`;
+  if (downMs > maxDetectionMs(then) + MARGIN_MS)
+    return `a lost server stays in use for ${formatMs(downMs)} or more, instead of ${formatMs(maxDetectionMs(then))} at most`;
   const upMs = (now.rise - 1) * now.fastInterMs;
   const wasUpMs = then.interMs + (then.rise - 1) * then.fastInterMs;
-  return is.findsPrimary && upMs > wasUpMs + CLEARLY_MS
+  return is.findsPrimary && upMs > wasUpMs + MARGIN_MS
     ? `a new primary gets no client for ${formatMs(upMs)} or more, instead of ${formatMs(wasUpMs)} at most`
     : undefined;
 }
 
 /** The proxies with at least two servers, by section. Invalid numbers are reported elsewhere. */
-function checkedIn(texts: Texts): ReadonlyMap<string, Checked> {
+function checkedIn(texts: ConfigTexts): ReadonlyMap<string, Checked> {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
   const sections = listenersIn(reading).flatMap((one) => (isUsual(one) ? [] : one.backends));
@@ -70,10 +73,12 @@ function checkedIn(texts: Texts): ReadonlyMap<string, Checked> {
     sections.flatMap((section) => {
       const settings = settingsOf(section);
       const [first, second] = settings.filter(({ name }) => /^server \S+$/.test(name));
-      const timers = tried(() => checkTimersIn(settings));
+      const timers = tryCollecting(() => checkTimersIn(settings));
       if (first === undefined || second === undefined || 'problem' in timers) return [];
       const setting = { ...first, line: reading.begins.get(section) ?? first.line };
-      return [[section, { setting, timers: timers.value, findsPrimary: settings.some(asksRole) }]];
+      return [
+        [section, { setting, timers: timers.value, findsPrimary: settings.some(checksRole) }],
+      ];
     }),
   );
 }
@@ -82,6 +87,6 @@ function checkedIn(texts: Texts): ReadonlyMap<string, Checked> {
  * Whether a check tests the role: Redis' `role:master` as a string or pattern, or an agent's
  * `/primary`, `/master` or `/leader`.
  */
-const asksRole = ({ name, value }: FoundSetting): boolean =>
+const checksRole = ({ name, value }: ParsedSetting): boolean =>
   /^(tcp-check|http-check|option httpchk)\b/.test(name) &&
   /master|primary|leader|read-write/i.test(value);

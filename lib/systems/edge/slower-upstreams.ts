@@ -1,8 +1,8 @@
 import type { Caveat } from '../../core/caveat.ts';
 import { formatMs } from '../../core/duration.ts';
-import type { Texts } from '../../core/found-setting.ts';
-import { everyOf, type Statement, statementsIn } from './nginx-statements.ts';
-import { CLEARLY_MS } from './slower-checks.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
+import { allStatements, type Statement, statementsIn } from './nginx-statements.ts';
+import { MARGIN_MS } from './slower-checks.ts';
 import { amountOf, NGINX_TIMES } from './units.ts';
 
 const FILE = 'nginx.conf';
@@ -15,11 +15,14 @@ const DEFAULT_MS = 60_000;
  * no health checks: a request detects the failure by its connect timeout. No run shows this,
  * because nginx has no upstream there.
  */
-export function slowerUpstreams(texts: Texts, before: Texts = new Map()): readonly Caveat[] {
+export function slowerUpstreams(
+  texts: ConfigTexts,
+  before: ConfigTexts = new Map(),
+): readonly Caveat[] {
   const today = waitsIn(before);
   return waitsIn(texts).flatMap(({ upstream, line, ms }) => {
     const wasMs = today.flatMap((one) => (one.upstream === upstream ? [one.ms] : []));
-    if (wasMs.length === 0 || !(ms > Math.max(...wasMs) + CLEARLY_MS)) return [];
+    if (wasMs.length === 0 || !(ms > Math.max(...wasMs) + MARGIN_MS)) return [];
     const setting = { file: FILE, line, section: '', written: TIMEOUT, name: TIMEOUT, value: '' };
     const words = `nginx waits up to ${formatMs(ms)} for a silent server of upstream ${upstream} before it tries the next, instead of ${formatMs(Math.max(...wasMs))} (${TIMEOUT})`;
     return [{ setting, words, stops: true, isBeyondRuns: true }];
@@ -33,9 +36,9 @@ interface Wait {
 }
 
 /** The connect timeout of each block that proxies to an upstream with at least two servers. */
-function waitsIn(texts: Texts): readonly Wait[] {
+function waitsIn(texts: ConfigTexts): readonly Wait[] {
   const top = statementsIn(texts.get(FILE) ?? '') ?? [];
-  const upstreams = everyOf(top)
+  const upstreams = allStatements(top)
     .filter(({ name, inner = [] }) => name === 'upstream' && inner.filter(isServer).length > 1)
     .map(({ value }) => value);
   const within = ({ line, inner = [] }: Statement, aboveMs: number): readonly Wait[] => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isInUse, isSound, serversIn } from './stats.ts';
+import { isHealthy, isInUse, serversIn } from './stats.ts';
 
 const CSV = `# pxname,svname,qcur,status,type,
 public,FRONTEND,,OPEN,0,
@@ -22,11 +22,11 @@ test('the servers of HAProxy’s statistics, without frontends, backends and lis
 test('a server that is going down is still in use, but not healthy', () => {
   const servers = serversIn(CSV) ?? [];
   expect(servers.map(isInUse)).toEqual([true, true, false]);
-  expect(servers.map(isSound)).toEqual([true, false, false]);
+  expect(servers.map(isHealthy)).toEqual([true, false, false]);
 });
 
 test('an unchecked server counts as healthy, because its state is unknown', () => {
-  expect(isSound({ name: 'edge-1', status: 'no check' })).toBe(true);
+  expect(isHealthy({ name: 'edge-1', status: 'no check' })).toBe(true);
 });
 
 test('a page that is not the statistics is not read as an empty list', () => {

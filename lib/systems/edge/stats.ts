@@ -33,5 +33,5 @@ export const isInUse = ({ status }: BackendServer): boolean =>
   status.startsWith('UP') || status === 'no check';
 
 /** Whether the server is healthy and has no failed check. */
-export const isSound = ({ status }: BackendServer): boolean =>
+export const isHealthy = ({ status }: BackendServer): boolean =>
   status === 'UP' || status === 'no check';

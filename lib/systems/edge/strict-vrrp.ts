@@ -1,9 +1,9 @@
 import type { Caveat } from '../../core/caveat.ts';
 import type { ChangedLine } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { withoutSettings } from './without-settings.ts';
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /**
  * The networks of a run do not carry multicast. Without unicast peers, every machine would become
@@ -16,7 +16,7 @@ interface Instance {
   readonly name: string;
   readonly own: Settings;
   /** The setting that enables strict mode. */
-  readonly strictBy: FoundSetting | undefined;
+  readonly strictBy: ParsedSetting | undefined;
   readonly isUnicast: boolean;
   /**
    * Whether it accepts packets to its virtual IPs in strict mode: with `accept` in version 3, or as
@@ -25,10 +25,10 @@ interface Instance {
   readonly accepts: boolean;
 }
 
-const isOn = ({ value }: FoundSetting): boolean => !/^(false|off|no)$/i.test(value);
+const isOn = ({ value }: ParsedSetting): boolean => !/^(false|off|no)$/i.test(value);
 
 function instancesIn(settings: Settings): readonly Instance[] {
-  const nameOf = ({ section }: FoundSetting) =>
+  const nameOf = ({ section }: ParsedSetting) =>
     /^vrrp_instance [^/]*?(?= \/ |$)/.exec(section)?.[0];
   const global = settings.filter(({ section }) => section === 'global_defs');
   const forAll = global.findLast(({ name }) => name === 'vrrp_strict');
@@ -66,7 +66,7 @@ export const strictCaveats = (settings: Settings): readonly Caveat[] =>
  * replaced by its other effects. Nothing changes if all instances already use unicast. Modifies
  * `lines`.
  */
-export function speakToPeers(settings: Settings, lines: string[]): readonly ChangedLine[] {
+export function convertToUnicast(settings: Settings, lines: string[]): readonly ChangedLine[] {
   const instances = instancesIn(settings);
   if (instances.every(({ isUnicast }) => isUnicast)) return [];
   const changed = instances.flatMap(
@@ -96,5 +96,5 @@ export function speakToPeers(settings: Settings, lines: string[]): readonly Chan
 }
 
 /** The settings that a strict instance ignores. */
-const isIgnored = ({ section, name }: FoundSetting): boolean =>
+const isIgnored = ({ section, name }: ParsedSetting): boolean =>
   /^(accept|no_accept|preempt_delay)$/.test(name) || section.endsWith(' / authentication');

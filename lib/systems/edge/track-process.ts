@@ -1,18 +1,19 @@
 import type { ChangedLine } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
-import { ASKS_NOBODY, looksForAbsent } from './absent-programs.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
+import { checksAbsentProgram, NO_OP_SCRIPT } from './absent-programs.ts';
 
 /** keepalived.conf(5): the default weight is 1 for a tracked process, but 0 for a script. */
 const WEIGHT = 'weight 1';
 /** Options that have no equivalent in a script. */
-const WITHOUT = /^(param_match|full_command|quorum|quorum_max|fork_delay)$/;
+const UNSUPPORTED = /^(param_match|full_command|quorum|quorum_max|fork_delay)$/;
 /** How long a process may be down before that is reported, in seconds. */
 const DELAY = /^(delay|terminate_delay)$/;
 
-const isTracked = ({ section }: FoundSetting): boolean => section.startsWith('vrrp_track_process ');
+const isTracked = ({ section }: ParsedSetting): boolean =>
+  section.startsWith('vrrp_track_process ');
 
 /** Whether a tracked process changes a priority. It does unless its weight is 0. */
-export const hasWeightedProcess = (settings: readonly FoundSetting[]): boolean =>
+export const hasWeightedProcess = (settings: readonly ParsedSetting[]): boolean =>
   settings.some(
     (one) =>
       isTracked(one) &&
@@ -28,7 +29,7 @@ export const hasWeightedProcess = (settings: readonly FoundSetting[]): boolean =
  * `lines`.
  */
 export function scriptsForProcesses(
-  settings: readonly FoundSetting[],
+  settings: readonly ParsedSetting[],
   lines: string[],
   programs: readonly string[],
 ): readonly ChangedLine[] {
@@ -38,13 +39,13 @@ export function scriptsForProcesses(
     own.filter(({ name }) => name === 'weight').map(({ section }) => section),
   );
   const changed = own.flatMap(({ line, section, name, value }): readonly ChangedLine[] => {
-    if (WITHOUT.test(name)) return [{ line, key: name, value }];
+    if (UNSUPPORTED.test(name)) return [{ line, key: name, value }];
     if (DELAY.test(name)) {
       return [{ line, key: name, value, becomes: `fall ${Math.max(1, Math.ceil(Number(value)))}` }];
     }
     if (name !== 'process') return [];
-    const look = `/usr/bin/pgrep -x ${value.split(' ')[0]}`;
-    const script = looksForAbsent(look, programs) ? ASKS_NOBODY : `script "${look}"`;
+    const command = `/usr/bin/pgrep -x ${value.split(' ')[0]}`;
+    const script = checksAbsentProgram(command, programs) ? NO_OP_SCRIPT : `script "${command}"`;
     const words = [script, 'interval 1', ...(weighted.has(section) ? [] : [WEIGHT])];
     return [{ line, key: name, value, becomes: words.join('\n    ') }];
   });

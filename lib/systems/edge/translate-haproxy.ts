@@ -1,9 +1,9 @@
-import type { ForAll } from '../../core/file-kind.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
-import { takenLines } from './haproxy-conditions.ts';
+import type { TranslatedFile } from '../../core/file-kind.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
+import { activeLines } from './haproxy-conditions.ts';
 import { counterparts, type Listener, listenersIn } from './listeners.ts';
 import { type HaproxyReading, readHaproxy } from './read-haproxy.ts';
-import { withoutRepeated } from './repeated-times.ts';
+import { withoutDefaultTimes } from './repeated-times.ts';
 import { type NewLine, newLinesOf, type Service } from './translate-listener.ts';
 
 const FILE = 'haproxy.cfg';
@@ -20,16 +20,21 @@ const LEFT_OUT = 'left out: a run has no such service';
  */
 export const translateHaproxy = (
   text: string,
-  own: Texts,
-  _given?: Texts,
+  own: ConfigTexts,
+  _given?: ConfigTexts,
   other?: string,
-): ForAll => translateTaken(withoutRepeated(takenLines(text).text, other), own, other);
+): TranslatedFile =>
+  translateActive(withoutDefaultTimes(activeLines(text).text, other), own, other);
 
-function translateTaken(text: string, own: Texts, before: string | undefined): ForAll {
+function translateActive(
+  text: string,
+  own: ConfigTexts,
+  before: string | undefined,
+): TranslatedFile {
   const given = readHaproxy(new Map([[FILE, text]]));
   const meant = readHaproxy(own);
-  const known = new Set(meant.settings.flatMap(placesIn));
-  const places = given.settings.flatMap(placesIn);
+  const known = new Set(meant.settings.flatMap(addressesIn));
+  const places = given.settings.flatMap(addressesIn);
   const isOurs = places.includes(STATUS_PAGE) && places.every((place) => known.has(place));
   if (isOurs) return { text, changed: [], missing: [] };
 
@@ -78,7 +83,7 @@ function translateTaken(text: string, own: Texts, before: string | undefined): F
   const added = ours.filter((one) => !pairs.has(one));
   return {
     text: [...lines, ...added.flatMap((one) => textOf(one, meant, ownText))].join('\n'),
-    changed: [...news.flatMap(toldOf), ...dropped.map(droppedOf)].toSorted(
+    changed: [...news.flatMap(changeOf), ...dropped.map(droppedOf)].toSorted(
       (one, other) => one.line - other.line,
     ),
     missing: given.settings
@@ -91,18 +96,18 @@ function translateTaken(text: string, own: Texts, before: string | undefined): F
 const STATUS_PAGE = 'bind *:8404';
 
 /** The address in a bind or server setting. */
-function placesIn({ name, value }: FoundSetting): readonly string[] {
+function addressesIn({ name, value }: ParsedSetting): readonly string[] {
   if (name === 'bind') return [`bind ${value.split(' ')[0]}`];
   return /^server \S+$/.test(name) ? [`${name} ${value}`] : [];
 }
 
-function toldOf({ line, key, value, becomes: [first] }: NewLine): ForAll['changed'] {
+function changeOf({ line, key, value, becomes: [first] }: NewLine): TranslatedFile['changed'] {
   const words = first?.trim().replace(`${key} `, '');
   if (words === value) return [];
   return [{ line, key, value, ...(words === undefined ? {} : { becomes: words }) }];
 }
 
-function droppedOf([section, line]: readonly [string, number]): ForAll['changed'][number] {
+function droppedOf([section, line]: readonly [string, number]): TranslatedFile['changed'][number] {
   const [key = '', value = ''] = section.split(' ');
   return { line, key, value, becomes: LEFT_OUT };
 }
@@ -114,7 +119,7 @@ function serviceOf(
 ): Service {
   const behind = settings.filter((one) => backends.includes(one.section));
   const firstOf = (name: RegExp) => behind.find((one) => name.test(one.name))?.value;
-  const tells = settings.find(
+  const originHeader = settings.find(
     (one) => one.section === section && one.name === 'http-after-response',
   );
   return {
@@ -124,11 +129,11 @@ function serviceOf(
       .map(({ name, value }) => `${name.slice('server '.length)} ${value}`),
     checkPort: firstOf(/^(default-server|server \S+) port$/),
     httpCheck: firstOf(/^option httpchk$/),
-    tells: tells && text.split('\n')[tells.line - 1]?.trim(),
+    tells: originHeader && text.split('\n')[originHeader.line - 1]?.trim(),
   };
 }
 
-const logsIn = ({ settings }: HaproxyReading): readonly FoundSetting[] =>
+const logsIn = ({ settings }: HaproxyReading): readonly ParsedSetting[] =>
   settings.filter(({ section, name }) => section === 'global' && name.startsWith('log '));
 
 /** Replaces the log destination, which is host-specific. */
@@ -146,25 +151,25 @@ const filesOf = ({ settings }: HaproxyReading): readonly NewLine[] =>
     .filter(
       ({ name, value }) =>
         /^(errorfiles|server-state-file|load-server-state-from-file)$/.test(name) ||
-        (name === 'errorfile' && !OF_PACKAGE.test(value)) ||
+        (name === 'errorfile' && !PACKAGED_PAGES.test(value)) ||
         /\bmap(_\w+)?\(/.test(value),
     )
     .map(({ line, name, value }) => ({ line, key: name, value, becomes: [] }));
 
 /** The error pages that come with HAProxy. */
-const OF_PACKAGE = / \/etc\/haproxy\/errors\/(400|403|408|500|502|503|504)\.http$/;
+const PACKAGED_PAGES = / \/etc\/haproxy\/errors\/(400|403|408|500|502|503|504)\.http$/;
 
 /**
  * The highest maxconn that the open-file limit of a run allows. Above it, HAProxy would not start.
  */
-const MOST_CONNECTIONS = 9_000;
+const MAX_CONNECTIONS = 9_000;
 
 const SOCKET = '/run/haproxy/admin.sock';
 
 /**
  * Host-specific global settings: user, startup mode, paths and TLS. No client of a run uses TLS.
  */
-const OF_MACHINE =
+const HOST_SPECIFIC =
   /^(user|group|uid|gid|chroot|pidfile|daemon|log-send-hostname|ca-base|crt-base|ssl-.+|tune\.ssl\..+)$/;
 
 /** Removes host-specific process settings, and moves the admin socket. */
@@ -172,7 +177,7 @@ const usersOf = ({ settings }: HaproxyReading): readonly NewLine[] =>
   settings
     .filter(({ section }) => section === 'global')
     .flatMap(({ line, name, value }): readonly NewLine[] => {
-      if (OF_MACHINE.test(name)) return [{ line, key: name, value, becomes: [] }];
+      if (HOST_SPECIFIC.test(name)) return [{ line, key: name, value, becomes: [] }];
       if (name !== 'stats socket') return [];
       const more = value.replace(/^\S+/, '').replaceAll(/ (user|group) \S+/g, '');
       return [{ line, key: name, value, becomes: [`    ${name} ${SOCKET}${more}`] }];
@@ -183,11 +188,11 @@ const limitsOf = ({ settings }: HaproxyReading): readonly NewLine[] =>
     .filter(
       ({ section, name, value }) =>
         section === 'global' &&
-        (name === 'ulimit-n' || (name === 'maxconn' && Number(value) > MOST_CONNECTIONS)),
+        (name === 'ulimit-n' || (name === 'maxconn' && Number(value) > MAX_CONNECTIONS)),
     )
     .map(({ line, name, value }) => ({
       ...{ line, key: name, value },
-      becomes: name === 'maxconn' ? [`    maxconn ${MOST_CONNECTIONS}`] : [],
+      becomes: name === 'maxconn' ? [`    maxconn ${MAX_CONNECTIONS}`] : [],
     }));
 
 /** A range of lines, from 0. The end is exclusive. */

@@ -1,12 +1,12 @@
 // Translates the lines of a vrrp_instance for a run.
 import type { ChangedLine } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { SPARE_ADDRESS } from './names.ts';
 
-type Instance = readonly FoundSetting[];
+type Instance = readonly ParsedSetting[];
 
-export const instancesIn = (settings: readonly FoundSetting[]): readonly Instance[] => {
-  const nameOf = ({ section }: FoundSetting) =>
+export const instancesIn = (settings: readonly ParsedSetting[]): readonly Instance[] => {
+  const nameOf = ({ section }: ParsedSetting) =>
     /^vrrp_instance [^/]*?(?= \/ |$)/.exec(section)?.[0];
   const names = [...new Set(settings.flatMap((setting) => nameOf(setting) ?? []))];
   return names.map((name) => settings.filter((setting) => nameOf(setting) === name));
@@ -15,9 +15,9 @@ export const instancesIn = (settings: readonly FoundSetting[]): readonly Instanc
 export const nameOf = ([first]: Instance): readonly string[] =>
   first?.section.split(' / ')[0]?.split(' ').slice(1) ?? [];
 
-const blockOf = ({ section }: FoundSetting): string => section.split(' / ')[1] ?? '';
+const blockOf = ({ section }: ParsedSetting): string => section.split(' / ')[1] ?? '';
 
-export const wordsOf = ({ name, value }: FoundSetting): string => `${name} ${value}`.trim();
+export const wordsOf = ({ name, value }: ParsedSetting): string => `${name} ${value}`.trim();
 
 const addressesOf = (instances: readonly Instance[]): readonly string[] =>
   instances.length === 0
@@ -91,7 +91,7 @@ export function changesIn(
 }
 
 const changeOf = (
-  { line }: FoundSetting,
+  { line }: ParsedSetting,
   key: string,
   value: string,
   becomes: string,

@@ -1,16 +1,16 @@
-import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ChangedLine, TranslatedFile } from '../../core/file-kind.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { programsBeside } from './absent-programs.ts';
-import { asKeepalivedReads } from './as-keepalived-reads.ts';
+import { translatePreprocessed } from './as-keepalived-reads.ts';
 import { renameInstances } from './instance-names.ts';
 import { CLOSE_PRIORITY } from './names.ts';
-import { leaveOutPassedOver } from './passed-over.ts';
+import { removeIgnoredSettings } from './passed-over.ts';
 import { includesOfKeepalived, readKeepalived } from './read-keepalived.ts';
 import { routerIdsIn } from './router-ids.ts';
 import { renameScripts } from './script-names.ts';
-import { speakToPeers } from './strict-vrrp.ts';
+import { convertToUnicast } from './strict-vrrp.ts';
 import { hasWeightedProcess, scriptsForProcesses } from './track-process.ts';
-import { missingIn, sharedChecksIn, strangersIn } from './translate-checks.ts';
+import { externalChecksIn, missingIn, sharedChecksIn } from './translate-checks.ts';
 import { changesIn, instancesIn, nameOf, notifyOf, wordsOf } from './translate-instance.ts';
 
 const FILE = 'keepalived.conf';
@@ -22,10 +22,10 @@ const INCLUDE = 'include /run/keepalived/machine.conf';
  * the virtual IPs of the scenario's n-th. A file that already includes the harness's definitions
  * keeps its per-machine lines.
  */
-export const translateKeepalived = (text: string, own: Texts, other = ''): ForAll =>
-  asKeepalivedReads(text, (plain) => translatePlain(plain, own, other));
+export const translateKeepalived = (text: string, own: ConfigTexts, other = ''): TranslatedFile =>
+  translatePreprocessed(text, (plain) => translatePlain(plain, own, other));
 
-function translatePlain(text: string, own: Texts, other: string): ForAll {
+function translatePlain(text: string, own: ConfigTexts, other: string): TranslatedFile {
   const { settings, notUnderstood } = readKeepalived(new Map([[FILE, text]]));
   const instances = instancesIn(settings);
   const meant = readKeepalived(own).settings;
@@ -48,13 +48,13 @@ function translatePlain(text: string, own: Texts, other: string): ForAll {
     ...usersIn(settings),
     ...groupsIn(settings),
     ...namesIn(settings),
-    ...strangersIn(settings, programs),
+    ...externalChecksIn(settings, programs),
     ...sharedChecksIn(settings, others, meant),
     ...routerIdsIn(instances, theirs),
   ];
   const lines = withoutMails(text).split('\n');
   const named = renameInstances(lines, settings, theirs.flatMap(nameOf));
-  const passedOver = leaveOutPassedOver(settings, lines);
+  const ignored = removeIgnoredSettings(settings, lines);
   const scripts = renameScripts(lines, settings, others);
   const notGiven = includesOfKeepalived(text).map(({ from, path }) => ({
     ...{ line: text.slice(0, from).split('\n').length, key: 'include', value: path },
@@ -69,23 +69,23 @@ function translatePlain(text: string, own: Texts, other: string): ForAll {
     lines[first.line - 1] += `\n    ${notifyOf(heldBy(index))}`;
   }
   const watched = scriptsForProcesses(settings, lines, programs);
-  const spoken = speakToPeers(settings, lines);
+  const spoken = convertToUnicast(settings, lines);
   const [head = ''] = lines;
   if (/^\s*([!#].*)?$/.test(head)) lines[0] = INCLUDE;
   else lines.unshift(INCLUDE);
   return {
     // A file with a syntax error never reaches a machine. Keep its line numbers for the error
     // message.
-    text: (notUnderstood.length > 0 ? inPlace(lines, text) : lines).join('\n'),
+    text: (notUnderstood.length > 0 ? withOriginalLineNumbers(lines, text) : lines).join('\n'),
     changed: [
-      ...[...notGiven, ...named, ...scripts, ...passedOver, ...watched],
+      ...[...notGiven, ...named, ...scripts, ...ignored, ...watched],
       ...[...users, ...changed, ...spoken],
     ],
     missing: missingIn(settings).filter(({ line }) => users.every((one) => one.line !== line)),
   };
 }
 
-const NOT_TOLD = '$NOT_TOLD=';
+const UNUSED_DEFINITION = '$NOT_TOLD=';
 
 /** The lines that the harness inserts into a file. */
 export const HARNESS_LINES =
@@ -95,9 +95,9 @@ export const HARNESS_LINES =
  * Drops the inserted lines, so that line numbers match the original. The lines that a run requires
  * are appended in an unused definition. Otherwise they would become part of an unclosed block.
  */
-const inPlace = (lines: readonly string[], text: string): readonly string[] => [
+const withOriginalLineNumbers = (lines: readonly string[], text: string): readonly string[] => [
   ...lines.slice(lines.length - text.split('\n').length).map((line) => line.split('\n')[0] ?? ''),
-  `${NOT_TOLD} \\`,
+  `${UNUSED_DEFINITION} \\`,
   `  ${INCLUDE} \\`,
   `  ${notifyOf([])}`,
 ];
@@ -113,7 +113,7 @@ interface Prepared {
   readonly names: readonly string[];
   readonly isClose: boolean;
   /** The settings of the configuration to compare with. */
-  readonly others: readonly FoundSetting[];
+  readonly others: readonly ParsedSetting[];
 }
 
 /**
@@ -122,13 +122,13 @@ interface Prepared {
  */
 function preparedFile(
   text: string,
-  settings: readonly FoundSetting[],
+  settings: readonly ParsedSetting[],
   { names, isClose, others }: Prepared,
-): ForAll {
+): TranslatedFile {
   const lines = text.split('\n');
-  const passedOver = leaveOutPassedOver(settings, lines);
+  const ignored = removeIgnoredSettings(settings, lines);
   const scripts = renameScripts(lines, settings, others);
-  const spoken = speakToPeers(settings, lines);
+  const spoken = convertToUnicast(settings, lines);
   const named = renameInstances(lines, settings, names);
   // A file that uses $PREEMPT was written for the harness's priority gaps, so keep those.
   const isNear = isClose && !/\$\{?PREEMPT\b/.test(text);
@@ -136,24 +136,24 @@ function preparedFile(
   const made = isNear
     ? lines.join('\n').replaceAll(priority, (_, before: string) => `${before}${CLOSE_PRIORITY}`)
     : lines.join('\n');
-  return { text: made, changed: [...named, ...scripts, ...passedOver, ...spoken], missing: [] };
+  return { text: made, changed: [...named, ...scripts, ...ignored, ...spoken], missing: [] };
 }
 
 /**
  * Whether a check has a weight. Its effect then depends on the priorities of the other machines.
  */
-const isWeighted = (settings: readonly FoundSetting[]): boolean =>
+const isWeighted = (settings: readonly ParsedSetting[]): boolean =>
   hasWeightedProcess(settings) ||
   settings.some(({ name, value }) => /\bweight -?[1-9]/.test(`${name} ${value}`));
 
 /** Removes the notify scripts of sync groups, which exist only on the user's machines. */
-const groupsIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
+const groupsIn = (settings: readonly ParsedSetting[]): readonly ChangedLine[] =>
   settings
     .filter(({ section, name }) => /^vrrp_sync_group \S+$/.test(section) && /^notify/.test(name))
     .map((setting) => ({ line: setting.line, key: setting.name, value: wordsOf(setting) }));
 
 /** Removes a machine's name in mails and traps, and its SMTP server. */
-const namesIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
+const namesIn = (settings: readonly ParsedSetting[]): readonly ChangedLine[] =>
   settings
     .filter(({ name }) =>
       /^(router_id|notification_email_from|smtp_(helo_name|server|connect_timeout))$/.test(name),
@@ -161,7 +161,7 @@ const namesIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
     .map((setting) => ({ line: setting.line, key: setting.name, value: wordsOf(setting) }));
 
 /** Makes scripts run as root, which exists on every machine. */
-const usersIn = (settings: readonly FoundSetting[]): readonly ChangedLine[] =>
+const usersIn = (settings: readonly ParsedSetting[]): readonly ChangedLine[] =>
   settings
     .filter(({ name, value }) => /^(script_user|user)$/.test(name) && !value.startsWith('root'))
     .map((setting) => ({

@@ -1,7 +1,7 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { clientLists } from './known-clients.ts';
 import type { Listener } from './listeners.ts';
-import { isNotInRun, isOfSite } from './server-options.ts';
+import { isHostSpecific, isNotInRun } from './server-options.ts';
 
 /** The bind address, servers and checks of a service in a run. */
 export interface Service {
@@ -25,18 +25,18 @@ export interface NewLine {
 /** The replacements for the host-specific lines of a matched proxy and its backends. */
 export function newLinesOf(
   { section, binds, backends, isTcp }: Listener,
-  settings: readonly FoundSetting[],
+  settings: readonly ParsedSetting[],
   service: Service,
   text: readonly string[],
 ): readonly NewLine[] {
-  const tells = isTcp || service.tells === undefined ? [] : [`    ${service.tells}`];
+  const originHeader = isTcp || service.tells === undefined ? [] : [`    ${service.tells}`];
   const own = settings.filter((one) => one.section === section || backends.includes(one.section));
   const secured = own.filter(({ value }) => /\bssl_fc\b/.test(value));
   const isSecure = binds.some(({ value }) => /\sssl(\s|$)/.test(value));
   return [
     ...binds.map(({ line, value }, index) => ({
       ...{ line, key: 'bind', value },
-      becomes: index === 0 ? [`    bind ${service.bind}`, ...tells] : [],
+      becomes: index === 0 ? [`    bind ${service.bind}`, ...originHeader] : [],
     })),
     // No client of a run uses TLS. If the user's proxy has TLS, treat all clients as secure, so
     // that none is redirected.
@@ -61,7 +61,7 @@ export function newLinesOf(
 }
 
 /** Removes the peers from stick tables. */
-const tablesOf = (own: readonly FoundSetting[]): readonly NewLine[] =>
+const tablesOf = (own: readonly ParsedSetting[]): readonly NewLine[] =>
   own
     .filter(({ name, value }) => name === 'stick-table' && /\bpeers \S+/.test(value))
     .map(({ line, name, value }) => ({
@@ -70,7 +70,7 @@ const tablesOf = (own: readonly FoundSetting[]): readonly NewLine[] =>
     }));
 
 /** Renames the servers in use-server rules. */
-function choicesOf(own: readonly FoundSetting[], { servers }: Service): readonly NewLine[] {
+function choicesOf(own: readonly ParsedSetting[], { servers }: Service): readonly NewLine[] {
   const names = own.flatMap(({ name }) => /^server (\S+)$/.exec(name)?.[1] ?? []);
   return own
     .filter(({ name }) => name === 'use-server')
@@ -82,7 +82,7 @@ function choicesOf(own: readonly FoundSetting[], { servers }: Service): readonly
     });
 }
 
-function serversOf(all: readonly FoundSetting[], service: Service): readonly NewLine[] {
+function serversOf(all: readonly ParsedSetting[], service: Service): readonly NewLine[] {
   const servers = all.filter(({ name }) => /^server \S+$/.test(name));
   const ofRun = service.servers.map((own, index) => {
     // If the user has fewer servers than a run, the last one is the model for the rest.
@@ -98,14 +98,14 @@ function serversOf(all: readonly FoundSetting[], service: Service): readonly New
   }));
 }
 
-function defaultsOf(own: readonly FoundSetting[], service: Service): readonly NewLine[] {
+function defaultsOf(own: readonly ParsedSetting[], service: Service): readonly NewLine[] {
   const lines = new Map(
     own
       .filter(({ name }) => name.startsWith('default-server '))
       .map((setting) => [setting.line, { ...setting, name: 'default-server' }]),
   );
   return [...lines.values()]
-    .filter((one) => partsOf(one, own).some(isElsewhere))
+    .filter((one) => partsOf(one, own).some(isDeploymentOnly))
     .map((one) => ({
       ...{ line: one.line, key: one.name, value: partsOf(one, own).map(wordsOf).join(' ') },
       becomes: [`    default-server${optionsOf(one, own, service)}`],
@@ -118,21 +118,25 @@ interface Option {
 }
 
 /** Whether an option refers to something that exists only in the user's deployment. */
-const isElsewhere = ({ name }: Option): boolean => isOfSite(name) || isNotInRun(name);
+const isDeploymentOnly = ({ name }: Option): boolean => isHostSpecific(name) || isNotInRun(name);
 
 const wordsOf = ({ name, value }: Option): string => `${name} ${value}`.trim();
 
 /** The options on a server or default-server line. */
-const partsOf = ({ line, name }: FoundSetting, own: readonly FoundSetting[]): readonly Option[] =>
+const partsOf = ({ line, name }: ParsedSetting, own: readonly ParsedSetting[]): readonly Option[] =>
   own
     .filter((one) => one.line === line && one.name.startsWith(`${name} `))
     .map((one) => ({ name: one.name.slice(name.length + 1), value: one.value }));
 
-function optionsOf(of: FoundSetting, own: readonly FoundSetting[], { checkPort }: Service): string {
+function optionsOf(
+  of: ParsedSetting,
+  own: readonly ParsedSetting[],
+  { checkPort }: Service,
+): string {
   const parts = partsOf(of, own);
   const asksElsewhere = parts.some(({ name }) => name === 'port') && checkPort !== undefined;
   const port = asksElsewhere ? [`port ${checkPort}`] : [];
-  return [...parts.filter((one) => !isElsewhere(one)).map(wordsOf), ...port]
+  return [...parts.filter((one) => !isDeploymentOnly(one)).map(wordsOf), ...port]
     .map((words) => ` ${words}`)
     .join('');
 }
@@ -141,13 +145,13 @@ function optionsOf(of: FoundSetting, own: readonly FoundSetting[], { checkPort }
  * Replaces what a check requests and expects (path, user, response text) with the run's values.
  * Whether there is a check stays as the user set it.
  */
-const checksOf = (own: readonly FoundSetting[], { httpCheck }: Service): readonly NewLine[] =>
+const checksOf = (own: readonly ParsedSetting[], { httpCheck }: Service): readonly NewLine[] =>
   own.flatMap(({ line, name, value }): readonly NewLine[] => {
-    const told = { line, key: name, value };
+    const change = { line, key: name, value };
     if (name === 'option httpchk' && httpCheck !== undefined && value !== httpCheck)
-      return [{ ...told, becomes: [`    ${name} ${httpCheck}`] }];
+      return [{ ...change, becomes: [`    ${name} ${httpCheck}`] }];
     if (name === 'option mysql-check' && value !== '')
-      return [{ ...told, becomes: [`    ${name}`] }];
+      return [{ ...change, becomes: [`    ${name}`] }];
     const isAbout = name === 'http-check' && /^(send|connect|expect)\b/.test(value);
-    return isAbout ? [{ ...told, becomes: [] }] : [];
+    return isAbout ? [{ ...change, becomes: [] }] : [];
   });

@@ -1,5 +1,5 @@
-import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ChangedLine, TranslatedFile } from '../../core/file-kind.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { nginxInEffect } from './nginx-in-effect.ts';
 import { isStatus, type Statement, statementsIn } from './nginx-statements.ts';
 import { readNginx } from './read-nginx.ts';
@@ -12,12 +12,12 @@ const LEFT_OUT = 'left out: in a run, nginx responds itself';
  * Host-specific directives: addresses, names, paths, certificates and access rules. The clients of
  * a run are served regardless.
  */
-const OF_SITE =
+const HOST_SPECIFIC =
   /^(ssl_\w+|server_name|root|index|error_log|allow|deny|return|rewrite|try_files|error_page|auth_\w+|resolver|set_real_ip_from|load_module|daemon|\w+_temp_path|(proxy|fastcgi|uwsgi|scgi)_cache(_path)?)$/;
 /** Blocks that refer to the user's other hosts or applications. */
-const BLOCK_OF_SITE = /^(upstream|location|if|stream|mail)$/;
+const HOST_SPECIFIC_BLOCKS = /^(upstream|location|if|stream|mail)$/;
 /** Files that come with nginx. */
-const OF_PACKAGE =
+const PACKAGED_FILES =
   /^(?:\/etc\/nginx\/)?(mime\.types|fastcgi\.conf|\w+_params|koi-utf|koi-win|win-utf)$/;
 
 /**
@@ -25,12 +25,12 @@ const OF_PACKAGE =
  * redirect gets the scenario's listen address and response. The other servers, and all upstreams,
  * are left out. A file that sets X-Backend was written for a run, and only loses its `user`.
  */
-export function translateNginx(text: string, own: Texts): ForAll {
+export function translateNginx(text: string, own: ConfigTexts): TranslatedFile {
   const ownText = own.get(FILE) ?? '';
   const ours = serversIn(statementsIn(ownText))[0];
   const said = statementsIn(text);
   if (said === undefined || !isReadable(text)) {
-    return { text: withoutPlaces(text), changed: [], missing: [] };
+    return { text: withoutListenAndPid(text), changed: [], missing: [] };
   }
   if (ours === undefined || /\badd_header\s+X-Backend\b/.test(text)) {
     const users = said.filter(({ name }) => name === 'user');
@@ -39,16 +39,16 @@ export function translateNginx(text: string, own: Texts): ForAll {
         text,
         users.map((one) => ({ ...one, becomes: '' })),
       ),
-      changed: users.map((of) => toldOf({ of, becomes: '' }, undefined)),
+      changed: users.map((of) => changeOf({ of, becomes: '' }, undefined)),
       missing: [],
     };
   }
   const given = nginxInEffect(said);
   const servers = serversIn(given);
-  const server = servers.find((one) => !sendsOn(one) && !isStatus(one)) ?? servers[0];
-  const ofSite = given.flatMap((one) => editsOf(one, server));
-  const unused = unusedZones(given, new Set(ofSite.map(({ of }) => of)));
-  const edits = [...ofSite, ...unused.map((of) => ({ of, becomes: '' }))];
+  const server = servers.find((one) => !redirects(one) && !isStatus(one)) ?? servers[0];
+  const hostSpecific = given.flatMap((one) => editsOf(one, server));
+  const unused = unusedZones(given, new Set(hostSpecific.map(({ of }) => of)));
+  const edits = [...hostSpecific, ...unused.map((of) => ({ of, becomes: '' }))];
   const listen = ours.inner?.find(({ name }) => name === 'listen')?.value;
   const lifted = liftedIn(server);
   const lines = lifted.map(({ from, to }) => `\n        ${text.slice(from, to)}`).join('');
@@ -63,7 +63,7 @@ export function translateNginx(text: string, own: Texts): ForAll {
   ];
   return {
     text: `${replaced(text, pieces)}${place === undefined ? `\nhttp {\n${added}\n}\n` : ''}`,
-    changed: edits.map((edit) => toldOf(edit, listen)),
+    changed: edits.map((edit) => changeOf(edit, listen)),
     missing: [],
   };
 }
@@ -72,7 +72,7 @@ export function translateNginx(text: string, own: Texts): ForAll {
  * Removes listen and pid from an unparsable text. They do not matter, because nginx will not start.
  * Line numbers are unchanged.
  */
-function withoutPlaces(text: string): string {
+function withoutListenAndPid(text: string): string {
   const left = text.replaceAll(/(?<=^|[;{}\s])(?:listen|pid)\s[^;{}]*;/g, (place) =>
     place.replaceAll(/[^\n]/g, ''),
   );
@@ -90,11 +90,12 @@ const serversIn = (all: readonly Statement[] = []): readonly Statement[] =>
     .flatMap(({ inner = [] }) => inner.filter(({ name }) => name === 'server'));
 
 /** Whether a server redirects, usually to HTTPS. */
-const sendsOn = ({ inner = [] }: Statement): boolean =>
+const redirects = ({ inner = [] }: Statement): boolean =>
   inner.some(({ name, value }) => name === 'return' && /^(30\d|https?:)/.test(value));
 
 /** Directives about responses and bodies, which work without an upstream. */
-const OF_ANY_ANSWER = /^(add_header|charset|gzip\w*|client_max_body_size|proxy_set_header X-\S+) /;
+const RESPONSE_DIRECTIVES =
+  /^(add_header|charset|gzip\w*|client_max_body_size|proxy_set_header X-\S+) /;
 
 /**
  * The directives that move from `location /` up to the server, unless the server sets them itself.
@@ -104,7 +105,7 @@ function liftedIn(server: Statement | undefined): readonly Statement[] {
   const root = own.find(({ name, value }) => name === 'location' && value === '/');
   return (root?.inner ?? []).filter(
     ({ name, value }) =>
-      OF_ANY_ANSWER.test(`${name} ${value}`) && own.every((one) => one.name !== name),
+      RESPONSE_DIRECTIVES.test(`${name} ${value}`) && own.every((one) => one.name !== name),
   );
 }
 
@@ -120,7 +121,8 @@ interface Edit {
 function editsOf(of: Statement, server: Statement | undefined): readonly Edit[] {
   const { name, value, inner } = of;
   const isOther = name === 'server' && inner !== undefined && of !== server;
-  if (isOther || (inner !== undefined && BLOCK_OF_SITE.test(name))) return [{ of, becomes: '' }];
+  if (isOther || (inner !== undefined && HOST_SPECIFIC_BLOCKS.test(name)))
+    return [{ of, becomes: '' }];
   if (inner !== undefined) return inner.flatMap((one) => editsOf(one, server));
   const becomes = lineFor(name, value);
   return becomes === undefined || becomes === `${name} ${value}` ? [] : [{ of, becomes }];
@@ -131,7 +133,7 @@ function editsOf(of: Statement, server: Statement | undefined): readonly Edit[] 
  * `listen`.
  */
 function lineFor(name: string, value: string): string | undefined {
-  const file = OF_PACKAGE.exec(value)?.[1];
+  const file = PACKAGED_FILES.exec(value)?.[1];
   const lines: Readonly<Record<string, string>> = {
     user: '',
     pid: '',
@@ -139,10 +141,10 @@ function lineFor(name: string, value: string): string | undefined {
     include: file === undefined ? '' : `include /etc/nginx/${file}`,
     listen: '',
   };
-  return lines[name] ?? (OF_SITE.test(name) ? '' : undefined);
+  return lines[name] ?? (HOST_SPECIFIC.test(name) ? '' : undefined);
 }
 
-function toldOf(
+function changeOf(
   { of: { line, name, value, inner }, becomes }: Edit,
   listen: string | undefined,
 ): ChangedLine {

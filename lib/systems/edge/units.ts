@@ -39,7 +39,7 @@ export function amountOf(text: string, units: Units, without: string): number | 
  * Normalizes a value to the largest unit in which it is a whole number: HAProxy's 10000 and 10s are
  * both 10s. Other text is unchanged.
  */
-export function inOneSpelling(text: string, units: Units, without: string): string {
+export function normalizeAmount(text: string, units: Units, without: string): string {
   const parts = text.split(/(?<=[a-z])\s*(?=\d)/i).map((part) => amountOf(part, units, without));
   const amount = parts.reduce<number>((sum, part) => sum + (part ?? Number.NaN), 0);
   const [unit, size = 1] = Object.entries(units).find(([, one]) => amount % one === 0) ?? [];

@@ -31,7 +31,7 @@ const DECIMAL = /^-?\d+(\.\d*)?$/;
 const WHOLE = /^-?\d+$/;
 
 /** A numeric setting with limits. Other values are ignored or replaced. */
-function within(
+function numberWithin(
   names: RegExp,
   form: RegExp,
   limits: string,
@@ -47,15 +47,15 @@ function within(
 
 /** keepalived logs "not valid - ignoring" (keepalived/vrrp/vrrp_parser.c); ranges were tried with 2.2.7 (`keepalived -t`). */
 export const keepalivedValues: readonly ValueKind[] = [
-  within(/^advert_int$/, DECIMAL, '0.01..255'),
-  within(/^preempt_delay$/, DECIMAL, '0..1000'),
-  within(/^priority$/, WHOLE, '1..255', () => ({ takes: '100' })),
+  numberWithin(/^advert_int$/, DECIMAL, '0.01..255'),
+  numberWithin(/^preempt_delay$/, DECIMAL, '0..1000'),
+  numberWithin(/^priority$/, WHOLE, '1..255', () => ({ takes: '100' })),
   // The instance then has no ID, which is fatal (chk_min_cfg, keepalived/vrrp/vrrp.c).
-  within(/^virtual_router_id$/, WHOLE, '1..255', refused),
-  within(/^version$/, WHOLE, '2..3'),
-  within(/^weight$/, /^-?\d+( reverse)?$/, '-253..253'),
-  within(/^interval$/, WHOLE, '1..4294'),
-  within(/^(timeout|fall|rise)$/, WHOLE, '1..2147483647'),
+  numberWithin(/^virtual_router_id$/, WHOLE, '1..255', refused),
+  numberWithin(/^version$/, WHOLE, '2..3'),
+  numberWithin(/^weight$/, /^-?\d+( reverse)?$/, '-253..253'),
+  numberWithin(/^interval$/, WHOLE, '1..4294'),
+  numberWithin(/^(timeout|fall|rise)$/, WHOLE, '1..2147483647'),
   {
     ...{ isOf: (name) => name === 'state', takes: /^(MASTER|BACKUP)$/ },
     ...{ expected: 'MASTER or BACKUP', otherwise: () => ({ takes: 'BACKUP' }) },

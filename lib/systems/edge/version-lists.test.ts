@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { versionLists } from './version-lists.ts';
+import { versionListChecks } from './version-lists.ts';
 
 const found = (api: string, path: string) =>
-  versionLists(
+  versionListChecks(
     new Map([
       [
         'haproxy.cfg',

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
 import { withOneCheckRequest } from './check-requests.ts';
 import { proxySettings } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
@@ -14,7 +14,7 @@ const LISTS_VERSIONS = /keystone|glance|cinder/i;
  * Warns about checks that expect 200 from such a root path. No run shows this, because runs use
  * their own checks.
  */
-export function versionLists(texts: Texts): readonly Caveat[] {
+export function versionListChecks(texts: ConfigTexts): readonly Caveat[] {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
   return [...reading.begins.keys()].flatMap((section): readonly Caveat[] => {

@@ -1,7 +1,7 @@
 import {
-  type FoundSetting,
   lastOf,
-  type Reading,
+  type ParsedConfig,
+  type ParsedSetting,
   unexpectedValue,
 } from '../../core/found-setting.ts';
 import { residentAsScript } from './resident-check.ts';
@@ -45,7 +45,7 @@ export interface Backup {
 }
 
 /** The timers of the instance with the slowest detection, and of its tracked script. */
-export function vrrpTimers(reading: Reading, backup: Backup): VrrpTimers {
+export function vrrpTimers(reading: ParsedConfig, backup: Backup): VrrpTimers {
   const sections = reading.settings.flatMap(
     ({ section }) => /^vrrp_instance \S+/.exec(section) ?? [],
   );
@@ -56,7 +56,7 @@ export function vrrpTimers(reading: Reading, backup: Backup): VrrpTimers {
   return more.reduce((one, other) => (downMs(other) > downMs(one) ? other : one), first);
 }
 
-function timersOf(instance: string, { settings }: Reading, backup: Backup): VrrpTimers {
+function timersOf(instance: string, { settings }: ParsedConfig, backup: Backup): VrrpTimers {
   const own = settings.filter(({ section }) => section === instance);
   const global = settings.filter(({ section }) => section === 'global_defs');
   const version = numberOf(lastOf(own, 'version') ?? lastOf(global, 'vrrp_version')) ?? 2;
@@ -73,13 +73,13 @@ function timersOf(instance: string, { settings }: Reading, backup: Backup): Vrrp
   };
 }
 
-const preempts = (own: readonly FoundSetting[], backup: Backup): boolean =>
+const preempts = (own: readonly ParsedSetting[], backup: Backup): boolean =>
   lastOf(own, 'nopreempt') === undefined &&
   (backup.preempt || !own.some(({ name }) => /^\$\{?PREEMPT\}?$/.test(name)));
 
 /** The tracked script that refers to HAProxy, or else the first. */
 function scriptOf(
-  settings: readonly FoundSetting[],
+  settings: readonly ParsedSetting[],
   instance: string,
   takeOver: Pick<ScriptTimers, 'preempt' | 'preemptDelayMs'>,
 ): ScriptTimers | undefined {
@@ -88,7 +88,7 @@ function scriptOf(
     ...settings.filter(({ section }) => section === `${instance} / track_script`),
     ...settings.filter(({ section }) => /^vrrp_sync_group .* \/ track_script$/.test(section)),
   ].filter(({ name }) => of(name).length > 0);
-  const asksHaproxy = ({ name }: FoundSetting) =>
+  const asksHaproxy = ({ name }: ParsedSetting) =>
     of(name).some(({ value }) => /haproxy|8404/i.test(`${name} ${value}`));
   const script = tracked.find(asksHaproxy) ?? tracked[0];
   if (script === undefined) return undefined;
@@ -104,7 +104,7 @@ function scriptOf(
   };
 }
 
-function numberOf(setting: FoundSetting | undefined): number | undefined {
+function numberOf(setting: ParsedSetting | undefined): number | undefined {
   if (setting === undefined) return undefined;
   const value = Number(setting.value);
   if (value > 0) return value;

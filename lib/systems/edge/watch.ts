@@ -1,9 +1,9 @@
-import { askHttp, keptConnection } from '../../core/http.ts';
+import { keepAliveAgent, requestHttp } from '../../core/http.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { Observation, Watcher } from '../../core/system.ts';
-import { watchHold } from './address-holder.ts';
+import { watchVipOwnership } from './address-holder.ts';
 import { STATE_PORT, STATS_PORT, statePage, type VirtualAddress } from './names.ts';
-import { type BackendServer, isInUse, isSound, serversIn } from './stats.ts';
+import { type BackendServer, isHealthy, isInUse, serversIn } from './stats.ts';
 
 /** A slower response counts as no response. */
 const ANSWER_WITHIN_MS = 500;
@@ -19,12 +19,12 @@ export function watchEdge(
   addresses: readonly VirtualAddress[],
   exceptBackends: readonly string[] = [],
 ): Watcher {
-  const holds = addresses.map((which) => ({ which, hold: watchHold(machine, all, which) }));
-  const agent = keptConnection();
+  const holds = addresses.map((which) => ({ which, hold: watchVipOwnership(machine, all, which) }));
+  const agent = keepAliveAgent();
   const { address } = machine;
   const ask = async <T>(port: number, path: string, take: (body: string) => T) => {
     const how = { agent, withinMs: ANSWER_WITHIN_MS };
-    return take((await askHttp({ address, port, path }, how)).body);
+    return take((await requestHttp({ address, port, path }, how)).body);
   };
   // Remembered while HAProxy is down: its servers will not be seen to come back either.
   let hidesServers = false;
@@ -56,7 +56,7 @@ export function watchEdge(
   };
 }
 
-interface Sight {
+interface PollResult {
   readonly held: readonly VirtualAddress[];
   /** Undefined if HAProxy does not respond. */
   readonly servers: readonly BackendServer[] | undefined;
@@ -72,7 +72,7 @@ interface Sight {
 function observationOf(
   { name }: Machine,
   [first]: readonly VirtualAddress[],
-  { held, servers, hidesServers, keepalived }: Sight,
+  { held, servers, hidesServers, keepalived }: PollResult,
 ): Observation {
   const answers = servers !== undefined || keepalived !== undefined;
   const idle = keepalived === undefined ? 'none' : 'replica';
@@ -83,7 +83,8 @@ function observationOf(
     state: {
       holds: held.join(' '),
       keepalived: keepalived?.join(' ') ?? 'no answer',
-      servers: servers === undefined ? 'no answer' : hidesServers ? 'unknown' : soundOf(servers),
+      servers:
+        servers === undefined ? 'no answer' : hidesServers ? 'unknown' : healthyCount(servers),
       ...(hidesServers && { hidesServers }),
       inUse: (servers ?? [])
         .filter(isInUse)
@@ -93,5 +94,5 @@ function observationOf(
   };
 }
 
-const soundOf = (servers: readonly BackendServer[]): string =>
-  `${servers.filter(isSound).length} of ${servers.length}`;
+const healthyCount = (servers: readonly BackendServer[]): string =>
+  `${servers.filter(isHealthy).length} of ${servers.length}`;

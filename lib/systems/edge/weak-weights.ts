@@ -1,15 +1,15 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { readKeepalived } from './read-keepalived.ts';
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /**
  * The default priority (keepalived.conf(5)), and the highest for a machine that is not the address
  * owner.
  */
 const PRIORITY = 100;
-const MOST_PRIORITY = 254;
+const MAX_PRIORITY = 254;
 
 /**
  * Warns about check weights that are too small. The master keeps the virtual IP when its check fails,
@@ -29,7 +29,7 @@ export function weakWeights(
     if (first === undefined || second === undefined) return [];
     return checksOf(instance, settings).flatMap(({ name, weight, setting }): readonly Caveat[] => {
       const [failed, next] = [first + Math.min(weight, 0), second + Math.max(weight, 0)];
-      if (Math.min(next, MOST_PRIORITY) > failed) return [];
+      if (Math.min(next, MAX_PRIORITY) > failed) return [];
       const words = `the machine with priority ${first} keeps the virtual IP when ${name} fails on it: only a weight larger than ${first - second} brings it below the next one, which has ${second}`;
       return [{ setting, words, stops: true }];
     });
@@ -58,7 +58,7 @@ interface Check {
   readonly name: string;
   readonly weight: number;
   /** The line that sets the weight. */
-  readonly setting: FoundSetting;
+  readonly setting: ParsedSetting;
 }
 
 /**

@@ -1,14 +1,17 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { proxySettings, serversIn } from './proxy-settings.ts';
 import { readHaproxy } from './read-haproxy.ts';
-import { asksForAnswer } from './server-checks.ts';
+import { expectsResponse } from './server-checks.ts';
 
 /**
  * Warns if an application-level check becomes a plain TCP check. A hung server, or a database that
  * has lost its cluster, still accepts connections (configuration manual, 5.2, `check`).
  */
-export function weakerChecks(texts: Texts, before: Texts = new Map()): readonly Caveat[] {
+export function weakerChecks(
+  texts: ConfigTexts,
+  before: ConfigTexts = new Map(),
+): readonly Caveat[] {
   const asked = new Set(
     checkedIn(before)
       .filter((one) => one.isAsked)
@@ -23,7 +26,7 @@ export function weakerChecks(texts: Texts, before: Texts = new Map()): readonly 
 }
 
 /** The proxies with checked servers, and whether the check expects a response. */
-function checkedIn(texts: Texts) {
+function checkedIn(texts: ConfigTexts) {
   const reading = readHaproxy(texts);
   const settingsOf = proxySettings(reading);
   return [...reading.begins.keys()]
@@ -31,6 +34,8 @@ function checkedIn(texts: Texts) {
     .flatMap((section) => {
       const settings = settingsOf(section);
       const [setting] = [...serversIn(settings).values()].flatMap((one) => one.get('check') ?? []);
-      return setting === undefined ? [] : [{ section, setting, isAsked: asksForAnswer(settings) }];
+      return setting === undefined
+        ? []
+        : [{ section, setting, isAsked: expectsResponse(settings) }];
     });
 }

@@ -1,7 +1,7 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /** Removes keepalived settings from their lines, even if their values were rewritten. */
-export function withoutSettings(lines: string[], settings: readonly FoundSetting[]): void {
+export function withoutSettings(lines: string[], settings: readonly ParsedSetting[]): void {
   for (const { line, name } of settings) {
     const written = name.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
     const said = new RegExp(`(?<![\\w"])"?${written}"?(?=[\\s}]|$)[^#!}\\n]*`);

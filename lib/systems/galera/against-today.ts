@@ -1,14 +1,17 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { readGaleraServer } from './server-settings.ts';
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /**
  * Warns about changed settings that do not fit the cluster that is running now. This needs complete
  * files, because a fragment does not show the other settings.
  */
-export function againstToday(settings: Settings, before: Texts = new Map()): readonly Caveat[] {
+export function conflictsWithRunning(
+  settings: Settings,
+  before: ConfigTexts = new Map(),
+): readonly Caveat[] {
   const today = readGaleraServer(before).settings;
   if (lastOf(today, 'wsrep_provider') === undefined) return [];
   const changed = (name: string, byDefault: string, words: string): readonly Caveat[] => {

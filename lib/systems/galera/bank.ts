@@ -1,9 +1,9 @@
 import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../../core/errors.ts';
-import type { Vocabulary, WorkloadSettings } from '../../core/system.ts';
+import type { DataModel, WorkloadSettings } from '../../core/system.ts';
 import type { Sql } from '../clients/mariadb.ts';
-import { onCaughtUp, onFirst, openClient, type Through } from './session.ts';
+import { type ClientProxy, onCaughtUp, onFirst, openClient } from './session.ts';
 import { inTransaction } from './transaction.ts';
 
 const settingsSchema = z.object({
@@ -20,7 +20,7 @@ const transferSchema = z.tuple([z.int(), z.int(), z.number()]);
  * values. With `locks: 'none'` it reads with a plain SELECT, as many applications do. With
  * `for-update` it locks the rows, which is correct.
  */
-export const galeraBank = (through?: Through): Vocabulary => ({
+export const galeraBank = (through?: ClientProxy): DataModel => ({
   prepare: async (machines, settings) => {
     const { accounts, total } = parse(settings);
     if (total % accounts !== 0) {
@@ -40,7 +40,7 @@ export const galeraBank = (through?: Through): Vocabulary => ({
     });
     for (const machine of machines) await onCaughtUp(machine, selectBalances);
   },
-  hangsUp: true,
+  disconnectsAfterLoad: true,
   open: (machines, options) => {
     const settings = parse(options.settings);
     return openClient(machines, options, {

@@ -1,7 +1,7 @@
-import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
+import { isLess, whyUntestable } from '../../core/beyond-runs.ts';
 
 /** mariadb.com/docs/galera-cluster, "Flow Control in Galera Cluster" */
-export const beyondGaleraRuns = whyBeyondRuns([
+export const untestedGaleraSettings = whyUntestable([
   {
     names: /^gcs\.fc_\w+$/,
     why: 'no node in a run falls far behind, and these settings control when flow control makes the others wait for it',

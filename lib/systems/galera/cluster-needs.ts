@@ -1,7 +1,7 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 
-interface Need {
+interface Requirement {
   readonly name: string;
   readonly byDefault: string;
   /** Values that are valid for a standalone server but not for a cluster node. */
@@ -10,7 +10,7 @@ interface Need {
   readonly stops?: true;
 }
 
-const NEEDS: readonly Need[] = [
+const REQUIREMENTS: readonly Requirement[] = [
   {
     ...{ name: 'binlog_format', byDefault: 'MIXED', unfit: /^([ms].*|[01])$/i, stops: true },
     // wsrep_check_opts, sql/wsrep_check_opts.cc.
@@ -32,10 +32,10 @@ const NEEDS: readonly Need[] = [
  * are checked only if the files set wsrep_provider. Other files may be fragments, so only their
  * explicit values are checked.
  */
-export function clusterNeeds(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function clusterRequirements(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const provider = lastOf(settings, 'wsrep_provider');
   if (/^none$/i.test(provider?.value ?? '')) return [];
-  return NEEDS.flatMap(({ name, byDefault, unfit, outcome, stops }) => {
+  return REQUIREMENTS.flatMap(({ name, byDefault, unfit, outcome, stops }) => {
     const said = lastOf(settings, name);
     const setting = said ?? provider;
     if (setting === undefined || !unfit.test(said?.value ?? byDefault)) return [];

@@ -1,5 +1,5 @@
 import { type DurabilitySetting, NOTHING_LOST } from '../../core/durability.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 
 /** Both options let a node continue without quorum: gcomm/src/pc_proto.cpp, handle_trans. */
 const WITHOUT_MAJORITY = ['pc.ignore_quorum', 'pc.ignore_sb'];
@@ -10,9 +10,9 @@ const WITHOUT_MAJORITY = ['pc.ignore_quorum', 'pc.ignore_sb'];
  *
  * @param settings the server's settings and the provider options
  */
-export function commitLosses(settings: readonly FoundSetting[]): DurabilitySetting {
+export function commitLosses(settings: readonly ParsedSetting[]): DurabilitySetting {
   const said = (name: string, unset: string) => lastOf(settings, name)?.value ?? unset;
-  const commit = asTaken(said('innodb_flush_log_at_trx_commit', '1'));
+  const commit = effectiveFlushMode(said('innodb_flush_log_at_trx_commit', '1'));
   // 3 is the numeric form of NOSYNC. With it, commits do not flush the log (trx0trx.cc) and
   // checkpoints do not flush the tables (buf0flu.cc).
   const isNeverFlushed = /^(NOSYNC|3)$/.test(said('innodb_flush_method', 'O_DIRECT'));
@@ -46,6 +46,6 @@ export function commitLosses(settings: readonly FoundSetting[]): DurabilitySetti
 }
 
 /** MariaDB treats values above 3 as 3, with a warning. */
-const asTaken = (commit: string): string => (Number(commit) > 3 ? '3' : commit);
+const effectiveFlushMode = (commit: string): string => (Number(commit) > 3 ? '3' : commit);
 
 const listed = (parts: readonly (string | false)[]): string => parts.filter(Boolean).join(' and ');

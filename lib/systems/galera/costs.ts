@@ -1,4 +1,4 @@
-import type { Costs, FoundCost, LossAt, ManyLost } from '../../core/loss.ts';
+import type { Costs, LossContext, MultiNodeLoss, PredictedCost } from '../../core/loss.ts';
 import type { Topology } from '../../core/topology.ts';
 import { ARBITRATOR, GALERA } from './port.ts';
 import {
@@ -14,7 +14,7 @@ export const galeraCosts: Costs = {
   of: (loss, at) => {
     const { layers } = at;
     // With two voters, losing one means losing the majority.
-    if (votersIn(at.topology) < 3) return ofMajority({ ...loss, count: 1 }, at);
+    if (votersIn(at.topology) < 3) return majorityLossCost({ ...loss, count: 1 }, at);
     switch (loss.how) {
       case 'dies':
         return { of: 'a node that dies', prediction: predictGaleraLoss(layers()) };
@@ -28,17 +28,17 @@ export const galeraCosts: Costs = {
         };
     }
   },
-  ofMany: ofMajority,
+  ofMany: majorityLossCost,
 };
 
 /**
  * The cost of losing the majority. There is none if a majority survives, or if the nodes left
  * cleanly or were only unreachable, because the cluster then recognizes them again.
  */
-function ofMajority(
-  { count, how, returns }: ManyLost,
-  { topology, layers }: LossAt,
-): FoundCost | undefined {
+function majorityLossCost(
+  { count, how, returns }: MultiNodeLoss,
+  { topology, layers }: LossContext,
+): PredictedCost | undefined {
   if (2 * count < votersIn(topology) || how === 'leaves' || returns !== 'anew') return undefined;
   const prediction = predictGaleraBlackStart(layers());
   return prediction && { of: 'the loss of the majority', prediction };

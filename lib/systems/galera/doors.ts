@@ -1,8 +1,8 @@
-import { addressOf, type Door } from '../../core/door.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { addressOf, type ConfiguredListener } from '../../core/door.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 
 /** The settings for listen addresses. The last occurrence of each wins. */
-const DOORS = [
+const LISTENERS = [
   { name: 'bind_address', port: '3306' },
   { name: 'gmcast.listen_addr', port: '4567', of: 'other nodes' },
   // The address that the node advertises to donors for state transfers.
@@ -10,8 +10,10 @@ const DOORS = [
 ];
 
 /** bind_address may have several addresses (mysqld.cc, network_init). */
-export const galeraDoors = (settings: readonly FoundSetting[]): readonly Door[] =>
-  DOORS.map(({ name, port, ...of }) => {
+export const galeraListeners = (
+  settings: readonly ParsedSetting[],
+): readonly ConfiguredListener[] =>
+  LISTENERS.map(({ name, port, ...of }) => {
     const setting = lastOf(settings, name);
     const said = setting === undefined ? [] : setting.value.split(',');
     return {

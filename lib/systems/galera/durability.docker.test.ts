@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../../core/clock.ts';
-import { eventually, type Look } from '../../core/eventually.ts';
+import { eventually, type PollResult } from '../../core/eventually.ts';
 import { type Machine, serviceOf } from '../../core/machine.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { silent } from '../../core/progress.ts';
@@ -126,7 +126,7 @@ async function write(server: Server): Promise<Writer> {
 async function prepare(server: Server): Promise<void> {
   const sql = await connected(server);
   await sql.query('CREATE OR REPLACE TABLE numbers (number BIGINT PRIMARY KEY) ENGINE = InnoDB');
-  await holdFlush(server, sql);
+  await postponeFlush(server, sql);
   sql.destroy();
   await server.machine.sync();
 }
@@ -136,9 +136,9 @@ async function prepare(server: Server): Promise<void> {
  * random. The timeout counts from the last flush, and the first flush comes a second after startup
  * with any setting, so this waits for one flush first.
  */
-async function holdFlush({ machine }: Server, sql: Sql): Promise<void> {
+async function postponeFlush({ machine }: Server, sql: Sql): Promise<void> {
   await sql.query('INSERT INTO numbers (number) VALUES (0)');
-  await eventually(`the log of ${machine.name} is flushed`, () => lookAtLog(sql), {
+  await eventually(`the log of ${machine.name} is flushed`, () => pollLog(sql), {
     clock: monotonicClock,
     withinMs: WITHIN_MS,
     everyMs: 10,
@@ -146,7 +146,7 @@ async function holdFlush({ machine }: Server, sql: Sql): Promise<void> {
   await sql.query('SET GLOBAL innodb_flush_log_at_timeout = 600');
 }
 
-async function lookAtLog(sql: Sql): Promise<Look<true>> {
+async function pollLog(sql: Sql): Promise<PollResult<true>> {
   const rows = await sql.query("SHOW GLOBAL STATUS LIKE 'Innodb\\_lsn\\_%'");
   const status = new Map(rows.map(([name, value]) => [name, Number(value)]));
   const current = status.get('Innodb_lsn_current');
@@ -185,16 +185,16 @@ interface Outcome {
  * Injects a fault on all machines under load, heals it, and compares the acknowledged rows with the
  * stored ones.
  */
-async function strike(
-  blow: (machine: Machine) => Promise<unknown>,
-  cure: (machine: Machine) => Promise<void>,
+async function injectUnderLoad(
+  injection: (machine: Machine) => Promise<unknown>,
+  heal: (machine: Machine) => Promise<void>,
 ): Promise<ReadonlyMap<Flush, Outcome>> {
   await onEach(prepare);
   const writers = await onEach(write);
   await enoughWritten(writers);
-  await onEach(({ machine }) => blow(machine));
+  await onEach(({ machine }) => injection(machine));
   for (const writer of writers) writer.destroy();
-  await onEach(({ machine }) => cure(machine));
+  await onEach(({ machine }) => heal(machine));
   const tables = await onEach(readBack);
   return new Map(
     servers.map(({ flush }, index) => [flush, compare(writers[index], tables[index])] as const),
@@ -223,7 +223,7 @@ function expectLoss(
 }
 
 test('a killed MariaDB loses acknowledged rows only with flush 0: otherwise the kernel has them', async () => {
-  const outcomes = await strike(
+  const outcomes = await injectUnderLoad(
     (machine) => serviceOf(machine, GALERA).kill(),
     (machine) => serviceOf(machine, GALERA).start(),
   );
@@ -231,7 +231,7 @@ test('a killed MariaDB loses acknowledged rows only with flush 0: otherwise the 
 });
 
 test('with a battery-backed drive cache, a power cut loses only what was still in memory or the page cache', async () => {
-  const outcomes = await strike(
+  const outcomes = await injectUnderLoad(
     (machine) => machine.powerOff(),
     (machine) => machine.powerOn(),
   );
@@ -239,7 +239,7 @@ test('with a battery-backed drive cache, a power cut loses only what was still i
 });
 
 test('with a volatile drive cache, acknowledged rows survive only with flush 1, and not with nosync', async () => {
-  const outcomes = await strike(
+  const outcomes = await injectUnderLoad(
     (machine) => machine.powerOff({ cache: { keptPercent: 0, seed: 0 } }),
     (machine) => machine.powerOn(),
   );

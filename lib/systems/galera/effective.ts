@@ -1,22 +1,24 @@
-import { answered } from '../../core/answered.ts';
-import type { Effective } from '../../core/effective.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import { responseWithin } from '../../core/answered.ts';
+import type { EffectiveSettingsSource } from '../../core/effective.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { connectSql } from '../clients/mariadb.ts';
 
 /** Reads the effective configuration from the first node. All nodes have the same files. */
-export const galeraEffective: Effective = {
+export const galeraEffective: EffectiveSettingsSource = {
   ask: async ([node], { withinMs }) => {
     if (node === undefined) throw new RangeError('found no node to query');
     const sql = await connectSql(node, withinMs);
     try {
-      return optionFile(await answered(node.name, withinMs, sql.query('SHOW GLOBAL VARIABLES')));
+      return optionFile(
+        await responseWithin(node.name, withinMs, sql.query('SHOW GLOBAL VARIABLES')),
+      );
     } finally {
       sql.destroy();
     }
   },
-  foretells:
+  usedByPredictions:
     /^(evs\.(suspect|inactive)_timeout|evs\.\w+_period|pc\.recovery|innodb_flush_log_at_trx_commit)$/,
-  passesOver: /unknown (?:variable|option) '(?:--)?(loose[-_][^'=]+)|'([\w-]+)' was removed/,
+  ignoredInLog: /unknown (?:variable|option) '(?:--)?(loose[-_][^'=]+)|'([\w-]+)' was removed/,
 };
 
 /** Variables whose option has a different name. */
@@ -30,14 +32,14 @@ const OPTIONS: Readonly<Record<string, string>> = {
  * with their defaults added, and reports file names as ON or OFF. An invalid value in them stops
  * the server from starting anyway.
  */
-const TOLD_OTHERWISE =
+const NOT_COMPARABLE =
   /^(sql_mode|old_mode|optimizer_switch|log_bin(_index)?|(myisam|aria)_recover_options|wsrep_mode|log_slow_filter|log_(slow_)?disabled_statements)$/;
 
 /** Converts the server's variables to an option file. */
-export function optionFile(rows: readonly (readonly unknown[])[]): Texts {
+export function optionFile(rows: readonly (readonly unknown[])[]): ConfigTexts {
   const lines = rows
     .map(([name, value]) => [String(name), String(value)] as const)
-    .filter(([name]) => !TOLD_OTHERWISE.test(name))
+    .filter(([name]) => !NOT_COMPARABLE.test(name))
     .map(([name, value]) => `${OPTIONS[name] ?? name} = ${quoted(value)}`);
   return new Map([['told.cnf', `[mysqld]\n${lines.join('\n')}\n`]]);
 }

@@ -1,15 +1,15 @@
-import { type FileKind, ownedNames } from '../../core/file-kind.ts';
+import { type FileKind, hostSpecificNames } from '../../core/file-kind.ts';
 import { lastOf } from '../../core/found-setting.ts';
-import { inMemoryOnly } from '../../core/in-memory-only.ts';
-import { againstToday } from './against-today.ts';
-import { beyondGaleraRuns } from './beyond-runs.ts';
+import { volatileFolderCaveats } from '../../core/in-memory-only.ts';
+import { conflictsWithRunning } from './against-today.ts';
+import { untestedGaleraSettings } from './beyond-runs.ts';
 import { galeraCaveats } from './caveats.ts';
 import { mariadbChecker } from './checker.ts';
-import { galeraDoors } from './doors.ts';
-import { folderPrefix, turnOfFolder } from './included-folders.ts';
+import { galeraListeners } from './doors.ts';
+import { folderOrder, folderPrefix } from './included-folders.ts';
 import { galeraNames } from './known-names.ts';
-import { ofLargerMachine } from './larger-machine.ts';
-import { lostProvider } from './lost-provider.ts';
+import { tooLargeForRun } from './larger-machine.ts';
+import { removedProvider } from './lost-provider.ts';
 import { galeraRisks } from './risks.ts';
 import { readGaleraServer } from './server-settings.ts';
 import { translateOptions } from './translate-options.ts';
@@ -20,14 +20,14 @@ import { galeraValues } from './value-kinds.ts';
 const DEPLOYED =
   /^(?:mysql\/|mariadb\/)?(?:((?:conf|mariadb\.conf|mysql\.conf|my\.cnf)\.d)\/)?([^/]+\.cnf)$/;
 
-const OF_DATA = [
+const DATA_DIRECTORIES = [
   'datadir',
   'innodb_data_home_dir',
   'innodb_log_group_home_dir',
   'innodb_undo_directory',
 ];
 
-const ofSite = ownedNames(
+const hostSpecific = hostSpecificNames(
   ...['bind_address', '(?:extra_)?port', 'socket', 'datadir', 'log_error', 'wsrep_cluster_address'],
   // The names that identify a cluster and its nodes, to each other and to others.
   ...['wsrep_cluster_name', 'server_id', 'report_(?:host|port|user|password)', 'wsrep_sst_donor'],
@@ -52,7 +52,7 @@ const ofSite = ownedNames(
   ...['gmcast\\.listen_addr', 'ist\\.recv_(?:addr|bind)', 'base_(?:host|port|dir)'],
 );
 
-const WHEN_APART = new Map([
+const MUST_MATCH = new Map([
   ['wsrep_cluster_name', 'a node cannot join a cluster with a different name'],
   [
     'pc.weight',
@@ -67,16 +67,18 @@ export const galeraFiles: readonly FileKind[] = [
     harmless: ['log_error', 'general_log_file', 'slow_query_log_file', 'pid_file'],
     read: readGaleraServer,
     values: galeraValues,
-    beyondRuns: beyondGaleraRuns,
+    untestable: untestedGaleraSettings,
     names: galeraNames,
     caveats: (settings, texts, beside) => [
       ...galeraCaveats(settings),
-      ...lostProvider(settings, texts, beside),
+      ...removedProvider(settings, texts, beside),
       ...unreadGroups(texts),
-      ...againstToday(settings, beside.before),
-      ...OF_DATA.flatMap((name) => inMemoryOnly('galera', lastOf(settings, name))),
+      ...conflictsWithRunning(settings, beside.before),
+      ...DATA_DIRECTORIES.flatMap((name) =>
+        volatileFolderCaveats('galera', lastOf(settings, name)),
+      ),
     ],
-    doors: galeraDoors,
+    listeners: galeraListeners,
     risks: galeraRisks,
     takesProxyHeader: (settings) => Boolean(lastOf(settings, 'proxy_protocol_networks')?.value),
     port: (settings) => lastOf(settings, 'port')?.value ?? '3306',
@@ -88,14 +90,14 @@ export const galeraFiles: readonly FileKind[] = [
       // Files in an included folder are read after the file that includes them.
       return folder === undefined ? name : `${folderPrefix(folder)}${name}`;
     },
-    whenApart: ({ name }) => WHEN_APART.get(name),
-    telltale: /^\s*(\[(mysqld|mariadbd?|galera)\b|(loose[-_])?(innodb|wsrep)[-_])/m,
+    whenNodesDiffer: ({ name }) => MUST_MATCH.get(name),
+    signature: /^\s*(\[(mysqld|mariadbd?|galera)\b|(loose[-_])?(innodb|wsrep)[-_])/m,
     readInOrder: /\.cnf$/,
-    turnOf: turnOfFolder,
+    readOrderOf: folderOrder,
     isWhole: (_, text) => /^\s*(?:loose[-_])?wsrep[-_]provider\s*=/m.test(text),
     translate: translateOptions,
     settingsAreLines: true,
-    settingsAreAll: true,
-    owned: (setting) => ofLargerMachine(setting) ?? ofSite(setting),
+    settingsAreComplete: true,
+    owned: (setting) => tooLargeForRun(setting) ?? hostSpecific(setting),
   },
 ];

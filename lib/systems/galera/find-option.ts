@@ -1,6 +1,11 @@
 import { join } from 'node:path';
 import { configTexts } from '../../core/config-texts.ts';
-import { ALIASES, OF_FURTHER_PLUGINS, UNTOLD_OPTIONS, WITHOUT_EFFECT } from './option-names.ts';
+import {
+  ALIASES,
+  EXTRA_PLUGIN_OPTIONS,
+  UNREPORTED_OPTIONS,
+  WITHOUT_EFFECT,
+} from './option-names.ts';
 
 /** How mariadbd interprets an option name in a file. */
 export interface FoundOption {
@@ -44,8 +49,8 @@ let known: ReadonlyMap<string, string> | undefined;
 
 /** All known options, each with its default if the server reports one. */
 function knownOptions(): ReadonlyMap<string, string> {
-  const untold = [...UNTOLD_OPTIONS, ...WITHOUT_EFFECT].map((name) => [name, ''] as const);
-  known ??= new Map([...untold, ...toldOptions()]);
+  const unreported = [...UNREPORTED_OPTIONS, ...WITHOUT_EFFECT].map((name) => [name, ''] as const);
+  known ??= new Map([...unreported, ...reportedOptions()]);
   return known;
 }
 
@@ -54,12 +59,12 @@ function fullName(written: string): string | undefined {
   const options = knownOptions();
   // Any plugin option may have the prefix `plugin_`.
   const name = written.replace(/^plugin_(?!dir|load|maturity)/, '');
-  if (options.has(name) || OF_FURTHER_PLUGINS.test(name)) return name;
+  if (options.has(name) || EXTRA_PLUGIN_OPTIONS.test(name)) return name;
   const [only, ...others] = [...options.keys()].filter((one) => one.startsWith(written));
   return others.length === 0 ? only : undefined;
 }
 
-const toldOptions = (): readonly (readonly [string, string])[] =>
+const reportedOptions = (): readonly (readonly [string, string])[] =>
   [...configTexts(join(import.meta.dirname, 'defaults')).values()]
     .flatMap((text) => [...text.matchAll(/^([\w-]+) = (.*)$/gm)])
     .map(([, name = '', value = '']) => [name.replaceAll('-', '_').toLowerCase(), value]);

@@ -1,11 +1,11 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 
 /**
  * Detects "COLLATION ... is not valid for CHARACTER SET ...". A collation's name starts with the
  * name of its character set.
  */
-export function foreignCollation(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function collationMismatch(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const set = lastOf(settings, 'character_set_server');
   const setting = lastOf(settings, 'collation_server');
   // old_mode decides what utf8 means, and a name such as uca1400_ai_ci fits several character sets.
@@ -15,7 +15,7 @@ export function foreignCollation(settings: readonly FoundSetting[]): readonly Ca
   return [{ setting, words, stops: true }];
 }
 
-const setOf = ({ value }: FoundSetting): string =>
+const setOf = ({ value }: ParsedSetting): string =>
   value
     .toLowerCase()
     .replace(/_.*/, '')

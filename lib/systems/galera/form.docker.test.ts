@@ -76,15 +76,15 @@ test('the setting that speeds up the first start is restored afterwards', async 
 });
 
 test('a node reports the effective values of its settings', async () => {
-  const told = await galeraEffective.ask?.(machines, { withinMs: WITHIN_MS });
+  const effective = await galeraEffective.ask?.(machines, { withinMs: WITHIN_MS });
   const files = configTexts([fixtureFolder(GALERA), overlay]);
-  const { asInFiles, others } = notInEffect(GALERA, files, told ?? new Map());
+  const { asInFiles, others } = notInEffect(GALERA, files, effective ?? new Map());
   expect(others).toEqual([
     { setting: 'galera: sort_buffer_size', inFiles: '100', effective: '1024' },
   ]);
   expect(asInFiles).toBeGreaterThan(10);
-  const passedOver = lines.flatMap(({ line }) => galeraEffective.passesOver?.exec(line)?.[1] ?? []);
-  expect([...new Set(passedOver)]).toEqual(['loose_nonsense']);
+  const ignored = lines.flatMap(({ line }) => galeraEffective.ignoredInLog?.exec(line)?.[1] ?? []);
+  expect([...new Set(ignored)]).toEqual(['loose_nonsense']);
 });
 
 const STEPS = ['Starting MariaDB', 'Synchronized with group'];

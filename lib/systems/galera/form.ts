@@ -1,5 +1,5 @@
-import { allEnded } from '../../core/all-ended.ts';
-import type { Look } from '../../core/eventually.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
+import type { PollResult } from '../../core/eventually.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -36,7 +36,7 @@ export async function formGalera(
   const before = await Promise.all(services.map((service) => service.state()));
   const stoppedWith = (code: number | undefined) =>
     before.every(({ running, exitCode }) => !running && exitCode === code);
-  if (stoppedWith(undefined)) await allEnded(services.map((service) => service.start()));
+  if (stoppedWith(undefined)) await allAfterSettled(services.map((service) => service.start()));
   // After a clean stop of all nodes, the first node was the last to leave, so it bootstraps.
   const firstBootstraps = stoppedWith(0);
   for (const [index, service] of services.entries()) {
@@ -49,7 +49,7 @@ export async function formGalera(
     });
     await untilSynced(service, machines, firstBootstraps && index === 0, options);
   }
-  await allEnded(checksOf(machines).map(startUnlessRunning));
+  await allAfterSettled(checksOf(machines).map(startUnlessRunning));
   options.progress(`waiting for ${machines.length} Galera nodes to be synced`);
   await untilRedundant(
     `${machines.length} Galera nodes are synced`,
@@ -73,7 +73,7 @@ async function untilSynced(
   const watchers = machines.map((machine) => cleanUp.use(watchGalera(machine, machines)));
   await whileRunning(
     `${started.machine} is synced`,
-    async (): Promise<Look<true>> => {
+    async (): Promise<PollResult<true>> => {
       const seen = await Promise.all(watchers.map((watcher) => watcher.observe()));
       const own = seen[machines.findIndex(({ name }) => name === started.machine)];
       // A donor serves no clients for a while, but is still in the primary component.
@@ -92,7 +92,9 @@ export async function stopGalera(
   machines: readonly Machine[],
   { progress }: FormOptions,
 ): Promise<void> {
-  await allEnded(checksOf(machines).map((service) => stopIfRunning(service, STOP_WITHIN_MS)));
+  await allAfterSettled(
+    checksOf(machines).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
+  );
   for (const machine of machines.toReversed()) {
     const service = serviceOf(machine, GALERA);
     if (!(await service.state()).running) continue;

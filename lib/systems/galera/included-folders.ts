@@ -1,4 +1,4 @@
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 
 /**
  * The name prefix for files from an included folder. It sorts them after the file that includes
@@ -10,16 +10,16 @@ export const folderPrefix = (folder: string): string => `zz-${folder}-`;
  * The position of a file's folder among the `!includedir` lines. The order matters: Debian reads
  * conf.d before mariadb.conf.d, and MariaDB's own image reads it after.
  */
-export function turnOfFolder(name: string, texts: Texts): number {
+export function folderOrder(name: string, texts: ConfigTexts): number {
   const folders = known.get(texts) ?? includedIn(texts);
   known.set(texts, folders);
   return folders.findLastIndex((folder) => name.startsWith(folderPrefix(folder)));
 }
 
 /** A cache, because the position is looked up for each of many files. */
-const known = new WeakMap<Texts, readonly string[]>();
+const known = new WeakMap<ConfigTexts, readonly string[]>();
 
-const includedIn = (texts: Texts): readonly string[] =>
+const includedIn = (texts: ConfigTexts): readonly string[] =>
   [...texts]
     .toSorted(([one], [other]) => (one < other ? -1 : 1))
     .flatMap(([, text]) => [...text.matchAll(/^\s*!\s*includedir\s+\S*?([^/\s]+)\/*\s*$/gm)])

@@ -13,7 +13,7 @@ import { formGalera, stopGalera } from './form.ts';
 import { galeraListAppend } from './list-append.ts';
 import { mariadbPlan } from './plan.ts';
 import { ARBITRATOR, GALERA } from './port.ts';
-import type { Through } from './session.ts';
+import type { ClientProxy } from './session.ts';
 import { galeraSet } from './set.ts';
 import { galeraRedundancy, watchGalera } from './watch.ts';
 
@@ -39,12 +39,12 @@ const optionsSchema = z.strictObject({
 });
 
 /** Options that are available only in code, not in a scenario file. */
-interface Further {
+interface CodeOnlyOptions {
   /** A proxy between clients and nodes. By default clients connect directly to the nodes. */
-  readonly through: Through;
+  readonly through: ClientProxy;
 }
 
-export type GaleraOptions = z.output<typeof optionsSchema> & Partial<Further>;
+export type GaleraOptions = z.output<typeof optionsSchema> & Partial<CodeOnlyOptions>;
 
 /** A MariaDB Galera cluster: every node accepts writes, and a majority forms the quorum. */
 export const galera = recipe({ word: 'galera', options: optionsSchema, make: galeraCluster });
@@ -78,7 +78,7 @@ function galeraCluster({
     settings: {
       nodes,
       ...(arbitrators === undefined ? {} : { arbitrators }),
-      config: [config ?? 'fixtures/galera', ...overlays.map(fromHere)].join(' + '),
+      config: [config ?? 'fixtures/galera', ...overlays.map(relativeToPackage)].join(' + '),
       ...(through === undefined ? {} : { through: through.name }),
     },
     machines: [
@@ -96,7 +96,7 @@ function galeraCluster({
 }
 
 /** A path relative to the project folder. */
-const fromHere = (path: string): string => relative(packageFolder, path);
+const relativeToPackage = (path: string): string => relative(packageFolder, path);
 
 const numbered = (name: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);

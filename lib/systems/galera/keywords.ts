@@ -2,7 +2,7 @@
  * Options whose values are case-insensitive keywords. These are the options of 10.11 whose value
  * `mariadbd --<name>=<value> --help --verbose` normalizes, plus storage engines and character sets.
  */
-const OF_KEYWORDS = new Set(
+const KEYWORD_OPTIONS = new Set(
   `
   alter_algorithm aria_group_commit aria_log_purge_type aria_recover_options aria_stats_method
   aria_sync_log_dir binlog_checksum binlog_format binlog_row_image binlog_row_metadata
@@ -25,18 +25,18 @@ const OF_KEYWORDS = new Set(
 );
 
 /** Keyword options that take a set of keywords in any order. */
-const OF_SETS =
+const KEYWORD_SETS =
   /^(log_(slow_)?(disabled_statements|filter|output)|myisam_recover_options|note_verbosity|old_mode|sql_mode)$/;
 
 /** Character sets and collations. utf8 is an old name for utf8mb3. */
-const OF_TEXT = /^(character_set|collation)_/;
+const CHARSET_OPTIONS = /^(character_set|collation)_/;
 
 /** Normalizes the value of a keyword option. Other values are returned unchanged. */
-export function inOwnWords(option: string, value: string): string {
-  if (!OF_KEYWORDS.has(option)) return value;
+export function normalizeKeywords(option: string, value: string): string {
+  if (!KEYWORD_OPTIONS.has(option)) return value;
   const words = value.toUpperCase();
-  if (OF_TEXT.test(option)) return words.replace(/^UTF8(?=_|$)/, 'UTF8MB3');
-  return OF_SETS.test(option)
+  if (CHARSET_OPTIONS.test(option)) return words.replace(/^UTF8(?=_|$)/, 'UTF8MB3');
+  return KEYWORD_SETS.test(option)
     ? words
         .split(/\s*,\s*/)
         .toSorted()

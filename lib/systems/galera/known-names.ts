@@ -1,14 +1,14 @@
 import type { KnownNames } from '../../core/known-names.ts';
 import { findOption } from './find-option.ts';
-import { UNTOLD_OPTIONS } from './option-names.ts';
-import { GONE } from './translate-options.ts';
-import { VARIABLES_ALONE } from './variables-alone.ts';
+import { UNREPORTED_OPTIONS } from './option-names.ts';
+import { REMOVED_OPTIONS } from './translate-options.ts';
+import { RUNTIME_ONLY_VARIABLES } from './variables-alone.ts';
 
 /**
  * Provider options that the list of defaults lacks, because Galera does not report them or their
  * value is host-specific. Each was checked with 26.4.
  */
-const OF_PROVIDER: readonly string[] = [
+const UNREPORTED_PROVIDER_OPTIONS: readonly string[] = [
   ...['base_dir', 'base_host', 'base_port', 'cert.length_check', 'cert.max_length', 'evs.evict'],
   ...['gcache.dir', 'gcomm.thread_prio', 'gcs.stateless', 'gcs.vote_policy', 'gmcast.group'],
   ...['gmcast.isolate', 'gmcast.listen_addr', 'gmcast.mcast_addr', 'gmcast.mcast_port'],
@@ -24,14 +24,15 @@ const OF_PROVIDER: readonly string[] = [
  * its provider. The SST scripts ignore unknown names.
  */
 export const galeraNames: KnownNames = {
-  has: ({ section, written, name }, told) => {
-    if (section !== '' || told.has(name) || OF_PROVIDER.includes(name)) return true;
+  has: ({ section, written, name }, reported) => {
+    if (section !== '' || reported.has(name) || UNREPORTED_PROVIDER_OPTIONS.includes(name))
+      return true;
     const { isKnown, isLoose } = findOption(written);
     // Options of earlier versions are removed from the files before a run.
-    return isKnown || isLoose || GONE.has(name);
+    return isKnown || isLoose || REMOVED_OPTIONS.has(name);
   },
-  more: [...UNTOLD_OPTIONS, ...OF_PROVIDER],
-  meant: ({ name }) => VARIABLES_ALONE.get(name),
+  more: [...UNREPORTED_OPTIONS, ...UNREPORTED_PROVIDER_OPTIONS],
+  meant: ({ name }) => RUNTIME_ONLY_VARIABLES.get(name),
   // Taken from the full option list of MySQL 9.6.
   ofOtherVersions: ['performance_schema_max_meter_classes'],
   otherwise: 'refused',

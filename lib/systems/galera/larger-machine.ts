@@ -1,10 +1,10 @@
-import type { Owned } from '../../core/file-kind.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { HostSpecificSetting } from '../../core/file-kind.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 const MIB = 1_048_576;
 
 /** The largest sizes that fit a test machine, which has 250 MiB of memory and a 2 GB disk. */
-const MOST: Readonly<Record<string, number>> = {
+const MAX_BYTES: Readonly<Record<string, number>> = {
   innodb_buffer_pool_size: 160 * MIB,
   innodb_log_buffer_size: 64 * MIB,
   key_buffer_size: 64 * MIB,
@@ -24,8 +24,8 @@ const UNITS: Readonly<Record<string, number>> = {
 /**
  * Detects a size that is meant for production hosts, and with which a test machine would not start.
  */
-export function ofLargerMachine({ name, value }: FoundSetting): Owned | undefined {
-  const most = MOST[name];
+export function tooLargeForRun({ name, value }: ParsedSetting): HostSpecificSetting | undefined {
+  const most = MAX_BYTES[name];
   const [, digits = '', unit = ''] = /^(\d+)([KMGT]?)$/i.exec(value) ?? [];
   const bytes = Number(digits) * (UNITS[unit.toUpperCase()] ?? 1);
   return most !== undefined && bytes > most ? { key: name, value, isLimit: true } : undefined;

@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 const DAY_SECONDS = 86_400;
 const MOST_DAYS = 99;
@@ -7,7 +7,7 @@ const MOST_DAYS = 99;
  * Converts `expire_logs_days` to `binlog_expire_logs_seconds`, the same setting in another unit. An
  * invalid value is left as written.
  */
-export function asLinkedOption(option: FoundSetting): FoundSetting {
+export function asLinkedOption(option: ParsedSetting): ParsedSetting {
   const { name, value } = option;
   const isDays = name === 'expire_logs_days' && /^\d+(\.\d+)?$/.test(value);
   if (!isDays || Number(value) > MOST_DAYS) return option;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { Json } from '../../core/history.ts';
-import type { Vocabulary, WorkloadSettings } from '../../core/system.ts';
+import type { DataModel, WorkloadSettings } from '../../core/system.ts';
 import type { Sql } from '../clients/mariadb.ts';
-import { onFirst, openClient, type Through } from './session.ts';
+import { type ClientProxy, onFirst, openClient } from './session.ts';
 import { inTransaction } from './transaction.ts';
 
 const transactionSchema = z.array(
@@ -28,12 +28,12 @@ const levels: Readonly<Record<string, string>> = {
  * The `list-append` data model: lists stored as text in a table. An append is a single statement
  * that creates the list if it does not exist.
  */
-export const galeraListAppend = (through?: Through): Vocabulary => ({
+export const galeraListAppend = (through?: ClientProxy): DataModel => ({
   prepare: (machines) =>
     onFirst(machines, async (sql) => {
       await sql.query('CREATE TABLE lists (k INT NOT NULL PRIMARY KEY, v TEXT NOT NULL)');
     }),
-  hangsUp: true,
+  disconnectsAfterLoad: true,
   open: (machines, options) =>
     openClient(machines, options, {
       through,
@@ -42,7 +42,7 @@ export const galeraListAppend = (through?: Through): Vocabulary => ({
         inTransaction(sql, async () => {
           const done: Json[] = [];
           for (const operation of transactionSchema.parse(value)) {
-            done.push(await carryOut(sql, operation));
+            done.push(await execute(sql, operation));
           }
           return done;
         }),
@@ -50,7 +50,7 @@ export const galeraListAppend = (through?: Through): Vocabulary => ({
 });
 
 /** Runs one micro-operation and returns it. A read includes the values that it read. */
-async function carryOut(sql: Sql, [verb, key, element]: MicroOperation): Promise<Json> {
+async function execute(sql: Sql, [verb, key, element]: MicroOperation): Promise<Json> {
   if (verb === 'r') return [verb, key, await read(sql, key)];
   await append(sql, key, element);
   return [verb, key, element];

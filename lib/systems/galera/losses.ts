@@ -1,5 +1,5 @@
 import { type DurabilitySetting, NOTHING_LOST } from '../../core/durability.ts';
-import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { commitLosses } from './commit-losses.ts';
 import { readGaleraServer } from './server-settings.ts';
 
@@ -7,10 +7,10 @@ import { readGaleraServer } from './server-settings.ts';
  * The data that may be lost with these settings. docs/systems/galera.md lists where each loss was
  * measured.
  */
-export function galeraLosses(texts: Texts): readonly DurabilitySetting[] {
+export function galeraLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
   // Ignore the sections of the SST scripts.
   const settings = readGaleraServer(texts).settings.filter(({ section }) => section === '');
-  return [commitLosses(settings), ofBinaryLog(settings)];
+  return [commitLosses(settings), binaryLogLoss(settings)];
 }
 
 /**
@@ -18,7 +18,7 @@ export function galeraLosses(texts: Texts): readonly DurabilitySetting[] {
  * Transactions missing from the binary log on disk are rolled back, even if InnoDB has flushed them
  * (https://mariadb.com/kb/en/group-commit-for-the-binary-log/).
  */
-function ofBinaryLog(settings: readonly FoundSetting[]): DurabilitySetting {
+function binaryLogLoss(settings: readonly ParsedSetting[]): DurabilitySetting {
   const log = lastOf(settings, 'log_bin')?.value ?? '0';
   const [value, loses] =
     log === '0'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lostProvider } from './lost-provider.ts';
+import { removedProvider } from './lost-provider.ts';
 import { readGaleraServer } from './server-settings.ts';
 
 const PROVIDER = '[mysqld]\nwsrep_provider = /usr/lib/galera/libgalera_smm.so\n';
@@ -7,7 +7,7 @@ const PROVIDER = '[mysqld]\nwsrep_provider = /usr/lib/galera/libgalera_smm.so\n'
 function said(before: Record<string, string>, after: Record<string, string>) {
   const texts = new Map(Object.entries(after));
   const beside = { before: new Map(Object.entries(before)) };
-  return lostProvider(readGaleraServer(texts).settings, texts, beside);
+  return removedProvider(readGaleraServer(texts).settings, texts, beside);
 }
 
 test('removing the provider takes the server out of the cluster', () => {

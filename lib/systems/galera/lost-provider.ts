@@ -1,15 +1,15 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { Beside } from '../../core/file-kind.ts';
-import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
+import type { CaveatContext } from '../../core/file-kind.ts';
+import { type ConfigTexts, lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { readGaleraServer } from './server-settings.ts';
 
 const NAME = 'wsrep_provider';
 
 /** Warns if a change removes wsrep_provider from all files. MariaDB has no provider by default. */
-export function lostProvider(
-  settings: readonly FoundSetting[],
-  texts: Texts,
-  { before = new Map() }: Beside,
+export function removedProvider(
+  settings: readonly ParsedSetting[],
+  texts: ConfigTexts,
+  { before = new Map() }: CaveatContext,
 ): readonly Caveat[] {
   const was = lastOf(readGaleraServer(before).settings, NAME);
   const isLost = was !== undefined && lastOf(settings, NAME) === undefined;

@@ -4,7 +4,7 @@ const words = (text: string): readonly string[] => text.trim().split(/\s+/);
  * Options of 10.11 for which `mariadbd --no-defaults --help --verbose` prints no value, or a
  * host-specific one.
  */
-const UNTOLD = words(`
+const UNREPORTED = words(`
   ansi aria_log_dir_path aria_recover_options back_log basedir bind_address binlog_do_db
   binlog_ignore_db bootstrap character_sets_dir chroot datadir debug debug_exit_info
   default_regex_flags default_time_zone default_tmp_storage_engine des_key_file
@@ -67,7 +67,7 @@ export const ALIASES: Readonly<Record<string, string>> = {
 };
 
 /** Options of the plugins that Debian's server has: `mariadbd --plugin-load-add=<plugin> --help --verbose`. */
-const OF_PLUGINS = words(`
+const PLUGIN_OPTIONS = words(`
   archive blackhole disks ed25519 federated federated_pushdown file_key_management
   file_key_management_encryption_algorithm file_key_management_filekey
   file_key_management_filename handlersocket handlersocket_accept_balance handlersocket_address
@@ -93,8 +93,8 @@ const OF_PLUGINS = words(`
 /**
  * Options of the plugins that Debian packages separately. Each starts with the name of its plugin.
  */
-export const OF_FURTHER_PLUGINS: RegExp =
+export const EXTRA_PLUGIN_OPTIONS: RegExp =
   /^(columnstore|connect|cracklib|gssapi|hashicorp|mroonga|oqgraph|provider|rocksdb|s3|spider)(_|$)/;
 
 /** All valid options that are missing from the list of defaults. */
-export const UNTOLD_OPTIONS: readonly string[] = [...UNTOLD, ...OF_PLUGINS];
+export const UNREPORTED_OPTIONS: readonly string[] = [...UNREPORTED, ...PLUGIN_OPTIONS];

@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { msOf } from './provider-options.ts';
 
 /** Whether a provider option is a duration, judging by its name. */
@@ -9,10 +9,10 @@ export const isTime = (option: string): boolean =>
  * Normalizes a provider option as Galera displays it: `PT90S` is `PT1M30S`, 134217728 bytes are
  * `128M`, `true` is `yes`.
  */
-export function inOneSpelling(option: FoundSetting): FoundSetting {
+export function normalizeProviderOption(option: ParsedSetting): ParsedSetting {
   const { name, value } = option;
-  if (isTime(name)) return { ...option, value: timeOnce(value) };
-  if (/[._]size$/.test(name)) return { ...option, value: sizeOnce(value) };
+  if (isTime(name)) return { ...option, value: normalizeDuration(value) };
+  if (/[._]size$/.test(name)) return { ...option, value: normalizeSize(value) };
   if (/^(true|on|yes|y)$/i.test(value)) return { ...option, value: 'yes' };
   if (/^(false|off|no|n|none|nope)$/i.test(value)) return { ...option, value: 'no' };
   return /^\d{1,15}\.\d+$/.test(value) ? { ...option, value: `${Number(value)}` } : option;
@@ -22,7 +22,7 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-function timeOnce(value: string): string {
+function normalizeDuration(value: string): string {
   const ms = msOf(value);
   if (ms === undefined) return value;
   const days = Math.floor(ms / DAY_MS);
@@ -38,7 +38,7 @@ function timeOnce(value: string): string {
 const UNITS = ['T', 'G', 'M', 'K'];
 
 /** Formats a size in the largest unit that gives a whole number. */
-function sizeOnce(value: string): string {
+function normalizeSize(value: string): string {
   const [, digits = '', unit = ''] = /^(\d+)([KMGT]?)$/i.exec(value) ?? [];
   const power = unit === '' ? 0 : UNITS.length - UNITS.indexOf(unit.toUpperCase());
   const bytes = Number(digits) * 1_024 ** power;

@@ -1,9 +1,9 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { findOption } from './find-option.ts';
 import { WITHOUT_EFFECT } from './option-names.ts';
 
 /** Whether MariaDB accepts a server setting but ignores it. */
-export function isPassedOver({ written, name }: FoundSetting): boolean {
+export function isIgnoredOption({ written, name }: ParsedSetting): boolean {
   if (WITHOUT_EFFECT.includes(name)) return true;
   const { isKnown, isLoose } = findOption(written);
   return isLoose && !isKnown;

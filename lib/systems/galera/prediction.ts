@@ -1,5 +1,5 @@
 import { configTexts } from '../../core/config-texts.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import type { Layers } from '../../core/layers.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { PredictedPart, Prediction } from '../../core/prediction.ts';
@@ -61,7 +61,7 @@ const JOIN_REPETITIONS = 2;
  * A joiner checks every 0.5 s whether it has joined (PC::connect, gcomm/src/pc.cpp). All nodes wait
  * for it.
  */
-const JOINER_LOOKS_EVERY_MS = 500;
+const JOINER_POLL_MS = 500;
 
 /**
  * Predicts how long a joining node blocks writes. All nodes agree on a new view, exchange their
@@ -88,7 +88,7 @@ export function predictGaleraJoin(config: Layers = fixtureFolder('galera')): Pre
       minMs: 0,
       maxMs: optionMs(options, 'evs.keepalive_period'),
     },
-    { part: 'decided', knob: 'none: fixed', minMs: 0, maxMs: JOINER_LOOKS_EVERY_MS },
+    { part: 'decided', knob: 'none: fixed', minMs: 0, maxMs: JOINER_POLL_MS },
     saved(options),
     { part: 'clients back', knob: 'reconnect back-off', minMs: 0, maxMs: CLIENT_MS },
   ]);
@@ -124,7 +124,7 @@ const SAVED_MS = 500;
  */
 function eviction(config: Layers): readonly PredictedPart[] {
   const options = optionsOf(config);
-  const { knob, ms: suspect } = givenUpAfter(options);
+  const { knob, ms: suspect } = evictionTimeout(options);
   const check = optionMs(options, 'evs.inactive_check_period');
   const join = optionMs(options, 'evs.join_retrans_period');
   // The first node to suspect delays the others' own check by a whole period. That delay usually
@@ -153,7 +153,7 @@ function eviction(config: Layers): readonly PredictedPart[] {
  * The timeout that evicts a silent node. After suspect_timeout it is evicted if all others suspect
  * it too. After inactive_timeout it is evicted in any case.
  */
-function givenUpAfter(options: Options): { readonly knob: string; readonly ms: number } {
+function evictionTimeout(options: Options): { readonly knob: string; readonly ms: number } {
   const suspect = { knob: 'evs.suspect_timeout', ms: optionMs(options, 'evs.suspect_timeout') };
   const inactive = { knob: 'evs.inactive_timeout', ms: optionMs(options, 'evs.inactive_timeout') };
   return inactive.ms < suspect.ms ? inactive : suspect;
@@ -191,7 +191,7 @@ const predicted = (parts: readonly PredictedPart[]): Prediction => ({
 export const checkPeriodMs = (config: Layers): number =>
   optionMs(optionsOf(config), 'evs.inactive_check_period');
 
-type Options = readonly FoundSetting[];
+type Options = readonly ParsedSetting[];
 
 /** The options of the last wsrep_provider_options, which completely replaces any earlier one. */
 function optionsOf(layers: Layers): Options {

@@ -6,9 +6,9 @@ import { galeraFiles } from './files.ts';
 import { galera } from './index.ts';
 import { galeraLosses } from './losses.ts';
 import { GALERA } from './port.ts';
-import { galeraPromise } from './promise.ts';
+import { galeraGuarantees } from './promise.ts';
 import { galeraRecovery } from './recovery.ts';
-import { galeraRhythms } from './rhythms.ts';
+import { galeraTimers } from './rhythms.ts';
 import { UNKNOWN_SETTING } from './variables-alone.ts';
 
 export const galeraProduct: Product = {
@@ -21,8 +21,8 @@ export const galeraProduct: Product = {
   losses: galeraLosses,
   costs: galeraCosts,
   recovery: galeraRecovery,
-  rhythms: galeraRhythms,
-  promise: galeraPromise,
+  timers: galeraTimers,
+  promise: galeraGuarantees,
   plainStart: {
     what: 'three Galera nodes',
     way: 'one node bootstraps, the others join with a state transfer',
@@ -30,7 +30,7 @@ export const galeraProduct: Product = {
     topology: () =>
       withServices(galera(), (service) => withEnvironment(service, { GALERA_NODES: '1' })),
     prepared: 'in the image',
-    boundMs: 4_000,
+    limitMs: 4_000,
   },
-  processor: { underLoadPercent: 37 },
+  cpu: { underLoadPercent: 37 },
 };

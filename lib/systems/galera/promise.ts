@@ -1,4 +1,4 @@
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import { all, majority } from '../../core/target.ts';
 import {
   between,
@@ -26,7 +26,7 @@ import { set } from '../../workloads/set.ts';
 import { galera } from './index.ts';
 
 /** Galera's guarantees, limited to those that its suites verify. */
-export const galeraPromise: Promised = {
+export const galeraGuarantees: ProductPromise = {
   usual: () => ({ topology: galera({}), workloads: [set({ ratePerSecond: 200 })] }),
   moves: [
     killing(oneMachine, between(1, 12)),

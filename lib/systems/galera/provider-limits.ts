@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { isTime } from './option-spelling.ts';
 import { msOf } from './provider-options.ts';
 
@@ -51,7 +51,7 @@ const DEFAULTS: Readonly<Record<string, string>> = {
   'evs.user_send_window': '2',
 };
 
-export function providerLimits(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function providerLimits(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const amountOf = (name: string): number | undefined => {
     const value = lastOf(settings, name)?.value ?? DEFAULTS[name];
     // evs.install_timeout defaults to half of evs.inactive_timeout.

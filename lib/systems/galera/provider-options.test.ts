@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { durationMs, providerOptions } from './provider-options.ts';
 
-const option = (value: string): FoundSetting => ({
+const option = (value: string): ParsedSetting => ({
   ...{ file: 'a.cnf', line: 1, section: 'mysqld' },
   ...{ written: 'wsrep_provider_options', name: 'wsrep_provider_options', value },
 });

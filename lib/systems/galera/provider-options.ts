@@ -1,10 +1,10 @@
-import { type FoundSetting, unexpectedValue } from '../../core/found-setting.ts';
+import { type ParsedSetting, unexpectedValue } from '../../core/found-setting.ts';
 
 /**
  * Splits `wsrep_provider_options` into its options: `name = value; ...`, with backslash escapes
  * (galerautils/src/gu_config.cpp). Each option keeps the file and line of the whole setting.
  */
-export function providerOptions(whole: FoundSetting): readonly FoundSetting[] {
+export function providerOptions(whole: ParsedSetting): readonly ParsedSetting[] {
   return partsOf(whole.value, ';')
     .filter((pair) => pair !== '')
     .map((pair) => {
@@ -37,7 +37,7 @@ function partsOf(text: string, separator: string): readonly string[] {
 const DAY_S = 86_400;
 
 /** An option's duration in ms. Throws if the value is not a duration. */
-export function durationMs(option: FoundSetting): number {
+export function durationMs(option: ParsedSetting): number {
   const ms = msOf(option.value);
   if (ms === undefined) throw unexpectedValue(option, 'a duration like PT5S');
   return ms;
@@ -59,5 +59,5 @@ export function msOf(value: string): number | undefined {
 }
 
 /** Whether Galera reads a boolean option as false: gu_str2bool. */
-export const isOff = ({ value }: FoundSetting): boolean =>
+export const isOff = ({ value }: ParsedSetting): boolean =>
   /^(0|n|no|off|none|nope|false)$/i.test(value);

@@ -1,7 +1,12 @@
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
 import { readWithIncludes } from '../../core/read-with-includes.ts';
 import { findOption, isNumber } from './find-option.ts';
-import { inOwnWords } from './keywords.ts';
+import { normalizeKeywords } from './keywords.ts';
 
 /**
  * The option groups that mariadbd 10.11 reads: `mariadbd --help --verbose`, "The following groups
@@ -17,10 +22,10 @@ const SERVER_GROUPS = new Set([
  * order, included files at the include line, and lines in order regardless of their group. The last
  * occurrence of an option wins. The result also has the groups that the server does not read.
  */
-export function readOptionFiles(texts: Texts): Reading {
+export function readOptionFiles(texts: ConfigTexts): ParsedConfig {
   const names = [...texts.keys()].filter((name) => name.endsWith('.cnf')).toSorted();
-  const notUnderstood: NotUnderstood[] = [];
-  const settings = readWithIncludes<FoundSetting>(names, names, (file, include) => {
+  const notUnderstood: ParseProblem[] = [];
+  const settings = readWithIncludes<ParsedSetting>(names, names, (file, include) => {
     let section: string | undefined;
     return (texts.get(file) ?? '').split('\n').flatMap((text, index) => {
       const place = { file, line: index + 1 };
@@ -51,21 +56,21 @@ export function readOptionFiles(texts: Texts): Reading {
 export const isForServer = (group: string): boolean => SERVER_GROUPS.has(group.toLowerCase());
 
 /** The settings that the server itself reads. */
-export const serverOptions = ({ settings }: Reading): readonly FoundSetting[] =>
+export const serverOptions = ({ settings }: ParsedConfig): readonly ParsedSetting[] =>
   settings.filter(({ section }) => isForServer(section));
 
 /** Options for which every occurrence adds a value. */
-const ADDING =
+const CUMULATIVE =
   /^(plugin_load_add|ignore_db_dirs|(binlog|replicate)_(\w+_)?(do|ignore|rewrite)_\w+)$/;
 
 function parseOption(
   section: string,
   line: string,
-): Omit<FoundSetting, 'file' | 'line' | 'section'> {
+): Omit<ParsedSetting, 'file' | 'line' | 'section'> {
   const text = withoutComment(line);
   const [, written = '', value] = /^([^=]*?)\s*(?:=(.*))?$/s.exec(text) ?? [];
-  const meant = meaningOf(section, written, value === undefined ? undefined : unquoted(value));
-  return { written, ...meant, ...(ADDING.test(meant.name) ? { adds: true } : {}) };
+  const meant = resolveOption(section, written, value === undefined ? undefined : unquoted(value));
+  return { written, ...meant, ...(CUMULATIVE.test(meant.name) ? { adds: true } : {}) };
 }
 
 /** Removes a comment, which starts at a # outside quotes. Inside quotes a backslash escapes. */
@@ -93,11 +98,11 @@ function unquoted(text: string): string {
 }
 
 /** Resolves an option's name and value: mysys/my_getopt.c. */
-function meaningOf(
+function resolveOption(
   section: string,
   written: string,
   value: string | undefined,
-): Pick<FoundSetting, 'name' | 'value'> {
+): Pick<ParsedSetting, 'name' | 'value'> {
   // Other programs have their own options, which must not be expanded as abbreviations of server
   // options.
   if (!isForServer(section)) {
@@ -110,7 +115,7 @@ function meaningOf(
   // The highest value that a client may set.
   if (verb === 'maximum') return { name: `maximum_${name}`, value: canonical(value ?? '1') };
   const inWords = isNumber(name) ? inBytes : canonical;
-  return { name, value: inOwnWords(name, inWords(value ?? '1')) };
+  return { name, value: normalizeKeywords(name, inWords(value ?? '1')) };
 }
 
 const SIZES = 'KMGTPE';

@@ -1,4 +1,4 @@
-import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
 import type { Recovery } from '../../core/recovery.ts';
 import { withLineBelow, withLines } from '../../core/with-lines.ts';
 import { GALERA } from './port.ts';
@@ -20,7 +20,7 @@ export const galeraRecovery: Recovery = {
       moved: /WSREP: #+ processing CC \d+, local/,
     },
   ],
-  obstacles: [
+  blockers: [
     {
       setting: 'arbitrators',
       what: 'one, in addition to two nodes',
@@ -76,7 +76,7 @@ export const galeraRecovery: Recovery = {
 /**
  * Adds an option to the last wsrep_provider_options. A new line would replace all existing options.
  */
-function withProviderOption(texts: Texts, option: string): Texts {
+function withProviderOption(texts: ConfigTexts, option: string): ConfigTexts {
   const settings = serverOptions(readOptionFiles(texts));
   const last = lastOf(settings, 'wsrep_provider_options');
   return last === undefined

@@ -1,10 +1,10 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { providerOptions } from './provider-options.ts';
 
 /** A provider option, with the earlier `wsrep_provider_options` settings that its line replaced. */
-export interface ProviderOption extends FoundSetting {
-  readonly replaced?: readonly FoundSetting[];
+export interface ProviderOption extends ParsedSetting {
+  readonly replaced?: readonly ParsedSetting[];
 }
 
 /**
@@ -28,7 +28,7 @@ export function replacedOptions(settings: readonly ProviderOption[]): readonly C
 }
 
 /** The option names in a value; none if Galera would reject the value. */
-function namesIn(whole: FoundSetting): readonly string[] {
+function namesIn(whole: ParsedSetting): readonly string[] {
   try {
     return providerOptions(whole).map(({ name }) => name);
   } catch {

@@ -2,7 +2,7 @@ import { configTexts } from '../../core/config-texts.ts';
 import { lastOf } from '../../core/found-setting.ts';
 import type { Layers } from '../../core/layers.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Rhythm, TickSource } from '../../core/rhythm.ts';
+import type { PeriodicTimer, TickSource } from '../../core/rhythm.ts';
 import { watchCounter } from '../../core/watch-counter.ts';
 import { connectSql } from '../clients/mariadb.ts';
 import { checkPeriodMs } from './prediction.ts';
@@ -10,29 +10,29 @@ import { readGaleraServer } from './server-settings.ts';
 
 const CONNECTS_WITHIN_MS = 5_000;
 
-export function galeraRhythms(layers: Layers): readonly Rhythm[] {
+export function galeraTimers(layers: Layers): readonly PeriodicTimer[] {
   const settings = readGaleraServer(configTexts(layers)).settings.filter(
     ({ section }) => section === '',
   );
   const said = (name: string) => Number(lastOf(settings, name)?.value ?? 1);
   const commit = said('innodb_flush_log_at_trx_commit');
-  const flushes: Rhythm = {
+  const flushes: PeriodicTimer = {
     ...{ name: 'innodb_flush_log_at_timeout', tick: 'a log flush' },
     periodMs: Math.max(1, said('innodb_flush_log_at_timeout')) * 1_000,
-    isMetBy: ({ fault, isOfMany }) =>
+    isRelevantTo: ({ fault, isOfMany }) =>
       isOfMany && (fault === 'power-cycle' || (fault === 'kill' && commit === 0)),
     // The node that flushed last sends its rows to the others.
     sources: ({ struck }) => struck.map(logFlushes),
   };
-  const looks: Rhythm = {
+  const checks: PeriodicTimer = {
     ...{
       name: 'evs.inactive_check_period',
       tick: 'a check for unresponsive nodes',
       periodMs: checkPeriodMs(layers),
     },
-    isMetBy: ({ loss }) => loss !== undefined && loss.how !== 'leaves',
+    isRelevantTo: ({ loss }) => loss !== undefined && loss.how !== 'leaves',
   };
-  return commit === 0 || commit === 2 ? [flushes, looks] : [looks];
+  return commit === 0 || commit === 2 ? [flushes, checks] : [checks];
 }
 
 const logFlushes =

@@ -1,23 +1,23 @@
-import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedConfig, ParsedSetting } from '../../core/found-setting.ts';
 import { asLinkedOption } from './linked-options.ts';
-import { inOneSpelling } from './option-spelling.ts';
+import { normalizeProviderOption } from './option-spelling.ts';
 import { providerOptions } from './provider-options.ts';
 import { readOptionFiles, serverOptions } from './read-options.ts';
 import type { ProviderOption } from './replaced-options.ts';
 
 /** The groups that the SST scripts read: wsrep_sst_common. */
-const OF_TRANSFER = /^(sst|mariabackup|xtrabackup)$/;
+const SST_GROUPS = /^(sst|mariabackup|xtrabackup)$/;
 
 /**
  * Parses all settings that affect a node: the server's options from any of its groups, the
  * individual provider options, and the options of the SST scripts.
  */
-export function readGaleraServer(texts: Texts): Reading {
+export function readGaleraServer(texts: ConfigTexts): ParsedConfig {
   const reading = readOptionFiles(texts);
   const settings = serverOptions(reading).map((one) => asLinkedOption({ ...one, section: '' }));
   const wholes = settings.filter(({ name }) => name === 'wsrep_provider_options');
   const others = settings.filter(({ name }) => name !== 'wsrep_provider_options');
-  const transfer = reading.settings.filter(({ section }) => OF_TRANSFER.test(section));
+  const transfer = reading.settings.filter(({ section }) => SST_GROUPS.test(section));
   const options = wholes.slice(-1).flatMap(optionsOf);
   const replaced = wholes.slice(0, -1);
   const counting: readonly ProviderOption[] =
@@ -26,9 +26,9 @@ export function readGaleraServer(texts: Texts): Reading {
 }
 
 /** The individual provider options, or the unparsed setting if Galera would reject it. */
-function optionsOf(whole: FoundSetting): readonly FoundSetting[] {
+function optionsOf(whole: ParsedSetting): readonly ParsedSetting[] {
   try {
-    return providerOptions(whole).map(inOneSpelling);
+    return providerOptions(whole).map(normalizeProviderOption);
   } catch {
     return [whole];
   }

@@ -1,9 +1,9 @@
 import { monotonicClock } from '../../core/clock.ts';
 import { eventually } from '../../core/eventually.ts';
 import type { Json } from '../../core/history.ts';
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import type { Host, Machine } from '../../core/machine.ts';
-import type { Client, LaneOptions, Operation } from '../../core/system.ts';
+import type { Client, Operation, WorkloadClientOptions } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
 import { connectSql, type Sql } from '../clients/mariadb.ts';
 import { classify } from '../clients/mariadb-errors.ts';
@@ -18,30 +18,30 @@ const WORK_WITHIN_MS = 60_000;
 const CAUGHT_UP = 'SET SESSION wsrep_sync_wait = 15';
 
 /** Runs one operation and returns its result. Rejects with the driver's errors. */
-export type Carry = (sql: Sql, operation: Operation) => Promise<Json | undefined>;
+export type Execute = (sql: Sql, operation: Operation) => Promise<Json | undefined>;
 
 /** A proxy in front of the nodes, to which clients connect instead. */
-export interface Through {
+export interface ClientProxy {
   readonly name: string;
   /** The proxy's address, given the machines of the nodes. */
   readonly address: (machines: readonly Host[]) => string;
 }
 
 export interface ClientOptions {
-  readonly carry: Carry;
+  readonly carry: Execute;
   /** Statements for every new connection. */
   readonly greet?: readonly string[];
-  readonly through?: Through | undefined;
+  readonly through?: ClientProxy | undefined;
 }
 
 /** Opens a client. Each client prefers a different node, so that all nodes receive writes. */
 export function openClient(
   machines: readonly Machine[],
-  { clock, lane, timeoutMs }: LaneOptions,
+  { clock, lane, timeoutMs }: WorkloadClientOptions,
   options: ClientOptions,
 ): Client {
   const { through } = options;
-  return openLane<Host>({
+  return openFailoverClient<Host>({
     clock,
     timeoutMs,
     machines:
@@ -53,7 +53,7 @@ export function openClient(
   });
 }
 
-const WHO = 'SELECT @@wsrep_node_name';
+const NODE_NAME_QUERY = 'SELECT @@wsrep_node_name';
 
 async function openSession(
   host: Host,
@@ -62,7 +62,8 @@ async function openSession(
 ): Promise<Session> {
   const sql = await connectSql(host, withinMs);
   for (const statement of greet) await sql.query(statement);
-  const machine = through === undefined ? host.name : String((await sql.query(WHO))[0]?.[0]);
+  const machine =
+    through === undefined ? host.name : String((await sql.query(NODE_NAME_QUERY))[0]?.[0]);
   let serves = true;
   return {
     get broken() {

@@ -1,9 +1,9 @@
-import type { Vocabulary } from '../../core/system.ts';
+import type { DataModel } from '../../core/system.ts';
 import type { Sql } from '../clients/mariadb.ts';
-import { onCaughtUp, onFirst, openClient, type Through } from './session.ts';
+import { type ClientProxy, onCaughtUp, onFirst, openClient } from './session.ts';
 
 /** The `set` data model: a table, in which each add is an autocommitted INSERT. */
-export const galeraSet = (through?: Through): Vocabulary => ({
+export const galeraSet = (through?: ClientProxy): DataModel => ({
   notApplicable: { duplicates: 'the primary key rejects a duplicate element' },
   prepare: async (machines) => {
     await onFirst(machines, (sql) =>
@@ -11,7 +11,7 @@ export const galeraSet = (through?: Through): Vocabulary => ({
     );
     for (const machine of machines) await onCaughtUp(machine, selectElements);
   },
-  hangsUp: true,
+  disconnectsAfterLoad: true,
   open: (machines, options) =>
     openClient(machines, options, {
       through,

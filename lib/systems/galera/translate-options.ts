@@ -1,9 +1,9 @@
-import type { ChangedLine, ForAll } from '../../core/file-kind.ts';
-import { isPassedOver } from './passed-over.ts';
+import type { ChangedLine, TranslatedFile } from '../../core/file-kind.ts';
+import { isIgnoredOption } from './passed-over.ts';
 import { isForServer, readOptionFiles } from './read-options.ts';
 
 /** Host-specific options of programs other than the server: logins, addresses and certificates. */
-const OF_SITE =
+const HOST_SPECIFIC =
   /^(user|password|host|port|socket|ssl(_\w+)?|encrypt|t(key|cert|ca)|sockopt|encrypt_(key|algo))$/;
 
 /**
@@ -16,7 +16,7 @@ const LOGS = /^(log_bin|relay_log)(_index)?$/;
  * Options of earlier versions with which 10.11 does not start: `mariadbd --no-defaults --<name>=1
  * --help --verbose`.
  */
-export const GONE: ReadonlySet<string> = new Set([
+export const REMOVED_OPTIONS: ReadonlySet<string> = new Set([
   ...[
     'wsrep_replicate_myisam',
     'innodb_checksums',
@@ -32,24 +32,24 @@ export const GONE: ReadonlySet<string> = new Set([
  * the file (such as mariabackup), includes of files on the original host, and options that this
  * version no longer has.
  */
-export function translateOptions(text: string): ForAll {
+export function translateOptions(text: string): TranslatedFile {
   const { settings } = readOptionFiles(new Map([['my.cnf', text]]));
   const lines = text.split('\n');
   const changed: readonly ChangedLine[] = [
     ...settings.flatMap((setting) => {
       const { line, section, written, name, value } = setting;
       if (!isForServer(section)) {
-        return OF_SITE.test(name) ? [{ line, key: `[${section}] ${written}`, value }] : [];
+        return HOST_SPECIFIC.test(name) ? [{ line, key: `[${section}] ${written}`, value }] : [];
       }
       if (LOGS.test(name) && value.includes('/')) {
         return [{ line, key: written, value, becomes: `${written} = ${value.split('/').at(-1)}` }];
       }
-      if (GONE.has(name)) {
+      if (REMOVED_OPTIONS.has(name)) {
         const becomes = 'left out: MariaDB 10.11 has no such setting';
         return [{ line, key: written, value, becomes }];
       }
       const becomes = 'left out: it has no effect in MariaDB 10.11';
-      return isPassedOver(setting) ? [{ line, key: written, value, becomes }] : [];
+      return isIgnoredOption(setting) ? [{ line, key: written, value, becomes }] : [];
     }),
     ...lines.flatMap((line, index) => {
       const [, key = '', value = ''] = /^\s*!\s*(include(?:dir)?)\s+(.*?)\s*$/.exec(line) ?? [];

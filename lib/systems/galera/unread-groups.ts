@@ -1,11 +1,11 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { nearest } from '../../core/nearest.ts';
 import { findOption } from './find-option.ts';
 import { isForServer, readOptionFiles } from './read-options.ts';
 
 /** Options that only the server has: those about the cluster, its data and its logs. */
-const OF_SERVER = /^(wsrep_|innodb_|binlog_|sync_binlog$|log_bin|gtid_|max_connections$)/;
+const SERVER_ONLY = /^(wsrep_|innodb_|binlog_|sync_binlog$|log_bin|gtid_|max_connections$)/;
 
 /** Groups in which server options are valid: those of SST programs and of other server versions. */
 const OTHERS =
@@ -15,10 +15,10 @@ const OTHERS =
  * Warns about server options in a group that the server does not read, such as the client's
  * `[mysql]`.
  */
-export function unreadGroups(texts: Texts): readonly Caveat[] {
+export function unreadGroups(texts: ConfigTexts): readonly Caveat[] {
   const unread = readOptionFiles(texts).settings.filter(
     ({ section, written }) =>
-      !isForServer(section) && !OTHERS.test(section) && OF_SERVER.test(findOption(written).name),
+      !isForServer(section) && !OTHERS.test(section) && SERVER_ONLY.test(findOption(written).name),
   );
   const groups = Map.groupBy(unread, ({ file, section }) => `${file} ${section}`);
   return [...groups.values()].flatMap(([setting, ...more]) => {

@@ -15,15 +15,16 @@ export const valueRanges = (): readonly ValueKind[] =>
     .map((line) => {
       const [type = '', range = '', name = ''] = line.split(' ');
       const isOf = (one: string) => one === name;
-      if (type === 'one' || type === 'some') return { isOf, ...ofWords(range.split(','), type) };
+      if (type === 'one' || type === 'some')
+        return { isOf, ...keywordValues(range.split(','), type) };
       const [least = '', most = ''] = range.split('..');
-      return { isOf, ...ofNumbers(least, most, type === 'decimal' ? decimal : whole(type)) };
+      return { isOf, ...numericValues(least, most, type === 'decimal' ? decimal : whole(type)) };
     });
 
 type Values = Omit<ValueKind, 'isOf'>;
 
 /** Keywords match by prefix or by index, in any letter case. */
-function ofWords(words: readonly string[], how: 'one' | 'some'): Values {
+function keywordValues(words: readonly string[], how: 'one' | 'some'): Values {
   const isWord = (value: string) =>
     /^\d+$/.test(value)
       ? how === 'some' || Number(value) < words.length
@@ -41,7 +42,7 @@ function ofWords(words: readonly string[], how: 'one' | 'some'): Values {
 /** Parses a number; undefined if the server does not start with this text. */
 type AsNumber = (value: string) => number | undefined;
 
-const ofNumbers = (least: string, most: string, asNumber: AsNumber): Values => ({
+const numericValues = (least: string, most: string, asNumber: AsNumber): Values => ({
   takes: {
     test: (value) => {
       const number = /^[+-]?[\d.]+[kmgtpe]?$/i.test(value) ? asNumber(value) : undefined;

@@ -3,7 +3,7 @@
  * option if there is one. The server exits with "unknown variable", as it does for a setting of
  * another version, although these belong to this version.
  */
-export const VARIABLES_ALONE: ReadonlyMap<string, string | undefined> = new Map([
+export const RUNTIME_ONLY_VARIABLES: ReadonlyMap<string, string | undefined> = new Map([
   ['tx_isolation', 'transaction_isolation'],
   ['tx_read_only', 'transaction_read_only'],
   ['time_zone', 'default_time_zone'],
@@ -18,7 +18,7 @@ export const VARIABLES_ALONE: ReadonlyMap<string, string | undefined> = new Map(
   ['sql_log_bin', undefined],
 ]);
 
-const ANY = [...VARIABLES_ALONE.keys()].join('|').replaceAll('_', '[-_]');
+const ANY = [...RUNTIME_ONLY_VARIABLES.keys()].join('|').replaceAll('_', '[-_]');
 
 /** Matches the server's error for a setting that this version does not have in any form. */
 export const UNKNOWN_SETTING = new RegExp(

@@ -5,7 +5,7 @@ import { within } from '../../core/within.ts';
 import { connectSql, type Sql } from '../clients/mariadb.ts';
 
 /** A node that does not report its status within this time counts as unreachable. */
-const ANSWER_WITHIN_MS = 500;
+const POLL_TIMEOUT_MS = 500;
 
 const statusVariables = [
   'wsrep_ready',
@@ -34,13 +34,13 @@ export function watchGalera(machine: Machine, all: readonly Machine[]): Watcher 
     sql = undefined;
   };
   const ask = async (): Promise<Status> => {
-    if (sql === undefined || sql.lost) sql = await connectSql(machine, ANSWER_WITHIN_MS);
+    if (sql === undefined || sql.lost) sql = await connectSql(machine, POLL_TIMEOUT_MS);
     const rows = await sql.query(QUERY);
     return Object.fromEntries(rows.map(([name, value]) => [String(name), String(value)]));
   };
   return {
     observe: async () => {
-      const answer = await within(monotonicClock, ANSWER_WITHIN_MS, ask()).catch(
+      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, ask()).catch(
         () => 'late' as const,
       );
       if (answer !== 'late') return observationOf(answer.value, all);

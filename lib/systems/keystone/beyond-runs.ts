@@ -1,10 +1,10 @@
-import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
+import { isLess, whyUntestable } from '../../core/beyond-runs.ts';
 
 /**
  * Settings whose effect no run tests. Sources: Keystone's option help (keystone/conf) and
  * rotate_keys (keystone/common/fernet_utils.py).
  */
-export const beyondKeystoneRuns = whyBeyondRuns([
+export const untestedKeystoneSettings = whyUntestable([
   {
     ...{ names: /^max_active_keys$/, isRisky: isLess },
     why: 'a run does not rotate keys: a token becomes invalid after as many rotations as there are keys, so with 1 key after the next rotation',

@@ -1,4 +1,4 @@
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 import { standInCertificate } from '../../core/stand-in-certificate.ts';
 import {
   makeFolder,
@@ -43,7 +43,7 @@ sys.exit(bool(errors))
 export const keystoneChecker: SyntaxChecker = {
   ...place,
   name: 'oslo.config of keystone',
-  script: ({ mains }) => [`python3 -c ${inShell(CHECK)} ${mains.map(inShell).join(' ')}`],
+  script: ({ mains }) => [`python3 -c ${shellQuote(CHECK)} ${mains.map(shellQuote).join(' ')}`],
   errors: (output) => errorsIn(output, /^error: (.+)$/gm),
 };
 
@@ -67,7 +67,7 @@ export const uwsgiChecker: SyntaxChecker = {
       ...values('chdir').map(makeFolder),
       ...standInUsers(values('uid|gid')),
       ...standInHosts(sockets.map((one) => one.replace(/:.*/, ''))),
-      `uwsgi --ini ${inShell(files.mains[0] ?? '')} --no-server`,
+      `uwsgi --ini ${shellQuote(files.mains[0] ?? '')} --no-server`,
     ];
   },
   errors: (output) => errorsIn(output, /^(?!\[uWSGI\] getting)(.+)$/gm).slice(-1),

@@ -1,4 +1,4 @@
-import type { ForAll } from '../../core/file-kind.ts';
+import type { TranslatedFile } from '../../core/file-kind.ts';
 import { readOsloFiles } from './read-oslo.ts';
 
 /**
@@ -6,7 +6,7 @@ import { readOsloFiles } from './read-oslo.ts';
  * accepts. The harness replaces the URL, but parameters such as the query timeout must stay as the
  * operator set them.
  */
-export function keepParameters(text: string): ForAll {
+export function keepParameters(text: string): TranslatedFile {
   const { settings } = readOsloFiles(new Map([['keystone.conf', text]]));
   const ofDatabase = settings.filter(({ section }) => section === 'database');
   const said = ofDatabase.find(({ name }) => name === 'connection_parameters')?.value;

@@ -1,8 +1,10 @@
-import { addressOf, type Door } from '../../core/door.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import { addressOf, type ConfiguredListener } from '../../core/door.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /** The listeners of uWSGI. It listens only on these sockets. */
-export const uwsgiDoors = (settings: readonly FoundSetting[]): readonly Door[] => [
+export const uwsgiListeners = (
+  settings: readonly ParsedSetting[],
+): readonly ConfiguredListener[] => [
   {
     at: settings
       .filter(({ name }) =>

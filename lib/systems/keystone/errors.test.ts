@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { classifyAnswer, classifyError, notSent } from './errors.ts';
+import { classifyError, classifyResponse, notSent } from './errors.ts';
 
 const keystones = { 'x-openstack-request-id': 'req-1' };
 
 test.each([400, 401, 403])('%i from Keystone means that nothing was written', (status) => {
-  expect(classifyAnswer({ status, headers: keystones })).toMatchObject({
+  expect(classifyResponse({ status, headers: keystones })).toMatchObject({
     type: 'fail',
     error: { code: `HTTP_${status}` },
   });
@@ -13,7 +13,7 @@ test.each([400, 401, 403])('%i from Keystone means that nothing was written', (s
 test.each([500, 409, 404, 503])(
   '%i from Keystone means that the write may have happened',
   (status) => {
-    expect(classifyAnswer({ status, headers: keystones })).toEqual({
+    expect(classifyResponse({ status, headers: keystones })).toEqual({
       type: 'info',
       error: { code: `HTTP_${status}`, message: 'returned by Keystone' },
     });
@@ -21,14 +21,14 @@ test.each([500, 409, 404, 503])(
 );
 
 test('503 from a proxy means that no Keystone received the request', () => {
-  expect(classifyAnswer({ status: 503, headers: {} })).toMatchObject({
+  expect(classifyResponse({ status: 503, headers: {} })).toMatchObject({
     type: 'fail',
     error: { code: 'HTTP_503', message: expect.stringMatching(/^HAProxy/) },
   });
 });
 
 test.each([401, 500, 502, 504])('%i from a proxy proves nothing', (status) => {
-  expect(classifyAnswer({ status, headers: {} })).toEqual({
+  expect(classifyResponse({ status, headers: {} })).toEqual({
     type: 'info',
     error: { code: `HTTP_${status}`, message: 'returned by a proxy in front of Keystone' },
   });

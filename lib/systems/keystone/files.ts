@@ -1,15 +1,15 @@
-import { type FileKind, ownedNames } from '../../core/file-kind.ts';
-import { inMemoryOnly } from '../../core/in-memory-only.ts';
-import { beyondKeystoneRuns } from './beyond-runs.ts';
+import { type FileKind, hostSpecificNames } from '../../core/file-kind.ts';
+import { volatileFolderCaveats } from '../../core/in-memory-only.ts';
+import { untestedKeystoneSettings } from './beyond-runs.ts';
 import { keystoneChecker, uwsgiChecker } from './checkers.ts';
 import { keepParameters } from './connection-parameters.ts';
-import { uwsgiDoors } from './doors.ts';
+import { uwsgiListeners } from './doors.ts';
 import { keystoneNames } from './known-names.ts';
 import { misreadConnection } from './misread-connection.ts';
 import { misspeltSections } from './misspelt-sections.ts';
 import { readOsloFiles } from './read-oslo.ts';
 import { readUwsgi } from './read-uwsgi.ts';
-import { remarkCaveats } from './remarks.ts';
+import { inlineCommentWarnings } from './remarks.ts';
 import { keystoneRisks } from './risks.ts';
 import { keystoneValues } from './value-kinds.ts';
 
@@ -19,35 +19,35 @@ const keystone: FileKind = {
   harmless: ['log_file', 'log_dir'],
   read: readOsloFiles,
   values: keystoneValues,
-  beyondRuns: beyondKeystoneRuns,
+  untestable: untestedKeystoneSettings,
   names: keystoneNames,
   risks: keystoneRisks,
   caveats: (settings) => [
     ...misspeltSections(settings),
-    ...remarkCaveats(settings),
+    ...inlineCommentWarnings(settings),
     ...misreadConnection(settings),
     ...settings.flatMap((one) =>
-      one.name === 'key_repository' ? inMemoryOnly('keystone', one) : [],
+      one.name === 'key_repository' ? volatileFolderCaveats('keystone', one) : [],
     ),
   ],
   // oslo.config exits with ConfigFileParseError (cfg.py).
-  endsAtBadLine: true,
+  failsOnBadLine: true,
   inFolder: /^keystone\.conf(\.d\/[^/]+\.conf)?$/,
   alone: /^keystone\.conf(\.d\/[^/]+\.conf)?$/,
-  telltale: /^\s*\[(DEFAULT|database|cache|token|identity|oslo_\w+)\]/m,
+  signature: /^\s*\[(DEFAULT|database|cache|token|identity|oslo_\w+)\]/m,
   isWhole: (name) => name === 'keystone.conf',
   continues: /^[ \t]+\S/,
   translate: keepParameters,
   settingsAreLines: true,
-  settingsAreAll: true,
+  settingsAreComplete: true,
   owned: (setting) =>
     // A run has no consumer for notifications, and cannot reach your deployment's broker.
     setting.section === 'oslo_messaging_notifications'
       ? { key: setting.name, value: setting.value }
-      : ofSite(setting),
+      : hostSpecific(setting),
 };
 
-const ofSite = ownedNames(
+const hostSpecific = hostSpecificNames(
   ...['connection', 'slave_connection', 'memcache_servers', 'key_repository', 'transport_url'],
   ...[
     'public_endpoint',
@@ -64,12 +64,12 @@ const uwsgi: FileKind = {
   program: 'uwsgi.ini',
   checker: uwsgiChecker,
   read: (texts) => readUwsgi(texts),
-  doors: uwsgiDoors,
+  listeners: uwsgiListeners,
   inFolder: /^uwsgi\.ini$/,
   alone: /^uwsgi\.ini$/,
-  telltale: /^\s*\[uwsgi\]/m,
+  signature: /^\s*\[uwsgi\]/m,
   settingsAreLines: true,
-  owned: ownedNames('http-socket', 'http', 'socket', 'uid', 'gid', 'chdir'),
+  owned: hostSpecificNames('http-socket', 'http', 'socket', 'uid', 'gid', 'chdir'),
 };
 
 export const keystoneFiles: readonly FileKind[] = [keystone, uwsgi];

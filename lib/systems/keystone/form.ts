@@ -1,4 +1,4 @@
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import { HarnessError, messageOf } from '../../core/errors.ts';
 import {
   servicesOf,
@@ -8,7 +8,7 @@ import {
 } from '../../core/forming.ts';
 import { lastException } from '../../core/last-exception.ts';
 import type { Machine } from '../../core/machine.ts';
-import { assertRunning, complaintIn, logName } from '../../core/running.ts';
+import { assertRunning, errorLineIn, logName } from '../../core/running.ts';
 import type { Service } from '../../core/service.ts';
 import type { FormOptions, Observation, Redundancy } from '../../core/system.ts';
 import { KEYSTONE } from './names.ts';
@@ -35,7 +35,7 @@ export async function formKeystone(
 ): Promise<void> {
   const services = servicesOf(machines, KEYSTONE, [KEYSTONE]);
   const before = await Promise.all(services.map((service) => service.state()));
-  await allEnded(services.map(startUnlessRunning));
+  await allAfterSettled(services.map(startUnlessRunning));
   options.progress(`waiting for ${machines.length} Keystones, and their database`);
   await untilRedundant(
     `${machines.length} Keystones respond and reach their database`,
@@ -46,7 +46,7 @@ export async function formKeystone(
   // Skips the warm-up for the restart at the end of a run, because no load follows.
   if (before.every(({ exitCode }) => exitCode !== undefined)) return;
   options.progress(`warming ${machines.length} Keystones up`);
-  await allEnded(machines.map(warm));
+  await allAfterSettled(machines.map(warm));
 }
 
 async function warm(machine: Machine): Promise<void> {
@@ -71,7 +71,7 @@ async function assertLoads(service: Service): Promise<void> {
   if (deaths < DEATHS && !lines.some((line) => WITHOUT.test(line))) return;
   throw new HarnessError(
     'SERVICE_ENDED',
-    `${service.machine}/${service.name} can't be loaded: ${lastException(lines) ?? complaintIn(lines)}`,
+    `${service.machine}/${service.name} can't be loaded: ${lastException(lines) ?? errorLineIn(lines)}`,
     { hint: `See ${logName(service)} in the folder of this run.` },
   );
 }
@@ -81,7 +81,7 @@ export async function stopKeystone(
   { progress }: FormOptions,
 ): Promise<void> {
   progress('stopping every Keystone');
-  await allEnded(
+  await allAfterSettled(
     servicesOf(machines, KEYSTONE, [KEYSTONE]).map((service) =>
       stopIfRunning(service, STOP_WITHIN_MS),
     ),

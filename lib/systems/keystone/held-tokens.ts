@@ -1,10 +1,10 @@
 import { Agent } from 'node:http';
 import { z } from 'zod';
-import { askHttp, type HttpAnswer, type HttpRequest } from '../../core/http.ts';
+import { type HttpRequest, type HttpResponse, requestHttp } from '../../core/http.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Client, LaneOptions, Outcome, Vocabulary } from '../../core/system.ts';
+import type { Client, DataModel, Outcome, WorkloadClientOptions } from '../../core/system.ts';
 import { endpointAt } from './address.ts';
-import { classifyAnswer, classifyError, isKeystones } from './errors.ts';
+import { classifyError, classifyResponse, isFromKeystone } from './errors.ts';
 import { API_PORT, HARNESS_USER, KEYSTONE } from './names.ts';
 import { logIn } from './token.ts';
 
@@ -27,19 +27,22 @@ interface Held {
  */
 export const keystoneHeldTokens = (
   endpoints: (machines: readonly Host[]) => readonly string[],
-): Vocabulary => ({
+): DataModel => ({
   prepare: async () => undefined,
-  open: (machines, options) => holder(endpoints(machines), options),
+  open: (machines, options) => tokenClient(endpoints(machines), options),
 });
 
-function holder(addresses: readonly string[], { clock, timeoutMs, settings }: LaneOptions): Client {
+function tokenClient(
+  addresses: readonly string[],
+  { clock, timeoutMs, settings }: WorkloadClientOptions,
+): Client {
   const held: Held[] = [];
   const agent = new Agent();
   let turn = 0;
-  const ask = (request: HttpRequest): Promise<HttpAnswer> => {
+  const ask = (request: HttpRequest): Promise<HttpResponse> => {
     turn += 1;
     const endpoint = endpointAt(addresses[turn % addresses.length] ?? '', API_PORT);
-    return askHttp({ ...endpoint, ...request }, { agent, withinMs: timeoutMs });
+    return requestHttp({ ...endpoint, ...request }, { agent, withinMs: timeoutMs });
   };
   /**
    * Validates a token once for each of three nodes behind an address, and stops at the first
@@ -53,8 +56,8 @@ function holder(addresses: readonly string[], { clock, timeoutMs, settings }: La
       path: '/v3/auth/tokens',
       headers: { 'x-auth-token': token, 'x-subject-token': token },
     });
-    const refused = [401, 404].includes(answer.status) && isKeystones(answer.headers);
-    if (!refused && answer.status !== 200) return classifyAnswer(answer);
+    const refused = [401, 404].includes(answer.status) && isFromKeystone(answer.headers);
+    if (!refused && answer.status !== 200) return classifyResponse(answer);
     if (!refused && times > 1) return show({ token, since, validForMs }, times - 1);
     const ageMs = Math.round(clock.now() - since);
     const judged = ageMs < validForMs - ROUNDING_MS ? { value: { refused, ageMs } } : {};
@@ -63,7 +66,7 @@ function holder(addresses: readonly string[], { clock, timeoutMs, settings }: La
   const invoke = async (): Promise<Outcome> => {
     const since = clock.now();
     const answer = await ask(logIn('none', HARNESS_USER));
-    if (answer.status !== 201) return classifyAnswer(answer);
+    if (answer.status !== 201) return classifyResponse(answer);
     const { issued_at, expires_at } = issuedSchema.parse(JSON.parse(answer.body)).token;
     const validForMs = expires_at.getTime() - issued_at.getTime();
     held.push({ token: `${answer.headers['x-subject-token']}`, since, validForMs });

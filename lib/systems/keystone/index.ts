@@ -24,7 +24,7 @@ const optionsSchema = z.strictObject({
 });
 
 /** Options that a scenario file cannot express. */
-interface Further {
+interface CodeOnlyOptions {
   /**
    * The database address for a machine's Keystone, as `host` or `host:port`. Default: the same
    * machine.
@@ -38,7 +38,7 @@ interface Further {
   readonly copy: (self: Host) => string;
 }
 
-export type KeystoneOptions = z.output<typeof optionsSchema> & Partial<Further>;
+export type KeystoneOptions = z.output<typeof optionsSchema> & Partial<CodeOnlyOptions>;
 
 /**
  * OpenStack's identity service: any number of identical nodes that keep all state in one database.
@@ -73,7 +73,7 @@ function keystones({
         form: formKeystone,
         stop: stopKeystone,
         watch: watchKeystone,
-        looksApartMs: 1_000,
+        minPollIntervalMs: 1_000,
         redundancy: keystoneRedundancy,
         vocabularies: {
           set: keystoneProjects({ endpoints, copy }),

@@ -2,11 +2,11 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import { monotonicClock } from '../../core/clock.ts';
 import { messageOf } from '../../core/errors.ts';
 import { eventually } from '../../core/eventually.ts';
-import { askHttp, type HttpRequest, keptConnection } from '../../core/http.ts';
+import { type HttpRequest, keepAliveAgent, requestHttp } from '../../core/http.ts';
 import { type Machine, serviceOf } from '../../core/machine.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { silent } from '../../core/progress.ts';
@@ -17,7 +17,7 @@ import { setUp } from '../../engine/set-up.ts';
 import { galera } from '../galera/index.ts';
 import { memcached } from '../memcached/index.ts';
 import { MEMCACHED_PORT } from '../memcached/port.ts';
-import { classifyAnswer } from './errors.ts';
+import { classifyResponse } from './errors.ts';
 import { keystone } from './index.ts';
 import { API_PORT, HARNESS_USER, KEYSTONE } from './names.ts';
 import { issueToken } from './token.ts';
@@ -72,16 +72,16 @@ async function provision(
 
 const [system] = services.systems as [System];
 
-function vocabulary(name: 'set' | 'requests') {
+function dataModel(name: 'set' | 'requests') {
   const found = system.vocabularies[name];
   if (found === undefined) throw new RangeError(name);
   return found;
 }
 
-const open = (name: 'set' | 'requests', lane: number): Client =>
-  vocabulary(name).open(machines, {
+const open = (name: 'set' | 'requests', client: number): Client =>
+  dataModel(name).open(machines, {
     clock: monotonicClock,
-    lane,
+    lane: client,
     timeoutMs: WITHIN_MS,
     settings: {},
   });
@@ -93,7 +93,7 @@ function numbered(number: number): Machine {
 }
 
 const held = async (machine: Machine): Promise<readonly unknown[]> => {
-  const read = vocabulary('set').readAll;
+  const read = dataModel('set').readAll;
   if (read === undefined) throw new RangeError('projects are read in the end');
   return (await read(machine)).toSorted((one, other) => Number(one) - Number(other));
 };
@@ -115,9 +115,9 @@ async function untilSeen(
 
 /** Sends one raw request to one Keystone, without retries or failover. */
 const ask = ({ address }: Machine, request: HttpRequest) =>
-  askHttp(
+  requestHttp(
     { address, port: API_PORT, ...request },
-    { agent: keptConnection(), withinMs: WITHIN_MS },
+    { agent: keepAliveAgent(), withinMs: WITHIN_MS },
   );
 
 const create = (token: string, project: object): HttpRequest => ({
@@ -166,9 +166,9 @@ test('the database loaded from seed.sql equals the result of `keystone-manage db
 });
 
 test('every Keystone lists what one has acknowledged, also while one is down and after it returns', async () => {
-  const clients = [0, 1, 2].map((lane) => kept.use(open('set', lane)));
+  const clients = [0, 1, 2].map((client) => kept.use(open('set', client)));
   const add = async (id: number) => clients[id % 3]?.invoke({ f: 'add', value: id });
-  const outcomes = await allEnded(upTo(OPERATIONS).map(add));
+  const outcomes = await allAfterSettled(upTo(OPERATIONS).map(add));
   expect(outcomes.map((outcome) => outcome?.type)).toEqual(Array(OPERATIONS).fill('ok'));
   const answered = new Set(outcomes.map((outcome) => outcome?.machine));
   expect([...answered].toSorted()).toEqual(['galera-1', 'galera-2', 'galera-3']);
@@ -223,7 +223,7 @@ test('a request with a rejected token has no effect, and the client gets a new t
   const before = await held(numbered(1));
   const answer = await ask(numbered(2), create('gAAAAAnonsense', { name: 'project-90000' }));
   expect(answer.status).toBe(401);
-  expect(classifyAnswer(answer)).toMatchObject({ type: 'fail', error: { code: 'HTTP_401' } });
+  expect(classifyResponse(answer)).toMatchObject({ type: 'fail', error: { code: 'HTTP_401' } });
   expect(await held(numbered(2))).toEqual(before);
 
   await using client = open('set', 2);
@@ -288,7 +288,7 @@ async function tokenFor(password: string): Promise<string> {
 test('a malformed or forbidden request has no effect', async () => {
   const before = await held(numbered(1));
   const misunderstood = await ask(numbered(1), create(await tokenOf(numbered(1)), { name: 7 }));
-  expect(classifyAnswer(misunderstood)).toMatchObject({
+  expect(classifyResponse(misunderstood)).toMatchObject({
     type: 'fail',
     error: { code: 'HTTP_400' },
   });
@@ -301,7 +301,7 @@ test('a malformed or forbidden request has no effect', async () => {
     numbered(1),
     create(nobodys, { name: 'project-90002', domain_id: 'default' }),
   );
-  expect(classifyAnswer(forbidden)).toMatchObject({ type: 'fail', error: { code: 'HTTP_403' } });
+  expect(classifyResponse(forbidden)).toMatchObject({ type: 'fail', error: { code: 'HTTP_403' } });
   expect(await held(numbered(1))).toEqual(before);
 });
 
@@ -343,7 +343,7 @@ test('a hung or dead database is distinguished from a dead Keystone', async () =
     ({ reachable, state }) => reachable && state['database'] === 'not reached: 500',
   );
   const answer = await ask(numbered(3), create(token, { name: 'project-90003' }));
-  expect(classifyAnswer(answer)).toMatchObject({ type: 'info', error: { code: 'HTTP_500' } });
+  expect(classifyResponse(answer)).toMatchObject({ type: 'info', error: { code: 'HTTP_500' } });
   // It issues no tokens, so a client fails over to another node.
   await using client = open('set', 2);
   const outcome = await client.invoke({ f: 'add', value: 70_000 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import type { KnownNames } from '../../core/known-names.ts';
 
 /**
@@ -27,14 +27,14 @@ const isIn = (section: string, name: string): boolean =>
   bySection.get(section)?.some(([, one]) => one === name) === true;
 
 /** The correct section of an option that is in the wrong one. */
-export function rightPlace(section: string, name: string): string | undefined {
+export function correctSection(section: string, name: string): string | undefined {
   const sections = byName.get(name)?.map(([one]) => `[${one}]`) ?? [];
   if (isIn(section, name) || isOfPlugin(section, name)) return undefined;
   return sections.length === 0 || sections.length > FEW ? undefined : sections.join(' and ');
 }
 
 /** Options in an unknown section are accepted, because a plugin may read them. */
-function has({ section, name }: FoundSetting): boolean {
+function has({ section, name }: ParsedSetting): boolean {
   if (name.includes(' ')) return false;
   return isIn(section, name) || isOfPlugin(section, name) || !bySection.has(section);
 }

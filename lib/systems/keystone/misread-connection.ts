@@ -1,10 +1,10 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /**
  * SQLAlchemy 1.4 ends a password at the first @ (engine/url.py), and reads the rest as the host.
  */
-export const misreadConnection = (settings: readonly FoundSetting[]): readonly Caveat[] =>
+export const misreadConnection = (settings: readonly ParsedSetting[]): readonly Caveat[] =>
   settings
     .filter(({ section, name }) => section === 'database' && name === 'connection')
     .slice(-1)

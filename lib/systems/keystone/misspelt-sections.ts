@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { nearest } from '../../core/nearest.ts';
 import { SECTIONS } from './known-names.ts';
 
@@ -7,7 +7,7 @@ import { SECTIONS } from './known-names.ts';
  * Warns about sections with a name close to one of Keystone's. Other unknown sections may belong to
  * a plugin.
  */
-export const misspeltSections = (settings: readonly FoundSetting[]): readonly Caveat[] =>
+export const misspeltSections = (settings: readonly ParsedSetting[]): readonly Caveat[] =>
   [...Map.groupBy(settings, ({ section }) => section)].flatMap(([section, [setting]]) => {
     const meant = SECTIONS.includes(section) ? undefined : nearest(section, SECTIONS);
     if (setting === undefined || meant === undefined) return [];

@@ -30,7 +30,7 @@ const FLOATS = names(`
  * Normalises a value as oslo_config/types.py does: for a boolean, `True`, `on`, `yes` and `1` are
  * all true.
  */
-export function inOneSpelling(name: string, value: string): string {
+export function normalizeValue(name: string, value: string): string {
   if (BOOLEANS.has(name)) {
     if (/^(true|1|on|yes)$/i.test(value)) return 'true';
     if (/^(false|0|off|no)$/i.test(value)) return 'false';

@@ -1,12 +1,12 @@
 import { configTexts } from '../../core/config-texts.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import type { Layers } from '../../core/layers.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { PredictedPart, Prediction } from '../../core/prediction.ts';
 import { readOsloFiles } from './read-oslo.ts';
 
 /** The downtime of Keystone's dependencies when a machine goes silent. */
-export interface BelowKeystone {
+export interface DependencyDowntime {
   /** The database's maximum downtime in ms, from predictGaleraSilence. */
   readonly databaseMs: number;
   /** The downtime of the virtual IPs for users and for the database, from predictEdgeLoss. */
@@ -33,7 +33,7 @@ const CLIENT_MS = 5_000;
  * memcached.
  */
 export function predictKeystoneSilence(
-  { databaseMs, addressMs }: BelowKeystone,
+  { databaseMs, addressMs }: DependencyDowntime,
   config: Layers = fixtureFolder('keystone'),
 ): Prediction {
   const { settings } = readOsloFiles(configTexts(config));
@@ -66,7 +66,7 @@ export function predictKeystoneSilence(
 }
 
 /** PyMySQL's `read_timeout`, a connection parameter: `charset=utf8&read_timeout=10`. */
-function readTimeoutMs(parameters: FoundSetting | undefined): number {
+function readTimeoutMs(parameters: ParsedSetting | undefined): number {
   const value = new URLSearchParams(parameters?.value).getAll('read_timeout').at(-1);
   return value === undefined ? Number.POSITIVE_INFINITY : secondsOf(value) * 1_000;
 }

@@ -11,5 +11,5 @@ export const keystoneProduct: Product = {
   files: keystoneFiles,
   costs: keystoneCosts,
   recovery: keystoneRecovery,
-  standsIn: 'control-plane',
+  runsWithin: 'control-plane',
 };

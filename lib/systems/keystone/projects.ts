@@ -1,12 +1,12 @@
 import { Agent } from 'node:http';
 import mysql from 'mysql2/promise';
-import { askHttp } from '../../core/http.ts';
+import { requestHttp } from '../../core/http.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Vocabulary } from '../../core/system.ts';
+import type { DataModel } from '../../core/system.ts';
 import { endpointAt } from './address.ts';
 import { API_PORT, administrator, databaseAccount, SQL_PORT } from './names.ts';
 import { numberedFrom, projectsIn } from './project-list.ts';
-import { openClient, type Words } from './session.ts';
+import { openClient, type RequestMapping } from './session.ts';
 import { issueToken } from './token.ts';
 
 /** Long, because the list grows with the number of projects. */
@@ -28,14 +28,14 @@ export interface ProjectsOptions {
  * A set stored as the projects of one domain. Adding 7 creates `project-7`, and status 201
  * acknowledges it.
  */
-export const keystoneProjects = ({ endpoints, copy }: ProjectsOptions): Vocabulary => ({
+export const keystoneProjects = ({ endpoints, copy }: ProjectsOptions): DataModel => ({
   notApplicable: { duplicates: 'the name of a project is unique in its domain' },
   prepare: async () => undefined,
   open: (machines, options) => openClient(machines, options, { endpoints, words }),
-  readAll: (machine) => heldBy(machine, copy),
+  readAll: (machine) => storedProjects(machine, copy),
 });
 
-const words: Words = {
+const words: RequestMapping = {
   needsToken: () => true,
   request: ({ f, value }, token) =>
     f === 'read'
@@ -67,7 +67,10 @@ const numbersIn = (names: readonly string[]): readonly number[] =>
  * The projects that both this machine's Keystone and its database replica have. A project missing
  * from either counts as lost there. The replica catches up first.
  */
-async function heldBy(machine: Host, copy: (self: Host) => string): Promise<readonly number[]> {
+async function storedProjects(
+  machine: Host,
+  copy: (self: Host) => string,
+): Promise<readonly number[]> {
   const kept = new Set(await namesInDatabase(copy(machine)));
   return (await listProjects(machine)).filter((number) => kept.has(number));
 }
@@ -101,7 +104,7 @@ async function listProjects({ name, address }: Host): Promise<readonly number[]>
   const question = { ...endpoint, headers: { 'x-auth-token': token } };
   const how = { agent: new Agent(), withinMs: READ_WITHIN_MS };
   const names = await numberedFrom(PREFIX, async (filter) => {
-    const { status, body } = await askHttp({ ...question, path: `${LIST}&${filter}` }, how);
+    const { status, body } = await requestHttp({ ...question, path: `${LIST}&${filter}` }, how);
     if (status === 200) return projectsIn(body);
     throw new Error(`${name}: its projects can't be listed: status ${status}`);
   });

@@ -1,29 +1,34 @@
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
-import { rightPlace } from './known-names.ts';
-import { inOneSpelling } from './one-spelling.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
+import { correctSection } from './known-names.ts';
+import { normalizeValue } from './one-spelling.ts';
 
 /**
  * Parses keystone.conf and then keystone.conf.d as oslo.config does (oslo_config/iniparser.py).
  * Only a whole line can be a comment. An indented line continues the value above it. Section names
  * are case-insensitive, except [DEFAULT].
  */
-export function readOsloFiles(texts: Texts): Reading {
-  const notUnderstood: NotUnderstood[] = [];
+export function readOsloFiles(texts: ConfigTexts): ParsedConfig {
+  const notUnderstood: ParseProblem[] = [];
   const further = [...texts.keys()].filter((name) => /^keystone\.conf\.d\/[^/]+\.conf$/.test(name));
   const files = ['keystone.conf', ...further.toSorted()].filter((name) => texts.has(name));
   const settings = files.flatMap((file) => readFile(file, texts.get(file) ?? '', notUnderstood));
   return { settings, notUnderstood };
 }
 
-interface Assignment extends Omit<FoundSetting, 'value'> {
+interface Assignment extends Omit<ParsedSetting, 'value'> {
   readonly values: string[];
 }
 
 function readFile(
   file: string,
   text: string,
-  notUnderstood: NotUnderstood[],
-): readonly FoundSetting[] {
+  notUnderstood: ParseProblem[],
+): readonly ParsedSetting[] {
   const found: Assignment[] = [];
   let section: string | undefined;
   /** The assignment that an indented line continues. */
@@ -51,34 +56,36 @@ function readFile(
       const name = written.trim().replaceAll('-', '_');
       // _normalize_group_name in oslo_config/cfg.py: [default] is a different section.
       const group = section === 'DEFAULT' ? section : section.toLowerCase();
-      const away = awayFrom(group, name);
+      const misplaced = misplacedName(group, name);
       open = {
         ...{ ...place, section: group, values: [unquoted(value)] },
-        ...(away === undefined ? { written: written.trim(), name } : { written: away, name: away }),
-        ...(SEVERAL.test(name) && { adds: true }),
+        ...(misplaced === undefined
+          ? { written: written.trim(), name }
+          : { written: misplaced, name: misplaced }),
+        ...(MULTI_VALUED.test(name) && { adds: true }),
       };
       found.push(open);
     }
   }
   return found.map(({ values, ...one }) => ({
     ...one,
-    value: inOneSpelling(one.name, values.join('\n')),
+    value: normalizeValue(one.name, values.join('\n')),
   }));
 }
 
 /** MultiStrOpt options: each line adds a value. */
-const SEVERAL =
+const MULTI_VALUED =
   /^(backend_argument|notification_opt_out|policy_dirs|trusted_dashboard|trusted_issuer)$/;
 
 /**
  * A distinct name for a malformed or misplaced option, so that it is not mistaken for the real one.
  */
-function awayFrom(section: string, name: string): string | undefined {
+function misplacedName(section: string, name: string): string | undefined {
   // The text after the first word may be a secret, as in `connection mysql+pymysql://...` with the
   // = missing.
   const [word = '', ...more] = name.split(/\s+/);
   if (more.length > 0) return `${word} without =`;
-  const place = rightPlace(section, name);
+  const place = correctSection(section, name);
   return place === undefined ? undefined : `${name} outside of ${place}`;
 }
 

@@ -1,4 +1,9 @@
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
 
 /** Options that are lists: each line adds to them. */
 const LISTS =
@@ -8,10 +13,10 @@ const LISTS =
  * Parses uwsgi.ini as core/ini.c does. Only a whole line can be a comment. An option without a
  * value is on.
  */
-export function readUwsgi(texts: Texts, file = 'uwsgi.ini'): Reading {
-  const notUnderstood: NotUnderstood[] = [];
+export function readUwsgi(texts: ConfigTexts, file = 'uwsgi.ini'): ParsedConfig {
+  const notUnderstood: ParseProblem[] = [];
   let section = '';
-  const settings = (texts.get(file) ?? '').split('\n').flatMap((text, index): FoundSetting[] => {
+  const settings = (texts.get(file) ?? '').split('\n').flatMap((text, index): ParsedSetting[] => {
     const place = { file, line: index + 1 };
     const line = text.trim();
     if (line === '' || /^[#;]/.test(line)) return [];

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { readOsloFiles } from './read-oslo.ts';
-import { remarkCaveats } from './remarks.ts';
+import { inlineCommentWarnings } from './remarks.ts';
 
 const found = (line: string) =>
-  remarkCaveats(readOsloFiles(new Map([['keystone.conf', `[token]\n${line}\n`]])).settings);
+  inlineCommentWarnings(readOsloFiles(new Map([['keystone.conf', `[token]\n${line}\n`]])).settings);
 
 test('a comment after a value is reported, but a # within a value is not', () => {
   expect(found('provider = fernet # since 2021')).toMatchObject([

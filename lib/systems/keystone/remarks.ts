@@ -1,11 +1,11 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /**
  * Warns about inline comments. oslo.config reads them as part of the value
  * (oslo_config/iniparser.py).
  */
-export const remarkCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] =>
+export const inlineCommentWarnings = (settings: readonly ParsedSetting[]): readonly Caveat[] =>
   settings
     .filter(({ value }) => /\S\s+[#;]\s/.test(value))
     .map((setting) => ({

@@ -1,11 +1,17 @@
 import type { Json } from '../../core/history.ts';
-import type { HttpAnswer, HttpRequest } from '../../core/http.ts';
+import type { HttpRequest, HttpResponse } from '../../core/http.ts';
 import { connectHttp, type Endpoint, type HttpConnection } from '../../core/http-connection.ts';
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Client, LaneOptions, Operation, Outcome } from '../../core/system.ts';
+import type { Client, Operation, Outcome, WorkloadClientOptions } from '../../core/system.ts';
 import { endpointAt } from './address.ts';
-import { type Classified, classifyAnswer, classifyError, isKeystones, notSent } from './errors.ts';
+import {
+  type Classified,
+  classifyError,
+  classifyResponse,
+  isFromKeystone,
+  notSent,
+} from './errors.ts';
 import { API_PORT } from './names.ts';
 import { issueToken } from './token.ts';
 
@@ -24,46 +30,46 @@ const ANSWER_WITHIN_MS = 60_000;
 const LOG_IN_WITHIN_MS = 10_000;
 
 /** Maps the operations of a data model to Keystone requests, and its responses to results. */
-export interface Words {
+export interface RequestMapping {
   /** Whether the operation needs a token. */
   readonly needsToken: (operation: Operation) => boolean;
   readonly request: (operation: Operation, token: string) => HttpRequest;
   /** The HTTP status that means `ok`. */
   readonly good: (operation: Operation) => number;
   /** The value of an outcome. Also called for an operation without a response. */
-  readonly value?: (operation: Operation, answer: Answered | undefined) => Json | undefined;
+  readonly value?: (operation: Operation, answer: BackendResponse | undefined) => Json | undefined;
 }
 
 /** A response, and the node that sent it. */
-export interface Answered extends HttpAnswer {
+export interface BackendResponse extends HttpResponse {
   /** Undefined behind a shared address, unless the proxy sets `x-backend`. */
   readonly backend: string | undefined;
 }
 
 export interface ClientOptions {
   readonly endpoints: (machines: readonly Host[]) => readonly string[];
-  readonly words: Words;
+  readonly words: RequestMapping;
 }
 
 /** Opens one client. It logs in once, and again if its token is rejected. */
 export function openClient(
   machines: readonly Host[],
-  { clock, lane, timeoutMs }: LaneOptions,
+  { clock, lane, timeoutMs }: WorkloadClientOptions,
   { endpoints, words }: ClientOptions,
 ): Client {
   const all = endpoints(machines).map((address) => destinationAt(address, machines));
-  const purse: Purse = { token: undefined };
-  return openLane({
+  const tokenCache: TokenCache = { token: undefined };
+  return openFailoverClient({
     clock,
     timeoutMs,
     machines: [...all.slice(lane % all.length), ...all.slice(0, lane % all.length)],
     backOffMs: BACK_OFF_MS,
-    connect: (destination) => openSession(destination, words, purse),
+    connect: (destination) => openSession(destination, words, tokenCache),
   });
 }
 
 /** The state that a client keeps across connections. */
-interface Purse {
+interface TokenCache {
   token: string | undefined;
 }
 
@@ -82,14 +88,21 @@ function destinationAt(address: string, machines: readonly Host[]): Destination 
  * A session stays with one Keystone while that accepts connections. Keystone closes the connection
  * after each response, so every request opens a new one.
  */
-async function openSession(destination: Destination, words: Words, purse: Purse): Promise<Session> {
+async function openSession(
+  destination: Destination,
+  words: RequestMapping,
+  tokenCache: TokenCache,
+): Promise<Session> {
   let connection = await connectHttp(destination, CONNECT_WITHIN_MS);
   let broken = false;
   const renew = async (): Promise<string> => {
-    purse.token = await issueToken(destination, { scope: 'project', withinMs: LOG_IN_WITHIN_MS });
-    return purse.token;
+    tokenCache.token = await issueToken(destination, {
+      scope: 'project',
+      withinMs: LOG_IN_WITHIN_MS,
+    });
+    return tokenCache.token;
   };
-  if (purse.token === undefined) {
+  if (tokenCache.token === undefined) {
     connection.destroy();
     await renew();
   }
@@ -97,7 +110,10 @@ async function openSession(destination: Destination, words: Words, purse: Purse)
     if (connection.closed) connection = await connectHttp(destination, CONNECT_WITHIN_MS);
     return connection;
   };
-  const ask = async (operation: Operation, token: string): Promise<Answered | Classified> => {
+  const ask = async (
+    operation: Operation,
+    token: string,
+  ): Promise<BackendResponse | Classified> => {
     const opened = await open().catch(notSent);
     if ('type' in opened) {
       broken = true;
@@ -111,8 +127,8 @@ async function openSession(destination: Destination, words: Words, purse: Purse)
       return classifyError(thrown);
     }
   };
-  const askWithToken = async (operation: Operation): Promise<Answered | Classified> => {
-    const first = await ask(operation, purse.token ?? '');
+  const askWithToken = async (operation: Operation): Promise<BackendResponse | Classified> => {
+    const first = await ask(operation, tokenCache.token ?? '');
     if ('type' in first || !words.needsToken(operation) || !isRefused(first)) return first;
     // The request had no effect, so it is safe to retry.
     const token = await renew().catch(() => undefined);
@@ -130,24 +146,24 @@ async function openSession(destination: Destination, words: Words, purse: Purse)
   };
 }
 
-const isRefused = ({ status, headers }: HttpAnswer): boolean =>
-  status === 401 && isKeystones(headers);
+const isRefused = ({ status, headers }: HttpResponse): boolean =>
+  status === 401 && isFromKeystone(headers);
 
-function backendOf({ headers }: HttpAnswer, { own, name }: Destination): string | undefined {
+function backendOf({ headers }: HttpResponse, { own, name }: Destination): string | undefined {
   const said = headers['x-backend'];
   if (typeof said === 'string') return said;
   return own ? name : undefined;
 }
 
-interface Meaning {
+interface OutcomeContext {
   readonly destination: Destination;
-  readonly words: Words;
+  readonly words: RequestMapping;
 }
 
 function outcomeOf(
   operation: Operation,
-  answer: Answered | Classified,
-  { destination, words }: Meaning,
+  answer: BackendResponse | Classified,
+  { destination, words }: OutcomeContext,
 ): Outcome {
   const answered = 'type' in answer ? undefined : answer;
   const machine = answered?.backend ?? destination.name;
@@ -155,7 +171,7 @@ function outcomeOf(
     const found = words.value?.(operation, answered);
     const value = found === undefined ? {} : { value: found };
     if (answered?.status === words.good(operation)) return { type: 'ok', machine, ...value };
-    const classified = 'type' in answer ? answer : classifyAnswer(answer);
+    const classified = 'type' in answer ? answer : classifyResponse(answer);
     return { ...classified, machine, ...value };
   } catch (thrown) {
     // The response could not be parsed.

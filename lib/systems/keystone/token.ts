@@ -1,5 +1,5 @@
 import { Agent } from 'node:http';
-import { askHttp, type HttpRequest } from '../../core/http.ts';
+import { type HttpRequest, requestHttp } from '../../core/http.ts';
 import type { Endpoint } from '../../core/http-connection.ts';
 import { administrator, HARNESS_USER } from './names.ts';
 
@@ -41,7 +41,7 @@ export async function issueToken(
   { scope, withinMs, agent = new Agent() }: TokenOptions,
 ): Promise<string> {
   const question = { ...logIn(scope, HARNESS_USER), address, port };
-  const { status, headers } = await askHttp(question, { agent, withinMs });
+  const { status, headers } = await requestHttp(question, { agent, withinMs });
   const token = headers['x-subject-token'];
   if (status === 201 && typeof token === 'string') return token;
   throw new Error(`${whose}: no token: status ${status}`);

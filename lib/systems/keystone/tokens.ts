@@ -1,14 +1,14 @@
 import type { Json } from '../../core/history.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Operation, Vocabulary } from '../../core/system.ts';
-import { type Answered, openClient, type Words } from './session.ts';
+import type { DataModel, Operation } from '../../core/system.ts';
+import { type BackendResponse, openClient, type RequestMapping } from './session.ts';
 import { logIn } from './token.ts';
 
 /** The value of an operation that logs in instead of validating a token. */
 export const LOG_IN = '/v3/auth/tokens';
 
 /** Two kinds of request: token validation (the read path), and a login by password. */
-const words: Words = {
+const words: RequestMapping = {
   needsToken: (operation) => !isLogin(operation),
   request: (operation, token) =>
     isLogin(operation)
@@ -18,12 +18,12 @@ const words: Words = {
           headers: { 'x-auth-token': token, 'x-subject-token': token },
         },
   good: (operation) => (isLogin(operation) ? 201 : 200),
-  value: (_, answered) => whoAndHow(answered),
+  value: (_, answered) => backendAndStatus(answered),
 };
 
 const isLogin = ({ value }: Operation): boolean => value === LOG_IN;
 
-const whoAndHow = (answered: Answered | undefined): Json => ({
+const backendAndStatus = (answered: BackendResponse | undefined): Json => ({
   backend: answered?.backend ?? null,
   status: answered?.status ?? null,
 });
@@ -33,7 +33,7 @@ export const keystoneTokens = ({
   endpoints,
 }: {
   readonly endpoints: (machines: readonly Host[]) => readonly string[];
-}): Vocabulary => ({
+}): DataModel => ({
   refuses: ({ url }) =>
     url === undefined ? undefined : 'expected no url: url is only for attached projects',
   prepare: async () => undefined,

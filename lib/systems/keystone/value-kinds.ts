@@ -1,5 +1,5 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
-import type { Outcome, ValueKind } from '../../core/value-kind.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
+import type { InvalidValueEffect, ValueKind } from '../../core/value-kind.ts';
 
 /** The [DEFAULT] options that Keystone reads at start-up. */
 const AT_START =
@@ -13,7 +13,7 @@ const MAYBE_LATER = /^(socket_keepalive_|retry_|hashclient_|dead_timeout)/;
  * with each such option of these sections, with the cache on (the default). Options in [database]
  * are read at the first request.
  */
-const whenAsked = ({ section, name }: FoundSetting): Outcome =>
+const outcomeOfBadValue = ({ section, name }: ParsedSetting): InvalidValueEffect =>
   (section === 'DEFAULT' && AT_START.test(name)) || (section === 'cache' && !MAYBE_LATER.test(name))
     ? 'refused'
     : 'unknown';
@@ -37,7 +37,7 @@ const CACHES = [
 export const keystoneValues: readonly ValueKind[] = [
   {
     isOf: (name, byDefault) => name === 'backend' && CACHES.includes(byDefault),
-    ...{ takes: { test: (value) => CACHES.includes(value) }, otherwise: whenAsked },
+    ...{ takes: { test: (value) => CACHES.includes(value) }, otherwise: outcomeOfBadValue },
     expected: 'a backend of oslo.cache, such as oslo_cache.memcache_pool',
   },
   {
@@ -49,10 +49,10 @@ export const keystoneValues: readonly ValueKind[] = [
   {
     isOf: (_, byDefault) => /^(true|false)$/i.test(byDefault),
     ...{ takes: /^(true|false|on|off|yes|no|0|1)$/i, expected: 'true or false' },
-    otherwise: whenAsked,
+    otherwise: outcomeOfBadValue,
   },
   {
     isOf: (_, byDefault) => /^-?\d+(\.\d+)?$/.test(byDefault),
-    ...{ takes: /^[+-]?(\d+\.?\d*|\.\d+)$/, expected: 'a number', otherwise: whenAsked },
+    ...{ takes: /^[+-]?(\d+\.?\d*|\.\d+)$/, expected: 'a number', otherwise: outcomeOfBadValue },
   },
 ];

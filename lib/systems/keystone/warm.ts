@@ -1,5 +1,5 @@
 import { Agent } from 'node:http';
-import { askHttp, type HttpRequest } from '../../core/http.ts';
+import { type HttpRequest, requestHttp } from '../../core/http.ts';
 import type { Machine } from '../../core/machine.ts';
 import { API_PORT, administrator } from './names.ts';
 import { issueToken } from './token.ts';
@@ -21,9 +21,9 @@ export async function warmUp({ name, address }: Machine, withinMs: number): Prom
   const endpoint = { name, address, port: API_PORT };
   try {
     const token = await issueToken(endpoint, { scope: 'project', withinMs, agent });
-    for (const question of questions(name, token)) {
+    for (const question of warmUpRequests(name, token)) {
       const asked = Array.from({ length: AT_A_TIME }, (_, number) =>
-        askHttp({ ...endpoint, ...question(number) }, { agent, withinMs }),
+        requestHttp({ ...endpoint, ...question(number) }, { agent, withinMs }),
       );
       await Promise.all(asked);
     }
@@ -36,7 +36,7 @@ export async function warmUp({ name, address }: Machine, withinMs: number): Prom
  * The warm-up requests, in order. A duplicate project is rejected late enough to warm up the same
  * code.
  */
-function questions(name: string, token: string): readonly ((number: number) => HttpRequest)[] {
+function warmUpRequests(name: string, token: string): readonly ((number: number) => HttpRequest)[] {
   const headers = { 'x-auth-token': token, 'x-subject-token': token };
   const domain = administrator.domain;
   const create = (number: number): HttpRequest => ({

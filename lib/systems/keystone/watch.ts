@@ -1,6 +1,6 @@
 import { Agent } from 'node:http';
 import { monotonicClock } from '../../core/clock.ts';
-import { askHttp } from '../../core/http.ts';
+import { requestHttp } from '../../core/http.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { Observation, Watcher } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
@@ -36,9 +36,9 @@ export function watchKeystone(machine: Machine): Watcher {
   const endpoint = { name, address, port: API_PORT };
   const get = async (path: string, headers: Readonly<Record<string, string>>): Promise<number> => {
     const how = { agent, withinMs: GIVE_UP_AFTER_MS };
-    return (await askHttp({ ...endpoint, path, headers }, how)).status;
+    return (await requestHttp({ ...endpoint, path, headers }, how)).status;
   };
-  const askApi = patiently(() => get('/v3', {}));
+  const askApi = singleFlight(() => get('/v3', {}));
   const database = watchDatabase({
     logIn: () => issueToken(endpoint, { scope: 'none', withinMs: LOG_IN_WITHIN_MS, agent }),
     ask: (token) => get('/v3/regions', { 'x-auth-token': token }),
@@ -70,7 +70,7 @@ function observationOf(name: string, status: number | undefined, database: strin
  * Returns undefined while there is no response. The request stays pending until it completes or
  * times out.
  */
-function patiently(ask: () => Promise<number>): () => Promise<number | undefined> {
+function singleFlight(ask: () => Promise<number>): () => Promise<number | undefined> {
   let standing: Promise<number | undefined> | undefined;
   return async () => {
     standing ??= ask()
@@ -83,13 +83,13 @@ function patiently(ask: () => Promise<number>): () => Promise<number | undefined
   };
 }
 
-interface DatabaseQuestions {
+interface DatabaseRequests {
   readonly logIn: () => Promise<string>;
   readonly ask: (token: string) => Promise<number>;
 }
 
 /** Checks the database periodically, one request at a time. */
-function watchDatabase({ logIn, ask }: DatabaseQuestions): {
+function watchDatabase({ logIn, ask }: DatabaseRequests): {
   look(): Promise<void>;
   readonly state: string;
 } {

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { monotonicClock } from '../../core/clock.ts';
-import { type Conversation, converse } from '../../core/conversation.ts';
+import { connectLines, type LineConnection } from '../../core/conversation.ts';
 import { eventually } from '../../core/eventually.ts';
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import { type Machine, serviceOf } from '../../core/machine.ts';
 import { recipe } from '../../core/recipe.ts';
 import type { Service } from '../../core/service.ts';
-import type { Outcome, System, Vocabulary, Watcher } from '../../core/system.ts';
+import type { DataModel, Outcome, System, Watcher } from '../../core/system.ts';
 import type { Topology } from '../../core/topology.ts';
 import { within } from '../../core/within.ts';
 
@@ -74,10 +74,10 @@ function ledgers({ flush, barriers = true, machines = 1 }: LedgerOptions): Topol
   };
 }
 
-const set: Vocabulary = {
+const set: DataModel = {
   prepare: async () => undefined,
   open: (machines, { clock, timeoutMs }) =>
-    openLane({
+    openFailoverClient({
       clock,
       timeoutMs,
       machines: machines.slice(0, 1),
@@ -85,7 +85,7 @@ const set: Vocabulary = {
       connect: openSession,
     }),
   readAll: async (machine) => {
-    const conversation = await converse(machine, PORT, READ_WITHIN_MS);
+    const conversation = await connectLines(machine, PORT, READ_WITHIN_MS);
     try {
       return await readElements(conversation);
     } finally {
@@ -94,7 +94,7 @@ const set: Vocabulary = {
   },
 };
 
-const system = (name: string, vocabularies: System['vocabularies']): System => ({
+const system = (name: string, dataModels: System['vocabularies']): System => ({
   name,
   form: async (machines, { clock, signal }) => {
     for (const machine of machines) {
@@ -123,7 +123,7 @@ const system = (name: string, vocabularies: System['vocabularies']): System => (
     const up = [...observations.values()].filter(({ reachable }) => reachable).length;
     return { full: up === observations.size, detail: `${up} of ${observations.size} answer` };
   },
-  vocabularies,
+  vocabularies: dataModels,
 });
 
 function watch(service: Service): Watcher {
@@ -143,7 +143,7 @@ function watch(service: Service): Watcher {
 }
 
 async function openSession(machine: Machine, withinMs: number): Promise<Session> {
-  const conversation = await converse(machine, PORT, withinMs);
+  const conversation = await connectLines(machine, PORT, withinMs);
   return {
     get broken() {
       return conversation.closed;
@@ -159,14 +159,14 @@ async function openSession(machine: Machine, withinMs: number): Promise<Session>
   };
 }
 
-async function read(conversation: Conversation, { name }: Machine): Promise<Outcome> {
+async function read(conversation: LineConnection, { name }: Machine): Promise<Outcome> {
   const elements = await readElements(conversation).catch(() => undefined);
   if (elements !== undefined) return { type: 'ok', machine: name, value: [...elements] };
   const message = 'the connection was lost';
   return { type: 'info', error: { code: 'LEDGER', message }, machine: name };
 }
 
-async function readElements(conversation: Conversation): Promise<readonly number[]> {
+async function readElements(conversation: LineConnection): Promise<readonly number[]> {
   const elements: number[] = [];
   const all = conversation.ask('all', (line) => {
     if (line === 'end') return elements;

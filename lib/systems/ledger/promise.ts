@@ -1,5 +1,5 @@
 import { seconds } from '../../core/duration.ts';
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import {
   between,
   cuttingPower,
@@ -15,7 +15,7 @@ import { set } from '../../workloads/set.ts';
 import { ledger } from './index.ts';
 
 /** The guarantees that its suites verify, and no others. */
-export const ledgerPromise: Promised = {
+export const ledgerPromise: ProductPromise = {
   usual: () => ({
     topology: ledger({ flush: 'before' }),
     workloads: [set({ on: 'ledger', ratePerSecond: 200 })],

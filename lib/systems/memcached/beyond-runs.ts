@@ -1,7 +1,7 @@
-import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
+import { isLess, whyUntestable } from '../../core/beyond-runs.ts';
 
 /** Settings whose effect no run tests. Source: `memcached -h`. */
-export const beyondMemcachedRuns = whyBeyondRuns([
+export const untestedMemcachedSettings = whyUntestable([
   {
     names: /^-M$/,
     why: 'no run fills the cache: with -M a full cache rejects new items, without it the least recently used are evicted',

@@ -1,8 +1,8 @@
-import type { Conversation } from '../../core/conversation.ts';
-import { converse } from '../../core/conversation.ts';
+import type { LineConnection } from '../../core/conversation.ts';
+import { connectLines } from '../../core/conversation.ts';
 import type { Json } from '../../core/history.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Operation, Vocabulary, WorkloadSettings } from '../../core/system.ts';
+import type { DataModel, Operation, WorkloadSettings } from '../../core/system.ts';
 import { openCacheClient, type Task } from './client.ts';
 import { assertKey, assertValueFits } from './limits.ts';
 import { MEMCACHED_PORT } from './port.ts';
@@ -23,7 +23,7 @@ interface Entries {
  * stores it, as an application does. Each entry identifies the operation that wrote it. Entries are
  * not registers: a cache may lose an entry, and only a stale one is wrong.
  */
-export const memcachedCache = (client: MemcachedClient): Vocabulary => ({
+export const memcachedCache = (client: MemcachedClient): DataModel => ({
   prepare: async (machines, settings) => {
     const entries = entriesOf(settings);
     const key = keyOf(entries, entries.keys - 1);
@@ -47,9 +47,9 @@ export const memcachedCache = (client: MemcachedClient): Vocabulary => ({
 
 async function withConnection<T>(
   machine: Machine,
-  use: (connection: Conversation) => Promise<T>,
+  use: (connection: LineConnection) => Promise<T>,
 ): Promise<T> {
-  const connection = await converse(machine, MEMCACHED_PORT, PREPARE_WITHIN_MS);
+  const connection = await connectLines(machine, MEMCACHED_PORT, PREPARE_WITHIN_MS);
   try {
     return await use(connection);
   } finally {
@@ -73,7 +73,7 @@ const versionOf = (value: string): number => Number(value.match(/^(\d+) x*$/)?.[
 function taskOf({ f, value }: Operation, entries: Entries): Task {
   const [number, version] = numbersOf(f, value);
   const key = keyOf(entries, number);
-  const store = (connection: Conversation) => set(connection, key, entryOf(entries, version));
+  const store = (connection: LineConnection) => set(connection, key, entryOf(entries, version));
   switch (f) {
     case 'update':
       return {

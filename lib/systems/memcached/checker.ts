@@ -1,4 +1,4 @@
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 import { standInCertificate } from '../../core/stand-in-certificate.ts';
 import {
   standInFiles,
@@ -54,7 +54,9 @@ function start({ texts, mains }: FilesToCheck): string {
   const variables = lines.filter((line) => SYSCONFIG_LINE.test(line));
   if (variables.length > 0) {
     const values = variables.map((line) =>
-      line.trim().replace(/\s*=\s*(["']?)(.*?)\1$/, (_, __, value: string) => `=${inShell(value)}`),
+      line
+        .trim()
+        .replace(/\s*=\s*(["']?)(.*?)\1$/, (_, __, value: string) => `=${shellQuote(value)}`),
     );
     return [
       'PORT=11211 USER=memcache CACHESIZE=64 MAXCONN=1024',

@@ -1,8 +1,8 @@
-import type { Conversation } from '../../core/conversation.ts';
+import type { LineConnection } from '../../core/conversation.ts';
 import type { Json } from '../../core/history.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Client, LaneOptions, Operation, Outcome } from '../../core/system.ts';
-import { Turns } from '../../core/turns.ts';
+import type { Client, Operation, Outcome, WorkloadClientOptions } from '../../core/system.ts';
+import { FifoLock } from '../../core/turns.ts';
 import { openConnections } from './connections.ts';
 import { classify } from './errors.ts';
 import { hostsFor } from './hosts.ts';
@@ -13,7 +13,7 @@ import type { MemcachedClient } from './settings.ts';
 export interface Task {
   readonly key: string;
   /** Calls `sends` before it sends a value. From then on, the value may have been stored. */
-  execute(connection: Conversation, sends: () => void): Promise<Json | undefined>;
+  execute(connection: LineConnection, sends: () => void): Promise<Json | undefined>;
 }
 
 export interface CacheClientOptions {
@@ -31,21 +31,21 @@ export interface CacheClientOptions {
  */
 export function openCacheClient(
   machines: readonly Machine[],
-  { clock, timeoutMs }: LaneOptions,
+  { clock, timeoutMs }: WorkloadClientOptions,
   { client, taskOf }: CacheClientOptions,
 ): Client {
   const names = machines.map(({ name }) => name);
   const hosts = hostsFor(names, client, clock.now());
   const connections = openConnections(Math.min(client.socketTimeoutMs, timeoutMs));
-  const turns = new Turns();
+  const turns = new FifoLock();
 
   const perform = async ({ key, execute }: Task): Promise<Outcome> => {
     const chosen = hosts.hostFor(key, clock.now());
     const host = machines.find(({ name }) => name === chosen);
-    if (host === undefined) return notAsked('NO_HOST', 'every host is dead');
+    if (host === undefined) return notSent('NO_HOST', 'every host is dead');
     const { name: machine } = host;
     if (!hosts.asks(machine, clock.now())) {
-      return notAsked('HOST_FAILING', `${machine} has failed, and is skipped until the next retry`);
+      return notSent('HOST_FAILING', `${machine} has failed, and is skipped until the next retry`);
     }
     const sent = { value: false };
     try {
@@ -66,7 +66,7 @@ export function openCacheClient(
   return {
     invoke: async (operation) => {
       if (!(await turns.take(clock, timeoutMs))) {
-        return notAsked(
+        return notSent(
           'NOT_SENT',
           'timed out before it was sent: earlier operations took too long',
         );
@@ -81,7 +81,7 @@ export function openCacheClient(
   };
 }
 
-const notAsked = (code: string, message: string): Outcome => ({
+const notSent = (code: string, message: string): Outcome => ({
   type: 'fail',
   error: { code, message },
 });

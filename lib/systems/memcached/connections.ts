@@ -1,5 +1,5 @@
 import { monotonicClock } from '../../core/clock.ts';
-import { type Conversation, converse } from '../../core/conversation.ts';
+import { connectLines, type LineConnection } from '../../core/conversation.ts';
 import type { Host } from '../../core/machine.ts';
 import { within } from '../../core/within.ts';
 import { MEMCACHED_PORT } from './port.ts';
@@ -10,21 +10,21 @@ export interface Connections {
    * Runs `talk` on the connection to a host. Throws if connecting or `talk` exceeds the socket
    * timeout. The connection is then closed, so a late response is discarded.
    */
-  use<T>(host: Host, talk: (connection: Conversation) => Promise<T>): Promise<T>;
+  use<T>(host: Host, talk: (connection: LineConnection) => Promise<T>): Promise<T>;
   close(): void;
 }
 
 export function openConnections(socketTimeoutMs: number): Connections {
-  const open = new Map<string, Conversation>();
+  const open = new Map<string, LineConnection>();
 
   const drop = ({ name }: Host): void => {
     open.get(name)?.close();
     open.delete(name);
   };
-  const connectionTo = async (host: Host): Promise<Conversation> => {
+  const connectionTo = async (host: Host): Promise<LineConnection> => {
     const known = open.get(host.name);
     if (known !== undefined && !known.closed) return known;
-    const made = await converse(host, MEMCACHED_PORT, socketTimeoutMs);
+    const made = await connectLines(host, MEMCACHED_PORT, socketTimeoutMs);
     open.set(host.name, made);
     return made;
   };

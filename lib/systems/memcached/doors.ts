@@ -1,5 +1,5 @@
-import { addressOf, type Door } from '../../core/door.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { addressOf, type ConfiguredListener } from '../../core/door.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 
 const PORT = '11211';
 
@@ -7,7 +7,9 @@ const PORT = '11211';
  * The listeners of memcached. -s disables TCP. -l may be repeated, or list several addresses (main
  * in memcached.c).
  */
-export function memcachedDoors(settings: readonly FoundSetting[]): readonly Door[] {
+export function memcachedListeners(
+  settings: readonly ParsedSetting[],
+): readonly ConfiguredListener[] {
   const socket = lastOf(settings, '-s');
   if (socket !== undefined) return [{ at: [addressOf(socket, socket.value)] }];
   const port = lastOf(settings, '-p')?.value ?? PORT;

@@ -1,17 +1,19 @@
-import { answered } from '../../core/answered.ts';
-import { converse } from '../../core/conversation.ts';
-import type { Effective } from '../../core/effective.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import { responseWithin } from '../../core/answered.ts';
+import { connectLines } from '../../core/conversation.ts';
+import type { EffectiveSettingsSource } from '../../core/effective.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { MEMCACHED_PORT } from './port.ts';
 import { stats } from './protocol.ts';
 
 /** Every server has the same files, so only the first is queried. */
-export const memcachedEffective: Effective = {
+export const memcachedEffective: EffectiveSettingsSource = {
   ask: async ([server], { withinMs }) => {
     if (server === undefined) throw new RangeError('no server to query');
-    const connection = await converse(server, MEMCACHED_PORT, withinMs);
+    const connection = await connectLines(server, MEMCACHED_PORT, withinMs);
     try {
-      return optionLines(await answered(server.name, withinMs, stats(connection, ' settings')));
+      return optionLines(
+        await responseWithin(server.name, withinMs, stats(connection, ' settings')),
+      );
     } finally {
       connection.close();
     }
@@ -27,7 +29,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
 const MEGABYTE = 1024 ** 2;
 
 /** Converts the response to `stats settings` to a memcached.conf. */
-export function optionLines(settings: ReadonlyMap<string, string>): Texts {
+export function optionLines(settings: ReadonlyMap<string, string>): ConfigTexts {
   const bytes = settings.get('maxbytes');
   const lines = [
     ...(bytes === undefined ? [] : [`-m ${Number(bytes) / MEGABYTE}`]),

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../../core/clock.ts';
-import { type Conversation, converse } from '../../core/conversation.ts';
+import { connectLines, type LineConnection } from '../../core/conversation.ts';
 import { HarnessError } from '../../core/errors.ts';
 import { type Machine, serviceOf } from '../../core/machine.ts';
 import { packageFolder } from '../../core/package-folder.ts';
@@ -44,9 +44,9 @@ beforeAll(async () => {
 });
 afterAll(() => kept.disposeAsync());
 
-const vocabulary = memcachedCache(memcachePool);
+const dataModel = memcachedCache(memcachePool);
 const clientOf = (settings: WorkloadSettings = entries): Client =>
-  vocabulary.open(servers, { clock: monotonicClock, lane: 0, timeoutMs: 1_000, settings });
+  dataModel.open(servers, { clock: monotonicClock, lane: 0, timeoutMs: 1_000, settings });
 
 function server(number: 1 | 2): Machine {
   const found = servers[number - 1];
@@ -55,8 +55,8 @@ function server(number: 1 | 2): Machine {
 }
 
 /** Talks to the first server directly. */
-async function directly<T>(talk: (connection: Conversation) => Promise<T>): Promise<T> {
-  const connection = await converse(server(1), MEMCACHED_PORT, WITHIN_MS);
+async function directly<T>(talk: (connection: LineConnection) => Promise<T>): Promise<T> {
+  const connection = await connectLines(server(1), MEMCACHED_PORT, WITHIN_MS);
   try {
     return await talk(connection);
   } finally {
@@ -113,14 +113,14 @@ test.each([
 ])(
   'a workload that exceeds a limit is rejected before it starts: %#',
   async (settings, message, hint) => {
-    const thrown = await vocabulary.prepare(servers, settings).catch((error: unknown) => error);
+    const thrown = await dataModel.prepare(servers, settings).catch((error: unknown) => error);
     expect(thrown).toBeInstanceOf(HarnessError);
     expect(thrown).toMatchObject({ message: expect.stringMatching(message), hint });
   },
 );
 
 test('the limit check of a valid workload leaves no entry behind', async () => {
-  await vocabulary.prepare(servers, { ...entries, keyPrefix: 'tried/', valueBytes: 1_000_000 });
+  await dataModel.prepare(servers, { ...entries, keyPrefix: 'tried/', valueBytes: 1_000_000 });
   expect(await directly((connection) => get(connection, 'tried/24'))).toBeUndefined();
 });
 

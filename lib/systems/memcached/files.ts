@@ -1,25 +1,25 @@
-import { type FileKind, ownedNames } from '../../core/file-kind.ts';
+import { type FileKind, hostSpecificNames } from '../../core/file-kind.ts';
 import { lastOf } from '../../core/found-setting.ts';
-import { beyondMemcachedRuns } from './beyond-runs.ts';
+import { untestedMemcachedSettings } from './beyond-runs.ts';
 import { memcachedChecker } from './checker.ts';
-import { memcachedDoors } from './doors.ts';
+import { memcachedListeners } from './doors.ts';
 import { itemSizeCaveats } from './item-size.ts';
 import { memcachedNames } from './known-names.ts';
-import { lostLines } from './lost-lines.ts';
-import { newLocks } from './new-locks.ts';
+import { ignoredLines } from './lost-lines.ts';
+import { newAuthWarnings } from './new-locks.ts';
 import { readMemcachedFiles } from './read-options.ts';
-import { strayWords } from './stray-words.ts';
+import { strayValueWarnings } from './stray-words.ts';
 import { translateOptions } from './translate-options.ts';
 import { memcachedValues } from './value-kinds.ts';
 
-const byName = ownedNames(
+const byName = hostSpecificNames(
   ...['-l', '-p', '-U', '-s', '-a', '-u', '-d', '-P', 'logfile', '-v'],
   // The clients of a run connect from another machine, without a password or TLS.
   ...['-S', '-Y', '-Z'],
 );
 
 /** Certificates are options of -o. */
-const ofSite: FileKind['owned'] = (setting) => {
+const hostSpecific: FileKind['owned'] = (setting) => {
   const [, name, value = ''] = /^(ssl_\w+)(?:=(.*))?$/.exec(setting.value) ?? [];
   return setting.name === '-o' && name !== undefined
     ? { key: `-o ${name}`, value }
@@ -32,27 +32,27 @@ const memcached: FileKind = {
   harmless: ['logfile', '-P'],
   read: readMemcachedFiles,
   values: memcachedValues,
-  beyondRuns: beyondMemcachedRuns,
+  untestable: untestedMemcachedSettings,
   names: memcachedNames,
   caveats: (settings, texts, { before }) => [
-    ...newLocks(settings, before),
+    ...newAuthWarnings(settings, before),
     ...itemSizeCaveats(settings),
-    ...lostLines(settings),
-    ...strayWords(settings, texts),
+    ...ignoredLines(settings),
+    ...strayValueWarnings(settings, texts),
   ],
   // An option without a value is stored with its own letter as the value.
   inWords: ({ name, value }) => (name === `-${value}` ? 'on' : undefined),
-  doors: memcachedDoors,
+  listeners: memcachedListeners,
   port: (settings) => lastOf(settings, '-p')?.value ?? '11211',
   inFolder: /^memcached(-[^/]+)?\.conf$/,
   alone: /^memcached(-[^/]+)?\.conf$/,
   // Red Hat's file, which its unit turns into a command line.
   deployed: (path) => (/^(sysconfig\/)?memcached$/.test(path) ? 'memcached.conf' : undefined),
-  telltale: /^(-[a-zA-Z]\b|(CACHESIZE|MAXCONN)\s*=)/m,
+  signature: /^(-[a-zA-Z]\b|(CACHESIZE|MAXCONN)\s*=)/m,
   settingsAreLines: true,
-  settingsAreAll: true,
-  translate: (text, own) => translateOptions(text, own, ofSite),
-  owned: ofSite,
+  settingsAreComplete: true,
+  translate: (text, own) => translateOptions(text, own, hostSpecific),
+  owned: hostSpecific,
 };
 
 export const memcachedFiles: readonly FileKind[] = [memcached];

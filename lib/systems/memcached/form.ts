@@ -1,4 +1,4 @@
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -20,7 +20,7 @@ export async function formMemcached(
   options: FormOptions,
 ): Promise<void> {
   const services = servicesOf(machines, MEMCACHED, [MEMCACHED]);
-  await allEnded(services.map(startUnlessRunning));
+  await allAfterSettled(services.map(startUnlessRunning));
   options.progress(`waiting for ${machines.length} memcached servers to respond`);
   await untilRedundant(
     'every memcached responds',
@@ -35,7 +35,7 @@ export async function stopMemcached(
   { progress }: FormOptions,
 ): Promise<void> {
   progress('stopping every memcached');
-  await allEnded(
+  await allAfterSettled(
     servicesOf(machines, MEMCACHED, [MEMCACHED]).map((service) =>
       stopIfRunning(service, STOP_WITHIN_MS),
     ),

@@ -40,7 +40,7 @@ export function removeDeadHosts(
 ): Hosts {
   const failing = new Map<string, Failing>();
   const dead = new Map<string, number>();
-  let lookedAt = openedAt;
+  let checkedAt = openedAt;
 
   const remove = (host: string, now: number): void => {
     failing.delete(host);
@@ -48,8 +48,8 @@ export function removeDeadHosts(
     if (allDead === 'asks-all-again' && dead.size === all.length) dead.clear();
   };
   const bringBack = (now: number): void => {
-    if (dead.size === 0 || now - lookedAt <= deadTimeoutMs) return;
-    lookedAt = now;
+    if (dead.size === 0 || now - checkedAt <= deadTimeoutMs) return;
+    checkedAt = now;
     for (const [host, since] of dead) if (now - since > deadTimeoutMs) dead.delete(host);
   };
 

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { leadingNumber } from '../../core/value-kind.ts';
 
 const MIB = 1_048_576;
@@ -10,7 +10,7 @@ const DEFAULT_MEMORY = 64;
 /**
  * Warns if memcached would exit with "Cannot set item size limit higher than 1/2 of memory max".
  */
-export function itemSizeCaveats(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function itemSizeCaveats(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const size = lastOf(settings, '-I');
   const memory = lastOf(settings, '-m');
   // Another file may set the memory limit.

@@ -1,4 +1,4 @@
-import type { Conversation } from '../../core/conversation.ts';
+import type { LineConnection } from '../../core/conversation.ts';
 import { messageOf, UsageError } from '../../core/errors.ts';
 import { remove, set, stats } from './protocol.ts';
 
@@ -26,7 +26,7 @@ export function assertKey(key: string): void {
  * removes it.
  */
 export async function assertValueFits(
-  connection: Conversation,
+  connection: LineConnection,
   { name, key, value }: { readonly name: string; readonly key: string; readonly value: string },
 ): Promise<void> {
   const most = (await stats(connection, ' settings')).get('item_size_max') ?? 'unknown';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { lostLines } from './lost-lines.ts';
+import { ignoredLines } from './lost-lines.ts';
 import { readMemcachedFiles } from './read-options.ts';
 
 const found = (text: string) =>
-  lostLines(readMemcachedFiles(new Map([['memcached.conf', text]])).settings);
+  ignoredLines(readMemcachedFiles(new Map([['memcached.conf', text]])).settings);
 
 test('a command line in place of options is reported', () => {
   expect(found('/usr/bin/memcached -m 512 -c 4096')).toHaveLength(1);

@@ -1,11 +1,11 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /**
  * Warns about lines that never reach memcached. Debian's systemd-memcached-wrapper ignores lines
  * that do not start with -.
  */
-export const lostLines = (settings: readonly FoundSetting[]): readonly Caveat[] =>
+export const ignoredLines = (settings: readonly ParsedSetting[]): readonly Caveat[] =>
   settings
     .filter(({ name }) => !name.startsWith('-') && name !== 'logfile')
     .map((setting) => ({

@@ -1,24 +1,27 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { readMemcachedFiles } from './read-options.ts';
 
 /**
  * What each option requires of every client (`memcached -h`). A server without the option does not
  * support it.
  */
-const LOCKS = { '-S': 'log in by SASL', '-Y': 'log in', '-Z': 'use TLS' };
+const CLIENT_REQUIREMENTS = { '-S': 'log in by SASL', '-Y': 'log in', '-Z': 'use TLS' };
 
 /** Warns about newly added authentication or TLS, which locks out all existing clients. */
-export function newLocks(
-  settings: readonly FoundSetting[],
-  before: Texts = new Map(),
+export function newAuthWarnings(
+  settings: readonly ParsedSetting[],
+  before: ConfigTexts = new Map(),
 ): readonly Caveat[] {
   if (before.size === 0) return [];
   const today = readMemcachedFiles(before).settings;
-  const hasPlainDoor = settings.some(({ name, value }) => name === '-l' && /\bnotls:/.test(value));
-  return Object.entries(LOCKS).flatMap(([name, demand]): readonly Caveat[] => {
+  const hasPlainListener = settings.some(
+    ({ name, value }) => name === '-l' && /\bnotls:/.test(value),
+  );
+  return Object.entries(CLIENT_REQUIREMENTS).flatMap(([name, demand]): readonly Caveat[] => {
     const setting = lastOf(settings, name);
-    if (setting === undefined || lastOf(today, name) || (name === '-Z' && hasPlainDoor)) return [];
+    if (setting === undefined || lastOf(today, name) || (name === '-Z' && hasPlainListener))
+      return [];
     const words = `memcached rejects all existing clients with ${name}: each must be changed to ${demand} at the same time`;
     return [{ setting, words, stops: true }];
   });

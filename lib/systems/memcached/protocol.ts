@@ -1,4 +1,4 @@
-import type { Conversation } from '../../core/conversation.ts';
+import type { LineConnection } from '../../core/conversation.ts';
 
 /** An error line from the server. The connection is unusable afterwards. */
 export class Refused extends Error {
@@ -9,7 +9,7 @@ export class Refused extends Error {
 }
 
 /** The value of a key, or undefined if it is missing. Values must not contain line breaks. */
-export async function get(connection: Conversation, key: string): Promise<string | undefined> {
+export async function get(connection: LineConnection, key: string): Promise<string | undefined> {
   let found: string | undefined;
   let awaitsValue = false;
   const answer = await connection.ask(`get ${key}\r`, (line) => {
@@ -27,14 +27,14 @@ export async function get(connection: Conversation, key: string): Promise<string
 }
 
 /** Stores a value without expiry. It must not contain line breaks. */
-export const set = (connection: Conversation, key: string, value: string): Promise<true> =>
+export const set = (connection: LineConnection, key: string, value: string): Promise<true> =>
   connection.ask(`set ${key} 0 0 ${Buffer.byteLength(value)}\r\n${value}\r`, (line) => {
     if (line === 'STORED') return true;
     throw new Refused(line);
   });
 
 /** Whether there was something to remove. */
-export const remove = (connection: Conversation, key: string): Promise<boolean> =>
+export const remove = (connection: LineConnection, key: string): Promise<boolean> =>
   connection.ask(`delete ${key}\r`, (line) => {
     if (line === 'DELETED') return true;
     if (line === 'NOT_FOUND') return false;
@@ -43,7 +43,7 @@ export const remove = (connection: Conversation, key: string): Promise<boolean> 
 
 /** A server's statistics or settings. */
 export async function stats(
-  connection: Conversation,
+  connection: LineConnection,
   about: '' | ' settings' = '',
 ): Promise<ReadonlyMap<string, string>> {
   const facts = new Map<string, string>();

@@ -1,4 +1,4 @@
-import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedConfig, ParsedSetting } from '../../core/found-setting.ts';
 
 /** The long options of memcached 1.6, and their short forms. */
 export const LONG: Readonly<Record<string, string>> = {
@@ -29,7 +29,7 @@ export const SYSCONFIG_LINE: RegExp = /^\s*(PORT|USER|MAXCONN|CACHESIZE|OPTIONS)
  * its start script reads it) and Red Hat's (NAME="value"). For most repeated options, the last one
  * wins.
  */
-export function readMemcachedFiles(texts: Texts): Reading {
+export function readMemcachedFiles(texts: ConfigTexts): ParsedConfig {
   const further = [...texts.keys()].filter((name) => /^memcached-[^/]*\.conf$/.test(name));
   const files = ['memcached.conf', ...further.toSorted()];
   const settings = files.flatMap((file) => {
@@ -37,22 +37,22 @@ export function readMemcachedFiles(texts: Texts): Reading {
     // Red Hat's unit passes OPTIONS last, wherever it is in the file, so it overrides the other
     // variables.
     const last = lines.findLastIndex((line) => SYSCONFIG_LINE.exec(line)?.[1] === 'OPTIONS');
-    const counting = saidIn(lines[last] ?? '').map(({ name }) => name);
+    const counting = optionsOfLine(lines[last] ?? '').map(({ name }) => name);
     return lines.flatMap((line, index) => {
       const isOverruled = ({ written, name }: Option) =>
         written in SYSCONFIG && counting.includes(name);
       if (SYSCONFIG_LINE.exec(line)?.[1] === 'OPTIONS' && index !== last) return [];
-      return saidIn(line)
+      return optionsOfLine(line)
         .filter((option) => !isOverruled(option))
-        .map((option): FoundSetting => ({ file, line: index + 1, section: '', ...option }));
+        .map((option): ParsedSetting => ({ file, line: index + 1, section: '', ...option }));
     });
   });
   return { settings, notUnderstood: [] };
 }
 
-type Option = Pick<FoundSetting, 'written' | 'name' | 'value' | 'adds'>;
+type Option = Pick<ParsedSetting, 'written' | 'name' | 'value' | 'adds'>;
 
-function saidIn(line: string): readonly Option[] {
+function optionsOfLine(line: string): readonly Option[] {
   const [, variable = '', quoted = ''] = SYSCONFIG_LINE.exec(line) ?? [];
   const value = wordsOf(quoted).join(' ');
   const name = SYSCONFIG[variable];

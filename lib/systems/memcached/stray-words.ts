@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 
 /** An option that takes no value, followed by a word that is not shell syntax. */
 const STRAY = /(?:^|[\s"'=])(-[hivkMCLSFXWdrAVZ])[ \t]+(?!-)[\w.]+(?=$|[\s"'])/;
@@ -11,7 +11,10 @@ const MEANT = /^-[mcsad]$/;
  * Warns about a value after an option that takes none. memcached applies the option and ignores the
  * value (getopt_long).
  */
-export const strayWords = (settings: readonly FoundSetting[], texts: Texts): readonly Caveat[] =>
+export const strayValueWarnings = (
+  settings: readonly ParsedSetting[],
+  texts: ConfigTexts,
+): readonly Caveat[] =>
   settings.flatMap((setting) => {
     const line = (texts.get(setting.file)?.split('\n')[setting.line - 1] ?? '').replace(/#.*/, '');
     const [, option] = STRAY.exec(line) ?? [];

@@ -1,5 +1,5 @@
-import type { ChangedLine, FileKind, ForAll } from '../../core/file-kind.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ChangedLine, FileKind, TranslatedFile } from '../../core/file-kind.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { optionWords, readMemcachedFiles, SYSCONFIG_LINE } from './read-options.ts';
 
 /**
@@ -7,22 +7,28 @@ import { optionWords, readMemcachedFiles, SYSCONFIG_LINE } from './read-options.
  * are taken out of a line in any spelling (`-p 11212`, `-p11212`, `--port=11212`). The other
  * options in the line stay.
  */
-export function translateOptions(text: string, own: Texts, ofSite: FileKind['owned']): ForAll {
+export function translateOptions(
+  text: string,
+  own: ConfigTexts,
+  hostSpecific: FileKind['owned'],
+): TranslatedFile {
   const { settings } = readMemcachedFiles(new Map([['memcached.conf', text]]));
   const meant = new Map(
-    readMemcachedFiles(own).settings.map((setting) => [ofSite(setting)?.key, setting] as const),
+    readMemcachedFiles(own).settings.map(
+      (setting) => [hostSpecific(setting)?.key, setting] as const,
+    ),
   );
   const changed: ChangedLine[] = [];
-  const translated = (setting: FoundSetting): readonly string[] => {
-    const site = ofSite(setting);
-    const ours = site && meant.get(site.key);
-    if (site === undefined || ours?.value === site.value) return [optionWords(setting)];
-    changed.push({ ...site, line: setting.line, ...(ours && { becomes: ours.value }) });
+  const translated = (setting: ParsedSetting): readonly string[] => {
+    const owned = hostSpecific(setting);
+    const ours = owned && meant.get(owned.key);
+    if (owned === undefined || ours?.value === owned.value) return [optionWords(setting)];
+    changed.push({ ...owned, line: setting.line, ...(ours && { becomes: ours.value }) });
     return ours === undefined ? [] : [optionWords(ours)];
   };
   const lines = text.split('\n').map((line, index) => {
     const options = settings.filter((one) => one.line === index + 1);
-    return SYSCONFIG_LINE.test(line) || options.some((one) => ofSite(one) !== undefined)
+    return SYSCONFIG_LINE.test(line) || options.some((one) => hostSpecific(one) !== undefined)
       ? options.flatMap(translated).join(' ')
       : line;
   });

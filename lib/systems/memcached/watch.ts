@@ -1,5 +1,5 @@
 import { monotonicClock } from '../../core/clock.ts';
-import { type Conversation, converse } from '../../core/conversation.ts';
+import { connectLines, type LineConnection } from '../../core/conversation.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { Observation, Watcher } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
@@ -13,14 +13,14 @@ const CONNECT_WITHIN_MS = 400;
 
 /** Polls one server with `stats`. Servers have no role, because nothing is replicated. */
 export function watchMemcached(machine: Machine): Watcher {
-  let connection: Conversation | undefined;
+  let connection: LineConnection | undefined;
   const drop = () => {
     connection?.close();
     connection = undefined;
   };
   const ask = async (): Promise<ReadonlyMap<string, string>> => {
     if (connection === undefined || connection.closed) {
-      connection = await converse(machine, MEMCACHED_PORT, CONNECT_WITHIN_MS);
+      connection = await connectLines(machine, MEMCACHED_PORT, CONNECT_WITHIN_MS);
     }
     return stats(connection);
   };

@@ -1,4 +1,4 @@
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -20,7 +20,7 @@ export async function formMessaging(
   options: FormOptions,
 ): Promise<void> {
   const services = servicesOf(machines, MESSAGING, ['server', 'callers']);
-  await allEnded(services.map(startUnlessRunning));
+  await allAfterSettled(services.map(startUnlessRunning));
   options.progress('waiting for the RPC servers');
   await untilRedundant(
     'every RPC server replies to a ping',
@@ -37,7 +37,7 @@ export async function stopMessaging(
 ): Promise<void> {
   for (const name of ['callers', 'server']) {
     progress(`stopping every ${name}`);
-    await allEnded(
+    await allAfterSettled(
       servicesOf(machines, MESSAGING, [name]).map((service) =>
         stopIfRunning(service, STOP_WITHIN_MS),
       ),

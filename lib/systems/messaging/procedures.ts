@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { askGateway, askOnce } from '../../core/gateway.ts';
-import { openGatewayLane } from '../../core/gateway-lane.ts';
+import { requestGateway, requestOnce } from '../../core/gateway.ts';
+import { openGatewayClient } from '../../core/gateway-lane.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Vocabulary } from '../../core/system.ts';
+import type { DataModel } from '../../core/system.ts';
 import { classify } from './errors.ts';
 import { CALLERS, LINES_PORT } from './names.ts';
 
@@ -17,30 +17,30 @@ const doneSchema = z.object({ done: z.array(z.int()) });
  * server, `cast` sends to any server and `fanout` to all. Each client always calls the same server,
  * by name.
  */
-export function messagingProcedures(): Vocabulary {
+export function messagingProcedures(): DataModel {
   return {
     keeps: (machine) => machine !== CALLERS,
     prepare: async () => undefined,
     open: (machines, { clock, lane: caller, timeoutMs }) => {
       const server = serverOf(machines, caller);
-      return openGatewayLane({
+      return openGatewayClient({
         ...{ clock, timeoutMs, classify },
         gateway: callersAmong(machines),
         port: LINES_PORT,
         carryOut: async (conversation, { f, value: number }) => {
           const question = { do: f, caller, number };
           if (f !== 'call') {
-            await askGateway(conversation, question, sentSchema);
+            await requestGateway(conversation, question, sentSchema);
             return undefined;
           }
           const call = { ...question, server, seconds: timeoutMs / 1_000 };
-          return (await askGateway(conversation, call, callSchema)).server;
+          return (await requestGateway(conversation, call, callSchema)).server;
         },
       });
     },
     readAll: async (machine) => {
       const how = { port: LINES_PORT, withinMs: READ_WITHIN_MS };
-      return (await askOnce(machine, { do: 'done' }, doneSchema, how)).done;
+      return (await requestOnce(machine, { do: 'done' }, doneSchema, how)).done;
     },
   };
 }

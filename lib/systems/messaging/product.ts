@@ -5,5 +5,5 @@ import { MESSAGING } from './names.ts';
 export const messagingProduct: Product = {
   name: MESSAGING,
   topology: messaging,
-  processor: { underLoadPercent: 63 },
+  cpu: { underLoadPercent: 63 },
 };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type GatewayLine, openGatewayLine } from '../../core/gateway-line.ts';
+import { type GatewayConnection, openGatewayConnection } from '../../core/gateway-line.ts';
 import type { Host, Machine } from '../../core/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
 import { CALLERS, LINES_PORT } from './names.ts';
@@ -33,7 +33,7 @@ export function watchMessaging(machine: Machine, all: readonly Machine[]): Watch
       if (machine === callers) {
         const pongs = await asked.ask({ do: 'pongs' }, pongsSchema);
         if (pongs === undefined) return unreachable;
-        return { ...reachable(machine), state: { answered: hears(pongs) } };
+        return { ...reachable(machine), state: { answered: receivesEcho(pongs) } };
       }
       const [state, pongs] = await Promise.all([
         own.ask({ do: 'state' }, stateSchema),
@@ -56,7 +56,7 @@ const reachable = ({ name }: Host): Observation => ({
 });
 
 /** Whether the callers receive their own echo through the broker. */
-const hears = ({ echo }: Pongs): boolean => isFresh(echo);
+const receivesEcho = ({ echo }: Pongs): boolean => isFresh(echo);
 
 /**
  * Whether a server replies to pings. Null (unknown) if the callers do not even receive their own
@@ -65,13 +65,14 @@ const hears = ({ echo }: Pongs): boolean => isFresh(echo);
 export function answersOf(server: string, pongs: Pongs | undefined): boolean | null {
   if (pongs === undefined) return null;
   const answers = isFresh(pongs.servers[server] ?? null);
-  return answers || hears(pongs) ? answers : null;
+  return answers || receivesEcho(pongs) ? answers : null;
 }
 
 const isFresh = (secondsAgo: number | null): boolean =>
   secondsAgo !== null && secondsAgo < SILENT_AFTER_S;
 
-const openLine = (host: Host): GatewayLine => openGatewayLine(host, LINES_PORT, ANSWER_WITHIN_MS);
+const openLine = (host: Host): GatewayConnection =>
+  openGatewayConnection(host, LINES_PORT, ANSWER_WITHIN_MS);
 
 /** Redundancy is full if every server replies to pings, and the callers receive their echo. */
 export function messagingRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {

@@ -1,5 +1,5 @@
 import type { Host } from '../../core/machine.ts';
-import type { Ground } from './ground.ts';
+import type { Infrastructure } from './ground.ts';
 
 const KEYSTONE_PORT = 5_000;
 
@@ -7,7 +7,7 @@ const KEYSTONE_PORT = 5_000;
 export function environmentOf(
   { name, port }: { readonly name: string; readonly port: number },
   self: Host,
-  { api, database }: Ground,
+  { api, database }: Infrastructure,
 ): Readonly<Record<string, string>> {
   const [project] = name.split('-');
   const keystone = `http://${api(self)}:${KEYSTONE_PORT}/v3`;

@@ -1,9 +1,9 @@
 import type { Clock } from '../../core/clock.ts';
-import type { Kind, Thing } from './kinds/kind.ts';
+import type { Resource, ResourceKind } from './kinds/kind.ts';
 import type { User } from './user.ts';
 
 const STILL_FOR_MS = 10_000;
-const LOOK_EVERY_MS = 2_000;
+const POLL_EVERY_MS = 2_000;
 const SETTLE_WITHIN_MS = 120_000;
 
 /**
@@ -12,9 +12,9 @@ const SETTLE_WITHIN_MS = 120_000;
  * time, after the restart.
  */
 export function finalLists(
-  kind: Kind,
+  kind: ResourceKind,
   clock: Clock,
-): (machine: string, user: User) => Promise<readonly Thing[]> {
+): (machine: string, user: User) => Promise<readonly Resource[]> {
   let last = { waiting: '', since: 0, listedBy: new Set<string>() };
   return async (machine, user) => {
     const giveUpAt = clock.now() + SETTLE_WITHIN_MS;
@@ -30,7 +30,7 @@ export function finalLists(
         last.listedBy.add(machine);
         return things;
       }
-      await clock.sleep(LOOK_EVERY_MS);
+      await clock.sleep(POLL_EVERY_MS);
     }
     throw new Error(
       `requests to ${kind.api.name} were still in progress after ${SETTLE_WITHIN_MS / 1_000} s`,

@@ -1,9 +1,9 @@
 import { monotonicClock as clock } from '../../core/clock.ts';
 import { HarnessError, messageOf } from '../../core/errors.ts';
-import { eventually, type Look } from '../../core/eventually.ts';
+import { eventually, type PollResult } from '../../core/eventually.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Ground } from './ground.ts';
-import { DONE, type Kind, type Thing } from './kinds/kind.ts';
+import type { Infrastructure } from './ground.ts';
+import { DONE, type Resource, type ResourceKind } from './kinds/kind.ts';
 import { openUser, type User } from './user.ts';
 
 /** The first request to a process takes seconds. */
@@ -12,18 +12,18 @@ const withinMs = 60_000;
 const hint = 'See the logs of that OpenStack project in the folder of this run.';
 
 /** A user with a long timeout, at the virtual IP of the APIs. */
-export const firstUser = (machine: Host, { api, logIn }: Ground): User =>
+export const firstUser = (machine: Host, { api, logIn }: Infrastructure): User =>
   openUser({ address: api(machine), withinMs, logIn: () => logIn(api(machine), withinMs) });
 
 /**
  * Creates a resource and its prerequisites before the load starts. Throws if that does not
  * complete.
  */
-export async function firstOrder(name: string, kind: Kind, user: User): Promise<Thing> {
+export async function firstOrder(name: string, kind: ResourceKind, user: User): Promise<Resource> {
   try {
     await kind.prepare?.(user);
     const thing = await kind.order(user, name);
-    const look = async (): Promise<Look<string>> => {
+    const look = async (): Promise<PollResult<string>> => {
       const state = await kind.stateOf(user, thing).catch(messageOf);
       return kind.underWay.includes(state) ? { state } : { done: state };
     };

@@ -1,6 +1,6 @@
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import { HarnessError } from '../../core/errors.ts';
-import type { Look } from '../../core/eventually.ts';
+import type { PollResult } from '../../core/eventually.ts';
 import { servicesOf, startUnlessRunning, stopIfRunning, whileRunning } from '../../core/forming.ts';
 import { lastException } from '../../core/last-exception.ts';
 import type { Host, Machine } from '../../core/machine.ts';
@@ -21,16 +21,16 @@ export async function formDaemon(
   options: FormOptions,
 ): Promise<void> {
   const services = servicesOf(machines, name, [name]);
-  await allEnded(services.map(startUnlessRunning));
+  await allAfterSettled(services.map(startUnlessRunning));
   options.progress(`waiting for ${name}`);
-  const look = async (): Promise<Look<true>> => {
+  const look = async (): Promise<PollResult<true>> => {
     const reached = await Promise.all(services.map((service) => service.reach()));
     const closed = services.filter((_, index) => reached[index] !== 'accepts');
     return closed.length === 0
       ? { done: true }
       : { state: `not on ${closed.map(({ machine }) => machine).join(', ')}` };
   };
-  await whileRunning(`${name} accepts`, look, { ...patience(options), services });
+  await whileRunning(`${name} accepts`, look, { ...waitOptions(options), services });
 }
 
 /**
@@ -46,14 +46,14 @@ export async function untilServedAt(
   const services = servicesOf(machines, daemon.name, [daemon.name]);
   const own = machines.map(({ address }) => address);
   for (const address of new Set([...own, ...machines.map(addressOfAll)])) {
-    const look = async (): Promise<Look<true>> =>
+    const look = async (): Promise<PollResult<true>> =>
       (await listsVersions(address, daemon)) ? { done: true } : { state: 'no list of versions' };
     const what = `${daemon.name} responds at ${address}`;
-    await whileRunning(what, look, { ...patience(options), services });
+    await whileRunning(what, look, { ...waitOptions(options), services });
   }
 }
 
-const patience = (options: FormOptions) => ({
+const waitOptions = (options: FormOptions) => ({
   ...options,
   ...{ withinMs: FORM_WITHIN_MS, everyMs: 500, assertAlive },
 });
@@ -77,7 +77,7 @@ export async function stopDaemon(
   { progress }: FormOptions,
 ): Promise<void> {
   progress(`stopping ${name}`);
-  await allEnded(
+  await allAfterSettled(
     servicesOf(machines, name, [name]).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
   );
 }

@@ -1,7 +1,7 @@
 import type { Host } from '../../core/machine.ts';
 
 /** The other systems that the OpenStack services depend on, as seen from a machine. */
-export interface Ground {
+export interface Infrastructure {
   /** The systems that must be formed first. */
   readonly systems: readonly string[];
   /** The system that carries RPC messages. */

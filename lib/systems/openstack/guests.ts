@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { codeOf } from '../../core/errors.ts';
-import { askOnce } from '../../core/gateway.ts';
+import { requestOnce } from '../../core/gateway.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Outcome, Vocabulary } from '../../core/system.ts';
+import type { DataModel, Outcome } from '../../core/system.ts';
 import { cinderApi, HYPERVISOR, HYPERVISOR_PORT } from './daemons.ts';
 import { firstOrder, firstUser } from './first-order.ts';
-import type { Ground } from './ground.ts';
+import type { Infrastructure } from './ground.ts';
 import { serversWith } from './kinds/servers.ts';
 import { volumes } from './kinds/volumes.ts';
 import type { User } from './user.ts';
@@ -17,7 +17,7 @@ const stateSchema = z.object({ guests: z.array(z.object({ name: z.string(), disk
  * which of them it runs. Nova is not used for this, because it reports a server on a powered-off
  * host as ACTIVE.
  */
-export const openstackGuests = (ground: Ground): Vocabulary => ({
+export const openstackGuests = (ground: Infrastructure): DataModel => ({
   prepare: async (hosts, { disk }) => {
     for (const host of hosts) {
       const user = firstUser(host, ground);
@@ -62,9 +62,9 @@ async function visit(
   const running = said.flatMap((guests = []) => guests.filter(({ name }) => names.includes(name)));
   const silent = hosts.filter((_, index) => said[index] === undefined).map(({ name }) => name);
   const value = { running, silent };
-  const away = names.filter((name) => !running.some((guest) => guest.name === name));
-  if (away.length === 0) return { type: 'ok', machine: HYPERVISOR, value };
-  const message = `no responding host runs ${away.join(', ')}`;
+  const missing = names.filter((name) => !running.some((guest) => guest.name === name));
+  if (missing.length === 0) return { type: 'ok', machine: HYPERVISOR, value };
+  const message = `no responding host runs ${missing.join(', ')}`;
   return { type: 'fail', value, error: { code: 'NOT_RUNNING', message } };
 }
 
@@ -73,7 +73,7 @@ async function visit(
  * running.
  */
 const guestsOn = (host: Host, withinMs: number) =>
-  askOnce(host, { do: 'state' }, stateSchema, { port: HYPERVISOR_PORT, withinMs }).then(
+  requestOnce(host, { do: 'state' }, stateSchema, { port: HYPERVISOR_PORT, withinMs }).then(
     ({ guests }) => guests.map((guest) => ({ ...guest, host: host.name })),
     (thrown: unknown) => (codeOf(thrown) === 'ECONNREFUSED' ? [] : undefined),
   );

@@ -12,7 +12,7 @@ import {
   masakari,
 } from './daemons.ts';
 import { environmentOf } from './environment.ts';
-import type { Ground } from './ground.ts';
+import type { Infrastructure } from './ground.ts';
 import { openstackSystems } from './systems.ts';
 
 export const OPENSTACK = 'openstack';
@@ -21,7 +21,7 @@ export interface OpenstackOptions {
   readonly controllers: number;
   /** Folders whose files override fixtures/openstack. */
   readonly overlays: readonly string[];
-  readonly ground: Ground;
+  readonly ground: Infrastructure;
   /** What evacuates the servers of an unresponsive compute host. */
   readonly instanceHa: 'none' | 'evacuate' | 'masakari';
 }

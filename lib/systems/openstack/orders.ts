@@ -1,10 +1,10 @@
 import { monotonicClock } from '../../core/clock.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Vocabulary } from '../../core/system.ts';
+import type { DataModel } from '../../core/system.ts';
 import { finalLists } from './final-lists.ts';
 import { firstOrder, firstUser } from './first-order.ts';
-import type { Ground } from './ground.ts';
-import type { Kind } from './kinds/kind.ts';
+import type { Infrastructure } from './ground.ts';
+import type { ResourceKind } from './kinds/kind.ts';
 import { placeOrder } from './place-order.ts';
 import { openUser, type User } from './user.ts';
 
@@ -14,7 +14,7 @@ const ANSWER_WITHIN_MS = 20_000;
 /**
  * The data model `orders`, for one kind of resource. Order 7 creates a resource named `order-7`.
  */
-export function openstackOrders(kind: Kind, ground: Ground): Vocabulary {
+export function openstackOrders(kind: ResourceKind, ground: Infrastructure): DataModel {
   const { api, logIn } = ground;
   const userAt = (address: string, machine: Host, withinMs: number): User =>
     openUser({ address, withinMs, logIn: () => logIn(api(machine), withinMs) });

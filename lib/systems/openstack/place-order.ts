@@ -1,15 +1,15 @@
 import type { Clock } from '../../core/clock.ts';
 import { codeOf, messageOf } from '../../core/errors.ts';
 import type { Outcome } from '../../core/system.ts';
-import { DONE, type Kind, type Thing } from './kinds/kind.ts';
-import { Refusal } from './refusal.ts';
+import { DONE, type Resource, type ResourceKind } from './kinds/kind.ts';
+import { RequestError } from './refusal.ts';
 import type { User } from './user.ts';
 
 /** How often a user polls for completion. Each poll costs an API a tenth of a second. */
-const LOOK_EVERY_MS = 1_000;
+const POLL_EVERY_MS = 1_000;
 
 export interface OrderOptions {
-  readonly kind: Kind;
+  readonly kind: ResourceKind;
   readonly user: User;
   readonly clock: Clock;
   /** No poll starts after this time. */
@@ -24,11 +24,11 @@ export async function placeOrder(name: string, options: OrderOptions): Promise<O
   const { kind, user, clock, timeoutMs } = options;
   const machine = kind.api.name;
   const askedAt = clock.now();
-  let thing: Thing;
+  let thing: Resource;
   try {
     thing = await kind.order(user, name);
   } catch (thrown) {
-    const type = thrown instanceof Refusal ? thrown.type : 'info';
+    const type = thrown instanceof RequestError ? thrown.type : 'info';
     return { type, machine, error: { code: codeOf(thrown), message: messageOf(thrown) } };
   }
   const value = { acceptedAfterMs: Math.round(clock.now() - askedAt) };
@@ -40,14 +40,14 @@ export async function placeOrder(name: string, options: OrderOptions): Promise<O
 
 /** The last state of the resource, and the error of the last poll if it failed. */
 async function endOf(
-  thing: Thing,
+  thing: Resource,
   giveUpAt: number,
   { kind, user, clock }: OrderOptions,
 ): Promise<{ readonly state: string; readonly trouble: string | undefined }> {
   let { state } = thing;
   let trouble: string | undefined;
-  while (kind.underWay.includes(state) && clock.now() + LOOK_EVERY_MS < giveUpAt) {
-    await clock.sleep(LOOK_EVERY_MS);
+  while (kind.underWay.includes(state) && clock.now() + POLL_EVERY_MS < giveUpAt) {
+    await clock.sleep(POLL_EVERY_MS);
     try {
       state = await kind.stateOf(user, thing);
       trouble = undefined;

@@ -1,7 +1,7 @@
 import type { Observation, Redundancy } from '../../core/system.ts';
 
 /** Redundancy is full if every instance is reachable, and every RPC service replies to pings. */
-export function allAnswer(observations: ReadonlyMap<string, Observation>): Redundancy {
+export function openstackRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const silent = [...observations].flatMap(([name, { reachable, answers = true }]) => {
     if (!reachable) return [`${name} (gone)`];
     return answers === true ? [] : [`${name} (${answers === null ? 'not known' : 'running'})`];

@@ -1,12 +1,12 @@
-import type { HttpAnswer } from '../../core/http.ts';
+import type { HttpResponse } from '../../core/http.ts';
 import { shortLine } from '../../core/short-line.ts';
 
 /** An unsuccessful request. Its type is `fail` if it definitely had no effect. */
-export class Refusal extends Error {
+export class RequestError extends Error {
   readonly type: 'fail' | 'info';
   readonly code: string;
 
-  constructor(type: Refusal['type'], code: string, message: string) {
+  constructor(type: RequestError['type'], code: string, message: string) {
     super(message);
     this.type = type;
     this.code = code;
@@ -19,7 +19,7 @@ const DEFINITE = [400, 401, 403];
 /**
  * A 500 may come after the row was written. A 503 without a request ID never reached the service.
  */
-export function refusalOf(api: string, { status, headers, body }: HttpAnswer): Refusal {
+export function requestErrorOf(api: string, { status, headers, body }: HttpResponse): RequestError {
   const wasNotPassedOn = status === 503 && headers['x-openstack-request-id'] === undefined;
   const type = wasNotPassedOn || DEFINITE.includes(status) ? 'fail' : 'info';
   const words = shortLine(
@@ -28,5 +28,5 @@ export function refusalOf(api: string, { status, headers, body }: HttpAnswer): R
       .replaceAll(/ +/g, ' ')
       .trim(),
   );
-  return new Refusal(type, `HTTP_${status}`, `${api} returned ${status}: ${words}`);
+  return new RequestError(type, `HTTP_${status}`, `${api} returned ${status}: ${words}`);
 }

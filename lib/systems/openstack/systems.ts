@@ -1,30 +1,36 @@
 import type { System } from '../../core/system.ts';
 import { type Daemon, DEPLOYER, DEPLOYER_PORT, HYPERVISOR, HYPERVISOR_PORT } from './daemons.ts';
 import { formDaemon, stopDaemon, untilServedAt } from './form.ts';
-import type { Ground } from './ground.ts';
+import type { Infrastructure } from './ground.ts';
 import { openstackGuests } from './guests.ts';
 import { kinds } from './kinds/index.ts';
 import { openstackOrders } from './orders.ts';
-import { allAnswer } from './redundancy.ts';
+import { openstackRedundancy } from './redundancy.ts';
 import { watchApi } from './watch-api.ts';
-import { watchLife } from './watch-life.ts';
+import { watchLiveness } from './watch-life.ts';
 import { watchRpc } from './watch-rpc.ts';
 
 /** These services have no role to track, and each poll costs a Python process some milliseconds. */
-const LOOKS_APART_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 
 /** The deployer, the hypervisors, and a system for each daemon. */
-export const openstackSystems = (daemons: readonly Daemon[], ground: Ground): readonly System[] => [
-  { ...systemOf(DEPLOYER, ground.systems), watch: (machine) => watchLife(machine, DEPLOYER_PORT) },
+export const openstackSystems = (
+  daemons: readonly Daemon[],
+  ground: Infrastructure,
+): readonly System[] => [
+  {
+    ...systemOf(DEPLOYER, ground.systems),
+    watch: (machine) => watchLiveness(machine, DEPLOYER_PORT),
+  },
   {
     ...systemOf(HYPERVISOR, []),
-    watch: (machine) => watchLife(machine, HYPERVISOR_PORT),
+    watch: (machine) => watchLiveness(machine, HYPERVISOR_PORT),
     vocabularies: { guests: openstackGuests(ground) },
   },
   ...daemons.map((daemon) => (daemon.speaks === 'http' ? apiOf : listenerOf)(daemon, ground)),
 ];
 
-function apiOf(daemon: Daemon, ground: Ground): System {
+function apiOf(daemon: Daemon, ground: Infrastructure): System {
   const system = systemOf(daemon.name, [DEPLOYER, ...(daemon.after ?? [])]);
   const kind = kinds.find(({ api }) => api === daemon);
   return {
@@ -38,9 +44,9 @@ function apiOf(daemon: Daemon, ground: Ground): System {
   };
 }
 
-const listenerOf = (daemon: Daemon, { broker }: Ground): System => ({
+const listenerOf = (daemon: Daemon, { broker }: Infrastructure): System => ({
   ...systemOf(daemon.name, [DEPLOYER, ...(daemon.after ?? [])]),
-  watch: (machine, _, everybody = []) => watchRpc(machine, { daemon, broker, everybody }),
+  watch: (machine, _, allMachines = []) => watchRpc(machine, { daemon, broker, allMachines }),
 });
 
 const systemOf = (name: string, after: readonly string[]): Omit<System, 'watch'> => ({
@@ -48,7 +54,7 @@ const systemOf = (name: string, after: readonly string[]): Omit<System, 'watch'>
   after,
   form: (machines, options) => formDaemon(name, machines, options),
   stop: (machines, options) => stopDaemon(name, machines, options),
-  looksApartMs: LOOKS_APART_MS,
-  redundancy: allAnswer,
+  minPollIntervalMs: POLL_INTERVAL_MS,
+  redundancy: openstackRedundancy,
   vocabularies: {},
 });

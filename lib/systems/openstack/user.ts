@@ -1,10 +1,10 @@
 import type { z } from 'zod';
 import { codeOf, messageOf } from '../../core/errors.ts';
 import type { Json } from '../../core/history.ts';
-import type { HttpAnswer, HttpRequest } from '../../core/http.ts';
+import type { HttpRequest, HttpResponse } from '../../core/http.ts';
 import { connectHttp } from '../../core/http-connection.ts';
 import type { Daemon } from './daemons.ts';
-import { Refusal, refusalOf } from './refusal.ts';
+import { RequestError, requestErrorOf } from './refusal.ts';
 
 const CONNECT_WITHIN_MS = 1_000;
 
@@ -15,7 +15,7 @@ const NOVA_VERSION = { 'x-openstack-nova-api-version': '2.37' };
 export interface User {
   get<T>(api: Daemon, path: string, answer: z.ZodType<T>): Promise<T>;
   post<T>(api: Daemon, path: string, body: Json, answer: z.ZodType<T>): Promise<T>;
-  ask(api: Daemon, request: HttpRequest): Promise<HttpAnswer>;
+  ask(api: Daemon, request: HttpRequest): Promise<HttpResponse>;
 }
 
 export interface UserOptions {
@@ -40,7 +40,7 @@ export function openUser({ address, logIn, withinMs }: UserOptions): User {
       .catch(notAnswered)
       .finally(connection.destroy);
     if (answer.status === 401) token = undefined;
-    if (answer.status >= 300) throw refusalOf(api.name, answer);
+    if (answer.status >= 300) throw requestErrorOf(api.name, answer);
     return answer;
   };
   return {
@@ -55,9 +55,9 @@ export function openUser({ address, logIn, withinMs }: UserOptions): User {
 }
 
 function notSent(thrown: unknown): never {
-  throw new Refusal('fail', 'NOT_SENT', `not sent: ${messageOf(thrown)}`);
+  throw new RequestError('fail', 'NOT_SENT', `not sent: ${messageOf(thrown)}`);
 }
 
 function notAnswered(thrown: unknown): never {
-  throw new Refusal('info', codeOf(thrown), messageOf(thrown));
+  throw new RequestError('info', codeOf(thrown), messageOf(thrown));
 }

@@ -1,5 +1,5 @@
 import { Agent } from 'node:http';
-import { askHttp } from '../../core/http.ts';
+import { requestHttp } from '../../core/http.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { Watcher } from '../../core/system.ts';
 import type { Daemon } from './daemons.ts';
@@ -18,7 +18,10 @@ export const watchApi = ({ name, address }: Machine, daemon: Daemon): Watcher =>
 
 /** Cinder and Glance return 300, the others 200. */
 export const listsVersions = (address: string, { port }: Daemon): Promise<boolean> =>
-  askHttp({ address, port, path: '/' }, { agent: new Agent(), withinMs: ANSWER_WITHIN_MS }).then(
+  requestHttp(
+    { address, port, path: '/' },
+    { agent: new Agent(), withinMs: ANSWER_WITHIN_MS },
+  ).then(
     ({ status }) => status === 200 || status === 300,
     () => false,
   );

@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import { openGatewayLine } from '../../core/gateway-line.ts';
+import { openGatewayConnection } from '../../core/gateway-line.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { Watcher } from '../../core/system.ts';
 
 const ANSWER_WITHIN_MS = 3_000;
 
 /** A liveness check for one of our own helper programs. */
-export function watchLife(machine: Machine, port: number): Watcher {
-  const line = openGatewayLine(machine, port, ANSWER_WITHIN_MS);
+export function watchLiveness(machine: Machine, port: number): Watcher {
+  const line = openGatewayConnection(machine, port, ANSWER_WITHIN_MS);
   return {
     observe: async () => {
       const reachable = (await line.ask({ do: 'state' }, z.object({}))) !== undefined;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { openGatewayLine } from '../../core/gateway-line.ts';
+import { openGatewayConnection } from '../../core/gateway-line.ts';
 import type { Host, Machine } from '../../core/machine.ts';
 import type { Observation, Watcher } from '../../core/system.ts';
 import { type Daemon, DEPLOYER, DEPLOYER_PORT } from './daemons.ts';
@@ -28,7 +28,7 @@ interface RpcOptions {
   /** The system that carries the pings. */
   readonly broker: string;
   /** All machines, including the deployer. */
-  readonly everybody: readonly Host[];
+  readonly allMachines: readonly Host[];
 }
 
 /**
@@ -36,11 +36,11 @@ interface RpcOptions {
  * node it uses. The deployer reports whether it replies to pings and, if not, its state in the
  * project's service list.
  */
-export function watchRpc(machine: Machine, { daemon, broker, everybody }: RpcOptions): Watcher {
-  const deployer = everybody.find(({ name }) => name === DEPLOYER);
+export function watchRpc(machine: Machine, { daemon, broker, allMachines }: RpcOptions): Watcher {
+  const deployer = allMachines.find(({ name }) => name === DEPLOYER);
   if (deployer === undefined) throw new RangeError(`${daemon.name} runs without ${DEPLOYER}`);
-  const own = openGatewayLine(machine, daemon.port, ANSWER_WITHIN_MS);
-  const outside = openGatewayLine(deployer, DEPLOYER_PORT, ANSWER_WITHIN_MS);
+  const own = openGatewayConnection(machine, daemon.port, ANSWER_WITHIN_MS);
+  const outside = openGatewayConnection(deployer, DEPLOYER_PORT, ANSWER_WITHIN_MS);
   return {
     observe: async () => {
       const state = await own.ask({ do: 'state' }, stateSchema);

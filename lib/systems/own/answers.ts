@@ -1,11 +1,11 @@
 import { type ZodType, z } from 'zod';
 import { facts } from '../../core/history.ts';
-import { doesNotFit, type Part } from './mistakes.ts';
+import { type DefinitionFunction, invalidResultError } from './mistakes.ts';
 
 /**
  * Schemas for the return values of a definition's functions, as far as the harness depends on them.
  */
-export const answers = {
+export const resultSchemas = {
   arguments: z.array(z.string()),
   environment: z.record(z.string(), z.string()),
   look: z.object({
@@ -34,12 +34,16 @@ export const answers = {
  *
  * @throws UsageError that lists the mismatches
  */
-export function fitting<Answer>(part: Part, expected: ZodType, answer: Answer): Answer {
+export function validated<Answer>(
+  part: DefinitionFunction,
+  expected: ZodType,
+  answer: Answer,
+): Answer {
   const { error } = expected.safeParse(answer, { reportInput: true });
   if (error === undefined) return answer;
   const problems = error.issues.map(
     ({ path, message, input }) =>
       `${JSON.stringify(input) ?? 'nothing'}${path.length === 0 ? '' : ` as ${path.join('.')}`} (${message})`,
   );
-  throw doesNotFit(part, problems);
+  throw invalidResultError(part, problems);
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { HarnessError, UsageError } from '../../core/errors.ts';
-import { asTheirs } from './as-theirs.ts';
+import { withErrorContext } from './as-theirs.ts';
 import type { ProductDefinition } from './definition.ts';
 import { reasonOf } from './reason-of.ts';
 
@@ -30,7 +30,7 @@ const { signal } = new AbortController();
 const operation = { f: 'read', value: null };
 
 const definition = (changed: Partial<ProductDefinition>): ProductDefinition =>
-  asTheirs({
+  withErrorContext({
     ...{ name: 'theirs', image: folder, port: 1, look: async () => ({}), vocabularies: {} },
     ...changed,
   });
@@ -103,7 +103,7 @@ test('a TypeError in readAll is recorded with its location, because it is read o
 
 test('a string in place of an error is reported with the expected shape and the definition’s location', async () => {
   const execute = wrong({ type: 'fail', error: 'not the leader' });
-  const { vocabularies } = define(asTheirs, {
+  const { vocabularies } = define(withErrorContext, {
     ...definition({}),
     vocabularies: { set: { execute } },
   });

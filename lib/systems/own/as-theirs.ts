@@ -1,63 +1,72 @@
 import type { ZodType } from 'zod';
 import { HarnessError } from '../../core/errors.ts';
-import { ownPlaceOf } from '../../core/own-place.ts';
-import { answers, fitting } from './answers.ts';
-import type { Asking, ProductDefinition } from './definition.ts';
+import { userLocationOf } from '../../core/own-place.ts';
+import { resultSchemas, validated } from './answers.ts';
+import type { DataModelClient, ProductDefinition } from './definition.ts';
 import { isMisreading } from './misreading.ts';
-import { couldNot, doesNotFit, type Part, threw } from './mistakes.ts';
+import {
+  type DefinitionFunction,
+  definitionError,
+  invalidResultError,
+  prepareError,
+} from './mistakes.ts';
 import { reasonOf } from './reason-of.ts';
 
 /**
  * Wraps a definition's functions, so that their errors name the product, the function and the
  * location in the user's file.
  */
-export function asTheirs(definition: ProductDefinition): ProductDefinition {
+export function withErrorContext(definition: ProductDefinition): ProductDefinition {
   const { name: product, look, redundancy, failover, vocabularies } = definition;
-  const definedAt = ownPlaceOf(new Error(product));
-  const part = (name: string): Part => ({ product, name, definedAt });
+  const definedAt = userLocationOf(new Error(product));
+  const part = (name: string): DefinitionFunction => ({ product, name, definedAt });
   return {
     ...definition,
     ...(definition.arguments && {
-      arguments: telling(part('arguments'), answers.arguments, definition.arguments),
+      arguments: wrapLocal(part('arguments'), resultSchemas.arguments, definition.arguments),
     }),
     ...(definition.environment && {
-      environment: telling(part('environment'), answers.environment, definition.environment),
+      environment: wrapLocal(
+        part('environment'),
+        resultSchemas.environment,
+        definition.environment,
+      ),
     }),
-    look: namingMachines(part('look'), asking(part('look'), answers.look, look)),
+    look: checkingMembers(part('look'), wrapRemote(part('look'), resultSchemas.look, look)),
     ...(redundancy && {
-      redundancy: telling(part('redundancy'), answers.redundancy, redundancy),
+      redundancy: wrapLocal(part('redundancy'), resultSchemas.redundancy, redundancy),
     }),
-    ...(failover && { failover: telling(part('failover'), answers.failover, failover) }),
+    ...(failover && { failover: wrapLocal(part('failover'), resultSchemas.failover, failover) }),
     vocabularies: Object.fromEntries(
       Object.entries(vocabularies).map(([word, own]) => [
         word,
-        askingAsTheirs(own, (name) => part(`vocabularies.${word}.${name}`)),
+        clientWithErrorContext(own, (name) => part(`vocabularies.${word}.${name}`)),
       ]),
     ),
   };
 }
 
-const askingAsTheirs = (
-  { execute, prepare, readAll }: Asking,
-  part: (name: string) => Part,
-): Asking => ({
-  execute: asking(part('execute'), answers.execute, execute),
-  ...(prepare && { prepare: making(part('prepare'), prepare) }),
-  ...(readAll && { readAll: reading(part('readAll'), readAll) }),
+const clientWithErrorContext = (
+  { execute, prepare, readAll }: DataModelClient,
+  part: (name: string) => DefinitionFunction,
+): DataModelClient => ({
+  execute: wrapRemote(part('execute'), resultSchemas.execute, execute),
+  ...(prepare && { prepare: wrapPrepare(part('prepare'), prepare) }),
+  ...(readAll && { readAll: wrapReadAll(part('readAll'), readAll) }),
 });
 
 /** Wraps a function that contacts no node. Anything that it throws is a bug in the definition. */
-const telling =
+const wrapLocal =
   <Told extends readonly unknown[], Answer>(
-    part: Part,
+    part: DefinitionFunction,
     expected: ZodType,
-    tell: (...told: Told) => Answer,
+    compute: (...args: Told) => Answer,
   ) =>
-  (...told: Told): Answer => {
+  (...args: Told): Answer => {
     try {
-      return fitting(part, expected, tell(...told));
+      return validated(part, expected, compute(...args));
     } catch (thrown) {
-      throw threw(part, thrown);
+      throw definitionError(part, thrown);
     }
   };
 
@@ -65,29 +74,29 @@ const telling =
  * Wraps a function that contacts a node. The node may be down, so only a ReferenceError or an
  * invalid result counts as a bug.
  */
-const asking =
+const wrapRemote =
   <Told extends readonly unknown[], Answer>(
-    part: Part,
+    part: DefinitionFunction,
     expected: ZodType,
-    ask: (...told: Told) => Promise<Answer>,
+    ask: (...args: Told) => Promise<Answer>,
   ) =>
-  async (...told: Told): Promise<Answer> => {
+  async (...args: Told): Promise<Answer> => {
     try {
-      return fitting(part, expected, await ask(...told));
+      return validated(part, expected, await ask(...args));
     } catch (thrown) {
-      throw thrown instanceof ReferenceError ? threw(part, thrown) : thrown;
+      throw thrown instanceof ReferenceError ? definitionError(part, thrown) : thrown;
     }
   };
 
 /** Checks that the reported members are machine names, because they are compared between nodes. */
-const namingMachines =
-  (part: Part, look: ProductDefinition['look']): ProductDefinition['look'] =>
+const checkingMembers =
+  (part: DefinitionFunction, look: ProductDefinition['look']): ProductDefinition['look'] =>
   async (node, all, signal) => {
     const said = await look(node, all, signal);
     const names = all.map(({ name }) => name);
     const stranger = said.members?.find((one) => !names.includes(one));
     if (stranger === undefined) return said;
-    throw doesNotFit(part, [
+    throw invalidResultError(part, [
       `'${stranger}' among members (expected names of machines: ${names.join(', ')})`,
     ]);
   };
@@ -95,25 +104,31 @@ const namingMachines =
 /**
  * Wraps `readAll`. Its error is recorded and read after the run, so the message must be complete.
  */
-const reading =
-  (part: Part, readAll: NonNullable<Asking['readAll']>): NonNullable<Asking['readAll']> =>
+const wrapReadAll =
+  (
+    part: DefinitionFunction,
+    readAll: NonNullable<DataModelClient['readAll']>,
+  ): NonNullable<DataModelClient['readAll']> =>
   async (node) => {
     try {
-      return await asking(part, answers.readAll, readAll)(node);
+      return await wrapRemote(part, resultSchemas.readAll, readAll)(node);
     } catch (thrown) {
       if (thrown instanceof HarnessError) throw thrown;
-      if (isMisreading(thrown)) throw threw(part, thrown);
+      if (isMisreading(thrown)) throw definitionError(part, thrown);
       throw new Error(reasonOf(thrown).message, { cause: thrown });
     }
   };
 
 /** Wraps `prepare`, which must succeed before any operation is sent. */
-const making =
-  <Told extends readonly unknown[]>(part: Part, make: (...told: Told) => Promise<void>) =>
-  async (...told: Told): Promise<void> => {
+const wrapPrepare =
+  <Told extends readonly unknown[]>(
+    part: DefinitionFunction,
+    make: (...args: Told) => Promise<void>,
+  ) =>
+  async (...args: Told): Promise<void> => {
     try {
-      await make(...told);
+      await make(...args);
     } catch (thrown) {
-      throw couldNot(part, thrown);
+      throw prepareError(part, thrown);
     }
   };

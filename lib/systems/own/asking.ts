@@ -1,7 +1,7 @@
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Outcome, Vocabulary } from '../../core/system.ts';
-import type { Asking } from './definition.ts';
+import type { DataModel, Outcome } from '../../core/system.ts';
+import type { DataModelClient } from './definition.ts';
 import { reasonOf } from './reason-of.ts';
 
 const BACK_OFF_MS = 50;
@@ -10,11 +10,11 @@ const BACK_OFF_MS = 50;
  * A data model whose clients try one node after another. Each starts at a different node and stays
  * there while operations succeed.
  */
-export const askingVocabulary = (asking: Asking): Vocabulary => ({
+export const customDataModel = (asking: DataModelClient): DataModel => ({
   prepare: async (machines) => asking.prepare?.(machines),
   open: (machines, { clock, lane, timeoutMs }) => {
     const first = lane % machines.length;
-    return openLane({
+    return openFailoverClient({
       ...{ clock, timeoutMs, backOffMs: BACK_OFF_MS },
       machines: [...machines.slice(first), ...machines.slice(0, first)],
       connect: async (machine) => sessionAt(machine, asking),
@@ -27,7 +27,7 @@ export const askingVocabulary = (asking: Asking): Vocabulary => ({
  * A session without a persistent connection. Any failure ends it, and the client moves to the next
  * node.
  */
-function sessionAt(machine: Machine, { execute }: Asking): Session {
+function sessionAt(machine: Machine, { execute }: DataModelClient): Session {
   const over = new AbortController();
   return {
     get broken() {

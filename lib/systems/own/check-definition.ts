@@ -6,7 +6,7 @@ import { UsageError } from '../../core/errors.ts';
 import { nearest } from '../../core/nearest.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { keysAt } from '../../core/schema-keys.ts';
-import { vocabularies } from '../../workloads/vocabularies.ts';
+import { dataModels } from '../../workloads/vocabularies.ts';
 import type { ProductDefinition } from './definition.ts';
 
 const action = z.custom<unknown>((value) => typeof value === 'function', {
@@ -24,16 +24,22 @@ const place = z.union([z.string(), z.instanceof(URL)], found('a path or a URL'))
 const pathOf = (where: string | URL): string =>
   where instanceof URL ? fileURLToPath(where) : resolve(where);
 
-const asking = z.strictObject({
+const clientSchema = z.strictObject({
   execute: action,
   prepare: action.optional(),
   readAll: action.optional(),
 });
 
-const misnamed = ({ code, keys }: { readonly code: string; readonly keys?: unknown }): string =>
+const dataModelError = ({
+  code,
+  keys,
+}: {
+  readonly code: string;
+  readonly keys?: unknown;
+}): string =>
   code !== 'unrecognized_keys'
     ? 'expected an object with a client for each data model'
-    : `expected a data model (${vocabularies.join(', ')}), found ${String(keys)}`;
+    : `expected a data model (${dataModels.join(', ')}), found ${String(keys)}`;
 
 const schema = z.strictObject({
   name: z
@@ -62,8 +68,8 @@ const schema = z.strictObject({
   look: action,
   redundancy: action.optional(),
   vocabularies: z.strictObject(
-    Object.fromEntries(vocabularies.map((word) => [word, asking.optional()])),
-    { error: misnamed },
+    Object.fromEntries(dataModels.map((word) => [word, clientSchema.optional()])),
+    { error: dataModelError },
   ),
   failover: action.optional(),
   survives: z
@@ -84,7 +90,7 @@ export function checkDefinition(definition: ProductDefinition): void {
   if (success) return;
   const problems = error.issues.map((issue) => {
     const { path, message } = issue;
-    return `${path.length === 0 ? '' : `${path.join('.')}: `}${message}${meantBy(issue)}`;
+    return `${path.length === 0 ? '' : `${path.join('.')}: `}${message}${suggestionFor(issue)}`;
   });
   const name = typeof definition.name === 'string' ? ` ${definition.name}` : '';
   throw new UsageError(`product${name}: ${problems.join(`\nproduct${name}: `)}`, {
@@ -93,7 +99,7 @@ export function checkDefinition(definition: ProductDefinition): void {
 }
 
 /** Suggests valid keys for unknown ones. */
-function meantBy(issue: z.core.$ZodIssue): string {
+function suggestionFor(issue: z.core.$ZodIssue): string {
   if (issue.code !== 'unrecognized_keys') return '';
   const known = keysAt(schema, issue.path.map(String));
   const meant = issue.keys.flatMap((key) => nearest(key, known) ?? []);

@@ -10,13 +10,13 @@ import type { Observation } from '../../core/system.ts';
 import { role } from '../../core/target.ts';
 import { kill } from '../../faults/kill.ts';
 import { predictionsOf } from '../../predictions/of-blow.ts';
-import { topologyInWords } from '../../scenarios/in-words.ts';
+import { parseTopology } from '../../scenarios/in-words.ts';
 import { promiseFor, promiseNamed } from '../../search/promises.ts';
 import { register } from '../../workloads/register.ts';
 import { forgetOwnProducts } from '../index.ts';
 import { defineProduct } from './define-product.ts';
 import type { ProductDefinition } from './definition.ts';
-import { allTogether, unlessMistaken, watchNode } from './watch.ts';
+import { defaultRedundancy, duringStartup, watchNode } from './watch.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-own-'));
 afterAll(() => {
@@ -76,19 +76,19 @@ test('an unknown field is reported with a suggestion', () => {
 });
 
 test('scenario files can use it by name, with its options', () => {
-  const { machines } = topologyInWords({ mine: { nodes: 5 } });
+  const { machines } = parseTopology({ mine: { nodes: 5 } });
   expect(machines.map(({ name }) => name)).toEqual([1, 2, 3, 4, 5].map((one) => `mine-${one}`));
-  expect(() => topologyInWords({ mine: { nodes: 0 } })).toThrow(UsageError);
+  expect(() => parseTopology({ mine: { nodes: 0 } })).toThrow(UsageError);
 });
 
 test('the outage after the loss of its primary is predicted from its files', () => {
-  const blow = at(0, kill({ downFor: 9_000 }), role('primary'));
-  expect(predictionsOf(blow, mine())).toMatchObject([
+  const injection = at(0, kill({ downFor: 9_000 }), role('primary'));
+  expect(predictionsOf(injection, mine())).toMatchObject([
     { system: 'mine', of: 'the primary', prediction: { minMs: 2_000, maxMs: 4_000 } },
   ]);
   const other = mkdtempSync(join(folder, 'other-'));
   writeFileSync(join(other, 'mine.conf'), 'election = 7\n');
-  expect(predictionsOf(blow, mine({ overlays: [other] }))).toMatchObject([
+  expect(predictionsOf(injection, mine({ overlays: [other] }))).toMatchObject([
     { prediction: { minMs: 7_000 } },
   ]);
 });
@@ -156,7 +156,7 @@ test('a bug in the definition aborts cluster startup, but not the polling of a r
     throw new UsageError('its look returned nothing', { hint: '' });
   };
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
-  await using forming = watchNode(look, unlessMistaken)(node, [node]);
+  await using forming = watchNode(look, duringStartup)(node, [node]);
   await using standing = watchNode(look)(node, [node]);
   await expect(forming.observe()).rejects.toThrow(UsageError);
   expect(await standing.observe()).toMatchObject({ state: { look: 'its look returned nothing' } });
@@ -179,8 +179,8 @@ test('during cluster startup, an error from `look` is reported with its location
   );
   const { look } = await import(pathToFileURL(file).href);
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
-  await using forming = watchNode(look, unlessMistaken)(node, [node]);
-  const { detail } = allTogether(new Map([['mine-1', await forming.observe()]]));
+  await using forming = watchNode(look, duringStartup)(node, [node]);
+  const { detail } = defaultRedundancy(new Map([['mine-1', await forming.observe()]]));
   expect(detail).toBe(`0 of 1 respond (its look failed at ${file}:2: I know nothing)`);
 });
 
@@ -215,5 +215,5 @@ test.each([
   ['a silent node', seen('primary', 'replica', 'unknown'), false],
   ['nodes without roles', seen('none', 'none', 'none'), true],
 ])('redundancy with %s', (_, observations, full) => {
-  expect(allTogether(observations).full).toBe(full);
+  expect(defaultRedundancy(observations).full).toBe(full);
 });

@@ -3,15 +3,15 @@ import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { UsageError } from '../../core/errors.ts';
 import { folder, folders } from '../../core/folder-schema.ts';
-import { ownPlaceOf } from '../../core/own-place.ts';
+import { userLocationOf } from '../../core/own-place.ts';
 import { type Builder, recipe } from '../../core/recipe.ts';
 import type { ServicePlan, Topology } from '../../core/topology.ts';
 import { addProduct } from '../index.ts';
-import { asTheirs } from './as-theirs.ts';
+import { withErrorContext } from './as-theirs.ts';
 import { checkDefinition } from './check-definition.ts';
 import { costOfPrimary } from './costs.ts';
 import type { ProductDefinition } from './definition.ts';
-import { linesOf } from './lines.ts';
+import { lineBasedFiles } from './lines.ts';
 import { promiseOf } from './promise.ts';
 import { systemOf } from './system-of.ts';
 
@@ -37,9 +37,9 @@ export interface OwnOptions {
  *
  * @throws UsageError if the definition is invalid (all errors are listed), or if its name is taken
  */
-export function defineProduct(told: ProductDefinition): Builder<OwnOptions, Topology> {
-  checkDefinition(told);
-  const definition = asTheirs(told);
+export function defineProduct(given: ProductDefinition): Builder<OwnOptions, Topology> {
+  checkDefinition(given);
+  const definition = withErrorContext(given);
   const { name, config, failover, survives } = definition;
   const topology = recipe({
     word: name,
@@ -47,8 +47,8 @@ export function defineProduct(told: ProductDefinition): Builder<OwnOptions, Topo
     make: (options) => topologyOf(definition, options),
   });
   addProduct({
-    ...{ name, topology, definedAt: ownPlaceOf(new Error(name)) },
-    ...(config === undefined ? {} : { files: [linesOf(name)] }),
+    ...{ name, topology, definedAt: userLocationOf(new Error(name)) },
+    ...(config === undefined ? {} : { files: [lineBasedFiles(name)] }),
     ...(failover === undefined ? {} : { costs: { of: costOfPrimary(failover) } }),
     ...(survives === undefined
       ? { promiseLacks: lacksSurvives(name) }

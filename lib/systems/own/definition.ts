@@ -1,14 +1,14 @@
-import type { Expectation, Json } from '../../core/history.ts';
+import type { Assertion, Json } from '../../core/history.ts';
 import type { Host } from '../../core/machine.ts';
 import type { Observation, Operation, Outcome, System } from '../../core/system.ts';
 import type { Workload } from '../../core/workload.ts';
-import type { VocabularyName } from '../../workloads/vocabularies.ts';
+import type { DataModelName } from '../../workloads/vocabularies.ts';
 
 /**
  * The status that one node reports. `{}` is enough for a node without roles. Throw if the node does
  * not respond.
  */
-export interface Said {
+export interface NodeStatus {
   /**
    * `primary` is the leader, or the node that accepts writes. The default is `none`.
    * `role('primary')` targets it.
@@ -38,7 +38,7 @@ export type Answer =
   | Pick<Extract<Outcome, { type: 'fail' | 'info' }>, 'type' | 'error' | 'value'>;
 
 /** The client for one data model of the workloads, such as `register` or `set`. */
-export interface Asking {
+export interface DataModelClient {
   /**
    * Runs one operation on one node. A thrown error means that it may have happened, unless the
    * connection was refused. Return `fail` if the product reports that it did nothing.
@@ -81,7 +81,7 @@ export interface Wait {
 export interface Survival {
   /** The load during the faults. */
   readonly workloads: readonly Workload[];
-  readonly expect: readonly Expectation[];
+  readonly expect: readonly Assertion[];
   /**
    * The faults to use. The default is `kill`, `stop`, `pause`, `power-cycle`, `reboot`, `partition`
    * and `unplug`.
@@ -135,7 +135,7 @@ export interface ProductDefinition {
    * TypeError that persists for 10 s is treated as a bug in `look`. If a node may not have a value
    * yet, throw an Error or omit the value.
    */
-  readonly look: (node: Host, all: readonly Host[], signal: AbortSignal) => Promise<Said>;
+  readonly look: (node: Host, all: readonly Host[], signal: AbortSignal) => Promise<NodeStatus>;
   /**
    * Whether the cluster is healthy, given the result of `look` for each machine. The cluster has
    * formed, or recovered, when this is full. By default, all nodes must respond; exactly one must
@@ -144,7 +144,7 @@ export interface ProductDefinition {
    */
   readonly redundancy?: System['redundancy'];
   /** The client for each data model: `{ register: ... }` for `register({ on: 'etcd' })`. */
-  readonly vocabularies: Readonly<Partial<Record<VocabularyName, Asking>>>;
+  readonly vocabularies: Readonly<Partial<Record<DataModelName, DataModelClient>>>;
   /**
    * Predicts how long clients wait when the primary is lost. Without it there are no predictions.
    */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { HarnessError } from '../../core/errors.ts';
 import { virtualClock } from '../../memory/virtual-clock.ts';
 import type { ProductDefinition } from './definition.ts';
-import { withoutMisreading } from './misreading.ts';
+import { withStartupChecks } from './misreading.ts';
 
 const node = { name: 'mine-1', address: '127.0.0.1' };
 const whole = () => ({ full: true, detail: 'whatever they say' });
@@ -16,7 +16,7 @@ async function lookFor(ms: number, look: ProductDefinition['look']) {
   const clock = virtualClock();
   const told: string[] = [];
   const progress = (line: string) => told.push(line);
-  const forming = withoutMisreading({ name: 'mine', look }, whole, { clock, progress });
+  const forming = withStartupChecks({ name: 'mine', look }, whole, { clock, progress });
   let thrown: unknown;
   await clock.run(async () => {
     while (clock.now() < ms && !(thrown instanceof HarnessError)) {

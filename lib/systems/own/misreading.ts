@@ -1,7 +1,7 @@
 import type { Clock } from '../../core/clock.ts';
 import type { FormOptions, System } from '../../core/system.ts';
 import type { ProductDefinition } from './definition.ts';
-import { threw } from './mistakes.ts';
+import { definitionError } from './mistakes.ts';
 
 /**
  * Whether an error comes from an unexpected response or a bug in the user's function. `fetch` also
@@ -21,7 +21,7 @@ const MISREADS_FOR_MS = 10_000;
  * and a persistent one aborts the wait. Meanwhile redundancy is never full, whatever `redundancy`
  * returns for the node without a status.
  */
-export function withoutMisreading(
+export function withStartupChecks(
   { name, look }: Pick<ProductDefinition, 'name' | 'look'>,
   redundancy: System['redundancy'],
   { clock, progress }: { readonly clock: Pick<Clock, 'now'> } & Pick<FormOptions, 'progress'>,
@@ -38,7 +38,10 @@ export function withoutMisreading(
           misread.delete(node.name);
           throw thrown;
         }
-        const mistake = threw({ product: name, name: 'look', definedAt: undefined }, thrown);
+        const mistake = definitionError(
+          { product: name, name: 'look', definedAt: undefined },
+          thrown,
+        );
         const { message } = mistake;
         if (misread.values().every((known) => known.message !== message)) progress(message);
         const since = misread.get(node.name)?.since ?? clock.now();

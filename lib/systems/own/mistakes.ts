@@ -1,8 +1,8 @@
 import { HarnessError, messageOf, UsageError } from '../../core/errors.ts';
-import { ownPlaceOf } from '../../core/own-place.ts';
+import { userLocationOf } from '../../core/own-place.ts';
 
 /** One function of a product definition. */
-export interface Part {
+export interface DefinitionFunction {
   readonly product: string;
   /** Its path in the definition: `vocabularies.register.prepare`. */
   readonly name: string;
@@ -11,7 +11,7 @@ export interface Part {
 }
 
 /** Turns an error from a definition's function into a usage error. */
-export const threw = (part: Part, thrown: unknown): HarnessError =>
+export const definitionError = (part: DefinitionFunction, thrown: unknown): HarnessError =>
   thrown instanceof HarnessError
     ? thrown
     : new UsageError(failed(part, thrown), { hint: hintOf(part), cause: thrown });
@@ -20,7 +20,7 @@ export const threw = (part: Part, thrown: unknown): HarnessError =>
  * Like `threw`, for a function that depends on the product working. The run's logs are kept,
  * because they may show the cause.
  */
-export const couldNot = (part: Part, thrown: unknown): HarnessError =>
+export const prepareError = (part: DefinitionFunction, thrown: unknown): HarnessError =>
   thrown instanceof HarnessError
     ? thrown
     : new HarnessError('DEFINITION', failed(part, thrown), {
@@ -32,7 +32,10 @@ export const couldNot = (part: Part, thrown: unknown): HarnessError =>
  * The error for an invalid result. A history stores only the message, so the message includes the
  * location.
  */
-export function doesNotFit(part: Part, problems: readonly string[]): UsageError {
+export function invalidResultError(
+  part: DefinitionFunction,
+  problems: readonly string[],
+): UsageError {
   const { product, name, definedAt } = part;
   const place = definedAt === undefined ? '' : `, defined at ${definedAt}`;
   return new UsageError(`${product}: its ${name} returned ${problems.join('; ')}${place}`, {
@@ -40,10 +43,10 @@ export function doesNotFit(part: Part, problems: readonly string[]): UsageError 
   });
 }
 
-const failed = (part: Part, thrown: unknown): string => {
-  const place = ownPlaceOf(thrown) ?? part.definedAt;
+const failed = (part: DefinitionFunction, thrown: unknown): string => {
+  const place = userLocationOf(thrown) ?? part.definedAt;
   return `${part.product}: its ${part.name} failed${place === undefined ? '' : ` at ${place}`}: ${messageOf(thrown)}`;
 };
 
-const hintOf = ({ product, name, definedAt }: Part): string =>
+const hintOf = ({ product, name, definedAt }: DefinitionFunction): string =>
   `${name} is a function of the definition of ${product}${definedAt === undefined ? '' : ` (${definedAt})`}: fix it there.`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Service } from '../../core/service.ts';
 import { virtualClock } from '../../memory/virtual-clock.ts';
-import { untilAtPort } from './port.ts';
+import { untilPortAccepts } from './port.ts';
 
 const row = (address: string) =>
   `0: ${address} 00000000:0000 0A 00000000:00000000 00:00000000 00000000 0 0 4711 1`;
@@ -15,7 +15,7 @@ const serviceAt = (reach: Service['reach'], table: string): Service =>
 
 const wait = (service: Service) => {
   const clock = virtualClock();
-  return clock.run(() => untilAtPort(service, { clock, progress: () => undefined }));
+  return clock.run(() => untilPortAccepts(service, { clock, progress: () => undefined }));
 };
 
 test.each([

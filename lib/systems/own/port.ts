@@ -13,7 +13,7 @@ const WITHIN_MS = 5_000;
  *
  * @throws HarnessError that names the machine, the port, and where it listens instead
  */
-export async function untilAtPort(
+export async function untilPortAccepts(
   service: Service,
   { withinMs = WITHIN_MS, ...options }: FormOptions & { readonly withinMs?: number },
 ): Promise<void> {

@@ -1,5 +1,5 @@
 import { UsageError } from '../../core/errors.ts';
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import type { Topology } from '../../core/topology.ts';
 import {
   between,
@@ -25,7 +25,7 @@ const moves = new Map(
 export const promiseOf = (
   topology: () => Topology,
   { workloads, expect, faults = [...moves.keys()] }: Survival,
-): Promised => ({
+): ProductPromise => ({
   usual: () => ({ topology: topology(), workloads }),
   moves: faults.map((kind) => {
     const move = moves.get(kind);

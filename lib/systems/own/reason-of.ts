@@ -1,6 +1,6 @@
 import { codeOf, HarnessError, messageOf } from '../../core/errors.ts';
 import type { OperationError } from '../../core/history.ts';
-import { ownPlaceOf } from '../../core/own-place.ts';
+import { userLocationOf } from '../../core/own-place.ts';
 
 /**
  * Why a request to a node failed. `fetch` and most drivers put the system error in `cause`. A
@@ -8,7 +8,7 @@ import { ownPlaceOf } from '../../core/own-place.ts';
  */
 export function reasonOf(thrown: unknown): OperationError {
   const cause = causeOf(thrown);
-  const place = cause instanceof TypeError ? ownPlaceOf(cause) : undefined;
+  const place = cause instanceof TypeError ? userLocationOf(cause) : undefined;
   return {
     code: codeOf(cause),
     message: `${messageOf(cause)}${place === undefined ? '' : ` (${place})`}`,
@@ -20,7 +20,7 @@ export function reasonOf(thrown: unknown): OperationError {
  * location.
  */
 export function failureOf(name: string, thrown: unknown): string {
-  const place = ownPlaceOf(thrown);
+  const place = userLocationOf(thrown);
   return `its ${name} failed${place === undefined ? '' : ` at ${place}`}: ${messageOf(causeOf(thrown))}`;
 }
 

@@ -1,4 +1,4 @@
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import { HarnessError, messageOf } from '../../core/errors.ts';
 import {
   servicesOf,
@@ -9,11 +9,11 @@ import {
 import type { Machine } from '../../core/machine.ts';
 import type { Service } from '../../core/service.ts';
 import type { FormOptions, System } from '../../core/system.ts';
-import { askingVocabulary } from './asking.ts';
+import { customDataModel } from './asking.ts';
 import type { ProductDefinition } from './definition.ts';
-import { withoutMisreading } from './misreading.ts';
-import { untilAtPort } from './port.ts';
-import { allTogether, unlessMistaken, watchNode, withReason } from './watch.ts';
+import { withStartupChecks } from './misreading.ts';
+import { untilPortAccepts } from './port.ts';
+import { defaultRedundancy, duringStartup, watchNode, withReason } from './watch.ts';
 
 const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 20_000;
@@ -21,7 +21,7 @@ const STOP_WITHIN_MS = 20_000;
 /** The system of a custom product: how its nodes form a cluster, and how clients use them. */
 export function systemOf(definition: ProductDefinition): System {
   const { name, look, vocabularies } = definition;
-  const redundancy = definition.redundancy ? withReason(definition.redundancy) : allTogether;
+  const redundancy = definition.redundancy ? withReason(definition.redundancy) : defaultRedundancy;
   const servicesOn = (machines: readonly Machine[]) => servicesOf(machines, name, [name]);
   return {
     name,
@@ -36,23 +36,25 @@ export function systemOf(definition: ProductDefinition): System {
     },
     form: async (machines, options) => {
       const services = servicesOn(machines);
-      await allEnded(services.map(startUnlessRunning));
+      await allAfterSettled(services.map(startUnlessRunning));
       options.progress(`waiting for ${machines.length} ${name} nodes to form a cluster`);
-      const forming = withoutMisreading(definition, redundancy, options);
+      const forming = withStartupChecks(definition, redundancy, options);
       await untilRedundant(
         `${name} has full redundancy`,
         machines,
-        { watch: watchNode(forming.look, unlessMistaken), redundancy: forming.redundancy },
+        { watch: watchNode(forming.look, duringStartup), redundancy: forming.redundancy },
         { ...options, services, withinMs: FORM_WITHIN_MS },
       ).catch((error: unknown) => withPorts(error, services, options));
-      await allEnded(services.map((service) => untilAtPort(service, options)));
+      await allAfterSettled(services.map((service) => untilPortAccepts(service, options)));
     },
     stop: async (machines, { progress }) => {
       progress(`stopping every ${name} node`);
-      await allEnded(servicesOn(machines).map((service) => stopIfRunning(service, STOP_WITHIN_MS)));
+      await allAfterSettled(
+        servicesOn(machines).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
+      );
     },
     vocabularies: Object.fromEntries(
-      Object.entries(vocabularies).map(([word, asking]) => [word, askingVocabulary(asking)]),
+      Object.entries(vocabularies).map(([word, asking]) => [word, customDataModel(asking)]),
     ),
   };
 }
@@ -68,7 +70,9 @@ async function withPorts(
 ): Promise<never> {
   if (!(error instanceof HarnessError) || error.code !== 'TIMEOUT') throw error;
   try {
-    await allEnded(services.map((service) => untilAtPort(service, { ...options, withinMs: 0 })));
+    await allAfterSettled(
+      services.map((service) => untilPortAccepts(service, { ...options, withinMs: 0 })),
+    );
   } catch (cause) {
     const hint = cause instanceof HarnessError ? cause.hint : error.hint;
     throw new HarnessError(error.code, `${error.message}\n${messageOf(cause)}`, { hint, cause });

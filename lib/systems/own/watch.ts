@@ -19,7 +19,7 @@ const silent = (error: unknown): Observation => unreachable(reasonOf(error).mess
  * The error handler during cluster startup. A bug in the definition is thrown at once. Any other
  * error is recorded with its location, because it may be a bug too.
  */
-export function unlessMistaken(error: unknown): Observation {
+export function duringStartup(error: unknown): Observation {
   if (error instanceof UsageError) throw error;
   return unreachable(failureOf('look', error));
 }
@@ -60,7 +60,7 @@ export const withReason =
  * The default redundancy. It is full if all nodes respond, exactly one is primary (if there are
  * roles), and each lists all members (if any lists others).
  */
-export function allTogether(observations: ReadonlyMap<string, Observation>): Redundancy {
+export function defaultRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const seen = [...observations.values()];
   const answering = seen.filter(({ reachable }) => reachable);
   const primaries = seen.filter(({ role }) => role === 'primary').length;

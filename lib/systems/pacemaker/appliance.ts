@@ -1,4 +1,4 @@
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -24,15 +24,15 @@ export function appliance(name: string): System {
     return { full, detail: full ? 'it answers' : 'it does not answer' };
   };
   return {
-    ...{ name, after: [], watch, redundancy, looksApartMs: 250, vocabularies: {} },
+    ...{ name, after: [], watch, redundancy, minPollIntervalMs: 250, vocabularies: {} },
     form: async (machines, options) => {
       const services = servicesOf(machines, name, [name]);
-      await allEnded(services.map(startUnlessRunning));
+      await allAfterSettled(services.map(startUnlessRunning));
       const patience = { ...options, services, everyMs: 20, withinMs: WITHIN_MS };
       await untilRedundant(`${name} answers`, machines, { watch, redundancy }, patience);
     },
     stop: async (machines) => {
-      await allEnded(
+      await allAfterSettled(
         servicesOf(machines, name, [name]).map((one) => stopIfRunning(one, WITHIN_MS)),
       );
     },

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { FALSE } from './values.ts';
 
 /**
@@ -20,7 +20,7 @@ const UNSAFE: readonly (readonly [name: string, value: RegExp, words: string])[]
   ],
 ];
 
-export const cibCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] =>
+export const cibCaveats = (settings: readonly ParsedSetting[]): readonly Caveat[] =>
   settings.flatMap((setting) =>
     UNSAFE.filter(([name, value]) => name === setting.name && value.test(setting.value)).map(
       ([name, , words]) => ({

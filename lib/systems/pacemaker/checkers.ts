@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { stripVTControlCharacters } from 'node:util';
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 import { FIRST_HOST, standInFiles, standInFolders, standInHosts } from '../../core/stand-ins.ts';
 import {
   errorsIn,
@@ -21,7 +21,7 @@ export const corosyncChecker: SyntaxChecker = {
       ...wordsIn(files, /\sring\d_addr:[ \t]*(\S+)/g),
     ];
     const [first = FIRST_HOST] = hosts;
-    const path = inShell(files.mains[0] ?? '');
+    const path = shellQuote(files.mains[0] ?? '');
     const keys = ['/etc/corosync/authkey', ...wordsIn(files, /\skeyfile:[ \t]*(\S+)/g)];
     return [
       ...standInHosts([...new Set(hosts)]),
@@ -30,7 +30,7 @@ export const corosyncChecker: SyntaxChecker = {
       `ip address add ${isIP(first) ? first : FIRST_HOST} dev lo`,
       ...standInFiles(keys, 'A'.repeat(256)),
       ...standInFolders(files),
-      ...(hosts.length === 0 ? [`printf %s ${inShell(NODE_LIST)} >> ${path}`] : []),
+      ...(hosts.length === 0 ? [`printf %s ${shellQuote(NODE_LIST)} >> ${path}`] : []),
       `corosync -t -c ${path}`,
     ];
   },
@@ -64,9 +64,9 @@ export const cibChecker: SyntaxChecker = {
       .toSorted((one, other) => Number(isWhole(other, files)) - Number(isWhole(one, files)))
       .map((path) => `load update ${path}`);
     const orders = ['configure', ...loads, 'commit force', ''].join('\n');
-    const load = `printf %s ${inShell(orders)} | CIB_file=${CIB} crm --force --file - && `;
+    const load = `printf %s ${shellQuote(orders)} | CIB_file=${CIB} crm --force --file - && `;
     return [
-      xml === undefined ? `cibadmin --empty > ${CIB}` : `cp ${inShell(xml)} ${CIB}`,
+      xml === undefined ? `cibadmin --empty > ${CIB}` : `cp ${shellQuote(xml)} ${CIB}`,
       `${loads.length === 0 ? '' : load}crm_verify --xml-file ${CIB} -V`,
     ];
   },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clashingVotes } from './clashing-votes.ts';
+import { quorumConflicts } from './clashing-votes.ts';
 import { readCorosync } from './read-corosync.ts';
 
 const DEVICE = 'device {\nmodel: net\n}';
@@ -11,7 +11,7 @@ function found(nodes: number, ...quorum: string[]) {
   );
   const text = `nodelist {\n${list.join('\n')}\n}\nquorum {\n${quorum.join('\n')}\n}\n`;
   const { settings } = readCorosync(new Map([['corosync.conf', text]]));
-  return clashingVotes(settings).map(
+  return quorumConflicts(settings).map(
     ({ setting, stops }) => `${setting.name} ${stops ? 'stops' : 'is off'}`,
   );
 }

@@ -1,25 +1,25 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { hasDevice, listedNodes } from './read-corosync.ts';
 
 const NOT_BESIDE_DEVICE = ['two_node', 'last_man_standing', 'auto_tie_breaker', 'allow_downscale'];
 
 /** Quorum options that conflict. See votequorum_readconfig in Corosync's exec/votequorum.c. */
-export function clashingVotes(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function quorumConflicts(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const quorum = settings.filter(({ section }) => section === 'quorum');
-  const on = (name: string): readonly FoundSetting[] =>
+  const on = (name: string): readonly ParsedSetting[] =>
     [lastOf(quorum, name) ?? []].flat().filter(({ value }) => Number(value) > 0);
   const isOn = (name: string) => on(name).length > 0;
   const stops =
     (beside: string) =>
-    (setting: FoundSetting): Caveat => ({
+    (setting: ParsedSetting): Caveat => ({
       setting,
       words: `Corosync does not start with both ${setting.name} and ${beside}: remove one of them`,
       stops: true,
     });
   const switchedOff =
     (why: string) =>
-    (setting: FoundSetting): Caveat => ({
+    (setting: ParsedSetting): Caveat => ({
       setting,
       words: `Corosync disables ${setting.name} ${why}`,
     });

@@ -2,14 +2,14 @@ import { z } from 'zod';
 import {
   type Costs,
   costOfLeader,
-  type FoundCost,
   type Loss,
-  type LossAt,
+  type LossContext,
+  type PredictedCost,
 } from '../../core/loss.ts';
 import { pacemakerOptions } from './options.ts';
 import { predictFrom } from './prediction.ts';
 
-export const built = z.object({
+export const clusterSettings = z.object({
   nodes: z.int(),
   switchTakes: z.number(),
   service: pacemakerOptions.shape.service.unwrap(),
@@ -20,14 +20,18 @@ export const pacemakerCosts: Costs = {
   ofCrash: (program, loss, at) => {
     if (program === 'corosync') return ofNode(loss, at);
     if (!['nginx', 'mariadbd'].includes(program)) return undefined;
-    const prediction = predictFrom('program', at.layers(), built.parse(at.topology.settings));
+    const prediction = predictFrom(
+      'program',
+      at.layers(),
+      clusterSettings.parse(at.topology.settings),
+    );
     return { ...costOfLeader('the service', loss, prediction), outlasts: true };
   },
 };
 
-function ofNode(loss: Loss, { topology, layers }: LossAt): FoundCost | undefined {
+function ofNode(loss: Loss, { topology, layers }: LossContext): PredictedCost | undefined {
   if (loss.role === 'replica' || loss.how === 'leaves') return undefined;
-  const prediction = predictFrom('node', layers(), built.parse(topology.settings));
+  const prediction = predictFrom('node', layers(), clusterSettings.parse(topology.settings));
   // A partitioned node serves until it is fenced, and may win the fence race.
   if (loss.returns === 'as it was')
     return { of: 'the active node, if it loses the service', prediction, sure: false };

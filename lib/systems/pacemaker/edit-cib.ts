@@ -1,7 +1,7 @@
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 
 /** Removes the constraint that this setting belongs to. The rest of the CIB text is unchanged. */
-export const withoutConstraint = (texts: Texts, constraint: FoundSetting): Texts =>
+export const withoutConstraint = (texts: ConfigTexts, constraint: ParsedSetting): ConfigTexts =>
   withObject(texts, constraint, {
     tag: 'rsc_location',
     xml: () => '',
@@ -9,7 +9,7 @@ export const withoutConstraint = (texts: Texts, constraint: FoundSetting): Texts
   });
 
 /** Adds a monitor to the primitive that this setting belongs to. */
-export function withMonitor(texts: Texts, primitive: FoundSetting): Texts {
+export function withMonitor(texts: ConfigTexts, primitive: ParsedSetting): ConfigTexts {
   const op = `<op id="${idOf(primitive)}-monitor-10s" name="monitor" interval="10s"/>`;
   return withObject(texts, primitive, {
     tag: 'primitive',
@@ -31,7 +31,11 @@ interface Edit {
   readonly crm: (text: string) => string;
 }
 
-function withObject(texts: Texts, setting: FoundSetting, { tag, xml, crm }: Edit): Texts {
+function withObject(
+  texts: ConfigTexts,
+  setting: ParsedSetting,
+  { tag, xml, crm }: Edit,
+): ConfigTexts {
   const { file, line } = setting;
   const text = texts.get(file) ?? '';
   if (file.endsWith('.xml')) {
@@ -50,4 +54,4 @@ function withObject(texts: Texts, setting: FoundSetting, { tag, xml, crm }: Edit
   );
 }
 
-const idOf = ({ section }: FoundSetting): string => section.split(' ')[1] ?? '';
+const idOf = ({ section }: ParsedSetting): string => section.split(' ')[1] ?? '';

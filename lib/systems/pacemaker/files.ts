@@ -1,9 +1,9 @@
-import { whyBeyondRuns } from '../../core/beyond-runs.ts';
+import { whyUntestable } from '../../core/beyond-runs.ts';
 import type { FileKind } from '../../core/file-kind.ts';
 import { choice, ignored, refused } from '../../core/value-kind.ts';
 import { cibCaveats } from './caveats.ts';
 import { cibChecker, corosyncChecker } from './checkers.ts';
-import { clashingVotes } from './clashing-votes.ts';
+import { quorumConflicts } from './clashing-votes.ts';
 import { missingResources } from './missing-resources.ts';
 import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
@@ -13,7 +13,7 @@ import { FALSE, TRUE } from './values.ts';
  * A node gets your files unchanged, and inserts the run's names, addresses and agents itself: see
  * images/pacemaker/node.
  */
-const asTheyAre = { owned: () => undefined, endsAtBadLine: true } as const;
+const asTheyAre = { owned: () => undefined, failsOnBadLine: true } as const;
 
 const corosync: FileKind = {
   ...asTheyAre,
@@ -25,10 +25,10 @@ const corosync: FileKind = {
   alone: /^corosync\.conf$/,
   homes: ['corosync'],
   deployed: (path) => (path === 'corosync/corosync.conf' ? 'corosync.conf' : undefined),
-  telltale: /^\s*totem\s*\{/m,
+  signature: /^\s*totem\s*\{/m,
   whenEmpty: 'Corosync does not start',
-  settingsAreAll: true,
-  caveats: clashingVotes,
+  settingsAreComplete: true,
+  caveats: quorumConflicts,
   // Without this, the name `token` would be treated as a secret.
   inWords: ({ name, value }) =>
     name === 'token' && /^\d+$/.test(value) ? `${value} ms` : undefined,
@@ -43,7 +43,7 @@ const corosync: FileKind = {
       otherwise: refused,
     },
   ],
-  beyondRuns: whyBeyondRuns([
+  untestable: whyUntestable([
     {
       names:
         /^(ring\d_addr|name|bindnetaddr|mcast\w+|broadcast|ip_version|transport|link_mode|rrp_mode|knet_link_priority|key|keyfile|host|port|tls)$/,
@@ -62,7 +62,7 @@ const corosync: FileKind = {
   ]),
 };
 
-const FIRST_ALONE =
+const ONLY_FIRST_SERVICE =
   'runs inject faults into and probe only the service at the first virtual IP, and the substitute resources do not depend on each other';
 
 const cib: FileKind = {
@@ -73,8 +73,8 @@ const cib: FileKind = {
   inFolder: CIB_FILE,
   alone: CIB_FILE,
   byText: (_, text) => nameOfWhole(text),
-  telltale: /<crm_config|^(primitive|property|rsc_defaults) /m,
-  isOneWhole: true,
+  signature: /<crm_config|^(primitive|property|rsc_defaults) /m,
+  isInterdependent: true,
   isPrinted: true,
   caveats: (settings) => [...missingResources(settings), ...cibCaveats(settings)],
   values: [
@@ -87,7 +87,7 @@ const cib: FileKind = {
       otherwise: ignored,
     },
   ],
-  beyondRuns: whyBeyondRuns([
+  untestable: whyUntestable([
     {
       names: /^(?!pcmk_(?!host_(map|check|argument))|delay$|arp_|dampen$|multiplier$|attempts$)/,
       sections: /^primitive \S+ params/,
@@ -101,17 +101,17 @@ const cib: FileKind = {
     {
       names: /^interval$/,
       isRisky: (after, before) => !(after > 0 && after < before),
-      why: FIRST_ALONE,
+      why: ONLY_FIRST_SERVICE,
     },
     {
       names: /^(?!timeout$|interval$)/,
       sections: /^(primitive \S+ (op|meta|util)|op_defaults)/,
-      why: FIRST_ALONE,
+      why: ONLY_FIRST_SERVICE,
     },
     {
       names: /./,
       sections: /^(group|clone|ms|master|location|coll?ocation|order|node|monitor|xml) /,
-      why: FIRST_ALONE,
+      why: ONLY_FIRST_SERVICE,
     },
     { names: /^agent$/, why: 'a run replaces most of your agents with substitutes' },
     { names: /^stonith-watchdog-timeout$/, why: 'no machine of a run has a watchdog' },

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import { HarnessError } from '../../core/errors.ts';
 import {
   servicesOf,
@@ -7,7 +7,7 @@ import {
   stopIfRunning,
   untilRedundant,
 } from '../../core/forming.ts';
-import { askOnce } from '../../core/gateway.ts';
+import { requestOnce } from '../../core/gateway.ts';
 import { type Machine, serviceOf } from '../../core/machine.ts';
 import { logName } from '../../core/running.ts';
 import type { Service } from '../../core/service.ts';
@@ -19,10 +19,10 @@ import { watchNode } from './watch.ts';
 /** Starts all nodes together, and waits until every resource runs. */
 export async function formPacemaker(
   machines: readonly Machine[],
-  options: FormOptions & Patience,
+  options: FormOptions & Timeout,
 ): Promise<void> {
   const services = servicesOf(machines, PACEMAKER, [PACEMAKER]);
-  await allEnded(services.map(startUnlessRunning));
+  await allAfterSettled(services.map(startUnlessRunning));
   options.progress(`waiting for ${machines.length} nodes to start their resources`);
   await untilRedundant(
     'all nodes are online, and every resource runs',
@@ -30,10 +30,10 @@ export async function formPacemaker(
     { watch: watchNode, redundancy: pacemakerRedundancy },
     { ...options, services },
   );
-  await allEnded(services.slice(0, 1).map(endHaste));
+  await allAfterSettled(services.slice(0, 1).map(restoreDeadtime));
 }
 
-interface Patience {
+interface Timeout {
   readonly withinMs: number;
 }
 
@@ -41,7 +41,7 @@ interface Patience {
  * Removes the short dc-deadtime used for forming, so that later elections follow the operator's
  * CIB. See images/pacemaker/node/site_cib.py.
  */
-async function endHaste(service: Service): Promise<void> {
+async function restoreDeadtime(service: Service): Promise<void> {
   const set = '<cluster_property_set id="blackstart-forming"/>';
   const { exitCode, output } = await service.exec(['cibadmin', '--delete', '--xml-text', set]);
   if (exitCode === 0) return;
@@ -53,14 +53,14 @@ async function endHaste(service: Service): Promise<void> {
 /** Stops all nodes together; they will wait for each other when they start again. */
 export async function stopPacemaker(
   machines: readonly Machine[],
-  { progress, withinMs }: FormOptions & Patience,
+  { progress, withinMs }: FormOptions & Timeout,
 ): Promise<void> {
   progress('stopping every node');
-  await allEnded(
+  await allAfterSettled(
     machines.map(async (machine) => {
       const service = serviceOf(machine, PACEMAKER);
       if (!(await service.state()).running) return;
-      await askOnce(machine, { do: 'together' }, z.object({}), { port: NODE_PORT, withinMs });
+      await requestOnce(machine, { do: 'together' }, z.object({}), { port: NODE_PORT, withinMs });
       await stopIfRunning(service, withinMs);
     }),
   );

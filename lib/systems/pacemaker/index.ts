@@ -24,7 +24,7 @@ export type { PacemakerOptions } from './options.ts';
  */
 export const pacemaker = recipe({ word: PACEMAKER, options: pacemakerOptions, make: cluster });
 
-const vocabularies: Readonly<Record<Stack['service'], System['vocabularies']>> = {
+const dataModels: Readonly<Record<Stack['service'], System['vocabularies']>> = {
   web: { requests: pageRequests },
   database: { set: sharedSet },
   'replicated-database': { set: replicatedSet },
@@ -61,7 +61,7 @@ function cluster(options: PacemakerOptions): Topology {
         stop: (nodes, how) => stopPacemaker(nodes, { ...how, withinMs }),
         watch: watchNode,
         redundancy: pacemakerRedundancy,
-        vocabularies: vocabularies[stack.service],
+        vocabularies: dataModels[stack.service],
       },
     ],
   };

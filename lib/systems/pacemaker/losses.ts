@@ -1,5 +1,5 @@
 import { type DurabilitySetting, NOTHING_LOST } from '../../core/durability.ts';
-import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
 import { PACEMAKER } from './names.ts';
 import { readCib } from './read-cib.ts';
 import { FALSE } from './values.ts';
@@ -7,7 +7,7 @@ import { FALSE } from './values.ts';
 const knob = 'stonith-enabled';
 
 /** Without fencing a silent node counts as stopped: pacemaker-schedulerd(7). */
-export function pacemakerLosses(texts: Texts): readonly DurabilitySetting[] {
+export function pacemakerLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
   const fences = !FALSE.test(lastOf(readCib(texts).settings, knob)?.value ?? '');
   const loses = fences
     ? NOTHING_LOST

@@ -1,11 +1,11 @@
 import { type ConfirmChannel, connect } from 'amqplib';
 import { monotonicClock } from '../../core/clock.ts';
 import { codeOf, messageOf } from '../../core/errors.ts';
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Vocabulary } from '../../core/system.ts';
-import { inTime } from '../../core/within.ts';
-import { movingAddress } from './names.ts';
+import type { DataModel } from '../../core/system.ts';
+import { withTimeout } from '../../core/within.ts';
+import { virtualIp } from './names.ts';
 import { BACK_OFF_MS } from './requests.ts';
 
 const QUEUE = 'elements';
@@ -15,20 +15,20 @@ const WORK_WITHIN_MS = 30_000;
  * A set stored as persistent messages in a durable queue at the first virtual IP. They are
  * confirmed, and never consumed.
  */
-export const messageSet: Vocabulary = {
+export const messageSet: DataModel = {
   notApplicable: { divergence: 'every final read goes to the one active broker' },
   prepare: async (machines) => {
-    await elementsAt(movingAddress(machines));
+    await elementsAt(virtualIp(machines));
   },
   open: (machines, { clock, timeoutMs }) =>
-    openLane({
+    openFailoverClient({
       clock,
       timeoutMs,
       backOffMs: BACK_OFF_MS,
-      machines: [movingAddress(machines)],
+      machines: [virtualIp(machines)],
       connect: openSession,
     }),
-  readAll: (machine) => elementsAt(movingAddress([machine])),
+  readAll: (machine) => elementsAt(virtualIp([machine])),
 };
 
 async function openSession(host: Host, withinMs: number): Promise<Session> {
@@ -56,7 +56,7 @@ async function openSession(host: Host, withinMs: number): Promise<Session> {
 async function elementsAt(host: Host): Promise<number[]> {
   const ending = new AbortController();
   const channel = await openChannel(host, ending, WORK_WITHIN_MS);
-  return inTime(monotonicClock, peek(channel), WORK_WITHIN_MS, 'all messages').finally(() =>
+  return withTimeout(monotonicClock, peek(channel), WORK_WITHIN_MS, 'all messages').finally(() =>
     ending.abort(),
   );
 }
@@ -77,7 +77,7 @@ async function openChannel(
     await channel.assertQueue(QUEUE, { durable: true });
     return channel;
   };
-  return inTime(monotonicClock, open(), withinMs, 'a channel').catch((error: unknown) => {
+  return withTimeout(monotonicClock, open(), withinMs, 'a channel').catch((error: unknown) => {
     end();
     throw error;
   });

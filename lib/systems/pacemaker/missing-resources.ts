@@ -1,11 +1,11 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /**
  * Finds constraints, groups and clones that refer to a missing resource. Pacemaker rejects such a
  * CIB.
  */
-export function missingResources(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function missingResources(settings: readonly ParsedSetting[]): readonly Caveat[] {
   // Tags and templates can be referred to as well. In XML, all tags are within one setting.
   const known = new Set(settings.map(({ section }) => section.split(' ')[1]?.replace(/:$/, '')));
   if (settings.some(({ section, value }) => /^(tags|xml)\b/.test(section) && value !== ''))
@@ -25,7 +25,7 @@ export function missingResources(settings: readonly FoundSetting[]): readonly Ca
     );
 }
 
-function namedIn({ file, section, name, value }: FoundSetting): readonly string[] {
+function namedIn({ file, section, name, value }: ParsedSetting): readonly string[] {
   if (name === 'has') return idsAmong(value.split(' '));
   if (!/^(location|coll?ocation|order) /.test(section)) return [];
   if (file.endsWith('.xml'))

@@ -14,7 +14,7 @@ export const STORAGE_PORT = 7402;
 export const QNETD_PORT = 5403;
 
 /** A virtual IP of the cluster, numbered from 1. See images/pacemaker/node/places.py. */
-export function movingAddress([machine]: readonly Host[], number = 1): Host {
+export function virtualIp([machine]: readonly Host[], number = 1): Host {
   if (machine === undefined) throw new RangeError('the cluster has no machine');
   return { name: `address ${number}`, address: machine.address.replace(/\d+$/, `${200 + number}`) };
 }

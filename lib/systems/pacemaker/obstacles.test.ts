@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { pacemaker } from './index.ts';
-import { pacemakerObstacles } from './obstacles.ts';
+import { pacemakerBlockers } from './obstacles.ts';
 import { readCib } from './read-cib.ts';
 
 const XML = `<cib><configuration><crm_config/>
@@ -44,7 +44,7 @@ function cured(setting: string, texts: ReadonlyMap<string, string>) {
       ),
     );
   };
-  const cure = pacemakerObstacles.find((one) => one.setting === setting)?.cure(texts, pacemaker());
+  const cure = pacemakerBlockers.find((one) => one.setting === setting)?.cure(texts, pacemaker());
   const [before, after] = [said(), said(cure?.texts)];
   return [
     [...before].filter((one) => !after.has(one)),

@@ -1,5 +1,5 @@
-import type { Texts } from '../../core/found-setting.ts';
-import type { Cure, Obstacle } from '../../core/obstacle.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
+import type { Blocker, BlockerFix } from '../../core/obstacle.ts';
 import type { Topology } from '../../core/topology.ts';
 import { withLineBelow, withLines } from '../../core/with-lines.ts';
 import { withMonitor, withoutConstraint } from './edit-cib.ts';
@@ -7,7 +7,7 @@ import { objectOf, readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
 import { timersIn } from './timers.ts';
 
-export const pacemakerObstacles: readonly Obstacle[] = [
+export const pacemakerBlockers: readonly Blocker[] = [
   {
     setting: 'location',
     what: 'remove the constraints named cli-ban-…',
@@ -37,7 +37,7 @@ export const pacemakerObstacles: readonly Obstacle[] = [
     what: '1, only with fencing',
     risk: 'Only fencing then prevents split brain. After both nodes were off, neither serves until it has seen the other.',
     source: 'votequorum(5)',
-    cure: letOneGoOn,
+    cure: enableTwoNode,
   },
   {
     setting: 'op monitor',
@@ -51,7 +51,7 @@ export const pacemakerObstacles: readonly Obstacle[] = [
 /**
  * Removes only the bans that a CLI command left behind. A hand-written constraint is intentional.
  */
-function clearBans(texts: Texts): Cure | undefined {
+function clearBans(texts: ConfigTexts): BlockerFix | undefined {
   const bans = readCib(texts).settings.filter(({ section }) =>
     section.startsWith('location cli-ban-'),
   );
@@ -61,7 +61,7 @@ function clearBans(texts: Texts): Cure | undefined {
 }
 
 /** Only for a single device. With several, it is unknown which one controls a node. */
-function listAllNodes(texts: Texts, topology: Topology): Cure | undefined {
+function listAllNodes(texts: ConfigTexts, topology: Topology): BlockerFix | undefined {
   const cib = readCib(texts).settings;
   const devices = cib.filter(({ name, value }) => name === 'agent' && value.startsWith('stonith:'));
   const list = cib.find(({ name }) => name === 'pcmk_host_list');
@@ -74,7 +74,7 @@ function listAllNodes(texts: Texts, topology: Topology): Cure | undefined {
   return { from: list.value, to, texts: withLines(texts, [list], listed) };
 }
 
-function nodeNames(texts: Texts, topology: Topology): readonly string[] {
+function nodeNames(texts: ConfigTexts, topology: Topology): readonly string[] {
   const named = [
     ...readCib(texts).settings.filter(({ name }) => name === 'uname'),
     ...readCorosync(texts).settings.filter(
@@ -89,7 +89,7 @@ function nodeNames(texts: Texts, topology: Topology): readonly string[] {
  * The delay protects the node whose resources have the higher priority. It must be longer than the
  * power switch takes.
  */
-function delayFence(texts: Texts, topology: Topology): Cure | undefined {
+function delayFence(texts: ConfigTexts, topology: Topology): BlockerFix | undefined {
   const { fenceDelay, voteMs, survivesOne } = timersIn(texts, nodesOf(topology));
   if (nodesOf(topology) !== 2 || voteMs > 0 || !survivesOne || fenceDelay?.maxMs !== 0)
     return undefined;
@@ -102,7 +102,7 @@ function delayFence(texts: Texts, topology: Topology): Cure | undefined {
 }
 
 /** Enables two_node, but never without fencing: both halves would keep running. */
-function letOneGoOn(texts: Texts, topology: Topology): Cure | undefined {
+function enableTwoNode(texts: ConfigTexts, topology: Topology): BlockerFix | undefined {
   const { survivesOne, fenceDelay } = timersIn(texts, nodesOf(topology));
   if (survivesOne || fenceDelay === undefined) return undefined;
   const quorum = readCorosync(texts).settings.filter(({ section }) => section === 'quorum');
@@ -114,7 +114,7 @@ function letOneGoOn(texts: Texts, topology: Topology): Cure | undefined {
   return { from: '0', to: '1', texts: changed };
 }
 
-function monitorAll(texts: Texts): Cure | undefined {
+function monitorAll(texts: ConfigTexts): BlockerFix | undefined {
   const cib = readCib(texts).settings;
   const monitors = cib.filter(({ section }) => section.includes(' op monitor'));
   const disabled = monitors.filter(({ name, value }) => name === 'enabled' && value === 'false');

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { FencingContext } from '../../core/fencing.ts';
-import { askOnce } from '../../core/gateway.ts';
-import { openGatewayLine } from '../../core/gateway-line.ts';
+import { requestOnce } from '../../core/gateway.ts';
+import { openGatewayConnection } from '../../core/gateway-line.ts';
 import type { System } from '../../core/system.ts';
 import { type PowerOrder, startPowerSwitch } from '../../faults/power-switch.ts';
 import { POWER_SWITCH } from '../../measures/fenced.ts';
@@ -43,24 +43,24 @@ async function* ordersAt(
 ): AsyncGenerator<PowerOrder> {
   const host = machines.find(({ name }) => name === SWITCH);
   if (host === undefined) throw new RangeError(`there is no machine ${SWITCH}`);
-  const line = openGatewayLine(host, SWITCH_PORT, ANSWER_WITHIN_MS);
+  const line = openGatewayConnection(host, SWITCH_PORT, ANSWER_WITHIN_MS);
   signal.addEventListener('abort', line.close);
   using cleanUp = new DisposableStack();
   cleanUp.defer(line.close);
   const known: number[] = [];
-  const tell = async (id: number, isProven: boolean): Promise<void> => {
+  const reportDone = async (id: number, isProven: boolean): Promise<void> => {
     const how = { port: SWITCH_PORT, withinMs: ANSWER_WITHIN_MS };
-    await askOnce(host, { do: 'done', id, isProven }, z.object({}), how).catch(
+    await requestOnce(host, { do: 'done', id, isProven }, z.object({}), how).catch(
       () =>
         'a fault has hit the switch: the agent times out, and the cluster treats the fencing as failed',
     );
   };
   while (!signal.aborted) {
-    const told = await line.ask({ do: 'orders', known }, ordersSchema);
-    if (told === undefined) await clock.sleep(ASK_AGAIN_AFTER_MS, signal);
-    for (const { id, ...order } of told?.orders ?? []) {
+    const pending = await line.ask({ do: 'orders', known }, ordersSchema);
+    if (pending === undefined) await clock.sleep(ASK_AGAIN_AFTER_MS, signal);
+    for (const { id, ...order } of pending?.orders ?? []) {
       known.push(id);
-      yield { ...order, answer: ({ isProven }) => tell(id, isProven) };
+      yield { ...order, answer: ({ isProven }) => reportDone(id, isProven) };
     }
   }
 }

@@ -22,7 +22,7 @@ export function predictPacemakerLoss(
   return predictFrom(loss, [fixtureFolder(PACEMAKER), ...stack.overlays], stack);
 }
 
-export type Built = Pick<Stack, 'nodes' | 'service' | 'switchTakes'>;
+export type ClusterSettings = Pick<Stack, 'nodes' | 'service' | 'switchTakes'>;
 
 /**
  * Start times that no setting controls: the agents' own work and sleeps, measured on two CPUs, plus
@@ -44,7 +44,11 @@ const CLIENT_MS = 1_000;
 const SEMI_SYNC_MS = 10_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
-export function predictFrom(loss: PacemakerLoss, layers: Layers, built: Built): Prediction {
+export function predictFrom(
+  loss: PacemakerLoss,
+  layers: Layers,
+  built: ClusterSettings,
+): Prediction {
   const timers = timersIn(clusterTexts(layers), built.nodes);
   const { agent, startMs } = SERVICES[built.service];
   const monitorMs = timers.monitorMs(agent);
@@ -69,7 +73,7 @@ export function predictFrom(loss: PacemakerLoss, layers: Layers, built: Built): 
 
 const takeover = (
   { tokenMs, consensusMs, voteMs, survivesOne, fenceDelay }: Timers,
-  { switchTakes }: Built,
+  { switchTakes }: ClusterSettings,
 ): readonly PredictedPart[] => [
   // An idle ring holds its token for a fifth of the timeout, so the token may have been last seen
   // that long ago.

@@ -7,19 +7,19 @@ import { pacemakerLosses } from './losses.ts';
 import { PACEMAKER } from './names.ts';
 import { pacemakerPromise } from './promise.ts';
 import { pacemakerRecovery } from './recovery.ts';
-import { pacemakerRhythms } from './rhythms.ts';
-import { fitsSite } from './site.ts';
+import { pacemakerTimers } from './rhythms.ts';
+import { fitsDeployment } from './site.ts';
 
 export const pacemakerProduct: Product = {
   name: PACEMAKER,
   topology: pacemaker,
   usualMs: { cluster: 35_000, rejoin: 5_000 },
   files: pacemakerFiles,
-  fits: fitsSite,
+  fits: fitsDeployment,
   losses: pacemakerLosses,
   costs: pacemakerCosts,
   recovery: pacemakerRecovery,
-  rhythms: pacemakerRhythms,
+  timers: pacemakerTimers,
   promise: pacemakerPromise,
   plainStart: {
     what: 'Pacemaker',
@@ -29,7 +29,7 @@ export const pacemakerProduct: Product = {
         withEnvironment(service, { CLUSTER_FIRST_ELECTION: '20s' }),
       ),
     prepared: 'nothing',
-    boundMs: 15_000,
+    limitMs: 15_000,
   },
-  effective: { passesOver: /^not as in its files: (.*)/ },
+  effective: { ignoredInLog: /^not as in its files: (.*)/ },
 };

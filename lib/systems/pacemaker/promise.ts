@@ -1,4 +1,4 @@
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import {
   between,
   cuttingPower,
@@ -8,7 +8,7 @@ import {
   pausing,
   rebooting,
   stopping,
-  whoIs,
+  withRole,
 } from '../../faults/moves.ts';
 import { noPhantoms, nothingLost, twoPrimaries } from '../../measures/expectations.ts';
 import { set } from '../../workloads/set.ts';
@@ -18,14 +18,14 @@ import { PACEMAKER } from './names.ts';
 /**
  * With fencing, one node may fail in any way: the disk is never mounted twice, and nothing is lost.
  */
-export const pacemakerPromise: Promised = {
+export const pacemakerPromise: ProductPromise = {
   usual: () => ({
     topology: pacemaker({ service: 'database' }),
     workloads: [set({ on: PACEMAKER, ratePerSecond: 40, lanes: 2 })],
   }),
   moves: [
     ...[killing, pausing, isolating, cuttingPower].map((move) =>
-      move(whoIs('primary'), between(1, 12)),
+      move(withRole('primary'), between(1, 12)),
     ),
     ...[cuttingPower, stopping, rebooting].map((move) => move(oneMachine, between(1, 12))),
   ],

@@ -1,11 +1,11 @@
 import { DOMParser, type Element, ParseError } from '@xmldom/xmldom';
-import type { FoundSetting, Reading } from '../../core/found-setting.ts';
+import type { ParsedConfig, ParsedSetting } from '../../core/found-setting.ts';
 
-type Said = Omit<FoundSetting, 'file' | 'written'>;
+type CibSetting = Omit<ParsedSetting, 'file' | 'written'>;
 
 /** Parses the output of `cibadmin --query` into crm's terms. The status section is ignored. */
-export function readCibXml(file: string, text: string): Reading {
-  const refuse = (line: number, why: string): Reading => ({
+export function readCibXml(file: string, text: string): ParsedConfig {
+  const refuse = (line: number, why: string): ParsedConfig => ({
     settings: [],
     notUnderstood: [{ file, line, why }],
   });
@@ -14,7 +14,11 @@ export function readCibXml(file: string, text: string): Reading {
     const [configuration] = document.getElementsByTagName('configuration');
     if (configuration === undefined)
       return refuse(1, 'expected the output of `cibadmin --query`, with its <configuration>');
-    const settings = saidIn(configuration, '').map((one) => ({ ...one, file, written: one.name }));
+    const settings = settingsIn(configuration, '').map((one) => ({
+      ...one,
+      file,
+      written: one.name,
+    }));
     return { settings, notUnderstood: [] };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
@@ -46,10 +50,11 @@ const WRAPPERS = [
   'cluster_property_set',
 ];
 
-function saidIn(element: Element, around: string): readonly Said[] {
+function settingsIn(element: Element, around: string): readonly CibSetting[] {
   const { tagName: tag, lineNumber: line = 1 } = element;
   const of = (name: string): string => element.getAttribute(name) ?? '';
-  const below = (section: string) => childrenOf(element).flatMap((child) => saidIn(child, section));
+  const below = (section: string) =>
+    childrenOf(element).flatMap((child) => settingsIn(child, section));
   const object = (section: string, name: string, value: string) => [
     { section, line, name, value },
     ...below(section),

@@ -1,7 +1,7 @@
-import type { FoundSetting, Reading, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedConfig, ParsedSetting } from '../../core/found-setting.ts';
 import { readCibXml } from './read-cib-xml.ts';
 import { readCrm } from './read-crm.ts';
-import { oneSpelling } from './values.ts';
+import { normalizeValue } from './values.ts';
 
 export const CIB_FILE = /^(cib\.xml|[^/]+\.crm)$/;
 
@@ -13,7 +13,7 @@ const NO_SETTING = /^(dc-version|cluster-infrastructure|have-watchdog|last-lrm-r
  * with `crm configure load update`. Sections use crm's names: `property`, `primitive web`,
  * `primitive web params`, `primitive web op monitor`.
  */
-export function readCib(texts: Texts): Reading {
+export function readCib(texts: ConfigTexts): ParsedConfig {
   const whole = texts.has('cib.xml') ? 'cib.xml' : 'cib.crm';
   const further = [...texts.keys()].filter(
     (name) => CIB_FILE.test(name) && !/^cib\.\w+$/.test(name),
@@ -28,7 +28,7 @@ export function readCib(texts: Texts): Reading {
     settings: readings
       .flatMap(({ settings }) => settings)
       .filter((one) => !NO_SETTING.test(one.name))
-      .map((one) => ({ ...one, value: oneSpelling(one.name, one.value) }))
+      .map((one) => ({ ...one, value: normalizeValue(one.name, one.value) }))
       // Properties and defaults add up; any other object is replaced as a whole.
       .filter((one) => !one.section.includes(' ') || lastFile.get(objectOf(one)) === one.file),
     notUnderstood: [
@@ -42,7 +42,7 @@ export function readCib(texts: Texts): Reading {
  * A cib.xml replaces our own cib.crm. An operator's cib.crm would be silently ignored too, so that
  * is reported.
  */
-function secondWhole(texts: Texts): Reading['notUnderstood'] {
+function secondWhole(texts: ConfigTexts): ParsedConfig['notUnderstood'] {
   const isTheirs = texts.get('cib.crm')?.includes('stonith:fence_blackstart') === false;
   const why =
     'there is also a cib.xml: provide the CIB in one format, the same in both configurations';
@@ -59,5 +59,5 @@ export function nameOfWhole(text: string): string | undefined {
 }
 
 /** The object that a setting belongs to, such as `primitive web`. */
-export const objectOf = ({ section }: Pick<FoundSetting, 'section'>): string =>
+export const objectOf = ({ section }: Pick<ParsedSetting, 'section'>): string =>
   section.split(' ', 2).join(' ');

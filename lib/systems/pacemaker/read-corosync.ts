@@ -1,12 +1,17 @@
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
 
 export const COROSYNC_FILE = 'corosync.conf';
 
 /** A line opens a block, closes one, or is `name: value`; a comment is a whole line (coroparse.c). Sections: `nodelist.node 2`. */
-export function readCorosync(texts: Texts): Reading {
+export function readCorosync(texts: ConfigTexts): ParsedConfig {
   const file = COROSYNC_FILE;
-  const settings: FoundSetting[] = [];
-  const notUnderstood: NotUnderstood[] = [];
+  const settings: ParsedSetting[] = [];
+  const notUnderstood: ParseProblem[] = [];
   const opened: { readonly name: string; readonly line: number }[] = [];
   const counts = new Map<string, number>();
   for (const [index, whole] of (texts.get(file) ?? '').split('\n').entries()) {
@@ -40,10 +45,10 @@ export function readCorosync(texts: Texts): Reading {
 
 const REPEATED = ['node', 'interface', 'member', 'logger_subsys'];
 
-export const listedNodes = (settings: readonly FoundSetting[]): number =>
+export const listedNodes = (settings: readonly ParsedSetting[]): number =>
   new Set(
     settings.map(({ section }) => section).filter((section) => section.startsWith('nodelist.node')),
   ).size;
 
-export const hasDevice = (settings: readonly FoundSetting[]): boolean =>
+export const hasDevice = (settings: readonly ParsedSetting[]): boolean =>
   settings.some(({ section }) => section.startsWith('quorum.device'));

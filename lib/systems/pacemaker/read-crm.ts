@@ -1,11 +1,11 @@
-import type { FoundSetting, NotUnderstood, Reading } from '../../core/found-setting.ts';
+import type { ParsedConfig, ParsedSetting, ParseProblem } from '../../core/found-setting.ts';
 
 interface Word {
   readonly text: string;
   readonly line: number;
 }
 
-type Said = Omit<FoundSetting, 'file' | 'written'>;
+type CrmSetting = Omit<ParsedSetting, 'file' | 'written'>;
 
 const SETS = ['property', 'rsc_defaults', 'op_defaults'];
 const RESOURCES = ['node', 'primitive', 'rsc_template', 'group', 'clone', 'ms', 'master'];
@@ -28,12 +28,12 @@ const PARTS = ['params', 'meta', 'utilization', 'attributes', 'operations'];
 /**
  * Parses the output of `crm configure show`: one statement per line, continued with a backslash.
  */
-export function readCrm(file: string, text: string): Reading {
-  const settings: FoundSetting[] = [];
-  const notUnderstood: NotUnderstood[] = [];
+export function readCrm(file: string, text: string): ParsedConfig {
+  const settings: ParsedSetting[] = [];
+  const notUnderstood: ParseProblem[] = [];
   for (const [first, ...rest] of statementsIn(text)) {
     if (first === undefined) continue;
-    const said = saidBy(first, rest);
+    const said = settingsOf(first, rest);
     if (said === undefined) notUnderstood.push({ file, line: first.line, why: NO_STATEMENT });
     else settings.push(...said.map((one) => ({ ...one, file, written: one.name })));
   }
@@ -58,7 +58,10 @@ function statementsIn(text: string): readonly Word[][] {
   return statements;
 }
 
-function saidBy({ text: kind, line }: Word, words: readonly Word[]): readonly Said[] | undefined {
+function settingsOf(
+  { text: kind, line }: Word,
+  words: readonly Word[],
+): readonly CrmSetting[] | undefined {
   if (SETS.includes(kind)) return pairsIn(kind, words);
   // A node may have its number before its name.
   const [id, ...rest] =
@@ -79,7 +82,7 @@ function saidBy({ text: kind, line }: Word, words: readonly Word[]): readonly Sa
   ];
 }
 
-function headOf(kind: string, id: string, plain: string): Pick<Said, 'name' | 'value'> {
+function headOf(kind: string, id: string, plain: string): Pick<CrmSetting, 'name' | 'value'> {
   if (kind === 'node') return { name: 'uname', value: id };
   if (kind !== 'primitive') return { name: 'has', value: plain };
   return { name: 'agent', value: /[:@]/.test(plain) ? plain : `ocf:heartbeat:${plain}` };
@@ -101,7 +104,7 @@ function nameOf(part: readonly Word[]): string {
   return [joined(part.slice(0, 2)), ...role].join(' ');
 }
 
-const pairsIn = (section: string, words: readonly Word[]): readonly Said[] =>
+const pairsIn = (section: string, words: readonly Word[]): readonly CrmSetting[] =>
   words.flatMap(({ text, line }) => {
     const [name = '', value] = text.split(/=(.*)/);
     return value === undefined || name === '$id' ? [] : { section, line, name, value };

@@ -4,7 +4,7 @@ import { pacemaker } from './index.ts';
 import { missingResources } from './missing-resources.ts';
 import { readCib } from './read-cib.ts';
 import { readCorosync } from './read-corosync.ts';
-import { fitsSite } from './site.ts';
+import { fitsDeployment } from './site.ts';
 import { timersIn } from './timers.ts';
 import { durationMs } from './values.ts';
 
@@ -99,13 +99,11 @@ test('a time without a unit is in seconds', () => {
 test('a deployment is run with as many nodes as it lists, which must be the same in both configurations', () => {
   const site = (nodes: number) =>
     files({ 'corosync.conf': `nodelist {\n${'node {\nname: a\n}\n'.repeat(nodes)}}` });
-  expect([2, 3, 4].map((nodes) => fitsSite(pacemaker({ nodes }), [site(3), files()]))).toEqual([
-    false,
-    true,
-    false,
-  ]);
-  expect(() => fitsSite(pacemaker(), [site(3), site(4)])).toThrow('found 3 and 4');
-  expect(() => fitsSite(pacemaker(), [site(9)])).toThrow('from 2 to 7, found 9');
+  expect(
+    [2, 3, 4].map((nodes) => fitsDeployment(pacemaker({ nodes }), [site(3), files()])),
+  ).toEqual([false, true, false]);
+  expect(() => fitsDeployment(pacemaker(), [site(3), site(4)])).toThrow('found 3 and 4');
+  expect(() => fitsDeployment(pacemaker(), [site(9)])).toThrow('from 2 to 7, found 9');
 });
 
 test.each([
@@ -137,6 +135,6 @@ test.each([
 ])(
   '%s: changing %s by %j cannot be tested with substitute resources: %s',
   (section, name, values, isBeyond) => {
-    expect(pacemakerFiles[1]?.beyondRuns?.(name, values, section) !== undefined).toBe(isBeyond);
+    expect(pacemakerFiles[1]?.untestable?.(name, values, section) !== undefined).toBe(isBeyond);
   },
 );

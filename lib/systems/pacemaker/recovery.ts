@@ -1,7 +1,7 @@
 import type { Recovery } from '../../core/recovery.ts';
 import { withLineBelow } from '../../core/with-lines.ts';
 import { PACEMAKER } from './names.ts';
-import { pacemakerObstacles } from './obstacles.ts';
+import { pacemakerBlockers } from './obstacles.ts';
 import { readCorosync } from './read-corosync.ts';
 
 const COROSYNC = 'corosync.conf(5)';
@@ -20,7 +20,7 @@ export const pacemakerRecovery: Recovery = {
       moved: /Result of (start|promote) operation for .*: ok/,
     },
   ],
-  obstacles: pacemakerObstacles,
+  blockers: pacemakerBlockers,
   timers: [
     {
       owns: /^token/,

@@ -1,9 +1,9 @@
 import { codeOf, messageOf } from '../../core/errors.ts';
 import { connectHttp } from '../../core/http-connection.ts';
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Vocabulary } from '../../core/system.ts';
-import { movingAddress } from './names.ts';
+import type { DataModel } from '../../core/system.ts';
+import { virtualIp } from './names.ts';
 
 /**
  * After this time the client retries the connection, instead of waiting for the kernel to resend
@@ -15,16 +15,16 @@ export const BACK_OFF_MS = 50;
 const ANSWER_WITHIN_MS = 60_000;
 
 /** GET requests to a virtual IP. Each client keeps its connection open. */
-export const pageRequests: Vocabulary = {
+export const pageRequests: DataModel = {
   refuses: ({ url, to }) =>
     (url ?? to) === undefined
       ? undefined
       : 'expected the number of an `address`, found `to` or `url`',
   prepare: async () => undefined,
   open: (machines, { clock, timeoutMs, settings: { address = 1 } }) =>
-    openLane({
+    openFailoverClient({
       ...{ clock, timeoutMs, backOffMs: BACK_OFF_MS },
-      machines: [movingAddress(machines, Number(address))],
+      machines: [virtualIp(machines, Number(address))],
       connect: (host) =>
         openSession(
           host,

@@ -1,11 +1,11 @@
 import { monotonicClock } from '../../core/clock.ts';
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import type { Host } from '../../core/machine.ts';
-import type { Vocabulary } from '../../core/system.ts';
-import { inTime } from '../../core/within.ts';
+import type { DataModel } from '../../core/system.ts';
+import { withTimeout } from '../../core/within.ts';
 import { connectSql, type Sql } from '../clients/mariadb.ts';
 import { classify } from '../clients/mariadb-errors.ts';
-import { movingAddress } from './names.ts';
+import { virtualIp } from './names.ts';
 import { BACK_OFF_MS, CONNECT_WITHIN_MS } from './requests.ts';
 
 const UNIQUE = 'the primary key rejects a second copy of an element';
@@ -16,34 +16,32 @@ const WORK_WITHIN_MS = 20_000;
  * A set stored in a table of the MariaDB at the first virtual IP. There is one copy, which serves
  * the final read of every node.
  */
-export const sharedSet: Vocabulary = {
+export const sharedSet: DataModel = {
   notApplicable: { duplicates: UNIQUE, divergence: 'all nodes share one database' },
   prepare: async (machines) => {
-    await on(movingAddress(machines), (sql) =>
+    await on(virtualIp(machines), (sql) =>
       sql.query('CREATE TABLE elements (element BIGINT NOT NULL PRIMARY KEY)'),
     );
   },
   open: (machines, { clock, timeoutMs }) =>
-    openLane({
+    openFailoverClient({
       clock,
       timeoutMs,
       backOffMs: BACK_OFF_MS,
-      machines: [movingAddress(machines)],
+      machines: [virtualIp(machines)],
       connect: openSession,
     }),
-  readAll: (machine) => on(movingAddress([machine]), elementsIn),
+  readAll: (machine) => on(virtualIp([machine]), elementsIn),
 };
 
 /**
  * The same set with a replica on each node. Each replica is read after it has had time to catch up.
  */
-export const replicatedSet: Vocabulary = {
+export const replicatedSet: DataModel = {
   ...sharedSet,
   notApplicable: { duplicates: UNIQUE },
   readAll: async (machine) => {
-    const position = await on(movingAddress([machine]), (sql) =>
-      variableOf(sql, '@@gtid_binlog_pos'),
-    );
+    const position = await on(virtualIp([machine]), (sql) => variableOf(sql, '@@gtid_binlog_pos'));
     return on(machine, async (sql) => {
       if ((await variableOf(sql, '@@gtid_binlog_pos')) !== position) {
         await sql.query('SELECT MASTER_GTID_WAIT(?, ?)', [position, CATCH_UP_SECONDS]);
@@ -55,7 +53,7 @@ export const replicatedSet: Vocabulary = {
 
 async function openSession(host: Host): Promise<Session> {
   const sql = await connectSql(host, CONNECT_WITHIN_MS);
-  const named = inTime(
+  const named = withTimeout(
     monotonicClock,
     variableOf(sql, '@@hostname'),
     CONNECT_WITHIN_MS,
@@ -85,9 +83,12 @@ async function openSession(host: Host): Promise<Session> {
 
 async function on<T>(host: Host, work: (sql: Sql) => Promise<T>): Promise<T> {
   const sql = await connectSql(host, WORK_WITHIN_MS);
-  return inTime(monotonicClock, work(sql), WORK_WITHIN_MS, `the MariaDB at ${host.name}`).finally(
-    sql.destroy,
-  );
+  return withTimeout(
+    monotonicClock,
+    work(sql),
+    WORK_WITHIN_MS,
+    `the MariaDB at ${host.name}`,
+  ).finally(sql.destroy);
 }
 
 const variableOf = async (sql: Sql, variable: `@@${string}`): Promise<string> =>

@@ -1,11 +1,11 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { assertFolderSize, readBeside } from '../../core/config-texts.ts';
+import { assertFolderSize, readFolderFile } from '../../core/config-texts.ts';
 import { UsageError } from '../../core/errors.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { type Layers, layeredFiles } from '../../core/layers.ts';
 import { shortList } from '../../core/short-list.ts';
-import { clashingVotes } from './clashing-votes.ts';
+import { quorumConflicts } from './clashing-votes.ts';
 import { missingResources } from './missing-resources.ts';
 import { CIB_FILE, nameOfWhole, readCib } from './read-cib.ts';
 import { COROSYNC_FILE, readCorosync } from './read-corosync.ts';
@@ -15,7 +15,7 @@ import { COROSYNC_FILE, readCorosync } from './read-corosync.ts';
  *
  * @throws UsageError listing every file that a node would ignore or misread
  */
-export function siteFolders(folder: string): readonly string[] {
+export function configFolders(folder: string): readonly string[] {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
     refuse(folder, ['it is not a folder']);
   const all = readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
@@ -30,7 +30,7 @@ export function siteFolders(folder: string): readonly string[] {
   const folders = [...new Set(read.map((path) => join(folder, dirname(path))))];
   const texts = clusterTexts(folders);
   const problems = [
-    ...meant.flatMap((path) => whyUnread(path, readBeside(join(folder, path)), texts)),
+    ...meant.flatMap((path) => whyUnread(path, readFolderFile(join(folder, path)), texts)),
     ...badLines(texts),
     ...refused(texts),
   ];
@@ -43,18 +43,18 @@ export function siteFolders(folder: string): readonly string[] {
 }
 
 /** The files in these folders that a node reads. Other files, such as a binary key, are skipped. */
-export const clusterTexts = (layers: Layers): Texts =>
+export const clusterTexts = (layers: Layers): ConfigTexts =>
   new Map(
     [...layeredFiles(layers)]
       .filter(([name]) => isRead(name))
-      .map(([name, path]) => [name, readBeside(path)]),
+      .map(([name, path]) => [name, readFolderFile(path)]),
   );
 
 const MAY_BE_MEANT = /\.(crm|xml|txt|conf|cfg|cib)$|^(cib|crm)$/i;
 
 const isRead = (name: string): boolean => name === COROSYNC_FILE || CIB_FILE.test(name);
 
-function whyUnread(path: string, text: string, texts: Texts): readonly string[] {
+function whyUnread(path: string, text: string, texts: ConfigTexts): readonly string[] {
   const name = basename(path);
   if (isRead(name) && texts.get(name) !== text)
     return [`${path} differs from another file with the same name`];
@@ -63,7 +63,7 @@ function whyUnread(path: string, text: string, texts: Texts): readonly string[] 
   return wanted === name || isOldCopy ? [] : [`${path} must be called ${wanted}`];
 }
 
-function badLines(texts: Texts): readonly string[] {
+function badLines(texts: ConfigTexts): readonly string[] {
   const lines = [readCorosync, readCib].flatMap((read) => read(texts).notUnderstood);
   return [...Map.groupBy(lines, ({ file, why }) => `${file}: ${why}`)].map(
     ([what, same]) =>
@@ -74,8 +74,8 @@ function badLines(texts: Texts): readonly string[] {
   );
 }
 
-const refused = (texts: Texts): readonly string[] =>
-  [...clashingVotes(readCorosync(texts).settings), ...missingResources(readCib(texts).settings)]
+const refused = (texts: ConfigTexts): readonly string[] =>
+  [...quorumConflicts(readCorosync(texts).settings), ...missingResources(readCib(texts).settings)]
     .filter(({ stops }) => stops)
     .map(({ setting: { file, line }, words }) => `${file}: ${words} (line ${line})`);
 

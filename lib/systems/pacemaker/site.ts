@@ -1,12 +1,12 @@
 import { UsageError } from '../../core/errors.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import type { Product } from '../../core/product.ts';
 import type { Stack } from './options.ts';
 import { readCib } from './read-cib.ts';
 import { hasDevice, listedNodes, readCorosync } from './read-corosync.ts';
 
 /** The machines that an operator's files describe. `nodes` is 0 if they list none. */
-export function siteIn(texts: Texts): Pick<Stack, 'nodes' | 'quorumDevice'> {
+export function deploymentIn(texts: ConfigTexts): Pick<Stack, 'nodes' | 'quorumDevice'> {
   const { settings } = readCorosync(texts);
   const inCib = readCib(texts).settings.filter(({ name }) => name === 'uname').length;
   return { nodes: listedNodes(settings) || inCib, quorumDevice: hasDevice(settings) };
@@ -20,9 +20,11 @@ export function assertNodes(nodes: number): void {
 }
 
 /** Quorum depends on the node count, so a deployment is run with as many nodes as it has. */
-export const fitsSite: NonNullable<Product['fits']> = ({ settings }, configurations) => {
-  const sites = configurations.map(siteIn);
-  const [nodes = 2, other] = new Set(sites.map((site) => site.nodes).filter((count) => count > 0));
+export const fitsDeployment: NonNullable<Product['fits']> = ({ settings }, configurations) => {
+  const deployments = configurations.map(deploymentIn);
+  const [nodes = 2, other] = new Set(
+    deployments.map((site) => site.nodes).filter((count) => count > 0),
+  );
   if (other !== undefined) {
     throw new UsageError(
       `pacemaker: expected the same number of nodes in both configurations, found ${nodes} and ${other}`,
@@ -34,6 +36,6 @@ export const fitsSite: NonNullable<Product['fits']> = ({ settings }, configurati
   assertNodes(nodes);
   return (
     settings['nodes'] === nodes &&
-    settings['quorumDevice'] === sites.some(({ quorumDevice }) => quorumDevice)
+    settings['quorumDevice'] === deployments.some(({ quorumDevice }) => quorumDevice)
   );
 };

@@ -1,5 +1,10 @@
-import { type FoundSetting, lastOf, type Texts, wholeNumber } from '../../core/found-setting.ts';
-import type { Extent } from '../../core/prediction.ts';
+import {
+  type ConfigTexts,
+  lastOf,
+  type ParsedSetting,
+  wholeNumber,
+} from '../../core/found-setting.ts';
+import type { DurationRange } from '../../core/prediction.ts';
 import { objectOf, readCib } from './read-cib.ts';
 import { hasDevice, readCorosync } from './read-corosync.ts';
 import { durationMs, FALSE } from './values.ts';
@@ -16,7 +21,7 @@ export interface Timers {
   /** Whether the cluster keeps running without one node. */
   readonly survivesOne: boolean;
   /** The delay before the active node is fenced. Undefined if fencing is off. */
-  readonly fenceDelay: Extent | undefined;
+  readonly fenceDelay: DurationRange | undefined;
   /**
    * The monitor interval of the first resource with a matching agent. Infinite if it has no
    * monitor.
@@ -24,7 +29,7 @@ export interface Timers {
   monitorMs(agent: RegExp): number;
 }
 
-export function timersIn(texts: Texts, nodes: number): Timers {
+export function timersIn(texts: ConfigTexts, nodes: number): Timers {
   const corosync = readCorosync(texts).settings;
   const cib = readCib(texts).settings;
   const number = (section: string, name: string) =>
@@ -66,7 +71,7 @@ export function timersIn(texts: Texts, nodes: number): Timers {
  * The range of delays over all devices, because it is not known in advance which one fences the
  * node.
  */
-function fenceDelay(cib: readonly FoundSetting[], priorityMs: number): Extent {
+function fenceDelay(cib: readonly ParsedSetting[], priorityMs: number): DurationRange {
   const delays = withAgent(cib, /^stonith:/).flatMap((device) => {
     const said = (name: string) => lastOf(within(cib, `${device} params`), name)?.value ?? '';
     // `a:0s;b:5s` has no delay for a node that it does not name.
@@ -79,8 +84,8 @@ function fenceDelay(cib: readonly FoundSetting[], priorityMs: number): Extent {
   return { minMs: priorityMs + Math.min(most, ...delays), maxMs: priorityMs + most };
 }
 
-const withAgent = (cib: readonly FoundSetting[], agent: RegExp): readonly string[] =>
+const withAgent = (cib: readonly ParsedSetting[], agent: RegExp): readonly string[] =>
   cib.filter(({ name, value }) => name === 'agent' && agent.test(value)).map(objectOf);
 
-const within = (settings: readonly FoundSetting[], section: string): readonly FoundSetting[] =>
+const within = (settings: readonly ParsedSetting[], section: string): readonly ParsedSetting[] =>
   settings.filter((one) => one.section === section);

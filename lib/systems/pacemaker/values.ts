@@ -26,7 +26,7 @@ const SWITCHES =
 const TIMES = /(interval|timeout|delay|delay_base|delay_max|deadtime|escalation|dampen)$/;
 
 /** Normalises booleans to true or false, and times in whole seconds to a plain number. */
-export function oneSpelling(name: string, value: string): string {
+export function normalizeValue(name: string, value: string): string {
   if (SWITCHES.test(name) && (TRUE.test(value) || FALSE.test(value))) return `${TRUE.test(value)}`;
   const ms = TIMES.test(name) ? durationMs(value) : undefined;
   return ms !== undefined && ms % 1_000 === 0 ? `${ms / 1_000}` : value;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { openGatewayLine } from '../../core/gateway-line.ts';
+import { openGatewayConnection } from '../../core/gateway-line.ts';
 import type { Host } from '../../core/machine.ts';
 import type { Observation, Watcher } from '../../core/system.ts';
 import { SHARED_DISK } from '../../measures/damaged-disks.ts';
@@ -32,7 +32,7 @@ type Resource = z.infer<typeof resourceSchema>;
 
 /** Polls one node through its resident process, images/pacemaker/node/node.py. */
 export function watchNode(machine: Host): Watcher {
-  const line = openGatewayLine(machine, NODE_PORT, ANSWER_WITHIN_MS);
+  const line = openGatewayConnection(machine, NODE_PORT, ANSWER_WITHIN_MS);
   return {
     observe: async () => observationOf(machine.name, await line.ask({ do: 'state' }, stateSchema)),
     [Symbol.asyncDispose]: async () => line.close(),
@@ -42,10 +42,10 @@ export function watchNode(machine: Host): Watcher {
 /** The primary is the node whose kernel has the first virtual IP, whatever Pacemaker reports. */
 export function observationOf(
   name: string,
-  told: z.infer<typeof stateSchema> | undefined,
+  reported: z.infer<typeof stateSchema> | undefined,
 ): Observation {
-  if (told === undefined) return { reachable: false, role: 'none', members: [], state: {} };
-  const { members, quorate, votes, expectedVotes, addresses, hasDisk, damage, view } = told;
+  if (reported === undefined) return { reachable: false, role: 'none', members: [], state: {} };
+  const { members, quorate, votes, expectedVotes, addresses, hasDisk, damage, view } = reported;
   const passive = quorate ? 'replica' : 'none';
   return {
     reachable: true,
@@ -55,12 +55,12 @@ export function observationOf(
     state: {
       ...{ quorate, votes, expectedVotes, sees: members.length },
       ...(damage === null ? {} : { damage }),
-      ...(view === null ? {} : coordinatorsWord(view)),
+      ...(view === null ? {} : dcState(view)),
     },
   };
 }
 
-function coordinatorsWord({
+function dcState({
   online,
   unclean,
   failedStarts,

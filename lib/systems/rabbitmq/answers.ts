@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { Host } from '../../core/machine.ts';
-import { ask } from './management.ts';
+import { managementRequest } from './management.ts';
 import { nodeName, QUEUE } from './port.ts';
 
 /** The queue's state as one node reports it. */
-export interface QueueAnswer {
+export interface QueueStatus {
   /** The machine that has the queue's leader. */
   readonly leader: string;
   /** The online machines that have a copy, including the leader. */
@@ -18,14 +18,14 @@ export interface QueueAnswer {
 }
 
 /** The cluster's state as one node reports it. */
-export interface ClusterAnswer {
+export interface ClusterStatus {
   readonly running: readonly string[];
   /** Machines that some node reports as partitioned, and has not merged with since. */
   readonly partitioned: readonly string[];
 }
 
 /** Options for a status request. */
-export interface Asking {
+export interface StatusOptions {
   /** The cluster's machines in node order, used to map node names to machine names. */
   readonly all: readonly Host[];
   readonly withinMs: number;
@@ -55,12 +55,14 @@ const nodesSchema = z.array(
  * ms. Undefined if the queue does not exist (yet). For a quorum queue the node contacts the other
  * members, which takes 2 s if one does not respond.
  */
-export async function askForQueue(
+export async function fetchQueueStatus(
   host: Host,
-  { all, withinMs }: Asking,
-): Promise<QueueAnswer | undefined> {
+  { all, withinMs }: StatusOptions,
+): Promise<QueueStatus | undefined> {
   const machineOf = (node: string) => machineOfNode(node, all);
-  const found = await ask(host, `queues/%2f/${QUEUE}?disable_stats=true`, { withinMs });
+  const found = await managementRequest(host, `queues/%2f/${QUEUE}?disable_stats=true`, {
+    withinMs,
+  });
   if (found === undefined) return undefined;
   const queue = queueSchema.parse(found);
   if (queue.leader !== undefined) {
@@ -88,9 +90,14 @@ export async function askForQueue(
  * Reads the cluster's state from this node. The node contacts the others, and may wait for an
  * unresponsive one.
  */
-export async function askForCluster(host: Host, { all, withinMs }: Asking): Promise<ClusterAnswer> {
+export async function fetchClusterStatus(
+  host: Host,
+  { all, withinMs }: StatusOptions,
+): Promise<ClusterStatus> {
   const machineOf = (node: string) => machineOfNode(node, all);
-  const found = await ask(host, 'nodes?columns=name,running,partitions', { withinMs });
+  const found = await managementRequest(host, 'nodes?columns=name,running,partitions', {
+    withinMs,
+  });
   const nodes = nodesSchema.parse(found);
   return {
     running: nodes.filter(({ running }) => running).map(({ name }) => machineOf(name)),

@@ -1,10 +1,10 @@
-import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
+import { isLess, whyUntestable } from '../../core/beyond-runs.ts';
 
 /**
  * www.rabbitmq.com/docs/3.13/memory. A consumer timeout closes the channel with "delivery
  * acknowledgement on channel 1 timed out".
  */
-export const beyondRabbitmqRuns = whyBeyondRuns([
+export const untestedRabbitmqSettings = whyUntestable([
   {
     ...{ names: /^consumer_timeout$/, isRisky: isLess },
     why: 'no consumer in a run keeps a message this long, and after this time its channel is closed',

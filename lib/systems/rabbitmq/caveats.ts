@@ -1,6 +1,6 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
-import { likePercent } from './disk-limit.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
+import { percentLikeDiskLimit } from './disk-limit.ts';
 import { isInSchema, isKnownTerm, isLine } from './known-names.ts';
 import { lateFlushes } from './late-flush.ts';
 import { blocksPublishers } from './memory-limit.ts';
@@ -11,11 +11,11 @@ import { shortTableWait } from './table-wait.ts';
 /**
  * Warnings about settings that RabbitMQ treats differently from what their author probably expects.
  */
-export const rabbitmqCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] => [
+export const rabbitmqCaveats = (settings: readonly ParsedSetting[]): readonly Caveat[] => [
   ...shortTableWait(settings),
   ...lateFlushes(settings),
   ...withoutPauseNodes(settings),
-  ...likePercent(settings),
+  ...percentLikeDiskLimit(settings),
   ...settings.flatMap((setting): readonly Caveat[] => {
     const { written } = setting;
     if (isLine(setting) && !isInSchema(written) && isKnownTerm(`rabbit.${written}`)) {
@@ -23,12 +23,12 @@ export const rabbitmqCaveats = (settings: readonly FoundSetting[]): readonly Cav
       return [{ setting, words, stops: true }];
     }
     return blocksPublishers(setting)
-      ? [{ setting, words: blockedWords(setting), stops: true }]
+      ? [{ setting, words: blockedMessage(setting), stops: true }]
       : [];
   }),
 ];
 
-function blockedWords({ written, value }: FoundSetting): string {
+function blockedMessage({ written, value }: ParsedSetting): string {
   // A fraction cannot have a missing unit.
   const bytes = /^[\d.]+$/.test(value) ? 0 : (bytesOf(value) ?? 0);
   const meant = bytes > 0 && bytes < 1_000_000 ? `; did you mean ${bytes}MB?` : '';

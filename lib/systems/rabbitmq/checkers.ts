@@ -1,4 +1,4 @@
-import { inShell } from '../../core/in-shell.ts';
+import { shellQuote } from '../../core/in-shell.ts';
 import { standInCertificate } from '../../core/stand-in-certificate.ts';
 import { makeFolder, standInFiles, standInFolders } from '../../core/stand-ins.ts';
 import { errorsIn, type SyntaxChecker, wordsIn } from '../../core/syntax-checker.ts';
@@ -45,7 +45,7 @@ export const rabbitmqChecker: SyntaxChecker = {
     ),
     ...standInFolders(files),
     ...wordsIn(files, /^[ \t]*\S*dir[ \t]*=[ \t]*(\/\S+)/gm).map(makeFolder),
-    `ERL_LIBS=$(echo ${LIBRARIES}) erl +S 1:1 +sbwt none -noshell -eval ${inShell(CHECK)} -extra ${files.mains.map(inShell).join(' ')}`,
+    `ERL_LIBS=$(echo ${LIBRARIES}) erl +S 1:1 +sbwt none -noshell -eval ${shellQuote(CHECK)} -extra ${files.mains.map(shellQuote).join(' ')}`,
   ],
   errors: (output) => errorsIn(output, /^error: (.+)$/gm),
   // The image has only the plugins that runs use.
@@ -56,6 +56,6 @@ export const rabbitmqChecker: SyntaxChecker = {
 export const environmentChecker: SyntaxChecker = {
   ...place,
   name: 'sh -n',
-  script: ({ mains }) => [mains.map((path) => `sh -n ${inShell(path)}`).join(' && ')],
+  script: ({ mains }) => [mains.map((path) => `sh -n ${shellQuote(path)}`).join(' && ')],
   errors: (output) => errorsIn(output, /^(.+)$/gm).map((line) => line.replace(/: (\d+):/, ':$1:')),
 };

@@ -1,12 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { ClusterAnswer } from './answers.ts';
+import type { ClusterStatus } from './answers.ts';
 import { viewCluster } from './cluster-view.ts';
 
 const whole = { running: ['a', 'b', 'c'], partitioned: [] };
 
 /** Polls every 100 ms for three seconds. */
-async function watch(answer: (time: number) => Promise<ClusterAnswer>, doubtAt?: number) {
+async function watch(answer: (time: number) => Promise<ClusterStatus>, doubtAt?: number) {
   let time = 0;
   const askedAt: number[] = [];
   const ask = () => {

@@ -1,13 +1,13 @@
 import type { Clock } from '../../core/clock.ts';
-import type { ClusterAnswer } from './answers.ts';
+import type { ClusterStatus } from './answers.ts';
 
 /** How long a node's cluster status stays valid. */
-const BELIEVE_FOR_MS = 2_000;
+const VALID_FOR_MS = 2_000;
 /**
  * The polling interval for a healthy cluster. This request costs every node several times as much
  * as the queue request.
  */
-const WHILE_WHOLE_EVERY_MS = 1_000;
+const HEALTHY_POLL_MS = 1_000;
 
 /**
  * A node's cluster status. It is fetched in the background, because the request may wait for an
@@ -18,18 +18,18 @@ export interface ClusterView {
    * Returns the last status while it is valid, and starts a refresh. Refreshes are rare while the
    * cluster is healthy.
    */
-  take(): ClusterAnswer | undefined;
+  take(): ClusterStatus | undefined;
   /** Signals that something has changed. For one second, every `take` starts a refresh. */
   doubt(): void;
 }
 
 export function viewCluster(
-  ask: () => Promise<ClusterAnswer>,
+  ask: () => Promise<ClusterStatus>,
   { clock, nodes }: { readonly clock: Pick<Clock, 'now'>; readonly nodes: number },
 ): ClusterView {
   let asking = false;
-  let doubtedAt = Number.NEGATIVE_INFINITY;
-  let held: { readonly value: ClusterAnswer; readonly askedAt: number } | undefined;
+  let changedAt = Number.NEGATIVE_INFINITY;
+  let held: { readonly value: ClusterStatus; readonly askedAt: number } | undefined;
   const next = async (): Promise<void> => {
     asking = true;
     const askedAt = clock.now();
@@ -40,15 +40,15 @@ export function viewCluster(
   const isCalm = (): boolean =>
     held?.value.running.length === nodes &&
     held.value.partitioned.length === 0 &&
-    held.askedAt - doubtedAt > WHILE_WHOLE_EVERY_MS &&
-    clock.now() - held.askedAt < WHILE_WHOLE_EVERY_MS;
+    held.askedAt - changedAt > HEALTHY_POLL_MS &&
+    clock.now() - held.askedAt < HEALTHY_POLL_MS;
   return {
     take: () => {
       if (!asking && !isCalm()) void next();
-      return held && clock.now() - held.askedAt <= BELIEVE_FOR_MS ? held.value : undefined;
+      return held && clock.now() - held.askedAt <= VALID_FOR_MS ? held.value : undefined;
     },
     doubt: () => {
-      doubtedAt = clock.now();
+      changedAt = clock.now();
     },
   };
 }

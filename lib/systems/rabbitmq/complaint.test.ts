@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstComplaint } from './complaint.ts';
+import { firstError } from './complaint.ts';
 
 test('a node’s first error is reported, not the crash reports that follow', () => {
   const lines = [
@@ -8,8 +8,8 @@ test('a node’s first error is reported, not the crash reports that follow', ()
     '2026-11-21 20:56:52.3+00:00 [error] <0.132.0> there is no setting with that name.',
     '2026-11-21 20:56:53.3+00:00 [error] <0.130.0>   crasher:',
   ];
-  expect(firstComplaint(lines)).toBe('there is no setting with that name.');
-  expect(firstComplaint(lines.slice(0, 1))).toBeUndefined();
+  expect(firstError(lines)).toBe('there is no setting with that name.');
+  expect(firstError(lines.slice(0, 1))).toBeUndefined();
 });
 
 test('the cause of a failed boot is reported, not the heading', () => {
@@ -18,5 +18,5 @@ test('the cause of a failed boot is reported, not the heading', () => {
   const lines = ['', 'BOOT FAILED', '===========', refused].map(
     (text) => `2026-11-22 00:26:36.744518+00:00 [error] <0.502.0> ${text}`,
   );
-  expect(firstComplaint(lines)).toBe(refused);
+  expect(firstError(lines)).toBe(refused);
 });

@@ -8,7 +8,7 @@ import type { Service } from '../../core/service.ts';
  */
 export async function assertNodeRuns(service: Service): Promise<void> {
   if ((await service.state()).running) return;
-  const complaint = firstComplaint(await service.lastLines());
+  const complaint = firstError(await service.lastLines());
   if (complaint === undefined) return assertRunning(service);
   throw new HarnessError(
     'SERVICE_ENDED',
@@ -21,7 +21,7 @@ export async function assertNodeRuns(service: Service): Promise<void> {
 const HEADING = /^(BOOT FAILED|=+)$/;
 
 /** The text of the first error line that is not a heading. */
-export function firstComplaint(lines: readonly string[]): string | undefined {
+export function firstError(lines: readonly string[]): string | undefined {
   return lines
     .map((line) => line.match(/\[error\] <[\d.]+> (.*\S)/)?.[1])
     .find((text) => text !== undefined && !HEADING.test(text));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { likePercent } from './disk-limit.ts';
+import { percentLikeDiskLimit } from './disk-limit.ts';
 import { readRabbitmqFiles } from './read-files.ts';
 
 test.each([
@@ -8,5 +8,5 @@ test.each([
   ['absolute = 20GB', []],
 ])('disk_free_limit.%s', (line, words) => {
   const { settings } = readRabbitmqFiles(new Map([['rabbitmq.conf', `disk_free_limit.${line}\n`]]));
-  expect(likePercent(settings).map((one) => one.words)).toEqual(words);
+  expect(percentLikeDiskLimit(settings).map((one) => one.words)).toEqual(words);
 });

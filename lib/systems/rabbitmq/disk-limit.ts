@@ -1,17 +1,17 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { bytesOf } from './one-spelling.ts';
 
 /** Half of a test machine's disk. A limit that can never be met blocks every publisher. */
-const MOST_BYTES = 1_000_000_000;
+const MAX_BYTES = 1_000_000_000;
 
 /**
  * Whether a setting requires more free disk space than a test machine has, or is relative to the
  * host's memory.
  */
-export function asksForLargeDisk({ name, value }: FoundSetting): boolean {
+export function needsLargeDisk({ name, value }: ParsedSetting): boolean {
   if (name !== 'disk_free_limit') return false;
-  return value.startsWith('{') || (bytesOf(value) ?? 0) > MOST_BYTES;
+  return value.startsWith('{') || (bytesOf(value) ?? 0) > MAX_BYTES;
 }
 
 /** From this value up, a relative limit was probably meant as a percentage of the disk. */
@@ -21,7 +21,7 @@ const LIKE_PERCENT = 5;
  * Warns about a relative limit that resembles a percentage. It is a multiple of the memory size,
  * and the files do not show whether the real disk is that large.
  */
-export function likePercent(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function percentLikeDiskLimit(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const setting = lastOf(settings, 'disk_free_limit');
   const times = Number(/^\{mem_relative, ([\d.]+)\}$/.exec(setting?.value ?? '')?.[1]);
   if (setting === undefined || !(times >= LIKE_PERCENT)) return [];

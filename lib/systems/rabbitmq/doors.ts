@@ -1,15 +1,15 @@
-import { type Address, addressOf, type Door } from '../../core/door.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import { type Address, addressOf, type ConfiguredListener } from '../../core/door.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 const CLIENTS = 'clients';
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /**
  * The listeners. Clients connect over TCP (on all addresses by default) or TLS. Nodes connect over
  * the Erlang distribution.
  */
-export function rabbitmqDoors(settings: Settings): readonly Door[] {
+export function rabbitmqListeners(settings: Settings): readonly ConfiguredListener[] {
   const plain = settings.filter(({ name }) => /^(listeners\.tcp(\..+)?|tcp_listeners)$/.test(name));
   const tls = settings.filter(({ name }) => /^(listeners\.ssl(\..+)?|ssl_listeners)$/.test(name));
   const nodes = settings.filter(({ name }) => name === 'distribution.listener.interface');
@@ -31,7 +31,7 @@ export function rabbitmqDoors(settings: Settings): readonly Door[] {
  * Parses `127.0.0.1:5672` or `5672`. In Erlang terms it is a list of `{127.0.0.1, 5672}` or 5672,
  * and an address may be `{127, 0, 0, 1}`.
  */
-function addressesOf(setting: FoundSetting): readonly Address[] {
+function addressesOf(setting: ParsedSetting): readonly Address[] {
   const { value } = setting;
   if (value === 'none') return [];
   const said = value.startsWith('[') ? value.slice(1, -1) : value;

@@ -1,6 +1,6 @@
-import { answered } from '../../core/answered.ts';
-import type { Effective } from '../../core/effective.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import { responseWithin } from '../../core/answered.ts';
+import type { EffectiveSettingsSource } from '../../core/effective.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { serviceOf } from '../../core/machine.ts';
 import { RABBITMQ } from './port.ts';
 
@@ -26,17 +26,17 @@ ${EXPRESSION}
 END`;
 
 /** Reads the effective configuration from the first node. All nodes have the same files. */
-export const rabbitmqEffective: Effective = {
+export const rabbitmqEffective: EffectiveSettingsSource = {
   ask: async ([node], { withinMs }) => {
     if (node === undefined) throw new RangeError('found no node to query');
     const asked = serviceOf(node, RABBITMQ).exec(['bash', '-c', script(withinMs)]);
-    return termsFile((await answered(node.name, withinMs, asked)).output);
+    return termsFile((await responseWithin(node.name, withinMs, asked)).output);
   },
-  foretells: /^(net_ticktime|cluster_partition_handling)$/,
+  usedByPredictions: /^(net_ticktime|cluster_partition_handling)$/,
 };
 
 /** Converts the response `{ok, "[{rabbit, ...}]."}` to an advanced.config. */
-export function termsFile(answer: string): Texts {
+export function termsFile(answer: string): ConfigTexts {
   const [, terms] = /^\{ok, "(.*)"\}\s*$/s.exec(answer) ?? [];
   if (terms === undefined) throw new Error(`expected {ok, "..."}, found ${answer.trim()}`);
   return new Map([['advanced.config', terms.replaceAll(/\\(.)/gs, '$1')]]);

@@ -47,10 +47,10 @@ test('configuration files override arguments, with a warning', () => {
   const texts = textsOf('SERVER_START_ARGS="-kernel net_ticktime 10"\n');
   const tickTime = () => readRabbitmqFiles(texts).settings.at(-1);
   expect(tickTime()).toMatchObject({ name: 'net_ticktime', value: '10', line: 1 });
-  expect(environmentFile.caveatsBeside?.(texts)).toEqual([]);
+  expect(environmentFile.crossProgramCaveats?.(texts)).toEqual([]);
   texts.set('rabbitmq.conf', 'net_ticktime = 30\n');
   expect(tickTime()?.value).toBe('30');
-  expect(environmentFile.caveatsBeside?.(texts).map(({ words }) => words)).toEqual([
+  expect(environmentFile.crossProgramCaveats?.(texts).map(({ words }) => words)).toEqual([
     "rabbitmq takes net_ticktime from rabbitmq.conf, and not from Erlang's arguments",
   ]);
 });

@@ -1,7 +1,7 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FileKind, ForAll } from '../../core/file-kind.ts';
-import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
-import { inMemoryOnly } from '../../core/in-memory-only.ts';
+import type { FileKind, TranslatedFile } from '../../core/file-kind.ts';
+import { type ConfigTexts, lastOf, type ParsedSetting } from '../../core/found-setting.ts';
+import { volatileFolderCaveats } from '../../core/in-memory-only.ts';
 import { environmentChecker } from './checkers.ts';
 import { owned } from './of-site.ts';
 import { COMMAND, ENVIRONMENT, readEnvironment } from './read-environment.ts';
@@ -15,7 +15,7 @@ const LIMITS = /^\+(P|Q|t|e|A|K|zdbbl|hms|hmbs|M[A-Za-z]+)$/;
 /** A value without a path or quotes. */
 const PLAIN = /^[\w.,[\]{}-]+$/;
 
-const isForRuns = (setting: FoundSetting): boolean =>
+const isForRuns = (setting: ParsedSetting): boolean =>
   PLAIN.test(setting.value) &&
   (LIMITS.test(setting.name) || termsOfArgument(setting).some((term) => !owned(term)));
 
@@ -31,43 +31,46 @@ export const environmentFile: FileKind = {
   inFolder: /^rabbitmq-env$/,
   alone: /^rabbitmq-env$/,
   deployed: (path) => (/^(rabbitmq\/)?rabbitmq-env\.conf$/.test(path) ? ENVIRONMENT : undefined),
-  telltale: /^\s*(export\s+)?(RABBITMQ_\w+|NODENAME|SERVER_\w+_ARGS)=/m,
-  owned: (setting) => (isForRuns(setting) ? undefined : ofSite(setting)),
+  signature: /^\s*(export\s+)?(RABBITMQ_\w+|NODENAME|SERVER_\w+_ARGS)=/m,
+  owned: (setting) => (isForRuns(setting) ? undefined : describeLeftOut(setting)),
   translate: translateEnvironment,
-  settingsAreAll: true,
+  settingsAreComplete: true,
   caveats: (settings) =>
-    inMemoryOnly('rabbitmq', lastOf(settings, 'MNESIA_DIR') ?? lastOf(settings, 'MNESIA_BASE')),
-  caveatsBeside: overruled,
+    volatileFolderCaveats(
+      'rabbitmq',
+      lastOf(settings, 'MNESIA_DIR') ?? lastOf(settings, 'MNESIA_BASE'),
+    ),
+  crossProgramCaveats: overriddenArguments,
 };
 
 /**
  * Describes a line that is left out. A command's arguments are hidden, because any of them may be a
  * secret.
  */
-const ofSite = ({ name, value }: FoundSetting) => ({
+const describeLeftOut = ({ name, value }: ParsedSetting) => ({
   key: name,
   value: name === COMMAND ? value.replace(/[\s=].*/s, ' …') : value,
 });
 
-const wordsOf = ({ name, value }: FoundSetting): string =>
+const wordsOf = ({ name, value }: ParsedSetting): string =>
   name === COMMAND ? value : `${name}${/^[+-]/.test(name) ? ' ' : '='}${value}`;
 
 /**
  * Reduces the file to one line with all arguments for a test node, at the position of the last one.
  * images/rabbitmq/rabbitmq-node reads that line.
  */
-function translateEnvironment(text: string): ForAll {
+function translateEnvironment(text: string): TranslatedFile {
   const { settings } = readEnvironment(new Map([[ENVIRONMENT, text]]));
-  const told = settings.filter(isForRuns);
+  const forNodes = settings.filter(isForRuns);
   const lines = text.split('\n').map(() => '');
   lines[0] = '# The settings from rabbitmq-env.conf that test nodes use';
-  const last = told.at(-1);
+  const last = forNodes.at(-1);
   if (last !== undefined)
-    lines[last.line - 1] = `SERVER_ADDITIONAL_ERL_ARGS='${told.map(wordsOf).join(' ')}'`;
+    lines[last.line - 1] = `SERVER_ADDITIONAL_ERL_ARGS='${forNodes.map(wordsOf).join(' ')}'`;
   return {
     text: `${lines.join('\n').trimEnd()}\n`,
     changed: settings.flatMap((one) =>
-      isForRuns(one) ? [] : [{ line: one.line, ...ofSite(one) }],
+      isForRuns(one) ? [] : [{ line: one.line, ...describeLeftOut(one) }],
     ),
     missing: [],
   };
@@ -77,7 +80,7 @@ function translateEnvironment(text: string): ForAll {
  * Warns about Erlang arguments that a configuration file overrides. The files are read after the VM
  * has started.
  */
-function overruled(texts: Texts): readonly Caveat[] {
+function overriddenArguments(texts: ConfigTexts): readonly Caveat[] {
   const { settings } = readRabbitmqFiles(texts);
   return settings.flatMap((setting) => {
     if (setting.file !== ENVIRONMENT) return [];

@@ -9,12 +9,12 @@ import type { Client } from '../../core/system.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/set-up.ts';
 import { type Amqp, connectAmqp } from './amqp.ts';
-import { askForQueue } from './answers.ts';
+import { fetchQueueStatus } from './answers.ts';
 import { definitionOf, type MirrorPolicy } from './durability.ts';
 import { formRabbitmq } from './form.ts';
 import { rabbitmq } from './index.ts';
 import { rabbitmqctl } from './kept-policy.ts';
-import { ask } from './management.ts';
+import { managementRequest } from './management.ts';
 import { QUEUE, RABBITMQ } from './port.ts';
 import { rabbitmqQueue } from './queue.ts';
 
@@ -45,11 +45,11 @@ const versions = [
 ] as const;
 
 describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, received }) => {
-  const vocabulary = rabbitmqQueue({ queue: 'plain', keptPolicy });
+  const dataModel = rabbitmqQueue({ queue: 'plain', keptPolicy });
   const kept = new AsyncDisposableStack();
   let machines: readonly Machine[] = [];
   let amqp: Amqp;
-  let lane: Client;
+  let client: Client;
   /**
    * The brokers' error logs, printed if a test fails. After a crash a client sees only
    * INTERNAL_ERROR.
@@ -77,11 +77,11 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     );
     machines = cluster.machines;
     await formRabbitmq(machines, { clock: monotonicClock, progress: silent });
-    await vocabulary.prepare(machines, {});
+    await dataModel.prepare(machines, {});
     amqp = await connectAmqp(second(), WITHIN_MS);
     kept.defer(() => amqp.destroy());
-    lane = kept.use(
-      vocabulary.open([second()], {
+    client = kept.use(
+      dataModel.open([second()], {
         clock: monotonicClock,
         lane: 0,
         timeoutMs: TIMEOUT_MS,
@@ -98,8 +98,8 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     return machine;
   }
 
-  const send = (value: number) => lane.invoke({ f: 'send', value });
-  const receive = () => lane.invoke({ f: 'receive', value: null });
+  const send = (value: number) => client.invoke({ f: 'send', value });
+  const receive = () => client.invoke({ f: 'receive', value: null });
 
   test('confirmed messages are received once and in order', async () => {
     expect([await send(1), await send(2)]).toMatchObject([{ type: 'ok' }, { type: 'ok' }]);
@@ -110,15 +110,15 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
 
   test('the first read browses the queue and requeues the messages, and the second drains it', async () => {
     await send(3);
-    expect(await vocabulary.readAll?.(second())).toEqual([3]);
-    expect(await vocabulary.readAll?.(second())).toEqual([3]);
-    expect(await vocabulary.readAll?.(second())).toEqual([]);
+    expect(await dataModel.readAll?.(second())).toEqual([3]);
+    expect(await dataModel.readAll?.(second())).toEqual([3]);
+    expect(await dataModel.readAll?.(second())).toEqual([]);
   });
 
   test.runIf(keptPolicy)(
     'a mirroring policy is rejected, and an existing one has no effect',
     async () => {
-      const refused = ask(second(), 'policies/%2f/mirrored', {
+      const refused = managementRequest(second(), 'policies/%2f/mirrored', {
         withinMs: WITHIN_MS,
         method: 'PUT',
         body: { pattern: '.*', definition: definitionOf(mirrored) },
@@ -128,11 +128,13 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
       const { output } = await serviceOf(second(), RABBITMQ).exec(listing);
       expect(output.trim().split(/\s+/)).toEqual([QUEUE, 'ha-all']);
       expect(
-        await ask(second(), 'deprecated-features/used', { withinMs: WITHIN_MS }),
+        await managementRequest(second(), 'deprecated-features/used', { withinMs: WITHIN_MS }),
       ).toContainEqual(
         expect.objectContaining({ name: 'classic_queue_mirroring', deprecation_phase: 'removed' }),
       );
-      expect(await askForQueue(second(), { all: machines, withinMs: WITHIN_MS })).toMatchObject({
+      expect(
+        await fetchQueueStatus(second(), { all: machines, withinMs: WITHIN_MS }),
+      ).toMatchObject({
         copies: ['rabbitmq-1'],
       });
     },
@@ -146,7 +148,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     await expect.poll(() => send(5), { timeout: WITHIN_MS }).toMatchObject(sent);
     expect(await receive()).toMatchObject(received);
     await formRabbitmq(machines, { clock: monotonicClock, progress: silent });
-    expect(await vocabulary.readAll?.(first)).toEqual([4]);
+    expect(await dataModel.readAll?.(first)).toEqual([4]);
   });
 
   test('a missing queue neither accepts nor delivers messages', async () => {
@@ -155,7 +157,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     other.destroy();
     expect(await send(6)).toMatchObject({ type: 'fail', error: { code: 'NO_ROUTE' } });
     expect(await receive()).toMatchObject({ type: 'fail', error: { code: 'NOT_FOUND' } });
-    await vocabulary.prepare(machines, {});
-    expect(await vocabulary.readAll?.(second())).toEqual([]);
+    await dataModel.prepare(machines, {});
+    expect(await dataModel.readAll?.(second())).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 import type { FileKind } from '../../core/file-kind.ts';
-import { beyondRabbitmqRuns } from './beyond-runs.ts';
+import { untestedRabbitmqSettings } from './beyond-runs.ts';
 import { rabbitmqCaveats } from './caveats.ts';
 import { rabbitmqChecker } from './checkers.ts';
-import { rabbitmqDoors } from './doors.ts';
+import { rabbitmqListeners } from './doors.ts';
 import { environmentFile } from './environment-file.ts';
 import { rabbitmqNames } from './known-names.ts';
 import { owned } from './of-site.ts';
@@ -17,10 +17,10 @@ const rabbitmq: FileKind = {
   harmless: ['log.dir', 'log.file'],
   read: readRabbitmqFiles,
   values: rabbitmqValues,
-  beyondRuns: beyondRabbitmqRuns,
+  untestable: untestedRabbitmqSettings,
   names: rabbitmqNames,
   caveats: rabbitmqCaveats,
-  doors: rabbitmqDoors,
+  listeners: rabbitmqListeners,
   inFolder: /^((?!rabbitmq(?:-env|admin)\.)[^/]+\.conf|(rabbitmq|advanced)\.config)$/,
   alone: /^((?!rabbitmq-env\.)rabbitmq([-_.][^/]*)?\.conf|(rabbitmq|advanced)\.config)$/,
   deployed: (path, all) => {
@@ -29,7 +29,7 @@ const rabbitmq: FileKind = {
     const isIts = folder !== '' || all.some((one) => /^(rabbitmq|advanced)\.conf/.test(one));
     return isIts ? `zz-${name}` : undefined;
   },
-  telltale:
+  signature:
     /\{\s*rabbit\s*,|^\s*(cluster_partition_handling|net_ticktime|listeners\.|vm_memory_high_watermark|disk_free_limit|cluster_formation\.|queue_master_locator|collect_statistics_interval)\b/m,
   readInOrder: /\.conf$/,
   isWhole: (name) => /^rabbitmq\.conf(ig)?$/.test(name),
@@ -40,7 +40,7 @@ const rabbitmq: FileKind = {
   },
   ofHarness: new RegExp(`\\{${LEFT_OUT}, true\\},?`, 'g'),
   settingsAreLines: true,
-  settingsAreAll: true,
+  settingsAreComplete: true,
   owned,
 };
 

@@ -1,5 +1,5 @@
-import { allEnded } from '../../core/all-ended.ts';
-import { eventually, type Look } from '../../core/eventually.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
+import { eventually, type PollResult } from '../../core/eventually.ts';
 import { startUnlessRunning, untilAccepts, untilRedundant } from '../../core/forming.ts';
 import { type Machine, serviceOf } from '../../core/machine.ts';
 import { logName } from '../../core/running.ts';
@@ -23,7 +23,7 @@ export async function formRabbitmq(
   options: FormOptions,
 ): Promise<void> {
   const services = machines.map((machine) => serviceOf(machine, RABBITMQ));
-  await allEnded(services.map(startUnlessRunning));
+  await allAfterSettled(services.map(startUnlessRunning));
   options.progress(`waiting for ${machines.length} RabbitMQ nodes to see each other`);
   const waiting = { ...options, withinMs: FORM_WITHIN_MS, assertAlive: assertNodeRuns };
   await untilRedundant(
@@ -34,7 +34,7 @@ export async function formRabbitmq(
   );
   // A node reports its status before it has loaded its definitions, and invalid definitions may
   // still stop it.
-  await allEnded(services.map((service) => untilAccepts(service, AMQP_PORT, waiting)));
+  await allAfterSettled(services.map((service) => untilAccepts(service, AMQP_PORT, waiting)));
 }
 
 /** Redundancy is full if every node sees all others, and the queue, if it exists, has a leader. */
@@ -74,10 +74,10 @@ export async function stopRabbitmq(
       hint: `See ${logName(service)} in the folder of this run.`,
     });
   }
-  await allEnded(stopping);
+  await allAfterSettled(stopping);
 }
 
-async function closed(service: Service): Promise<Look<true>> {
+async function closed(service: Service): Promise<PollResult<true>> {
   const reach = await service.reach();
   return reach === 'refuses' ? { done: true } : { state: `its port ${reach}` };
 }

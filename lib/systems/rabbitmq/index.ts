@@ -74,7 +74,7 @@ function queueCluster({
       version,
       nodes,
       ...factsOf(durability),
-      config: [config ?? fromHere(files), ...all.map(fromHere)].join(' + '),
+      config: [config ?? relativeToPackage(files), ...all.map(relativeToPackage)].join(' + '),
     },
     machines: Array.from({ length: nodes }, (_, index) => ({
       name: nodeHost(index + 1),
@@ -108,7 +108,7 @@ const handling = (mode: RabbitmqOptions['partitionHandling']): readonly string[]
   mode === undefined ? [] : [fixtureFolder(`variants/rabbitmq-${mode.replaceAll('_', '-')}`)];
 
 /** A path relative to the project folder. */
-const fromHere = (path: string): string => relative(packageFolder, path);
+const relativeToPackage = (path: string): string => relative(packageFolder, path);
 
 function assertNodes(nodes: number): void {
   if (nodes === 3) return;

@@ -38,6 +38,6 @@ test('a term that no module reads is ignored, and terms of other applications ar
   const [misspelt, ofOther] = read('advanced.config', terms);
   if (misspelt === undefined || ofOther === undefined) throw new RangeError('two terms');
   const isPassedOver = (one: typeof misspelt) =>
-    !rabbitmqNames.has(one, new Set()) && rabbitmqNames.passesOver?.(one);
+    !rabbitmqNames.has(one, new Set()) && rabbitmqNames.ignoredInLog?.(one);
   expect([misspelt, ofOther].map(isPassedOver)).toEqual([true, false]);
 });

@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 import { knownLines } from '../../core/known-lines.ts';
 import type { KnownNames } from '../../core/known-names.ts';
 import { ENVIRONMENT } from './read-environment.ts';
@@ -27,7 +27,7 @@ export function isInSchema(key: string): boolean {
   );
 }
 
-export const isLine = ({ file }: FoundSetting): boolean =>
+export const isLine = ({ file }: ParsedSetting): boolean =>
   !file.endsWith('.config') && file !== ENVIRONMENT;
 
 /**
@@ -50,5 +50,5 @@ export const rabbitmqNames: KnownNames = {
       : isKnownTerm(setting.written),
   more: KEYS.filter((key) => !key.includes('$')),
   otherwise: 'refused',
-  passesOver: (setting) => !isLine(setting),
+  ignoredInLog: (setting) => !isLine(setting),
 };

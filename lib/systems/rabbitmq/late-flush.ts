@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /**
  * Unsafe write modes of Ra, the Raft library of quorum queues: ra_log_wal, flush_pending and
@@ -11,7 +11,7 @@ const LATE: Readonly<Record<string, string>> = {
 };
 
 /** Warns about settings with which quorum queues confirm messages before they are on disk. */
-export const lateFlushes = (settings: readonly FoundSetting[]): readonly Caveat[] =>
+export const lateFlushes = (settings: readonly ParsedSetting[]): readonly Caveat[] =>
   settings
     .filter(({ name, value }) => LATE[name] === value)
     .map((setting) => ({

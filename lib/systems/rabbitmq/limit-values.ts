@@ -1,9 +1,9 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
-import type { Outcome, ValueKind } from '../../core/value-kind.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
+import type { InvalidValueEffect, ValueKind } from '../../core/value-kind.ts';
 import { bytesOf } from './one-spelling.ts';
 
 /** A fraction must be an Erlang float: 40 and .4 are not. */
-const PART = /^\+?\d+\.\d+$/;
+const FRACTION = /^\+?\d+\.\d+$/;
 
 const isAmount = (value: string): boolean => !/^\d+$/.test(value) && bytesOf(value) !== undefined;
 
@@ -14,10 +14,10 @@ const isAmount = (value: string): boolean => !/^\d+$/.test(value) && bytesOf(val
 export const limitValues: readonly ValueKind[] = [
   {
     isOf: (name) => name === 'vm_memory_high_watermark',
-    takes: { test: (value) => (PART.test(value) && Number(value) <= 1) || isAmount(value) },
+    takes: { test: (value) => (FRACTION.test(value) && Number(value) <= 1) || isAmount(value) },
     expected: 'a fraction of the memory like 0.4, or an amount like 2GB',
     // parse_mem_limit, vm_memory_monitor
-    otherwise: (setting) => (PART.test(setting.value) ? { takes: '1.0' } : notRead(setting)),
+    otherwise: (setting) => (FRACTION.test(setting.value) ? { takes: '1.0' } : notRead(setting)),
   },
   {
     isOf: (name) => name === 'disk_free_limit',
@@ -31,6 +31,6 @@ export const limitValues: readonly ValueKind[] = [
  * The schema rejects an invalid relative limit. The broker ignores an invalid absolute limit, and
  * logs it.
  */
-function notRead({ written }: FoundSetting): Outcome {
+function notRead({ written }: ParsedSetting): InvalidValueEffect {
   return written.endsWith('.relative') ? 'refused' : 'ignored';
 }

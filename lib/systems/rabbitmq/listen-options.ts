@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 const LIST = 'tcp_listen_options';
 
@@ -6,19 +6,19 @@ const LIST = 'tcp_listen_options';
  * The values of options that the list omits: ranch_tcp:prepare_socket_opts of Ranch 2.1, and
  * gen_tcp. A list in a file replaces RabbitMQ's default list, which sets these.
  */
-const UNNAMED: Readonly<Record<string, string>> = {
+const RANCH_DEFAULTS: Readonly<Record<string, string>> = {
   ...{ backlog: '1024', nodelay: 'true', exit_on_close: 'true' },
   ...{ 'linger.on': 'false', 'linger.timeout': '0' },
 };
 
 /** Ranch always sets these itself: ranch_tcp:disallowed_listen_options. */
-const OF_RANCH = /^(active|header|mode|packet|packet_size|line_delimiter|reuseaddr)$/;
+const SET_BY_RANCH = /^(active|header|mode|packet|packet_size|line_delimiter|reuseaddr)$/;
 
 /** Splits the Erlang list of listener options into one setting per option, as in rabbitmq.conf. */
-export function withListenOptions(settings: readonly FoundSetting[]): readonly FoundSetting[] {
+export function withListenOptions(settings: readonly ParsedSetting[]): readonly ParsedSetting[] {
   const list = settings.findLast(({ name, value }) => name === LIST && value.startsWith('['));
   if (list === undefined) return settings;
-  const options = { ...UNNAMED, ...optionsIn(list.value) };
+  const options = { ...RANCH_DEFAULTS, ...optionsIn(list.value) };
   return [
     ...settings.filter(({ name }) => name !== LIST && !name.startsWith(`${LIST}.`)),
     ...Object.entries(options).map(([name, value]) => ({
@@ -33,7 +33,7 @@ export function withListenOptions(settings: readonly FoundSetting[]): readonly F
 const optionsIn = (list: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     [...list.matchAll(/\{(\w+), (?:\{(\w+), (\w+)\}|([^{}]*))\}/g)]
-      .filter(([, name = '']) => !OF_RANCH.test(name))
+      .filter(([, name = '']) => !SET_BY_RANCH.test(name))
       .flatMap(([, name = '', on, timeout = '', value = '']) =>
         on === undefined
           ? [[name, value]]

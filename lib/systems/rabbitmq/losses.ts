@@ -1,15 +1,15 @@
 import { type DurabilitySetting, durabilityIn, NOTHING_LOST } from '../../core/durability.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { readRabbitmqFiles } from './read-files.ts';
 
 /** Quorum queues use their own majority, whatever the partition handling is. */
-const ofQueues = (what: string): string => `${what}; quorum queues lose nothing`;
+const exceptQuorumQueues = (what: string): string => `${what}; quorum queues lose nothing`;
 
 /**
  * The data that may be lost with these settings. docs/systems/rabbitmq.md lists where each loss was
  * measured.
  */
-export function rabbitmqLosses(texts: Texts): readonly DurabilitySetting[] {
+export function rabbitmqLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
   // {pause_if_all_down, [...], ignore} in Erlang's terms.
   const settings = readRabbitmqFiles(texts).settings.map((one) => ({
     ...one,
@@ -21,11 +21,11 @@ export function rabbitmqLosses(texts: Texts): readonly DurabilitySetting[] {
       unset: 'ignore',
       loses: {
         pause_minority: `${NOTHING_LOST}, if the mirrors are synchronised: the minority side pauses`,
-        autoheal: ofQueues('the messages that the losing side of a partition accepted'),
-        ignore: ofQueues(
+        autoheal: exceptQuorumQueues('the messages that the losing side of a partition accepted'),
+        ignore: exceptQuorumQueues(
           'the messages that one side of a partition accepted: both sides have a leader and never merge',
         ),
-        pause_if_all_down: ofQueues(
+        pause_if_all_down: exceptQuorumQueues(
           'the messages that one side of a partition accepted, if both sides can reach a listed node',
         ),
       },

@@ -1,5 +1,5 @@
 import { Agent } from 'node:http';
-import { askHttp } from '../../core/http.ts';
+import { requestHttp } from '../../core/http.ts';
 import type { Host } from '../../core/machine.ts';
 import { account, MANAGEMENT_PORT } from './port.ts';
 
@@ -18,12 +18,12 @@ export interface ManagementOptions {
 }
 
 /** Sends one request to a node's management API. Returns undefined for 404. */
-export async function ask(
+export async function managementRequest(
   { name, address }: Host,
   path: string,
   { withinMs, method = 'GET', body }: ManagementOptions,
 ): Promise<unknown> {
-  const { status, body: text } = await askHttp(
+  const { status, body: text } = await requestHttp(
     {
       ...{ address, port: MANAGEMENT_PORT, path: `/api/${path}`, method },
       headers: { authorization, 'content-type': 'application/json' },

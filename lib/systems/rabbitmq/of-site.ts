@@ -1,7 +1,7 @@
-import { type FileKind, ownedNames } from '../../core/file-kind.ts';
-import { asksForLargeDisk } from './disk-limit.ts';
+import { type FileKind, hostSpecificNames } from '../../core/file-kind.ts';
+import { needsLargeDisk } from './disk-limit.ts';
 
-const ofSite = ownedNames(
+const hostSpecific = hostSpecificNames(
   ...['(?:\\w+_)?listeners(?:\\..+)?', 'management\\.(?:listener|(?:tcp|listener)\\.(?:ip|port))'],
   // Certificates exist only on the original hosts, and no client in a run uses TLS.
   ...['ssl_options(?:\\..+)?', 'management\\.(?:listener\\.)?ssl(?:\\..+)?'],
@@ -20,6 +20,6 @@ const ofSite = ownedNames(
 
 /** Detects host-specific broker settings. */
 export const owned: FileKind['owned'] = (setting) =>
-  asksForLargeDisk(setting)
+  needsLargeDisk(setting)
     ? { key: setting.name, value: setting.value, isLimit: true }
-    : ofSite(setting);
+    : hostSpecific(setting);

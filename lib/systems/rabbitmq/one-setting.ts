@@ -1,7 +1,7 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
-import { inBytes, inOneSpelling, inUnits } from './one-spelling.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
+import { inBytes, inUnits, normalizeValue } from './one-spelling.ts';
 
-type Said = Pick<FoundSetting, 'name' | 'value'>;
+type NameAndValue = Pick<ParsedSetting, 'name' | 'value'>;
 
 /** Limits that have two keys in rabbitmq.conf but one Erlang term. */
 const LIMITS = ['vm_memory_high_watermark', 'disk_free_limit'];
@@ -11,17 +11,17 @@ const SIZES =
   /^((initial_)?frame_max|mirroring_sync_batch_size|queue_index_embed_msgs_below|default_policies\..+_bytes)$/;
 
 /** The canonical name and value of a rabbitmq.conf line, according to the schema. */
-export function ofLine(key: string, value: string): Said {
+export function settingOfLine(key: string, value: string): NameAndValue {
   if (SIZES.test(key)) return { name: key, value: inBytes(value) };
   const [, name = '', way] = /^(.+)\.(relative|absolute)$/.exec(key) ?? [];
-  if (!LIMITS.includes(name)) return { name: key, value: inOneSpelling(value) };
+  if (!LIMITS.includes(name)) return { name: key, value: normalizeValue(value) };
   return { name, value: way === 'absolute' ? inUnits(value) : relative(name, value) };
 }
 
 /** The canonical name and value of a term `{rabbit, [{key, value}]}`. */
-export function ofTerm(application: string, key: string, value: string): Said {
+export function settingOfTerm(application: string, key: string, value: string): NameAndValue {
   const name = nameOf(application, key);
-  if (!LIMITS.includes(name)) return { name, value: inOneSpelling(value) };
+  if (!LIMITS.includes(name)) return { name, value: normalizeValue(value) };
   const [, way = '', amount = value] = /^\{(\w+), (.*)\}$/.exec(value) ?? [];
   const isRelative = way.endsWith('relative') || (way === '' && name !== 'disk_free_limit');
   // Unlike in rabbitmq.conf, an integer is a valid fraction here.
@@ -30,7 +30,7 @@ export function ofTerm(application: string, key: string, value: string): Said {
 }
 
 const relative = (name: string, value: string): string =>
-  name === 'disk_free_limit' ? `{mem_relative, ${inOneSpelling(value)}}` : inOneSpelling(value);
+  name === 'disk_free_limit' ? `{mem_relative, ${normalizeValue(value)}}` : normalizeValue(value);
 
 /** Terms whose key in rabbitmq.conf has a different name: priv/schema of each application. */
 const NAMES: Readonly<Record<string, string>> = {

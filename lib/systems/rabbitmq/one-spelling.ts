@@ -38,4 +38,4 @@ export function inBytes(value: string): string {
 }
 
 /** Normalizes any other value: `0.60` is `0.6`, and `1.0` stays a float. */
-export const inOneSpelling = (value: string): string => value.replace(/^(\d+\.\d+?)0+$/, '$1');
+export const normalizeValue = (value: string): string => value.replace(/^(\d+\.\d+?)0+$/, '$1');

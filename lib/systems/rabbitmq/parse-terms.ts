@@ -15,12 +15,12 @@ interface Extent {
 }
 
 /** A syntax error in an Erlang term, with its line. */
-export class NoTerm extends Error {
+export class TermSyntaxError extends Error {
   readonly line: number;
   /** Earlier errors in the same file. Parsing continues after a missing comma. */
-  readonly above: readonly NoTerm[];
+  readonly above: readonly TermSyntaxError[];
 
-  constructor(message: string, line: number, above: readonly NoTerm[] = []) {
+  constructor(message: string, line: number, above: readonly TermSyntaxError[] = []) {
     super(message);
     this.line = line;
     this.above = above;
@@ -36,7 +36,7 @@ interface Token extends Extent {
 const CUT_OFF = 'the file ends before its list does';
 
 /** The maximum nesting depth, far beyond any real configuration. */
-const DEEPEST = 100;
+const MAX_DEPTH = 100;
 
 /**
  * Parses the single term of a file as file:consult does: lists, tuples, atoms, numbers, strings,
@@ -44,24 +44,24 @@ const DEEPEST = 100;
  * further errors.
  */
 export function parseTerm(text: string): Term {
-  const mistakes: NoTerm[] = [];
+  const mistakes: TermSyntaxError[] = [];
   try {
     const term = termIn(text, mistakes);
     const last = mistakes.pop();
     if (last === undefined) return term;
     throw last;
   } catch (error) {
-    if (!(error instanceof NoTerm)) throw error;
-    throw new NoTerm(error.message, error.line, mistakes);
+    if (!(error instanceof TermSyntaxError)) throw error;
+    throw new TermSyntaxError(error.message, error.line, mistakes);
   }
 }
 
-function termIn(text: string, mistakes: NoTerm[]): Term {
+function termIn(text: string, mistakes: TermSyntaxError[]): Term {
   const tokens = tokensOf(text);
   let at = 0;
   const next = (): Token => {
     const token = tokens[at];
-    if (token === undefined) throw new NoTerm(CUT_OFF, tokens.at(-1)?.line ?? 1);
+    if (token === undefined) throw new TermSyntaxError(CUT_OFF, tokens.at(-1)?.line ?? 1);
     at += 1;
     return token;
   };
@@ -70,15 +70,15 @@ function termIn(text: string, mistakes: NoTerm[]): Term {
     const { line, from } = extent;
     if (type !== 'sign') return { type, value, ...extent };
     const end = { '[': ']', '{': '}' }[value];
-    if (end === undefined) throw new NoTerm('expected a value, a list or a tuple', line);
-    if (depth === DEEPEST) throw new NoTerm('lists are nested too deeply', line);
+    if (end === undefined) throw new TermSyntaxError('expected a value, a list or a tuple', line);
+    if (depth === MAX_DEPTH) throw new TermSyntaxError('lists are nested too deeply', line);
     const items: Term[] = [];
     while (!isSign(tokens[at], end)) {
       items.push(take(depth + 1));
       if (isSign(tokens[at], ',') && !isSign(tokens[at + 1], end)) at += 1;
       else if (!isSign(tokens[at], end)) {
         const { line: found, type, value: sign } = tokens[at] ?? next();
-        const mistake = new NoTerm(`expected , or ${end}`, found);
+        const mistake = new TermSyntaxError(`expected , or ${end}`, found);
         if (type === 'sign' && !/^[[{]$/.test(sign)) throw mistake;
         mistakes.push(mistake);
       }
@@ -89,7 +89,7 @@ function termIn(text: string, mistakes: NoTerm[]): Term {
   const term = take(0);
   const stop = tokens[at] ?? tokens.at(-1);
   if (!isSign(tokens[at], '.')) {
-    throw new NoTerm('expected a full stop after the list', stop?.line ?? 1);
+    throw new TermSyntaxError('expected a full stop after the list', stop?.line ?? 1);
   }
   return term;
 }
@@ -106,9 +106,10 @@ function tokensOf(text: string): readonly Token[] {
   let line = 1;
   while (pattern.lastIndex < text.length) {
     const match = pattern.exec(text);
-    if (match === null) throw new NoTerm('an invalid character or an unterminated quote', line);
+    if (match === null)
+      throw new TermSyntaxError('an invalid character or an unterminated quote', line);
     const { blank, binary, text: string, atom, word, sign } = match.groups ?? {};
-    if (word?.startsWith('#')) throw new NoTerm('only % begins a comment', line);
+    if (word?.startsWith('#')) throw new TermSyntaxError('only % begins a comment', line);
     const quoted = binary ?? string;
     const extent = { line, from: match.index, to: pattern.lastIndex };
     if (quoted !== undefined) tokens.push({ type: 'text', value: unescaped(quoted), ...extent });

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 
 const HANDLING = 'cluster_partition_handling';
 
@@ -7,7 +7,7 @@ const HANDLING = 'cluster_partition_handling';
  * With pause_if_all_down, a node does not start unless the node list and the recovery mode are set
  * too: rabbit.schema.
  */
-export function withoutPauseNodes(settings: readonly FoundSetting[]): readonly Caveat[] {
+export function withoutPauseNodes(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const setting = lastOf(settings, HANDLING);
   if (setting?.value !== 'pause_if_all_down') return [];
   const of = `${HANDLING}.pause_if_all_down`;

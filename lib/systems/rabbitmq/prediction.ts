@@ -14,7 +14,7 @@ const DEFAULT_TICK_TIME_S = 60;
 const PROMOTION_MS = 1_000;
 
 /** The timeout of a client in suites/rabbitmq, for a response and then for a connection. */
-const GIVES_UP_AFTER_MS = 2_000;
+const CLIENT_TIMEOUT_MS = 2_000;
 
 /** oslo.messaging's kombu_reconnect_delay, before it tries the next host. */
 const RECONNECT_DELAY_MS = 1_000;
@@ -34,12 +34,12 @@ const RESUMING_MS = 2_000;
 
 /** The time that clients need after there is a new leader. */
 const clientsBack: readonly PredictedPart[] = [
-  { part: 'clients back', knob: 'timeout of a call in flight', minMs: 0, maxMs: GIVES_UP_AFTER_MS },
+  { part: 'clients back', knob: 'timeout of a call in flight', minMs: 0, maxMs: CLIENT_TIMEOUT_MS },
   {
     part: 'clients back',
     knob: 'kombu_reconnect_delay, and one host that is down',
     minMs: 0,
-    maxMs: GIVES_UP_AFTER_MS + RECONNECT_DELAY_MS,
+    maxMs: CLIENT_TIMEOUT_MS + RECONNECT_DELAY_MS,
   },
 ];
 

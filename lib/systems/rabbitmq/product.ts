@@ -7,9 +7,9 @@ import { rabbitmqFiles } from './files.ts';
 import { rabbitmq } from './index.ts';
 import { rabbitmqLosses } from './losses.ts';
 import { RABBITMQ } from './port.ts';
-import { rabbitmqPromise } from './promise.ts';
+import { rabbitmqGuarantees } from './promise.ts';
 import { rabbitmqRecovery } from './recovery.ts';
-import { rabbitmqRhythms } from './rhythms.ts';
+import { rabbitmqTimers } from './rhythms.ts';
 
 export const rabbitmqProduct: Product = {
   name: RABBITMQ,
@@ -21,9 +21,9 @@ export const rabbitmqProduct: Product = {
   losses: rabbitmqLosses,
   costs: rabbitmqCosts,
   recovery: rabbitmqRecovery,
-  rhythms: rabbitmqRhythms,
-  promise: rabbitmqPromise,
-  processor: { underLoadPercent: 56 },
+  timers: rabbitmqTimers,
+  promise: rabbitmqGuarantees,
+  cpu: { underLoadPercent: 56 },
   plainStart: {
     what: 'three RabbitMQ nodes',
     // The operator's files list the peers. Nodes that start later join the first one.
@@ -37,6 +37,6 @@ export const rabbitmqProduct: Product = {
           }),
       ),
     prepared: 'in the image',
-    boundMs: 10_000,
+    limitMs: 10_000,
   },
 };

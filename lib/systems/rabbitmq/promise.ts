@@ -1,5 +1,5 @@
 import { seconds } from '../../core/duration.ts';
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import { all, majority } from '../../core/target.ts';
 import {
   between,
@@ -13,24 +13,24 @@ import {
   pausing,
   restarting,
   stallingDisk,
-  whoIs,
+  withRole,
 } from '../../faults/moves.ts';
 import { noPhantoms, nothingLost, twoPrimaries } from '../../measures/expectations.ts';
 import { queue } from '../../workloads/queue.ts';
 import { rabbitmq } from './index.ts';
 
 /** RabbitMQ's guarantees, limited to those that its suites verify. */
-export const rabbitmqPromise: Promised = {
+export const rabbitmqGuarantees: ProductPromise = {
   calledAlso: 'rabbitmq-4',
   usual: () => ({
     topology: rabbitmq(),
     workloads: [queue({ ratePerSecond: 50, deadlineMs: seconds(2) })],
   }),
   moves: [
-    killing(whoIs('primary'), between(2, 6)),
+    killing(withRole('primary'), between(2, 6)),
     killing(oneMachine, between(2, 6)),
     pausing(oneMachine, between(1, 3)),
-    cuttingPower(whoIs('primary'), between(8, 18)),
+    cuttingPower(withRole('primary'), between(8, 18)),
     cuttingPower(oneMachine, between(8, 18)),
     isolating(oneMachine, between(12, 18)),
     stallingDisk(oneMachine, between(1, 10)),

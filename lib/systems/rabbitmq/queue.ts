@@ -1,10 +1,10 @@
-import { openLane } from '../../core/lane.ts';
+import { openFailoverClient } from '../../core/lane.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Vocabulary } from '../../core/system.ts';
+import type { DataModel } from '../../core/system.ts';
 import { connectAmqp } from './amqp.ts';
 import { type Durability, definitionOf } from './durability.ts';
 import { keepPolicy } from './kept-policy.ts';
-import { ask } from './management.ts';
+import { managementRequest } from './management.ts';
 import { QUEUE } from './port.ts';
 import { browse, drain } from './read-all.ts';
 import { openSession } from './session.ts';
@@ -20,14 +20,14 @@ const RECONNECT_DELAY_MS = 1_000;
  * messages in the queue. The second removes them, so that messages delivered by several nodes are
  * not counted several times.
  */
-export function rabbitmqQueue(durability: Durability): Vocabulary {
+export function rabbitmqQueue(durability: Durability): DataModel {
   const browsed = new Set<string>();
   return {
     prepare: async ([first]) => {
       browsed.clear();
       if (first === undefined) throw new RangeError('rabbitmq runs on no machine');
       if (durability.queue === 'mirrored') {
-        await ask(first, 'policies/%2f/mirrored', {
+        await managementRequest(first, 'policies/%2f/mirrored', {
           withinMs: PREPARE_WITHIN_MS,
           method: 'PUT',
           body: {
@@ -43,7 +43,7 @@ export function rabbitmqQueue(durability: Durability): Vocabulary {
       await declare(first, durability);
     },
     open: (machines, { clock, lane, timeoutMs, settings }) =>
-      openLane({
+      openFailoverClient({
         clock,
         timeoutMs,
         machines: rotate(machines, lane),

@@ -2,7 +2,7 @@ import type { Channel, ConsumeMessage, Options } from 'amqplib';
 import { monotonicClock } from '../../core/clock.ts';
 import { eventually } from '../../core/eventually.ts';
 import type { Machine } from '../../core/machine.ts';
-import { inTime, within } from '../../core/within.ts';
+import { within, withTimeout } from '../../core/within.ts';
 import { type Amqp, connectAmqp } from './amqp.ts';
 import { QUEUE } from './port.ts';
 import { numberIn } from './session.ts';
@@ -66,7 +66,7 @@ async function connected<T>(machine: Machine, work: (amqp: Amqp) => Promise<T>):
   const amqp = await connectAmqp(machine, CONNECT_WITHIN_MS);
   const what = `${machine.name} to deliver its messages`;
   try {
-    return await inTime(monotonicClock, work(amqp), READ_WITHIN_MS, what);
+    return await withTimeout(monotonicClock, work(amqp), READ_WITHIN_MS, what);
   } finally {
     await within(monotonicClock, CLOSE_WITHIN_MS, amqp.close()).catch(() => 'it is closed');
     amqp.destroy();
@@ -81,7 +81,7 @@ async function waitFor(
   found: readonly number[],
 ): Promise<void> {
   let before = -1;
-  const look = async () => {
+  const poll = async () => {
     const { messageCount } = await channel.checkQueue(QUEUE);
     const still = before === found.length;
     before = found.length;
@@ -89,5 +89,5 @@ async function waitFor(
       ? { done: true }
       : { state: `${messageCount} ready, ${found.length} read` };
   };
-  await eventually(what, look, { clock: monotonicClock, withinMs: READ_WITHIN_MS, everyMs: 50 });
+  await eventually(what, poll, { clock: monotonicClock, withinMs: READ_WITHIN_MS, everyMs: 50 });
 }

@@ -1,4 +1,9 @@
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
 import { type Statement, statementsIn } from './shell-variables.ts';
 
 /**
@@ -20,7 +25,7 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
 };
 
 /** An argument that sets an application's parameter, such as `-kernel net_ticktime`. */
-export const OF_APPLICATION = /^-(kernel|rabbit|ra|aten|mnesia) (\w+)$/;
+export const APPLICATION_ARGUMENT = /^-(kernel|rabbit|ra|aten|mnesia) (\w+)$/;
 
 /** The setting name for any statement that is not an assignment. */
 export const COMMAND = 'command';
@@ -30,8 +35,8 @@ export const COMMAND = 'command';
  * Erlang arguments, such as `+P` or `-kernel net_ticktime`. If an argument is repeated, the last
  * one wins.
  */
-export function readEnvironment(texts: Texts): Reading {
-  const notUnderstood: NotUnderstood[] = [];
+export function readEnvironment(texts: ConfigTexts): ParsedConfig {
+  const notUnderstood: ParseProblem[] = [];
   const statements = statementsIn(ENVIRONMENT, texts.get(ENVIRONMENT) ?? '', (why) =>
     notUnderstood.push(why),
   );
@@ -59,14 +64,14 @@ function counts(statements: readonly Statement[]): (one: Statement) => boolean {
   return ({ sets }) => sets !== undefined && !given.has(`RABBITMQ_${sets.name}`);
 }
 
-function argumentsIn(line: number, text: string): readonly FoundSetting[] {
+function argumentsIn(line: number, text: string): readonly ParsedSetting[] {
   return text
     .trim()
     .split(/\s+(?=[+-][a-z])/i)
     .flatMap((argument) => {
       const [flag = '', ...words] = argument.split(/\s+/);
       if (flag === '') return [];
-      if (!OF_APPLICATION.test(`${flag} ${words[0]}`) || words.length % 2 === 1)
+      if (!APPLICATION_ARGUMENT.test(`${flag} ${words[0]}`) || words.length % 2 === 1)
         return [settingOf(line, flag, words.join(' '))];
       return words.flatMap((key, at) =>
         at % 2 === 0 ? [settingOf(line, `${flag} ${key}`, words[at + 1] ?? '')] : [],
@@ -74,7 +79,7 @@ function argumentsIn(line: number, text: string): readonly FoundSetting[] {
     });
 }
 
-const settingOf = (line: number, name: string, value: string): FoundSetting => ({
+const settingOf = (line: number, name: string, value: string): ParsedSetting => ({
   ...{ file: ENVIRONMENT, line, section: '' },
   ...{ written: name, name, value },
 });

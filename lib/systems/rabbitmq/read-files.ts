@@ -1,23 +1,28 @@
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
 import { withListenOptions } from './listen-options.ts';
-import { ofLine, ofTerm } from './one-setting.ts';
-import { inOtherForm } from './other-form.ts';
-import { NoTerm, parseTerm, type Term } from './parse-terms.ts';
-import { OF_APPLICATION, readEnvironment } from './read-environment.ts';
+import { settingOfLine, settingOfTerm } from './one-setting.ts';
+import { wrongFormat } from './other-form.ts';
+import { parseTerm, type Term, TermSyntaxError } from './parse-terms.ts';
+import { APPLICATION_ARGUMENT, readEnvironment } from './read-environment.ts';
 
 /**
  * Parses RabbitMQ's files as rabbit_prelaunch_conf does: rabbitmq.conf, then conf.d in name order.
  * advanced.config, or the older rabbitmq.config, overrides all of them. Erlang arguments in
  * rabbitmq-env.conf apply only if no file sets the same key.
  */
-export function readRabbitmqFiles(texts: Texts): Reading {
-  const notUnderstood: NotUnderstood[] = [];
+export function readRabbitmqFiles(texts: ConfigTexts): ParsedConfig {
+  const notUnderstood: ParseProblem[] = [];
   // An empty file counts as removed.
   const names = [...texts.keys()].filter((name) => texts.get(name) !== '');
   const plain = names.filter((name) => name.endsWith('.conf')).toSorted(inReadingOrder);
   const older = names.find((name) => lastStep(name) === 'rabbitmq.config');
   const terms = older ?? names.find((name) => lastStep(name) === 'advanced.config');
-  const refuse = (why: NotUnderstood): void => {
+  const refuse = (why: ParseProblem): void => {
     notUnderstood.push(why);
   };
   const settings = [
@@ -32,12 +37,12 @@ export function readRabbitmqFiles(texts: Texts): Reading {
  * If a limit has both forms, 3.10 ignores the absolute one, in any order. Version 4 does the
  * opposite.
  */
-const relativeLast = (settings: readonly FoundSetting[]): readonly FoundSetting[] =>
+const relativeLast = (settings: readonly ParsedSetting[]): readonly ParsedSetting[] =>
   settings.toSorted((one, other) => Number(isRelative(one)) - Number(isRelative(other)));
 
-const isRelative = ({ written }: FoundSetting): boolean => written.endsWith('.relative');
+const isRelative = ({ written }: ParsedSetting): boolean => written.endsWith('.relative');
 
-type Refuse = (why: NotUnderstood) => void;
+type Refuse = (why: ParseProblem) => void;
 
 const lastStep = (path: string): string => path.split('/').at(-1) ?? path;
 
@@ -46,8 +51,8 @@ const inReadingOrder = (one: string, other: string): number =>
   one.split('/').length - other.split('/').length || (one < other ? -1 : 1);
 
 /** `key = value # comment`: cuttlefish, src/conf_parse.peg. */
-function readPlain(file: string, text: string, refuse: Refuse): readonly FoundSetting[] {
-  const other = inOtherForm(file, text);
+function readPlain(file: string, text: string, refuse: Refuse): readonly ParsedSetting[] {
+  const other = wrongFormat(file, text);
   if (other !== undefined) {
     refuse(other);
     return [];
@@ -67,12 +72,14 @@ function readPlain(file: string, text: string, refuse: Refuse): readonly FoundSe
       });
       return [];
     }
-    return [{ ...place, section: '', written, ...ofLine(written, quoted ?? bare.trimEnd()) }];
+    return [
+      { ...place, section: '', written, ...settingOfLine(written, quoted ?? bare.trimEnd()) },
+    ];
   });
 }
 
 /** A setting with its start and end offset in the file. */
-export type FoundTerm = FoundSetting & Pick<Term, 'from' | 'to'>;
+export type FoundTerm = ParsedSetting & Pick<Term, 'from' | 'to'>;
 
 /** The placeholder for a removed pair. No application reads it, so it has no effect. */
 export const LEFT_OUT = 'left_out';
@@ -88,13 +95,13 @@ export function readTerms(file: string, text: string, refuse: Refuse): readonly 
           line: key.line,
           section: '',
           written: `${wordOf(application)}.${wordOf(key)}`,
-          ...ofTerm(wordOf(application), wordOf(key), textOf(value)),
+          ...settingOfTerm(wordOf(application), wordOf(key), textOf(value)),
           ...{ from, to },
         })),
     );
   } catch (error) {
-    if (!(error instanceof NoTerm)) throw error;
-    const other = inOtherForm(file, text);
+    if (!(error instanceof TermSyntaxError)) throw error;
+    const other = wrongFormat(file, text);
     const all = [...error.above, error].map(({ line, message }) => ({ file, line, why: message }));
     for (const one of other === undefined ? all : [other]) refuse(one);
     return [];
@@ -110,8 +117,8 @@ export function termsOfArgument({
   line,
   name,
   value,
-}: FoundSetting): readonly FoundSetting[] {
-  const [, application, key] = OF_APPLICATION.exec(name) ?? [];
+}: ParsedSetting): readonly ParsedSetting[] {
+  const [, application, key] = APPLICATION_ARGUMENT.exec(name) ?? [];
   if (application === undefined) return [];
   const terms = readTerms(file, `[{${application}, [{${key}, ${value}}]}].`, () => undefined);
   return terms.map((term) => ({ ...term, line }));
@@ -119,12 +126,12 @@ export function termsOfArgument({
 
 /** The key-value pairs of an application's environment. A bare atom means `{atom, true}`. */
 function pairsOf(term: Term): readonly (readonly [key: Term, value: Term, whole: Term])[] {
-  if (term.type !== 'list') throw new NoTerm('expected a list of {key, value}', term.line);
+  if (term.type !== 'list') throw new TermSyntaxError('expected a list of {key, value}', term.line);
   return term.items.map((item) => {
     if (item.type === 'word') return [item, { ...item, value: 'true' }, item] as const;
     const [key, value, ...more] = item.type === 'tuple' ? item.items : [];
     if (key === undefined || value === undefined || more.length > 0) {
-      throw new NoTerm('expected {key, value}', item.line);
+      throw new TermSyntaxError('expected {key, value}', item.line);
     }
     return [key, value, item] as const;
   });

@@ -17,7 +17,7 @@ export const rabbitmqRecovery: Recovery = {
       moved: /Promoting mirror|candidate -> leader/,
     },
   ],
-  obstacles: [
+  blockers: [
     {
       setting: 'queue',
       what: 'quorum instead of plain',

@@ -1,15 +1,15 @@
 import type { Layers } from '../../core/layers.ts';
-import type { Rhythm } from '../../core/rhythm.ts';
+import type { PeriodicTimer } from '../../core/rhythm.ts';
 import { tickTimeSeconds } from './prediction.ts';
 
 /**
  * Erlang checks its connections four times per net_ticktime (kernel: net_tickintensity). A busy
  * connection carries no tick.
  */
-export const rabbitmqRhythms = (layers: Layers): readonly Rhythm[] => [
+export const rabbitmqTimers = (layers: Layers): readonly PeriodicTimer[] => [
   {
     ...{ name: 'net_ticktime', tick: 'a check for unresponsive nodes' },
     periodMs: (tickTimeSeconds(layers) * 1_000) / 4,
-    isMetBy: ({ loss }) => loss?.how === 'silent',
+    isRelevantTo: ({ loss }) => loss?.how === 'silent',
   },
 ];

@@ -1,4 +1,4 @@
-import type { NotUnderstood } from '../../core/found-setting.ts';
+import type { ParseProblem } from '../../core/found-setting.ts';
 
 /** One command of a shell script. It may span several lines. */
 export interface Statement {
@@ -24,7 +24,7 @@ const COMPUTED = /`|\$\(|\$\{\w+[^\w}]/;
 export function statementsIn(
   file: string,
   text: string,
-  refuse: (why: NotUnderstood) => void,
+  refuse: (why: ParseProblem) => void,
 ): readonly Statement[] {
   const variables = new Map<string, string>();
   const statements: Statement[] = [];
@@ -52,12 +52,12 @@ export function statementsIn(
  * Limits far above real files. Variables that refer to each other could otherwise double a value
  * with every line.
  */
-const MOST = { letters: 4_000, variables: 20 };
+const LIMITS = { letters: 4_000, variables: 20 };
 
 function plainValue(written: string, variables: ReadonlyMap<string, string>): string | undefined {
-  if (COMPUTED.test(written) || written.split('$').length > MOST.variables) return undefined;
+  if (COMPUTED.test(written) || written.split('$').length > LIMITS.variables) return undefined;
   const value = written.replace(PART, (part) => plain(part, variables));
-  return value.length > MOST.letters ? undefined : value;
+  return value.length > LIMITS.letters ? undefined : value;
 }
 
 function plain(part: string, variables: ReadonlyMap<string, string>): string {

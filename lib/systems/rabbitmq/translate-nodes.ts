@@ -1,5 +1,5 @@
-import type { FileKind, ForAll } from '../../core/file-kind.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { FileKind, TranslatedFile } from '../../core/file-kind.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { type FoundTerm, readRabbitmqFiles, readTerms } from './read-files.ts';
 import { isTerms } from './translate-terms.ts';
 
@@ -10,11 +10,13 @@ import { isTerms } from './translate-terms.ts';
  */
 export function translateNodes(
   text: string,
-  { own, given, owned }: { own: Texts; given: Texts; owned: FileKind['owned'] },
-): Pick<ForAll, 'text' | 'changed'> {
+  { own, given, owned }: { own: ConfigTexts; given: ConfigTexts; owned: FileKind['owned'] },
+): Pick<TranslatedFile, 'text' | 'changed'> {
   const here = membersIn(own);
-  const site = membersIn(given);
-  const known = new Map(site.map((node, index) => [node, here[index % here.length] ?? node]));
+  const operatorNodes = membersIn(given);
+  const known = new Map(
+    operatorNodes.map((node, index) => [node, here[index % here.length] ?? node]),
+  );
   const translated = (words: string) =>
     words.replaceAll(NODE, (node: string) => known.get(node) ?? node);
   const found = isTerms(text) ? readTerms('', text, () => undefined) : linesOf(text);
@@ -53,7 +55,7 @@ function linesOf(text: string): readonly FoundTerm[] {
 /**
  * The cluster's nodes in order, from the cluster formation settings or else from another node list.
  */
-function membersIn(texts: Texts): readonly string[] {
+function membersIn(texts: ConfigTexts): readonly string[] {
   const { settings } = readRabbitmqFiles(texts);
   const lists = [
     /^cluster_formation\.classic_config\.nodes\.\d+$/,
@@ -69,4 +71,4 @@ function membersIn(texts: Texts): readonly string[] {
   return [...new Set(nodes.find((all) => all.length > 0))];
 }
 
-const numberOf = ({ name }: FoundSetting): number => Number(/\d+$/.exec(name)?.[0] ?? 0);
+const numberOf = ({ name }: ParsedSetting): number => Number(/\d+$/.exec(name)?.[0] ?? 0);

@@ -1,4 +1,4 @@
-import type { FileKind, ForAll } from '../../core/file-kind.ts';
+import type { FileKind, TranslatedFile } from '../../core/file-kind.ts';
 import { LEFT_OUT, readTerms } from './read-files.ts';
 
 /** Whether a text consists of Erlang terms, not of key = value lines. */
@@ -7,7 +7,7 @@ export const isTerms = (text: string): boolean => /^(\s|%.*\n)*\[/.test(text);
 /**
  * Removes host-specific settings from a file of Erlang terms. A key = value file is not changed.
  */
-export function translateTerms(text: string, owned: FileKind['owned']): ForAll {
+export function translateTerms(text: string, owned: FileKind['owned']): TranslatedFile {
   const strange = (isTerms(text) ? readTerms('', text, () => undefined) : []).flatMap((term) => {
     const found = owned(term);
     return found === undefined ? [] : [{ ...term, ...found }];

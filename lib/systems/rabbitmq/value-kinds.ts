@@ -1,10 +1,10 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
-import { choice, type Outcome, type ValueKind } from '../../core/value-kind.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
+import { choice, type InvalidValueEffect, type ValueKind } from '../../core/value-kind.ts';
 import { limitValues } from './limit-values.ts';
 import { schemaTypes } from './schema-types.ts';
 
 /** rabbitmq.conf is checked against a schema before a node starts. Erlang terms are not checked. */
-const bySchema = ({ file, value }: FoundSetting): Outcome => {
+const bySchema = ({ file, value }: ParsedSetting): InvalidValueEffect => {
   if (file.endsWith('.conf')) return 'refused';
   return TERM.test(value) ? 'taken' : 'unknown';
 };

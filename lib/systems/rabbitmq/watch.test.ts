@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/system.ts';
-import type { ClusterAnswer, QueueAnswer } from './answers.ts';
-import { isLeftAlone, observationOf, rabbitmqRedundancy } from './watch.ts';
+import type { ClusterStatus, QueueStatus } from './answers.ts';
+import { isIsolatedLeader, observationOf, rabbitmqRedundancy } from './watch.ts';
 
 const names = ['rabbitmq-1', 'rabbitmq-2', 'rabbitmq-3'];
-const mirrored: QueueAnswer = {
+const mirrored: QueueStatus = {
   leader: 'rabbitmq-1',
   copies: names,
   synchronised: names,
   voters: 0,
   isMirrored: true,
 };
-const together: ClusterAnswer = { running: names, partitioned: [] };
+const together: ClusterStatus = { running: names, partitioned: [] };
 
 const all = (
-  queue: QueueAnswer | undefined,
-  cluster: ClusterAnswer | undefined = together,
+  queue: QueueStatus | undefined,
+  cluster: ClusterStatus | undefined = together,
 ): ReadonlyMap<string, Observation> =>
   new Map(names.map((name) => [name, observationOf(name, queue, cluster)]));
 
-const roles = (queue: QueueAnswer): readonly string[] =>
+const roles = (queue: QueueStatus): readonly string[] =>
   [...all(queue).values()].map(({ role }) => role);
 
 test('the node with the leader is primary, those with a copy are replicas', () => {
@@ -38,7 +38,7 @@ test('a quorum queue’s leader without a majority is not primary', () => {
 });
 
 const only = names.slice(2);
-test.each<[string, Partial<QueueAnswer>, ClusterAnswer | undefined, boolean]>([
+test.each<[string, Partial<QueueStatus>, ClusterStatus | undefined, boolean]>([
   ['all copies', {}, together, false],
   ['two copies, with no cluster status', { copies: names.slice(1) }, undefined, false],
   ['one copy, and sees a majority', { copies: only }, together, false],
@@ -46,8 +46,8 @@ test.each<[string, Partial<QueueAnswer>, ClusterAnswer | undefined, boolean]>([
   ['one copy, with no cluster status', { copies: only }, undefined, true],
   ['a queue without mirrors', { copies: only, isMirrored: false }, undefined, false],
 ])('whether the leader of %s is isolated', (_, more, seen, alone) => {
-  expect(isLeftAlone({ role: 'primary' }, { ...mirrored, ...more }, seen, 3)).toBe(alone);
-  expect(isLeftAlone({ role: 'replica' }, { ...mirrored, ...more }, seen, 3)).toBe(false);
+  expect(isIsolatedLeader({ role: 'primary' }, { ...mirrored, ...more }, seen, 3)).toBe(alone);
+  expect(isIsolatedLeader({ role: 'replica' }, { ...mirrored, ...more }, seen, 3)).toBe(false);
 });
 
 test('a node that does not know the queue reports no role', () => {

@@ -4,18 +4,18 @@ import type { Machine } from '../../core/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
 import {
-  type Asking,
-  askForCluster,
-  askForQueue,
-  type ClusterAnswer,
-  type QueueAnswer,
+  type ClusterStatus,
+  fetchClusterStatus,
+  fetchQueueStatus,
+  type QueueStatus,
+  type StatusOptions,
 } from './answers.ts';
 import { viewCluster } from './cluster-view.ts';
 
 /** A node that does not respond within this time counts as unreachable. */
-const ANSWER_WITHIN_MS = 500;
+const POLL_TIMEOUT_MS = 500;
 /** The request timeout. No new request is sent to the node while one is pending. */
-const GIVE_UP_AFTER_MS = 5_000;
+const REQUEST_TIMEOUT_MS = 5_000;
 /**
  * A node that pauses because it sees no majority stops responding within this time. Measured: 0.1
  * s.
@@ -28,27 +28,27 @@ const PAUSES_WITHIN_MS = 2_000;
  * a copy.
  */
 export function watchRabbitmq(machine: Machine, all: readonly Machine[]): Watcher {
-  const asking: Asking = { all, withinMs: GIVE_UP_AFTER_MS };
-  const cluster = viewCluster(() => askForCluster(machine, asking), {
+  const asking: StatusOptions = { all, withinMs: REQUEST_TIMEOUT_MS };
+  const cluster = viewCluster(() => fetchClusterStatus(machine, asking), {
     clock: monotonicClock,
     nodes: all.length,
   });
-  let before: QueueAnswer | undefined;
+  let before: QueueStatus | undefined;
   let waiting = false;
   let aloneSince: number | undefined;
-  const ask = async (): Promise<QueueAnswer | undefined> => {
+  const ask = async (): Promise<QueueStatus | undefined> => {
     waiting = true;
-    return askForQueue(machine, asking).finally(() => {
+    return fetchQueueStatus(machine, asking).finally(() => {
       waiting = false;
     });
   };
   return {
     observe: async () => {
       if (waiting) {
-        await monotonicClock.sleep(ANSWER_WITHIN_MS / 5);
+        await monotonicClock.sleep(POLL_TIMEOUT_MS / 5);
         return unreachable;
       }
-      const answer = await within(monotonicClock, ANSWER_WITHIN_MS, ask()).catch(
+      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, ask()).catch(
         () => 'late' as const,
       );
       if (answer === 'late') {
@@ -64,7 +64,7 @@ export function watchRabbitmq(machine: Machine, all: readonly Machine[]): Watche
       // A cluster status from before the queue changed does not show whether the node is isolated
       // now.
       const current = hasChanged ? undefined : seen;
-      if (queue === undefined || !isLeftAlone(found, queue, current, all.length)) {
+      if (queue === undefined || !isIsolatedLeader(found, queue, current, all.length)) {
         aloneSince = undefined;
         return found;
       }
@@ -81,8 +81,8 @@ const unreachable: Observation = { reachable: false, role: 'none', members: [], 
 /** Converts a node's responses to an observation. */
 export function observationOf(
   self: string,
-  queue: QueueAnswer | undefined,
-  cluster: ClusterAnswer | undefined,
+  queue: QueueStatus | undefined,
+  cluster: ClusterStatus | undefined,
 ): Observation {
   const state = {
     running: cluster?.running.join(' ') ?? null,
@@ -103,7 +103,7 @@ export function observationOf(
 
 function roleOf(
   self: string,
-  { leader, copies }: QueueAnswer,
+  { leader, copies }: QueueStatus,
   decides: boolean,
 ): Observation['role'] {
   if (leader === self) return decides ? 'primary' : 'none';
@@ -116,10 +116,10 @@ function roleOf(
  * rabbit_node_monitor, pause_partition_guard), so it is not a primary. If it keeps running while
  * the others promote a mirror, it is one.
  */
-export function isLeftAlone(
+export function isIsolatedLeader(
   { role }: Pick<Observation, 'role'>,
-  { copies, isMirrored }: QueueAnswer,
-  seen: ClusterAnswer | undefined,
+  { copies, isMirrored }: QueueStatus,
+  seen: ClusterStatus | undefined,
   nodes: number,
 ): boolean {
   const isMajority = (some: readonly string[]): boolean => some.length > nodes / 2;

@@ -1,7 +1,7 @@
-import { isLess, whyBeyondRuns } from '../../core/beyond-runs.ts';
+import { isLess, whyUntestable } from '../../core/beyond-runs.ts';
 
 /** redis.conf of 7.0, "MEMORY MANAGEMENT" */
-export const beyondRedisRuns = whyBeyondRuns([
+export const untestedRedisSettings = whyUntestable([
   {
     names: /^(maxmemory-(policy|samples|eviction-tenacity)|lfu-.+)$/,
     why: 'no run fills a server’s memory; a full server rejects writes with noeviction, and evicts keys with other policies',

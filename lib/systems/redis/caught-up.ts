@@ -1,5 +1,5 @@
 import { monotonicClock } from '../../core/clock.ts';
-import { eventually, type Look } from '../../core/eventually.ts';
+import { eventually, type PollResult } from '../../core/eventually.ts';
 import { type Connection, connectServer, text } from './connect.ts';
 import { type Facts, parseInfo } from './info.ts';
 
@@ -19,14 +19,14 @@ export async function awaitCaughtUp(name: string, connection: Connection): Promi
   );
   const wanted = Number((await replicationOf(primary))['master_repl_offset']);
   primary.destroy();
-  const look = async (): Promise<Look<true>> => {
+  const poll = async (): Promise<PollResult<true>> => {
     const now = await replicationOf(connection);
     const reached = Number(now['slave_repl_offset']);
     const linked = now['master_link_status'] === 'up';
     if (now['role'] === 'master' || (linked && reached >= wanted)) return { done: true };
     return { state: `link ${now['master_link_status']}, at ${reached} of ${wanted}` };
   };
-  await eventually(`${name} has caught up with its primary`, look, {
+  await eventually(`${name} has caught up with its primary`, poll, {
     clock: monotonicClock,
     withinMs: WITHIN_MS,
     everyMs: 20,

@@ -1,7 +1,7 @@
-import { addressOf, type Door } from '../../core/door.ts';
-import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
+import { addressOf, type ConfiguredListener } from '../../core/door.ts';
+import { type ConfigTexts, lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 
-type Settings = readonly FoundSetting[];
+type Settings = readonly ParsedSetting[];
 
 /** Settings that may give the default user a password. */
 const USERS = /^(requirepass|aclfile|user .*)$/;
@@ -11,7 +11,10 @@ const USERS = /^(requirepass|aclfile|user .*)$/;
  * password accepts only local clients, whatever `bind` says (7.0, src/networking.c,
  * clientAcceptHandler).
  */
-export function serverDoors(settings: Settings, texts: Texts): readonly Door[] {
+export function serverListeners(
+  settings: Settings,
+  texts: ConfigTexts,
+): readonly ConfiguredListener[] {
   const mode = lastOf(settings, 'protected-mode');
   const setting = mode ?? settings[0];
   const isOpen =
@@ -19,7 +22,7 @@ export function serverDoors(settings: Settings, texts: Texts): readonly Door[] {
     settings.some(({ name }) => USERS.test(name)) ||
     // An included file that was not provided may set the password.
     [...texts.values()].some((text) => /^\s*include\s/im.test(text));
-  if (isOpen || setting === undefined) return sentinelDoors(settings);
+  if (isOpen || setting === undefined) return sentinelListeners(settings);
   const why = 'protected-mode is on, and its default user has no password';
   return [{ at: [{ setting, address: '', port: '', isLocal: true }], why }];
 }
@@ -28,7 +31,7 @@ export function serverDoors(settings: Settings, texts: Texts): readonly Door[] {
  * A sentinel's listeners. Sentinels have no protected mode by default. With port 0 only the TLS
  * port and the Unix socket remain.
  */
-export function sentinelDoors(settings: Settings): readonly Door[] {
+export function sentinelListeners(settings: Settings): readonly ConfiguredListener[] {
   const [bind, port] = [lastOf(settings, 'bind'), lastOf(settings, 'port')];
   const tls = lastOf(settings, 'tls-port')?.value ?? '0';
   if (port?.value === '0' && tls === '0') {

@@ -1,5 +1,5 @@
-import { answered } from '../../core/answered.ts';
-import type { AskOptions, Effective } from '../../core/effective.ts';
+import { responseWithin } from '../../core/answered.ts';
+import type { AskOptions, EffectiveSettingsSource } from '../../core/effective.ts';
 import type { Machine } from '../../core/machine.ts';
 import { type Connection, connectWatcher, texts } from './connect.ts';
 import { type Facts, pairs } from './info.ts';
@@ -10,23 +10,23 @@ import { hasSentinel } from './session.ts';
  * Reads the effective configuration from the first server and the first sentinel. All machines have
  * the same files.
  */
-export const redisEffective: Effective = {
+export const redisEffective: EffectiveSettingsSource = {
   ask: async (machines, options) => {
     const [server] = machines;
     const sentinel = machines.find(hasSentinel);
     const [settings, watched] = await Promise.all([
-      asked(server, REDIS_PORT, ['CONFIG', 'GET', '*'], options),
-      sentinel && asked(sentinel, SENTINEL_PORT, ['SENTINEL', 'MASTER', MASTER], options),
+      query(server, REDIS_PORT, ['CONFIG', 'GET', '*'], options),
+      sentinel && query(sentinel, SENTINEL_PORT, ['SENTINEL', 'MASTER', MASTER], options),
     ]);
     return new Map([
       ['redis.conf', serverFile(settings)],
       ['sentinel.conf', sentinelFile(watched ?? {})],
     ]);
   },
-  foretells: /^(appendonly|appendfsync|min-replicas-.*|replica-priority|sentinel .*)$/,
+  usedByPredictions: /^(appendonly|appendfsync|min-replicas-.*|replica-priority|sentinel .*)$/,
 };
 
-async function asked(
+async function query(
   machine: Machine | undefined,
   port: number,
   [command, ...words]: readonly [string, ...string[]],
@@ -36,7 +36,7 @@ async function asked(
   const connection: Connection = await connectWatcher(machine.address, port, withinMs);
   try {
     const answer = connection.call(command, ...words);
-    return pairs(texts(await answered(machine.name, withinMs, answer)));
+    return pairs(texts(await responseWithin(machine.name, withinMs, answer)));
   } finally {
     connection.destroy();
   }
@@ -46,7 +46,7 @@ async function asked(
  * Settings that cannot be compared with the files, because Redis reports the flags in its own
  * order. An unknown flag stops it from starting anyway.
  */
-const TOLD_OTHERWISE = ['notify-keyspace-events'];
+const NOT_COMPARABLE = ['notify-keyspace-events'];
 
 /**
  * Converts the reply of CONFIG GET to a redis.conf, in which one quoted string may have several
@@ -54,7 +54,7 @@ const TOLD_OTHERWISE = ['notify-keyspace-events'];
  */
 export const serverFile = (settings: Facts): string =>
   Object.entries(settings)
-    .filter(([name]) => !TOLD_OTHERWISE.includes(name))
+    .filter(([name]) => !NOT_COMPARABLE.includes(name))
     .map(([name, value]) => `${name} ${/^$|["'\\\s]/.test(value) ? quoted(value) : value}`)
     .join('\n');
 

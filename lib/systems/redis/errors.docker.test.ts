@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../../core/clock.ts';
-import { eventually, type Look } from '../../core/eventually.ts';
+import { eventually, type PollResult } from '../../core/eventually.ts';
 import { type Machine, serviceOf } from '../../core/machine.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { silent } from '../../core/progress.ts';
@@ -42,7 +42,7 @@ beforeAll(async () => {
   );
   servers = machines;
   await Promise.all(machines.map((machine) => serviceOf(machine, REDIS).start()));
-  for (const machine of machines) await asked(machine, 'PING');
+  for (const machine of machines) await send(machine, 'PING');
   await eventually(
     'the replica follows',
     async () => {
@@ -94,7 +94,7 @@ function server(number: 1 | 2 | 3): Machine {
 }
 
 /** Sends a command to a server in any state. Waits until the server accepts a connection. */
-async function asked(machine: Machine, ...words: readonly [string, ...string[]]): Promise<unknown> {
+async function send(machine: Machine, ...words: readonly [string, ...string[]]): Promise<unknown> {
   const connection = await eventually(
     `${machine.name} answers`,
     async () => ({ done: await connectWatcher(machine.address, REDIS_PORT, WITHIN_MS) }),
@@ -107,7 +107,7 @@ async function asked(machine: Machine, ...words: readonly [string, ...string[]])
   }
 }
 
-const infoOf = async (machine: Machine) => parseInfo(text(await asked(machine, 'INFO')));
+const infoOf = async (machine: Machine) => parseInfo(text(await send(machine, 'INFO')));
 
 /** Changes a server's settings while `attempt` runs. */
 async function configured<T>(
@@ -118,16 +118,16 @@ async function configured<T>(
   await using restored = new AsyncDisposableStack();
   for (const [name, [during, after]] of Object.entries(settings)) {
     restored.defer(async () => {
-      await asked(machine, 'CONFIG', 'SET', name, after);
+      await send(machine, 'CONFIG', 'SET', name, after);
     });
-    await asked(machine, 'CONFIG', 'SET', name, during);
+    await send(machine, 'CONFIG', 'SET', name, during);
   }
   return await attempt();
 }
 
-const lane = { clock: monotonicClock, lane: 0, timeoutMs: 2_000, settings: {} };
-const setOf = (machine: Machine): Client => redisSet('direct').open([machine], lane);
-const registerOf = (machine: Machine): Client => redisRegister('direct').open([machine], lane);
+const client = { clock: monotonicClock, lane: 0, timeoutMs: 2_000, settings: {} };
+const setOf = (machine: Machine): Client => redisSet('direct').open([machine], client);
+const registerOf = (machine: Machine): Client => redisRegister('direct').open([machine], client);
 
 let element = 0;
 const add = (client: Client): Promise<Outcome> => {
@@ -143,7 +143,7 @@ async function addTo(machine: Machine): Promise<Outcome> {
 /** Checks that the last element was rejected and is not stored. */
 async function expectRefused(outcome: Outcome, code: string, holder = server(1)): Promise<void> {
   expect(outcome).toMatchObject({ type: 'fail', error: { code } });
-  const elements = await asked(holder, 'LRANGE', 'elements', '0', '-1');
+  const elements = await send(holder, 'LRANGE', 'elements', '0', '-1');
   expect(elements).not.toContain(`${element}`);
 }
 
@@ -161,17 +161,17 @@ test('NOREPLICAS: a primary with too few replicas rejects writes by command and 
     const swapped = await registers.invoke({ f: 'cas', value: [1, null, 5] });
     expect(swapped).toMatchObject({ type: 'fail', error: { code: 'NOREPLICAS' } });
   });
-  expect(await asked(server(1), 'GET', 'register:1')).toBeNull();
+  expect(await send(server(1), 'GET', 'register:1')).toBeNull();
 });
 
 test('MASTERDOWN: a replica that must not serve stale data rejects reads without its primary', async () => {
   const stale = { 'replica-serve-stale-data': ['no', 'yes'] } as const;
-  await asked(server(2), 'REPLICAOF', '127.0.0.1', '1');
+  await send(server(2), 'REPLICAOF', '127.0.0.1', '1');
   const read = await configured(server(2), stale, async () => {
     await using client = setOf(server(2));
     return await client.invoke({ f: 'read', value: null });
   });
-  await asked(server(2), 'REPLICAOF', server(1).address, `${REDIS_PORT}`);
+  await send(server(2), 'REPLICAOF', server(1).address, `${REDIS_PORT}`);
   expect(read).toMatchObject({ type: 'fail', error: { code: 'MASTERDOWN' } });
 });
 
@@ -187,7 +187,7 @@ test('MISCONF: a primary whose saves fail rejects writes', async () => {
       'the save has failed',
       async () => {
         // BGSAVE is rejected while the server saves for a replica that has just reconnected.
-        await asked(server(1), 'BGSAVE').catch(() => 'the save failed or is in progress');
+        await send(server(1), 'BGSAVE').catch(() => 'the save failed or is in progress');
         const status = (await infoOf(server(1)))['rdb_last_bgsave_status'];
         return status === 'err' ? { done: true as const } : { state: `last save ${status}` };
       },
@@ -210,7 +210,7 @@ test('BUSY: a long-running script blocks all other commands', async () => {
   await configured(server(1), { 'busy-reply-threshold': ['1', '5000'] }, async () => {
     const running = scripting.call('EVAL', 'while true do end', 0).catch(() => 'it was killed');
     const refused = await untilNotOk(client);
-    await asked(server(1), 'SCRIPT', 'KILL');
+    await send(server(1), 'SCRIPT', 'KILL');
     await running;
     await expectRefused(refused, 'BUSY');
   });
@@ -220,7 +220,7 @@ test('BUSY: a long-running script blocks all other commands', async () => {
 test('LOADING: a server that is loading its data rejects writes', async () => {
   await using client = setOf(server(1));
   await add(client);
-  await asked(server(1), 'DEBUG', 'POPULATE', '20', 'load', '5000');
+  await send(server(1), 'DEBUG', 'POPULATE', '20', 'load', '5000');
   const slow = {
     rdbcompression: ['no', 'yes'],
     'key-load-delay': ['100000', '0'],
@@ -250,11 +250,11 @@ const untilNotOk = (client: Client): Promise<Outcome> =>
 test('a server that refuses to exit while it writes its first AOF stops afterwards', async () => {
   const service = serviceOf(server(2), REDIS);
   const said = async () => (await service.lastLines()).filter((line) => /can't exit/.test(line));
-  await asked(server(2), 'REPLICAOF', 'NO', 'ONE');
-  await asked(server(2), 'MSET', 'one', '1', 'two', '2', 'three', '3');
-  await asked(server(2), 'CONFIG', 'SET', 'appendonly', 'no');
-  await asked(server(2), 'CONFIG', 'SET', 'rdb-key-save-delay', '1000000');
-  await asked(server(2), 'CONFIG', 'SET', 'appendonly', 'yes');
+  await send(server(2), 'REPLICAOF', 'NO', 'ONE');
+  await send(server(2), 'MSET', 'one', '1', 'two', '2', 'three', '3');
+  await send(server(2), 'CONFIG', 'SET', 'appendonly', 'no');
+  await send(server(2), 'CONFIG', 'SET', 'rdb-key-save-delay', '1000000');
+  await send(server(2), 'CONFIG', 'SET', 'appendonly', 'yes');
   await eventually(
     'it writes the file',
     async () => {
@@ -284,7 +284,7 @@ test('NOT_SENT: a command that the driver could not write was never sent', async
 const directly = ({ address }: Machine): Promise<Connection> =>
   connectServer(address, REDIS_PORT, WITHIN_MS);
 
-async function isBusy(connection: Connection): Promise<Look<true>> {
+async function isBusy(connection: Connection): Promise<PollResult<true>> {
   const answer = await within(monotonicClock, 200, connection.call('PING'));
   return answer === 'late' ? { done: true } : { state: 'it answers' };
 }

@@ -1,17 +1,17 @@
-import { type FileKind, INCLUDED, ownedNames } from '../../core/file-kind.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { type FileKind, hostSpecificNames, INCLUDED } from '../../core/file-kind.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { MASK } from '../../core/secrets.ts';
-import { beyondRedisRuns } from './beyond-runs.ts';
+import { untestedRedisSettings } from './beyond-runs.ts';
 import { redisChecker, sentinelChecker } from './checkers.ts';
-import { sentinelDoors, serverDoors } from './doors.ts';
-import { foreignSentinels } from './foreign-sentinels.ts';
+import { sentinelListeners, serverListeners } from './doors.ts';
+import { sentinelPasswordMismatch } from './foreign-sentinels.ts';
 import { redisNames, sentinelNames } from './known-names.ts';
 import { MASTER } from './port.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
-import { untoldSentinels } from './renamed-commands.ts';
+import { missingSentinelCommands } from './renamed-commands.ts';
 import { redisRisks } from './risks.ts';
 import { sentinelCaveats } from './sentinel-caveats.ts';
-import { sentinelRights } from './sentinel-rights.ts';
+import { missingSentinelPermissions } from './sentinel-rights.ts';
 import { serverCaveats } from './server-caveats.ts';
 import { includesIn, translateRedis } from './translate-redis.ts';
 import { translateSentinel } from './translate-sentinel.ts';
@@ -21,10 +21,10 @@ import { redisValues, sentinelValues } from './value-kinds.ts';
  * Detects host-specific settings. `user` lines are masked, because they usually contain a password.
  */
 function withoutUsers(...names: readonly string[]): FileKind['owned'] {
-  const owned = ownedNames(...names);
+  const owned = hostSpecificNames(...names);
   return (setting) => {
     const { name, value } = setting;
-    if (isLeftByLimit(setting)) return { key: name, value };
+    if (isFromFileLimit(setting)) return { key: name, value };
     if (renamesInfo(setting)) return { key: name, value: MASK };
     const found = owned(setting);
     return found?.key.startsWith('user ') ? { ...found, value: MASK } : found;
@@ -35,14 +35,14 @@ function withoutUsers(...names: readonly string[]): FileKind['owned'] {
  * INFO keeps its name in a run, because only INFO shows a server's role together with its connected
  * replicas.
  */
-const renamesInfo = ({ name, value }: Pick<FoundSetting, 'name' | 'value'>): boolean =>
+const renamesInfo = ({ name, value }: Pick<ParsedSetting, 'name' | 'value'>): boolean =>
   /^(sentinel )?rename-command info\b/i.test(`${name} ${value}`);
 
 /**
  * Whether maxclients was written by the server itself, which lowers it to the open files limit
  * minus 32 (adjustOpenFilesLimit, src/server.c).
  */
-const isLeftByLimit = ({ name, value }: Pick<FoundSetting, 'name' | 'value'>): boolean =>
+const isFromFileLimit = ({ name, value }: Pick<ParsedSetting, 'name' | 'value'>): boolean =>
   name === 'maxclients' && [1_024, 4_096, 8_192].includes(Number(value) + 32);
 
 const inWords: FileKind['inWords'] = ({ name, value }) => {
@@ -58,10 +58,10 @@ const redis: FileKind = {
   harmless: ['logfile', 'syslog-*', 'pidfile'],
   read: readServerFiles,
   values: redisValues,
-  beyondRuns: beyondRedisRuns,
+  untestable: untestedRedisSettings,
   names: redisNames,
   caveats: serverCaveats,
-  doors: serverDoors,
+  listeners: serverListeners,
   risks: redisRisks,
   port: (settings) => lastOf(settings, 'port')?.value ?? '6379',
   inFolder: /^(redis(-(?!sentinel\.)[^/]+)?\.conf|included\/.+|before-start)$/,
@@ -70,20 +70,20 @@ const redis: FileKind = {
   // own includes.
   deployed: (path, all) => {
     const [, name] = /^redis\/((?:redis\.)?conf\.d\/[^/]+\.conf)$/.exec(path) ?? [];
-    const isTold = name === undefined || all.includes('redis/redis.conf');
-    return isTold ? undefined : `${INCLUDED}/etc/redis/${name}`;
+    const hasMainFile = name === undefined || all.includes('redis/redis.conf');
+    return hasMainFile ? undefined : `${INCLUDED}/etc/redis/${name}`;
   },
   includes: includesIn,
-  whenApart: ({ name }) =>
+  whenNodesDiffer: ({ name }) =>
     /^(requirepass|masterauth)$/.test(name)
       ? 'after a failover, replicas cannot log in to a primary that has a different password'
       : undefined,
-  telltale: /^\s*(appendonly|appendfsync|min-(replicas|slaves)-|repl-|maxmemory)/im,
+  signature: /^\s*(appendonly|appendfsync|min-(replicas|slaves)-|repl-|maxmemory)/im,
   isWhole: (name) => name === 'redis.conf',
   translate: translateRedis,
   inWords,
   settingsAreLines: true,
-  settingsAreAll: true,
+  settingsAreComplete: true,
   owned: withoutUsers(
     ...['bind', 'bind-source-addr', 'port', 'dir', 'replicaof', 'replica-announce-\\w+'],
     ...['daemonize', 'supervised', 'pidfile', 'unixsocket', 'unixsocketperm'],
@@ -109,13 +109,13 @@ const sentinel: FileKind = {
   values: sentinelValues,
   names: sentinelNames,
   caveats: sentinelCaveats,
-  doors: sentinelDoors,
+  listeners: sentinelListeners,
   renamesSections: true,
   defaultSection: MASTER,
-  caveatsBeside: (texts) => [
-    ...foreignSentinels(texts),
-    ...untoldSentinels(texts),
-    ...sentinelRights(texts),
+  crossProgramCaveats: (texts) => [
+    ...sentinelPasswordMismatch(texts),
+    ...missingSentinelCommands(texts),
+    ...missingSentinelPermissions(texts),
   ],
   inFolder: /^sentinel(-[^/]+)?\.conf$/,
   alone: /^sentinel(-[^/]+)?\.conf$/,
@@ -130,11 +130,11 @@ const sentinel: FileKind = {
       ? name.replace('redis', 'sentinel')
       : undefined,
   includes: includesIn,
-  telltale: /^\s*sentinel\s+[a-z]/im,
+  signature: /^\s*sentinel\s+[a-z]/im,
   isWhole: (name) => name === 'sentinel.conf',
   translate: translateSentinel,
   settingsAreLines: true,
-  settingsAreAll: true,
+  settingsAreComplete: true,
   owned: withoutUsers(
     ...['bind', 'port', 'dir', 'daemonize', 'supervised', 'logfile', 'syslog-\\w+', 'pidfile'],
     ...['requirepass', 'protected-mode', 'user .+', 'aclfile', 'tls-.+'],

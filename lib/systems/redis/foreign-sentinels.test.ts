@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { foreignSentinels } from './foreign-sentinels.ts';
+import { sentinelPasswordMismatch } from './foreign-sentinels.ts';
 
 const MONITOR = 'sentinel monitor mymaster 10.0.0.1 6379 2';
 
 const caveatsOf = (server: string, ...sentinel: readonly string[]) =>
-  foreignSentinels(
+  sentinelPasswordMismatch(
     new Map([
       ['redis.conf', server],
       ['sentinel.conf', [MONITOR, ...sentinel].join('\n')],

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 
 /** With ACL users, a sentinel logs in with that user's own password. */
@@ -9,7 +9,7 @@ const USERS = /^(aclfile|user .*|sentinel auth-user)$/;
  * Warns if the sentinels' password does not match the servers'. They would not detect a failed
  * primary.
  */
-export function foreignSentinels(texts: Texts): readonly Caveat[] {
+export function sentinelPasswordMismatch(texts: ConfigTexts): readonly Caveat[] {
   const servers = readServerFiles(texts).settings;
   const sentinels = readSentinelFiles(texts).settings;
   const password = lastOf(servers, 'requirepass')?.value ?? '';
@@ -17,11 +17,11 @@ export function foreignSentinels(texts: Texts): readonly Caveat[] {
   return sentinels
     .filter(({ name }) => name === 'sentinel monitor')
     .flatMap((monitor) => {
-      const told = sentinels.findLast(
+      const authPass = sentinels.findLast(
         ({ name, section }) => name === 'sentinel auth-pass' && section === monitor.section,
       );
-      if (told?.value === password) return [];
+      if (authPass?.value === password) return [];
       const words = `sentinel cannot log in to any server of ${monitor.section}: in these files its auth-pass does not match requirepass`;
-      return [{ setting: told ?? monitor, words, stops: true }];
+      return [{ setting: authPass ?? monitor, words, stops: true }];
     });
 }

@@ -1,4 +1,4 @@
-import { allEnded } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/all-ended.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -24,12 +24,12 @@ const STOP_WITHIN_MS = 20_000;
  */
 export async function formRedis(machines: readonly Machine[], options: FormOptions): Promise<void> {
   const services = servicesOf(machines, REDIS, [SENTINEL, SERVER]);
-  await allEnded(services.map(startUnlessRunning));
+  await allAfterSettled(services.map(startUnlessRunning));
   options.progress(`waiting for ${machines.length} servers and their sentinels to agree`);
   const sentinels = machines.filter(hasSentinel);
-  await allEnded(
+  await allAfterSettled(
     sentinels.map((machine) =>
-      whileRunning(`the sentinel of ${machine.name} responds`, () => hurried(machine), {
+      whileRunning(`the sentinel of ${machine.name} responds`, () => trySpeedUpPings(machine), {
         ...options,
         services: servicesOf([machine], REDIS, [SENTINEL]),
         everyMs: 10,
@@ -43,10 +43,10 @@ export async function formRedis(machines: readonly Machine[], options: FormOptio
     { watch: watchRedis, redundancy: redisRedundancy },
     { ...options, services, everyMs: 20, withinMs: FORM_WITHIN_MS },
   );
-  await allEnded(sentinels.map(restorePingPeriod));
+  await allAfterSettled(sentinels.map(restorePingPeriod));
 }
 
-async function hurried(machine: Machine): Promise<{ done: true }> {
+async function trySpeedUpPings(machine: Machine): Promise<{ done: true }> {
   await shortenPingPeriod(machine);
   return { done: true };
 }
@@ -58,7 +58,7 @@ export async function stopRedis(
 ): Promise<void> {
   for (const name of [SENTINEL, SERVER]) {
     progress(`stopping every ${name}`);
-    await allEnded(
+    await allAfterSettled(
       servicesOf(machines, REDIS, [name]).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
     );
   }

@@ -69,7 +69,7 @@ function redisGroup({
       replicas,
       sentinels,
       quorum: quorum ?? 'as configured',
-      config: [config ?? 'fixtures/redis', ...overlays.map(fromHere)].join(' + '),
+      config: [config ?? 'fixtures/redis', ...overlays.map(relativeToPackage)].join(' + '),
       rejoin,
       clients,
     },
@@ -90,7 +90,7 @@ function redisGroup({
   };
 }
 
-const fromHere = (path: string): string => relative(packageFolder, path);
+const relativeToPackage = (path: string): string => relative(packageFolder, path);
 
 function assertCount(name: string, value: number, least: number, most: number): void {
   if (Number.isInteger(value) && value >= least && value <= most) return;

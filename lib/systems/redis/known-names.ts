@@ -25,7 +25,8 @@ export const redisNames: KnownNames = {
  * sentinel configuration statement".
  */
 export const sentinelNames: KnownNames = {
-  has: (setting, told) => kindOf(setting.name) !== undefined || redisNames.has(setting, told),
+  has: (setting, reported) =>
+    kindOf(setting.name) !== undefined || redisNames.has(setting, reported),
   more: names,
   otherwise: 'refused',
 };

@@ -4,7 +4,7 @@ import {
   NOTHING_LOST,
   UNKNOWN_LOSS,
 } from '../../core/durability.ts';
-import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { readServerFiles } from './read-directives.ts';
 import { type ReplicaCheck, replicaCheckIn } from './replica-check.ts';
 
@@ -12,7 +12,7 @@ import { type ReplicaCheck, replicaCheckIn } from './replica-check.ts';
  * The data that may be lost with these settings. docs/systems/redis.md lists where each loss was
  * measured.
  */
-export function redisLosses(texts: Texts): readonly DurabilitySetting[] {
+export function redisLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
   const { settings } = readServerFiles(texts);
   const ofFile = durabilityIn('redis', settings, [
     {
@@ -35,7 +35,7 @@ export function redisLosses(texts: Texts): readonly DurabilitySetting[] {
   ]);
   return [
     ...ofFile.map((one) => withOthers(one, settings)),
-    { system: 'redis', knob: 'min-replicas-to-write', ...cutOff(settings) },
+    { system: 'redis', knob: 'min-replicas-to-write', ...isolatedPrimaryLoss(settings) },
   ];
 }
 
@@ -43,7 +43,9 @@ export function redisLosses(texts: Texts): readonly DurabilitySetting[] {
  * The writes that an isolated primary accepts and no replica has. Unknown for a value with which
  * Redis does not start.
  */
-function cutOff(settings: readonly FoundSetting[]): Pick<DurabilitySetting, 'value' | 'loses'> {
+function isolatedPrimaryLoss(
+  settings: readonly ParsedSetting[],
+): Pick<DurabilitySetting, 'value' | 'loses'> {
   const odd = ['min-replicas-to-write', 'min-replicas-max-lag']
     .map((name) => lastOf(settings, name)?.value ?? '0')
     .find((value) => !/^\d+$/.test(value));
@@ -56,7 +58,7 @@ function cutOff(settings: readonly FoundSetting[]): Pick<DurabilitySetting, 'val
 }
 
 /** Settings that increase the loss of another setting, according to the redis.conf of 7.0. */
-const BESIDE = [
+const AGGRAVATING_SETTINGS = [
   {
     ...{ name: 'no-appendfsync-on-rewrite', value: 'yes' },
     ...{ knob: 'appendfsync', of: /^(always|everysec)$/ },
@@ -75,9 +77,9 @@ const BESIDE = [
 
 const withOthers = (
   one: DurabilitySetting,
-  settings: readonly FoundSetting[],
+  settings: readonly ParsedSetting[],
 ): DurabilitySetting => {
-  const found = BESIDE.find(
+  const found = AGGRAVATING_SETTINGS.find(
     ({ name, value, knob, of }) =>
       knob === one.knob && of.test(one.value) && lastOf(settings, name)?.value === value,
   );

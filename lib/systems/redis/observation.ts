@@ -10,22 +10,22 @@ import { type Facts, nameAt, parseInfo, replicasIn } from './info.ts';
 const MEMBER_LAG_SECONDS = 2;
 
 /** The status that a server reports. */
-export interface ServerFacts {
+export interface ServerStatus {
   readonly info: Facts;
   /** min-replicas-to-write: 0 requires no replica; undefined if it could not be read. */
   readonly replicasWanted: number | undefined;
 }
 
-export async function askServer(connection: Connection): Promise<ServerFacts> {
+export async function fetchServerStatus(connection: Connection): Promise<ServerStatus> {
   const [info, replicasWanted] = await Promise.all([
     connection.call('INFO', 'replication', 'persistence'),
-    askReplicasWanted(connection),
+    fetchMinReplicas(connection),
   ]);
   return { info: parseInfo(text(info)), replicasWanted };
 }
 
 /** Undefined if CONFIG was renamed or is forbidden. */
-async function askReplicasWanted(connection: Connection): Promise<number | undefined> {
+async function fetchMinReplicas(connection: Connection): Promise<number | undefined> {
   try {
     const setting = await connection.call('CONFIG', 'GET', 'min-replicas-to-write');
     return Array.isArray(setting) ? Number(setting[1] ?? 0) : 0;
@@ -44,7 +44,7 @@ export const unreachable: Observation = { reachable: false, role: 'none', member
  * replicas. A primary acts on behalf of the replicas that are connected to it.
  */
 export function observationOf(
-  { info, replicasWanted }: ServerFacts,
+  { info, replicasWanted }: ServerStatus,
   machine: Host,
   all: readonly Host[],
 ): Observation {

@@ -1,7 +1,7 @@
 import { kindOf } from './directives.ts';
 
 /** Normalizes a value: keywords in lower case, sizes in bytes. Free text is unchanged. */
-export function inOneSpelling(words: readonly string[], name: string): string {
+export function normalizeValue(words: readonly string[], name: string): string {
   const kind = kindOf(name) ?? '';
   if (kind.includes('|')) return words.join(' ').toLowerCase();
   return (/^(bytes|limits)/.test(kind) ? words.map(inBytes) : words).join(' ');

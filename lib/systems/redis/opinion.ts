@@ -5,13 +5,13 @@ import { type Facts, nameAt, pairs } from './info.ts';
 import { MASTER } from './port.ts';
 
 /** A sentinel's view: the primary, and the other sentinels and replicas that it knows. */
-export interface Opinion {
+export interface SentinelStatus {
   readonly master: Facts;
   readonly sentinels: readonly Facts[];
   readonly replicas: readonly Facts[];
 }
 
-export async function askSentinel(connection: Connection): Promise<Opinion> {
+export async function fetchSentinelStatus(connection: Connection): Promise<SentinelStatus> {
   const [master, sentinels, replicas] = await Promise.all([
     connection.call('SENTINEL', 'MASTER', MASTER),
     connection.call('SENTINEL', 'SENTINELS', MASTER),
@@ -30,8 +30,8 @@ const listOf = (answer: unknown): readonly Facts[] =>
  * Converts a sentinel's view to observation facts. `opinion` is undefined if the sentinel did not
  * respond.
  */
-export function opinionOf(
-  opinion: Opinion | undefined,
+export function sentinelFacts(
+  opinion: SentinelStatus | undefined,
   all: readonly Host[],
 ): Readonly<Record<string, Fact>> {
   if (opinion === undefined) return { sentinel: 'no answer' };

@@ -71,12 +71,12 @@ test('sentinels that do not know the new name of CONFIG never promote a replica'
   const files = {
     'redis.conf': 'rename-command   CONFIG  FORCE_CONFIG\nrename-command FLUSHALL ""\n',
   };
-  const told = 'sentinel rename-command mymaster CONFIG force_config\n';
+  const configured = 'sentinel rename-command mymaster CONFIG force_config\n';
   const minMs = (more: Readonly<Record<string, string>>) =>
     inFolder({ ...files, ...more }, (config) => predictRedisLoss({ config })).minMs;
   expect(minMs({ 'sentinel.conf': '' })).toBe(Number.POSITIVE_INFINITY);
-  expect(minMs({ 'sentinel.conf': told })).toBe(29_000);
-  expect(minMs({ 'sentinel.conf': told, 'redis-x.conf': 'rename-command config ""' })).toBe(
+  expect(minMs({ 'sentinel.conf': configured })).toBe(29_000);
+  expect(minMs({ 'sentinel.conf': configured, 'redis-x.conf': 'rename-command config ""' })).toBe(
     Number.POSITIVE_INFINITY,
   );
 });

@@ -1,5 +1,10 @@
 import { configTexts } from '../../core/config-texts.ts';
-import { type FoundSetting, lastOf, type Texts, wholeNumber } from '../../core/found-setting.ts';
+import {
+  type ConfigTexts,
+  lastOf,
+  type ParsedSetting,
+  wholeNumber,
+} from '../../core/found-setting.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { PredictedPart, Prediction } from '../../core/prediction.ts';
 import { leadingNumber } from '../../core/value-kind.ts';
@@ -65,7 +70,7 @@ export function predictRedisLoss(configuration: RedisConfiguration = {}): RedisP
   const timeout = timeIn(lastOf(ours, 'sentinel failover-timeout')) ?? FAILOVER_TIMEOUT_MS;
   const { wanted, acknowledgesForMs } = replicaCheckIn(settings);
   const replicas = Number.isFinite(acknowledgesForMs) ? wanted : 0;
-  const obstacles = [
+  const blockers = [
     ...(unknown === undefined ? [] : [`rename-command ${unknown}`]),
     // All servers share these files, and a replica with priority 0 is never promoted
     // (sentinelSelectSlave, src/sentinel.c).
@@ -81,7 +86,7 @@ export function predictRedisLoss(configuration: RedisConfiguration = {}): RedisP
     { part: 'decided', knob: 'quorum: ask period', minMs: 0, maxMs: ASK_MS },
     { part: 'decided', knob: 'election, choice of a replica', minMs: 0, maxMs: PROMOTION_MS },
     { part: 'decided', knob: 'promotion: INFO period', minMs: 0, maxMs: INFO_MS },
-    ...obstacles.map((knob) => ({ part: 'decided', knob, minMs: never, maxMs: never }) as const),
+    ...blockers.map((knob) => ({ part: 'decided', knob, minMs: never, maxMs: never }) as const),
     { part: 'clients back', knob: 'reconnect through sentinels', minMs: 0, maxMs: CLIENT_MS },
   ];
   return {
@@ -98,14 +103,16 @@ export function predictRedisLossWindow(configuration: RedisConfiguration = {}): 
   return { maxMs: replicaCheckIn(settings).acknowledgesForMs, knob: 'min-replicas-max-lag' };
 }
 
-const textsOf = ({ config = fixtureFolder('redis'), overlays = [] }: RedisConfiguration): Texts =>
-  configTexts([config, ...overlays]);
+const textsOf = ({
+  config = fixtureFolder('redis'),
+  overlays = [],
+}: RedisConfiguration): ConfigTexts => configTexts([config, ...overlays]);
 
 /**
  * Parses a time as Sentinel does: `5s` is 5 ms. Sentinel does not start unless the result is above
  * 0.
  */
-function timeIn(setting: FoundSetting | undefined): number | undefined {
+function timeIn(setting: ParsedSetting | undefined): number | undefined {
   const ms = setting === undefined ? 0 : leadingNumber(setting);
   return ms > 0 ? ms : wholeNumber(setting);
 }
@@ -114,7 +121,7 @@ function timeIn(setting: FoundSetting | undefined): number | undefined {
  * The sentinel settings for the primary that clients use, or for the first one if none has that
  * name.
  */
-function aboutMaster(settings: readonly FoundSetting[]): readonly FoundSetting[] {
+function aboutMaster(settings: readonly ParsedSetting[]): readonly ParsedSetting[] {
   const watched = settings
     .filter(({ name }) => name === 'sentinel monitor')
     .map(({ section }) => section);

@@ -7,9 +7,9 @@ import { redisSentinel } from './index.ts';
 import { UNKNOWN_SETTING } from './known-names.ts';
 import { redisLosses } from './losses.ts';
 import { REDIS } from './port.ts';
-import { redisPromise } from './promise.ts';
+import { redisGuarantees } from './promise.ts';
 import { redisRecovery } from './recovery.ts';
-import { redisRhythms } from './rhythms.ts';
+import { redisTimers } from './rhythms.ts';
 
 export const redisProduct: Product = {
   name: REDIS,
@@ -21,8 +21,8 @@ export const redisProduct: Product = {
   losses: redisLosses,
   costs: redisCosts,
   recovery: redisRecovery,
-  rhythms: redisRhythms,
-  promise: redisPromise,
+  timers: redisTimers,
+  promise: redisGuarantees,
   plainStart: {
     what: 'Redis with Sentinel',
     // Sentinels are configured with the primary only.
@@ -33,6 +33,6 @@ export const redisProduct: Product = {
       ),
     atOnce: true,
     prepared: 'nothing',
-    boundMs: 2_000,
+    limitMs: 2_000,
   },
 };

@@ -1,6 +1,6 @@
 import { seconds } from '../../core/duration.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
-import type { Promised } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/promise.ts';
 import { all } from '../../core/target.ts';
 import {
   between,
@@ -14,7 +14,7 @@ import {
   serviceOf,
   stallingDisk,
   stopping,
-  whoIs,
+  withRole,
 } from '../../faults/moves.ts';
 import {
   noPhantoms,
@@ -26,7 +26,7 @@ import { set } from '../../workloads/set.ts';
 import { redisSentinel } from './index.ts';
 
 /** Redis's guarantees, limited to those that its suites verify. */
-export const redisPromise: Promised = {
+export const redisGuarantees: ProductPromise = {
   calledAlso: 'redis',
   usual: () => ({
     topology: redisSentinel({
@@ -36,14 +36,14 @@ export const redisPromise: Promised = {
     workloads: [set({ on: 'redis' })],
   }),
   moves: [
-    killing(serviceOf('redis', whoIs('primary')), between(12, 16)),
-    stopping(serviceOf('redis', whoIs('primary')), between(12, 16)),
-    killing(serviceOf('redis', whoIs('replica')), between(2, 10)),
-    pausing(serviceOf('redis', whoIs('primary')), between(1, 3)),
-    cuttingPower(whoIs('primary'), between(12, 16)),
-    cuttingPower(whoIs('replica'), between(2, 10)),
-    stallingDisk(whoIs('replica'), between(1, 10)),
-    losingPackets(whoIs('primary'), between(3, 8)),
+    killing(serviceOf('redis', withRole('primary')), between(12, 16)),
+    stopping(serviceOf('redis', withRole('primary')), between(12, 16)),
+    killing(serviceOf('redis', withRole('replica')), between(2, 10)),
+    pausing(serviceOf('redis', withRole('primary')), between(1, 3)),
+    cuttingPower(withRole('primary'), between(12, 16)),
+    cuttingPower(withRole('replica'), between(2, 10)),
+    stallingDisk(withRole('replica'), between(1, 10)),
+    losingPackets(withRole('primary'), between(3, 8)),
     cuttingPower(group(all()), between(2, 6)),
     restarting(inTurn('redis')),
   ],

@@ -1,31 +1,37 @@
 import { matchesGlob } from 'node:path';
 import { INCLUDED } from '../../core/file-kind.ts';
-import type { FoundSetting, NotUnderstood, Reading, Texts } from '../../core/found-setting.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../core/found-setting.ts';
 import { readWithIncludes } from '../../core/read-with-includes.ts';
 import { directives } from './directives.ts';
-import { inOneSpelling } from './one-spelling.ts';
+import { normalizeValue } from './one-spelling.ts';
 import { splitLine } from './split-line.ts';
 import { withoutEmpty } from './without-empty.ts';
-import { type Line, miscounted } from './word-count.ts';
+import { argumentCountError, type Line } from './word-count.ts';
 
 /** Parses redis.conf and then redis-*.conf (the order of images/redis), as src/config.c does. */
-export const readServerFiles = (texts: Texts): Reading => readProgram('redis', texts);
+export const readServerFiles = (texts: ConfigTexts): ParsedConfig => readProgram('redis', texts);
 
 /**
  * Parses sentinel.conf and sentinel-*.conf. The settings of each primary are in a section with its
  * name.
  */
-export const readSentinelFiles = (texts: Texts): Reading => readProgram('sentinel', texts);
+export const readSentinelFiles = (texts: ConfigTexts): ParsedConfig =>
+  readProgram('sentinel', texts);
 
-function readProgram(program: 'redis' | 'sentinel', texts: Texts): Reading {
+function readProgram(program: 'redis' | 'sentinel', texts: ConfigTexts): ParsedConfig {
   const further = [...texts.keys()]
     .filter((name) => name.startsWith(`${program}-`) && name.endsWith('.conf'))
     .toSorted();
   const main = [`${program}.conf`, ...further].filter((name) => texts.has(name));
   // An included file may also be parsed on its own.
   const files = main.length > 0 ? main : [...texts.keys()].filter(isIncluded);
-  const notUnderstood: NotUnderstood[] = [];
-  const settings = readWithIncludes<FoundSetting>(files, texts.keys(), (file, include) =>
+  const notUnderstood: ParseProblem[] = [];
+  const settings = readWithIncludes<ParsedSetting>(files, texts.keys(), (file, include) =>
     (texts.get(file) ?? '').split('\n').flatMap((text, index) => {
       const place = { file, line: index + 1 };
       const line = text.trim();
@@ -39,7 +45,7 @@ function readProgram(program: 'redis' | 'sentinel', texts: Texts): Reading {
         return [];
       }
       const said = directiveIn(words);
-      const why = miscounted(said);
+      const why = argumentCountError(said);
       if (why !== undefined) {
         notUnderstood.push({ ...place, why });
         return [];
@@ -56,7 +62,7 @@ function readProgram(program: 'redis' | 'sentinel', texts: Texts): Reading {
 const isIncluded = (name: string): boolean => name.startsWith(`${INCLUDED}/`);
 
 /** A translated include path matches only files below `included/`. */
-function isGiven(path: string, texts: Texts): boolean {
+function isGiven(path: string, texts: ConfigTexts): boolean {
   const inner = path.split(`/${INCLUDED}/`)[1];
   return (
     inner === undefined ||
@@ -77,13 +83,13 @@ function directiveIn([first = '', ...rest]: readonly string[]): Line {
   return { name, written: first, words };
 }
 
-type Meaning = Omit<FoundSetting, 'file' | 'line'>;
+type Meaning = Omit<ParsedSetting, 'file' | 'line'>;
 
 /**
  * Directives that add to their earlier occurrences. For some, the first argument says which entry
  * they set.
  */
-const ADDING: Readonly<Record<string, 'by its first word' | 'all'>> = {
+const CUMULATIVE: Readonly<Record<string, 'by its first word' | 'all'>> = {
   save: 'all',
   loadmodule: 'all',
   user: 'by its first word',
@@ -104,31 +110,31 @@ function meaningsOf(line: Line): readonly Meaning[] {
 }
 
 function meaningOf({ name, written, words }: Line): Meaning {
-  const adding = ADDING[name];
+  const adding = CUMULATIVE[name];
   if (adding === 'by its first word') {
     const [first = '', ...rest] = words;
     // The client class `slave` is the old name of `replica`. SLAVEOF, however, is a separate
     // command.
     const lower = first.toLowerCase();
     const of = name === 'client-output-buffer-limit' ? lower.replace('slave', 'replica') : lower;
-    return { section: '', written, name: `${name} ${of}`, value: inOneSpelling(rest, name) };
+    return { section: '', written, name: `${name} ${of}`, value: normalizeValue(rest, name) };
   }
   const adds = adding === 'all' && { adds: true as const };
-  return { section: '', written, name, value: inOneSpelling(words, name), ...adds };
+  return { section: '', written, name, value: normalizeValue(words, name), ...adds };
 }
 
 /** Settings of the sentinel itself, not of a monitored primary. */
-const OF_ITSELF =
+const SENTINEL_OWN =
   /^sentinel (myid|announce-.*|current-epoch|deny-scripts-reconfig|sentinel-(user|pass)|resolve-hostnames)$/;
 
-const ADDING_OF_MASTER = /^sentinel (known-replica|known-sentinel|rename-command)$/;
+const CUMULATIVE_PER_MASTER = /^sentinel (known-replica|known-sentinel|rename-command)$/;
 
 function sentinelMeaning({ name, written, words }: Line): Meaning {
-  if (OF_ITSELF.test(name))
-    return { section: '', written, name, value: inOneSpelling(words, name) };
+  if (SENTINEL_OWN.test(name))
+    return { section: '', written, name, value: normalizeValue(words, name) };
   const [section = '', ...rest] = words;
-  const adds = ADDING_OF_MASTER.test(name) && { adds: true as const };
-  return { section, written, name, value: inOneSpelling(rest, name), ...adds };
+  const adds = CUMULATIVE_PER_MASTER.test(name) && { adds: true as const };
+  return { section, written, name, value: normalizeValue(rest, name), ...adds };
 }
 
 /**

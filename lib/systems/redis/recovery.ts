@@ -17,7 +17,7 @@ export const redisRecovery: Recovery = {
       moved: /\+promoted-slave/,
     },
   ],
-  obstacles: [
+  blockers: [
     {
       setting: 'sentinels',
       what: 'three',

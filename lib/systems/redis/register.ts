@@ -1,5 +1,5 @@
 import type { Json } from '../../core/history.ts';
-import type { Vocabulary } from '../../core/system.ts';
+import type { DataModel } from '../../core/system.ts';
 import type { Connection } from './connect.ts';
 import { type ClientMode, openClient } from './session.ts';
 
@@ -13,7 +13,7 @@ return 1`;
  * The `register` data model: plain keys. Compare-and-set is a Lua script, which Redis runs
  * atomically.
  */
-export const redisRegister = (mode: ClientMode): Vocabulary => ({
+export const redisRegister = (mode: ClientMode): DataModel => ({
   prepare: async () => undefined,
   open: (machines, options) =>
     openClient(machines, options, {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { untoldSentinels } from './renamed-commands.ts';
+import { missingSentinelCommands } from './renamed-commands.ts';
 
 const MONITOR = 'sentinel monitor mymaster 10.0.0.1 6379 2';
 
 const found = (server: string, ...sentinel: readonly string[]) =>
-  untoldSentinels(
+  missingSentinelCommands(
     new Map([
       ['redis.conf', server],
       ['sentinel.conf', [MONITOR, ...sentinel].join('\n')],

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 
 /**
@@ -19,10 +19,10 @@ const NEEDED = [
  * @param sentinels the sentinels' settings for their primary
  */
 export function unknownToSentinels(
-  servers: readonly FoundSetting[],
-  sentinels: readonly FoundSetting[],
+  servers: readonly ParsedSetting[],
+  sentinels: readonly ParsedSetting[],
 ): readonly string[] {
-  const told = new Map(
+  const renames = new Map(
     sentinels
       .filter(({ name }) => name === 'sentinel rename-command')
       .map(({ value }) => {
@@ -35,13 +35,13 @@ export function unknownToSentinels(
     // An empty name disables the command.
     return (
       renamed !== undefined &&
-      (renamed === '' || renamed.toLowerCase() !== (told.get(command) ?? command))
+      (renamed === '' || renamed.toLowerCase() !== (renames.get(command) ?? command))
     );
   });
 }
 
 /** Warns about sentinels that use commands which the servers have renamed or disabled. */
-export function untoldSentinels(texts: Texts): readonly Caveat[] {
+export function missingSentinelCommands(texts: ConfigTexts): readonly Caveat[] {
   const servers = readServerFiles(texts).settings;
   const sentinels = readSentinelFiles(texts).settings;
   return sentinels

@@ -1,4 +1,4 @@
-import { type FoundSetting, lastOf, wholeNumber } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting, wholeNumber } from '../../core/found-setting.ts';
 
 /** The default in the redis.conf of 7.0. */
 const MAX_LAG_SECONDS = 10;
@@ -18,7 +18,7 @@ export interface ReplicaCheck {
  * Reads the check from its two settings. If either is 0 the check is off (src/replication.c,
  * refreshGoodSlavesCount). Redis counts whole seconds, and checks once a second.
  */
-export function replicaCheckIn(settings: readonly FoundSetting[]): ReplicaCheck {
+export function replicaCheckIn(settings: readonly ParsedSetting[]): ReplicaCheck {
   const wanted = wholeNumber(lastOf(settings, 'min-replicas-to-write')) ?? 0;
   const lagSeconds = wholeNumber(lastOf(settings, 'min-replicas-max-lag')) ?? MAX_LAG_SECONDS;
   const isOn = wanted > 0 && lagSeconds > 0;

@@ -1,12 +1,12 @@
 import { configTexts } from '../../core/config-texts.ts';
 import { lastOf } from '../../core/found-setting.ts';
 import type { Layers } from '../../core/layers.ts';
-import type { Rhythm } from '../../core/rhythm.ts';
+import type { PeriodicTimer } from '../../core/rhythm.ts';
 import { REDIS } from './port.ts';
 import { predictRedisLoss } from './prediction.ts';
 import { readServerFiles } from './read-directives.ts';
 
-export function redisRhythms(layers: Layers): readonly Rhythm[] {
+export function redisTimers(layers: Layers): readonly PeriodicTimer[] {
   const { settings } = readServerFiles(configTexts(layers));
   const isFlushedLater =
     lastOf(settings, 'appendonly')?.value === 'yes' &&
@@ -22,9 +22,9 @@ export function redisRhythms(layers: Layers): readonly Rhythm[] {
  * Only the primary's flushes matter: when it returns, replicas copy its data, whatever they had
  * flushed.
  */
-const flushes: Rhythm = {
+const flushes: PeriodicTimer = {
   ...{ name: 'appendfsync', tick: 'a flush of the primary', periodMs: 1_000 },
-  isMetBy: ({ fault, isOfMany }) => isOfMany && fault === 'power-cycle',
+  isRelevantTo: ({ fault, isOfMany }) => isOfMany && fault === 'power-cycle',
   sources: ({ primaries }) => primaries.flatMap(({ disk }) => disk.flushes ?? []),
 };
 
@@ -32,8 +32,8 @@ const flushes: Rhythm = {
  * Each sentinel has its own ping timer, and a quorum decides, so there is no single tick to
  * observe.
  */
-const pings = (periodMs: number): Rhythm => ({
+const pings = (periodMs: number): PeriodicTimer => ({
   ...{ name: 'ping-period', tick: 'a ping of the sentinels', periodMs },
-  isMetBy: ({ loss }) =>
+  isRelevantTo: ({ loss }) =>
     loss !== undefined && loss.role !== 'replica' && (loss.service ?? REDIS) === REDIS,
 });

@@ -1,20 +1,20 @@
 import { isIP } from 'node:net';
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 
 /**
  * A sentinel checks its primary ten times a second, so a smaller value was probably meant in
  * seconds.
  */
-const LEAST_MS = 100;
+const MIN_DOWN_AFTER_MS = 100;
 
 /**
  * Warns about lines that are valid on their own but together stop a sentinel from starting
  * (src/sentinel.c), and about a timeout that is too short.
  */
-export const sentinelCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] => [
-  ...unwatched(settings),
-  ...watchedTwice(settings),
+export const sentinelCaveats = (settings: readonly ParsedSetting[]): readonly Caveat[] => [
+  ...unmonitored(settings),
+  ...monitoredTwice(settings),
   ...unresolved(settings),
   ...settings.filter(isTooShort).map((setting) => ({
     setting,
@@ -22,10 +22,10 @@ export const sentinelCaveats = (settings: readonly FoundSetting[]): readonly Cav
   })),
 ];
 
-const isMonitor = ({ name }: FoundSetting): boolean => name === 'sentinel monitor';
+const isMonitor = ({ name }: ParsedSetting): boolean => name === 'sentinel monitor';
 
 /** Settings for a primary that no `sentinel monitor` line names. Names are case-sensitive. */
-function unwatched(settings: readonly FoundSetting[]): readonly Caveat[] {
+function unmonitored(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const watched = new Set(settings.filter(isMonitor).map(({ section }) => section));
   // If there is no such line at all, another file has it.
   if (watched.size === 0) return [];
@@ -38,7 +38,7 @@ function unwatched(settings: readonly FoundSetting[]): readonly Caveat[] {
     }));
 }
 
-const watchedTwice = (settings: readonly FoundSetting[]): readonly Caveat[] =>
+const monitoredTwice = (settings: readonly ParsedSetting[]): readonly Caveat[] =>
   settings
     .filter(isMonitor)
     .filter(({ section }, index, all) => all.findIndex((one) => one.section === section) < index)
@@ -51,7 +51,7 @@ const watchedTwice = (settings: readonly FoundSetting[]): readonly Caveat[] =>
 /** Blackstart's own files use a machine name here, which the harness replaces with an address. */
 const IN_A_RUN = /^redis-\d+$/;
 
-function unresolved(settings: readonly FoundSetting[]): readonly Caveat[] {
+function unresolved(settings: readonly ParsedSetting[]): readonly Caveat[] {
   if (lastOf(settings, 'sentinel resolve-hostnames')?.value === 'yes') return [];
   return settings
     .filter((setting) => isMonitor(setting) && !isAddress(setting.value.split(' ')[0] ?? ''))
@@ -64,5 +64,7 @@ function unresolved(settings: readonly FoundSetting[]): readonly Caveat[] {
 
 const isAddress = (host: string): boolean => isIP(host) !== 0 || IN_A_RUN.test(host);
 
-const isTooShort = ({ name, value }: FoundSetting): boolean =>
-  name === 'sentinel down-after-milliseconds' && Number(value) > 0 && Number(value) < LEAST_MS;
+const isTooShort = ({ name, value }: ParsedSetting): boolean =>
+  name === 'sentinel down-after-milliseconds' &&
+  Number(value) > 0 &&
+  Number(value) < MIN_DOWN_AFTER_MS;

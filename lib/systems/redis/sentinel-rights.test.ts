@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sentinelRights } from './sentinel-rights.ts';
+import { missingSentinelPermissions } from './sentinel-rights.ts';
 
 const LEAST = '+multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info';
 
@@ -13,7 +13,7 @@ test.each([
 ])('%j lacks %s', (server, lacks) => {
   const sentinel = 'sentinel monitor a 10.0.0.1 6379 2\nsentinel auth-user a watch\n';
   const texts = new Map(Object.entries({ 'redis.conf': server, 'sentinel.conf': sentinel }));
-  expect(sentinelRights(texts).map(({ words }) => words)).toEqual(
+  expect(missingSentinelPermissions(texts).map(({ words }) => words)).toEqual(
     lacks === undefined ? [] : [`sentinel cannot fail over a: its user lacks ${lacks}`],
   );
 });

@@ -1,5 +1,5 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf, type Texts } from '../../core/found-setting.ts';
+import { type ConfigTexts, lastOf, type ParsedSetting } from '../../core/found-setting.ts';
 import { readSentinelFiles, readServerFiles } from './read-directives.ts';
 
 /** The commands that a sentinel needs to monitor and promote a server. */
@@ -11,7 +11,7 @@ const COMMANDS = ['ping', 'info', 'subscribe', 'publish', 'multi', 'exec', 'slav
 const CHANNELS = /^(allchannels|&.*(\*|__sentinel__:hello).*)$/;
 
 /** Warns if the ACL user of the sentinels lacks permissions that a sentinel needs. */
-export function sentinelRights(texts: Texts): readonly Caveat[] {
+export function missingSentinelPermissions(texts: ConfigTexts): readonly Caveat[] {
   const servers = readServerFiles(texts).settings;
   return readSentinelFiles(texts)
     .settings.filter(({ name }) => name === 'sentinel auth-user')
@@ -23,7 +23,7 @@ export function sentinelRights(texts: Texts): readonly Caveat[] {
     });
 }
 
-function lackedBy(user: FoundSetting, servers: readonly FoundSetting[]): readonly string[] {
+function lackedBy(user: ParsedSetting, servers: readonly ParsedSetting[]): readonly string[] {
   const rules = user.value.toLowerCase().split(' ');
   const hasChannels =
     rules.some((rule) => CHANNELS.test(rule)) ||

@@ -1,28 +1,28 @@
 import type { Caveat } from '../../core/caveat.ts';
-import { type FoundSetting, lastOf } from '../../core/found-setting.ts';
-import { inMemoryOnly } from '../../core/in-memory-only.ts';
+import { lastOf, type ParsedSetting } from '../../core/found-setting.ts';
+import { volatileFolderCaveats } from '../../core/in-memory-only.ts';
 import { knownLines } from '../../core/known-lines.ts';
 
 /**
  * Warns about lines that are valid on their own, but together stop a server from starting or
  * replicating.
  */
-export const serverCaveats = (settings: readonly FoundSetting[]): readonly Caveat[] => [
-  ...foreignReplicas(settings),
-  ...renamedInVain(settings),
-  ...quietReplicas(settings),
+export const serverCaveats = (settings: readonly ParsedSetting[]): readonly Caveat[] => [
+  ...replicaPasswordMismatch(settings),
+  ...invalidRenames(settings),
+  ...pingSlowerThanTimeout(settings),
   ...withoutCertificate(settings),
-  ...(keepsNothing(settings) ? [] : inMemoryOnly('redis', lastOf(settings, 'dir'))),
-  ...ALONE.flatMap(({ name, words }) => {
+  ...(persistsNothing(settings) ? [] : volatileFolderCaveats('redis', lastOf(settings, 'dir'))),
+  ...FATAL_IF_ON.flatMap(({ name, words }) => {
     const setting = lastOf(settings, name);
     return setting?.value === 'yes' ? [{ setting, words, stops: true } as const] : [];
   }),
 ];
 
-const keepsNothing = (settings: readonly FoundSetting[]): boolean =>
+const persistsNothing = (settings: readonly ParsedSetting[]): boolean =>
   lastOf(settings, 'appendonly')?.value !== 'yes' && lastOf(settings, 'save')?.value === '';
 
-const ALONE = [
+const FATAL_IF_ON = [
   {
     name: 'activedefrag',
     words:
@@ -41,10 +41,10 @@ const USERS = /^(masteruser|aclfile|user .*)$/;
 /**
  * All servers share these files, and any of them may become the primary that the others log in to.
  */
-function foreignReplicas(settings: readonly FoundSetting[]): readonly Caveat[] {
-  const [asked, told] = [lastOf(settings, 'requirepass'), lastOf(settings, 'masterauth')];
-  const setting = told ?? asked;
-  const isSame = (asked?.value ?? '') === (told?.value ?? '');
+function replicaPasswordMismatch(settings: readonly ParsedSetting[]): readonly Caveat[] {
+  const [asked, masterauth] = [lastOf(settings, 'requirepass'), lastOf(settings, 'masterauth')];
+  const setting = masterauth ?? asked;
+  const isSame = (asked?.value ?? '') === (masterauth?.value ?? '');
   if (setting === undefined || isSame || settings.some(({ name }) => USERS.test(name))) return [];
   const words =
     'redis replicas cannot log in to their primary: in these files masterauth does not match requirepass';
@@ -60,7 +60,7 @@ const COMMANDS = new Set(
  * Renames of a command that does not exist, or that an earlier line has renamed:
  * loadServerConfigFromString, src/config.c.
  */
-function renamedInVain(settings: readonly FoundSetting[]): readonly Caveat[] {
+function invalidRenames(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const left = new Set(COMMANDS);
   return settings
     .filter(({ name }) => name.startsWith('rename-command '))
@@ -84,7 +84,7 @@ const TIMEOUT = '60';
  * If the primary pings less often than repl-timeout, its replicas disconnect repeatedly. The
  * redis.conf of 7.0 warns about this.
  */
-function quietReplicas(settings: readonly FoundSetting[]): readonly Caveat[] {
+function pingSlowerThanTimeout(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const period = lastOf(settings, 'repl-ping-replica-period');
   const timeout = lastOf(settings, 'repl-timeout');
   const setting = period ?? timeout;
@@ -95,7 +95,7 @@ function quietReplicas(settings: readonly FoundSetting[]): readonly Caveat[] {
 }
 
 /** "No tls-cert-file configured!": tlsConfigure, src/tls.c. */
-function withoutCertificate(settings: readonly FoundSetting[]): readonly Caveat[] {
+function withoutCertificate(settings: readonly ParsedSetting[]): readonly Caveat[] {
   const setting = ['tls-port', 'tls-replication']
     .map((name) => lastOf(settings, name))
     .find((one) => one !== undefined && !/^(0|no)$/.test(one.value));

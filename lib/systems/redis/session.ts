@@ -1,6 +1,6 @@
-import { openLane, type Session } from '../../core/lane.ts';
+import { openFailoverClient, type Session } from '../../core/lane.ts';
 import type { Machine } from '../../core/machine.ts';
-import type { Client, LaneOptions, Operation, Outcome } from '../../core/system.ts';
+import type { Client, Operation, Outcome, WorkloadClientOptions } from '../../core/system.ts';
 import { type Connection, connectRedis, connectServer } from './connect.ts';
 import { classify } from './errors.ts';
 import { MASTER, REDIS_PORT, SENTINEL, SENTINEL_PORT } from './port.ts';
@@ -26,10 +26,10 @@ const SILENT_MS = 400;
 /** Opens a client of the Redis group. */
 export const openClient = (
   machines: readonly Machine[],
-  { clock, lane, timeoutMs }: LaneOptions,
+  { clock, lane, timeoutMs }: WorkloadClientOptions,
   { mode, execute }: { readonly mode: ClientMode; readonly execute: Execute },
 ): Client =>
-  openLane({
+  openFailoverClient({
     clock,
     timeoutMs,
     machines: mode === 'direct' ? machines : rotate(machines.filter(hasSentinel), lane),

@@ -1,5 +1,5 @@
 import type { Machine } from '../../core/machine.ts';
-import type { Vocabulary } from '../../core/system.ts';
+import type { DataModel } from '../../core/system.ts';
 import { awaitCaughtUp } from './caught-up.ts';
 import { type Connection, connectServer, texts } from './connect.ts';
 import { REDIS_PORT } from './port.ts';
@@ -12,7 +12,7 @@ const READ_WITHIN_MS = 10_000;
  * The `set` data model, stored as a list: add is RPUSH, read is one LRANGE. A Redis set would hide
  * an element that is written twice; a list shows it.
  */
-export const redisSet = (mode: ClientMode): Vocabulary => ({
+export const redisSet = (mode: ClientMode): DataModel => ({
   prepare: async () => undefined,
   open: (machines, options) =>
     openClient(machines, options, {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Texts } from '../../core/found-setting.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { readServerFiles } from './read-directives.ts';
 import { translateRedis } from './translate-redis.ts';
 
 const text = 'hz 1\ninclude /etc/redis/site.conf\nappendonly yes\n';
 
 /** The settings that test machines read, in order. */
-function read(given: Texts): readonly string[] {
+function read(given: ConfigTexts): readonly string[] {
   const main = translateRedis(text, new Map(), given).text;
   const { settings } = readServerFiles(new Map([...given, ['redis.conf', main]]));
   return settings.map(({ name, value }) => `${name} ${value}`);

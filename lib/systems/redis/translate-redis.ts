@@ -1,6 +1,6 @@
 import { matchesGlob, posix } from 'node:path';
-import { type ForAll, INCLUDED } from '../../core/file-kind.ts';
-import type { Texts } from '../../core/found-setting.ts';
+import { INCLUDED, type TranslatedFile } from '../../core/file-kind.ts';
+import type { ConfigTexts } from '../../core/found-setting.ts';
 import { splitLine } from './split-line.ts';
 
 /** The folder on test machines for the files that the operator's files include. */
@@ -10,7 +10,11 @@ const PLACE = `/etc/redis/${INCLUDED}/`;
  * Adapts a redis.conf for a run. Includes are redirected to the files that were provided. Modules
  * are reported as missing, because they affect behaviour and no test machine has them.
  */
-export function translateRedis(text: string, _own: Texts, given: Texts): ForAll {
+export function translateRedis(
+  text: string,
+  _own: ConfigTexts,
+  given: ConfigTexts,
+): TranslatedFile {
   const lines = text.split('\n');
   const included = directivesIn(text, 'include').filter(({ path }) => !path.startsWith(PLACE));
   for (const { line, path } of included) lines[line - 1] = `include "${placeOf(path)}"`;
@@ -45,7 +49,7 @@ const placeOf = (path: string): string =>
   );
 
 /** Whether an included file was provided. A main file counts, because it is read anyway. */
-function isGiven(path: string, given: Texts): boolean {
+function isGiven(path: string, given: ConfigTexts): boolean {
   const place = placeOf(path).slice(PLACE.length);
   const name = path.split('/').at(-1) ?? '';
   return (

@@ -1,5 +1,5 @@
-import type { ForAll } from '../../core/file-kind.ts';
-import type { FoundSetting, Texts } from '../../core/found-setting.ts';
+import type { TranslatedFile } from '../../core/file-kind.ts';
+import type { ConfigTexts, ParsedSetting } from '../../core/found-setting.ts';
 import { MASTER } from './port.ts';
 import { readSentinelFiles } from './read-directives.ts';
 import { translateRedis } from './translate-redis.ts';
@@ -9,7 +9,11 @@ import { translateRedis } from './translate-redis.ts';
  * settings of other primaries are removed. Its address is replaced, because it is host-specific and
  * changes with each failover.
  */
-export function translateSentinel(said: string, own: Texts, given: Texts): ForAll {
+export function translateSentinel(
+  said: string,
+  own: ConfigTexts,
+  given: ConfigTexts,
+): TranslatedFile {
   const { text, ...rest } = translateRedis(said, own, given);
   const settings = settingsIn(text);
   const watched = settings.filter(isMonitor);
@@ -37,16 +41,16 @@ export function translateSentinel(said: string, own: Texts, given: Texts): ForAl
   return { ...rest, text: lines.join('\n'), changed: [...rest.changed, ...changed] };
 }
 
-const settingsIn = (text: string): readonly FoundSetting[] =>
+const settingsIn = (text: string): readonly ParsedSetting[] =>
   readSentinelFiles(new Map([['sentinel.conf', text]])).settings;
 
-const isMonitor = ({ name }: FoundSetting): boolean => name === 'sentinel monitor';
+const isMonitor = ({ name }: ParsedSetting): boolean => name === 'sentinel monitor';
 
-const isWatched = ({ section }: FoundSetting, monitors: readonly FoundSetting[]): boolean =>
+const isWatched = ({ section }: ParsedSetting, monitors: readonly ParsedSetting[]): boolean =>
   monitors.some((one) => one.section === section);
 
 /** `<address> <port> <quorum>` */
-function partsOf({ value }: FoundSetting) {
+function partsOf({ value }: ParsedSetting) {
   const [host, port, ...quorum] = value.split(' ');
   return { address: `${host} ${port}`, quorum: quorum.join(' ') };
 }

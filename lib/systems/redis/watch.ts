@@ -3,13 +3,13 @@ import type { Machine } from '../../core/machine.ts';
 import type { Watcher } from '../../core/system.ts';
 import { within } from '../../core/within.ts';
 import { type Connection, connectWatcher } from './connect.ts';
-import { askServer, observationOf, unreachable } from './observation.ts';
-import { askSentinel, opinionOf } from './opinion.ts';
+import { fetchServerStatus, observationOf, unreachable } from './observation.ts';
+import { fetchSentinelStatus, sentinelFacts } from './opinion.ts';
 import { REDIS_PORT, SENTINEL_PORT } from './port.ts';
 import { hasSentinel } from './session.ts';
 
 /** A server or sentinel that does not respond within this time counts as unreachable. */
-const ANSWER_WITHIN_MS = 500;
+const POLL_TIMEOUT_MS = 500;
 /** Shorter, so that no connection attempt is still pending when a poll times out. */
 const CONNECT_WITHIN_MS = 400;
 
@@ -18,16 +18,16 @@ const CONNECT_WITHIN_MS = 400;
  * primary.
  */
 export function watchRedis(machine: Machine, all: readonly Machine[]): Watcher {
-  const server = poll(machine.address, REDIS_PORT, askServer);
+  const server = poll(machine.address, REDIS_PORT, fetchServerStatus);
   const sentinel = hasSentinel(machine)
-    ? poll(machine.address, SENTINEL_PORT, askSentinel)
+    ? poll(machine.address, SENTINEL_PORT, fetchSentinelStatus)
     : undefined;
   return {
     observe: async () => {
       const [facts, opinion] = await Promise.all([server.ask(), sentinel?.ask()]);
       const observed = facts === undefined ? unreachable : observationOf(facts, machine, all);
       if (sentinel === undefined) return observed;
-      return { ...observed, state: { ...observed.state, ...opinionOf(opinion, all) } };
+      return { ...observed, state: { ...observed.state, ...sentinelFacts(opinion, all) } };
     },
     [Symbol.asyncDispose]: async () => {
       server.drop();
@@ -61,7 +61,7 @@ function poll<T>(
   };
   return {
     ask: async () => {
-      const answer = await within(monotonicClock, ANSWER_WITHIN_MS, ask()).catch(
+      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, ask()).catch(
         () => 'late' as const,
       );
       if (answer !== 'late') return answer.value;

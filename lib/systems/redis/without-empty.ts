@@ -1,4 +1,4 @@
-import type { FoundSetting } from '../../core/found-setting.ts';
+import type { ParsedSetting } from '../../core/found-setting.ts';
 
 /** Settings that are empty by default, and are not host-specific. */
 const EMPTY = /^(notify-keyspace-events|\w+_cpulist)$/;
@@ -7,7 +7,7 @@ const EMPTY = /^(notify-keyspace-events|\w+_cpulist)$/;
  * Drops empty settings such as `notify-keyspace-events ""` from the example file. They have no
  * effect unless they reset an earlier value.
  */
-export const withoutEmpty = (settings: readonly FoundSetting[]): readonly FoundSetting[] =>
+export const withoutEmpty = (settings: readonly ParsedSetting[]): readonly ParsedSetting[] =>
   settings.filter(
     ({ name, value }, index) =>
       value !== '' ||

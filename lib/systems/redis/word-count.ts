@@ -11,7 +11,7 @@ export interface Line {
 /**
  * Why Redis rejects this number of arguments; undefined if it is valid or the directive is unknown.
  */
-export function miscounted({ name, written, words }: Line): string | undefined {
+export function argumentCountError({ name, written, words }: Line): string | undefined {
   if (/[=:]/.test(written) || /^[=:]$/.test(words[0] ?? '')) {
     return 'expected only spaces between a name and its value';
   }

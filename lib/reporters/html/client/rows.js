@@ -3,17 +3,17 @@
  *
  * @typedef {import('../timeline-data.ts').TimelineData} TimelineData
  * @typedef {TimelineData['workloads'][number]} Workload
- * @typedef {TimelineData['machines'][number]} MachineLane
+ * @typedef {TimelineData['machines'][number]} MachineRow
  * @typedef {TimelineData['redundancy'][number]} RedundancyLane
- * @typedef {TimelineData['power'][number]} PowerLane
+ * @typedef {TimelineData['power'][number]} PowerRow
  *
  * @typedef {{ y: number, height: number, workload?: Workload, system?: string } & (
  *   | { kind: 'phases' | 'blows' | 'axis' }
  *   | { kind: 'caption', text: string, remark: string }
  *   | { kind: 'away', away: Workload['away'], words: string }
  *   | { kind: 'rate' | 'latency' | 'clients', workload: Workload }
- *   | { kind: 'power', lane: PowerLane }
- *   | { kind: 'machine', lane: MachineLane }
+ *   | { kind: 'power', lane: PowerRow }
+ *   | { kind: 'machine', lane: MachineRow }
  *   | { kind: 'redundancy', lane: RedundancyLane }
  * )} Row
  */

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { glanceApi as api } from '../daemons.ts';
-import { Refusal } from '../refusal.ts';
+import { RequestError } from '../refusal.ts';
 import type { User } from '../user.ts';
 import { everyPage } from './every-page.ts';
-import { DONE, type Kind, type Thing } from './kind.ts';
+import { DONE, type Resource, type ResourceKind } from './kind.ts';
 
 const BYTES = 65_536;
 const NOT_READ = 'active, not read back';
@@ -19,7 +19,7 @@ const page = z.object({ images: z.array(image) });
  * Images. An image is accepted when its upload returns 204, and done when a download returns the
  * same bytes.
  */
-export const images: Kind = {
+export const images: ResourceKind = {
   api,
   underWay: [NOT_READ],
   order: (user, name) => imageCalled(user, { name }),
@@ -28,9 +28,10 @@ export const images: Kind = {
     const listed = await everyPage(
       async (query) => (await user.get(api, `/v2/images?${query}`, page)).images,
     );
-    const read: Thing[] = [];
+    const read: Resource[] = [];
     for (const one of listed) {
-      const state = one.state === 'active' ? await readBack(user, one).catch(brokenOff) : one.state;
+      const state =
+        one.state === 'active' ? await readBack(user, one).catch(truncatedState) : one.state;
       read.push({ ...one, state });
     }
     return read;
@@ -41,7 +42,7 @@ export const images: Kind = {
 export async function imageCalled(
   user: User,
   called: { readonly name: string; readonly id?: string },
-): Promise<Thing> {
+): Promise<Resource> {
   const wanted = { ...called, disk_format: 'raw', container_format: 'bare' };
   const made = await user.post(api, '/v2/images', wanted, image);
   const headers = { 'content-type': 'application/octet-stream' };
@@ -49,20 +50,20 @@ export async function imageCalled(
   return { ...made, state: NOT_READ };
 }
 
-async function readBack(user: User, thing: Thing): Promise<string> {
+async function readBack(user: User, thing: Resource): Promise<string> {
   const { body } = await user.ask(api, { path: fileOf(thing) });
   if (body === bytesOf(thing.name)) return DONE;
   return body === '' ? 'active, without its bytes' : 'active, with other bytes';
 }
 
 /** Glance announces the expected size, and closes the connection if its file is shorter. */
-function brokenOff(thrown: unknown): string {
-  if (thrown instanceof Refusal && thrown.code === 'ECONNRESET')
+function truncatedState(thrown: unknown): string {
+  if (thrown instanceof RequestError && thrown.code === 'ECONNRESET')
     return 'active, with too few bytes';
   throw thrown;
 }
 
-const fileOf = ({ id }: Thing): string => `/v2/images/${id}/file`;
+const fileOf = ({ id }: Resource): string => `/v2/images/${id}/file`;
 
 const bytesOf = (name: string): string =>
   createHash('shake256', { outputLength: BYTES / 2 })

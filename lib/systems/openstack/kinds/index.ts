@@ -1,7 +1,7 @@
 import { images } from './images.ts';
-import type { Kind } from './kind.ts';
+import type { ResourceKind } from './kind.ts';
 import { ports } from './ports.ts';
 import { servers } from './servers.ts';
 import { volumes } from './volumes.ts';
 
-export const kinds: readonly Kind[] = [servers, volumes, ports, images];
+export const kinds: readonly ResourceKind[] = [servers, volumes, ports, images];

@@ -4,22 +4,22 @@ import type { User } from '../user.ts';
 /** The state of a completed resource. All other states use the product's own names. */
 export const DONE = 'done';
 
-export interface Thing {
+export interface Resource {
   readonly id: string;
   readonly name: string;
   readonly state: string;
 }
 
 /** A kind of resource that users create through one API. */
-export interface Kind {
+export interface ResourceKind {
   readonly api: Daemon;
   /** The states from which a resource may still complete. */
   readonly underWay: readonly string[];
   /** Creates the prerequisites of orders, unless they exist. */
   readonly prepare?: (user: User) => Promise<void>;
   /** Resolves when the order is accepted. */
-  order(user: User, name: string): Promise<Thing>;
-  stateOf(user: User, thing: Thing): Promise<string>;
+  order(user: User, name: string): Promise<Resource>;
+  stateOf(user: User, thing: Resource): Promise<string>;
   /** Lists all resources, from every page. */
-  list(user: User): Promise<readonly Thing[]>;
+  list(user: User): Promise<readonly Resource[]>;
 }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { neutronApi as api } from '../daemons.ts';
 import type { User } from '../user.ts';
 import { everyPage } from './every-page.ts';
-import { DONE, type Kind } from './kind.ts';
+import { DONE, type ResourceKind } from './kind.ts';
 
 const NETWORK = 'orders';
 
@@ -15,7 +15,7 @@ const page = z.object({ ports: z.array(port) });
 const networks = z.object({ networks: z.array(z.object({ id: z.string() })) });
 
 /** Unbound ports on one network. A port is accepted and done with status 201. */
-export const ports: Kind = {
+export const ports: ResourceKind = {
   api,
   underWay: [],
   prepare: async (user) => {

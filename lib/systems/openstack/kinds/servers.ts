@@ -3,7 +3,7 @@ import type { Json } from '../../../core/history.ts';
 import { novaApi as api } from '../daemons.ts';
 import { everyPage } from './every-page.ts';
 import { imageCalled } from './images.ts';
-import { DONE, type Kind } from './kind.ts';
+import { DONE, type ResourceKind } from './kind.ts';
 
 const FLAVOR = { id: 'small', name: 'small', vcpus: 1, ram: 64, disk: 1 };
 const IMAGE = { id: 'b0070000-0000-4000-8000-000000000001', name: 'boot' };
@@ -18,7 +18,7 @@ const page = z.object({ servers: z.array(server) });
 const flavors = z.object({ flavors: z.array(z.object({ id: z.string() })) });
 
 /** Servers without a network: 202 accepts one, and it is done when it is ACTIVE. */
-export const serversWith = (more: Readonly<Record<string, Json>>): Kind => ({
+export const serversWith = (more: Readonly<Record<string, Json>>): ResourceKind => ({
   api,
   underWay: ['BUILD'],
   prepare: async (user) => {
@@ -39,4 +39,4 @@ export const serversWith = (more: Readonly<Record<string, Json>>): Kind => ({
     ),
 });
 
-export const servers: Kind = serversWith({});
+export const servers: ResourceKind = serversWith({});

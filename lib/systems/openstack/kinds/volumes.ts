@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { cinderApi as api } from '../daemons.ts';
 import { everyPage } from './every-page.ts';
-import { DONE, type Kind } from './kind.ts';
+import { DONE, type ResourceKind } from './kind.ts';
 
 const volume = z
   .object({ id: z.string(), name: z.string().nullable(), status: z.string() })
@@ -14,7 +14,7 @@ const one = z.object({ volume });
 const page = z.object({ volumes: z.array(volume) });
 
 /** Empty volumes: 202 accepts one, and it is done when it is available. */
-export const volumes: Kind = {
+export const volumes: ResourceKind = {
   api,
   underWay: ['creating'],
   order: async (user, name) =>
