@@ -3,13 +3,12 @@ import { UsageError } from '../core/errors.ts';
 import { type Report, reportOf } from '../core/report.ts';
 import { readAssertions } from '../harness/expectations-file.ts';
 import { measures } from '../measures/index.ts';
-import { concludeTrials } from '../reporters/conclude-trials.ts';
 import { consoleReport } from '../reporters/console.ts';
 import { jsonReport } from '../reporters/json.ts';
 import { junitReport } from '../reporters/junit.ts';
 import { markdownReport } from '../reporters/markdown.ts';
 import { openMetricsReport } from '../reporters/openmetrics.ts';
-import { trialsReport } from '../reporters/trials.ts';
+import { concludeTrials, trialsReport } from '../reporters/trials.ts';
 import { readHistoryFile } from '../run/history-file.ts';
 import { useColour } from './colour.ts';
 

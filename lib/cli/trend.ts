@@ -1,13 +1,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { relative } from 'node:path';
-import { Command } from 'commander';
+import { Command, InvalidArgumentError } from 'commander';
 import { messageOf, UsageError } from '../core/errors.ts';
 import { type Keep, type Pruning, pruneRuns } from '../harness/prune-runs.ts';
 import { readStore, rebuildStore, type Store } from '../harness/run-store.ts';
 import { writeTrend } from '../harness/write-trend.ts';
 import { trendReport } from '../reporters/trend/console.ts';
 import { trendJson } from '../reporters/trend/json.ts';
-import { parseKeep } from './keep.ts';
 
 interface TrendFlags {
   readonly reports: string;
@@ -109,3 +108,22 @@ function printPruning({ removed, left }: Pruning, mode: 'remove' | 'find'): void
 }
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
+
+const unitsMs: Readonly<Record<string, number>> = {
+  h: 3_600_000,
+  d: 24 * 3_600_000,
+  w: 7 * 24 * 3_600_000,
+};
+
+/** Parses which run folders to keep: a count of the newest (`500`), or an age (`30d`). */
+function parseKeep(text: string): Keep {
+  const [, digits = '', unit = ''] = /^(\d+)([hdw]?)$/.exec(text) ?? [];
+  const value = Number(digits);
+  const isSound = digits !== '' && value >= 1 && Number.isSafeInteger(value * (unitsMs[unit] ?? 1));
+  if (!isSound) {
+    throw new InvalidArgumentError(
+      'Expected a number of runs (500) or an age (12h, 30d, 8w), at least 1.',
+    );
+  }
+  return unit === '' ? { newest: value } : { withinMs: value * (unitsMs[unit] ?? 1) };
+}

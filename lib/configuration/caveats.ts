@@ -9,7 +9,6 @@ import type { KnownFile } from './file-kinds.ts';
 import type { Layer, LayerFile } from './layer.ts';
 import { invalidValuesIn } from './odd-values.ts';
 import { lineLocation } from './place-in.ts';
-import { plainPortsIn } from './plain-ports.ts';
 import { productNameOf } from './product-of.ts';
 import { textsLike } from './reading-order.ts';
 import { linesMissingNewline } from './unended-lines.ts';
@@ -230,3 +229,16 @@ function systemCaveats({ system, name, kind }: LayerFile, files: readonly LayerF
     kind.crossProgramCaveats?.(new Map(beside.map((one) => [one.name, one.text]))) ?? [];
   return found.filter(({ setting }) => setting.file === name);
 }
+
+/**
+ * The ports on which a program does not accept the PROXY protocol. Known only if its main file was
+ * given.
+ */
+const plainPortsIn = (files: readonly LayerFile[]): readonly string[] =>
+  files.flatMap((file) => {
+    const { port, takesProxyHeader, isWhole, read } = file.kind;
+    if (port === undefined || takesProxyHeader === undefined) return [];
+    if (isWhole?.(file.name, file.text) !== true) return [];
+    const { settings } = read(textsLike(file, files));
+    return takesProxyHeader(settings) ? [] : [port(settings)];
+  });

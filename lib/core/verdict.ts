@@ -6,8 +6,8 @@ import { formatMs } from './duration.ts';
 import { UsageError } from './errors.ts';
 import { formatValue } from './format-value.ts';
 import type { Assertion, EventOf, History } from './history.ts';
-import { lateHealOf } from './late-cure.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
+import { withLiveChanges } from './ordered.ts';
 
 /** `skipped`: this host lacks what the scenario needs, so nothing was run. */
 export type VerdictKind = 'pass' | 'fail' | 'unknown' | 'skipped' | 'error';
@@ -339,4 +339,26 @@ function whyUnknown(
     because: `${busy.because}. So this is not known for certain: ${found.because}`,
     hint: busy.hint,
   };
+}
+
+/**
+ * Explains why a time above its limit might have been within it: this host healed the fault later
+ * than planned. Only the wait beyond the planned end can be due to that.
+ */
+function lateHealOf(finding: Finding, atMost: number, history: History): string | undefined {
+  const { blow, step } = finding.subject;
+  if (finding.status !== 'known' || blow === undefined) return undefined;
+  const { header, events } = history;
+  const planned = withLiveChanges(header, events).schedule[blow];
+  const timeOf = (type: 'injected' | 'healed') =>
+    events.of(type).find((event) => event.index === blow && event.step === step)?.t;
+  const [from, until] = [timeOf('injected'), timeOf('healed')];
+  // A fault without a duration cannot be healed late.
+  if (planned === undefined || planned.lastsMs === 0) return undefined;
+  if (from === undefined || until === undefined) return undefined;
+  const { fault, lastsMs } = planned;
+  const lastedMs = until - from;
+  const waitedMs = Math.min(lastedMs, finding.value) - lastsMs;
+  if (waitedMs <= 0 || finding.value - waitedMs > atMost) return undefined;
+  return `${fault} was planned to last ${formatMs(lastsMs)}, but lasted ${formatMs(lastedMs)} on this host`;
 }

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Difference } from '../configuration/difference.ts';
+import { fileKinds } from '../configuration/file-kinds.ts';
 import { type Files, filesOf, ownFiles, systemsOf } from '../configuration/files.ts';
 import type { Layer, LayerFile } from '../configuration/layer.ts';
 import { missingFiles, withoutFiles } from '../configuration/left-out.ts';
@@ -19,7 +20,6 @@ import type { Scenario } from '../core/scenario.ts';
 import type { Baseline } from './baseline.ts';
 import { type Change, changesBetween } from './changes.ts';
 import { differencesOf } from './differences/index.ts';
-import { isLeftToHarness } from './left-to-harness.ts';
 import { resultWithoutScenarios } from './nothing-to-tell.ts';
 import { hasDifferentOrder } from './order-of.ts';
 
@@ -234,4 +234,24 @@ function assertPresent(what: string, { files }: Layer, owns: readonly Files[]): 
       hint: 'Choose other scenarios with --topology or --scenario. `blackstart list` shows them.',
     },
   );
+}
+
+/**
+ * Whether this is a host-specific setting, such as a listen address, that only one of the two
+ * configurations sets. The harness supplies the value, so runs are the same under both.
+ */
+function isLeftToHarness({ where, before, after, byDefault }: ChangedSetting): boolean {
+  const isSaidByBoth = before !== undefined && after !== undefined && byDefault === undefined;
+  if (isSaidByBoth) return false;
+  const [program = '', ...rest] = where.split(': ');
+  const kind = fileKinds().find((one) => one.program === program);
+  // In other file formats, these values must be in the file for it to work.
+  if (kind?.settingsAreLines !== true) return false;
+  const name = rest.at(-1) ?? '';
+  const value = (byDefault === 'before' ? after : before) ?? after ?? '';
+  const owned = kind.owned({
+    ...{ file: '', line: 0, section: rest.slice(0, -1).join(': ') },
+    ...{ written: name, name, value },
+  });
+  return owned !== undefined && owned.isLimit !== true;
 }

@@ -5,10 +5,12 @@ import { HarnessError } from '../core/errors.ts';
 import { withProfile } from '../core/profile.ts';
 import type { Progress } from '../core/progress.ts';
 import type { Scenario } from '../core/scenario.ts';
+import type { Topology } from '../core/topology.ts';
 import type { Configs } from '../core/with-config.ts';
 import { type Capabilities, probeCapabilities } from '../engine/capabilities.ts';
 import type { Environment } from '../engine/endpoint.ts';
 import type { Confirm } from '../engine/ensure-engine.ts';
+import { measureHost } from '../engine/host-work.ts';
 import { assess, gatherFacts, needsOf } from '../engine/preflight.ts';
 import { type DiskStoreMedium, diskStoreMedium } from '../engine/rack.ts';
 import type { Ready } from '../engine/set-up.ts';
@@ -21,7 +23,7 @@ import { checkDiskFaults } from './check-data.ts';
 import { checkFinalReads } from './check-final-reads.ts';
 import { healAttached } from './cure-attached.ts';
 import { journalFolder, removeDeadJournals } from './journal-file.ts';
-import { warnOfCpuShortage } from './note-shortage.ts';
+import { CPU_SHORTAGE_REMEDY, hasKnownNeeds, shortageOf } from './processor-needs.ts';
 import { setUpFor } from './set-up-for.ts';
 
 export interface PrepareOptions {
@@ -157,4 +159,13 @@ function reasonToSkip(
     message: `this Docker host lacks ${why.join('; ')}`,
     hint: wanted.map((name) => allCapabilities[name].cure).join(' '),
   };
+}
+
+/** Warns the user if the host has too little CPU for a topology. The run continues. */
+async function warnOfCpuShortage(topology: Topology, note: Progress): Promise<void> {
+  if (!hasKnownNeeds(topology)) return;
+  const work = await measureHost();
+  const shortage = work === undefined ? undefined : shortageOf(work, topology);
+  if (shortage !== undefined)
+    note(`${shortage}; the run continues, but its verdict may be unknown. ${CPU_SHORTAGE_REMEDY}`);
 }

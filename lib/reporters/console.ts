@@ -8,12 +8,11 @@ import { servicesTable } from './console-services.ts';
 import { describeEvent } from './describe-event.ts';
 import { downLines } from './down-lines.ts';
 import { evidenceLines } from './evidence-lines.ts';
-import { formatNotApplicable, formatSubject, symbols } from './format.ts';
+import { formatNotApplicable, formatSubject, formatTime, symbols } from './format.ts';
 import { finalRestartProblems } from './last-restart.ts';
 import { logsAround } from './logs-around.ts';
 import { ignoredSettings } from './other-settings.ts';
 import { summaryOf } from './sentence.ts';
-import { formatTime } from './time.ts';
 import { outageLines } from './why-so-long.ts';
 
 const colours = {

@@ -1,6 +1,6 @@
 import type { History, HistoryEvent } from '../core/history.ts';
 import { describeEvent } from './describe-event.ts';
-import { formatTime } from './time.ts';
+import { formatTime } from './format.ts';
 
 const SHOWN = 10;
 

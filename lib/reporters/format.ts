@@ -40,3 +40,13 @@ export function formatNotApplicable({ measure, subject, because }: NotApplicable
   const of = formatSubject(subject);
   return `${measure.name}${of === '' ? '' : ` of ${of}`}: ${because}`;
 }
+
+/** A point on the time axis: `7.866 s`. */
+export function formatTime(ms: number): string {
+  return `${(ms / 1_000).toFixed(3)} s`;
+}
+
+/** A time relative to another one: `+0.431 s`, `−1.000 s`. */
+export function formatOffset(ms: number): string {
+  return `${ms < 0 ? '−' : '+'}${formatTime(Math.abs(ms))}`;
+}

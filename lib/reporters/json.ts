@@ -6,8 +6,7 @@ import { exitCodes } from '../core/verdict.ts';
 import { outagePhases, type SplitOutage } from '../measures/outage-phases.ts';
 import { type FaultFacts, faultsOf } from './blows.ts';
 import { reportedSettings } from './other-settings.ts';
-import { phaseProof } from './phase-proof.ts';
-import { overrun } from './phases.ts';
+import { overrun, phaseProof } from './phases.ts';
 import { RESULTS_VERSION, type Results } from './results-schema.ts';
 import { summaryOf } from './sentence.ts';
 

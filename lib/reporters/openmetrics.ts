@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Report } from '../core/report.ts';
 import { exitCodes } from '../core/verdict.ts';
+import { outagePhases } from '../measures/outage-phases.ts';
 import { type MetricFamily, metricsText, type Sample } from './metric-families.ts';
 import { type Quantity, type Reading, readingsOf } from './metric-readings.ts';
-import { phaseMetrics } from './phase-metrics.ts';
+import { seenPhases } from './phases.ts';
 
 const quantities: readonly Quantity[] = [
   {
@@ -145,4 +147,25 @@ function familiesOf(
     ),
     family('_bound', `${meaning}: limit of its assertion`, ({ limit }) => limit),
   ];
+}
+
+/** The observed phases of each recovery time, unless it is inconclusive. */
+export function phaseMetrics(report: Report): MetricFamily {
+  const readings = readingsOf(report, { name: '', meaning: '', measures: { 'rto.all': {} } });
+  const samples = outagePhases(report).flatMap((outage) => {
+    const reading = readings.find(({ finding }) =>
+      isDeepStrictEqual(finding.subject, outage.subject),
+    );
+    if (reading?.status !== 'known') return [];
+    return seenPhases(outage).map(({ phase, ms }) => ({
+      labels: { scenario: reading.scenario, ...reading.subject, phase },
+      value: Number((ms / 1_000).toFixed(9)),
+    }));
+  });
+  return {
+    name: 'blackstart_outage_phase_seconds',
+    unit: 'seconds',
+    help: 'Part of a recovery time, by phase. A phase that was not observed is included in the next one.',
+    samples,
+  };
 }

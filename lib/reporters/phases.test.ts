@@ -6,8 +6,8 @@ import { rtoAll } from '../measures/rto.ts';
 import { htmlReport } from './html/index.ts';
 import { jsonReport } from './json.ts';
 import { junitReport } from './junit.ts';
+import { phaseMetrics } from './openmetrics.ts';
 import { phaseMedians } from './phase-medians.ts';
-import { phaseMetrics } from './phase-metrics.ts';
 import { resultsSchema } from './results-schema.ts';
 import { outageLines } from './why-so-long.ts';
 

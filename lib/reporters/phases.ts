@@ -1,8 +1,12 @@
 import { formatMs } from '../core/duration.ts';
 import { formatSubject } from '../core/format-subject.ts';
+import type { History } from '../core/history.ts';
 import type { OutagePhase, Predicted, RecordedPredictionPart } from '../core/recovery.ts';
 import type { Report } from '../core/report.ts';
+import { withoutSecrets } from '../core/secrets.ts';
+import { shortLine } from '../core/short-line.ts';
 import { outagePhases, type SeenPhase, type SplitOutage } from '../measures/outage-phases.ts';
+import { describeEvent } from './describe-event.ts';
 
 /** The names that users see. The keys are those of the stored formats. */
 export const PHASE_NAMES: Readonly<Record<OutagePhase, string>> = {
@@ -131,3 +135,9 @@ export const phaseWords = (outage: SplitOutage): string =>
       (one) => `${PHASE_NAMES[one.phase]} ${one.status === 'seen' ? formatMs(one.ms) : 'not seen'}`,
     )
     .join(', ');
+
+/** The log line or the response that ends a phase, as one line. */
+export function phaseProof({ events }: History, { evidence }: SeenPhase): string {
+  const event = events.at(evidence);
+  return event === undefined ? '' : shortLine(withoutSecrets(describeEvent(event, events)).text);
+}

@@ -1,12 +1,13 @@
 import { formatMs } from '../core/duration.ts';
+import { formatValue } from '../core/format-value.ts';
 import type { Report } from '../core/report.ts';
 import { type FaultFacts, faultsOf } from './blows.ts';
 import { deafSentences } from './deaf-services.ts';
 import { downtimeSentences } from './downtime.ts';
 import { fenceSentences } from './fences.ts';
-import { findingsOf } from './findings.ts';
+import { findingsOf, worstOf } from './findings.ts';
+import { formatFinding } from './format.ts';
 import { lossSentences } from './losses.ts';
-import { otherFailures } from './other-failures.ts';
 import { faultWords, listed } from './wording.ts';
 
 /** A run in a few short sentences: the faults, the downtime, the data loss, and other failures. */
@@ -62,4 +63,25 @@ function redundancySentences(report: Report): readonly string[] {
   );
   if (systems.length === 0) return [];
   return [`Full redundancy of ${listed([...new Set(systems)])} was not restored`];
+}
+
+/** Measures that have sentences of their own in the summary. */
+const SUMMARISED: ReadonlySet<string> = new Set(['rto.all', 'lost-writes']);
+
+/** The other failed assertions. A summary that left them out would be misleading. */
+function otherFailures({ verdict }: Report): readonly string[] {
+  const failed = verdict.judgements.filter(
+    (one) => one.verdict === 'fail' && !SUMMARISED.has(one.measure.name),
+  );
+  return [...Map.groupBy(failed, ({ measure }) => measure.name).values()].flatMap((same) => {
+    const worst = worstOf(same.map(({ finding }) => finding));
+    const [first] = same;
+    if (worst === undefined || first === undefined) return [];
+    const { measure, expectation } = first;
+    const allowed =
+      expectation.atMost === 0
+        ? 'none allowed'
+        : `limit ${formatValue(measure, expectation.atMost)}`;
+    return [`${measure.name} ${formatFinding(measure, worst)} (${allowed})`];
+  });
 }

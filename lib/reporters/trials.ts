@@ -3,9 +3,11 @@ import type { Assertion } from '../core/history.ts';
 import type { Finding, Measure } from '../core/measure.ts';
 import type { Report } from '../core/report.ts';
 import type { Judgement } from '../core/verdict.ts';
+import { exitCodes } from '../core/verdict.ts';
 import { clopperPearson } from '../statistics/bound.ts';
 import { formatRateInterval } from '../statistics/bound-in-words.ts';
 import { formatTrialSummary } from '../statistics/in-words.ts';
+import { judgeTrials } from '../statistics/judge-trials.ts';
 import { summarizeTrials } from '../statistics/summarize-trials.ts';
 import { formatSubject } from './format.ts';
 import { phaseMedians } from './phase-medians.ts';
@@ -73,4 +75,14 @@ function rowOf({ measure, subject }: Found, all: readonly Found[]): string[] {
   const bound =
     decided.length === 0 ? 'unknown' : formatRateInterval(clopperPearson(violated, decided.length));
   return [measure.name, subject, formatTrialSummary(summary, measure), bound];
+}
+
+/**
+ * Prints the verdict of each assertion on a rate over all trials, and returns their common exit
+ * code.
+ */
+export function concludeTrials(reports: readonly Report[], print: (line: string) => void): number {
+  const { kind, rates } = judgeTrials(reports);
+  for (const rate of rates) print(`${rate.kind} over all trials: ${rate.because}`);
+  return exitCodes[kind];
 }

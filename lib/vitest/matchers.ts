@@ -2,7 +2,10 @@ import type { MatcherState } from 'vitest';
 import { formatMs } from '../core/duration.ts';
 import { UsageError } from '../core/errors.ts';
 import type { Assertion } from '../core/history.ts';
+import type { Subject } from '../core/measure.ts';
+import type { Report } from '../core/report.ts';
 import type { Verdict } from '../core/verdict.ts';
+import { judge } from '../core/verdict.ts';
 import {
   availability,
   noPhantoms,
@@ -11,7 +14,6 @@ import {
   twoPrimaries,
 } from '../measures/expectations.ts';
 import { explain, isConclusive } from './explain.ts';
-import { judgeAssertion } from './hold.ts';
 import { type Judged, judgedFrom } from './judged.ts';
 import { type RecoveryOptions, subjectFilter } from './recovery.ts';
 
@@ -105,4 +107,18 @@ function matcherResult(
     pass: isConclusive(verdict) ? verdict.kind === 'pass' : isNot,
     message: () => explain(judged, { claim, verdict, isNot }),
   };
+}
+
+/** Judges a report against one assertion, for the selected subjects. */
+function judgeAssertion(
+  { history, measurements, verdict: { doubts } }: Report,
+  assertion: Assertion,
+  isMeant: (subject: Subject) => boolean = () => true,
+): Verdict {
+  const meant = measurements.filter(({ measure }) => measure.name === assertion.measure);
+  const measures = meant.map(({ measure, findings }) => ({
+    ...measure,
+    of: () => findings.filter(({ subject }) => isMeant(subject)),
+  }));
+  return judge({ history, measures, doubts, expect: [assertion] });
 }

@@ -7,7 +7,6 @@ import {
   type Order,
   type Report,
 } from './anomaly.ts';
-import { anomalyCollector } from './collector.ts';
 import { componentsOf, membersOf } from './components.ts';
 import { addDependencies, addTail, markSeen, type Tail } from './dependencies.ts';
 import { type Edges, noEdges } from './edges.ts';
@@ -167,3 +166,15 @@ function reportCycle(operations: Operations, { name, hops }: FoundCycle, report:
 
 const rank = ({ type, violation }: Anomaly): number =>
   anomalyTypes.indexOf(type) + (violation ? 0 : anomalyTypes.length);
+
+/** Counts every anomaly and keeps the first few of each type. */
+function anomalyCollector(level: IsolationLevel, perType: number) {
+  const counts = new Map<AnomalyType, number>();
+  const kept: Anomaly[] = [];
+  const report: Report = (type, see) => {
+    const count = (counts.get(type) ?? 0) + 1;
+    counts.set(type, count);
+    if (count <= perType) kept.push({ type, violation: violates(type, level), ...see() });
+  };
+  return { report, counts, kept };
+}

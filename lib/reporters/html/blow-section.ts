@@ -3,7 +3,7 @@ import type { Proof } from '../../core/history.ts';
 import type { Report } from '../../core/report.ts';
 import { type FaultFacts, faultsOf } from '../blows.ts';
 import { type FenceFacts, fencesOf } from '../fences.ts';
-import { formatTime } from '../time.ts';
+import { formatTime } from '../format.ts';
 import { faultWords } from '../wording.ts';
 import { formatLogs, selectLogs } from './logs.ts';
 import { type Html, html } from './markup.ts';

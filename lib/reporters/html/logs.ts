@@ -1,8 +1,8 @@
 import type { EventOf } from '../../core/history.ts';
 import type { Report } from '../../core/report.ts';
 import type { FaultFacts } from '../blows.ts';
+import { formatOffset, formatTime } from '../format.ts';
 import type { LogsAround } from '../logs-around.ts';
-import { formatOffset, formatTime } from '../time.ts';
 import { type Html, html } from './markup.ts';
 import { recoveriesOf } from './recoveries.ts';
 

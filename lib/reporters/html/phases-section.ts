@@ -4,7 +4,6 @@ import type { History } from '../../core/history.ts';
 import { OUTAGE_PHASES } from '../../core/recovery.ts';
 import type { Report } from '../../core/report.ts';
 import type { SplitOutage, SplitPhase } from '../../measures/outage-phases.ts';
-import { phaseProof } from '../phase-proof.ts';
 import {
   explainedOutages,
   mainCause,
@@ -12,6 +11,7 @@ import {
   ownerWords,
   PHASE_NAMES,
   partsOf,
+  phaseProof,
   predictsOtherPath,
   rangeWords,
   seenPhases,

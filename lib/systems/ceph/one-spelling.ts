@@ -1,4 +1,3 @@
-import { featuresAsNumber } from './image-features.ts';
 import { kindOf } from './options.ts';
 
 /**
@@ -93,4 +92,16 @@ export function normalizeValue(name: string, said: string): string {
   if (isSize && /^\d+B$/.test(value)) return value.slice(0, -1);
   if (unit === '' || kind === 'number' || (rest !== '' && !isSize)) return value;
   return `${BigInt(digits) * (isSize ? 1024n : 1000n) ** BigInt(UNITS.indexOf(unit) + 1)}`;
+}
+
+/** RBD image features in bit order: src/include/rbd/features.h. */
+const FEATURES = [
+  ...['layering', 'striping', 'exclusive-lock', 'object-map', 'fast-diff', 'deep-flatten'],
+  ...['journaling', 'data-pool', 'operations', 'migrating', 'non-primary', 'dirty-cache'],
+];
+
+/** Converts feature names to Ceph's bit mask. Returns the text unchanged if a name is unknown. */
+function featuresAsNumber(value: string): string {
+  const bits = value.split(',').map((name) => FEATURES.indexOf(name.trim()));
+  return bits.includes(-1) ? value : `${bits.reduce((sum, bit) => sum + 2 ** bit, 0)}`;
 }

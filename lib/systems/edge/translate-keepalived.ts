@@ -6,7 +6,6 @@ import { renameInstances } from './instance-names.ts';
 import { CLOSE_PRIORITY } from './names.ts';
 import { removeIgnoredSettings } from './passed-over.ts';
 import { includesOfKeepalived, readKeepalived } from './read-keepalived.ts';
-import { routerIdsIn } from './router-ids.ts';
 import { renameScripts } from './script-names.ts';
 import { convertToUnicast } from './strict-vrrp.ts';
 import { hasWeightedProcess, scriptsForProcesses } from './track-process.ts';
@@ -173,4 +172,29 @@ const usersIn = (settings: readonly ParsedSetting[]): readonly ChangedLine[] =>
 function rewritten(line: string, { value, becomes = '' }: ChangedLine): string {
   const words = value.split(' ').map((word) => word.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return line.replace(new RegExp(`["']?${words.join(`["']?\\s+["']?`)}["']?`), () => becomes);
+}
+
+const NAME = 'virtual_router_id';
+
+/** The first ID for instances that have no virtual IP in a run. */
+const SPARE = 200;
+
+/**
+ * Replaces each virtual_router_id, which is host-specific, with the scenario's. A duplicate ID is a
+ * mistake, so it is kept.
+ */
+function routerIdsIn(
+  instances: readonly (readonly ParsedSetting[])[],
+  meant: readonly (readonly ParsedSetting[])[],
+): readonly ChangedLine[] {
+  const idOf = (all: readonly ParsedSetting[] = []) => all.findLast(({ name }) => name === NAME);
+  const ids = instances.flatMap((one) => idOf(one) ?? []);
+  if (new Set(ids.map(({ value }) => value)).size < ids.length) return [];
+  return instances.flatMap((one, index) => {
+    const own = idOf(one);
+    const value = idOf(meant[index])?.value ?? `${SPARE + index}`;
+    if (own === undefined || own.value === value) return [];
+    const line = { line: own.line, key: NAME, value: `${NAME} ${own.value}` };
+    return [{ ...line, becomes: `${NAME} ${value}` }];
+  });
 }

@@ -1,7 +1,6 @@
 import type { ParsedSetting } from '../../core/found-setting.ts';
 import { clientLists } from './known-clients.ts';
 import type { Listener } from './listeners.ts';
-import { isHostSpecific, isNotInRun } from './server-options.ts';
 
 /** The bind address, servers and checks of a service in a run. */
 export interface Service {
@@ -155,3 +154,16 @@ const checksOf = (own: readonly ParsedSetting[], { httpCheck }: Service): readon
     const isAbout = name === 'http-check' && /^(send|connect|expect)\b/.test(value);
     return isAbout ? [{ ...change, becomes: [] }] : [];
   });
+
+/** Host-specific server options: TLS, names, addresses and ports. */
+const HOST_SPECIFIC =
+  /^(ssl|no-ssl|check-ssl|verify|verifyhost|ca-file|crt|crl-file|sni|check-sni|alpn|check-alpn|ciphers|ciphersuites|force-\S+|no-sslv3|no-tls\S+|resolvers|source|addr|port)$/;
+
+/**
+ * Options for name resolution and the PROXY protocol. They are the user's choice, but cannot work
+ * in a run.
+ */
+const NOT_IN_A_RUN = /^(resolve-\S+|init-addr|(no-)?(check-)?send-proxy\S*)$/;
+
+const isHostSpecific = (option: string): boolean => HOST_SPECIFIC.test(option);
+const isNotInRun = (option: string): boolean => NOT_IN_A_RUN.test(option);

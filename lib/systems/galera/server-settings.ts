@@ -1,5 +1,4 @@
 import type { ConfigTexts, ParsedConfig, ParsedSetting } from '../../core/found-setting.ts';
-import { asLinkedOption } from './linked-options.ts';
 import { normalizeProviderOption } from './option-spelling.ts';
 import { providerOptions } from './provider-options.ts';
 import { readOptionFiles, serverOptions } from './read-options.ts';
@@ -32,4 +31,19 @@ function optionsOf(whole: ParsedSetting): readonly ParsedSetting[] {
   } catch {
     return [whole];
   }
+}
+
+const DAY_SECONDS = 86_400;
+const MOST_DAYS = 99;
+
+/**
+ * Converts `expire_logs_days` to `binlog_expire_logs_seconds`, the same setting in another unit. An
+ * invalid value is left as written.
+ */
+function asLinkedOption(option: ParsedSetting): ParsedSetting {
+  const { name, value } = option;
+  const isDays = name === 'expire_logs_days' && /^\d+(\.\d+)?$/.test(value);
+  if (!isDays || Number(value) > MOST_DAYS) return option;
+  const seconds = Math.floor(Number(value) * DAY_SECONDS);
+  return { ...option, name: 'binlog_expire_logs_seconds', value: `${seconds}` };
 }

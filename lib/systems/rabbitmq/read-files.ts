@@ -6,7 +6,6 @@ import type {
 } from '../../core/found-setting.ts';
 import { withListenOptions } from './listen-options.ts';
 import { settingOfLine, settingOfTerm } from './one-setting.ts';
-import { wrongFormat } from './other-form.ts';
 import { parseTerm, type Term, TermSyntaxError } from './parse-terms.ts';
 import { APPLICATION_ARGUMENT, readEnvironment } from './read-environment.ts';
 
@@ -147,4 +146,17 @@ function textOf(term: Term): string {
   if ('value' in term) return term.value;
   const inner = term.items.map(textOf);
   return term.type === 'list' ? `[${inner.join(', ')}]` : `{${inner.join(', ')}}`;
+}
+
+const TERMS =
+  'expected lines like key = value, found Erlang terms, which belong in advanced.config';
+const LINES = 'expected Erlang terms, found lines like key = value, which belong in rabbitmq.conf';
+
+/** Detects a file that is written in the syntax of RabbitMQ's other file format. */
+function wrongFormat(file: string, text: string): ParseProblem | undefined {
+  const lines = text.split('\n');
+  const first = lines.findIndex((line) => !/^\s*([#%].*)?$/.test(line));
+  const isOther = file.endsWith('.conf') ? /^\s*[[{]/ : /^\s*[\w.-]+\s*=/;
+  if (!isOther.test(lines[first] ?? '')) return undefined;
+  return { file, line: first + 1, why: file.endsWith('.conf') ? TERMS : LINES };
 }

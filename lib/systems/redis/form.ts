@@ -8,8 +8,8 @@ import {
 } from '../../core/forming.ts';
 import type { Machine } from '../../core/machine.ts';
 import type { FormOptions } from '../../core/system.ts';
-import { restorePingPeriod, shortenPingPeriod } from './ping-period.ts';
-import { REDIS, SENTINEL, SERVER } from './port.ts';
+import { connectWatcher } from './connect.ts';
+import { REDIS, SENTINEL, SENTINEL_PORT, SERVER } from './port.ts';
 import { redisRedundancy } from './redundancy.ts';
 import { hasSentinel } from './session.ts';
 import { watchRedis } from './watch.ts';
@@ -61,5 +61,35 @@ export async function stopRedis(
     await allAfterSettled(
       servicesOf(machines, REDIS, [name]).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
     );
+  }
+}
+
+/**
+ * Sentinel's built-in value: sentinel.c, SENTINEL_PING_PERIOD. No configuration file changes it.
+ */
+const PING_PERIOD_MS = 1_000;
+const FORMING_PING_PERIOD_MS = 50;
+const WITHIN_MS = 1_000;
+
+/**
+ * Shortens the ping period while the group forms. A sentinel retries a peer that was not listening
+ * yet only after this period, which would be most of the startup time.
+ */
+const shortenPingPeriod = (machine: Machine): Promise<void> =>
+  setPingPeriod(machine, FORMING_PING_PERIOD_MS);
+
+/**
+ * Restores the built-in ping period. Rejects if it cannot, because failure detection would be
+ * unrealistically fast.
+ */
+const restorePingPeriod = (machine: Machine): Promise<void> =>
+  setPingPeriod(machine, PING_PERIOD_MS);
+
+async function setPingPeriod({ address }: Machine, periodMs: number): Promise<void> {
+  const connection = await connectWatcher(address, SENTINEL_PORT, WITHIN_MS);
+  try {
+    await connection.call('SENTINEL', 'DEBUG', 'PING-PERIOD', periodMs);
+  } finally {
+    connection.destroy();
   }
 }
