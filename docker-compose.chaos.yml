@@ -1,5 +1,5 @@
 # The clusters of lib/systems for a human's hands. Generated: a test holds this file equal to the
-# systems (npx vitest run --project unit lib/harness/compose.test.ts -u writes it anew).
+# systems (npx vitest run --project unit lib/runner/compose.test.ts -u writes it anew).
 #
 #   docker compose -f docker-compose.chaos.yml --profile galera up -d
 #   docker compose -f docker-compose.chaos.yml --profile galera down

@@ -3,9 +3,9 @@ import { defineConfig } from 'vitest/config';
 
 /** Suites that need the whole host. */
 const ALONE = [
-  'suites/{control-plane*,compute-host,openstack*,night-keystone}.test.ts',
+  'suites/{control-plane,keystone,openstack}/*.test.ts',
   // These clients collide on purpose. If a node waits for a CPU, they use up their attempts, and the load is never steady.
-  'suites/galera-unlocked.test.ts',
+  'suites/galera/unlocked.test.ts',
 ];
 
 /** Node runs the source, as it does for users: through Vite, each use of an import costs a call. */
@@ -13,7 +13,7 @@ const native = { experimental: { viteModuleRunner: false, nodeLoader: false } };
 
 const measured = {
   ...native,
-  // As the command line does: see lib/engine/punctuality.ts. At its start V8 takes no growth factor of 1.
+  // As the command line does: see lib/engine/host/real-time.ts. At its start V8 takes no growth factor of 1.
   execArgv: [
     '--max-semi-space-size=2',
     '--no-compact',
@@ -41,7 +41,7 @@ export default defineConfig({
     coverage: {
       provider: 'v8',
       include: ['lib/**/*.ts'],
-      exclude: ['**/*.test.ts', 'lib/bench/**'],
+      exclude: ['**/*.test.ts', '**/testing/**'],
       reporter: ['text', 'json-summary'],
       reportsDirectory: 'coverage',
     },
@@ -50,7 +50,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           ...native,
-          include: ['lib/**/*.test.ts', 'suites/{runner,advice}/*.test.ts'],
+          include: ['lib/**/*.test.ts', 'suites/{advice,bench,runner}/**/*.test.ts'],
           exclude: ['docker', 'browser', 'page'].map((kind) => `lib/**/*.${kind}.test.ts`),
           testTimeout: 30_000,
           setupFiles: 'suites/runner/seed-properties.ts',
@@ -69,7 +69,7 @@ export default defineConfig({
           // The report page in a real browser; skipped, with the reason, if there is none.
           name: 'browser',
           include: ['lib/**/*.browser.test.ts'],
-          globalSetup: 'lib/bench/ensure-chromium.ts',
+          globalSetup: 'suites/bench/browser/ensure-chromium.ts',
           // A browser on a busy machine takes its time.
           expect: { poll: { timeout: 15_000 } },
           maxWorkers: '100%',
@@ -112,8 +112,8 @@ export default defineConfig({
         test: {
           name: 'suites',
           ...scenarios,
-          include: ['suites/*.test.ts'],
-          exclude: ALONE,
+          include: ['suites/*/*.test.ts'],
+          exclude: [...ALONE, 'suites/{advice,bench,runner,smoke}/**'],
           maxWorkers: 2,
           sequence: { groupOrder: 6 },
         },

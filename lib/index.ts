@@ -1,18 +1,13 @@
 import './core/old-node.ts';
 
-export { chaos } from './core/chaos.ts';
-export { milliseconds, seconds } from './core/duration.ts';
-export { ofFault, ofSystem, ofWorkload } from './core/expectation-of.ts';
-export { heldUpByHost } from './core/held-up.ts';
-export type { Assertion } from './core/history.ts';
-export type { Host } from './core/machine.ts';
-export { CLIENTS } from './core/network.ts';
-export { fixtureFolder } from './core/package-folder.ts';
-export { violatedInAtMost } from './core/rate.ts';
-export type { Report } from './core/report.ts';
-export type { Scenario } from './core/scenario.ts';
-export { afterRecovery, at } from './core/schedule.ts';
-export type { Operation } from './core/system.ts';
+export type { Host } from './core/cluster/machine.ts';
+export { CLIENTS } from './core/cluster/network.ts';
+export type { Assertion } from './core/history/history.ts';
+export { chaos } from './core/model/chaos.ts';
+export { after, beside, together } from './core/model/combine-topologies.ts';
+export type { Scenario } from './core/model/scenario.ts';
+export { afterRecovery, at } from './core/model/schedule.ts';
+export type { Operation } from './core/model/system.ts';
 export {
   all,
   machine,
@@ -27,30 +22,33 @@ export {
   service,
   some,
   staggered,
-} from './core/target.ts';
-export { after, beside, together } from './core/together.ts';
-export { clockSkew } from './faults/clock-skew.ts';
-export { cpuStarve } from './faults/cpu-starve.ts';
-export { crash } from './faults/crash.ts';
-export { degrade } from './faults/degrade.ts';
-export { diskError } from './faults/disk-error.ts';
-export { diskFull } from './faults/disk-full.ts';
-export { diskReadOnly } from './faults/disk-read-only.ts';
-export { diskSlow } from './faults/disk-slow.ts';
-export { diskStall } from './faults/disk-stall.ts';
-export { kill } from './faults/kill.ts';
-export { memorySqueeze } from './faults/memory-squeeze.ts';
+} from './core/model/target.ts';
+export { fixtureFolder } from './core/package-folder.ts';
+export { milliseconds, seconds } from './core/text/duration.ts';
+export { violatedInAtMost } from './core/verdict/rate.ts';
+export type { Report } from './core/verdict/report.ts';
+export { ofFault, ofSystem, ofWorkload } from './core/verdict/scoped-assertions.ts';
+export { heldUpByHost } from './core/verdict/slow-host.ts';
+export { diskError } from './faults/disk/error.ts';
+export { diskFull } from './faults/disk/full.ts';
+export { diskReadOnly } from './faults/disk/read-only.ts';
+export { diskSlow } from './faults/disk/slow.ts';
+export { diskStall } from './faults/disk/stall.ts';
+export { degrade } from './faults/network/degrade.ts';
+export { partition } from './faults/network/partition.ts';
+export { reset } from './faults/network/reset.ts';
+export { unplug } from './faults/network/unplug.ts';
 export { none } from './faults/none.ts';
-export { partition } from './faults/partition.ts';
-export { pause } from './faults/pause.ts';
-export { powerCycle } from './faults/power-cycle.ts';
-export { reboot } from './faults/reboot.ts';
-export { reset } from './faults/reset.ts';
-export { restart } from './faults/restart.ts';
-export { stop } from './faults/stop.ts';
-export { unplug } from './faults/unplug.ts';
-export { judgeFile } from './harness/judge-file.ts';
-export { type RunOptions, type RunResult, runScenario } from './harness/run-scenario.ts';
+export { powerCycle } from './faults/power/power-cycle.ts';
+export { reboot } from './faults/power/reboot.ts';
+export { crash } from './faults/process/crash.ts';
+export { kill } from './faults/process/kill.ts';
+export { pause } from './faults/process/pause.ts';
+export { restart } from './faults/process/restart.ts';
+export { stop } from './faults/process/stop.ts';
+export { clockSkew } from './faults/resources/clock-skew.ts';
+export { cpuStarve } from './faults/resources/cpu-starve.ts';
+export { memorySqueeze } from './faults/resources/memory-squeeze.ts';
 export {
   availability,
   cacheMisses,
@@ -81,33 +79,16 @@ export {
   twoCopies,
   twoPrimaries,
   unheardAnswers,
-} from './measures/expectations.ts';
-export { consoleReport } from './reporters/console.ts';
+} from './measures/assertions.ts';
+export { consoleReport } from './reporters/console/run.ts';
+export { judgeFile } from './runner/reports/judge-file.ts';
+export { type RunOptions, type RunResult, runScenario } from './runner/run-scenario.ts';
 export { readScenario } from './scenarios/read-scenario.ts';
 export { judgeTrials, type TrialsVerdict } from './statistics/judge-trials.ts';
-export { ceph, cephNodes } from './systems/ceph/index.ts';
-export { predictCephLoss } from './systems/ceph/prediction.ts';
-export { type ControlPlaneOptions, controlPlane } from './systems/control-plane/index.ts';
-export { edge } from './systems/edge/index.ts';
-export { type EdgeLoss, predictEdgeLoss } from './systems/edge/prediction.ts';
-export { galera } from './systems/galera/index.ts';
-export {
-  predictGaleraJoin,
-  predictGaleraLoss,
-  predictGaleraSilence,
-} from './systems/galera/prediction.ts';
-export { type KeystoneOptions, keystone } from './systems/keystone/index.ts';
-export { predictKeystoneSilence } from './systems/keystone/prediction.ts';
-export { ledger } from './systems/ledger/index.ts';
-export { type MemcachedOptions, memcached } from './systems/memcached/index.ts';
-export { predictMemcachedLoss } from './systems/memcached/prediction.ts';
-export {
-  hashClient,
-  type MemcachedClient,
-  memcachePool,
-} from './systems/memcached/settings.ts';
-export { type MessagingOptions, messaging } from './systems/messaging/index.ts';
-export { defineProduct } from './systems/own/define-product.ts';
+export { predictCephLoss } from './systems/ceph/predict.ts';
+export { ceph, cephNodes } from './systems/ceph/topology.ts';
+export { type ControlPlaneOptions, controlPlane } from './systems/control-plane/topology.ts';
+export { defineProduct } from './systems/custom/define-product.ts';
 export type {
   Answer,
   DataModelClient,
@@ -116,19 +97,38 @@ export type {
   SettingOf,
   Survival,
   Wait,
-} from './systems/own/definition.ts';
-export { type PacemakerOptions, pacemaker } from './systems/pacemaker/index.ts';
-export { type PacemakerLoss, predictPacemakerLoss } from './systems/pacemaker/prediction.ts';
-export { rabbitmq } from './systems/rabbitmq/index.ts';
+} from './systems/custom/definition.ts';
+export { type EdgeLoss, predictEdgeLoss } from './systems/edge/predict.ts';
+export { edge } from './systems/edge/topology.ts';
+export {
+  predictGaleraJoin,
+  predictGaleraLoss,
+  predictGaleraSilence,
+} from './systems/galera/predict.ts';
+export { galera } from './systems/galera/topology.ts';
+export { predictKeystoneSilence } from './systems/keystone/predict.ts';
+export { type KeystoneOptions, keystone } from './systems/keystone/topology.ts';
+export { ledger } from './systems/ledger/topology.ts';
+export {
+  hashClient,
+  type MemcachedClient,
+  memcachePool,
+} from './systems/memcached/clients/settings.ts';
+export { predictMemcachedLoss } from './systems/memcached/predict.ts';
+export { type MemcachedOptions, memcached } from './systems/memcached/topology.ts';
+export { type MessagingOptions, messaging } from './systems/messaging/topology.ts';
+export { type PacemakerLoss, predictPacemakerLoss } from './systems/pacemaker/predict.ts';
+export { type PacemakerOptions, pacemaker } from './systems/pacemaker/topology.ts';
 export {
   predictRabbitmqKill,
   predictRabbitmqPause,
   predictRabbitmqQuorumSilence,
   predictRabbitmqReturn,
   predictRabbitmqSilence,
-} from './systems/rabbitmq/prediction.ts';
-export { type RedisSentinelOptions, redisSentinel } from './systems/redis/index.ts';
-export { predictRedisLoss, predictRedisLossWindow } from './systems/redis/prediction.ts';
+} from './systems/rabbitmq/predict.ts';
+export { rabbitmq } from './systems/rabbitmq/topology.ts';
+export { predictRedisLoss, predictRedisLossWindow } from './systems/redis/predict.ts';
+export { type RedisSentinelOptions, redisSentinel } from './systems/redis/topology.ts';
 export { bank } from './workloads/bank.ts';
 export { block } from './workloads/block.ts';
 export { cache } from './workloads/cache.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from './core/package-folder.ts';
 import { products } from './systems/index.ts';
-import { LEDGER } from './systems/ledger/index.ts';
+import { LEDGER } from './systems/ledger/topology.ts';
 
 /** Which folders of lib a folder may import from, beside itself; from the ground up. */
 const arrows: Readonly<Record<string, readonly string[]>> = {
@@ -143,7 +143,7 @@ test('a package is known to its owner alone', () => {
 /** The list of all, what adds to it, and several products in one topology. */
 const ofMany = [
   ...['systems/index.ts', 'systems/own/', 'systems/control-plane/'],
-  'systems/messaging/index.ts',
+  'systems/messaging/topology.ts',
 ];
 
 test('a product knows no other product', () => {
@@ -162,7 +162,7 @@ test('a product knows no other product', () => {
 /** Files that say a product's name all the same, and why. */
 const namesProducts: Readonly<Record<string, string>> = {
   'gate/mutations/fingerprint.ts': 'results are known by its digests, so that it never changes',
-  'gate/report/literal-gate.ts': 'what a page is written for, as an example',
+  'gate/testing/literal-gate.ts': 'what a page is written for, as an example',
 };
 
 test('outside lib/systems nothing names a product, but the one that a workload asks by default', () => {
@@ -189,9 +189,9 @@ test('suites import the public door alone', () => {
   expect(foreign).toEqual([]);
 });
 
-test('only core/clock.ts and core/random.ts ask for time and chance', () => {
+test('only core/async/clock.ts and core/async/random.ts ask for time and chance', () => {
   const against = sources.filter((file) => {
-    if (['core/clock.ts', 'core/random.ts'].includes(file)) return false;
+    if (['core/async/clock.ts', 'core/async/random.ts'].includes(file)) return false;
     const text = readFileSync(join(packageFolder, 'lib', file), 'utf8');
     return /\bMath\.random\(|\bDate\.now\(|process\.hrtime/.test(text);
   });

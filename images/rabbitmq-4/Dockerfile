@@ -8,7 +8,7 @@
 # complete" and port 5672 accepts connections. Account: blackstart, see make-seed.
 #
 # The other files here are copies of those in images/rabbitmq, because a build sees only its own
-# folder. A test checks that they are identical (lib/systems/rabbitmq/index.test.ts).
+# folder. A test checks that they are identical (lib/systems/rabbitmq/topology.test.ts).
 ARG BASE
 FROM ${BASE}
 

@@ -2,13 +2,13 @@ import { mkdtempDisposableSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withOperatorsFiles } from '../configuration/operators-files.ts';
+import { withOperatorsFiles } from '../configuration/apply/user-files.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
+import { chooseScenarios, loadScenarios } from '../runner/scenarios/suites.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
-import { adviceTable } from './advice-table.ts';
 import { advise } from './advise.ts';
+import { adviceTable } from './testing/docs-table.ts';
 import { writeAdvice } from './write-advice.ts';
 import { writeFiles } from './write-files.ts';
 

@@ -1,13 +1,13 @@
-import { configTexts } from '../core/config-texts.ts';
-import { UsageError } from '../core/errors.ts';
-import type { ConfigTexts } from '../core/found-setting.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { ownLayers } from '../predictions/of-blow.ts';
+import { configTexts } from '../config-files/read.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { ConfigTexts } from '../core/product/parsed-setting.ts';
+import { ownLayers } from '../predictions/system-predictions.ts';
 import { withTopologyOptions } from '../scenarios/changed-scenario.ts';
 import { productNamed } from '../systems/index.ts';
-import { type Change, changesOf } from './changes-of.ts';
-import type { MeasuredOutage } from './found-outages.ts';
-import { type ChangedSystem, type Saving, savingsOf, wasFailoverBlocked } from './savings-of.ts';
+import { type Change, changesOf } from './changes.ts';
+import type { MeasuredOutage } from './outages.ts';
+import { type ChangedSystem, type Saving, savingsOf, wasFailoverBlocked } from './savings.ts';
 
 export type SettingChange = Pick<Change, 'setting' | 'from' | 'to'>;
 

@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
-import type { Scenario } from '../core/scenario.ts';
-import { withoutSecrets } from '../core/secrets.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { withoutSecrets } from '../core/text/secrets.ts';
 import { changedScenario } from '../scenarios/changed-scenario.ts';
 import type { Advice } from './advise.ts';
 import { writeFiles } from './write-files.ts';

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ConfigTexts } from '../core/found-setting.ts';
+import type { ConfigTexts } from '../core/product/parsed-setting.ts';
 
 /**
  * Writes files into a folder that only its owner can enter, because configuration files contain

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import type Docker from 'dockerode';
-import type { AttachedProject } from '../core/attached-project.ts';
-import { UsageError } from '../core/errors.ts';
+import type { AttachedProject } from '../core/cluster/attached-project.ts';
+import { UsageError } from '../core/errors/errors.ts';
 import { composeProjects, findProject } from '../engine/attached/find-project.ts';
-import { newSeed } from '../harness/run-id.ts';
+import { newSeed } from '../runner/run-id.ts';
 import { assertName } from './bring-up.ts';
 import type { ClusterSpec } from './clusters.ts';
 

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { seconds } from '../core/duration.ts';
-import { UsageError } from '../core/errors.ts';
-import type { FaultSpec } from '../core/fault.ts';
-import { literalMachine, literalProject, literalService } from '../core/literal-project.ts';
-import { degrade } from '../faults/degrade.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { FaultSpec } from '../core/model/fault.ts';
+import { literalMachine, literalProject, literalService } from '../core/testing/literal-project.ts';
+import { seconds } from '../core/text/duration.ts';
 import { faults } from '../faults/index.ts';
-import { kill } from '../faults/kill.ts';
-import { partition } from '../faults/partition.ts';
-import { pause } from '../faults/pause.ts';
-import { reset } from '../faults/reset.ts';
-import { unplug } from '../faults/unplug.ts';
+import { degrade } from '../faults/network/degrade.ts';
+import { partition } from '../faults/network/partition.ts';
+import { reset } from '../faults/network/reset.ts';
+import { unplug } from '../faults/network/unplug.ts';
+import { kill } from '../faults/process/kill.ts';
+import { pause } from '../faults/process/pause.ts';
 import { kindsOf, missingInProject, refusalAt } from './attached-limits.ts';
 
 const project = literalProject(

@@ -1,13 +1,13 @@
-import type { AttachedMachine, AttachedProject } from '../core/attached-project.ts';
-import type { Capability } from '../core/capability.ts';
-import { UsageError } from '../core/errors.ts';
-import type { FaultSpec } from '../core/fault.ts';
-import { CLIENTS } from '../core/network.ts';
+import type { AttachedMachine, AttachedProject } from '../core/cluster/attached-project.ts';
+import type { Capability } from '../core/cluster/capability.ts';
+import { CLIENTS } from '../core/cluster/network.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { FaultSpec } from '../core/model/fault.ts';
 import { faults } from '../faults/index.ts';
-import { cutOf, partitionSettings } from '../faults/partition.ts';
-import type { MissingCapability, Refusal } from './blows-by-hand.ts';
-import type { TargetedFault } from './harm.ts';
-import { missingInKernel } from './offer.ts';
+import { cutOf, partitionSettings } from '../faults/network/partition.ts';
+import type { TargetedFault } from './active-fault.ts';
+import { missingInKernel } from './capabilities.ts';
+import type { MissingCapability, Refusal } from './manual-faults.ts';
 
 /** What containers that Blackstart did not start support, if the Docker host's kernel allows it. */
 export const ATTACHED_CAPABILITIES: ReadonlySet<Capability> = new Set([

@@ -2,24 +2,24 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join, resolve } from 'node:path';
-import { monotonicClock } from '../core/clock.ts';
-import { HarnessError, UsageError } from '../core/errors.ts';
-import { eventually, type PollResult } from '../core/eventually.ts';
-import type { Json } from '../core/history.ts';
+import { withProfile } from '../config-files/profiles.ts';
+import { assertConfigurable, type Configs, withConfig } from '../config-files/with-config.ts';
+import { monotonicClock } from '../core/async/clock.ts';
+import { eventually, type PollResult } from '../core/async/eventually.ts';
+import { HarnessError, UsageError } from '../core/errors/errors.ts';
+import type { Json } from '../core/history/history.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import { withProfile } from '../core/profile.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { assertConfigurable, type Configs, withConfig } from '../core/with-config.ts';
-import type { Environment } from '../engine/endpoint.ts';
-import { newSeed } from '../harness/run-id.ts';
-import type { WrittenDocument } from '../scenarios/document.ts';
+import type { Environment } from '../engine/docker/endpoint.ts';
+import { newSeed } from '../runner/run-id.ts';
 import { documentOf } from '../scenarios/document-of.ts';
-import { parseScenario, parseTopology } from '../scenarios/in-words.ts';
-import type { Named } from '../scenarios/named.ts';
+import { parseScenario, parseTopology } from '../scenarios/parse-parts.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
+import type { WrittenDocument } from '../scenarios/syntax/document.ts';
+import type { Named } from '../scenarios/syntax/named.ts';
 import { encodeDocument } from '../scenarios/write-scenario.ts';
 import { type ClusterSpec, daemonLogIn, socketIn } from './clusters.ts';
-import { defaultLoad } from './usual-load.ts';
+import { defaultLoad } from './default-load.ts';
 
 /** The cluster to start, as given on the command line. */
 export interface UpOptions {

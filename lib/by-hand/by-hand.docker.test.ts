@@ -2,11 +2,11 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { leftBehind } from '../cli/left-behind.ts';
-import { spawnBlackstart } from '../cli/spawn-blackstart.ts';
-import { connectDocker } from '../engine/docker.ts';
-import { resolveEndpoint } from '../engine/endpoint.ts';
-import { judgeFile } from '../harness/judge-file.ts';
+import { leftBehind } from '../cli/testing/left-behind.ts';
+import { spawnBlackstart } from '../cli/testing/spawn-blackstart.ts';
+import { connectDocker } from '../engine/docker/client.ts';
+import { resolveEndpoint } from '../engine/docker/endpoint.ts';
+import { judgeFile } from '../runner/reports/judge-file.ts';
 import { clusters } from './clusters.ts';
 
 let home = '';

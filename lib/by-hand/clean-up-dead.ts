@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import type { Progress } from '../core/progress.ts';
-import type { Environment } from '../engine/endpoint.ts';
-import { type Leftovers, removeAbandonedRuns } from '../engine/sweep.ts';
-import { type HealedProject, healAttached } from '../harness/cure-attached.ts';
-import { journalFolder, removeDeadJournals } from '../harness/journal-file.ts';
-import type { RunResult } from '../harness/report-run.ts';
+import type { Progress } from '../core/async/progress.ts';
+import { type Leftovers, removeAbandonedRuns } from '../engine/cleanup/leftovers.ts';
+import type { Environment } from '../engine/docker/endpoint.ts';
+import { type HealedProject, healAttached } from '../runner/recording/heal-attached.ts';
+import { journalFolder, removeDeadJournals } from '../runner/recording/journal-file.ts';
+import type { RunResult } from '../runner/report-run.ts';
 import { type Cluster, clusters, removeClusterState } from './clusters.ts';
 
 /** A cluster whose daemon is gone, with a report if anything was recorded. */
@@ -56,6 +56,6 @@ async function reportOfDead(
   const folder = keeper?.folder;
   if (folder === undefined || !existsSync(join(folder, 'history.jsonl'))) return undefined;
   // Imported lazily: it is rarely needed, and is half of the code that `clean` would load.
-  const { reportRun } = await import('../harness/report-run.ts');
+  const { reportRun } = await import('../runner/report-run.ts');
   return reportRun(folder, surroundings);
 }

@@ -4,8 +4,8 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { UsageError } from '../core/errors.ts';
-import { thisProcess } from '../engine/owner.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import { thisProcess } from '../engine/docker/owner.ts';
 import {
   clusters,
   findCluster,
@@ -17,9 +17,9 @@ import {
   writeDaemon,
   writeEnded,
 } from './clusters.ts';
-import type { DaemonRequest } from './protocol.ts';
-import { serveRequests } from './serve.ts';
-import { sendRequest } from './tell.ts';
+import { sendRequest } from './daemon/client.ts';
+import type { DaemonRequest } from './daemon/protocol.ts';
+import { serveRequests } from './daemon/server.ts';
 
 let state = '';
 let env: Readonly<Record<string, string>> = {};

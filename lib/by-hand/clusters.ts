@@ -1,12 +1,12 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { attachedProjectSchema } from '../core/attached-project.ts';
-import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
-import type { Environment } from '../engine/endpoint.ts';
-import { ownerState, thisProcess } from '../engine/owner.ts';
-import { journalFolder } from '../harness/journal-file.ts';
-import { replaceFile } from '../harness/replace-file.ts';
+import { attachedProjectSchema } from '../core/cluster/attached-project.ts';
+import { HarnessError, messageOf, UsageError } from '../core/errors/errors.ts';
+import type { Environment } from '../engine/docker/endpoint.ts';
+import { ownerState, thisProcess } from '../engine/docker/owner.ts';
+import { journalFolder } from '../runner/recording/journal-file.ts';
+import { replaceFile } from '../runner/reports/replace-file.ts';
 
 /** The version of the protocol between the commands and the daemon. Other versions are refused. */
 export const PROTOCOL = 1;

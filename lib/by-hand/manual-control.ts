@@ -1,16 +1,16 @@
-import type { Capability } from '../core/capability.ts';
-import { UsageError } from '../core/errors.ts';
-import type { AnyFault } from '../core/fault.ts';
-import type { Topology } from '../core/topology.ts';
-import type { Health } from '../run/health.ts';
-import type { InteractiveDriver, Stage } from '../run/stage.ts';
+import type { Capability } from '../core/cluster/capability.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { AnyFault } from '../core/model/fault.ts';
+import type { Topology } from '../core/model/topology.ts';
+import type { Health } from '../phases/health.ts';
+import type { InteractiveDriver, Stage } from '../phases/stage.ts';
 import {
   type ManualFaults,
   type MissingCapability,
   manualFaults,
   type Refusal,
-} from './blows-by-hand.ts';
-import { type ManualLoads, manualLoads } from './loads-by-hand.ts';
+} from './manual-faults.ts';
+import { type ManualLoads, manualLoads } from './manual-loads.ts';
 
 export interface ManualControlOptions {
   readonly topology: Topology;

@@ -1,13 +1,13 @@
-import { UNTIL_HEALED_MS } from '../core/fault.ts';
-import type { Assertion, EventOf, History } from '../core/history.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { at, type Injection } from '../core/schedule.ts';
-import { named, type Target } from '../core/target.ts';
-import type { Topology } from '../core/topology.ts';
-import type { Workload } from '../core/workload.ts';
+import type { Assertion, EventOf, History } from '../core/history/history.ts';
+import { UNTIL_HEALED_MS } from '../core/model/fault.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { at, type Injection } from '../core/model/schedule.ts';
+import { named, type Target } from '../core/model/target.ts';
+import type { Topology } from '../core/model/topology.ts';
+import type { Workload } from '../core/model/workload.ts';
 import { measures } from '../measures/index.ts';
-import { namedAssertions } from '../scenarios/expectation-words.ts';
-import { parseFaultAndTarget, parseWorkload } from '../scenarios/in-words.ts';
+import { parseFaultAndTarget, parseWorkload } from '../scenarios/parse-parts.ts';
+import { namedAssertions } from '../scenarios/syntax/assertion.ts';
 
 /** The time of the first fault. The user's wait before it is not reproduced. */
 const FIRST_AT_MS = 1_000;

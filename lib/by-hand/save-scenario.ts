@@ -1,19 +1,19 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { ATTACHED_SETTING } from '../core/attached-project.ts';
-import { chaos } from '../core/chaos.ts';
-import { messageOf, UsageError } from '../core/errors.ts';
-import type { History } from '../core/history.ts';
-import { shellQuote } from '../core/in-shell.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { configsIn } from '../core/with-config.ts';
-import type { Environment } from '../engine/endpoint.ts';
-import { readHistoryFile } from '../run/history-file.ts';
+import { configsIn } from '../config-files/with-config.ts';
+import { ATTACHED_SETTING } from '../core/cluster/attached-project.ts';
+import { messageOf, UsageError } from '../core/errors/errors.ts';
+import type { History } from '../core/history/history.ts';
+import { chaos } from '../core/model/chaos.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { shellQuote } from '../core/text/shell-quote.ts';
+import type { Environment } from '../engine/docker/endpoint.ts';
+import { readHistoryFile } from '../phases/recording/history-file.ts';
 import { documentOf } from '../scenarios/document-of.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
 import { encodeDocument, yamlOf } from '../scenarios/write-scenario.ts';
 import { clusters } from './clusters.ts';
-import { BROUGHT_UP } from './keep-cluster.ts';
+import { BROUGHT_UP } from './daemon/run-daemon.ts';
 import { recordedScenario } from './recorded-scenario.ts';
 
 export interface SaveOptions {

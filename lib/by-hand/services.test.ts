@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { galera } from '../systems/galera/index.ts';
-import { redisSentinel } from '../systems/redis/index.ts';
+import { galera } from '../systems/galera/topology.ts';
+import { redisSentinel } from '../systems/redis/topology.ts';
 import { machineNamed, serviceNamed } from './services.ts';
 
 test('a service is found by machine and name, or by either alone if that is unique', () => {

@@ -1,5 +1,5 @@
-import { UsageError } from '../core/errors.ts';
-import type { Topology } from '../core/topology.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Topology } from '../core/model/topology.ts';
 
 /** One service of one machine. */
 export interface MachineService {

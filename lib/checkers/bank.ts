@@ -1,4 +1,4 @@
-import { formatMs } from '../core/duration.ts';
+import { formatMs } from '../core/text/duration.ts';
 
 /** A read of all accounts in one transaction. */
 export interface BankRead {

@@ -21,8 +21,8 @@ import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import { type CiJob, githubTemplate, gitlabTemplate } from './ci-templates.ts';
-import { userEnv, userManifest } from './user-project.ts';
+import { type CiJob, githubTemplate, gitlabTemplate } from './testing/ci-templates.ts';
+import { userEnv, userManifest } from './testing/user-project.ts';
 
 // The commands of docs/ci and docs/mcp.md, in a repository whose only dependency is the packed package.
 

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import { gateExitCodes } from '../gate/report/json.ts';
-import { githubTemplate, gitlabTemplate } from './ci-templates.ts';
-import { runInProcess } from './run-in-process.ts';
+import { githubTemplate, gitlabTemplate } from './testing/ci-templates.ts';
+import { runInProcess } from './testing/run-in-process.ts';
 
 // ci.docker.test.ts runs the jobs. These are the checks that need no installation.
 describe.each([

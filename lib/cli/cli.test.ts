@@ -13,10 +13,10 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import type { catchJson } from '../gate/mutations/catch-json.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
+import type { catchJson } from '../gate/mutations/report/json.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
 
-import { runInProcess } from './run-in-process.ts';
+import { runInProcess } from './testing/run-in-process.ts';
 
 type CatchTableJson = ReturnType<typeof catchJson>;
 

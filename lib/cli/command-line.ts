@@ -1,8 +1,8 @@
 import { Command, CommanderError } from 'commander';
-import { HarnessError, messageOf, UsageError } from '../core/errors.ts';
-import { withoutSecrets } from '../core/secrets.ts';
-import { shortLines } from '../core/short-line.ts';
-import { addCommands } from './commands.ts';
+import { HarnessError, messageOf, UsageError } from '../core/errors/errors.ts';
+import { withoutSecrets } from '../core/text/secrets.ts';
+import { shortLines } from '../core/text/short-line.ts';
+import { addCommands } from './command-list.ts';
 import { loadOwnProducts } from './own-products.ts';
 import { withVersion } from './version.ts';
 

@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { clusters } from '../by-hand/clusters.ts';
-import { monotonicClock } from '../core/clock.ts';
+import { monotonicClock } from '../core/async/clock.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import { connectDocker } from '../engine/docker.ts';
-import { resolveEndpoint } from '../engine/endpoint.ts';
-import { firstMissingText, type PageCommand, sectionsOf } from './executable-page.ts';
-import { leftBehind } from './left-behind.ts';
-import { spawnBlackstart } from './spawn-blackstart.ts';
+import { connectDocker } from '../engine/docker/client.ts';
+import { resolveEndpoint } from '../engine/docker/endpoint.ts';
+import { firstMissingText, type PageCommand, sectionsOf } from './testing/executable-page.ts';
+import { leftBehind } from './testing/left-behind.ts';
+import { spawnBlackstart } from './testing/spawn-blackstart.ts';
 
 /** The expected copies of the files that the page's commands create. */
 const KEPT = join(packageFolder, 'docs', 'incidents');

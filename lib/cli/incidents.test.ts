@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { namedScenarios } from '../harness/named-scenarios.ts';
-import { sectionsOf } from './executable-page.ts';
+import { namedScenarios } from '../runner/scenarios/from-arguments.ts';
+import { sectionsOf } from './testing/executable-page.ts';
 
 const kept = join(packageFolder, 'docs', 'incidents');
 const page = readFileSync(`${kept}.md`, 'utf8');

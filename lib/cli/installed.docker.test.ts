@@ -14,12 +14,12 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import { reportOf } from '../core/report.ts';
+import { reportOf } from '../core/verdict/report.ts';
 import { measures } from '../measures/index.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
-import type { ToySettings } from '../memory/toy-cluster.ts';
 import { jsonReport } from '../reporters/json.ts';
-import { userEnv, userManifest } from './user-project.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
+import type { ToySettings } from '../simulation/toy-cluster.ts';
+import { userEnv, userManifest } from './testing/user-project.ts';
 
 /** From a git URL, npm installs twice and builds in between. That takes minutes on a slow host. */
 const INSTALLS_WITHIN_MS = 900_000;
@@ -74,7 +74,7 @@ export default {
 };
 `;
 
-const page = `import { readHistoryFile } from './node_modules/blackstart/lib/run/history-file.js';
+const page = `import { readHistoryFile } from './node_modules/blackstart/lib/phases/recording/history-file.js';
 import { reportOf } from './node_modules/blackstart/lib/core/report.js';
 import { measures } from './node_modules/blackstart/lib/measures/index.js';
 import { htmlReport } from './node_modules/blackstart/lib/reporters/html/index.js';

@@ -1,4 +1,4 @@
-import { HarnessError } from '../core/errors.ts';
+import { HarnessError } from '../core/errors/errors.ts';
 
 /** An AbortSignal that process signals trigger. */
 export interface Interruption extends Disposable {

@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { monotonicClock } from '../core/clock.ts';
+import { monotonicClock } from '../core/async/clock.ts';
+import { type Random, seededRandom } from '../core/async/random.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import { type Random, seededRandom } from '../core/random.ts';
-import { ownerState } from '../engine/owner.ts';
-import { setUp } from '../engine/set-up.ts';
-import { journalFolder } from '../harness/journal-file.ts';
-import { newSeed } from '../harness/run-id.ts';
-import { leftBehind } from './left-behind.ts';
-import { type SpawnedBlackstart, spawnBlackstart } from './spawn-blackstart.ts';
+import { ownerState } from '../engine/docker/owner.ts';
+import { setUp } from '../engine/setup/set-up.ts';
+import { journalFolder } from '../runner/recording/journal-file.ts';
+import { newSeed } from '../runner/run-id.ts';
+import { leftBehind } from './testing/left-behind.ts';
+import { type SpawnedBlackstart, spawnBlackstart } from './testing/spawn-blackstart.ts';
 
 /** Each round kills two runs at random times. The nightly run may use more rounds. */
 const ROUNDS = Number(process.env['BLACKSTART_TEST_KILL_ROUNDS'] ?? 8);

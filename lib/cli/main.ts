@@ -2,7 +2,7 @@ import './short-pauses.ts';
 import './compile-cache.ts';
 import { commandLine, reportError } from './command-line.ts';
 import { endProcess, ignoreClosedPipes } from './end-process.ts';
-import { escapeConsoleOutput } from './printable.ts';
+import { escapeConsoleOutput } from './terminal/printable.ts';
 
 ignoreClosedPipes();
 escapeConsoleOutput();

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { parseTopology } from '../scenarios/in-words.ts';
+import { parseTopology } from '../scenarios/parse-parts.ts';
 import { promiseFor, promiseNamed } from '../search/promises.ts';
 import { forgetOwnProducts } from '../systems/index.ts';
-import { runInProcess } from './run-in-process.ts';
+import { runInProcess } from './testing/run-in-process.ts';
 
 // Node imports a file only once, so products defined by one command stay defined for later tests.
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
 
 // Tests the command line as a separate process. Its output is otherwise tested in process, with
 // run-in-process.ts.
@@ -134,7 +134,7 @@ test.each([
   const own = mkdtempSync(join(folder, 'own-'));
   writeFileSync(join(own, 'package.json'), JSON.stringify({ type }));
   writeFileSync(join(own, name), text);
-  const from = import.meta.resolve('../core/import-own-file.ts');
+  const from = import.meta.resolve('../core/user-files/import.ts');
   const script = `import('${from}').then((it) => it.importOwnFile('${name}')).catch(({ hint }) => console.log(hint))`;
   const { stdout } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8', cwd: own });
   expect(stdout).toContain(cure);

@@ -2,14 +2,14 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { historyOf } from '../core/event-log.ts';
-import type { Header, HistoryEvent } from '../core/history.ts';
-import { configurationOf } from '../harness/configuration.ts';
-import { savedScenarioPath, saveScenario } from '../harness/keep-scenario.ts';
-import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
-import { setupVersions } from '../harness/setup-versions.ts';
-import { headerOf } from '../run/header.ts';
-import { runInProcess } from './run-in-process.ts';
+import { historyOf } from '../core/history/event-log.ts';
+import type { Header, HistoryEvent } from '../core/history/history.ts';
+import { headerOf } from '../phases/recording/header.ts';
+import { configurationOf } from '../runner/recording/configuration.ts';
+import { setupVersions } from '../runner/recording/setup-versions.ts';
+import { savedScenarioPath, saveScenario } from '../runner/scenarios/save.ts';
+import { chooseScenarios, loadScenarios } from '../runner/scenarios/suites.ts';
+import { runInProcess } from './testing/run-in-process.ts';
 
 const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
 afterAll(() => rmSync(reports, { recursive: true }));

@@ -1,4 +1,4 @@
-import type { FileKind } from '../core/file-kind.ts';
+import type { FileKind } from '../core/product/file-kind.ts';
 import { products } from '../systems/index.ts';
 
 /** A kind of configuration file, and the system that it belongs to. */

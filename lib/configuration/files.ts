@@ -1,7 +1,7 @@
-import { configFiles } from '../core/config-files.ts';
-import { readFolderFile } from '../core/config-texts.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { configuredAs } from '../core/topology.ts';
+import { readFolderFile } from '../config-files/read.ts';
+import { configFiles } from '../core/cluster/copied-files.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { configuredAs } from '../core/model/topology.ts';
 
 /** Every configuration file of a scenario's systems, as text, by `system/name`. */
 export type Files = ReadonlyMap<string, string>;

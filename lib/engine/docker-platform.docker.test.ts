@@ -1,16 +1,16 @@
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { monotonicClock } from '../core/clock.ts';
-import { eventually } from '../core/eventually.ts';
+import { monotonicClock } from '../core/async/clock.ts';
+import { eventually } from '../core/async/eventually.ts';
+import { silent } from '../core/async/progress.ts';
+import type { Cluster, LogLine, Platform } from '../core/cluster/platform.ts';
+import type { Service } from '../core/cluster/service.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import type { Cluster, LogLine, Platform } from '../core/platform.ts';
-import { silent } from '../core/progress.ts';
-import type { Service } from '../core/service.ts';
-import { galera } from '../systems/galera/index.ts';
-import { PEER_PORT } from '../systems/galera/port.ts';
+import { PEER_PORT } from '../systems/galera/constants.ts';
+import { galera } from '../systems/galera/topology.ts';
 import { dockerPlatform } from './docker-platform.ts';
-import { setUp } from './set-up.ts';
+import { setUp } from './setup/set-up.ts';
 
 const kept = new AsyncDisposableStack();
 const lines: LogLine[] = [];

@@ -1,26 +1,26 @@
 import type Docker from 'dockerode';
-import { allAfterSettled } from '../core/all-ended.ts';
-import type { Capability } from '../core/capability.ts';
-import type { Journal } from '../core/journal.ts';
-import { noJournal } from '../core/journal.ts';
-import type { Machine } from '../core/machine.ts';
-import { CLIENTS } from '../core/network.ts';
-import type { Cluster, Platform, ProvisionOptions } from '../core/platform.ts';
-import type { Topology } from '../core/topology.ts';
-import { assertDataFolders } from './data-folders.ts';
-import { type DiskWatch, watchHostDisk } from './host-disk.ts';
-import { type RunLabels, runLabels } from './labels.ts';
-import type { LinkDegrader } from './machine-network.ts';
-import { createNetwork, hasOtherRuns } from './network.ts';
-import { monitorDocker } from './observed-engine.ts';
-import { thisProcess } from './owner.ts';
-import { collectGarbageNow, useRealTimePriority } from './punctuality.ts';
-import { type DiskStore, type DiskStoreMedium, startDiskStore } from './rack.ts';
-import { machineContainerName } from './run-containers.ts';
-import { sharedVolume } from './shared-folder.ts';
-import { gatewayAddress, machineAddress } from './subnet.ts';
-import { removeRun } from './sweep.ts';
-import { hostObserver } from './vantage.ts';
+import { allAfterSettled } from '../core/async/all-after-settled.ts';
+import type { Capability } from '../core/cluster/capability.ts';
+import type { Machine } from '../core/cluster/machine.ts';
+import { CLIENTS } from '../core/cluster/network.ts';
+import type { Cluster, Platform, ProvisionOptions } from '../core/cluster/platform.ts';
+import type { Journal } from '../core/history/journal.ts';
+import { noJournal } from '../core/history/journal.ts';
+import type { Topology } from '../core/model/topology.ts';
+import { removeRun } from './cleanup/leftovers.ts';
+import { assertDataFolders } from './disks/data-folders.ts';
+import { type DiskStore, type DiskStoreMedium, startDiskStore } from './disks/store.ts';
+import { machineContainerName } from './docker/container-names.ts';
+import { type RunLabels, runLabels } from './docker/labels.ts';
+import { thisProcess } from './docker/owner.ts';
+import { type DiskWatch, watchHostDisk } from './host/disk-latency.ts';
+import { monitorDocker } from './host/monitor.ts';
+import { collectGarbageNow, useRealTimePriority } from './host/real-time.ts';
+import { sharedVolume } from './machines/shared-folder.ts';
+import { createNetwork, hasOtherRuns } from './network/create.ts';
+import type { LinkDegrader } from './network/machine-network.ts';
+import { hostObserver } from './network/observer.ts';
+import { gatewayAddress, machineAddress } from './network/subnet.ts';
 
 export interface DockerPlatformOptions {
   readonly docker: Docker;
@@ -83,7 +83,7 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
  * Loaded lazily: most commands create no machine, and testcontainers is the slowest package to
  * load.
  */
-const loadMachineModule = () => import('./docker-machine.ts');
+const loadMachineModule = () => import('./machines/machine.ts');
 
 const DOCKER_GONE_HINT =
   "See the Docker daemon's log. `blackstart clean` starts it again and removes what this run left behind.";

@@ -1,24 +1,24 @@
-import type { AnyFault } from '../core/fault.ts';
-import { clockSkewFault } from './clock-skew.ts';
-import { cpuStarveFault } from './cpu-starve.ts';
-import { crashFault } from './crash.ts';
-import { degradeFault } from './degrade.ts';
-import { diskErrorFault } from './disk-error.ts';
-import { diskFullFault } from './disk-full.ts';
-import { diskReadOnlyFault } from './disk-read-only.ts';
-import { diskSlowFault } from './disk-slow.ts';
-import { diskStallFault } from './disk-stall.ts';
-import { killFault } from './kill.ts';
-import { memorySqueezeFault } from './memory-squeeze.ts';
+import type { AnyFault } from '../core/model/fault.ts';
+import { diskErrorFault } from './disk/error.ts';
+import { diskFullFault } from './disk/full.ts';
+import { diskReadOnlyFault } from './disk/read-only.ts';
+import { diskSlowFault } from './disk/slow.ts';
+import { diskStallFault } from './disk/stall.ts';
+import { degradeFault } from './network/degrade.ts';
+import { partitionFault } from './network/partition.ts';
+import { resetFault } from './network/reset.ts';
+import { unplugFault } from './network/unplug.ts';
 import { noneFault } from './none.ts';
-import { partitionFault } from './partition.ts';
-import { pauseFault } from './pause.ts';
-import { powerCycleFault } from './power-cycle.ts';
-import { rebootFault } from './reboot.ts';
-import { resetFault } from './reset.ts';
-import { restartFault } from './restart.ts';
-import { stopFault } from './stop.ts';
-import { unplugFault } from './unplug.ts';
+import { powerCycleFault } from './power/power-cycle.ts';
+import { rebootFault } from './power/reboot.ts';
+import { crashFault } from './process/crash.ts';
+import { killFault } from './process/kill.ts';
+import { pauseFault } from './process/pause.ts';
+import { restartFault } from './process/restart.ts';
+import { stopFault } from './process/stop.ts';
+import { clockSkewFault } from './resources/clock-skew.ts';
+import { cpuStarveFault } from './resources/cpu-starve.ts';
+import { memorySqueezeFault } from './resources/memory-squeeze.ts';
 
 /** Every fault that a schedule may name. */
 export const faults: readonly AnyFault[] = [

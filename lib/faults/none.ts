@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { duration } from '../core/duration-schema.ts';
-import { type FaultSpec, fault } from '../core/fault.ts';
-import type { Proof } from '../core/history.ts';
-import { recipe } from '../core/recipe.ts';
+import type { Proof } from '../core/history/history.ts';
+import { type FaultSpec, fault } from '../core/model/fault.ts';
+import { duration } from '../core/schema/duration.ts';
+import { recipe } from '../core/schema/recipe.ts';
 import { nameOf, statesOf } from './proofs.ts';
 
 /** The control: it does nothing, and that is verified like any other fault. */

@@ -1,10 +1,10 @@
-import { allAfterSettled } from '../core/all-ended.ts';
-import type { Clock } from '../core/clock.ts';
-import { HarnessError, messageOf } from '../core/errors.ts';
-import { eventually, type PollResult } from '../core/eventually.ts';
-import type { Proof } from '../core/history.ts';
-import { describeExit } from '../core/running.ts';
-import type { Service, ServiceState } from '../core/service.ts';
+import { allAfterSettled } from '../core/async/all-after-settled.ts';
+import type { Clock } from '../core/async/clock.ts';
+import { eventually, type PollResult } from '../core/async/eventually.ts';
+import type { Service, ServiceState } from '../core/cluster/service.ts';
+import { describeExit } from '../core/cluster/service-startup.ts';
+import { HarnessError, messageOf } from '../core/errors/errors.ts';
+import type { Proof } from '../core/history/history.ts';
 
 /** A service as a proof names it. */
 export const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { announceRun } from '../harness/announce-run.ts';
-import type { RunOptions } from '../harness/run-scenario.ts';
-import { type ExecuteOptions, executeGate, type ReadyGate } from './carry-out-gate.ts';
-import type { GateReport } from './gate-report.ts';
-import type { PreparedGate } from './prepare-gate.ts';
+import { announceRun } from '../runner/reports/announce.ts';
+import type { RunOptions } from '../runner/run-scenario.ts';
+import { type ExecuteOptions, executeGate, type ReadyGate } from './execute.ts';
+import type { PreparedGate } from './prepare/files-gate.ts';
 import { type Display, showProgress } from './report/progress.ts';
-import type { GateFiles } from './report/write-gate-reports.ts';
+import type { GateReport } from './report/report.ts';
+import type { GateFiles } from './report/write.ts';
 import { baselineStore } from './run/baseline-store.ts';
 import { gateTrials } from './run/gate-trials.ts';
 import { reusingBaseline } from './run/reuse-baseline.ts';

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { seconds } from '../core/duration.ts';
-import type { History } from '../core/history.ts';
-import { afterRecovery, at } from '../core/schedule.ts';
-import { all, machine, rolling } from '../core/target.ts';
+import type { History } from '../core/history/history.ts';
+import { afterRecovery, at } from '../core/model/schedule.ts';
+import { all, machine, rolling } from '../core/model/target.ts';
+import { seconds } from '../core/text/duration.ts';
 import { faults } from '../faults/index.ts';
-import { kill } from '../faults/kill.ts';
-import { powerCycle } from '../faults/power-cycle.ts';
-import { probesOf } from '../measures/probes.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
+import { powerCycle } from '../faults/power/power-cycle.ts';
+import { kill } from '../faults/process/kill.ts';
+import { probesOf } from '../measures/history/probes.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
 import { liveRun } from './live-run.ts';
-import { stateDuring } from './state-during.ts';
+import { stateDuring } from './testing/state-during.ts';
 import { powerFaults } from './track-machines.ts';
 
 /** The time of an event in a history. */

@@ -1,6 +1,6 @@
-import type { EventOf, Header, HistoryEvent, Phase, Recorder } from '../core/history.ts';
+import type { EventOf, Header, HistoryEvent, Phase, Recorder } from '../core/history/history.ts';
 import type { LoadState, PhaseState, RedundancyState, RunState } from './state.ts';
-import { trackFaults } from './track-blows.ts';
+import { trackFaults } from './track-faults.ts';
 import { trackLoad } from './track-load.ts';
 import { trackMachines } from './track-machines.ts';
 

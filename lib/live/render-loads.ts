@@ -1,8 +1,8 @@
-import { formatMs } from '../core/duration.ts';
+import { formatMs } from '../core/text/duration.ts';
+import { formatElapsed } from './format-elapsed.ts';
 import { type Line, row, type Span, span } from './line.ts';
 import { type Ranked, ranks } from './ranked.ts';
 import type { LoadState, ResponseCounts } from './state.ts';
-import { formatElapsed } from './words.ts';
 
 const NUMBER = 7;
 const headings = ['good/s', 'late', 'failed', 'unknown', 'overdue', 'p50', 'p99'];

@@ -1,7 +1,7 @@
+import { formatElapsed } from './format-elapsed.ts';
 import { lineWidth, row, type Span, span, widthOf } from './line.ts';
 import { type Ranked, ranks } from './ranked.ts';
 import type { MachineState, RedundancyState, ReportedRole } from './state.ts';
-import { formatElapsed } from './words.ts';
 
 const signs = {
   primary: span('◆', 'good'),

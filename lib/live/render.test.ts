@@ -1,16 +1,16 @@
 import { stripVTControlCharacters } from 'node:util';
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
-import { seconds } from '../core/duration.ts';
-import { UNTIL_HEALED_MS } from '../core/fault.ts';
-import { at } from '../core/schedule.ts';
-import { all, rolling } from '../core/target.ts';
-import { kill } from '../faults/kill.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
-import { literalLoad, literalState } from './literal-state.ts';
+import { UNTIL_HEALED_MS } from '../core/model/fault.ts';
+import { at } from '../core/model/schedule.ts';
+import { all, rolling } from '../core/model/target.ts';
+import { seconds } from '../core/text/duration.ts';
+import { kill } from '../faults/process/kill.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
 import { render, type Viewport } from './render.ts';
 import type { FaultStage, FaultState, LiveState } from './state.ts';
-import { stateDuring } from './state-during.ts';
+import { literalLoad, literalState } from './testing/literal-state.ts';
+import { stateDuring } from './testing/state-during.ts';
 
 const wide: Viewport = { columns: 100, rows: 40, colour: 'no' };
 

@@ -1,10 +1,10 @@
+import { formatElapsed } from './format-elapsed.ts';
 import { type Line, paint, type Span, span, truncate, withRight } from './line.ts';
 import { fitToRows, gap, type Ranked, ranks } from './ranked.ts';
-import { renderFaults } from './render-blows.ts';
+import { renderFaults } from './render-faults.ts';
 import { renderLoads, renderTotals } from './render-loads.ts';
 import { renderMachines, renderRedundancy } from './render-machines.ts';
 import type { HarnessState, LiveState, PhaseState, Place, RunState } from './state.ts';
-import { formatElapsed } from './words.ts';
 
 /** The size and capabilities of the terminal. */
 export interface Viewport {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Completion, WorkloadFacts } from '../core/history.ts';
+import type { Completion, WorkloadFacts } from '../core/history/history.ts';
 import { trackLoad } from './track-load.ts';
 
 const facts: WorkloadFacts = {

@@ -1,4 +1,4 @@
-import type { Completion, EventOf, WorkloadFacts } from '../core/history.ts';
+import type { Completion, EventOf, WorkloadFacts } from '../core/history/history.ts';
 import type { LoadState, ResponseCounts } from './state.ts';
 
 /** The time window of `lately`. */

@@ -1,4 +1,4 @@
-import type { EventOf } from '../core/history.ts';
+import type { EventOf } from '../core/history/history.ts';
 import type { FaultState, MachineState, ReportedRole } from './state.ts';
 
 /** The faults that keep a machine's power off while they are active. */

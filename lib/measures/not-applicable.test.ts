@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { historyOf } from '../core/event-log.ts';
-import type { Assertion, EventOf, History, HistoryEvent } from '../core/history.ts';
-import { type Report, reportOf } from '../core/report.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
-import { consoleReport } from '../reporters/console.ts';
+import { historyOf } from '../core/history/event-log.ts';
+import type { Assertion, EventOf, History, HistoryEvent } from '../core/history/history.ts';
+import { type Report, reportOf } from '../core/verdict/report.ts';
+import { headerOf } from '../phases/recording/header.ts';
+import { consoleReport } from '../reporters/console/run.ts';
 import { htmlReport } from '../reporters/html/index.ts';
 import { jsonReport } from '../reporters/json.ts';
 import { junitReport } from '../reporters/junit.ts';
 import { markdownReport } from '../reporters/markdown.ts';
-import { openMetricsReport } from '../reporters/openmetrics.ts';
+import { openMetricsReport } from '../reporters/metrics/openmetrics.ts';
 import { resultsSchema } from '../reporters/results-schema.ts';
-import { headerOf } from '../run/header.ts';
-import { galera } from '../systems/galera/index.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
+import { galera } from '../systems/galera/topology.ts';
 import { set } from '../workloads/set.ts';
 import {
   availability,
@@ -21,7 +21,7 @@ import {
   nothingLost,
   rpo,
   twoPrimaries,
-} from './expectations.ts';
+} from './assertions.ts';
 import { measures } from './index.ts';
 
 const { history: sound } = await runInMemory();

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { HistoryEvent } from '../core/history.ts';
-import { divergence } from './divergence.ts';
+import type { HistoryEvent } from '../core/history/history.ts';
+import { divergence } from './durability/divergence.ts';
+import { lostWrites } from './durability/lost-writes.ts';
+import { phantoms } from './durability/phantoms.ts';
+import { rpo } from './durability/rpo.ts';
 import {
   faultAt,
   finalReadEvents,
   type LiteralProbe,
   literalHistory,
   probeEvents,
-} from './literal-history.ts';
-import { lostWrites } from './lost-writes.ts';
-import { phantoms } from './phantoms.ts';
-import { anyOrder, findingsOf, interleaved } from './recorded-order.ts';
-import { rpo } from './rpo.ts';
+} from './testing/literal-history.ts';
+import { anyOrder, findingsOf, interleaved } from './testing/recorded-order.ts';
 
 const MACHINES = ['a', 'b', 'c'];
 

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { anomalyTypes } from '../checkers/list-append/index.ts';
 import { fixtureFolder } from '../core/package-folder.ts';
-import type { Report } from '../core/report.ts';
-import { judgeFile } from '../harness/judge-file.ts';
+import type { Report } from '../core/verdict/report.ts';
+import { judgeFile } from '../runner/reports/judge-file.ts';
 
 const folder = fixtureFolder('histories');
 const text = (file: string): string => readFileSync(join(folder, file), 'utf8');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fixtureFolder } from '../core/package-folder.ts';
-import { galeraLosses } from '../systems/galera/losses.ts';
+import { galeraLosses } from '../systems/galera/config/data-loss.ts';
 import { durabilityOf } from './durability.ts';
 
 /** The durability settings of a folder with these files, by name. */

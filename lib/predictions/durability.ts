@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { configTexts } from '../core/config-texts.ts';
-import type { DurabilitySetting } from '../core/durability.ts';
+import { configTexts } from '../config-files/read.ts';
+import type { DurabilitySetting } from '../core/product/durability.ts';
 import { productNamed } from '../systems/index.ts';
 
 /** The durability settings in a configuration folder. Empty if the product does not define any. */

@@ -1,10 +1,10 @@
-import { UsageError } from '../core/errors.ts';
-import type { Injection } from '../core/schedule.ts';
-import type { Topology } from '../core/topology.ts';
-import type { Workload } from '../core/workload.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Injection } from '../core/model/schedule.ts';
+import type { Topology } from '../core/model/topology.ts';
+import type { Workload } from '../core/model/workload.ts';
 import { productNamed } from '../systems/index.ts';
-import { singleLossOf } from './how-gone.ts';
-import { type OwnedPrediction, predictFault } from './predict-blow.ts';
+import { type OwnedPrediction, predictFault } from './predict-fault.ts';
+import { singleLossOf } from './single-loss.ts';
 
 /**
  * Like `predictFault`, but falls back to the clients' settings. Undefined if the files cannot be

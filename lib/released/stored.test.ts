@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { fixtureFolder } from '../core/package-folder.ts';
-import { reportOf } from '../core/report.ts';
+import { reportOf } from '../core/verdict/report.ts';
 import { gateJson } from '../gate/report/json.ts';
-import { literalGate } from '../gate/report/literal-gate.ts';
-import { namedScenarios } from '../harness/named-scenarios.ts';
-import { planRun } from '../harness/plan-run.ts';
-import { regenerateReports } from '../harness/report-again.ts';
-import { readStore, rebuildStore } from '../harness/run-store.ts';
-import { writeTrend } from '../harness/write-trend.ts';
+import { literalGate } from '../gate/testing/literal-gate.ts';
 import { measures } from '../measures/index.ts';
+import { readHistoryFile } from '../phases/recording/history-file.ts';
 import { jsonReport } from '../reporters/json.ts';
 import { trendJson } from '../reporters/trend/json.ts';
-import { readHistoryFile } from '../run/history-file.ts';
+import { planRun } from '../runner/plan-run.ts';
+import { regenerateReports } from '../runner/reports/regenerate.ts';
+import { readStore, rebuildStore } from '../runner/reports/run-store.ts';
+import { writeTrend } from '../runner/reports/write-trend.ts';
+import { namedScenarios } from '../runner/scenarios/from-arguments.ts';
 
 /**
  * Everything that a release stored can still be read in full. The files are in fixtures/released.

@@ -2,10 +2,10 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { planJson } from '../cli/plan-json.ts';
+import { planJson } from '../cli/commands/run/plan-json.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import { planRun } from '../harness/plan-run.ts';
-import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
+import { planRun } from '../runner/plan-run.ts';
+import { chooseScenarios, loadScenarios } from '../runner/scenarios/suites.ts';
 
 /** Programs written against a release keep working. The files are in fixtures/released. */
 const released = fixtureFolder('released');

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
-import type { Header, History } from '../core/history.ts';
-import { HistoryParser } from '../core/parse-history.ts';
-import { reportOf } from '../core/report.ts';
-import { valueWithoutSecrets, withoutSecrets } from '../core/secrets.ts';
-import { reportTexts } from '../harness/write-reports.ts';
+import type { Header, History } from '../core/history/history.ts';
+import { HistoryParser } from '../core/history/parse.ts';
+import { valueWithoutSecrets, withoutSecrets } from '../core/text/secrets.ts';
+import { reportOf } from '../core/verdict/report.ts';
 import { measures } from '../measures/index.ts';
+import { reportTexts } from '../runner/reports/write.ts';
 import type { TarEntry } from './tar-file.ts';
 
 /** What was masked in one file, and how often. */

@@ -1,13 +1,13 @@
 import { realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { messageOf, UsageError } from '../core/errors.ts';
-import { secretsIn, valueWithoutSecrets } from '../core/secrets.ts';
-import { readHistoryFile } from '../run/history-file.ts';
+import { messageOf, UsageError } from '../core/errors/errors.ts';
+import { secretsIn, valueWithoutSecrets } from '../core/text/secrets.ts';
+import { readHistoryFile } from '../phases/recording/history-file.ts';
 import { bundleEntries, countsIn, type MaskedFile } from './bundle-entries.ts';
-import { configurationTexts, servicesAsPlanned } from './services-as-planned.ts';
+import { currentSetUp, fullScenario } from './current-set-up.ts';
+import { configurationTexts, servicesAsPlanned } from './planned-services.ts';
 import { readStoredRun } from './stored-run.ts';
 import { type TarEntry, writeTarFile } from './tar-file.ts';
-import { currentSetUp, fullScenario } from './todays-set-up.ts';
 
 export interface Bundle {
   readonly run: string;

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { History } from '../core/history.ts';
-import type { Finding, Measure, Subject } from '../core/measure.ts';
-import type { Report } from '../core/report.ts';
-import type { Judgement, VerdictKind } from '../core/verdict.ts';
+import type { History } from '../core/history/history.ts';
+import type { Finding, Measure, Subject } from '../core/verdict/measure.ts';
+import type { Report } from '../core/verdict/report.ts';
+import type { Judgement, VerdictKind } from '../core/verdict/verdict.ts';
 
 /** One run's result for a measure and subject. */
 export interface Side {

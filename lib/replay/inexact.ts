@@ -1,7 +1,7 @@
-import { formatMs } from '../core/duration.ts';
-import type { EventOf, History } from '../core/history.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { type PlannedTargets, planFaults } from '../run/plan-blows.ts';
+import type { EventOf, History } from '../core/history/history.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { formatMs } from '../core/text/duration.ts';
+import { type PlannedTargets, planFaults } from '../phases/chaos/plan-faults.ts';
 
 /**
  * Lists what a replay cannot repeat exactly: everything that depended on the system or on timing,

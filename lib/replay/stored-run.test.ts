@@ -2,16 +2,16 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { Scenario } from '../core/scenario.ts';
-import { configurationOf } from '../harness/configuration.ts';
-import { savedScenarioPath, saveScenario } from '../harness/keep-scenario.ts';
-import { loadScenarios } from '../harness/scenarios.ts';
-import { setupVersions } from '../harness/setup-versions.ts';
-import { headerOf } from '../run/header.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { headerOf } from '../phases/recording/header.ts';
+import { configurationOf } from '../runner/recording/configuration.ts';
+import { setupVersions } from '../runner/recording/setup-versions.ts';
+import { savedScenarioPath, saveScenario } from '../runner/scenarios/save.ts';
+import { loadScenarios } from '../runner/scenarios/suites.ts';
+import { currentSetUp } from './current-set-up.ts';
 import { differencesOf } from './differences.ts';
 import { findRun } from './find-run.ts';
 import { readStoredRun } from './stored-run.ts';
-import { currentSetUp } from './todays-set-up.ts';
 
 const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
 afterAll(() => rmSync(reports, { recursive: true }));

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { UsageError } from '../core/errors.ts';
-import type { History } from '../core/history.ts';
-import { type Report, reportOf } from '../core/report.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { savedScenarioPath } from '../harness/keep-scenario.ts';
-import { namedScenarios } from '../harness/named-scenarios.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { History } from '../core/history/history.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { type Report, reportOf } from '../core/verdict/report.ts';
 import { measures } from '../measures/index.ts';
-import { readHistoryFile } from '../run/history-file.ts';
+import { readHistoryFile } from '../phases/recording/history-file.ts';
+import { namedScenarios } from '../runner/scenarios/from-arguments.ts';
+import { savedScenarioPath } from '../runner/scenarios/save.ts';
 import { readScenario } from '../scenarios/read-scenario.ts';
-import { parseReplay, type RunArguments } from './parse-replay.ts';
+import { parseReplay, type RunArguments } from './parse-command.ts';
 
 /** A finished run, with everything that is needed to repeat it. */
 export interface StoredRun {

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Finding } from '../core/measure.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import { type Report, reportOf } from '../core/report.ts';
+import type { Finding } from '../core/verdict/measure.ts';
+import { type Report, reportOf } from '../core/verdict/report.ts';
 import { measures } from '../measures/index.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
-import { endedAs } from './ended-as.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
 import { jsonReport } from './json.ts';
-import { literalReport } from './literal-report.ts';
 import { publishedResultsSchema, resultsSchema } from './results-schema.ts';
+import { endedAs } from './testing/ended-as.ts';
+import { literalReport } from './testing/literal-report.ts';
 
 type Options = Parameters<typeof runInMemory>[0];
 

@@ -1,14 +1,14 @@
-import { downNodesIn } from '../core/down-nodes.ts';
-import type { History } from '../core/history.ts';
-import type { Finding } from '../core/measure.ts';
-import type { Report } from '../core/report.ts';
-import { exitCodes } from '../core/verdict.ts';
-import { outagePhases, type SplitOutage } from '../measures/outage-phases.ts';
-import { type FaultFacts, faultsOf } from './blows.ts';
-import { reportedSettings } from './other-settings.ts';
-import { overrun, phaseProof } from './phases.ts';
+import type { History } from '../core/history/history.ts';
+import { downNodesIn } from '../core/verdict/down-nodes.ts';
+import type { Finding } from '../core/verdict/measure.ts';
+import type { Report } from '../core/verdict/report.ts';
+import { exitCodes } from '../core/verdict/verdict.ts';
+import { outagePhases, type SplitOutage } from '../measures/recovery/outage-phases.ts';
+import { type FaultFacts, faultsOf } from './facts/faults.ts';
+import { reportedSettings } from './facts/ignored-settings.ts';
+import { overrun, phaseProof } from './facts/phases.ts';
 import { RESULTS_VERSION, type Results } from './results-schema.ts';
-import { summaryOf } from './sentence.ts';
+import { summaryOf } from './text/summary.ts';
 
 /** The contents of results.json. Times are in milliseconds. */
 export function jsonReport(report: Report): Results {

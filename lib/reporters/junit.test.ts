@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { reportOf } from '../core/report.ts';
+import { reportOf } from '../core/verdict/report.ts';
 import { measures } from '../measures/index.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
-import { endedAs } from './ended-as.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
 import { junitReport } from './junit.ts';
-import { known, literalReport } from './literal-report.ts';
+import { endedAs } from './testing/ended-as.ts';
+import { known, literalReport } from './testing/literal-report.ts';
 
 async function junitOf(dials: NonNullable<Parameters<typeof runInMemory>[0]>['dials'] = {}) {
   const { history } = await runInMemory({ dials });

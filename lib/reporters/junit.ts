@@ -1,13 +1,13 @@
 import { create } from 'xmlbuilder2';
-import type { Assertion } from '../core/history.ts';
-import type { Finding, Measure, Subject } from '../core/measure.ts';
-import type { Report } from '../core/report.ts';
-import type { Judgement, NotApplicable, Verdict } from '../core/verdict.ts';
-import { outagePhases } from '../measures/outage-phases.ts';
-import { downLines } from './down-lines.ts';
-import { formatFinding, formatSubject } from './format.ts';
-import { overrun, phaseWords } from './phases.ts';
-import { summaryOf } from './sentence.ts';
+import type { Assertion } from '../core/history/history.ts';
+import type { Finding, Measure, Subject } from '../core/verdict/measure.ts';
+import type { Report } from '../core/verdict/report.ts';
+import type { Judgement, NotApplicable, Verdict } from '../core/verdict/verdict.ts';
+import { outagePhases } from '../measures/recovery/outage-phases.ts';
+import { overrun, phaseWords } from './facts/phases.ts';
+import { downLines } from './text/down-nodes.ts';
+import { formatFinding, formatSubject } from './text/format.ts';
+import { summaryOf } from './text/summary.ts';
 
 /** Why a test case did not pass. JUnit's `error` means that it could not be judged. */
 interface Problem {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { type Report, reportOf } from '../core/report.ts';
+import { type Report, reportOf } from '../core/verdict/report.ts';
 import { measures } from '../measures/index.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
-import type { ToySettings } from '../memory/toy-cluster.ts';
-import { endedAs } from './ended-as.ts';
-import { escapeMarkdown, fenced } from './escape-markdown.ts';
-import { known, literalReport, oneKill } from './literal-report.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
+import type { ToySettings } from '../simulation/toy-cluster.ts';
 import { markdownReport } from './markdown.ts';
+import { endedAs } from './testing/ended-as.ts';
+import { known, literalReport, oneKill } from './testing/literal-report.ts';
+import { escapeMarkdown, fenced } from './text/escape-markdown.ts';
 
 async function toyReport(dials: Partial<ToySettings> = {}): Promise<Report> {
   const { history } = await runInMemory({ dials });

@@ -1,14 +1,14 @@
-import { formatValue } from '../core/format-value.ts';
-import type { Report } from '../core/report.ts';
-import type { Judgement, VerdictKind } from '../core/verdict.ts';
-import { faultNotes } from './blows.ts';
-import { downLines } from './down-lines.ts';
-import { escapeMarkdown, fenced } from './escape-markdown.ts';
-import { formatFinding, formatNotApplicable, formatSubject, symbols } from './format.ts';
-import { finalRestartProblems } from './last-restart.ts';
-import { ignoredSettings } from './other-settings.ts';
-import { summaryOf } from './sentence.ts';
-import { type ServiceCell, type ServiceRow, servicesOf } from './services.ts';
+import { formatValue } from '../core/verdict/format-value.ts';
+import type { Report } from '../core/verdict/report.ts';
+import type { Judgement, VerdictKind } from '../core/verdict/verdict.ts';
+import { faultNotes } from './facts/faults.ts';
+import { finalRestartProblems } from './facts/final-restart.ts';
+import { ignoredSettings } from './facts/ignored-settings.ts';
+import { type ServiceCell, type ServiceRow, servicesOf } from './facts/services.ts';
+import { downLines } from './text/down-nodes.ts';
+import { escapeMarkdown, fenced } from './text/escape-markdown.ts';
+import { formatFinding, formatNotApplicable, formatSubject, symbols } from './text/format.ts';
+import { summaryOf } from './text/summary.ts';
 
 /** The measures that the table shows for each service. */
 const columns: readonly (readonly [measure: string, title: string])[] = [

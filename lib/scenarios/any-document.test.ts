@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { Scenario } from '../core/scenario.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import { faults } from '../faults/index.ts';
 import * as api from '../index.ts';
 import { measures } from '../measures/index.ts';
-import { documentSchema, type WrittenDocument } from './document.ts';
 import { documentOf } from './document-of.ts';
-import { namedAssertions } from './expectation-words.ts';
 import { scenarioOf } from './scenario-of.ts';
+import { namedAssertions } from './syntax/assertion.ts';
+import { documentSchema, type WrittenDocument } from './syntax/document.ts';
 import { encodeDocument, yamlOf } from './write-scenario.ts';
 import { suiteOf } from './write-suite.ts';
 

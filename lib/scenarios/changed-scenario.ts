@@ -1,9 +1,9 @@
-import { UsageError } from '../core/errors.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import type { Scenario } from '../core/scenario.ts';
-import type { ScenarioDocument, WrittenDocument } from './document.ts';
 import { documentOf } from './document-of.ts';
 import { scenarioOf } from './scenario-of.ts';
+import type { ScenarioDocument, WrittenDocument } from './syntax/document.ts';
 import { chosenName, withOptions } from './with-options.ts';
 import { encodeDocument, yamlOf } from './write-scenario.ts';
 

@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { AnyFault, FaultSpec } from '../core/fault.ts';
-import { originOf } from '../core/recipe.ts';
-import type { Scenario } from '../core/scenario.ts';
+import type { AnyFault, FaultSpec } from '../core/model/fault.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { originOf } from '../core/schema/recipe.ts';
 import { faults } from '../faults/index.ts';
-import { scheduleEntryOf } from './blow-words.ts';
-import type { ScenarioDocument } from './document.ts';
-import { assertionEntryOf } from './expectation-words.ts';
-import { type Named, nameOf } from './named.ts';
+import { assertionEntryOf } from './syntax/assertion.ts';
+import type { ScenarioDocument } from './syntax/document.ts';
+import { type Named, nameOf } from './syntax/named.ts';
+import { scheduleEntryOf } from './syntax/schedule-entry.ts';
 
 /** The reasons why a scenario cannot be written as a file. */
 export interface Inexpressible {

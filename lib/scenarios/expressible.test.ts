@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import type { Recipe } from '../core/recipe.ts';
+import type { Recipe } from '../core/schema/recipe.ts';
 import { faults } from '../faults/index.ts';
 import * as api from '../index.ts';
 import { measures } from '../measures/index.ts';
 import { topologies } from '../systems/index.ts';
 import { workloads } from '../workloads/index.ts';
-import { toCamelCase, toKebabCase } from './case.ts';
-import { assertionSchema, namedAssertions } from './expectation-words.ts';
-import { targetOf, targetSchema } from './target-words.ts';
+import { assertionSchema, namedAssertions } from './syntax/assertion.ts';
+import { toCamelCase, toKebabCase } from './syntax/case.ts';
+import { targetOf, targetSchema } from './syntax/target.ts';
 
 /** What suites can use and files cannot, with the reason. */
 const suitesAlone: Readonly<Record<string, string>> = {
@@ -78,7 +78,7 @@ test('every measure can have a limit', () => {
 
 /** The suite functions that create the limits which files write as `atMost`. */
 const assertionsOfSuites = readFileSync(
-  join(packageFolder, 'lib', 'measures', 'expectations.ts'),
+  join(packageFolder, 'lib', 'measures', 'assertions.ts'),
   'utf8',
 ).matchAll(/^export const (\w+): Expectation/gm);
 

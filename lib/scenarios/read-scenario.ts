@@ -1,17 +1,17 @@
 import { dirname, resolve } from 'node:path';
-import { readText } from '../core/config-texts.ts';
-import { messageOf, UsageError } from '../core/errors.ts';
-import { relativeTo } from '../core/folder-schema.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { nonBreakingSpaceLines } from '../core/strange-blanks.ts';
-import { documentSchema } from './document.ts';
-import { checkValidParts } from './misfits-beside.ts';
-import { ownProductsHint } from './own-products-hint.ts';
-import { formatPath, type Problem } from './problem.ts';
+import { nonBreakingSpaceLines } from '../config-files/non-breaking-spaces.ts';
+import { readText } from '../config-files/read.ts';
+import { messageOf, UsageError } from '../core/errors/errors.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { relativeTo } from '../core/schema/folder.ts';
+import { checkValidParts } from './problems/check-valid-parts.ts';
+import { schemaProblems } from './problems/from-schema.ts';
+import { invisibleCharacters } from './problems/invisible-characters.ts';
+import { ownProductsHint } from './problems/own-products-hint.ts';
+import { formatPath, type Problem } from './problems/problem.ts';
+import { type ParsedYaml, parseYaml } from './problems/yaml-positions.ts';
 import { scenarioOf } from './scenario-of.ts';
-import { schemaProblems } from './schema-problems.ts';
-import { invisibleCharacters } from './strange-signs.ts';
-import { type ParsedYaml, parseYaml } from './yaml-positions.ts';
+import { documentSchema } from './syntax/document.ts';
 
 const hint =
   'docs/scenarios.md shows a complete file; docs/scenario.schema.json enables completion in editors.';

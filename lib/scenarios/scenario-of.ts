@@ -1,16 +1,13 @@
-import { chaos } from '../core/chaos.ts';
-import { messageOf, UsageError } from '../core/errors.ts';
-import type { Recipe } from '../core/recipe.ts';
-import type { Scenario } from '../core/scenario.ts';
-import type { Injection } from '../core/schedule.ts';
-import type { Topology } from '../core/topology.ts';
-import type { Workload } from '../core/workload.ts';
+import { messageOf, UsageError } from '../core/errors/errors.ts';
+import { chaos } from '../core/model/chaos.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Injection } from '../core/model/schedule.ts';
+import type { Topology } from '../core/model/topology.ts';
+import type { Workload } from '../core/model/workload.ts';
+import type { Recipe } from '../core/schema/recipe.ts';
 import { faults } from '../faults/index.ts';
 import { topologies } from '../systems/index.ts';
 import { workloads } from '../workloads/index.ts';
-import { injectionOfEntry } from './blow-words.ts';
-import type { ScenarioDocument, ScheduleEntry } from './document.ts';
-import { assertionOf } from './expectation-words.ts';
 import {
   assertionProblems,
   duplicateNames,
@@ -19,10 +16,13 @@ import {
   targetProblems,
   unsupportedWorkload,
   workloadProblems,
-} from './misfits.ts';
-import { chosen, type Named } from './named.ts';
-import type { Path, Problem } from './problem.ts';
-import { targetOf } from './target-words.ts';
+} from './problems/cross-checks.ts';
+import type { Path, Problem } from './problems/problem.ts';
+import { assertionOf } from './syntax/assertion.ts';
+import type { ScenarioDocument, ScheduleEntry } from './syntax/document.ts';
+import { chosen, type Named } from './syntax/named.ts';
+import { injectionOfEntry } from './syntax/schedule-entry.ts';
+import { targetOf } from './syntax/target.ts';
 
 export type Report = (...problems: readonly Problem[]) => void;
 

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { packageFolder } from '../core/package-folder.ts';
-import { loadScenarios } from '../harness/scenarios.ts';
-import { publishedScenarioSchema } from './document.ts';
+import { loadScenarios } from '../runner/scenarios/suites.ts';
 import { documentOf } from './document-of.ts';
-import { settingsPage } from './settings-page.ts';
+import { publishedScenarioSchema } from './syntax/document.ts';
+import { settingsPage } from './testing/settings-page.ts';
 import { encodeDocument } from './write-scenario.ts';
 
 test('docs/scenario.schema.json is the schema that scenario files are read with', async () => {

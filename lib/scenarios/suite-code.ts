@@ -1,6 +1,6 @@
 import { relative, sep } from 'node:path';
-import { toCamelCase } from './case.ts';
-import type { Named } from './named.ts';
+import { toCamelCase } from './syntax/case.ts';
+import type { Named } from './syntax/named.ts';
 
 /** Records that a name must be imported, and returns it. */
 export type UseImport = (word: string) => string;

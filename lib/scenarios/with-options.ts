@@ -1,4 +1,4 @@
-import type { Named } from './named.ts';
+import type { Named } from './syntax/named.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 

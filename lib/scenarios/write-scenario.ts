@@ -1,8 +1,8 @@
 import { Document, isCollection } from 'yaml';
 import { z } from 'zod';
-import { relativeTo } from '../core/folder-schema.ts';
-import { documentSchema, type ScenarioDocument, type WrittenDocument } from './document.ts';
-import type { Named } from './named.ts';
+import { relativeTo } from '../core/schema/folder.ts';
+import { documentSchema, type ScenarioDocument, type WrittenDocument } from './syntax/document.ts';
+import type { Named } from './syntax/named.ts';
 
 /**
  * Encodes a document for a file in a folder: durations with units, paths relative to the folder.

@@ -1,15 +1,15 @@
-import type { Assertion } from '../core/history.ts';
-import type { Selection, Target } from '../core/target.ts';
-import { toCamelCase } from './case.ts';
+import type { Assertion } from '../core/history/history.ts';
+import type { Selection, Target } from '../core/model/target.ts';
+import { call, count, durationCode, list, literal, text, type UseImport } from './suite-code.ts';
+import { type AssertionEntry, assertionOf, isDuration, suiteWordFor } from './syntax/assertion.ts';
+import { toCamelCase } from './syntax/case.ts';
 import {
   AFTER_RECOVERY,
   type ScenarioDocument,
   type ScheduleEntry,
   type WrittenDocument,
-} from './document.ts';
-import { type AssertionEntry, assertionOf, isDuration, suiteWordFor } from './expectation-words.ts';
-import { call, count, durationCode, list, literal, text, type UseImport } from './suite-code.ts';
-import { targetOf } from './target-words.ts';
+} from './syntax/document.ts';
+import { targetOf } from './syntax/target.ts';
 
 /** A document as parsed and as written. Comparing the two identifies durations and folders. */
 export interface BothForms {

@@ -1,5 +1,5 @@
-import type { EventOf, Events, History, NonOperationType } from '../core/history.ts';
-import type { Move, SurvivalPromise } from '../core/promise.ts';
+import type { EventOf, Events, History, NonOperationType } from '../core/history/history.ts';
+import type { Move, SurvivalPromise } from '../core/product/survival-promise.ts';
 import { describeMove } from './describe-move.ts';
 import { mayOverlap } from './may-overlap.ts';
 

@@ -1,5 +1,5 @@
-import type { Move } from '../core/promise.ts';
-import { describeTarget } from '../core/target.ts';
+import { describeTarget } from '../core/model/target.ts';
+import type { Move } from '../core/product/survival-promise.ts';
 
 /** `kill at one machine`, `kill at haproxy of one machine`, `power-cycle at all machines`. */
 export const describeMove = ({ kind, aim }: Pick<Move, 'kind' | 'aim'>): string =>

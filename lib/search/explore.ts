@@ -1,9 +1,9 @@
-import type { Clock } from '../core/clock.ts';
-import { failedToBegin, messageOf } from '../core/errors.ts';
-import type { SurvivalPromise } from '../core/promise.ts';
-import type { Report } from '../core/report.ts';
-import type { Scenario } from '../core/scenario.ts';
-import type { VerdictKind } from '../core/verdict.ts';
+import type { Clock } from '../core/async/clock.ts';
+import { failedToBegin, messageOf } from '../core/errors/errors.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { SurvivalPromise } from '../core/product/survival-promise.ts';
+import type { Report } from '../core/verdict/report.ts';
+import type { VerdictKind } from '../core/verdict/verdict.ts';
 import { type Coverage, coverageOf, type Tried, triedIn } from './coverage.ts';
 import { type GeneratedSchedule, type Limit, schedulesFrom } from './generate.ts';
 import { scenarioOfSchedule } from './scenario-of-schedule.ts';

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { SurvivalPromise } from '../core/promise.ts';
-import type { Injection } from '../core/schedule.ts';
+import type { Injection } from '../core/model/schedule.ts';
+import type { SurvivalPromise } from '../core/product/survival-promise.ts';
 import { faults } from '../faults/index.ts';
-import { healthySettings, ToyCluster } from '../memory/toy-cluster.ts';
-import { toyTopology } from '../memory/toy-system.ts';
-import { virtualClock } from '../memory/virtual-clock.ts';
-import { checkSchedule } from '../run/check-schedule.ts';
+import { checkSchedule } from '../phases/chaos/check-schedule.ts';
 import { documentOf } from '../scenarios/document-of.ts';
-import { galera } from '../systems/galera/index.ts';
+import { healthySettings, ToyCluster } from '../simulation/toy-cluster.ts';
+import { toyTopology } from '../simulation/toy-system.ts';
+import { virtualClock } from '../simulation/virtual-clock.ts';
+import { galera } from '../systems/galera/topology.ts';
 import { type GeneratedSchedule, type Limit, schedulesFrom } from './generate.ts';
 import { promiseFor, promiseNamed, searchable } from './promises.ts';
 import { scenarioOfSchedule } from './scenario-of-schedule.ts';
-import { toyPromise } from './toy-promise.ts';
+import { toyPromise } from './testing/toy-promise.ts';
 import { withUnpromisedMoves } from './unpromised-moves.ts';
 
 const toys = (count: number): SurvivalPromise => {

@@ -1,8 +1,8 @@
-import type { Aim, Move, SurvivalPromise } from '../core/promise.ts';
-import { type Random, seededRandom, shuffled } from '../core/random.ts';
-import { defaultTiming } from '../core/scenario.ts';
-import { afterRecovery, at, type Injection } from '../core/schedule.ts';
-import { named, service, type Target } from '../core/target.ts';
+import { type Random, seededRandom, shuffled } from '../core/async/random.ts';
+import { defaultTiming } from '../core/model/scenario.ts';
+import { afterRecovery, at, type Injection } from '../core/model/schedule.ts';
+import { named, service, type Target } from '../core/model/target.ts';
+import type { Aim, Move, SurvivalPromise } from '../core/product/survival-promise.ts';
 import { mayOverlap } from './may-overlap.ts';
 
 /** A scheduled fault and the move that it was generated from. */

@@ -1,4 +1,4 @@
-import type { Move } from '../core/promise.ts';
+import type { Move } from '../core/product/survival-promise.ts';
 
 /** Faults that end or freeze processes while the machine keeps running. */
 const PROCESS_FAULTS: readonly string[] = ['kill', 'stop', 'pause'];

@@ -1,6 +1,6 @@
-import type { Scenario } from '../core/scenario.ts';
-import { named } from '../core/target.ts';
-import { planFaults } from '../run/plan-blows.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { named } from '../core/model/target.ts';
+import { planFaults } from '../phases/chaos/plan-faults.ts';
 
 /**
  * The scenario with its seed's choices made explicit: the times, and the machines that are not

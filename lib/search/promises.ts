@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { UsageError } from '../core/errors.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Topology } from '../core/model/topology.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import type { ProductPromise, SurvivalPromise } from '../core/promise.ts';
-import type { Scenario } from '../core/scenario.ts';
-import type { Topology } from '../core/topology.ts';
+import type { ProductPromise, SurvivalPromise } from '../core/product/survival-promise.ts';
 import { products } from '../systems/index.ts';
 
 const promised = (): readonly (readonly [word: string, ProductPromise])[] =>

@@ -1,4 +1,4 @@
-import { UsageError } from '../core/errors.ts';
+import { UsageError } from '../core/errors/errors.ts';
 
 /** A schedule counts as failing if it fails in `needed` of at most `runs` runs. */
 export interface Repeats {

@@ -1,8 +1,8 @@
-import { chaos } from '../core/chaos.ts';
-import { seconds } from '../core/duration.ts';
-import type { SurvivalPromise } from '../core/promise.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { rto } from '../measures/expectations.ts';
+import { chaos } from '../core/model/chaos.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { SurvivalPromise } from '../core/product/survival-promise.ts';
+import { seconds } from '../core/text/duration.ts';
+import { rto } from '../measures/assertions.ts';
 import { describeMove } from './describe-move.ts';
 import type { GeneratedSchedule } from './generate.ts';
 

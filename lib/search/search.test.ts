@@ -1,26 +1,26 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { HarnessError } from '../core/errors.ts';
-import { ofFault } from '../core/expectation-of.ts';
-import { reportOf } from '../core/report.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { at } from '../core/schedule.ts';
-import { one } from '../core/target.ts';
-import { faultsOf, withSchedule } from '../core/with-schedule.ts';
-import { kill } from '../faults/kill.ts';
-import { rto } from '../measures/expectations.ts';
+import { HarnessError } from '../core/errors/errors.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { at } from '../core/model/schedule.ts';
+import { one } from '../core/model/target.ts';
+import { faultsOf, withSchedule } from '../core/model/with-schedule.ts';
+import { reportOf } from '../core/verdict/report.ts';
+import { ofFault } from '../core/verdict/scoped-assertions.ts';
+import { kill } from '../faults/process/kill.ts';
+import { rto } from '../measures/assertions.ts';
 import { measures } from '../measures/index.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
-import { healthySettings, ToyCluster, type ToySettings } from '../memory/toy-cluster.ts';
-import { toyTopology } from '../memory/toy-system.ts';
-import { virtualClock } from '../memory/virtual-clock.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
+import { healthySettings, ToyCluster, type ToySettings } from '../simulation/toy-cluster.ts';
+import { toyTopology } from '../simulation/toy-system.ts';
+import { virtualClock } from '../simulation/virtual-clock.ts';
 import { type ExploreOptions, explore } from './explore.ts';
 import { schedulesFrom } from './generate.ts';
 import { pinned } from './pinned.ts';
 import { parseRepeats } from './repeats.ts';
 import { scenarioOfSchedule } from './scenario-of-schedule.ts';
 import { shrink } from './shrink.ts';
-import { toyPromise } from './toy-promise.ts';
+import { toyPromise } from './testing/toy-promise.ts';
 
 const topology = toyTopology(
   new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), healthySettings),

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { UsageError } from '../core/errors.ts';
-import { ddmin } from './fewer-blows.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import { ddmin } from './ddmin.ts';
 import { parseRepeats, repeated } from './repeats.ts';
-import { shortest } from './shortest.ts';
+import { shortest } from './shortest-duration.ts';
 
 const items = fc
   .integer({ min: 1, max: 9 })

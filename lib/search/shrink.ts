@@ -1,10 +1,10 @@
-import type { Report } from '../core/report.ts';
-import type { Scenario } from '../core/scenario.ts';
-import { faultsOf, type KeptFault, withSchedule } from '../core/with-schedule.ts';
-import { ddmin } from './fewer-blows.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { faultsOf, type KeptFault, withSchedule } from '../core/model/with-schedule.ts';
+import type { Report } from '../core/verdict/report.ts';
+import { ddmin } from './ddmin.ts';
 import { pinned } from './pinned.ts';
 import { type RepeatResult, type Repeats, repeated } from './repeats.ts';
-import { shortest } from './shortest.ts';
+import { shortest } from './shortest-duration.ts';
 import { reproduces, type Violation, violationIn } from './violation.ts';
 
 /** One candidate and the result of its runs. */

@@ -1,5 +1,5 @@
-import type { SurvivalPromise } from '../core/promise.ts';
-import { all, majority } from '../core/target.ts';
+import { all, majority } from '../core/model/target.ts';
+import type { SurvivalPromise } from '../core/product/survival-promise.ts';
 import {
   between,
   cuttingPower,

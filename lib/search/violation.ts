@@ -1,4 +1,4 @@
-import type { Report } from '../core/report.ts';
+import type { Report } from '../core/verdict/report.ts';
 
 /** The failed assertions of a run. */
 export interface Violation {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../core/random.ts';
+import { seededRandom } from '../core/async/random.ts';
 import { quantileOf } from './quantile.ts';
 import type { Trial } from './sample.ts';
 

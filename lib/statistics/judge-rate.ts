@@ -1,6 +1,6 @@
-import type { Rate } from '../core/history.ts';
+import type { Rate } from '../core/history/history.ts';
 import { binomialCdf } from './binomial.ts';
-import { clopperPearson } from './bound.ts';
+import { clopperPearson } from './clopper-pearson.ts';
 import { percentAtLeast, percentAtMost } from './percent.ts';
 
 export interface Tally {

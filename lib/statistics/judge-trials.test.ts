@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Assertion } from '../core/history.ts';
-import { judge } from '../core/verdict.ts';
-import { lostWrites, nothingLost } from '../measures/expectations.ts';
-import { literalHistory } from '../measures/literal-history.ts';
-import { lostWrites as measure } from '../measures/lost-writes.ts';
-import { assertionEntryOf, assertionOf } from '../scenarios/expectation-words.ts';
+import type { Assertion } from '../core/history/history.ts';
+import { judge } from '../core/verdict/verdict.ts';
+import { lostWrites, nothingLost } from '../measures/assertions.ts';
+import { lostWrites as measure } from '../measures/durability/lost-writes.ts';
+import { literalHistory } from '../measures/testing/literal-history.ts';
+import { assertionEntryOf, assertionOf } from '../scenarios/syntax/assertion.ts';
 import { judgeRate } from './judge-rate.ts';
 import { judgeTrials } from './judge-trials.ts';
 

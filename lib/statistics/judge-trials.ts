@@ -1,7 +1,7 @@
-import { formatSubject } from '../core/format-subject.ts';
-import type { Assertion, Rate } from '../core/history.ts';
-import type { Report } from '../core/report.ts';
-import { type Verdict, type VerdictKind, worst } from '../core/verdict.ts';
+import type { Assertion, Rate } from '../core/history/history.ts';
+import { formatSubject } from '../core/verdict/format-subject.ts';
+import type { Report } from '../core/verdict/report.ts';
+import { type Verdict, type VerdictKind, worst } from '../core/verdict/verdict.ts';
 import { judgeRate, type RateVerdict } from './judge-rate.ts';
 
 /** The combined verdict of several runs. */

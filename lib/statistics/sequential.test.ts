@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Random, seededRandom } from '../core/random.ts';
+import { type Random, seededRandom } from '../core/async/random.ts';
 import { capitalAfter, separationProbability } from './sequential.ts';
 
 test('clear wins multiply the capital, and a tie leaves it unchanged', () => {

@@ -1,4 +1,4 @@
-import { logChoose } from './two-rates.ts';
+import { logChoose } from './fisher.ts';
 
 /** Two values that are compared. The test asks whether `high` tends to be the larger one. */
 export interface Pair {

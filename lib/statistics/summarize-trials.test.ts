@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { literalTrials } from './literal-trials.ts';
 import { quantileOf } from './quantile.ts';
 import { orderStatistic, sampleOf, type Trial } from './sample.ts';
 import { summarizeTrials, type TrialSummary } from './summarize-trials.ts';
+import { literalTrials } from './testing/literal-trials.ts';
 
 const infinity = Number.POSITIVE_INFINITY;
 

@@ -1,8 +1,8 @@
-import { seededRandom, shuffled } from '../core/random.ts';
+import { seededRandom, shuffled } from '../core/async/random.ts';
 import { holm } from '../statistics/holm.ts';
-import { serialDependenceP } from '../statistics/neighbours-alike.ts';
+import { serialDependenceP } from '../statistics/serial-dependence.ts';
 import type { TrialFinding } from '../statistics/trial-findings.ts';
-import type { SweptRun } from './swept-run.ts';
+import type { SweptRun } from './run-result.ts';
 
 /** One run's value, at the offset within the period at which its fault was injected. */
 export interface Point {

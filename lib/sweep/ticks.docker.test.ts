@@ -2,10 +2,10 @@ import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runScenario } from '../harness/run-scenario.ts';
-import { chooseScenarios, loadScenarios } from '../harness/scenarios.ts';
-import { planSweep } from './plan-sweep.ts';
-import { sweptRun } from './swept-run.ts';
+import { runScenario } from '../runner/run-scenario.ts';
+import { chooseScenarios, loadScenarios } from '../runner/scenarios/suites.ts';
+import { planSweep } from './plan.ts';
+import { sweptRun } from './run-result.ts';
 
 /** A run in the middle of the period. */
 async function halfway(name: string) {

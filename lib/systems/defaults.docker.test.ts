@@ -4,10 +4,10 @@ import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { beforeAll, expect, test } from 'vitest';
+import { silent } from '../core/async/progress.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import { silent } from '../core/progress.ts';
-import { helperRun } from '../engine/labels.ts';
-import { type Ready, setUp } from '../engine/set-up.ts';
+import { helperRun } from '../engine/docker/labels.ts';
+import { type Ready, setUp } from '../engine/setup/set-up.ts';
 import { productNamed } from './index.ts';
 
 /**

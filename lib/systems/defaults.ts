@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { configTexts } from '../core/config-texts.ts';
-import type { ConfigTexts } from '../core/found-setting.ts';
+import { configTexts } from '../config-files/read.ts';
+import type { ConfigTexts } from '../core/product/parsed-setting.ts';
 
 /**
  * A product's default settings, as configuration files in its own format. They were read from the

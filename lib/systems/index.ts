@@ -1,12 +1,12 @@
-import { UsageError } from '../core/errors.ts';
-import type { CpuNeeds, Product } from '../core/product.ts';
-import type { Recipe } from '../core/recipe.ts';
-import type { Topology } from '../core/topology.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Topology } from '../core/model/topology.ts';
+import type { CpuNeeds, Product } from '../core/product/product.ts';
+import type { Recipe } from '../core/schema/recipe.ts';
 import { cephProduct } from './ceph/product.ts';
 import { controlPlaneProduct } from './control-plane/product.ts';
 import { edgeProduct } from './edge/product.ts';
-import { galera } from './galera/index.ts';
 import { galeraProduct } from './galera/product.ts';
+import { galera } from './galera/topology.ts';
 import { keystoneProduct } from './keystone/product.ts';
 import { ledgerProduct } from './ledger/product.ts';
 import { memcachedProduct } from './memcached/product.ts';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { type BlackstartMatchers, matchers } from './matchers.ts';
 
-export { judgeFile } from '../harness/judge-file.ts';
+export { judgeFile } from '../runner/reports/judge-file.ts';
 export type { BlackstartMatchers, RecoveryOptions } from './matchers.ts';
 
 expect.extend(matchers);

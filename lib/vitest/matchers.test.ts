@@ -3,17 +3,17 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { seconds } from '../core/duration.ts';
-import { historyOf } from '../core/event-log.ts';
-import type { EventOf, History } from '../core/history.ts';
-import { type Report, reportOf } from '../core/report.ts';
-import { at } from '../core/schedule.ts';
-import { role } from '../core/target.ts';
-import { kill } from '../faults/kill.ts';
+import { historyOf } from '../core/history/event-log.ts';
+import type { EventOf, History } from '../core/history/history.ts';
+import { at } from '../core/model/schedule.ts';
+import { role } from '../core/model/target.ts';
+import { seconds } from '../core/text/duration.ts';
+import { type Report, reportOf } from '../core/verdict/report.ts';
 import { none } from '../faults/none.ts';
+import { kill } from '../faults/process/kill.ts';
 import { measures } from '../measures/index.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
-import type { ToySettings } from '../memory/toy-cluster.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
+import type { ToySettings } from '../simulation/toy-cluster.ts';
 import { judgeFile } from './index.ts';
 
 async function toyReport(

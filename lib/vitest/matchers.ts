@@ -1,21 +1,21 @@
 import type { MatcherState } from 'vitest';
-import { formatMs } from '../core/duration.ts';
-import { UsageError } from '../core/errors.ts';
-import type { Assertion } from '../core/history.ts';
-import type { Subject } from '../core/measure.ts';
-import type { Report } from '../core/report.ts';
-import type { Verdict } from '../core/verdict.ts';
-import { judge } from '../core/verdict.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Assertion } from '../core/history/history.ts';
+import { formatMs } from '../core/text/duration.ts';
+import type { Subject } from '../core/verdict/measure.ts';
+import type { Report } from '../core/verdict/report.ts';
+import type { Verdict } from '../core/verdict/verdict.ts';
+import { judge } from '../core/verdict/verdict.ts';
 import {
   availability,
   noPhantoms,
   nothingLost,
   rto,
   twoPrimaries,
-} from '../measures/expectations.ts';
-import { explain, isConclusive } from './explain.ts';
-import { type Judged, judgedFrom } from './judged.ts';
-import { type RecoveryOptions, subjectFilter } from './recovery.ts';
+} from '../measures/assertions.ts';
+import { explain, isConclusive } from './failure-message.ts';
+import { type Judged, judgedFrom } from './matcher-input.ts';
+import { type RecoveryOptions, subjectFilter } from './select-recovery.ts';
 
 export type { RecoveryOptions };
 

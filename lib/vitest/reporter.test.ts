@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { reportOf } from '../core/report.ts';
-import { announceRun, RUN_LIST } from '../harness/announce-run.ts';
-import { writeReports } from '../harness/write-reports.ts';
+import { reportOf } from '../core/verdict/report.ts';
 import { measures } from '../measures/index.ts';
-import { runInMemory } from '../memory/run-in-memory.ts';
+import { announceRun, RUN_LIST } from '../runner/reports/announce.ts';
+import { writeReports } from '../runner/reports/write.ts';
+import { runInMemory } from '../simulation/run-in-memory.ts';
 import { BlackstartReporter } from './reporter.ts';
 
 let home = '';

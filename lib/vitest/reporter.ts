@@ -2,9 +2,9 @@ import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Reporter } from 'vitest/node';
-import { RUN_LIST } from '../harness/announce-run.ts';
-import { matrixReport } from '../reporters/matrix.ts';
+import { matrixReport } from '../reporters/console/matrix.ts';
 import { type Results, resultsSchema } from '../reporters/results-schema.ts';
+import { RUN_LIST } from '../runner/reports/announce.ts';
 
 /**
  * A vitest reporter that prints the matrix of all runs at the end: `reporters: ['default', new

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { duration } from '../core/duration-schema.ts';
-import { seededRandom } from '../core/random.ts';
-import { recipe } from '../core/recipe.ts';
-import type { Workload } from '../core/workload.ts';
+import { seededRandom } from '../core/async/random.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { duration } from '../core/schema/duration.ts';
+import { recipe } from '../core/schema/recipe.ts';
 import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({

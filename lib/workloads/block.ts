@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { UsageError } from '../core/errors.ts';
-import { recipe } from '../core/recipe.ts';
-import type { Operation } from '../core/system.ts';
-import type { Workload } from '../core/workload.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Operation } from '../core/model/system.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { recipe } from '../core/schema/recipe.ts';
 import { load, loadOptions } from './load.ts';
 import { objects } from './objects.ts';
 

@@ -1,6 +1,6 @@
-import { duration } from '../core/duration-schema.ts';
-import { recipe } from '../core/recipe.ts';
-import type { Workload } from '../core/workload.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { duration } from '../core/schema/duration.ts';
+import { recipe } from '../core/schema/recipe.ts';
 import { KEYSTONE_TIMEOUT_MS, load, loadOptions } from './load.ts';
 
 /** Gets a token, and uses one that it got earlier, as a long upload or a migration does. */

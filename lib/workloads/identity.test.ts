@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { requestsSchema } from '../measures/accounts/requests.ts';
-import { setSchema } from '../measures/accounts/set.ts';
+import { requestsSchema } from '../measures/data-models/requests.ts';
+import { setSchema } from '../measures/data-models/set.ts';
 import { logins } from './logins.ts';
 import { projects } from './projects.ts';
 import { tokens } from './tokens.ts';

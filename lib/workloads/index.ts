@@ -1,5 +1,5 @@
-import type { Recipe } from '../core/recipe.ts';
-import type { Workload } from '../core/workload.ts';
+import type { Workload } from '../core/model/workload.ts';
+import type { Recipe } from '../core/schema/recipe.ts';
 import { bank } from './bank.ts';
 import { block } from './block.ts';
 import { cache } from './cache.ts';

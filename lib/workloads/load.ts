@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { duration } from '../core/duration-schema.ts';
-import type { Workload } from '../core/workload.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { duration } from '../core/schema/duration.ts';
 
 /** The options that every workload accepts. */
 export const loadOptions = z.strictObject({

@@ -1,5 +1,5 @@
-import { recipe } from '../core/recipe.ts';
-import type { Workload } from '../core/workload.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { recipe } from '../core/schema/recipe.ts';
 import { KEYSTONE_TIMEOUT_MS, loadOptions } from './load.ts';
 import { requests } from './requests.ts';
 

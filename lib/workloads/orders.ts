@@ -1,5 +1,5 @@
-import { recipe } from '../core/recipe.ts';
-import type { Workload } from '../core/workload.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { recipe } from '../core/schema/recipe.ts';
 import { type LoadOptions, load, loadOptions } from './load.ts';
 
 /** Starts servers. An operation is good when its server is ACTIVE. */

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { ATTACHED_SYSTEM } from '../core/attached-project.ts';
-import { UsageError } from '../core/errors.ts';
-import { recipe } from '../core/recipe.ts';
-import type { Workload } from '../core/workload.ts';
+import { ATTACHED_SYSTEM } from '../core/cluster/attached-project.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { recipe } from '../core/schema/recipe.ts';
 import { cautiousRate, load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({

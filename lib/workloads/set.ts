@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { recipe } from '../core/recipe.ts';
-import type { Workload } from '../core/workload.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { recipe } from '../core/schema/recipe.ts';
 import { load, loadOptions } from './load.ts';
 
 export const setOptions = loadOptions.extend({

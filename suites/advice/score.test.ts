@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { advise } from '../../lib/advice/advise.ts';
-import { fullScenario } from '../../lib/replay/todays-set-up.ts';
+import { fullScenario } from '../../lib/replay/current-set-up.ts';
 import { measured } from './measured.ts';
 import { slowMutations } from './slow-mutations.ts';
 

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Scenario } from '../../lib/core/scenario.ts';
-import { filesOf, readMutations } from '../../lib/gate/mutations/read-mutations.ts';
-import { chooseScenarios, loadScenarios } from '../../lib/harness/scenarios.ts';
-import type { RunArguments } from '../../lib/replay/parse-replay.ts';
+import type { Scenario } from '../../lib/core/model/scenario.ts';
+import { filesOf, readMutations } from '../../lib/gate/mutations/read.ts';
+import type { RunArguments } from '../../lib/replay/parse-command.ts';
+import { chooseScenarios, loadScenarios } from '../../lib/runner/scenarios/suites.ts';
 import { withTopologyOptions } from '../../lib/scenarios/changed-scenario.ts';
 
 /** A harmful mutation that slows recovery, with its options for `blackstart run`. */

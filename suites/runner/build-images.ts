@@ -1,7 +1,7 @@
 import type { TestProject } from 'vitest/node';
-import { showActivity } from '../../lib/cli/activity.ts';
-import { setUpFor } from '../../lib/harness/set-up-for.ts';
-import { readExpectedResults } from '../support/claims.ts';
+import { showActivity } from '../../lib/cli/terminal/activity.ts';
+import { setUpFor } from '../../lib/runner/preflight/set-up-docker.ts';
+import { readExpectedResults } from '../support/scenario-test.ts';
 
 /**
  * Vitest's `globalSetup` for suites: builds the images of the selected test files before any test starts.

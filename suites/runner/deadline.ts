@@ -1,4 +1,4 @@
-import { UsageError } from '../../lib/core/errors.ts';
+import { UsageError } from '../../lib/core/errors/errors.ts';
 
 /** The time at which a test run is stopped. */
 export interface Deadline {

@@ -1,14 +1,14 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { UsageError } from '../../lib/core/errors.ts';
-import { connectDocker, ping } from '../../lib/engine/docker.ts';
-import { resolveEndpoint } from '../../lib/engine/endpoint.ts';
-import { removeAbandonedRuns } from '../../lib/engine/sweep.ts';
-import { type Outcome, summarize } from './closing.ts';
+import { UsageError } from '../../lib/core/errors/errors.ts';
+import { removeAbandonedRuns } from '../../lib/engine/cleanup/leftovers.ts';
+import { connectDocker, ping } from '../../lib/engine/docker/client.ts';
+import { resolveEndpoint } from '../../lib/engine/docker/endpoint.ts';
 import { type Deadline, deadlineFrom, timeoutOf } from './deadline.ts';
 import { selectionFrom, USAGE } from './selection.ts';
 import { type Step, stepsFor } from './steps.ts';
+import { type Outcome, summarize } from './summary.ts';
 import { RESULTS_FILE, type TestResult } from './test-result.ts';
 
 const folder = join('reports', '.tests');

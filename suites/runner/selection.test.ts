@@ -20,28 +20,30 @@ test('no argument selects the quick tests; --all or a shard selects all', () => 
 test('the name of a system selects its unit tests, Docker tests and suites', () => {
   expect(filesOf('galera')).toEqual(
     expect.arrayContaining([
-      'lib/systems/galera/prediction.test.ts',
+      'lib/systems/galera/predict.test.ts',
       'lib/systems/galera/form.docker.test.ts',
-      'suites/galera.test.ts',
-      'suites/night-galera.test.ts',
+      'suites/galera/basic.test.ts',
+      'suites/galera/nightly.test.ts',
       'suites/smoke/galera.test.ts',
     ]),
   );
 });
 
 test('edge does not select the ledger', () => {
-  expect(filesOf('edge')).toContain('suites/edge.test.ts');
+  expect(filesOf('edge')).toContain('suites/edge/basic.test.ts');
   expect(filesOf('edge').filter((file) => file.includes('ledger'))).toEqual([]);
 });
 
 test('a file that two filters match is selected once', () => {
-  expect(filesOf('./suites/etcd.test.ts', 'suites/etcd')).toEqual(['suites/etcd.test.ts']);
+  expect(filesOf('./suites/examples/etcd.test.ts', 'suites/examples')).toEqual([
+    'suites/examples/etcd.test.ts',
+  ]);
 });
 
 test.for([
-  ['test:night', /^suites\/night-/, 8],
+  ['test:night', /^suites\/\w+\/nightly\./, 8],
   ['test:openstack', /^suites\/openstack/, 3],
-  ['test:pacemaker-tour', /^suites\/pacemaker-(models|pairs|services)\./, 3],
+  ['test:pacemaker-tour', /^suites\/pacemaker\/(models|pairs|services)\./, 3],
   ['test:pages', /\.page\.test\.ts$/, 1],
 ] as const)('npm run %s selects its own files only', ([script, pattern, atLeast]) => {
   const { scripts } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));

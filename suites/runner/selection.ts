@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { messageOf, UsageError } from '../../lib/core/errors.ts';
+import { messageOf, UsageError } from '../../lib/core/errors/errors.ts';
 import { packageFolder } from '../../lib/core/package-folder.ts';
 
 export const USAGE = `npm test                        lint, types, unit tests and the smoke suite
@@ -66,6 +66,6 @@ function filesMatching(filter: string): readonly string[] {
     .toSorted();
   if (files.length > 0) return files;
   throw new UsageError(`no test file has '${filter}' in its path`, {
-    hint: 'Name a system (galera), a folder (lib/gate) or a file (suites/redis.test.ts).',
+    hint: 'Name a system (galera), a folder (lib/gate) or a file (suites/redis/basic.test.ts).',
   });
 }

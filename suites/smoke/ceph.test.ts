@@ -1,4 +1,4 @@
-import { passes, test } from '../support/claims.ts';
+import { passes, test } from '../support/scenario-test.ts';
 import { smokeCeph } from './scenarios.ts';
 
 test(

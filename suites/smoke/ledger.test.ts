@@ -1,4 +1,4 @@
-import { fails, test } from '../support/claims.ts';
+import { fails, test } from '../support/scenario-test.ts';
 import { ledgerPowerCut } from './scenarios.ts';
 
 test(

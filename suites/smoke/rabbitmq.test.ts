@@ -1,5 +1,5 @@
-import { passes, test } from '../support/claims.ts';
 import { aNodeStayedDown } from '../support/rabbitmq-defects.ts';
+import { passes, test } from '../support/scenario-test.ts';
 import { smokeRabbitmq } from './scenarios.ts';
 
 test(

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { fails, firstValue, passes, test } from '../support/claims.ts';
 import { lostAnElection } from '../support/redis-elections.ts';
+import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import { smokeRedis, smokeRedisCutOff } from './scenarios.ts';
 
 test(

@@ -189,4 +189,4 @@ export const smokeRedisCutOff = chaos('smoke-redis-cut-off', {
 });
 
 /** Expected to fail: a server that never flushes loses power. */
-export { ledgerPowerCut } from '../ledger.ts';
+export { ledgerPowerCut } from '../ledger/basic.ts';

@@ -1,5 +1,5 @@
-import type { Cell, Control } from '../controls.ts';
-import type { ExpectedResult } from './claims.ts';
+import type { Cell, Control } from './controls.ts';
+import type { ExpectedResult } from './scenario-test.ts';
 
 /** Renders the control matrix as Markdown. The map has the expected results by scenario name. */
 export function controlsPage(
@@ -26,7 +26,7 @@ These failures, and their absence, are known from sources other than this harnes
 \`npm test -- --all\` runs them all, and \`npm test -- suites/<name>\` runs the suite in brackets.
 
 *n of m failed* counts the judged runs on the development machine up to 2026-11-22, across all versions. Cells without it had no such runs. No failure in m runs proves little: with 95 % confidence, the failure rate is below 3 / m.
-This page is generated from [suites/controls.ts](../suites/controls.ts). A test checks that every cell matches its suite.
+This page is generated from [suites/support/controls.ts](../suites/support/controls.ts). A test checks that every cell matches its suite.
 `;
 
 function formatCell(cell: Cell, expectedResults: ReadonlyMap<string, ExpectedResult>): string {

@@ -7,7 +7,7 @@ import {
   inconclusiveLines,
   keptAdvice,
   rejectedAdvice,
-} from './words.ts';
+} from './format.ts';
 
 /** The number of outages that are shown for each change. The HTML report shows all. */
 const SAVINGS = 3;

@@ -11,7 +11,7 @@ import {
   inconclusiveLines,
   keptAdvice,
   rejectedAdvice,
-} from './words.ts';
+} from './format.ts';
 
 /**
  * The advice as an HTML page in the run's folder: the predicted savings, and what the gate

@@ -1,4 +1,4 @@
-import { type AdviceReport, adviceSummary } from './words.ts';
+import { type AdviceReport, adviceSummary } from './format.ts';
 
 /** The advice as JSON. File contents are left out, because they may contain secrets. */
 export const adviceJson = (report: AdviceReport): object => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkListAppend, type ListAppendOptions } from './check.ts';
-import { append, read, transaction } from './literal-transactions.ts';
+import { append, read, transaction } from './testing/literal-transactions.ts';
 import type { Transaction } from './transaction.ts';
 
 const found = (

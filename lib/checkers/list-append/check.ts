@@ -1,5 +1,4 @@
-import type { IsolationLevel } from '../../core/isolation-level.ts';
-import { findAbortedReads } from './aborted-reads.ts';
+import type { IsolationLevel } from '../../core/verdict/isolation-level.ts';
 import {
   type Anomaly,
   type AnomalyType,
@@ -7,23 +6,28 @@ import {
   type Order,
   type Report,
 } from './anomaly.ts';
-import { componentsOf, membersOf } from './components.ts';
 import { addDependencies, addTail, markSeen, type Tail } from './dependencies.ts';
-import { type Edges, noEdges } from './edges.ts';
-import { type FoundCycle, findCycles } from './find-cycles.ts';
-import { graphOf } from './graph.ts';
-import { findIntermediateReads } from './intermediate-reads.ts';
-import { findContradictions } from './internal.ts';
+import { findAbortedReads } from './detectors/aborted-reads.ts';
+import { findIntermediateReads } from './detectors/intermediate-reads.ts';
+import { findContradictions } from './detectors/internal.ts';
+import {
+  findDuplicateElements,
+  findGarbageReads,
+  findIncompatibleOrders,
+} from './detectors/invalid-reads.ts';
+import { findDirtyUpdates, findLostUpdates } from './detectors/updates.ts';
+import { explainHop } from './explain-step.ts';
+import { componentsOf, membersOf } from './graph/components.ts';
+import { type Edges, noEdges } from './graph/edges.ts';
+import { type FoundCycle, findCycles } from './graph/find-cycles.ts';
+import { graphOf } from './graph/graph.ts';
+import { subgraphCutter } from './graph/subgraph.ts';
+import type { Budget } from './graph/walks.ts';
 import { ordersOf, violates } from './isolation.ts';
-import { findDuplicateElements, findGarbageReads, findIncompatibleOrders } from './odd-reads.ts';
 import { idOf, indexOperations, nameOf, type Operations } from './operations.ts';
 import { addOrder } from './precedence.ts';
-import { explainHop } from './steps.ts';
-import { subgraphCutter } from './subgraph.ts';
 import type { Transaction } from './transaction.ts';
-import { findDirtyUpdates, findLostUpdates } from './updates.ts';
 import { inferVersions } from './versions.ts';
-import type { Budget } from './walks.ts';
 
 export interface ListAppendOptions {
   /** The expected isolation level. It determines which anomalies are violations. */

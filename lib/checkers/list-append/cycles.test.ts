@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CycleName } from './anomaly.ts';
 import { checkListAppend } from './check.ts';
-import { append, read, transaction } from './literal-transactions.ts';
+import { append, read, transaction } from './testing/literal-transactions.ts';
 import type { MicroOp, Transaction } from './transaction.ts';
 
 type Kind = 'ww' | 'wr' | 'rw' | 'process' | 'realtime';

@@ -1,5 +1,5 @@
 import { authorsOf, unseenAppends } from './authors.ts';
-import { addEdge, addRelay, type Edges, RELAY, RW, WR, WW } from './edges.ts';
+import { addEdge, addRelay, type Edges, RELAY, RW, WR, WW } from './graph/edges.ts';
 import type { Operations } from './operations.ts';
 import { NOWHERE, type Versions } from './versions.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkListAppend } from './check.ts';
 import { drawCycle } from './draw-cycle.ts';
-import { append, read, transaction } from './literal-transactions.ts';
+import { append, read, transaction } from './testing/literal-transactions.ts';
 
 const history = [
   transaction(1, [append(1, 5), append(2, 6)]),

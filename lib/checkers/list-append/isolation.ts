@@ -1,4 +1,4 @@
-import type { IsolationLevel } from '../../core/isolation-level.ts';
+import type { IsolationLevel } from '../../core/verdict/isolation-level.ts';
 import { type AnomalyType, cycleTypes, type Order } from './anomaly.ts';
 
 /** PL-1. Adya's model does not allow versions that were never written or that appear twice. */

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { IsolationLevel } from '../../core/isolation-level.ts';
+import type { IsolationLevel } from '../../core/verdict/isolation-level.ts';
 import type { AnomalyType } from './anomaly.ts';
 import { checkListAppend } from './check.ts';
-import { append, read } from './literal-transactions.ts';
-import { type Isolation, type Program, runModel } from './model-store.ts';
+import { append, read } from './testing/literal-transactions.ts';
+import { type Isolation, type Program, runModel } from './testing/model-store.ts';
 import type { MicroOp, Transaction } from './transaction.ts';
 
 const program: fc.Arbitrary<Program> = fc.record({

@@ -1,4 +1,4 @@
-import { scratch } from './scratch.ts';
+import { scratch } from './graph/scratch.ts';
 import type { MicroOp, Transaction } from './transaction.ts';
 
 /**

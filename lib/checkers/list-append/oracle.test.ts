@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Anomaly, CycleName, Step } from './anomaly.ts';
 import { checkListAppend } from './check.ts';
 import { violates } from './isolation.ts';
-import { append, read, transaction } from './literal-transactions.ts';
+import { append, read, transaction } from './testing/literal-transactions.ts';
 import type { MicroOp, Transaction } from './transaction.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Order } from './anomaly.ts';
-import { addEdge, addRelay, type Edges, PROCESS, REALTIME, RELAY } from './edges.ts';
-import { scratch } from './scratch.ts';
+import { addEdge, addRelay, type Edges, PROCESS, REALTIME, RELAY } from './graph/edges.ts';
+import { scratch } from './graph/scratch.ts';
 import type { Transaction } from './transaction.ts';
 
 /**

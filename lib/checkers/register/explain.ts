@@ -1,4 +1,4 @@
-import { formatMs } from '../../core/duration.ts';
+import { formatMs } from '../../core/text/duration.ts';
 import type { RegisterOperation, RegisterValue } from './operation.ts';
 
 interface Facts {

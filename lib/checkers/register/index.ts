@@ -4,7 +4,7 @@ export {
   type RegisterOptions,
   type RegisterResult,
   type UndecidedKey,
-} from './check-register.ts';
+} from './check.ts';
 export type {
   CasOperation,
   ReadOperation,

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbitraryOperations, correctOperations } from './arbitrary-registers.ts';
-import { finalValues } from './brute-force.ts';
-import { checkRegister } from './check-register.ts';
+import { checkRegister } from './check.ts';
 import type { ReadOperation, RegisterOperation } from './operation.ts';
+import { arbitraryOperations, correctOperations } from './testing/arbitrary-registers.ts';
+import { finalValues } from './testing/brute-force.ts';
 
 const check = (operations: readonly RegisterOperation[]) =>
   checkRegister(operations, { caps: { timeMs: 1, memoryMiB: 256 }, clock: { now: () => 0 } });

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { divergence } from '../../measures/divergence.ts';
-import { literalHistory } from '../../measures/literal-history.ts';
-import { lostWrites } from '../../measures/lost-writes.ts';
-import { phantoms } from '../../measures/phantoms.ts';
-import { anyHistory, correctHistory } from './arbitrary-set.ts';
-import { checkSet } from './check-set.ts';
-import { naiveCounts } from './naive-set.ts';
+import { divergence } from '../../measures/durability/divergence.ts';
+import { lostWrites } from '../../measures/durability/lost-writes.ts';
+import { phantoms } from '../../measures/durability/phantoms.ts';
+import { literalHistory } from '../../measures/testing/literal-history.ts';
+import { checkSet } from './check.ts';
+import { anyHistory, correctHistory } from './testing/arbitrary-set.ts';
+import { naiveCounts } from './testing/naive-set.ts';
 import type { SetHistory, SetResult } from './types.ts';
 
 /** The numbers of a result, without the examples. */

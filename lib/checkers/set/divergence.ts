@@ -1,7 +1,7 @@
 import { type Counted, counted } from '../examples.ts';
 import { combine, hasBit, indexesOf } from './bits.ts';
 import type { Elements } from './elements.ts';
-import { intersection, type ScannedFinal, union } from './finals.ts';
+import { intersection, type ScannedFinal, union } from './final-reads.ts';
 import type { DivergentElement, FinalRead } from './types.ts';
 
 /** Finds elements that are in some final reads of a pass but not in others, sorted by value. */

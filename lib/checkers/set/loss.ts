@@ -2,7 +2,7 @@ import { lossShape } from '../loss-shape.ts';
 import { type Bits, combine, countBits, firstBits, indexesOf, lastIndexOf } from './bits.ts';
 import { countedBits, elementAt } from './counted-bits.ts';
 import type { Elements } from './elements.ts';
-import type { Finals } from './finals.ts';
+import type { Finals } from './final-reads.ts';
 import type { Loss } from './types.ts';
 
 /** Finds acknowledged elements that a final read lacks, as the measure `lost-writes` defines it. */

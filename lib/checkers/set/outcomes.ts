@@ -1,6 +1,6 @@
 import { type Bits, combine, countBits } from './bits.ts';
 import type { Elements } from './elements.ts';
-import type { ReadFindings } from './sweep.ts';
+import type { ReadFindings } from './scan-reads.ts';
 import type { Outcomes } from './types.ts';
 
 /** Counts the outcomes of jepsen.checker/set-full-element-results. */

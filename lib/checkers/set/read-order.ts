@@ -1,5 +1,5 @@
 import type { Elements } from './elements.ts';
-import type { Finals } from './finals.ts';
+import type { Finals } from './final-reads.ts';
 import type { Seen } from './sightings.ts';
 import type { Read, ReadReference } from './types.ts';
 

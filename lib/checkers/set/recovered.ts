@@ -2,7 +2,7 @@ import type { Counted } from '../examples.ts';
 import { combine, firstBits } from './bits.ts';
 import { countedBits, elementAt } from './counted-bits.ts';
 import type { Elements } from './elements.ts';
-import type { Finals } from './finals.ts';
+import type { Finals } from './final-reads.ts';
 import type { ElementReference } from './types.ts';
 
 /** Elements with an unknown outcome that a final read contains. */

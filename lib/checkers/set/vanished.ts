@@ -1,6 +1,6 @@
 import { combine } from './bits.ts';
 import { countedBits, elementAt } from './counted-bits.ts';
-import { intersection, union } from './finals.ts';
+import { intersection, union } from './final-reads.ts';
 import { firstSeen } from './phantoms.ts';
 import type { Scanned } from './read-order.ts';
 import { indeterminateElements } from './recovered.ts';

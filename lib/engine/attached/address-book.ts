@@ -1,4 +1,4 @@
-import type { Addresses } from '../nft-rules.ts';
+import type { Addresses } from '../network/nft-rules.ts';
 
 /** An address, and the network that it is in. */
 export interface NetworkAddress {

@@ -1,4 +1,4 @@
-import type { AttachedService } from '../../core/attached-project.ts';
+import type { AttachedService } from '../../core/cluster/attached-project.ts';
 
 interface OfNetwork {
   /** The listening ports of its network namespace. */

@@ -1,9 +1,9 @@
 import type Docker from 'dockerode';
-import type { AttachedProject, PublishedPort } from '../../core/attached-project.ts';
-import { UsageError } from '../../core/errors.ts';
-import { labels } from '../labels.ts';
-import { ownerState } from '../owner.ts';
-import { type FoundContainer, groupIntoMachines } from './arrange.ts';
+import type { AttachedProject, PublishedPort } from '../../core/cluster/attached-project.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import { labels } from '../docker/labels.ts';
+import { ownerState } from '../docker/owner.ts';
+import { type FoundContainer, groupIntoMachines } from './group-machines.ts';
 
 /** The labels that Compose puts on its containers. */
 export const composeLabels = {

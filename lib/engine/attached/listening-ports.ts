@@ -1,6 +1,6 @@
 import { readdirSync, readlinkSync } from 'node:fs';
-import { listenersIn } from '../../core/listeners.ts';
-import { readIfThere } from '../read-if-there.ts';
+import { listenersIn } from '../../core/cluster/listening-sockets.ts';
+import { readIfThere } from '../host/read-if-there.ts';
 import { cgroupPaths, hasProcess, type Watched } from './kernel-view.ts';
 
 /**

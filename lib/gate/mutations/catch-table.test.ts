@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { catchTable, hasStoredVerdict, outcomeOf } from './catch-table.ts';
 import type { Mutation } from './mutation.ts';
-import type { MutationResult } from './mutation-result.ts';
+import type { MutationResult } from './result.ts';
 
 const shared = {
   ...{ folder: '/none', source: 'nowhere at all', baseline: 'hardened', system: 'redis' },

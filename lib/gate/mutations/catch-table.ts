@@ -1,5 +1,5 @@
 import type { Mutation } from './mutation.ts';
-import type { MutationResult } from './mutation-result.ts';
+import type { MutationResult } from './result.ts';
 
 /**
  * `caught` and `passed` are correct results. `missed`: the gate passed a harmful change.

@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { MutationResult } from './mutation-result.ts';
+import type { MutationResult } from './result.ts';
 import { addResult, readResults } from './results-file.ts';
 
 let folder = '';

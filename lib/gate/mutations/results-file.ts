@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { UsageError } from '../../core/errors.ts';
-import { type MutationResult, mutationResultSchema } from './mutation-result.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import { type MutationResult, mutationResultSchema } from './result.ts';
 
 /** The stored results, one line for each gate, oldest first. Empty if the file does not exist. */
 export function readResults(path: string): readonly MutationResult[] {

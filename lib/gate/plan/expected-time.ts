@@ -1,9 +1,9 @@
-import type { UsualTimes } from '../../core/product.ts';
-import { type Scenario, timingOf } from '../../core/scenario.ts';
-import { healthyForMs } from '../../run/health.ts';
+import { type Scenario, timingOf } from '../../core/model/scenario.ts';
+import type { UsualTimes } from '../../core/product/product.ts';
+import { healthyForMs } from '../../phases/health.ts';
 import { productNamed } from '../../systems/index.ts';
-import { type PredictedTime, timeOf } from '../predicted-times.ts';
 import { type GatePlan, minSamplesOf, type PlannedFault, type PlannedScenario } from './plan.ts';
+import { type PredictedTime, timeOf } from './predicted-times.ts';
 import { mayHealEarly } from './repetition.ts';
 
 /** Defaults for a product that does not define its own times. */

@@ -1,5 +1,5 @@
-import type { Arm } from '../arms.ts';
-import type { Margin } from '../verdict/margin.ts';
+import type { Arm } from '../diff/arms.ts';
+import type { Margin } from './margin.ts';
 
 /** Everything that is decided before the first run. */
 export interface GatePlan {

@@ -1,6 +1,6 @@
 // Which faults of a scenario can be repeated on one cluster, and which assertions belong to each of them.
-import type { Assertion } from '../../core/history.ts';
-import type { Scenario } from '../../core/scenario.ts';
+import type { Assertion } from '../../core/history/history.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 
 /** Recovery times that are compared between the arms. */
 export const comparedTimes: readonly string[] = ['rto.all', 'rto.redundancy', 'longest-outage'];

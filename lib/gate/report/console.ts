@@ -1,16 +1,13 @@
 import { styleText } from 'node:util';
 import Table from 'cli-table3';
-import { differenceLine } from '../../configuration/difference.ts';
-import { formatMs } from '../../core/duration.ts';
-import type { ConsoleOptions } from '../../reporters/console.ts';
-import type { GateReport } from '../gate-report.ts';
-import { predictedFor } from '../predicted-for.ts';
-import { syntaxLines } from '../syntax/syntax-check.ts';
+import { differenceLine } from '../../configuration/compare/difference.ts';
+import { formatMs } from '../../core/text/duration.ts';
+import type { ConsoleOptions } from '../../reporters/console/run.ts';
+import { syntaxLines } from '../diff/syntax/result.ts';
 import type { Comparison } from '../verdict/comparison.ts';
-import type { GateVerdict } from '../verdict/gate-judgement.ts';
 import { nameOf } from '../verdict/groups.ts';
+import type { GateVerdict } from '../verdict/judgement.ts';
 import type { Rate } from '../verdict/rate.ts';
-import { formatTimeDifference } from './difference-words.ts';
 import {
   formatArm,
   formatArmRate,
@@ -22,7 +19,10 @@ import {
   formatSubjectOrRun,
   gateSymbols,
   isWorthARow,
-} from './words.ts';
+} from './format.ts';
+import { formatTimeDifference } from './format-difference.ts';
+import { predictedFor } from './predicted-for.ts';
+import type { GateReport } from './report.ts';
 
 const colours = { pass: 'green', fail: 'red', unknown: 'yellow', error: 'magenta' } as const;
 

@@ -1,16 +1,13 @@
 import { readFileSync } from 'node:fs';
-import { differenceLine } from '../../configuration/difference.ts';
-import { translationWords } from '../../configuration/translate.ts';
+import { translationWords } from '../../configuration/apply/translate.ts';
+import { differenceLine } from '../../configuration/compare/difference.ts';
 import { documentOf } from '../../reporters/html/document.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
-import type { GateReport } from '../gate-report.ts';
-import { predictedFor } from '../predicted-for.ts';
-import { changedPhases } from '../predicted-times.ts';
-import { syntaxLines } from '../syntax/syntax-check.ts';
+import { syntaxLines } from '../diff/syntax/result.ts';
+import { describeMargin } from '../plan/margin.ts';
+import { changedPhases } from '../plan/predicted-times.ts';
 import { nameOf } from '../verdict/groups.ts';
-import { describeMargin } from '../verdict/margin.ts';
-import { formatTimeDifference } from './difference-words.ts';
-import { dotPlot } from './dots.ts';
+import { dotPlot } from './dot-plot.ts';
 import {
   formatArm,
   formatArmRate,
@@ -23,7 +20,10 @@ import {
   formatRepeatedPairs,
   formatSubjectOrRun,
   gateSymbols,
-} from './words.ts';
+} from './format.ts';
+import { formatTimeDifference } from './format-difference.ts';
+import { predictedFor } from './predicted-for.ts';
+import type { GateReport } from './report.ts';
 
 /** A gate's report as one self-contained HTML page without scripts. */
 export function gateHtml(report: GateReport): string {

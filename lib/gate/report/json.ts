@@ -1,12 +1,12 @@
 import type { Span } from '../../statistics/sample.ts';
-import type { Arm } from '../arms.ts';
-import type { GateReport } from '../gate-report.ts';
+import type { Arm } from '../diff/arms.ts';
 import { expectedMs } from '../plan/expected-time.ts';
-import { changedPhases, type PredictedTime } from '../predicted-times.ts';
+import { changedPhases, type PredictedTime } from '../plan/predicted-times.ts';
 import type { GateTrial } from '../run/trial.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import { smallestVisible } from '../verdict/conclude.ts';
-import type { GateVerdict } from '../verdict/gate-judgement.ts';
+import type { GateVerdict } from '../verdict/judgement.ts';
+import type { GateReport } from './report.ts';
 
 /**
  * The version of the gate's JSON format. Increase it if a field is removed or changes its meaning.

@@ -1,15 +1,12 @@
-import { differenceLine } from '../../configuration/difference.ts';
-import { translationWords } from '../../configuration/translate.ts';
-import { shortLine } from '../../core/short-line.ts';
-import { escapeMarkdown, fenced } from '../../reporters/escape-markdown.ts';
-import type { GateReport } from '../gate-report.ts';
-import { predictedFor } from '../predicted-for.ts';
-import { changedPhases } from '../predicted-times.ts';
-import { syntaxLines } from '../syntax/syntax-check.ts';
+import { translationWords } from '../../configuration/apply/translate.ts';
+import { differenceLine } from '../../configuration/compare/difference.ts';
+import { shortLine } from '../../core/text/short-line.ts';
+import { escapeMarkdown, fenced } from '../../reporters/text/escape-markdown.ts';
+import { syntaxLines } from '../diff/syntax/result.ts';
+import { describeMargin } from '../plan/margin.ts';
+import { changedPhases } from '../plan/predicted-times.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import { nameOf } from '../verdict/groups.ts';
-import { describeMargin } from '../verdict/margin.ts';
-import { formatTimeDifference } from './difference-words.ts';
 import {
   formatArm,
   formatArmRate,
@@ -22,7 +19,10 @@ import {
   formatRepeatedPairs,
   formatSubjectOrRun,
   gateSymbols,
-} from './words.ts';
+} from './format.ts';
+import { formatTimeDifference } from './format-difference.ts';
+import { predictedFor } from './predicted-for.ts';
+import type { GateReport } from './report.ts';
 
 /** A longer diff is cut off. The HTML report has all of it. */
 const PATCH_LINES = 200;

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
-import { monotonicClock } from '../../core/clock.ts';
-import type { Header } from '../../core/history.ts';
-import { replaceFile } from '../../harness/replace-file.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import type { Header } from '../../core/history/history.ts';
+import { replaceFile } from '../../runner/reports/replace-file.ts';
 import type { Sample } from './outcome.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path';
-import type { PreparedGate } from '../prepare-gate.ts';
-import type { RunTrial } from './guide.ts';
+import type { PreparedGate } from '../prepare/files-gate.ts';
+import type { RunTrial } from './trial-control.ts';
 import { type TrialRunOptions, trialRunner } from './trial-runner.ts';
 
 /** Runs each scenario with the files of the requested arm applied on top. */

@@ -1,9 +1,9 @@
-import type { HistoryEvent } from '../../core/history.ts';
-import { seededRandom } from '../../core/random.ts';
-import type { SystemTimer } from '../../core/rhythm.ts';
-import type { CheckedFault } from '../../run/check-schedule.ts';
-import type { SteadyStage } from '../../run/stage.ts';
-import { injectAndHeal, resolveTargetNow } from '../../run/strike.ts';
+import { seededRandom } from '../../core/async/random.ts';
+import type { HistoryEvent } from '../../core/history/history.ts';
+import type { SystemTimer } from '../../core/product/periodic-timer.ts';
+import type { CheckedFault } from '../../phases/chaos/check-schedule.ts';
+import { injectAndHeal, resolveTargetNow } from '../../phases/chaos/inject-and-heal.ts';
+import type { SteadyStage } from '../../phases/stage.ts';
 
 export interface InjectOptions {
   readonly checked: CheckedFault;

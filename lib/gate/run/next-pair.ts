@@ -5,7 +5,7 @@ import {
   type PlannedFault,
   type PlannedScenario,
 } from '../plan/plan.ts';
-import type { Need } from '../verdict/gate-judgement.ts';
+import type { Need } from '../verdict/judgement.ts';
 import type { GateTrial } from './trial.ts';
 
 /** One cluster for each arm, and the samples to take from them. */

@@ -1,8 +1,8 @@
-import type { Measure, Subject } from '../../core/measure.ts';
-import type { Report } from '../../core/report.ts';
-import type { Judgement } from '../../core/verdict.ts';
+import type { Measure, Subject } from '../../core/verdict/measure.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import type { Judgement } from '../../core/verdict/verdict.ts';
 import { briefMeasure, type TrialFinding, trialFindings } from '../../statistics/trial-findings.ts';
-import type { Arm } from '../arms.ts';
+import type { Arm } from '../diff/arms.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 
 /** What a run or a sample showed. Two with the same scenario, fault and `pair` are compared with each other. */

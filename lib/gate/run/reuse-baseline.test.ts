@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { virtualClock } from '../../memory/virtual-clock.ts';
+import { virtualClock } from '../../simulation/virtual-clock.ts';
 import {
   type Cost,
   type Simulation,

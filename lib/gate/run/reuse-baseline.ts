@@ -1,10 +1,10 @@
+import { type Margin, withMargin } from '../plan/margin.ts';
 import { MIN_PAIRS } from '../plan/plan.ts';
 import { isSame } from '../verdict/assertions.ts';
-import { type Margin, withMargin } from '../verdict/margin.ts';
 import type { BaselineStore } from './baseline-store.ts';
-import type { RunTrial } from './guide.ts';
 import type { Sample } from './outcome.ts';
 import type { GateTrial } from './trial.ts';
+import type { RunTrial } from './trial-control.ts';
 
 /** This many new samples of a fault must agree with the stored ones. */
 const CONFIRMING = 2;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { seconds } from '../../core/duration.ts';
-import { HarnessError } from '../../core/errors.ts';
-import { seededRandom } from '../../core/random.ts';
-import { virtualClock } from '../../memory/virtual-clock.ts';
+import { seededRandom } from '../../core/async/random.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import { seconds } from '../../core/text/duration.ts';
+import { virtualClock } from '../../simulation/virtual-clock.ts';
 import { expectedMs } from '../plan/expected-time.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import { showProgress } from '../report/progress.ts';

@@ -1,18 +1,18 @@
-import type { Clock } from '../../core/clock.ts';
-import { failedToBegin } from '../../core/errors.ts';
-import type { Arm } from '../arms.ts';
+import type { Clock } from '../../core/async/clock.ts';
+import { failedToBegin } from '../../core/errors/errors.ts';
+import type { Arm } from '../diff/arms.ts';
 import { scenarioMs } from '../plan/expected-time.ts';
 import type { GatePlan } from '../plan/plan.ts';
-import type { PredictedTime } from '../predicted-times.ts';
-import { withNextStep } from '../verdict/advice.ts';
-import type { GateJudgement, Need } from '../verdict/gate-judgement.ts';
-import { judgeGate } from '../verdict/judge-gate.ts';
-import { isEvidence, isHostOverloaded, neverBegan } from './crowding.ts';
-import type { RunTrial } from './guide.ts';
+import type { PredictedTime } from '../plan/predicted-times.ts';
+import { judgeGate } from '../verdict/judge.ts';
+import type { GateJudgement, Need } from '../verdict/judgement.ts';
+import { withNextStep } from '../verdict/next-step.ts';
+import { isEvidence, isHostOverloaded, neverBegan } from './host-overload.ts';
 import { nextPair, type PairPlan } from './next-pair.ts';
 import type { Sample } from './outcome.ts';
 import { type PairOptions, runPair } from './run-pair.ts';
 import { brokenTrial, type GateTrial } from './trial.ts';
+import type { RunTrial } from './trial-control.ts';
 
 /** Callbacks for the progress of a gate. */
 export interface GateEvents {

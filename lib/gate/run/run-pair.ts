@@ -1,13 +1,13 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
-import type { Clock } from '../../core/clock.ts';
-import type { Arm } from '../arms.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { Clock } from '../../core/async/clock.ts';
+import type { Arm } from '../diff/arms.ts';
 import { orderOf } from '../plan/plan.ts';
-import type { Need } from '../verdict/gate-judgement.ts';
-import type { RunTrial, SampleRequest } from './guide.ts';
+import type { Need } from '../verdict/judgement.ts';
 import { type ArmState, countOf, nextFault } from './next-fault.ts';
 import type { PairPlan, Quota } from './next-pair.ts';
 import type { Sample } from './outcome.ts';
 import type { GateTrial } from './trial.ts';
+import type { RunTrial, SampleRequest } from './trial-control.ts';
 
 export interface PairOptions {
   readonly run: RunTrial;

@@ -1,6 +1,6 @@
-import { historyOf } from '../../core/event-log.ts';
-import type { Header, HistoryEvent } from '../../core/history.ts';
-import { type Report, reportOf } from '../../core/report.ts';
+import { historyOf } from '../../core/history/event-log.ts';
+import type { Header, HistoryEvent } from '../../core/history/history.ts';
+import { type Report, reportOf } from '../../core/verdict/report.ts';
 import { measures } from '../../measures/index.ts';
 import { recoveryTimes } from '../plan/repetition.ts';
 

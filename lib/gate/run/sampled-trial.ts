@@ -1,8 +1,8 @@
-import { inconclusiveReasonsOf } from '../../core/doubts.ts';
-import type { History } from '../../core/history.ts';
-import type { Report } from '../../core/report.ts';
-import { judge } from '../../core/verdict.ts';
-import { lossesByFault } from '../../measures/lost-to-fault.ts';
+import type { History } from '../../core/history/history.ts';
+import { inconclusiveReasonsOf } from '../../core/verdict/inconclusive.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import { judge } from '../../core/verdict/verdict.ts';
+import { lossesByFault } from '../../measures/durability/lost-to-fault.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import { isSame } from '../verdict/assertions.ts';
 import {

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { seconds } from '../../core/duration.ts';
-import { seededRandom } from '../../core/random.ts';
-import { reportOf } from '../../core/report.ts';
-import type { SystemTimer } from '../../core/rhythm.ts';
-import { afterRecovery, at } from '../../core/schedule.ts';
-import { role } from '../../core/target.ts';
-import { kill } from '../../faults/kill.ts';
+import { seededRandom } from '../../core/async/random.ts';
+import { afterRecovery, at } from '../../core/model/schedule.ts';
+import { role } from '../../core/model/target.ts';
+import type { SystemTimer } from '../../core/product/periodic-timer.ts';
+import { seconds } from '../../core/text/duration.ts';
+import { reportOf } from '../../core/verdict/report.ts';
 import { none } from '../../faults/none.ts';
-import { longestOutage, nothingLost, rto } from '../../measures/expectations.ts';
+import { kill } from '../../faults/process/kill.ts';
+import { longestOutage, nothingLost, rto } from '../../measures/assertions.ts';
 import { measures } from '../../measures/index.ts';
-import { type MemoryRunOptions, runInMemory } from '../../memory/run-in-memory.ts';
+import { type MemoryRunOptions, runInMemory } from '../../simulation/run-in-memory.ts';
+import { injectionTimeOf, phaseOf } from './injection-time.ts';
 import type { Sample } from './outcome.ts';
-import { injectionTimeOf, phaseOf } from './phase.ts';
 import { sampledTrialOf } from './sampled-trial.ts';
 import { samplerOf } from './sampler.ts';
 

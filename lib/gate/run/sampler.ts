@@ -1,23 +1,23 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
-import type { Header, HistoryEvent, Recorder } from '../../core/history.ts';
-import { seededRandom } from '../../core/random.ts';
-import type { SystemTimer } from '../../core/rhythm.ts';
-import { type Scenario, timingOf } from '../../core/scenario.ts';
-import type { Injection } from '../../core/schedule.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { seededRandom } from '../../core/async/random.ts';
+import type { Header, HistoryEvent, Recorder } from '../../core/history/history.ts';
+import { type Scenario, timingOf } from '../../core/model/scenario.ts';
+import type { Injection } from '../../core/model/schedule.ts';
+import type { SystemTimer } from '../../core/product/periodic-timer.ts';
 import { faults } from '../../faults/index.ts';
-import { checkSchedule } from '../../run/check-schedule.ts';
-import { plannedFault } from '../../run/header.ts';
-import { awaitHealthy, type Health, healthyForMs } from '../../run/health.ts';
-import type { Injector, SteadyStage } from '../../run/stage.ts';
+import { checkSchedule } from '../../phases/chaos/check-schedule.ts';
+import { awaitHealthy, type Health, healthyForMs } from '../../phases/health.ts';
+import { plannedFault } from '../../phases/recording/header.ts';
+import type { Injector, SteadyStage } from '../../phases/stage.ts';
 import { limitsOf, mayHealEarly, runAssertions } from '../plan/repetition.ts';
 import { setUpOf } from './baseline-store.ts';
-import type { SampleRequest, TrialControl } from './guide.ts';
-import { slowHostEffectIn } from './held-up.ts';
 import { injectFault } from './inject-fault.ts';
+import { injectionTimeOf } from './injection-time.ts';
 import { aboutFault, resultsIn, type Sample } from './outcome.ts';
-import { injectionTimeOf } from './phase.ts';
 import { sampleReport } from './sample-report.ts';
+import { slowHostEffectIn } from './slow-host.ts';
 import type { TrialKey } from './trial.ts';
+import type { SampleRequest, TrialControl } from './trial-control.ts';
 
 export interface SamplerOptions {
   readonly key: TrialKey;

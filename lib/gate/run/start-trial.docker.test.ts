@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { HarnessError } from '../../core/errors.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { startTrial } from './start-trial.ts';
 

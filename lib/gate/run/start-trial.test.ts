@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { UsageError } from '../../core/errors.ts';
+import { UsageError } from '../../core/errors/errors.ts';
 import { startTrial } from './start-trial.ts';
-import type { TrialRequest } from './trial-order.ts';
+import type { TrialRequest } from './trial-messages.ts';
 
 const order: TrialRequest = {
   key: { scenario: 'no-such', arm: 'baseline', pair: 0, seed: 1 },

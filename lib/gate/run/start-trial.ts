@@ -1,10 +1,10 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
-import { HarnessError, UsageError } from '../../core/errors.ts';
+import { HarnessError, UsageError } from '../../core/errors/errors.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import type { TrialControl } from './guide.ts';
 import type { GateTrial } from './trial.ts';
-import type { TrialMessage, TrialNext, TrialRequest, TrialStart } from './trial-order.ts';
+import type { TrialControl } from './trial-control.ts';
+import type { TrialMessage, TrialNext, TrialRequest, TrialStart } from './trial-messages.ts';
 
 export interface StartTrialOptions {
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -1,11 +1,11 @@
-import type { Scenario } from '../../core/scenario.ts';
-import { STEP_SUMMARY } from '../../harness/announce-run.ts';
-import type { RunOptions } from '../../harness/run-scenario.ts';
-import { setUpFor } from '../../harness/set-up-for.ts';
-import type { RunTrial } from './guide.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { setUpFor } from '../../runner/preflight/set-up-docker.ts';
+import { STEP_SUMMARY } from '../../runner/reports/announce.ts';
+import type { RunOptions } from '../../runner/run-scenario.ts';
 import { startTrial } from './start-trial.ts';
 import type { TrialKey } from './trial.ts';
-import type { TrialRequest } from './trial-order.ts';
+import type { RunTrial } from './trial-control.ts';
+import type { TrialRequest } from './trial-messages.ts';
 
 export type TrialRunOptions = Pick<RunOptions, 'suites' | 'progress' | 'confirm' | 'signal'>;
 

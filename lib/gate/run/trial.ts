@@ -1,11 +1,10 @@
-import { busyHostIn } from '../../core/busy-host.ts';
-import type { HarnessError } from '../../core/errors.ts';
-import type { Report } from '../../core/report.ts';
-import type { VerdictKind } from '../../core/verdict.ts';
-import type { Arm } from '../arms.ts';
+import type { HarnessError } from '../../core/errors/errors.ts';
+import { busyHostIn } from '../../core/verdict/host-overload.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import type { VerdictKind } from '../../core/verdict/verdict.ts';
+import type { Arm } from '../diff/arms.ts';
 import { comparedTimes } from '../plan/repetition.ts';
-import { notRecoveredIn } from '../verdict/stayed-away.ts';
-import { slowHostEffectIn } from './held-up.ts';
+import { notRecoveredIn } from '../verdict/unrecovered-runs.ts';
 import {
   type AssertionResult,
   filterResults,
@@ -13,6 +12,7 @@ import {
   resultsIn,
   type Sample,
 } from './outcome.ts';
+import { slowHostEffectIn } from './slow-host.ts';
 
 /** Identifies a run of a gate. Pairs count from 0, and both arms of a pair have the same seed. */
 export interface TrialKey {

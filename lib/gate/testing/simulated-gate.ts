@@ -1,10 +1,10 @@
-import type { Clock } from '../../core/clock.ts';
+import type { Clock } from '../../core/async/clock.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
+import { defaultMargin } from '../plan/margin.ts';
 import { DEFAULT_PAIRS, type GatePlan, type PlannedFault } from '../plan/plan.ts';
-import type { RunTrial } from '../run/guide.ts';
 import type { AssertionResult, Results, Sample } from '../run/outcome.ts';
 import type { GateTrial, TrialKey } from '../run/trial.ts';
-import { defaultMargin } from '../verdict/margin.ts';
+import type { RunTrial } from '../run/trial-control.ts';
 
 /** A fault whose cost is computed instead of measured. */
 export interface SimulatedFault extends Pick<PlannedFault, 'risk'> {

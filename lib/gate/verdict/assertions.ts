@@ -1,5 +1,5 @@
-import { formatSubject } from '../../core/format-subject.ts';
-import type { Subject } from '../../core/measure.ts';
+import { formatSubject } from '../../core/verdict/format-subject.ts';
+import type { Subject } from '../../core/verdict/measure.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import type { AssertionResult, Outcome } from '../run/outcome.ts';
 

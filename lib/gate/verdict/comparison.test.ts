@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { type Random, seededRandom } from '../../core/random.ts';
+import { type Random, seededRandom } from '../../core/async/random.ts';
 import type { Span } from '../../statistics/sample.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
+import { type Margin, withMargin } from '../plan/margin.ts';
 import { compare } from './comparison.ts';
-import { type Margin, withMargin } from './margin.ts';
 
 const defaultMargin: Margin = { share: 0.1, ms: 500 };
 const withNoise: Margin = { ...defaultMargin, scatter: true };

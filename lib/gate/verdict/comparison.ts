@@ -1,7 +1,7 @@
 import type { Span } from '../../statistics/sample.ts';
-import type { Arm } from '../arms.ts';
+import type { Arm } from '../diff/arms.ts';
+import { type Margin, withMargin } from '../plan/margin.ts';
 import { estimateOf, intervalOf, median } from './difference.ts';
-import { type Margin, withMargin } from './margin.ts';
 import {
   lacksOnlyBaseline,
   type SpanPair,

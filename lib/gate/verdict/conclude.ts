@@ -1,11 +1,11 @@
-import { formatValue } from '../../core/format-value.ts';
+import { formatValue } from '../../core/verdict/format-value.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { GateTrial } from '../run/trial.ts';
 import { labelOf } from './assertions.ts';
 import { blocksPass, type Comparison } from './comparison.ts';
 import { median } from './difference.ts';
-import type { Conclusion, GateJudgement } from './gate-judgement.ts';
 import { nameOf, ofArm, runsOf } from './groups.ts';
+import type { Conclusion, GateJudgement } from './judgement.ts';
 import type { Series } from './series.ts';
 
 export type Found = Pick<

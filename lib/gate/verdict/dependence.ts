@@ -1,5 +1,5 @@
 import type { Span } from '../../statistics/sample.ts';
-import { type Margin, withMargin } from './margin.ts';
+import { type Margin, withMargin } from '../plan/margin.ts';
 import { GROSS } from './sequential-tests.ts';
 import type { Series, Value } from './series.ts';
 

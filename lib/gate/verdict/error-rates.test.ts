@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { type Random, seededRandom } from '../../core/async/random.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
-import { type Random, seededRandom } from '../../core/random.ts';
-import { virtualClock } from '../../memory/virtual-clock.ts';
+import { virtualClock } from '../../simulation/virtual-clock.ts';
+import { defaultMargin, withMargin } from '../plan/margin.ts';
 import { runGate } from '../run/run-gate.ts';
 import { type SimulatedFault, simulatedPlan, simulatedRuns } from '../testing/simulated-gate.ts';
-import { defaultMargin, withMargin } from './margin.ts';
 
 /** The RTO of one workload after one fault, in all samples of real gates of harmless changes. */
 interface Recorded {

@@ -1,4 +1,4 @@
-import type { Arm } from '../arms.ts';
+import type { Arm } from '../diff/arms.ts';
 import type { PlannedFault, PlannedScenario } from '../plan/plan.ts';
 import type { Outcome, Sample } from '../run/outcome.ts';
 import type { GateTrial } from '../run/trial.ts';

@@ -1,7 +1,7 @@
-import { type Counted, fisher } from '../../statistics/two-rates.ts';
-import type { Arm } from '../arms.ts';
-import { mayBeRandom } from './may-be-chance.ts';
+import { type Counted, fisher } from '../../statistics/fisher.ts';
+import type { Arm } from '../diff/arms.ts';
 import type { Series, Value } from './series.ts';
+import { mayBeRandom } from './significance.ts';
 
 /**
  * How many runs of each arm had an anomaly that has no assertion: a duplicate, a phantom, a split

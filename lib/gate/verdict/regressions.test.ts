@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../core/random.ts';
-import { virtualClock } from '../../memory/virtual-clock.ts';
-import type { Arm } from '../arms.ts';
+import { seededRandom } from '../../core/async/random.ts';
+import { virtualClock } from '../../simulation/virtual-clock.ts';
+import type { Arm } from '../diff/arms.ts';
 import { runGate } from '../run/run-gate.ts';
 import { type SimulatedFault, simulatedPlan, simulatedRuns } from '../testing/simulated-gate.ts';
 

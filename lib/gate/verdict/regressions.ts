@@ -2,9 +2,9 @@ import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import type { Outcome, Sample } from '../run/outcome.ts';
 import type { GateTrial } from '../run/trial.ts';
 import { isSame, keyOf, labelOf, subjectPrefix } from './assertions.ts';
-import type { Need } from './gate-judgement.ts';
 import { type Group, nameOf, ofArm, paired } from './groups.ts';
-import { isMoreFrequent, mayBeRandom, type Tally, tallyOf } from './may-be-chance.ts';
+import type { Need } from './judgement.ts';
+import { isMoreFrequent, mayBeRandom, type Tally, tallyOf } from './significance.ts';
 import { failedUnder, hasFailed, violationsOfBaseline } from './violations.ts';
 
 /**

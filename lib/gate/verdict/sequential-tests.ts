@@ -6,8 +6,8 @@
 // phase of a timer makes the pairs differ from each other.
 import type { Span } from '../../statistics/sample.ts';
 import { capitalAfter, separationProbability } from '../../statistics/sequential.ts';
+import { type Margin, withMargin } from '../plan/margin.ts';
 import { MIN_PAIRS, MIN_SAMPLES, PAIRS_WITH_OUTLIER } from '../plan/plan.ts';
-import { type Margin, withMargin } from './margin.ts';
 
 /**
  * The allowed rate of false passes: a figure that is worse by the margin is reported as no worse.

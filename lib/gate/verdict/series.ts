@@ -1,6 +1,6 @@
-import type { Subject } from '../../core/measure.ts';
+import type { Subject } from '../../core/verdict/measure.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import type { Arm } from '../arms.ts';
+import type { Arm } from '../diff/arms.ts';
 import type { PlannedFault } from '../plan/plan.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { isSame, labelOf } from './assertions.ts';

@@ -1,4 +1,4 @@
-import type { Arm } from '../arms.ts';
+import type { Arm } from '../diff/arms.ts';
 import type { AssertionResult, Outcome } from '../run/outcome.ts';
 import { assertionIn, isSame, keyOf, subjectPrefix } from './assertions.ts';
 import { ofArm } from './groups.ts';

@@ -1,9 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { cacheMisses } from '../cache-misses.ts';
-import { historyOfLoad, type LiteralOperation, operationEvents } from '../literal-history.ts';
-import { phantoms } from '../phantoms.ts';
-import { staleReads } from '../stale-reads.ts';
+import { cacheMisses } from '../availability/cache-misses.ts';
+import { staleReads } from '../consistency/stale-reads.ts';
+import { phantoms } from '../durability/phantoms.ts';
+import {
+  historyOfLoad,
+  type LiteralOperation,
+  operationEvents,
+} from '../testing/literal-history.ts';
 
 /** One operation and its outcome. It takes effect at one instant, 100 ms after the previous one. */
 const step = fc.record({

@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { HistoryEvent, Json } from '../../core/history.ts';
-import { corruptObjects } from '../corrupt-objects.ts';
-import { divergence } from '../divergence.ts';
+import type { HistoryEvent, Json } from '../../core/history/history.ts';
+import { staleReads } from '../consistency/stale-reads.ts';
+import { corruptObjects } from '../durability/corrupt-objects.ts';
+import { divergence } from '../durability/divergence.ts';
+import { lostWrites } from '../durability/lost-writes.ts';
+import { phantoms } from '../durability/phantoms.ts';
+import { rpo } from '../durability/rpo.ts';
 import {
   faultAt,
   finalReadEvents,
   historyOfLoad,
   type LiteralOperation,
   operationEvents,
-} from '../literal-history.ts';
-import { lostWrites } from '../lost-writes.ts';
-import { phantoms } from '../phantoms.ts';
-import { anyOrder, findingsOf, interleaved } from '../recorded-order.ts';
-import { rpo } from '../rpo.ts';
-import { staleReads } from '../stale-reads.ts';
+} from '../testing/literal-history.ts';
+import { anyOrder, findingsOf, interleaved } from '../testing/recorded-order.ts';
 
 const MACHINES = ['a', 'b'];
 

@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { HistoryEvent } from '../../core/history.ts';
-import { duplicates } from '../duplicates.ts';
+import type { HistoryEvent } from '../../core/history/history.ts';
+import { outOfOrder } from '../consistency/out-of-order.ts';
+import { duplicates } from '../durability/duplicates.ts';
+import { lostWrites } from '../durability/lost-writes.ts';
+import { phantoms } from '../durability/phantoms.ts';
+import { rpo } from '../durability/rpo.ts';
 import {
   faultAt,
   finalReadEvents,
   historyOfLoad,
   type LiteralOperation,
   operationEvents,
-} from '../literal-history.ts';
-import { lostWrites } from '../lost-writes.ts';
-import { outOfOrder } from '../out-of-order.ts';
-import { phantoms } from '../phantoms.ts';
-import { anyOrder, findingsOf, interleaved } from '../recorded-order.ts';
-import { rpo } from '../rpo.ts';
+} from '../testing/literal-history.ts';
+import { anyOrder, findingsOf, interleaved } from '../testing/recorded-order.ts';
 
 const MACHINES = ['a', 'b'];
 

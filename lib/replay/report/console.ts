@@ -1,8 +1,8 @@
 import Table from 'cli-table3';
-import { formatMs } from '../../core/duration.ts';
-import { formatValue } from '../../core/format-value.ts';
-import type { Measure } from '../../core/measure.ts';
-import { formatFinding, formatSubject, symbols } from '../../reporters/format.ts';
+import { formatMs } from '../../core/text/duration.ts';
+import { formatValue } from '../../core/verdict/format-value.ts';
+import type { Measure } from '../../core/verdict/measure.ts';
+import { formatFinding, formatSubject, symbols } from '../../reporters/text/format.ts';
 import type {
   ComparedFault,
   ComparedFinding,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { HistoryEvent } from '../../core/history.ts';
-import { known, literalReport, oneKill } from '../literal-report.ts';
+import type { HistoryEvent } from '../../core/history/history.ts';
+import { known, literalReport, oneKill } from '../testing/literal-report.ts';
 import { htmlReport } from './index.ts';
-import { timelineData } from './timeline-data.ts';
+import { timelineData } from './timeline/data.ts';
 
 const hostile = `</script><script>alert("1")</script>`;
 const said = (t: number, line: string): HistoryEvent => {

@@ -1,18 +1,18 @@
-import type { Report } from '../../core/report.ts';
-import { symbols } from '../format.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import { symbols } from '../text/format.ts';
 import { readAssets } from './assets.ts';
-import { faultSection } from './blow-section.ts';
-import { deafSection } from './deaf-section.ts';
 import { documentOf } from './document.ts';
-import { evidence } from './evidence.ts';
-import { factsSection } from './facts-section.ts';
-import { assertions } from './judgements.ts';
 import { html, jsonMarkup } from './markup.ts';
-import { phasesSection } from './phases-section.ts';
-import { recoverySection, servicesSection } from './services-section.ts';
-import { summary } from './summary.ts';
-import { timelineData } from './timeline-data.ts';
-import { timelineSection } from './timeline-section.ts';
+import { assertions } from './sections/assertions.ts';
+import { deafSection } from './sections/deaf.ts';
+import { evidence } from './sections/evidence.ts';
+import { factsSection } from './sections/facts.ts';
+import { faultSection } from './sections/faults.ts';
+import { phasesSection } from './sections/phases.ts';
+import { recoverySection, servicesSection } from './sections/services.ts';
+import { summary } from './sections/summary.ts';
+import { timelineSection } from './sections/timeline.ts';
+import { timelineData } from './timeline/data.ts';
 
 /**
  * A run as one self-contained HTML page. The verdict and the services come first, then the details.

@@ -3,15 +3,15 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { findChromium, NO_CHROMIUM } from '../../bench/chromium.ts';
+import { findChromium, NO_CHROMIUM } from '../../../suites/bench/browser/chromium.ts';
 import {
   type ReportPages,
   reportPages,
   toyPage,
   twoServicesPage,
-} from '../../bench/report-pages.ts';
+} from '../../../suites/bench/browser/report-pages.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import { literalReport, oneKill } from '../literal-report.ts';
+import { literalReport, oneKill } from '../testing/literal-report.ts';
 import { htmlReport } from './index.ts';
 
 const executable = findChromium(process.env);

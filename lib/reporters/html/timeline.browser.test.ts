@@ -1,16 +1,16 @@
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { findChromium, NO_CHROMIUM } from '../../bench/chromium.ts';
+import { findChromium, NO_CHROMIUM } from '../../../suites/bench/browser/chromium.ts';
 import {
   type ReportPages,
   reportPages,
   toyPage,
   twoServicesPage,
-} from '../../bench/report-pages.ts';
-import { seconds } from '../../core/duration.ts';
-import { at } from '../../core/schedule.ts';
-import { role } from '../../core/target.ts';
-import { kill } from '../../faults/kill.ts';
+} from '../../../suites/bench/browser/report-pages.ts';
+import { at } from '../../core/model/schedule.ts';
+import { role } from '../../core/model/target.ts';
+import { seconds } from '../../core/text/duration.ts';
+import { kill } from '../../faults/process/kill.ts';
 
 const executable = findChromium(process.env);
 const reason = executable === undefined ? ` (skipped: ${NO_CHROMIUM})` : '';

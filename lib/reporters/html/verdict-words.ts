@@ -1,5 +1,5 @@
-import type { VerdictKind } from '../../core/verdict.ts';
-import { symbols } from '../format.ts';
+import type { VerdictKind } from '../../core/verdict/verdict.ts';
+import { symbols } from '../text/format.ts';
 import { type Html, html } from './markup.ts';
 
 /** A verdict as symbol and word. */

@@ -1,4 +1,4 @@
-import { symbols } from '../format.ts';
+import { symbols } from '../text/format.ts';
 import { readAssets } from './assets.ts';
 import { documentOf } from './document.ts';
 import { type Html, html } from './markup.ts';

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type VerdictKind, worst } from '../../core/verdict.ts';
-import { worstOf } from '../findings.ts';
+import { type VerdictKind, worst } from '../../core/verdict/verdict.ts';
+import { worstOf } from '../facts/findings.ts';
 import type { Drift } from './drift.ts';
 import { type Flakiness, flakinessOf } from './flakiness.ts';
 import type { Series } from './series.ts';
 import { setupOf } from './setup.ts';
 import type { StoredFinding, StoredResults, StoredRun } from './stored-run.ts';
-import { systemOf } from './system-of.ts';
+import { systemOf } from './systems.ts';
 
 /** A series and its drift, if it has one. */
 export interface SeriesWithDrift extends Series {

@@ -1,8 +1,8 @@
-import type { VerdictKind } from '../../core/verdict.ts';
-import { symbols } from '../format.ts';
+import type { VerdictKind } from '../../core/verdict/verdict.ts';
+import { symbols } from '../text/format.ts';
+import { counted, formatInstant } from './format.ts';
 import { markSigns, marksOfAll } from './marks.ts';
 import type { Row, Trend } from './trend.ts';
-import { counted, formatInstant } from './write.ts';
 
 /**
  * The trend for a terminal: one line for the latest nightly run, then changed verdicts and marks.

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../core/random.ts';
+import { seededRandom } from '../../core/async/random.ts';
 import type { Trial } from '../../statistics/sample.ts';
 import { driftsOf } from './drift.ts';
 import { rules } from './rules.ts';

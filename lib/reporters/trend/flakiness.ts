@@ -1,5 +1,5 @@
-import type { VerdictKind } from '../../core/verdict.ts';
-import { clopperPearson, type RateInterval } from '../../statistics/bound.ts';
+import type { VerdictKind } from '../../core/verdict/verdict.ts';
+import { clopperPearson, type RateInterval } from '../../statistics/clopper-pearson.ts';
 import { rules } from './rules.ts';
 
 /** How consistently a scenario passed or failed. */

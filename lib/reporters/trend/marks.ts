@@ -1,6 +1,6 @@
 import { type Html, html } from '../html/markup.ts';
 import type { Cell } from './cell.ts';
-import { describeDrift, describeFlakiness } from './write.ts';
+import { describeDrift, describeFlakiness } from './format.ts';
 
 /** A mark on a cell: its kind, shown as a symbol and a word, and the reason. */
 export interface Mark {

@@ -4,9 +4,13 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findChromium, launchChromium, NO_CHROMIUM } from '../../bench/chromium.ts';
-import { type LiteralRun, literalRun } from './literal-run.ts';
+import {
+  findChromium,
+  launchChromium,
+  NO_CHROMIUM,
+} from '../../../suites/bench/browser/chromium.ts';
 import { trendPage } from './page.ts';
+import { type LiteralRun, literalRun } from './testing/literal-run.ts';
 import { trendOf } from './trend.ts';
 
 const program = findChromium(process.env);

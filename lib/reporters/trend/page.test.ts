@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type LiteralRun, literalRun } from './literal-run.ts';
 import { trendPage } from './page.ts';
+import { type LiteralRun, literalRun } from './testing/literal-run.ts';
 import { trendOf } from './trend.ts';
 
 const surroundings = { damage: [] as readonly string[], hasPage: () => true };

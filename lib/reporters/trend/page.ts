@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
-import { symbols } from '../format.ts';
 import { documentOf } from '../html/document.ts';
 import { type Html, html } from '../html/markup.ts';
-import { attentionSection } from './attention-section.ts';
-import { historySection } from './history-section.ts';
+import { symbols } from '../text/format.ts';
+import { shapes } from './chart/point.ts';
+import { counted } from './format.ts';
 import type { PageContext } from './links.ts';
-import { matrixSection } from './matrix-section.ts';
-import { shapes } from './point.ts';
 import { rules } from './rules.ts';
-import { rulesSection } from './rules-section.ts';
-import { runTable } from './run-table.ts';
-import { topSection } from './top-section.ts';
+import { attentionSection } from './sections/attention.ts';
+import { topSection } from './sections/header.ts';
+import { historySection } from './sections/history.ts';
+import { matrixSection } from './sections/matrix.ts';
+import { rulesSection } from './sections/rules.ts';
+import { runTable } from './sections/run-table.ts';
 import { type Trend, verdictOf } from './trend.ts';
-import { counted } from './write.ts';
 
 /**
  * The trend as one self-contained HTML page. It loads no other resource, and links to each run's

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { literalRun } from './literal-run.ts';
 import { parseStore } from './parse-store.ts';
+import { literalRun } from './testing/literal-run.ts';
 
 const runs = [0, 1, 2].map((atHours) => literalRun({ atHours }));
 const lines = runs.map((run) => JSON.stringify(run));

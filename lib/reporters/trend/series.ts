@@ -1,11 +1,11 @@
 import type { Trial } from '../../statistics/sample.ts';
 import { summarizeTrials, type TrialSummary } from '../../statistics/summarize-trials.ts';
-import { formatSubject } from '../format.ts';
-import { trialOf } from '../trial-of.ts';
+import { trialOf } from '../facts/trial-of.ts';
+import { formatSubject } from '../text/format.ts';
 import { rules } from './rules.ts';
 import { planOf } from './setup.ts';
 import type { StoredFinding, StoredRun, StoredSubject } from './stored-run.ts';
-import { systemOf } from './system-of.ts';
+import { systemOf } from './systems.ts';
 
 /** The recovery time measures, usually from shortest to longest. */
 const RTO_MEASURES: readonly string[] = ['rto.any', 'rto.all', 'rto.performance', 'rto.redundancy'];

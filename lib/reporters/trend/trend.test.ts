@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { reportOf } from '../../core/report.ts';
+import { reportOf } from '../../core/verdict/report.ts';
 import { measures } from '../../measures/index.ts';
-import { runInMemory } from '../../memory/run-in-memory.ts';
+import { runInMemory } from '../../simulation/run-in-memory.ts';
 import { jsonReport } from '../json.ts';
-import { type LiteralRun, literalRun } from './literal-run.ts';
 import { parseStore } from './parse-store.ts';
+import { type LiteralRun, literalRun } from './testing/literal-run.ts';
 import { trendOf } from './trend.ts';
 
 /** Runs of one scenario, a day apart. */

@@ -1,10 +1,10 @@
-import { type VerdictKind, worst } from '../../core/verdict.ts';
+import { type VerdictKind, worst } from '../../core/verdict/verdict.ts';
 import { type Cell, cellOf, type SeriesWithDrift } from './cell.ts';
 import { type Drifts, driftsOf } from './drift.ts';
 import { rules } from './rules.ts';
 import { type Series, seriesOf } from './series.ts';
 import type { StoredRun } from './stored-run.ts';
-import { systemsOf } from './system-of.ts';
+import { systemsOf } from './systems.ts';
 
 /** One scenario with all its runs. */
 export interface Row {

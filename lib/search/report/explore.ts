@@ -1,7 +1,7 @@
 import Table from 'cli-table3';
-import { formatMs } from '../../core/duration.ts';
-import type { VerdictKind } from '../../core/verdict.ts';
-import { symbols } from '../../reporters/format.ts';
+import { formatMs } from '../../core/text/duration.ts';
+import type { VerdictKind } from '../../core/verdict/verdict.ts';
+import { symbols } from '../../reporters/text/format.ts';
 import { type Coverage, type CoverageRow, type State, states } from '../coverage.ts';
 import type { Exploration, Explored } from '../explore.ts';
 

@@ -1,7 +1,7 @@
-import { formatMs } from '../../core/duration.ts';
-import type { Injection } from '../../core/schedule.ts';
-import { describeTarget } from '../../core/target.ts';
-import { symbols } from '../../reporters/format.ts';
+import type { Injection } from '../../core/model/schedule.ts';
+import { describeTarget } from '../../core/model/target.ts';
+import { formatMs } from '../../core/text/duration.ts';
+import { symbols } from '../../reporters/text/format.ts';
 import type { Repeats } from '../repeats.ts';
 import type { Shrunk, Step } from '../shrink.ts';
 

@@ -1,7 +1,6 @@
-import { formatMs } from '../../core/duration.ts';
+import { formatMs } from '../../core/text/duration.ts';
 import type { Curve } from '../curves.ts';
-import type { SweepPlan } from '../plan-sweep.ts';
-import type { SweepReport } from '../sweep-report.ts';
+import type { SweepPlan } from '../plan.ts';
 import {
   curveName,
   describeCurve,
@@ -10,7 +9,8 @@ import {
   formatSweepVerdict,
   isWorthDrawing,
   shownCurves,
-} from './words.ts';
+} from './format.ts';
+import type { SweepReport } from './report.ts';
 
 const BAR = 40;
 

@@ -1,10 +1,8 @@
 import { join, relative } from 'node:path';
-import { formatMs } from '../../core/duration.ts';
+import { formatMs } from '../../core/text/duration.ts';
 import { readAssets } from '../../reporters/html/assets.ts';
 import { documentOf } from '../../reporters/html/document.ts';
 import { type Html, html } from '../../reporters/html/markup.ts';
-import type { SweepReport } from '../sweep-report.ts';
-import { plot } from './drawing.ts';
 import {
   curveName,
   describeCurve,
@@ -14,7 +12,9 @@ import {
   formatSweepVerdict,
   isWorthDrawing,
   shownCurves,
-} from './words.ts';
+} from './format.ts';
+import { plot } from './plot.ts';
+import type { SweepReport } from './report.ts';
 
 const STYLE = `
 .curves { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 360px), 1fr)); column-gap: 20px }

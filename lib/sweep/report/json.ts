@@ -1,6 +1,6 @@
-import type { SweepPlan } from '../plan-sweep.ts';
-import type { SweepReport } from '../sweep-report.ts';
-import { describeCurve } from './words.ts';
+import type { SweepPlan } from '../plan.ts';
+import { describeCurve } from './format.ts';
+import type { SweepReport } from './report.ts';
 
 export const planJson = ({ runs, timer, ...plan }: SweepPlan): object => ({
   ...{ format: 'blackstart-sweep', version: 1, ...plan },

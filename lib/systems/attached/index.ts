@@ -1,9 +1,9 @@
-import { ATTACHED_SYSTEM, type AttachedProject } from '../../core/attached-project.ts';
-import type { Fact } from '../../core/history.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { Observation, Redundancy, System, Watcher } from '../../core/system.ts';
-import { tcpConnects } from './connects.ts';
-import { httpRequests } from './http-requests.ts';
+import { ATTACHED_SYSTEM, type AttachedProject } from '../../core/cluster/attached-project.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Fact } from '../../core/history/history.ts';
+import type { Observation, Redundancy, System, Watcher } from '../../core/model/system.ts';
+import { httpRequests } from './clients/requests.ts';
+import { tcpConnects } from './clients/tcp.ts';
 
 /**
  * Containers that were started outside the harness, as a system. Only their running state is known:

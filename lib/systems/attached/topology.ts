@@ -1,6 +1,6 @@
-import type { AttachedProject, AttachedService } from '../../core/attached-project.ts';
-import { ATTACHED_SETTING, ATTACHED_SYSTEM } from '../../core/attached-project.ts';
-import type { ServicePlan, Topology } from '../../core/topology.ts';
+import type { AttachedProject, AttachedService } from '../../core/cluster/attached-project.ts';
+import { ATTACHED_SETTING, ATTACHED_SYSTEM } from '../../core/cluster/attached-project.ts';
+import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { attachedSystem } from './index.ts';
 
 /**

@@ -1,5 +1,5 @@
-import type { Costs } from '../../core/loss.ts';
-import { predictCephLoss } from './prediction.ts';
+import type { Costs } from '../../core/product/loss.ts';
+import { predictCephLoss } from './predict.ts';
 
 export const cephCosts: Costs = {
   of: ({ how, service }, { layers }) => {

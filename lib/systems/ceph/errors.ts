@@ -1,6 +1,6 @@
-import { messageOf } from '../../core/errors.ts';
-import { GatewayError } from '../../core/gateway.ts';
-import type { OperationError } from '../../core/history.ts';
+import { messageOf } from '../../core/errors/errors.ts';
+import type { OperationError } from '../../core/history/history.ts';
+import { GatewayError } from '../clients/gateway.ts';
 
 /**
  * Errors after which an operation definitely did not take effect. All of them come from the

@@ -1,17 +1,17 @@
 import { z } from 'zod';
-import { allAfterSettled } from '../../core/all-ended.ts';
-import type { PollResult } from '../../core/eventually.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { PollResult } from '../../core/async/eventually.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
   whileRunning,
-} from '../../core/forming.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { FormOptions } from '../../core/system.ts';
-import { clientMachine, requestOnce } from './gateway.ts';
-import { CEPH, POOL } from './port.ts';
+} from '../../core/cluster/forming.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { FormOptions } from '../../core/model/system.ts';
+import { clientMachine, requestOnce } from './clients/gateway.ts';
+import { CEPH, POOL } from './constants.ts';
 import { cephRedundancy, watchCeph } from './watch.ts';
 
 const FORM_WITHIN_MS = 60_000;

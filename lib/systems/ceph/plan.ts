@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
-import { UsageError } from '../../core/errors.ts';
-import type { Host } from '../../core/machine.ts';
-import type { ServicePlan } from '../../core/topology.ts';
-import { CEPH, CLIENT_MACHINE, GATEWAY_PORT, MGR_PORT, MON_PORT, OSD_PORT } from './port.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
+import { CEPH, CLIENT_MACHINE, GATEWAY_PORT, MGR_PORT, MON_PORT, OSD_PORT } from './constants.ts';
 
 export interface NodePlanOptions {
   /** Folder with the operator's ceph.conf. */

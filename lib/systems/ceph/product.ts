@@ -1,15 +1,15 @@
+import type { Topology } from '../../core/model/topology.ts';
+import { withEnvironment, withServices } from '../../core/model/with-services.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
-import type { Product } from '../../core/product.ts';
-import type { Topology } from '../../core/topology.ts';
-import { withEnvironment, withServices } from '../../core/with-services.ts';
+import type { Product } from '../../core/product/product.ts';
+import { cephLosses } from './config/data-loss.ts';
+import { cephEffective } from './config/effective.ts';
+import { cephFiles } from './config/file-kinds.ts';
+import { CEPH } from './constants.ts';
 import { cephCosts } from './costs.ts';
-import { cephEffective } from './effective.ts';
-import { cephFiles } from './files.ts';
-import { ceph } from './index.ts';
-import { cephLosses } from './losses.ts';
-import { CEPH } from './port.ts';
-import { cephGuarantees } from './promise.ts';
+import { cephGuarantees } from './guarantees.ts';
 import { cephRecovery } from './recovery.ts';
+import { ceph } from './topology.ts';
 
 export const cephProduct: Product = {
   name: CEPH,

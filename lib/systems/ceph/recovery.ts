@@ -1,6 +1,6 @@
-import type { ConfigTexts } from '../../core/found-setting.ts';
-import type { Recovery } from '../../core/recovery.ts';
-import { CEPH } from './port.ts';
+import type { ConfigTexts } from '../../core/product/parsed-setting.ts';
+import type { Recovery } from '../../core/product/recovery.ts';
+import { CEPH } from './constants.ts';
 
 const OSDS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-osd-interaction/';
 const MONITORS = 'https://docs.ceph.com/en/pacific/rados/configuration/mon-config-ref/';

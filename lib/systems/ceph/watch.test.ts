@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Observation } from '../../core/system.ts';
+import type { Observation } from '../../core/model/system.ts';
 import { cephRedundancy, healthOf, roleOf } from './watch.ts';
 
 const mons = ['ceph-1', 'ceph-2', 'ceph-3'].map((name, rank) => ({ rank, name }));

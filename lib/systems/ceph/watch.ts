@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { monotonicClock } from '../../core/clock.ts';
-import { requestGateway } from '../../core/gateway.ts';
-import { connectJsonLines, type JsonConnection } from '../../core/json-conversation.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
-import { within } from '../../core/within.ts';
-import { CLIENT_MACHINE, GATEWAY_PORT, MON_STATUS_PORT } from './port.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { requestGateway } from '../clients/gateway.ts';
+import { connectJsonLines, type JsonConnection } from '../clients/json-lines-connection.ts';
+import { CLIENT_MACHINE, GATEWAY_PORT, MON_STATUS_PORT } from './constants.ts';
 
 /** A machine that does not report its status within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;

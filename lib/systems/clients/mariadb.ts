@@ -1,5 +1,5 @@
 import mysql, { type Connection, type RowDataPacket } from 'mysql2';
-import type { Host } from '../../core/machine.ts';
+import type { Host } from '../../core/cluster/machine.ts';
 
 /** MariaDB's client port. */
 export const SQL_PORT = 3306;

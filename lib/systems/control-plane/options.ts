@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { folders } from '../../core/folder-schema.ts';
-import { retriesOptions } from '../../core/with-retries.ts';
+import { retriesOptions } from '../../core/model/with-tcp-retries.ts';
+import { folders } from '../../core/schema/folder.ts';
 import { keyRotationOptions } from '../keystone/key-rotation.ts';
 
 export const optionsSchema = z.strictObject({

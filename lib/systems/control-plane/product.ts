@@ -1,7 +1,7 @@
-import type { Product } from '../../core/product.ts';
-import { OPENSTACK } from '../openstack/index.ts';
-import { controlPlane } from './index.ts';
+import type { Product } from '../../core/product/product.ts';
+import { OPENSTACK } from '../openstack/topology.ts';
 import { controlPlanePromise } from './promise.ts';
+import { controlPlane } from './topology.ts';
 
 export const controlPlaneProduct: Product = {
   name: 'control-plane',

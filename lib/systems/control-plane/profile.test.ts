@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { profileLayers, withProfile } from '../../core/profile.ts';
-import type { Scenario } from '../../core/scenario.ts';
-import { controlPlane } from './index.ts';
+import { profileLayers, withProfile } from '../../config-files/profiles.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { controlPlane } from './topology.ts';
 
 const scenario: Scenario = {
   name: 'test',

@@ -1,6 +1,6 @@
-import { seconds } from '../../core/duration.ts';
-import type { ProductPromise } from '../../core/promise.ts';
-import { all } from '../../core/target.ts';
+import { all } from '../../core/model/target.ts';
+import type { ProductPromise } from '../../core/product/survival-promise.ts';
+import { seconds } from '../../core/text/duration.ts';
 import {
   between,
   cuttingPower,
@@ -16,13 +16,13 @@ import {
   nothingDiverged,
   nothingLost,
   twoPrimaries,
-} from '../../measures/expectations.ts';
+} from '../../measures/assertions.ts';
 import { projects } from '../../workloads/projects.ts';
 import { queue } from '../../workloads/queue.ts';
 import { requests } from '../../workloads/requests.ts';
 import { set } from '../../workloads/set.ts';
 import { tokens } from '../../workloads/tokens.ts';
-import { controlPlane } from './index.ts';
+import { controlPlane } from './topology.ts';
 
 /** The guarantees that its suites verify, and no others. */
 export const controlPlanePromise: ProductPromise = {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { after, beside, together } from '../../core/together.ts';
-import { edge } from '../edge/index.ts';
-import { galera } from '../galera/index.ts';
-import { rabbitmq } from '../rabbitmq/index.ts';
-import { redisSentinel } from '../redis/index.ts';
+import { after, beside, together } from '../../core/model/combine-topologies.ts';
+import { edge } from '../edge/topology.ts';
+import { galera } from '../galera/topology.ts';
+import { rabbitmq } from '../rabbitmq/topology.ts';
+import { redisSentinel } from '../redis/topology.ts';
 
 const named = { name: 'pair', machine: 'controller' };
 const hosts = [1, 2, 3, 4].map((number) => ({

@@ -1,6 +1,6 @@
-import { type Costs, costOfLeader, type Loss } from '../../core/loss.ts';
+import { type Costs, costOfLeader, type Loss } from '../../core/product/loss.ts';
 import { HAPROXY, KEEPALIVED, NGINX } from './names.ts';
-import { type EdgeLoss, predictEdgeLoss } from './prediction.ts';
+import { type EdgeLoss, predictEdgeLoss } from './predict.ts';
 
 /** The proxy ports for the clients of other systems. */
 const PORTS: Readonly<Record<string, number>> = { galera: 3306, keystone: 5000 };

@@ -1,4 +1,4 @@
-import type { EffectiveSettingsSource } from '../../core/effective.ts';
+import type { EffectiveSettingsSource } from '../../core/product/effective-settings.ts';
 
 /**
  * HAProxy and nginx do not report their effective settings, but they log the lines that they

@@ -1,26 +1,26 @@
-import { type FileKind, hostSpecificNames } from '../../core/file-kind.ts';
-import { untestedNginxSettings } from './beyond-runs.ts';
-import { haproxyCaveats, keepalivedCaveats, nginxCaveats } from './caveats.ts';
-import { haproxyListenAddresses, nginxListenAddresses } from './doors.ts';
-import { haproxyChecker } from './haproxy-checker.ts';
-import { readHaproxyInEffect } from './haproxy-in-effect.ts';
-import { untestedIdleTimeouts } from './idle-times.ts';
-import { orderOfHaproxy, orderOfKeepalived, orderOfNginx } from './in-order.ts';
-import { keepalivedChecker } from './keepalived-checker.ts';
-import { readKeepalivedInEffect } from './keepalived-in-effect.ts';
-import { keepalivedNames } from './keepalived-names.ts';
+import { type FileKind, hostSpecificNames } from '../../core/product/file-kind.ts';
+import { readHaproxyInEffect } from './haproxy/effective.ts';
+import { readHaproxy } from './haproxy/parse.ts';
+import { translateHaproxy } from './haproxy/translate.ts';
+import { untestedIdleTimeouts } from './haproxy/untested-settings.ts';
+import { haproxyChecker } from './haproxy/validate.ts';
+import { readKeepalivedInEffect } from './keepalived/effective.ts';
+import { keepalivedNames } from './keepalived/known-settings.ts';
+import { includesOfKeepalived } from './keepalived/parse.ts';
+import { HARNESS_LINES, translateKeepalived } from './keepalived/translate.ts';
+import { keepalivedChecker } from './keepalived/validate.ts';
+import { orderOfHaproxy, orderOfKeepalived, orderOfNginx } from './line-order.ts';
+import { haproxyListenAddresses, nginxListenAddresses } from './listen-addresses.ts';
 import { SPARE_ADDRESS } from './names.ts';
-import { nginxChecker } from './nginx-checker.ts';
-import { readNginxInEffect } from './nginx-in-effect.ts';
-import { nginxRisks } from './nginx-risks.ts';
-import { readHaproxy } from './read-haproxy.ts';
-import { includesOfKeepalived } from './read-keepalived.ts';
-import { includesOfNginx } from './read-nginx.ts';
-import { sharedLimits } from './shared-limits.ts';
-import { translateHaproxy } from './translate-haproxy.ts';
-import { HARNESS_LINES, translateKeepalived } from './translate-keepalived.ts';
-import { translateNginx } from './translate-nginx.ts';
-import { haproxyValues, keepalivedValues } from './value-kinds.ts';
+import { readNginxInEffect } from './nginx/effective.ts';
+import { includesOfNginx } from './nginx/parse.ts';
+import { nginxRisks } from './nginx/risks.ts';
+import { translateNginx } from './nginx/translate.ts';
+import { untestedNginxSettings } from './nginx/untested-settings.ts';
+import { nginxChecker } from './nginx/validate.ts';
+import { sharedLimits } from './nginx/warnings/shared-limits.ts';
+import { haproxyValues, keepalivedValues } from './valid-values.ts';
+import { haproxyCaveats, keepalivedCaveats, nginxCaveats } from './warnings.ts';
 
 const haproxy: FileKind = {
   program: 'haproxy.cfg',

@@ -1,5 +1,5 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
-import type { PollResult } from '../../core/eventually.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { PollResult } from '../../core/async/eventually.ts';
 import {
   type StartupWaitOptions,
   servicesOf,
@@ -8,10 +8,10 @@ import {
   untilAccepts,
   untilRedundant,
   whileRunning,
-} from '../../core/forming.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { Service } from '../../core/service.ts';
-import type { FormOptions, Observation, Redundancy, System } from '../../core/system.ts';
+} from '../../core/cluster/forming.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import type { FormOptions, Observation, Redundancy, System } from '../../core/model/system.ts';
 import { BACKEND_PORT, EDGE, HAPROXY, KEEPALIVED, NGINX, STATS_PORT } from './names.ts';
 
 /** HAProxy's servers may belong to another system, which is starting at the same time. */

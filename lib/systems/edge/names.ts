@@ -1,5 +1,5 @@
-import type { ConfigTexts } from '../../core/found-setting.ts';
-import type { Host } from '../../core/machine.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { ConfigTexts } from '../../core/product/parsed-setting.ts';
 
 /** The system's name, in topologies, workloads and reports. */
 export const EDGE = 'edge';

@@ -1,5 +1,5 @@
-import type { Host } from '../../core/machine.ts';
-import type { ServiceConfig, ServicePlan } from '../../core/topology.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { ServiceConfig, ServicePlan } from '../../core/model/topology.ts';
 import {
   BACKEND_PORT,
   EDGE,

@@ -1,12 +1,12 @@
-import type { Product } from '../../core/product.ts';
+import type { Product } from '../../core/product/product.ts';
 import { edgeCosts } from './costs.ts';
 import { edgeEffective } from './effective.ts';
 import { edgeFiles } from './files.ts';
-import { edge } from './index.ts';
+import { edgePromise } from './guarantees.ts';
 import { EDGE } from './names.ts';
-import { edgePromise } from './promise.ts';
+import { edgeTimers } from './periodic-timers.ts';
 import { edgeRecovery } from './recovery.ts';
-import { edgeTimers } from './rhythms.ts';
+import { edge } from './topology.ts';
 
 export const edgeProduct: Product = {
   name: EDGE,

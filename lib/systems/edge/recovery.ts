@@ -1,7 +1,7 @@
-import type { Recovery, RecoveryPath } from '../../core/recovery.ts';
+import type { Recovery, RecoveryPath } from '../../core/product/recovery.ts';
+import { edgeBlockers } from './failover-blockers.ts';
+import { addToChecked, readServerLines } from './haproxy/server-lines.ts';
 import { EDGE } from './names.ts';
-import { edgeBlockers } from './obstacles.ts';
-import { addToChecked, readServerLines } from './server-lines.ts';
 
 /**
  * A server that is marked DOWN gets no more requests, so one log line is detection, election and

@@ -1,4 +1,4 @@
-import type { Observation, Redundancy } from '../../core/system.ts';
+import type { Observation, Redundancy } from '../../core/model/system.ts';
 import type { VirtualAddress } from './names.ts';
 
 /**

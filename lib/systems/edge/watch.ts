@@ -1,15 +1,15 @@
-import { keepAliveAgent, requestHttp } from '../../core/http.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { Observation, Watcher } from '../../core/system.ts';
-import { watchVipOwnership } from './address-holder.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Observation, Watcher } from '../../core/model/system.ts';
+import { keepAliveAgent, requestHttp } from '../clients/http.ts';
+import { type BackendServer, isHealthy, isInUse, serversIn } from './haproxy/stats.ts';
 import { STATE_PORT, STATS_PORT, statePage, type VirtualAddress } from './names.ts';
-import { type BackendServer, isHealthy, isInUse, serversIn } from './stats.ts';
+import { watchVipOwnership } from './vip-ownership.ts';
 
 /** A slower response counts as no response. */
 const ANSWER_WITHIN_MS = 500;
 
 /**
- * Watches one machine. Its role comes from its kernel (address-holder.ts): the `primary` has the
+ * Watches one machine. Its role comes from its kernel (vip-ownership.ts): the `primary` has the
  * first virtual IP. This works even if clients cannot reach it, or if its keepalived is dead or
  * reports another state. The other facts are reported by HAProxy and keepalived.
  */

@@ -1,9 +1,14 @@
-import { servicesOf, startUnlessRunning, stopIfRunning, untilAccepts } from '../../core/forming.ts';
-import { serviceOf } from '../../core/machine.ts';
-import type { Service } from '../../core/service.ts';
-import type { Observation, System } from '../../core/system.ts';
-import type { MachinePlan } from '../../core/topology.ts';
-import { ARBITRATOR, PEER_PORT } from './port.ts';
+import {
+  servicesOf,
+  startUnlessRunning,
+  stopIfRunning,
+  untilAccepts,
+} from '../../core/cluster/forming.ts';
+import { serviceOf } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import type { Observation, System } from '../../core/model/system.ts';
+import type { MachinePlan } from '../../core/model/topology.ts';
+import { ARBITRATOR, PEER_PORT } from './constants.ts';
 
 const GARBD = 'garbd';
 const STARTS_WITHIN_MS = 30_000;

@@ -1,5 +1,5 @@
-import type { ServicePlan } from '../../core/topology.ts';
-import { CHECK_PORT, CLUSTERCHECK, GALERA } from './port.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
+import { CHECK_PORT, CLUSTERCHECK, GALERA } from './constants.ts';
 
 /**
  * The HTTP health check for proxies in front of Galera. It returns 200 if the node is synced and in

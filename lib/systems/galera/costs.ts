@@ -1,12 +1,12 @@
-import type { Costs, LossContext, MultiNodeLoss, PredictedCost } from '../../core/loss.ts';
-import type { Topology } from '../../core/topology.ts';
-import { ARBITRATOR, GALERA } from './port.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import type { Costs, LossContext, MultiNodeLoss, PredictedCost } from '../../core/product/loss.ts';
+import { ARBITRATOR, GALERA } from './constants.ts';
 import {
   predictGaleraBlackStart,
   predictGaleraJoin,
   predictGaleraLoss,
   predictGaleraSilence,
-} from './prediction.ts';
+} from './predict.ts';
 
 export const galeraCosts: Costs = {
   carrier: 'mariadb',

@@ -2,17 +2,17 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { monotonicClock } from '../../core/clock.ts';
-import { eventually, type PollResult } from '../../core/eventually.ts';
-import { type Machine, serviceOf } from '../../core/machine.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { eventually, type PollResult } from '../../core/async/eventually.ts';
+import { silent } from '../../core/async/progress.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import type { Topology } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import { silent } from '../../core/progress.ts';
-import type { Topology } from '../../core/topology.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
-import { setUp } from '../../engine/set-up.ts';
+import { setUp } from '../../engine/setup/set-up.ts';
 import { connectSql, type Sql } from '../clients/mariadb.ts';
+import { GALERA } from './constants.ts';
 import { mariadbPlan } from './plan.ts';
-import { GALERA } from './port.ts';
 
 /** The number of rows that every machine acknowledges before the fault is injected. */
 const ROWS = 1_000;

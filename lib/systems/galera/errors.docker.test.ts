@@ -1,17 +1,17 @@
 import { join } from 'node:path';
 import mysql from 'mysql2';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { monotonicClock } from '../../core/clock.ts';
-import { eventually } from '../../core/eventually.ts';
-import { type Machine, serviceOf } from '../../core/machine.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { eventually } from '../../core/async/eventually.ts';
+import { silent } from '../../core/async/progress.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import { silent } from '../../core/progress.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
-import { setUp } from '../../engine/set-up.ts';
+import { setUp } from '../../engine/setup/set-up.ts';
 import { connectSql, type Sql } from '../clients/mariadb.ts';
 import { classify } from '../clients/mariadb-errors.ts';
+import { account, GALERA, SQL_PORT } from './constants.ts';
 import { mariadbPlan } from './plan.ts';
-import { account, GALERA, SQL_PORT } from './port.ts';
 
 const WITHIN_MS = 30_000;
 /** An unprivileged user. A read-only server still accepts writes from administrators. */

@@ -1,5 +1,5 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
-import type { PollResult } from '../../core/eventually.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { PollResult } from '../../core/async/eventually.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -7,11 +7,11 @@ import {
   untilAccepts,
   untilRedundant,
   whileRunning,
-} from '../../core/forming.ts';
-import { type Machine, serviceOf } from '../../core/machine.ts';
-import type { Service } from '../../core/service.ts';
-import type { FormOptions, Observation, Redundancy } from '../../core/system.ts';
-import { CLUSTERCHECK, GALERA, PEER_PORT } from './port.ts';
+} from '../../core/cluster/forming.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import type { FormOptions, Observation, Redundancy } from '../../core/model/system.ts';
+import { CLUSTERCHECK, GALERA, PEER_PORT } from './constants.ts';
 import { areSynced, watchGalera } from './watch.ts';
 
 const FORM_WITHIN_MS = 60_000;

@@ -1,15 +1,15 @@
-import type { Product } from '../../core/product.ts';
-import { withEnvironment, withServices } from '../../core/with-services.ts';
+import { withEnvironment, withServices } from '../../core/model/with-services.ts';
+import type { Product } from '../../core/product/product.ts';
+import { galeraLosses } from './config/data-loss.ts';
+import { galeraEffective } from './config/effective.ts';
+import { galeraFiles } from './config/file-kinds.ts';
+import { UNKNOWN_SETTING } from './config/options/runtime-only.ts';
+import { GALERA } from './constants.ts';
 import { galeraCosts } from './costs.ts';
-import { galeraEffective } from './effective.ts';
-import { galeraFiles } from './files.ts';
-import { galera } from './index.ts';
-import { galeraLosses } from './losses.ts';
-import { GALERA } from './port.ts';
-import { galeraGuarantees } from './promise.ts';
+import { galeraGuarantees } from './guarantees.ts';
 import { galeraRecovery } from './recovery.ts';
-import { galeraTimers } from './rhythms.ts';
-import { UNKNOWN_SETTING } from './variables-alone.ts';
+import { galeraTimers } from './timers.ts';
+import { galera } from './topology.ts';
 
 export const galeraProduct: Product = {
   name: GALERA,

@@ -1,8 +1,8 @@
-import { type ConfigTexts, lastOf } from '../../core/found-setting.ts';
-import type { Recovery } from '../../core/recovery.ts';
-import { withLineBelow, withLines } from '../../core/with-lines.ts';
-import { GALERA } from './port.ts';
-import { readOptionFiles, serverOptions } from './read-options.ts';
+import { withLineBelow, withLines } from '../../config-files/edit-lines.ts';
+import { type ConfigTexts, lastOf } from '../../core/product/parsed-setting.ts';
+import type { Recovery } from '../../core/product/recovery.ts';
+import { readOptionFiles, serverOptions } from './config/parse.ts';
+import { GALERA } from './constants.ts';
 
 const PARAMETERS = 'https://galeracluster.com/library/documentation/galera-parameters.html';
 

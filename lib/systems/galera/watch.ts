@@ -1,7 +1,7 @@
-import { monotonicClock } from '../../core/clock.ts';
-import type { Host, Machine } from '../../core/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
-import { within } from '../../core/within.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Host, Machine } from '../../core/cluster/machine.ts';
+import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
 import { connectSql, type Sql } from '../clients/mariadb.ts';
 
 /** A node that does not report its status within this time counts as unreachable. */

@@ -1,5 +1,5 @@
-import { type Costs, costOfLeader } from '../../core/loss.ts';
-import { predictKeystoneSilence } from './prediction.ts';
+import { type Costs, costOfLeader } from '../../core/product/loss.ts';
+import { predictKeystoneSilence } from './predict.ts';
 
 /**
  * Keystone's downtime follows from its dependencies: the database, and the virtual IP that leads to

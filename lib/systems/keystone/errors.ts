@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { codeOf, messageOf } from '../../core/errors.ts';
-import type { OperationError } from '../../core/history.ts';
-import type { HttpResponse } from '../../core/http.ts';
+import { codeOf, messageOf } from '../../core/errors/errors.ts';
+import type { OperationError } from '../../core/history/history.ts';
+import type { HttpResponse } from '../clients/http.ts';
 
 /**
  * Keystone's status codes that guarantee that nothing was written. After any other, the write may

@@ -1,19 +1,19 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
-import { HarnessError, messageOf } from '../../core/errors.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
-} from '../../core/forming.ts';
-import { lastException } from '../../core/last-exception.ts';
-import type { Machine } from '../../core/machine.ts';
-import { assertRunning, errorLineIn, logName } from '../../core/running.ts';
-import type { Service } from '../../core/service.ts';
-import type { FormOptions, Observation, Redundancy } from '../../core/system.ts';
+} from '../../core/cluster/forming.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import { assertRunning, errorLineIn, logName } from '../../core/cluster/service-startup.ts';
+import { HarnessError, messageOf } from '../../core/errors/errors.ts';
+import { lastException } from '../../core/errors/python-traceback.ts';
+import type { FormOptions, Observation, Redundancy } from '../../core/model/system.ts';
 import { KEYSTONE } from './names.ts';
 import { keystoneRedundancy } from './redundancy.ts';
-import { warmUp } from './warm.ts';
+import { warmUp } from './warm-up.ts';
 import { watchKeystone } from './watch.ts';
 
 const FORM_WITHIN_MS = 90_000;

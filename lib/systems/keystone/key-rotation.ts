@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { duration } from '../../core/duration-schema.ts';
-import { UsageError } from '../../core/errors.ts';
-import type { Host } from '../../core/machine.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import { duration } from '../../core/schema/duration.ts';
 
 /** Options for every topology that includes Keystone. */
 export const keyRotationOptions = z.strictObject({

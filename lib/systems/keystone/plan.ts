@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
-import { UsageError } from '../../core/errors.ts';
-import type { Host } from '../../core/machine.ts';
-import type { ServicePlan } from '../../core/topology.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
 import { type KeyRotation, keyEnvironment } from './key-rotation.ts';
 import { API_PORT, databaseAccount, KEYSTONE } from './names.ts';
 

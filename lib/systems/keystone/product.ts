@@ -1,9 +1,9 @@
-import type { Product } from '../../core/product.ts';
+import type { Product } from '../../core/product/product.ts';
+import { keystoneFiles } from './config/files.ts';
 import { keystoneCosts } from './costs.ts';
-import { keystoneFiles } from './files.ts';
-import { keystone } from './index.ts';
 import { KEYSTONE } from './names.ts';
 import { keystoneRecovery } from './recovery.ts';
+import { keystone } from './topology.ts';
 
 export const keystoneProduct: Product = {
   name: KEYSTONE,

@@ -1,4 +1,4 @@
-import type { Recovery } from '../../core/recovery.ts';
+import type { Recovery } from '../../core/product/recovery.ts';
 
 const OSLO_CACHE = 'https://docs.openstack.org/oslo.cache/latest/configuration/index.html';
 

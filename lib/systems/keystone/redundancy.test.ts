@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Observation } from '../../core/system.ts';
+import type { Observation } from '../../core/model/system.ts';
 import { keystoneRedundancy } from './redundancy.ts';
 
 const seen = (reachable: boolean, database: string): Observation => ({

@@ -1,4 +1,4 @@
-import type { Observation, Redundancy } from '../../core/system.ts';
+import type { Observation, Redundancy } from '../../core/model/system.ts';
 
 /** Redundancy is full if every node responds and reaches its database. */
 export function keystoneRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {

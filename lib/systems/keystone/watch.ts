@@ -1,11 +1,11 @@
 import { Agent } from 'node:http';
-import { monotonicClock } from '../../core/clock.ts';
-import { requestHttp } from '../../core/http.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { Observation, Watcher } from '../../core/system.ts';
-import { within } from '../../core/within.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Observation, Watcher } from '../../core/model/system.ts';
+import { requestHttp } from '../clients/http.ts';
+import { issueToken } from './clients/login.ts';
 import { API_PORT } from './names.ts';
-import { issueToken } from './token.ts';
 
 /** A node that has not responded within this time counts as unresponsive in this poll. */
 const ANSWER_WITHIN_MS = 500;

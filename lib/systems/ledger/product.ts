@@ -1,6 +1,6 @@
-import type { Product } from '../../core/product.ts';
-import { LEDGER, ledger } from './index.ts';
+import type { Product } from '../../core/product/product.ts';
 import { ledgerPromise } from './promise.ts';
+import { LEDGER, ledger } from './topology.ts';
 
 export const ledgerProduct: Product = {
   name: LEDGER,

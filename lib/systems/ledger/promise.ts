@@ -1,5 +1,5 @@
-import { seconds } from '../../core/duration.ts';
-import type { ProductPromise } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/product/survival-promise.ts';
+import { seconds } from '../../core/text/duration.ts';
 import {
   between,
   cuttingPower,
@@ -10,9 +10,9 @@ import {
   restarting,
   stopping,
 } from '../../faults/moves.ts';
-import { noPhantoms, nothingLost } from '../../measures/expectations.ts';
+import { noPhantoms, nothingLost } from '../../measures/assertions.ts';
 import { set } from '../../workloads/set.ts';
-import { ledger } from './index.ts';
+import { ledger } from './topology.ts';
 
 /** The guarantees that its suites verify, and no others. */
 export const ledgerPromise: ProductPromise = {

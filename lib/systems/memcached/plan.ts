@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
-import { UsageError } from '../../core/errors.ts';
-import type { ServicePlan } from '../../core/topology.ts';
-import { MEMCACHED, MEMCACHED_PORT } from './port.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
+import { MEMCACHED, MEMCACHED_PORT } from './names.ts';
 
 export interface MemcachedPlanOptions {
   /** Folder with the operator's memcached.conf. */

@@ -1,10 +1,10 @@
-import type { Product } from '../../core/product.ts';
-import { memcachedEffective } from './effective.ts';
-import { memcachedFiles } from './files.ts';
-import { memcached } from './index.ts';
-import { MEMCACHED } from './port.ts';
+import type { Product } from '../../core/product/product.ts';
+import { memcachedEffective } from './config/effective.ts';
+import { memcachedFiles } from './config/files.ts';
+import { MEMCACHED } from './names.ts';
 import { memcachedPromise } from './promise.ts';
 import { memcachedRecovery } from './recovery.ts';
+import { memcached } from './topology.ts';
 
 export const memcachedProduct: Product = {
   name: MEMCACHED,

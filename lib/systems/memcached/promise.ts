@@ -1,9 +1,9 @@
-import { seconds } from '../../core/duration.ts';
-import type { ProductPromise } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/product/survival-promise.ts';
+import { seconds } from '../../core/text/duration.ts';
 import { between, cuttingPower, killing, oneMachine, only } from '../../faults/moves.ts';
-import { noPhantoms, noStaleReads } from '../../measures/expectations.ts';
+import { noPhantoms, noStaleReads } from '../../measures/assertions.ts';
 import { cache } from '../../workloads/cache.ts';
-import { memcached } from './index.ts';
+import { memcached } from './topology.ts';
 
 /** The guarantees that its suites verify, and no others. */
 export const memcachedPromise: ProductPromise = {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Recovery } from '../../core/recovery.ts';
-import { MEMCACHED } from './port.ts';
-import { predictMemcachedLoss } from './prediction.ts';
+import type { Recovery } from '../../core/product/recovery.ts';
+import { MEMCACHED } from './names.ts';
+import { predictMemcachedLoss } from './predict.ts';
 
 const REMOVES = 'removes-dead-hosts';
 

@@ -1,4 +1,4 @@
-import type { Observation, Redundancy } from '../../core/system.ts';
+import type { Observation, Redundancy } from '../../core/model/system.ts';
 
 /** Redundancy is full if every server responds. There is no replication to check. */
 export function memcachedRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {

@@ -1,10 +1,10 @@
-import { monotonicClock } from '../../core/clock.ts';
-import { connectLines, type LineConnection } from '../../core/conversation.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { Observation, Watcher } from '../../core/system.ts';
-import { within } from '../../core/within.ts';
-import { MEMCACHED_PORT } from './port.ts';
-import { stats } from './protocol.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Observation, Watcher } from '../../core/model/system.ts';
+import { connectLines, type LineConnection } from '../clients/line-connection.ts';
+import { stats } from './clients/protocol.ts';
+import { MEMCACHED_PORT } from './names.ts';
 
 /** A server that has not responded within this time counts as unreachable. */
 const ANSWER_WITHIN_MS = 500;

@@ -1,6 +1,6 @@
-import { messageOf } from '../../core/errors.ts';
-import { GatewayError } from '../../core/gateway.ts';
-import type { OperationError } from '../../core/history.ts';
+import { messageOf } from '../../core/errors/errors.ts';
+import type { OperationError } from '../../core/history/history.ts';
+import { GatewayError } from '../clients/gateway.ts';
 
 /**
  * Classifies an error. The outcome is always unknown. A server acknowledges a message before it

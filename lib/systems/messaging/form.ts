@@ -1,12 +1,12 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
-} from '../../core/forming.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { FormOptions } from '../../core/system.ts';
+} from '../../core/cluster/forming.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { FormOptions } from '../../core/model/system.ts';
 import { MESSAGING } from './names.ts';
 import { messagingRedundancy, watchMessaging } from './watch.ts';
 

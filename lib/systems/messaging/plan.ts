@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
-import { UsageError } from '../../core/errors.ts';
-import type { ServicePlan } from '../../core/topology.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
 import { CALLERS, LINES_PORT, MESSAGING } from './names.ts';
 
 export interface MessagingPlanOptions {

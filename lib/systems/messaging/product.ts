@@ -1,6 +1,6 @@
-import type { Product } from '../../core/product.ts';
-import { messaging } from './index.ts';
+import type { Product } from '../../core/product/product.ts';
 import { MESSAGING } from './names.ts';
+import { messaging } from './topology.ts';
 
 export const messagingProduct: Product = {
   name: MESSAGING,

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { type GatewayConnection, openGatewayConnection } from '../../core/gateway-line.ts';
-import type { Host, Machine } from '../../core/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
+import type { Host, Machine } from '../../core/cluster/machine.ts';
+import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { type GatewayConnection, openGatewayConnection } from '../clients/gateway-connection.ts';
 import { CALLERS, LINES_PORT } from './names.ts';
 
 /** A process that has not reported its state within this time counts as unreachable. */

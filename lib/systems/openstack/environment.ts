@@ -1,5 +1,5 @@
-import type { Host } from '../../core/machine.ts';
-import type { Infrastructure } from './ground.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { Infrastructure } from './infrastructure.ts';
 
 const KEYSTONE_PORT = 5_000;
 

@@ -1,14 +1,19 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
-import { HarnessError } from '../../core/errors.ts';
-import type { PollResult } from '../../core/eventually.ts';
-import { servicesOf, startUnlessRunning, stopIfRunning, whileRunning } from '../../core/forming.ts';
-import { lastException } from '../../core/last-exception.ts';
-import type { Host, Machine } from '../../core/machine.ts';
-import { assertRunning, logName } from '../../core/running.ts';
-import type { Service } from '../../core/service.ts';
-import type { FormOptions } from '../../core/system.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { PollResult } from '../../core/async/eventually.ts';
+import {
+  servicesOf,
+  startUnlessRunning,
+  stopIfRunning,
+  whileRunning,
+} from '../../core/cluster/forming.ts';
+import type { Host, Machine } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import { assertRunning, logName } from '../../core/cluster/service-startup.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import { lastException } from '../../core/errors/python-traceback.ts';
+import type { FormOptions } from '../../core/model/system.ts';
 import type { Daemon } from './daemons.ts';
-import { listsVersions } from './watch-api.ts';
+import { listsVersions } from './watch/api.ts';
 
 /** Twenty processes load at once. */
 const FORM_WITHIN_MS = 240_000;

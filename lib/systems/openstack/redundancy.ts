@@ -1,4 +1,4 @@
-import type { Observation, Redundancy } from '../../core/system.ts';
+import type { Observation, Redundancy } from '../../core/model/system.ts';
 
 /** Redundancy is full if every instance is reachable, and every RPC service replies to pings. */
 export function openstackRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {

@@ -1,14 +1,14 @@
-import type { System } from '../../core/system.ts';
+import type { System } from '../../core/model/system.ts';
+import { openstackGuests } from './clients/guests.ts';
+import { openstackOrders } from './clients/orders.ts';
 import { type Daemon, DEPLOYER, DEPLOYER_PORT, HYPERVISOR, HYPERVISOR_PORT } from './daemons.ts';
 import { formDaemon, stopDaemon, untilServedAt } from './form.ts';
-import type { Infrastructure } from './ground.ts';
-import { openstackGuests } from './guests.ts';
-import { kinds } from './kinds/index.ts';
-import { openstackOrders } from './orders.ts';
+import type { Infrastructure } from './infrastructure.ts';
 import { openstackRedundancy } from './redundancy.ts';
-import { watchApi } from './watch-api.ts';
-import { watchLiveness } from './watch-life.ts';
-import { watchRpc } from './watch-rpc.ts';
+import { kinds } from './resources/index.ts';
+import { watchApi } from './watch/api.ts';
+import { watchLiveness } from './watch/liveness.ts';
+import { watchRpc } from './watch/rpc.ts';
 
 /** These services have no role to track, and each poll costs a Python process some milliseconds. */
 const POLL_INTERVAL_MS = 1_000;

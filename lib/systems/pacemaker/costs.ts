@@ -5,9 +5,9 @@ import {
   type Loss,
   type LossContext,
   type PredictedCost,
-} from '../../core/loss.ts';
+} from '../../core/product/loss.ts';
 import { pacemakerOptions } from './options.ts';
-import { predictFrom } from './prediction.ts';
+import { predictFrom } from './predict.ts';
 
 export const clusterSettings = z.object({
   nodes: z.int(),

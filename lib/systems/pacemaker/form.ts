@@ -1,17 +1,17 @@
 import { z } from 'zod';
-import { allAfterSettled } from '../../core/all-ended.ts';
-import { HarnessError } from '../../core/errors.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
-} from '../../core/forming.ts';
-import { requestOnce } from '../../core/gateway.ts';
-import { type Machine, serviceOf } from '../../core/machine.ts';
-import { logName } from '../../core/running.ts';
-import type { Service } from '../../core/service.ts';
-import type { FormOptions } from '../../core/system.ts';
+} from '../../core/cluster/forming.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import { logName } from '../../core/cluster/service-startup.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import type { FormOptions } from '../../core/model/system.ts';
+import { requestOnce } from '../clients/gateway.ts';
 import { NODE_PORT, PACEMAKER } from './names.ts';
 import { pacemakerRedundancy } from './redundancy.ts';
 import { watchNode } from './watch.ts';

@@ -1,4 +1,4 @@
-import type { Host } from '../../core/machine.ts';
+import type { Host } from '../../core/cluster/machine.ts';
 
 /** The name of the nodes' system, of its service and of its image. */
 export const PACEMAKER = 'pacemaker';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { duration } from '../../core/duration-schema.ts';
-import { folder, folders } from '../../core/folder-schema.ts';
+import { duration } from '../../core/schema/duration.ts';
+import { folder, folders } from '../../core/schema/folder.ts';
 
 export const pacemakerOptions = z.strictObject({
   nodes: z

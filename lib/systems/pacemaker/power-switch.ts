@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import type { FencingContext } from '../../core/fencing.ts';
-import { requestOnce } from '../../core/gateway.ts';
-import { openGatewayConnection } from '../../core/gateway-line.ts';
-import type { System } from '../../core/system.ts';
-import { type PowerOrder, startPowerSwitch } from '../../faults/power-switch.ts';
-import { POWER_SWITCH } from '../../measures/fenced.ts';
-import { appliance } from './appliance.ts';
+import type { FencingContext } from '../../core/model/fencing.ts';
+import type { System } from '../../core/model/system.ts';
+import { type PowerOrder, startPowerSwitch } from '../../faults/power/power-switch.ts';
+import { POWER_SWITCH } from '../../measures/split-brain/fenced.ts';
+import { requestOnce } from '../clients/gateway.ts';
+import { openGatewayConnection } from '../clients/gateway-connection.ts';
+import { appliance } from './helper-machine.ts';
 import { SWITCH, SWITCH_PORT } from './names.ts';
 import type { Stack } from './options.ts';
 

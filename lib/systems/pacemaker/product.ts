@@ -1,14 +1,14 @@
-import type { Product } from '../../core/product.ts';
-import { withEnvironment, withServices } from '../../core/with-services.ts';
+import { withEnvironment, withServices } from '../../core/model/with-services.ts';
+import type { Product } from '../../core/product/product.ts';
+import { pacemakerFiles } from './config/files.ts';
+import { fitsDeployment } from './config/node-count.ts';
 import { pacemakerCosts } from './costs.ts';
-import { pacemakerFiles } from './files.ts';
-import { pacemaker } from './index.ts';
-import { pacemakerLosses } from './losses.ts';
+import { pacemakerLosses } from './durability.ts';
+import { pacemakerTimers } from './monitor-timers.ts';
 import { PACEMAKER } from './names.ts';
 import { pacemakerPromise } from './promise.ts';
 import { pacemakerRecovery } from './recovery.ts';
-import { pacemakerTimers } from './rhythms.ts';
-import { fitsDeployment } from './site.ts';
+import { pacemaker } from './topology.ts';
 
 export const pacemakerProduct: Product = {
   name: PACEMAKER,

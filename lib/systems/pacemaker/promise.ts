@@ -1,4 +1,4 @@
-import type { ProductPromise } from '../../core/promise.ts';
+import type { ProductPromise } from '../../core/product/survival-promise.ts';
 import {
   between,
   cuttingPower,
@@ -10,10 +10,10 @@ import {
   stopping,
   withRole,
 } from '../../faults/moves.ts';
-import { noPhantoms, nothingLost, twoPrimaries } from '../../measures/expectations.ts';
+import { noPhantoms, nothingLost, twoPrimaries } from '../../measures/assertions.ts';
 import { set } from '../../workloads/set.ts';
-import { pacemaker } from './index.ts';
 import { PACEMAKER } from './names.ts';
+import { pacemaker } from './topology.ts';
 
 /**
  * With fencing, one node may fail in any way: the disk is never mounted twice, and nothing is lost.

@@ -1,8 +1,8 @@
-import type { Recovery } from '../../core/recovery.ts';
-import { withLineBelow } from '../../core/with-lines.ts';
+import { withLineBelow } from '../../config-files/edit-lines.ts';
+import type { Recovery } from '../../core/product/recovery.ts';
+import { readCorosync } from './config/parse-corosync.ts';
+import { pacemakerBlockers } from './failover-blockers.ts';
 import { PACEMAKER } from './names.ts';
-import { pacemakerBlockers } from './obstacles.ts';
-import { readCorosync } from './read-corosync.ts';
 
 const COROSYNC = 'corosync.conf(5)';
 

@@ -1,4 +1,4 @@
-import type { Observation, Redundancy } from '../../core/system.ts';
+import type { Observation, Redundancy } from '../../core/model/system.ts';
 
 /**
  * Redundancy is full if all nodes see each other with all votes, every resource runs, nothing is

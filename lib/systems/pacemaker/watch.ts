@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { openGatewayConnection } from '../../core/gateway-line.ts';
-import type { Host } from '../../core/machine.ts';
-import type { Observation, Watcher } from '../../core/system.ts';
-import { SHARED_DISK } from '../../measures/damaged-disks.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { Observation, Watcher } from '../../core/model/system.ts';
+import { SHARED_DISK } from '../../measures/split-brain/damaged-disks.ts';
+import { openGatewayConnection } from '../clients/gateway-connection.ts';
 import { NODE_PORT } from './names.ts';
 
 const ANSWER_WITHIN_MS = 500;

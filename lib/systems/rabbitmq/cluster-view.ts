@@ -1,5 +1,5 @@
-import type { Clock } from '../../core/clock.ts';
-import type { ClusterStatus } from './answers.ts';
+import type { Clock } from '../../core/async/clock.ts';
+import type { ClusterStatus } from './node-status.ts';
 
 /** How long a node's cluster status stays valid. */
 const VALID_FOR_MS = 2_000;

@@ -1,16 +1,16 @@
-import { configTexts } from '../../core/config-texts.ts';
-import { lastOf } from '../../core/found-setting.ts';
-import type { Layers } from '../../core/layers.ts';
-import { type Costs, costOfLeader } from '../../core/loss.ts';
-import type { Prediction } from '../../core/prediction.ts';
-import { blocksPublishers } from './memory-limit.ts';
+import { configTexts } from '../../config-files/read.ts';
+import type { Layers } from '../../core/product/layers.ts';
+import { type Costs, costOfLeader } from '../../core/product/loss.ts';
+import { lastOf } from '../../core/product/parsed-setting.ts';
+import type { Prediction } from '../../core/product/prediction.ts';
+import { blocksPublishers } from './config/checks/memory-limit.ts';
+import { readRabbitmqFiles } from './config/parse.ts';
 import {
   defaultQueueType,
   predictRabbitmqKill,
   predictRabbitmqQuorumSilence,
   predictRabbitmqSilence,
-} from './prediction.ts';
-import { readRabbitmqFiles } from './read-files.ts';
+} from './predict.ts';
 
 export const rabbitmqCosts: Costs = {
   carrier: 'rabbitmq',

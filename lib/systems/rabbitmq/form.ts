@@ -1,12 +1,12 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
-import { eventually, type PollResult } from '../../core/eventually.ts';
-import { startUnlessRunning, untilAccepts, untilRedundant } from '../../core/forming.ts';
-import { type Machine, serviceOf } from '../../core/machine.ts';
-import { logName } from '../../core/running.ts';
-import type { Service } from '../../core/service.ts';
-import type { FormOptions, Observation, Redundancy } from '../../core/system.ts';
-import { assertNodeRuns } from './complaint.ts';
-import { AMQP_PORT, RABBITMQ } from './port.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { eventually, type PollResult } from '../../core/async/eventually.ts';
+import { startUnlessRunning, untilAccepts, untilRedundant } from '../../core/cluster/forming.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import { logName } from '../../core/cluster/service-startup.ts';
+import type { FormOptions, Observation, Redundancy } from '../../core/model/system.ts';
+import { AMQP_PORT, RABBITMQ } from './constants.ts';
+import { assertNodeRuns } from './startup-error.ts';
 import { seesAll, watchRabbitmq } from './watch.ts';
 
 const FORM_WITHIN_MS = 90_000;

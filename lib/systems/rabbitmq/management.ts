@@ -1,7 +1,7 @@
 import { Agent } from 'node:http';
-import { requestHttp } from '../../core/http.ts';
-import type { Host } from '../../core/machine.ts';
-import { account, MANAGEMENT_PORT } from './port.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { requestHttp } from '../clients/http.ts';
+import { account, MANAGEMENT_PORT } from './constants.ts';
 
 const authorization = `Basic ${Buffer.from(`${account.user}:${account.password}`).toString('base64')}`;
 

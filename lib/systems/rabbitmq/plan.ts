@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
-import { messageOf, UsageError } from '../../core/errors.ts';
-import type { ServicePlan } from '../../core/topology.ts';
-import { AMQP_PORT, nodeName, RABBITMQ } from './port.ts';
+import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
+import { AMQP_PORT, nodeName, RABBITMQ } from './constants.ts';
 
 export interface RabbitmqPlanOptions {
   /** The folder under images/, which selects the version. */

@@ -1,15 +1,15 @@
+import { withEnvironment, withServices } from '../../core/model/with-services.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
-import type { Product } from '../../core/product.ts';
-import { withEnvironment, withServices } from '../../core/with-services.ts';
+import type { Product } from '../../core/product/product.ts';
+import { rabbitmqLosses } from './config/data-loss.ts';
+import { rabbitmqEffective } from './config/effective.ts';
+import { rabbitmqFiles } from './config/file-kinds.ts';
+import { RABBITMQ } from './constants.ts';
 import { rabbitmqCosts } from './costs.ts';
-import { rabbitmqEffective } from './effective.ts';
-import { rabbitmqFiles } from './files.ts';
-import { rabbitmq } from './index.ts';
-import { rabbitmqLosses } from './losses.ts';
-import { RABBITMQ } from './port.ts';
-import { rabbitmqGuarantees } from './promise.ts';
+import { rabbitmqGuarantees } from './guarantees.ts';
 import { rabbitmqRecovery } from './recovery.ts';
-import { rabbitmqTimers } from './rhythms.ts';
+import { rabbitmqTimers } from './timers.ts';
+import { rabbitmq } from './topology.ts';
 
 export const rabbitmqProduct: Product = {
   name: RABBITMQ,

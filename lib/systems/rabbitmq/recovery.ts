@@ -1,5 +1,5 @@
-import type { Recovery } from '../../core/recovery.ts';
-import { RABBITMQ } from './port.ts';
+import type { Recovery } from '../../core/product/recovery.ts';
+import { RABBITMQ } from './constants.ts';
 
 const NETTICK = 'https://www.rabbitmq.com/docs/nettick';
 

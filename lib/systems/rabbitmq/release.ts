@@ -1,4 +1,4 @@
-import { UsageError } from '../../core/errors.ts';
+import { UsageError } from '../../core/errors/errors.ts';
 
 /** The RabbitMQ versions that have an image: those of Debian 12 and Debian 13. */
 export type RabbitmqVersion = '3.10' | '4';

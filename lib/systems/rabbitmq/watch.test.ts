@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Observation } from '../../core/system.ts';
-import type { ClusterStatus, QueueStatus } from './answers.ts';
+import type { Observation } from '../../core/model/system.ts';
+import type { ClusterStatus, QueueStatus } from './node-status.ts';
 import { isIsolatedLeader, observationOf, rabbitmqRedundancy } from './watch.ts';
 
 const names = ['rabbitmq-1', 'rabbitmq-2', 'rabbitmq-3'];

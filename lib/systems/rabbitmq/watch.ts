@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
-import { monotonicClock } from '../../core/clock.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../core/system.ts';
-import { within } from '../../core/within.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { viewCluster } from './cluster-view.ts';
 import {
   type ClusterStatus,
   fetchClusterStatus,
   fetchQueueStatus,
   type QueueStatus,
   type StatusOptions,
-} from './answers.ts';
-import { viewCluster } from './cluster-view.ts';
+} from './node-status.ts';
 
 /** A node that does not respond within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;

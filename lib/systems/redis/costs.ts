@@ -1,6 +1,6 @@
-import { type Costs, costOfLeader } from '../../core/loss.ts';
-import { SENTINEL } from './port.ts';
-import { predictRedisLoss } from './prediction.ts';
+import { type Costs, costOfLeader } from '../../core/product/loss.ts';
+import { SENTINEL } from './constants.ts';
+import { predictRedisLoss } from './predict.ts';
 
 export const redisCosts: Costs = {
   carrier: 'redis',

@@ -1,17 +1,17 @@
-import { allAfterSettled } from '../../core/all-ended.ts';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
   whileRunning,
-} from '../../core/forming.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { FormOptions } from '../../core/system.ts';
-import { connectWatcher } from './connect.ts';
-import { REDIS, SENTINEL, SENTINEL_PORT, SERVER } from './port.ts';
+} from '../../core/cluster/forming.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { FormOptions } from '../../core/model/system.ts';
+import { hasSentinel } from './clients/session.ts';
+import { connectWatcher } from './connection.ts';
+import { REDIS, SENTINEL, SENTINEL_PORT, SERVER } from './constants.ts';
 import { redisRedundancy } from './redundancy.ts';
-import { hasSentinel } from './session.ts';
 import { watchRedis } from './watch.ts';
 
 /** A server that restarts as a second primary is demoted after 8 to 20 s. */

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
-import { UsageError } from '../../core/errors.ts';
-import type { Host } from '../../core/machine.ts';
-import type { ServicePlan } from '../../core/topology.ts';
-import { MASTER, REDIS, REDIS_PORT, SENTINEL, SENTINEL_PORT, SERVER } from './port.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
+import { MASTER, REDIS, REDIS_PORT, SENTINEL, SENTINEL_PORT, SERVER } from './constants.ts';
 
 /**
  * How a restarted server chooses its role. `as-it-was`: it uses the role in its own file, as with

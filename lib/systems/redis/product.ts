@@ -1,15 +1,15 @@
-import type { Product } from '../../core/product.ts';
-import { withEnvironment, withServices } from '../../core/with-services.ts';
+import { withEnvironment, withServices } from '../../core/model/with-services.ts';
+import type { Product } from '../../core/product/product.ts';
+import { redisLosses } from './config/data-loss.ts';
+import { redisEffective } from './config/effective.ts';
+import { redisFiles } from './config/file-kinds.ts';
+import { UNKNOWN_SETTING } from './config/known-names.ts';
+import { REDIS } from './constants.ts';
 import { redisCosts } from './costs.ts';
-import { redisEffective } from './effective.ts';
-import { redisFiles } from './files.ts';
-import { redisSentinel } from './index.ts';
-import { UNKNOWN_SETTING } from './known-names.ts';
-import { redisLosses } from './losses.ts';
-import { REDIS } from './port.ts';
-import { redisGuarantees } from './promise.ts';
+import { redisGuarantees } from './guarantees.ts';
 import { redisRecovery } from './recovery.ts';
-import { redisTimers } from './rhythms.ts';
+import { redisTimers } from './timers.ts';
+import { redisSentinel } from './topology.ts';
 
 export const redisProduct: Product = {
   name: REDIS,

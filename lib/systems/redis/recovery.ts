@@ -1,5 +1,5 @@
-import type { Recovery } from '../../core/recovery.ts';
-import { MASTER, REDIS } from './port.ts';
+import type { Recovery } from '../../core/product/recovery.ts';
+import { MASTER, REDIS } from './constants.ts';
 
 const SENTINEL = 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/';
 

@@ -1,4 +1,4 @@
-import type { Observation, Redundancy } from '../../core/system.ts';
+import type { Observation, Redundancy } from '../../core/model/system.ts';
 
 /**
  * Redundancy is full if there is one primary, every other server is its replica with the link up,

@@ -1,12 +1,12 @@
-import { monotonicClock } from '../../core/clock.ts';
-import type { Machine } from '../../core/machine.ts';
-import type { Watcher } from '../../core/system.ts';
-import { within } from '../../core/within.ts';
-import { type Connection, connectWatcher } from './connect.ts';
-import { fetchServerStatus, observationOf, unreachable } from './observation.ts';
-import { fetchSentinelStatus, sentinelFacts } from './opinion.ts';
-import { REDIS_PORT, SENTINEL_PORT } from './port.ts';
-import { hasSentinel } from './session.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Watcher } from '../../core/model/system.ts';
+import { hasSentinel } from './clients/session.ts';
+import { type Connection, connectWatcher } from './connection.ts';
+import { REDIS_PORT, SENTINEL_PORT } from './constants.ts';
+import { fetchSentinelStatus, sentinelFacts } from './sentinel-status.ts';
+import { fetchServerStatus, observationOf, unreachable } from './server-status.ts';
 
 /** A server or sentinel that does not respond within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;

@@ -4,7 +4,7 @@ import { durationText, ticksOf } from './scale.js';
 /**
  * The two charts of a workload, drawn by uPlot on the time axis that all rows share.
  *
- * @typedef {import('../timeline-data.ts').TimelineWorkload} Workload
+ * @typedef {import('../timeline/data.ts').TimelineWorkload} Workload
  * @typedef {import('./scale.js').Frame} Frame
  * @typedef {import('./palette.js').Palette} Palette
  * @typedef {import('./rows.js').Row} Row

@@ -1,7 +1,7 @@
 /**
  * The rows of the timeline from top to bottom.
  *
- * @typedef {import('../timeline-data.ts').TimelineData} TimelineData
+ * @typedef {import('../timeline/data.ts').TimelineData} TimelineData
  * @typedef {TimelineData['workloads'][number]} Workload
  * @typedef {TimelineData['machines'][number]} MachineRow
  * @typedef {TimelineData['redundancy'][number]} RedundancyLane

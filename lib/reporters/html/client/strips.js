@@ -128,13 +128,13 @@ function drawMachine(pen, row, { machine, spans }) {
   }
 }
 
-/** @param {Pen} pen @param {Row} row @param {string} name @param {readonly import('../spans.ts').Span[]} spans */
+/** @param {Pen} pen @param {Row} row @param {string} name @param {readonly import('../timeline/spans.ts').Span[]} spans */
 function drawLane(pen, row, name, spans) {
   write(pen, name, { x: 0, y: row.y + row.height / 2, room: pen.frame.left - 6 });
   for (const span of spans) drawSpan(pen, row, span);
 }
 
-/** @param {Pen} pen @param {Row} row @param {import('../spans.ts').Span} span */
+/** @param {Pen} pen @param {Row} row @param {import('../timeline/spans.ts').Span} span */
 function drawSpan(pen, { y, height }, { from, to, look, label }) {
   const { context, palette, frame } = pen;
   const box = boxOf(frame, from, to);

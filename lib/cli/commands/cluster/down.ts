@@ -1,0 +1,112 @@
+import { relative } from 'node:path';
+import { Command } from 'commander';
+import { cleanUpDead } from '../../../by-hand/clean-up-dead.ts';
+import { type Cluster, findCluster, removeClusterState } from '../../../by-hand/clusters.ts';
+import { sendRequest } from '../../../by-hand/daemon/client.ts';
+import { silent } from '../../../core/async/progress.ts';
+import {
+  type AttachedProject,
+  NOTES_SERVICE,
+  servicesWithMachines,
+} from '../../../core/cluster/attached-project.ts';
+import type { Report } from '../../../core/verdict/report.ts';
+import { changesSinceAttach } from '../../../engine/attached/restore.ts';
+import { consoleReport } from '../../../reporters/console/run.ts';
+import { jsonReport } from '../../../reporters/json.ts';
+import { judgeFile } from '../../../runner/reports/judge-file.ts';
+import { connectOrStart } from '../../connect-docker.ts';
+import { showActivity } from '../../terminal/activity.ts';
+import { useColour } from '../../terminal/colour.ts';
+import { healedProjectLines } from './healed-project-lines.ts';
+import { type ClusterFlags, nameOption } from './name-option.ts';
+
+interface DownFlags extends ClusterFlags {
+  readonly json?: true;
+}
+
+const ERROR = 3;
+
+/** `blackstart down`: ends a manual session and prints its report. */
+export function downCommand(exit: (code: number) => void): Command {
+  return new Command('down')
+    .addOption(nameOption())
+    .option('--json', 'print the results as JSON')
+    .addHelpText('after', '\nExamples:\n  blackstart down\n  blackstart down --name five')
+    .action(async ({ name, json }: DownFlags) => {
+      const cluster = findCluster(name, process.env);
+      const folder = await takeDown(cluster);
+      const { project } = cluster.claim;
+      const left = project === undefined ? [] : await differencesFromOriginal(project);
+      const isLeft = left.length > 0;
+      if (folder === undefined) {
+        console.log(`${cluster.name} was removed; nothing had been recorded`);
+      } else {
+        const report = await judgeFile(`${folder}/history.jsonl`);
+        if (json === true) console.log(JSON.stringify(jsonReport(report), null, 2));
+        else print(report, folder);
+        if (project !== undefined) for (const note of notesOf(report)) console.error(`  ${note}`);
+        exit(report.verdict.kind === 'error' ? ERROR : 0);
+      }
+      if (project !== undefined) printDetached(project, left);
+      if (isLeft) exit(ERROR);
+    });
+}
+
+/** The steps that were taken to restore an attached project. */
+function notesOf({ history: { events } }: Report): readonly string[] {
+  const final = events.of('phase').find(({ phase }) => phase === 'final');
+  return events
+    .of('log')
+    .filter(({ t, service }) => service === NOTES_SERVICE && final !== undefined && t >= final.t)
+    .map(({ machine, line }) => `${machine}: ${line}`);
+}
+
+/** How a project's containers differ from their state at attach time. */
+async function differencesFromOriginal(project: AttachedProject): Promise<readonly string[]> {
+  const { docker } = await connectOrStart();
+  const all = await Promise.all(
+    servicesWithMachines(project).map(async ({ service }) =>
+      (await changesSinceAttach(docker, service)).map(
+        (what) => `${service.containerName}: ${what}`,
+      ),
+    ),
+  );
+  return all.flat();
+}
+
+/** Prints to standard error, because standard output may have to hold only the report. */
+function printDetached({ project, machines }: AttachedProject, left: readonly string[]): void {
+  const names = machines.map(({ name }) => name).join(', ');
+  console.error(
+    left.length === 0
+      ? `  ${project} was detached and restored: ${names}`
+      : `  ${project} was detached, but differs from its original state:\n    ${left.join('\n    ')}`,
+  );
+}
+
+/** Takes a cluster down. Returns its run's folder, or undefined if the run never started. */
+async function takeDown(cluster: Cluster): Promise<string | undefined> {
+  using activity = showActivity();
+  switch (cluster.state) {
+    case 'alive':
+      return (await sendRequest(cluster, { order: 'down' }, activity.progress)).folder;
+    case 'ended':
+      removeClusterState(cluster.place);
+      return cluster.keeper?.folder;
+    case 'dead': {
+      activity.progress(`the daemon of ${cluster.name} is gone: removing its leftovers`);
+      const { docker } = await connectOrStart();
+      const surroundings = { env: process.env, progress: silent, kept: 'leave' } as const;
+      const { reported, cured } = await cleanUpDead(docker, surroundings);
+      for (const line of healedProjectLines(cured)) console.error(line);
+      return reported.find((one) => one.cluster.name === cluster.name)?.result?.folder;
+    }
+  }
+}
+
+function print(report: Report, folder: string): void {
+  const here = relative(process.cwd(), folder) || folder;
+  console.log(consoleReport(report, { colour: useColour(process.stdout) }));
+  console.log(`  report: ${here}/report.html`);
+  console.log(`  history and logs: ${here}`);
+}

@@ -1,0 +1,35 @@
+import type { DaemonResponse } from '../../../by-hand/daemon/protocol.ts';
+import { UNTIL_HEALED_MS } from '../../../core/model/fault.ts';
+import { formatMs } from '../../../core/text/duration.ts';
+
+type Injection = DaemonResponse<'fault'>;
+
+/** The lines that describe an injected fault and its verification. */
+export function faultLines(injection: Injection): readonly string[] {
+  const { number, fault, whom, lastsMs, note, proofs } = injection;
+  const until =
+    lastsMs === 0
+      ? ''
+      : lastsMs >= UNTIL_HEALED_MS
+        ? `, until: blackstart heal ${number}`
+        : `, for ${formatMs(lastsMs)}`;
+  return [
+    `${number}: ${fault} at ${whom}${until}`,
+    ...(note === undefined ? [] : [`  note: ${note}`]),
+    ...proofs.map(proofLine),
+  ];
+}
+
+export const healedLines = ({ number, fault, whom, proofs }: Injection): readonly string[] => [
+  `${number}: ${fault} at ${whom} is healed`,
+  ...proofs.map(proofLine),
+];
+
+const proofLine = ({ claim, observed, holds }: Injection['proofs'][number]): string =>
+  holds
+    ? `  ✓ ${claim}: ${observed}`
+    : `  ? not verified: expected that ${claim}, observed: ${observed}`;
+
+/** Whether the fault has at least one check, and all of its checks hold. */
+export const isProven = ({ proofs }: Injection): boolean =>
+  proofs.length > 0 && proofs.every(({ holds }) => holds);

@@ -1,0 +1,59 @@
+import { Command } from 'commander';
+import { runningCluster } from '../../../by-hand/clusters.ts';
+import { sendRequest } from '../../../by-hand/daemon/client.ts';
+import { parseFaultArguments } from '../../../by-hand/fault-arguments.ts';
+import type { Json } from '../../../core/history/history.ts';
+import { faultLines, isProven } from './fault-lines.ts';
+import { type ClusterFlags, nameOption } from './name-option.ts';
+
+interface FaultFlags extends ClusterFlags {
+  readonly for?: string;
+  readonly of?: string;
+  readonly rolling?: true;
+  readonly every?: string;
+  readonly json?: true;
+}
+
+/** The exit code if a fault was injected but not verified. It is that of the verdict `unknown`. */
+const UNKNOWN = 2;
+
+/** `blackstart fault`: injects one fault now. */
+export function faultCommand(exit: (code: number) => void): Command {
+  return new Command('fault')
+    .argument('<kind>', 'kill, pause, partition, power-cycle, ... (see docs/scenario-settings.md)')
+    .argument(
+      '<target...>',
+      'machines, machine/service or a role, then any settings as name=value; separate the sides of a partition with " / "',
+    )
+    .option(
+      '--for <duration>',
+      'how long the fault lasts, such as 40s or 1m30s (default: until `blackstart heal`)',
+    )
+    .option('--of <system>', 'choose machines and roles from this system')
+    .option('--rolling', 'one machine at a time, each after the previous one is healed')
+    .option('--every <duration>', 'one machine after another, at this interval')
+    .addOption(nameOption())
+    .option('--json', 'print the injected fault as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action(async (kind: string, words: readonly string[], flags: FaultFlags) => {
+      const cluster = runningCluster(flags.name, process.env);
+      const names = (cluster.claim.project?.machines ?? []).map(({ name }) => name);
+      const { fault, target } = parseFaultArguments([kind, ...words], flags, names);
+      const struck = await sendRequest(cluster, {
+        order: 'fault',
+        fault: fault as Json,
+        target: target as Json,
+      });
+      if (flags.json === true) console.log(JSON.stringify(struck, null, 2));
+      else console.log(faultLines(struck).join('\n'));
+      exit(isProven(struck) ? 0 : UNKNOWN);
+    });
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart fault pause controller-2 --for 40s
+  blackstart fault kill controller-2/haproxy             kill one service until it is healed
+  blackstart fault power-cycle primary --for 20s         target the current primary
+  blackstart fault partition galera-1 / galera-2,galera-3
+  blackstart fault degrade galera-3 delayMs=200ms loss=0.01 --for 1m`;

@@ -1,0 +1,26 @@
+import { Command } from 'commander';
+import { runningCluster } from '../../../by-hand/clusters.ts';
+import { sendRequest } from '../../../by-hand/daemon/client.ts';
+import { healedLines, isProven } from './fault-lines.ts';
+import { type ClusterFlags, nameOption } from './name-option.ts';
+
+const UNKNOWN = 2;
+
+/** `blackstart heal`: heals active faults. */
+export function healCommand(exit: (code: number) => void): Command {
+  return new Command('heal')
+    .argument('[fault]', 'a fault’s number, a fault kind or a machine (default: all active faults)')
+    .addOption(nameOption())
+    .option('--json', 'print the healed faults as JSON')
+    .addHelpText('after', '\nExamples:\n  blackstart heal\n  blackstart heal 2')
+    .action(async (what: string | undefined, { name, json }: ClusterFlags & { json?: true }) => {
+      const cluster = runningCluster(name, process.env);
+      const healed = await sendRequest(cluster, {
+        order: 'heal',
+        ...(what === undefined ? {} : { what }),
+      });
+      if (json === true) console.log(JSON.stringify(healed, null, 2));
+      else console.log(healed.flatMap(healedLines).join('\n'));
+      exit(healed.every(isProven) ? 0 : UNKNOWN);
+    });
+}

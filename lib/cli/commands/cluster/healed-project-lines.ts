@@ -1,0 +1,12 @@
+import type { HealedProject } from '../../../runner/recording/heal-attached.ts';
+
+/** The faults that were healed in attached projects, one on each line. */
+export const healedProjectLines = (all: readonly HealedProject[]): readonly string[] =>
+  all.flatMap(({ project, cured, failed }) => [
+    `${project} was detached${cured.length === 0 ? ': no fault was active' : ', healed:'}`,
+    ...cured.map((what) => `  ${what}`),
+    ...failed.map((what) => `  could not be healed: ${what}; next: blackstart clean`),
+  ]);
+
+export const allHealed = (all: readonly HealedProject[]): boolean =>
+  all.every(({ failed }) => failed.length === 0);

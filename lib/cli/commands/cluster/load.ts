@@ -1,0 +1,65 @@
+import { Command } from 'commander';
+import { runningCluster } from '../../../by-hand/clusters.ts';
+import { sendRequest } from '../../../by-hand/daemon/client.ts';
+import { settingsIn } from '../../../by-hand/fault-arguments.ts';
+import type { Json } from '../../../core/history/history.ts';
+import { type ClusterFlags, nameOption } from './name-option.ts';
+
+interface LoadFlags extends ClusterFlags {
+  readonly json?: true;
+}
+
+/** `blackstart load`: starts and stops background load. */
+export function loadCommand(): Command {
+  return new Command('load')
+    .addHelpText('after', EXAMPLES)
+    .addCommand(startCommand())
+    .addCommand(stopCommand());
+}
+
+function startCommand(): Command {
+  return new Command('start')
+    .description('start a workload, or resume the stopped ones')
+    .argument(
+      '[workload]',
+      'a workload from docs/scenario-settings.md (default: the stopped ones, or else the default load)',
+    )
+    .argument('[setting=value...]', 'settings of the workload')
+    .addOption(nameOption())
+    .option('--json', 'print the started workloads as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action(async (workload: string | undefined, words: readonly string[], flags: LoadFlags) => {
+      const cluster = runningCluster(flags.name, process.env);
+      const settings = settingsIn(words);
+      const named = Object.keys(settings).length === 0 ? workload : { [workload ?? '']: settings };
+      const begun = await sendRequest(cluster, {
+        order: 'load-start',
+        ...(named === undefined ? {} : { workload: named as Json }),
+      });
+      if (flags.json === true) console.log(JSON.stringify(begun));
+      else console.log(`running: ${begun.join(', ')}; to see the rates: blackstart status --watch`);
+    });
+}
+
+function stopCommand(): Command {
+  return new Command('stop')
+    .description('stop one workload, or all; recovery is not measured without load')
+    .argument('[workload]', 'its name in `blackstart status` (default: all workloads)')
+    .addOption(nameOption())
+    .option('--json', 'print the stopped workloads as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action(async (workload: string | undefined, flags: LoadFlags) => {
+      const cluster = runningCluster(flags.name, process.env);
+      const stopped = await sendRequest(cluster, {
+        order: 'load-stop',
+        ...(workload === undefined ? {} : { name: workload }),
+      });
+      console.log(flags.json === true ? JSON.stringify(stopped) : `stopped: ${stopped.join(', ')}`);
+    });
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart load stop
+  blackstart load start                              resume the stopped workloads
+  blackstart load start bank ratePerSecond=50        add another workload`;

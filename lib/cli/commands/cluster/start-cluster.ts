@@ -1,0 +1,42 @@
+import { join } from 'node:path';
+import { startDaemon } from '../../../by-hand/bring-up.ts';
+import { removeClusterState, reserveName } from '../../../by-hand/clusters.ts';
+import { sendRequest } from '../../../by-hand/daemon/client.ts';
+import type { DaemonResponse } from '../../../by-hand/daemon/protocol.ts';
+import { packageFolder } from '../../../core/package-folder.ts';
+import { setUp } from '../../../engine/setup/set-up.ts';
+import { onInterruption } from '../../interruption.ts';
+import { showActivity } from '../../terminal/activity.ts';
+
+/**
+ * Starts a cluster's daemon and waits until the cluster is ready. The set-up, which may prompt the
+ * user or take minutes, is done before the daemon starts.
+ *
+ * @param images the folders of images/ that the cluster needs
+ */
+export async function startCluster(
+  asked: Parameters<typeof reserveName>[0],
+  images: readonly string[],
+): Promise<DaemonResponse<'stand'>> {
+  const place = reserveName(asked, process.env);
+  using activity = showActivity();
+  using interruption = onInterruption((said) => console.error(`\n${said}`));
+  const { progress, confirm } = activity;
+  const { signal } = interruption;
+  try {
+    await setUp({
+      ...{ images, folder: join(packageFolder, 'images'), env: process.env },
+      ...{ progress, confirm, signal },
+    });
+    signal.throwIfAborted();
+    await startDaemon(place, process.env);
+  } catch (error) {
+    removeClusterState(place);
+    throw error;
+  }
+  const cluster = { place, name: asked.name };
+  const callOff = () =>
+    void sendRequest(cluster, { order: 'down' }).catch(() => 'it has already ended');
+  signal.addEventListener('abort', callOff, { once: true });
+  return await sendRequest(cluster, { order: 'stand' }, progress);
+}

@@ -1,0 +1,112 @@
+import { Command } from 'commander';
+import {
+  type Cluster,
+  clusterGoneError,
+  clusters,
+  runningCluster,
+} from '../../../by-hand/clusters.ts';
+import { sendRequest } from '../../../by-hand/daemon/client.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { render } from '../../../live/render.ts';
+import type { LiveState } from '../../../live/state.ts';
+import { useColour } from '../../terminal/colour.ts';
+import { mayRedraw } from '../../terminal/detect.ts';
+import { painter } from '../../terminal/painter.ts';
+import { screenOf } from '../../terminal/screen.ts';
+import { type ClusterFlags, nameOption } from './name-option.ts';
+
+interface StatusFlags extends ClusterFlags {
+  readonly watch?: true;
+  readonly json?: true;
+}
+
+/** The refresh interval of `--watch`. */
+const EVERY_MS = 500;
+
+const WIDTH = 100;
+
+/** `blackstart status`: shows roles, active faults and the load. */
+export function statusCommand(): Command {
+  return new Command('status')
+    .addOption(nameOption())
+    .option('--watch', 'keep refreshing until Ctrl-C')
+    .option('--json', 'print the status as JSON (with --watch, one line for each refresh)')
+    .addHelpText('after', '\nExamples:\n  blackstart status\n  blackstart status --watch')
+    .action(async ({ name, watch, json }: StatusFlags) => {
+      const all = clusters(process.env);
+      if (name === undefined && all.length > 1 && watch !== true)
+        return showAll(all, json === true);
+      const cluster = runningCluster(name, process.env);
+      if (watch === true) return watchStatus(cluster, json === true);
+      const state = await stateOf(cluster);
+      console.log(json === true ? JSON.stringify(state, null, 2) : lines(state).join('\n'));
+    });
+}
+
+interface ClusterStatus {
+  readonly folder: string;
+  readonly live: LiveState;
+}
+
+/** The daemon's status. The cast is safe because the daemon is of the same release. */
+const stateOf = async (cluster: Cluster): Promise<ClusterStatus> =>
+  (await sendRequest(cluster, { order: 'status' })) as unknown as ClusterStatus;
+
+function lines({ folder, live }: ClusterStatus): readonly string[] {
+  const colour = useColour(process.stdout);
+  const columns = (process.stdout.columns ?? WIDTH) - 1;
+  const text = render(live, { columns, rows: Number.MAX_SAFE_INTEGER, colour });
+  return [...text, ...(folder === '' ? [] : ['', `recorded in ${folder}`])];
+}
+
+/** Shows all clusters. For one without a daemon, it shows what happened to it. */
+async function showAll(all: readonly Cluster[], json: boolean): Promise<void> {
+  const shown = await Promise.all(
+    all.map(async (cluster) => ({
+      cluster,
+      state: cluster.state === 'alive' ? await stateOf(cluster) : undefined,
+    })),
+  );
+  if (json) {
+    const values = shown.map(({ cluster, state }) => ({
+      name: cluster.name,
+      state: cluster.state,
+      ...state,
+    }));
+    console.log(JSON.stringify(values, null, 2));
+    return;
+  }
+  const texts = shown.map(({ cluster, state }) =>
+    state === undefined
+      ? `! ${clusterGoneError(cluster).message}\n  next: ${clusterGoneError(cluster).hint}`
+      : lines(state).join('\n'),
+  );
+  console.log(texts.join('\n\n'));
+}
+
+/** Refreshes the status: in place on a terminal, otherwise by printing it again. */
+async function watchStatus(cluster: Cluster, json: boolean): Promise<void> {
+  const isDrawn = !json && mayRedraw(process.stdout, process.env);
+  const screen = screenOf(process.stdout);
+  const paper = painter(screen);
+  const stopping = new AbortController();
+  const stop = () => stopping.abort();
+  process.once('SIGINT', stop);
+  try {
+    while (!stopping.signal.aborted) {
+      const state = await stateOf(cluster);
+      if (json) console.log(JSON.stringify(state));
+      else if (!isDrawn) console.log(`${lines(state).join('\n')}\n`);
+      else if (screen.isIdle()) {
+        const { columns, rows } = screen;
+        const sheet = { columns: columns - 1, rows: rows - 1, colour: useColour(process.stdout) };
+        paper.paint(render(state.live, sheet));
+      }
+      await monotonicClock.sleep(EVERY_MS, stopping.signal).catch(() => 'stopped by Ctrl-C');
+    }
+  } finally {
+    process.off('SIGINT', stop);
+    // The last frame stays on the screen.
+    if (isDrawn) await screen.flushed();
+  }
+}

@@ -1,0 +1,70 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { fixtureFolder } from '../../../core/package-folder.ts';
+import { runInProcess } from '../../testing/run-in-process.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
+
+function gate(set: string, ...more: string[]) {
+  const [baseline = '', candidate = ''] = ['before', 'after'].map((side) =>
+    fixtureFolder(`field/false-passes/${set}/${side}`),
+  );
+  return runInProcess(['gate', '--baseline', baseline, '--candidate', candidate, ...more], { env });
+}
+
+test.for([
+  ['unit-never-restarts', 'etc/systemd/system/mariadb.service.d/override.conf: changed'],
+  ['notify-script-hangs', 'etc/mysql/notify.sh: added'],
+  ['redis-becomes-valkey', 'etc/redis/redis.conf: removed'],
+  ['redis-becomes-valkey', 'etc/valkey/valkey.conf: added'],
+  ['haproxy-moves-its-port', 'listen web: bind: 192.0.2.10:80 -> 192.0.2.10:443'],
+])('%s is unknown, and names %s', async ([set = '', words = '']) => {
+  const { status, stdout } = await gate(set, '--dry-run');
+  expect(status).toBe(2);
+  expect(stdout.split('\n').find((line) => line.includes(words))).toMatch(/not judged: .* Next: /);
+});
+
+test('without Docker, a dry run reports that the syntax was not checked and does not pass', async () => {
+  const { status, stdout } = await gate('haproxy-refuses-a-value', '--dry-run');
+  expect(stdout).toContain('syntax not checked (haproxy -c): Docker does not answer');
+  expect(status).toBe(2);
+});
+
+test('accepted changes are named in the verdict and stored with it', async () => {
+  const reports = mkdtempSync(join(folder, 'reports-'));
+  const { status, stdout } = await gate(
+    'unit-never-restarts',
+    '--reports',
+    reports,
+    '--accept',
+    'etc/systemd/**',
+  );
+  expect(status).toBe(0);
+  expect(stdout).toContain('pass: no difference needs a run; accepted without a run: etc/systemd/');
+  const [gateFolder = ''] = readdirSync(reports);
+  expect(JSON.parse(readFileSync(join(reports, gateFolder, 'gate.json'), 'utf8'))).toMatchObject({
+    differences: [{ status: 'accepted' }, { status: 'same meaning' }],
+  });
+});
+
+test.for([
+  ['pidfile /run/other.pid', 0, 'pass'],
+  ['unixsocket /run/other.sock', 2, 'unknown'],
+] as const)('a mutation that needs no run (%s) ends with %i', async ([line, code, verdict]) => {
+  const mutations = mkdtempSync(join(folder, 'mutations-'));
+  mkdirSync(join(mutations, 'quiet/files/redis'), { recursive: true });
+  writeFileSync(join(mutations, 'quiet/files/redis/redis-quiet.conf'), `${line}\n`);
+  writeFileSync(
+    join(mutations, 'quiet/mutation.yaml'),
+    readFileSync(fixtureFolder('mutations/redis-hz-20/mutation.yaml')),
+  );
+  const results = `${mutations}.jsonl`;
+  const { status } = await runInProcess(['gate', '--mutations', mutations, '--results', results]);
+  expect(JSON.parse(readFileSync(results, 'utf8'))).toMatchObject({ verdict, runs: 0 });
+  expect(status).toBe(code);
+});

@@ -1,0 +1,105 @@
+import { UsageError } from '../../../core/errors/errors.ts';
+import { suggestion } from '../../../core/text/suggest.ts';
+import { type CatchTable, catchTable } from '../../../gate/mutations/catch-table.ts';
+import { readMutations } from '../../../gate/mutations/read.ts';
+import { catchConsole } from '../../../gate/mutations/report/console.ts';
+import { catchExitCode, catchJson } from '../../../gate/mutations/report/json.ts';
+import { catchMarkdown } from '../../../gate/mutations/report/markdown.ts';
+import { type ResolvedMutation, resolveMutation } from '../../../gate/mutations/resolve.ts';
+import { readResults } from '../../../gate/mutations/results-file.ts';
+import { runPendingMutations } from '../../../gate/mutations/run-pending.ts';
+import type { Margin } from '../../../gate/plan/margin.ts';
+import { loadScenarios } from '../../../runner/scenarios/suites.ts';
+import { onInterruption } from '../../interruption.ts';
+import { showActivity } from '../../terminal/activity.ts';
+import { useColour } from '../../terminal/colour.ts';
+
+export interface MutationFlags {
+  /** A folder of mutations, or true for those that come with Blackstart. */
+  readonly mutations: string | true;
+  readonly only?: readonly string[];
+  readonly system?: readonly string[];
+  readonly results: string;
+  readonly tableOnly?: true;
+  readonly dryRun?: true;
+  readonly trials: number;
+  readonly budget?: number;
+  readonly margin: Margin;
+  readonly seed?: number;
+  readonly json?: true;
+  readonly format?: string;
+  readonly suites?: string;
+  readonly reports: string;
+}
+
+/** `blackstart gate --mutations`: tests the gate itself, and prints what it caught and missed. */
+export async function gateMutations(flags: MutationFlags): Promise<number> {
+  if (flags.format === 'html') {
+    throw new UsageError(
+      '--format: expected console, json or markdown with --mutations, found html',
+      {
+        hint: 'Each mutation has its own HTML report in the reports folder.',
+      },
+    );
+  }
+  if (flags.dryRun === true) {
+    throw new UsageError('--dry-run: expected it with --candidate, found it with --mutations', {
+      hint: 'Use --table-only: it starts nothing, and shows which mutations are undecided or not run.',
+    });
+  }
+  const scenarios = await loadScenarios(flags.suites);
+  const folder = flags.mutations === true ? undefined : flags.mutations;
+  const held = chosen(
+    readMutations(folder).map((one) => resolveMutation(one, scenarios)),
+    flags,
+  );
+  if (flags.tableOnly !== true) await runOpen(held, flags);
+  const table = catchTable(held, readResults(flags.results));
+  console.log(formatted(table, flags));
+  return catchExitCode(table);
+}
+
+/** The mutations selected by `--only` and `--system`. */
+function chosen(
+  held: readonly ResolvedMutation[],
+  { only, system }: MutationFlags,
+): readonly ResolvedMutation[] {
+  const names = held.map(({ mutation }) => mutation.name);
+  const strange = only?.find((name) => !names.includes(name));
+  if (strange !== undefined) {
+    throw new UsageError(
+      `--only: expected the name of a mutation, found '${strange}'; ${suggestion(strange, names)}`,
+      { hint: '`blackstart gate --mutations --table-only` shows all of them.' },
+    );
+  }
+  const left = held.filter(
+    ({ mutation }) =>
+      (only?.includes(mutation.name) ?? true) && (system?.includes(mutation.system) ?? true),
+  );
+  if (left.length > 0) return left;
+  const systems = [...new Set(held.map(({ mutation }) => mutation.system))];
+  throw new UsageError(
+    `--system: expected a system that has mutations, found '${system?.join(' ')}'`,
+    {
+      hint: `There are: ${systems.join(', ')}.`,
+    },
+  );
+}
+
+async function runOpen(held: readonly ResolvedMutation[], flags: MutationFlags): Promise<void> {
+  const { budget: budgetMs, trials: pairs, margin, seed, suites, reports, results } = flags;
+  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using activity = showActivity();
+  const { progress, confirm } = activity;
+  const { signal } = interruption;
+  await runPendingMutations(held, {
+    ...{ results, pairs, margin, seed, budgetMs, reports },
+    ...{ suites, progress, confirm, signal },
+  });
+}
+
+function formatted(table: CatchTable, { json, format }: MutationFlags): string {
+  if (json === true || format === 'json') return JSON.stringify(catchJson(table), null, 2);
+  if (format === 'markdown') return catchMarkdown(table);
+  return `\n${catchConsole(table, { colour: useColour(process.stdout) })}`;
+}

@@ -1,0 +1,79 @@
+import { Command, Option } from 'commander';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { type Report, reportOf } from '../../../core/verdict/report.ts';
+import { measures } from '../../../measures/index.ts';
+import { readHistoryFile } from '../../../phases/recording/history-file.ts';
+import { consoleReport } from '../../../reporters/console/run.ts';
+import { concludeTrials, trialsReport } from '../../../reporters/console/trials.ts';
+import { jsonReport } from '../../../reporters/json.ts';
+import { junitReport } from '../../../reporters/junit.ts';
+import { markdownReport } from '../../../reporters/markdown.ts';
+import { openMetricsReport } from '../../../reporters/metrics/openmetrics.ts';
+import { readAssertions } from '../../../runner/scenarios/assertions-file.ts';
+import { useColour } from '../../terminal/colour.ts';
+
+/** The formats of `--format`. Each prints the same content as the file in a run's folder. */
+const formats: Readonly<Record<string, (report: Report) => string>> = {
+  json: (report) => JSON.stringify(jsonReport(report), null, 2),
+  junit: junitReport,
+  markdown: markdownReport,
+  openmetrics: (report) => openMetricsReport(report).trimEnd(),
+};
+
+/** `blackstart judge`: evaluates stored histories with the current measures. */
+export function judgeCommand(exit: (code: number) => void): Command {
+  return new Command('judge')
+    .argument(
+      '<history...>',
+      'one or more history.jsonl files; several count as trials of one scenario',
+    )
+    .option('--expect <file>', 'check them against the assertions in this JSON or YAML file')
+    .option('--json', 'print the result as JSON (a list for several histories)')
+    .addOption(
+      new Option('--format <name>', 'print the result of one history in this format')
+        .choices(Object.keys(formats))
+        .conflicts('json'),
+    )
+    .addHelpText('after', EXAMPLES)
+    .action(async (paths: readonly string[], { json, expect, format }: JudgeFlags) => {
+      assertOne(paths, format);
+      const assertions = expect === undefined ? undefined : readAssertions(expect);
+      const reports: Report[] = [];
+      for (const path of paths) {
+        reports.push(reportOf(await readHistoryFile(path), measures, assertions));
+      }
+      const print = formats[format ?? ''];
+      if (print !== undefined) {
+        for (const report of reports) console.log(print(report));
+      } else if (json === true) {
+        const results = reports.map(jsonReport);
+        console.log(JSON.stringify(results.length === 1 ? results[0] : results, null, 2));
+      } else {
+        const colour = useColour(process.stdout);
+        for (const report of reports) console.log(consoleReport(report, { colour }));
+        if (reports.length > 1) console.log(`\n${trialsReport(reports)}`);
+      }
+      exit(concludeTrials(reports, json || print ? console.error : console.log));
+    });
+}
+
+interface JudgeFlags {
+  readonly expect?: string;
+  readonly json?: true;
+  readonly format?: string;
+}
+
+/** Rejects several histories with `--format`, because the concatenated output would be invalid. */
+function assertOne(paths: readonly string[], format: string | undefined): void {
+  if (format === undefined || paths.length === 1) return;
+  throw new UsageError(`expected one history for --format ${format}, found ${paths.length}`, {
+    hint: 'Evaluate them one at a time, or use --json to get a list.',
+  });
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart judge reports/latest/history.jsonl
+  blackstart judge reports/latest/history.jsonl --expect tonight.yaml
+  blackstart judge reports/latest/history.jsonl --format markdown
+  blackstart judge reports/*galera-kill/history.jsonl     combine all trials of a scenario`;

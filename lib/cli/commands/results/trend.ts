@@ -1,0 +1,129 @@
+import { existsSync, statSync } from 'node:fs';
+import { relative } from 'node:path';
+import { Command, InvalidArgumentError } from 'commander';
+import { messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { trendReport } from '../../../reporters/trend/console.ts';
+import { trendJson } from '../../../reporters/trend/json.ts';
+import { type Keep, type Pruning, pruneRuns } from '../../../runner/reports/prune-runs.ts';
+import { readStore, rebuildStore, type Store } from '../../../runner/reports/run-store.ts';
+import { writeTrend } from '../../../runner/reports/write-trend.ts';
+
+interface TrendFlags {
+  readonly reports: string;
+  readonly rebuild?: true;
+  readonly keep?: Keep;
+  readonly dryRun?: true;
+  readonly json?: true;
+}
+
+/** `blackstart trend`: summarises all stored runs, as a page and on the console. */
+export function trendCommand(): Command {
+  return new Command('trend')
+    .option('--reports <folder>', 'the folder that contains the runs', 'reports')
+    .option('--rebuild', 'rebuild the result store (runs.jsonl) from the run folders')
+    .option(
+      '--keep <number or age>',
+      'keep only this many run folders (500) or those up to this age (12h, 30d, 8w)',
+      parseKeep,
+    )
+    .option('--dry-run', 'with --keep: only list what would be removed')
+    .option('--json', 'print the summary as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action((flags: TrendFlags) => {
+      const { reports, keep, json } = flags;
+      assertValidFlags(flags);
+      const store = storeOf(flags);
+      const mode = flags.dryRun === true ? 'find' : 'remove';
+      const pruning = keep === undefined ? undefined : pruneRuns(reports, { keep, mode });
+      const { trend, html } = writing(reports, () => writeTrend(reports, store));
+      if (json === true) {
+        const { damage, added } = store;
+        console.log(
+          JSON.stringify({ ...trendJson(trend), page: html, damage, added, pruning }, null, 2),
+        );
+        return;
+      }
+      for (const damage of store.damage) console.log(`not read: ${damage}`);
+      if (pruning !== undefined) printPruning(pruning, mode);
+      console.log(trendReport(trend));
+      console.log(`  page: ${relative(process.cwd(), html) || html}`);
+      if (store.damage.length > 0) console.log('  next: blackstart trend --rebuild');
+    });
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart trend                          write reports/index.html and print a summary
+  blackstart trend --json                   print the summary as JSON
+  blackstart trend --keep 30d --dry-run     list the run folders that are older than 30 days
+  blackstart trend --keep 500               remove all run folders but the newest 500
+  blackstart trend --rebuild                rebuild reports/runs.jsonl from the run folders
+
+The results of removed runs stay in runs.jsonl and on the page.`;
+
+function assertValidFlags({ reports, keep, dryRun }: TrendFlags): void {
+  if (dryRun === true && keep === undefined) {
+    throw new UsageError('--dry-run: expected --keep as well, found none', {
+      hint: 'For example blackstart trend --keep 30d --dry-run.',
+    });
+  }
+  if (existsSync(reports) && statSync(reports).isDirectory()) return;
+  throw new UsageError(
+    `--reports: expected a folder that contains runs, found none at ${reports}`,
+    {
+      hint: 'Run a scenario first (blackstart run galera-kill), or name another folder.',
+    },
+  );
+}
+
+function storeOf({ reports, rebuild }: TrendFlags): Store {
+  const store = writing(reports, () =>
+    rebuild === true ? rebuildStore(reports) : readStore(reports),
+  );
+  if (store.runs.length > 0) return store;
+  const why = store.damage.length > 0 ? `: ${store.damage.join('; ')}` : '';
+  throw new UsageError(`--reports: expected a folder with runs, found none in ${reports}${why}`, {
+    hint: 'Run a scenario first (blackstart run galera-kill), or name another folder.',
+  });
+}
+
+/** Runs a write to the reports folder, and turns its failure into a usage error. */
+function writing<T>(reports: string, write: () => T): T {
+  try {
+    return write();
+  } catch (cause) {
+    throw new UsageError(`--reports: expected a folder that can be written, ${messageOf(cause)}`, {
+      hint: `Check the permissions and the free space of ${reports}.`,
+      cause,
+    });
+  }
+}
+
+function printPruning({ removed, left }: Pruning, mode: 'remove' | 'find'): void {
+  const verb = mode === 'remove' ? 'removed' : 'would remove';
+  for (const { folder, bytes } of removed) console.log(`${verb} ${folder} (${megabytes(bytes)})`);
+  for (const { folder, why } of left) console.log(`kept ${folder}: ${why}`);
+  const all = removed.reduce((sum, { bytes }) => sum + bytes, 0);
+  console.log(`${verb} ${removed.length} run folders, ${megabytes(all)}`);
+}
+
+const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
+
+const unitsMs: Readonly<Record<string, number>> = {
+  h: 3_600_000,
+  d: 24 * 3_600_000,
+  w: 7 * 24 * 3_600_000,
+};
+
+/** Parses which run folders to keep: a count of the newest (`500`), or an age (`30d`). */
+function parseKeep(text: string): Keep {
+  const [, digits = '', unit = ''] = /^(\d+)([hdw]?)$/.exec(text) ?? [];
+  const value = Number(digits);
+  const isSound = digits !== '' && value >= 1 && Number.isSafeInteger(value * (unitsMs[unit] ?? 1));
+  if (!isSound) {
+    throw new InvalidArgumentError(
+      'Expected a number of runs (500) or an age (12h, 30d, 8w), at least 1.',
+    );
+  }
+  return unit === '' ? { newest: value } : { withinMs: value * (unitsMs[unit] ?? 1) };
+}

@@ -1,0 +1,25 @@
+import type { Configs } from '../../../config-files/with-config.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { planRun } from '../../../runner/plan-run.ts';
+import { planJson } from './plan-json.ts';
+import { planReport } from './plan-report.ts';
+
+export interface DryRunFlags {
+  readonly seed?: number;
+  readonly config: Configs;
+  readonly profile?: string;
+  readonly json?: true;
+  readonly suites?: string;
+  readonly reports: string;
+}
+
+/** `blackstart run --dry-run`: prints the plan of each run. With `--json` it prints a list. */
+export async function dryRun(scenarios: readonly Scenario[], flags: DryRunFlags): Promise<void> {
+  const { seed, config, profile, suites, reports, json } = flags;
+  const plans = [];
+  for (const scenario of scenarios) {
+    plans.push(await planRun(scenario, { seed, config, profile, suites, reports }));
+  }
+  if (json === true) console.log(JSON.stringify(plans.map(planJson), null, 2));
+  else console.log(plans.map(planReport).join('\n\n'));
+}

@@ -1,0 +1,34 @@
+import { estimateOf, type RunPlan } from '../../../runner/plan-run.ts';
+
+/** A plan as JSON; docs/scenarios.md lists its fields. An unlimited time is null. */
+export function planJson(plan: RunPlan): object {
+  const { header, blows, memoryMiB, host, spans, refused } = plan;
+  const { scenario, title, seed, topology, workloads, expect, replay } = header;
+  return {
+    format: 'blackstart-plan',
+    version: 1,
+    scenario,
+    title,
+    seed,
+    topology,
+    workloads,
+    memoryMiB,
+    blows: blows.map(({ number, blow, jitterMs, whom, note, predicted }) => ({
+      blow: number - 1,
+      ...blow,
+      jitterMs,
+      ...{ jitterAtMostMs: blow.jitterMs },
+      whom,
+      ...(note === undefined ? {} : { note }),
+      predicted: predicted.map(({ system, of, prediction: { minMs, maxMs, parts } }) => ({
+        ...{ system, of, minMs, maxMs, parts },
+      })),
+    })),
+    expect,
+    spans,
+    host,
+    estimate: estimateOf(plan),
+    replay,
+    ...(refused === undefined ? {} : { refused }),
+  };
+}

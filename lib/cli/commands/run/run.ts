@@ -1,0 +1,145 @@
+import { relative } from 'node:path';
+import { Command } from 'commander';
+import { assertConfigurable, parseConfig } from '../../../config-files/with-config.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { consoleReport } from '../../../reporters/console/run.ts';
+import { concludeTrials, trialsReport } from '../../../reporters/console/trials.ts';
+import { jsonReport } from '../../../reporters/json.ts';
+import { type RunResult, runScenario } from '../../../runner/run-scenario.ts';
+import { namedScenarios } from '../../../runner/scenarios/from-arguments.ts';
+import { onInterruption } from '../../interruption.ts';
+import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
+import { useColour } from '../../terminal/colour.ts';
+import { type ShownTrial, showTrial } from '../../terminal/show-trial.ts';
+import { type DryRunFlags, dryRun } from './dry-run.ts';
+
+interface RunFlags extends DryRunFlags {
+  readonly trials: number;
+  readonly keep?: true;
+  readonly dryRun?: true;
+  readonly live: boolean;
+}
+
+/** `blackstart run`: runs scenarios on real containers one at a time, and writes their reports. */
+export function runCommand(exit: (code: number) => void): Command {
+  return new Command('run')
+    .argument(
+      '[scenario...]',
+      'names from `blackstart list`, YAML or JSON files, or folders (default: all scenarios)',
+    )
+    .option('--seed <number>', 'seed for all random choices of the run', wholeNumber)
+    .option(
+      '--trials <number>',
+      'number of runs of each scenario; --seed increases by 1 for each',
+      atLeastOne,
+      1,
+    )
+    .option(
+      '--config <system=folder>',
+      'apply this folder’s files on top of the system’s configuration',
+      parseConfig,
+      {},
+    )
+    .option(
+      '--profile <name>',
+      'apply a configuration profile from fixtures/profiles, such as kolla',
+    )
+    .option('--keep', 'leave the containers running until `blackstart clean`')
+    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--reports <folder>', 'write the reports into this folder', 'reports')
+    .option('--no-live', 'print plain lines instead of the live view')
+    .option('--dry-run', 'start nothing; print the faults, their targets and the expected duration')
+    .option('--json', 'print the results as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action(async (names: readonly string[], flags: RunFlags) => {
+      const chosen = await namedScenarios(names, flags.suites);
+      assertConfigurable(chosen, flags.config);
+      if (flags.dryRun === true) return dryRun(chosen, flags);
+      let shown: ShownTrial | undefined;
+      using interruption = onInterruption((words) =>
+        shown === undefined ? console.error(`\n${words}`) : shown.note(words),
+      );
+      const results: RunResult[] = [];
+      for (const { scenario, place } of trialsOf(chosen, flags.trials)) {
+        interruption.signal.throwIfAborted();
+        await using trial = showTrial(scenario, { place, as: flags.live ? 'live' : 'plain' });
+        shown = trial;
+        const { seed, reports, keep, suites, config, profile } = flags;
+        const { progress, note, confirm, watch } = trial;
+        const { signal } = interruption;
+        const result = await runScenario(scenario, {
+          seed: seed === undefined ? undefined : seed + place.trial - 1,
+          suites,
+          config,
+          profile,
+          reports,
+          progress,
+          note,
+          confirm,
+          watch,
+          signal,
+          keep: keep === true ? 'yes' : 'no',
+        });
+        results.push(result);
+        await trial[Symbol.asyncDispose]();
+        if (flags.json !== true) print(result, flags.keep === true);
+        const isLast = place.trial > 1 && place.trial === flags.trials;
+        if (flags.json !== true && isLast) {
+          const together = results.slice(-flags.trials).map(({ report }) => report);
+          console.log(`\n${trialsReport(together)}`);
+        }
+      }
+      if (flags.json === true) {
+        console.log(
+          JSON.stringify(
+            results.map(({ report }) => jsonReport(report)),
+            null,
+            2,
+          ),
+        );
+      }
+      exit(
+        concludeTrials(
+          results.map(({ report }) => report),
+          flags.json ? console.error : console.log,
+        ),
+      );
+    });
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart run galera-kill               run one scenario
+  blackstart run galera-kill --seed 7      the same seed gives the same random choices
+  blackstart run galera-kill --trials 10   run it ten times and summarise the results
+  blackstart run galera-kill --config galera=my-change
+                                           apply your files on top of the defaults
+  blackstart run control-plane-power --profile kolla
+                                           use Kolla-Ansible's configuration
+  blackstart run galera-kill --keep        inspect the containers afterwards with docker exec
+  blackstart run incident.yaml             run your own scenario file
+  blackstart run incident.yaml --dry-run   print the plan; start nothing
+  blackstart run --json > results.json     run all scenarios and save the results as JSON`;
+
+/** All trials in order, grouped by scenario. */
+const trialsOf = (scenarios: readonly Scenario[], trials: number) =>
+  scenarios.flatMap((scenario, index) =>
+    Array.from({ length: trials }, (_, trial) => ({
+      scenario,
+      place: {
+        scenario: index + 1,
+        scenarios: scenarios.length,
+        trial: trial + 1,
+        trials,
+      },
+    })),
+  );
+
+function print({ report, folder, files }: RunResult, kept: boolean): void {
+  const here = (path: string) => relative(process.cwd(), path) || path;
+  console.log(consoleReport(report, { colour: useColour(process.stdout) }));
+  console.log(`  report: ${here(files.html)}`);
+  console.log(`  history and logs: ${here(folder)}`);
+  if (kept)
+    console.log('  kept: the containers are still there; remove them with `blackstart clean`');
+}

@@ -1,0 +1,40 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { packageFolder } from '../../../core/package-folder.ts';
+import { planRun } from '../../../runner/plan-run.ts';
+import { documentOf } from '../../../scenarios/document-of.ts';
+import { readScenario } from '../../../scenarios/read-scenario.ts';
+import { encodeDocument, yamlOf } from '../../../scenarios/write-scenario.ts';
+import { planReport } from './plan-report.ts';
+
+const page = readFileSync(join(packageFolder, 'docs', 'scenarios.md'), 'utf8');
+
+/** The page's first code block in a language. */
+const block = (language: string): string =>
+  page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+
+const before = process.cwd();
+let folder = '';
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
+  process.chdir(folder);
+});
+afterAll(() => {
+  process.chdir(before);
+  rmSync(folder, { recursive: true });
+});
+
+test('the dry run shown in docs/scenarios.md matches its scenario file', async () => {
+  writeFileSync('frozen-node.yaml', block('yaml'));
+  const plan = await planRun(readScenario('frozen-node.yaml'), { seed: 7, reports: 'none' });
+  expect(block('text')).toBe(`${planReport(plan)}\n`);
+});
+
+test('its scenario file is formatted as an export would be', () => {
+  writeFileSync('frozen-node.yaml', block('yaml'));
+  const document = documentOf(readScenario('frozen-node.yaml'));
+  if ('because' in document) throw new Error(document.because.join());
+  expect(yamlOf(encodeDocument(document, folder))).toBe(block('yaml'));
+});

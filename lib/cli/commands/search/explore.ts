@@ -1,0 +1,136 @@
+import { writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { Command, Option } from 'commander';
+import { withProfile } from '../../../config-files/profiles.ts';
+import {
+  assertConfigurable,
+  type Configs,
+  parseConfig,
+  withConfig,
+} from '../../../config-files/with-config.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import type { SurvivalPromise } from '../../../core/product/survival-promise.ts';
+import { newSeed } from '../../../runner/run-id.ts';
+import { explore } from '../../../search/explore.ts';
+import {
+  type ExplorationReport,
+  exploredLine,
+  exploreExitCode,
+  exploreJson,
+  exploreReport,
+} from '../../../search/report/explore.ts';
+import { exploreOn, searchFolder } from '../../../search/runs.ts';
+import { searchSubject } from '../../../search/subject.ts';
+import { withUnpromisedMoves } from '../../../search/unpromised-moves.ts';
+import { onInterruption } from '../../interruption.ts';
+import { wholeNumber } from '../../options/numbers.ts';
+import { timeSpan } from '../../options/time-span.ts';
+import { showActivity } from '../../terminal/activity.ts';
+
+interface ExploreFlags {
+  readonly for: number;
+  readonly seed?: number;
+  readonly beyond?: true;
+  readonly config: Configs;
+  readonly profile?: string;
+  readonly suites?: string;
+  readonly reports: string;
+  readonly json?: true;
+}
+
+/** `blackstart explore`: runs random schedules until one violates a guarantee or time runs out. */
+export function exploreCommand(exit: (code: number) => void): Command {
+  return new Command('explore')
+    .argument('<topology>', 'a topology name, or a scenario whose topology and workloads are used')
+    .addOption(
+      new Option('--for <time>', 'time budget; no run is started that would exceed it')
+        .argParser(timeSpan)
+        .default(30 * 60_000, '30m'),
+    )
+    .option('--seed <number>', 'seed for all schedules and their random choices', wholeNumber)
+    .option('--beyond', 'also inject faults that the topology is not designed to survive')
+    .option(
+      '--config <system=folder>',
+      'apply this folder’s files on top of the system’s configuration',
+      parseConfig,
+      {},
+    )
+    .option(
+      '--profile <name>',
+      'apply a configuration profile from fixtures/profiles, such as kolla',
+    )
+    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--reports <folder>', 'write scenario files and reports into this folder', 'reports')
+    .option('--json', 'print the result as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action(async (topology: string, flags: ExploreFlags) => {
+      const report = await exploration(topology, flags);
+      writeFileSync(
+        join(report.folder, 'explore.json'),
+        `${JSON.stringify(exploreJson(report), null, 2)}\n`,
+      );
+      if (flags.json === true) console.log(JSON.stringify(exploreJson(report), null, 2));
+      else console.log(exploreReport(report));
+      exit(exploreExitCode(report));
+    });
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart explore galera --for 30m --seed 7      the same seed gives the same schedules
+  blackstart explore control-plane --profile kolla  with Kolla-Ansible's configuration
+  blackstart explore galera --config galera=my-change --for 1h
+  blackstart explore incident.yaml                  use this file's topology and workloads
+  blackstart explore redis-sentinel --beyond        include faults that it need not survive
+  blackstart shrink reports/explore-.../runs/...    afterwards, reduce a failing run
+
+Every schedule is saved as a scenario file. docs/explore.md lists the guarantees of each topology.
+Exit codes: 0 no violation, 1 a violation, 2 unknown, 3 error, 64 wrong usage.`;
+
+async function exploration(name: string, flags: ExploreFlags): Promise<ExplorationReport> {
+  const { seed = newSeed(), suites, config, profile, reports } = flags;
+  const limit = flags.beyond === true ? 'beyond' : 'promised';
+  const promised = await searchSubject(name, suites);
+  const promise = limit === 'beyond' ? withUnpromisedMoves(promised) : promised;
+  assertUsable(promise, flags);
+  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using activity = showActivity();
+  const { progress, confirm } = activity;
+  const { signal } = interruption;
+  const folder = searchFolder('explore', reports);
+  const run = exploreOn(folder, { config, profile, progress, confirm, signal });
+  const result = await explore({
+    ...{ promise, seed, limit, signal, forMs: flags.for, clock: monotonicClock },
+    run: (attempt) => {
+      progress(`schedule ${attempt.made.index + 1}: ${attempt.scenario.title}`);
+      return run(attempt);
+    },
+    onRun: (explored) => progress(exploredLine(explored)),
+  });
+  const { machines, atOnce, without, topology } = promise;
+  return {
+    ...result,
+    ...{ topology: topology.name, seed, machines, atOnce, limit, without },
+    folder: relative(process.cwd(), folder) || folder,
+    again: repeatCommand(name, flags, seed),
+  };
+}
+
+/** Rejects wrong usage before any folder is created. */
+function assertUsable(
+  { topology, workloads }: SurvivalPromise,
+  { config, profile }: Pick<ExploreFlags, 'config' | 'profile'>,
+): void {
+  const scenario = { name: 'x', title: '', topology, workloads, schedule: [], expect: [] };
+  assertConfigurable([scenario], config);
+  withConfig(profile === undefined ? scenario : withProfile(scenario, profile), config);
+}
+
+const repeatCommand = (name: string, flags: ExploreFlags, seed: number): string =>
+  [
+    `npx blackstart explore ${name} --for ${flags.for / 1_000}s --seed ${seed}`,
+    ...(flags.beyond === true ? ['--beyond'] : []),
+    ...(flags.suites === undefined ? [] : [`--suites ${flags.suites}`]),
+    ...(flags.profile === undefined ? [] : [`--profile ${flags.profile}`]),
+    ...Object.entries(flags.config).map(([system, folder]) => `--config ${system}=${folder}`),
+  ].join(' ');

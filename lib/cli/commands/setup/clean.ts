@@ -1,0 +1,50 @@
+import { Command } from 'commander';
+import { cleanUpDead } from '../../../by-hand/clean-up-dead.ts';
+import { silent } from '../../../core/async/progress.ts';
+import { findLeftovers } from '../../../engine/cleanup/leftovers.ts';
+import { removeAbandonedBases } from '../../../engine/images/local-base.ts';
+import { connectOrStart } from '../../connect-docker.ts';
+import { allHealed, healedProjectLines } from '../cluster/healed-project-lines.ts';
+
+const ERROR = 3;
+
+/** `blackstart clean`: removes what earlier runs left behind, and nothing else. */
+export function cleanCommand(exit: (code: number) => void): Command {
+  return new Command('clean')
+    .option('--json', 'print what was removed as JSON')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  blackstart clean\n\nRemoves the containers, networks, volumes, disks, mounts and loop devices of earlier runs,\nand heals the faults that they left in attached projects. Runs in progress are not touched.',
+    )
+    .action(async ({ json }: { readonly json?: true }) => {
+      const { docker } = await connectOrStart();
+      await removeAbandonedBases();
+      const { cured, removed, reported } = await cleanUpDead(docker, {
+        ...{ env: process.env, progress: silent, kept: 'remove' },
+      });
+      const left = await findLeftovers(docker);
+      exit(allHealed(cured) ? 0 : ERROR);
+      if (json === true) {
+        console.log(JSON.stringify({ cured, removed, left }, null, 2));
+        return;
+      }
+      for (const line of healedProjectLines(cured)) console.log(line);
+      for (const { run, containers, racks, networks, loops } of removed) {
+        const count = containers.length + racks.length;
+        console.log(
+          `removed run ${run}: ${count} containers, ${networks.length} networks, ${loops.length} loop devices`,
+        );
+      }
+      for (const { run, owner } of left) {
+        const why =
+          owner === 'alive' ? 'it is still running' : 'it belongs to another host or Docker daemon';
+        console.log(`kept run ${run}: ${why}`);
+      }
+      for (const { cluster, result } of reported) {
+        const report = result === undefined ? 'nothing was recorded' : result.files.html;
+        console.log(`closed ${cluster.name}, whose daemon is gone: ${report}`);
+      }
+      if (cured.length + removed.length + left.length + reported.length === 0)
+        console.log('nothing to remove');
+    });
+}

@@ -1,0 +1,95 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { Command } from 'commander';
+import type Docker from 'dockerode';
+import { capabilities } from '../../../core/cluster/capability.ts';
+import { packageFolder } from '../../../core/package-folder.ts';
+import { measureHost } from '../../../engine/host/capacity.ts';
+import { findBaseImage } from '../../../engine/images/base-image.ts';
+import { imageTag } from '../../../engine/images/build.ts';
+import { findImage, type ImageRef } from '../../../engine/images/find.ts';
+import { probeCapabilities } from '../../../engine/setup/capabilities.ts';
+import { assess, type Check, gatherFacts, needsOf } from '../../../engine/setup/preflight.ts';
+import { checkCpus } from '../../../runner/preflight/cpu-needs.ts';
+import { defaultTopology } from '../../../systems/index.ts';
+import { connect } from '../../connect-docker.ts';
+
+/** `blackstart doctor`: checks whether this host can run scenarios. Changes nothing. */
+export function doctorCommand(exit: (code: number) => void): Command {
+  return new Command('doctor')
+    .option('--json', 'print the checks as JSON')
+    .addHelpText('after', '\nExamples:\n  blackstart doctor\n  blackstart doctor --json')
+    .action(async ({ json }: { readonly json?: true }) => {
+      const { docker, endpoint } = await connect();
+      const base = await findBaseImage(docker, process.env);
+      const checks: readonly Check[] = [
+        { name: 'endpoint', status: 'ok', found: `${endpoint.host} (${endpoint.source})` },
+        ...assess(await gatherFacts(docker), needsOf(defaultTopology())),
+        checkCpus(await measureHost()),
+        ...(await capabilityChecks(docker, base)),
+        ...(await imageChecks(docker, base)),
+      ];
+      const lacking = checks.filter(({ status }) => status === 'missing');
+      exit(lacking.length > 0 ? 3 : 0);
+      if (json === true) console.log(JSON.stringify({ checks }, null, 2));
+      else print(checks, lacking.length);
+    });
+}
+
+/** Probes the kernel's capabilities in a container. A missing one disables some scenarios. */
+async function capabilityChecks(
+  docker: Docker,
+  base: ImageRef | undefined,
+): Promise<readonly Check[]> {
+  const tag = base && imageTag('machine', join(packageFolder, 'images'), base);
+  if (tag === undefined || (await findImage(docker, tag)) === undefined) {
+    const found = 'not checked yet: the machine image is not built (blackstart prepare)';
+    return [{ name: 'kernel', status: 'ok', found }];
+  }
+  const { trials, degrader, lacking } = await probeCapabilities(docker, tag, {
+    without: process.env['BLACKSTART_WITHOUT'],
+  });
+  const netem = trials.find(({ name }) => name === 'netem')?.missing;
+  const how = netem === undefined ? '' : ` (netem is missing: ${netem})`;
+  return Object.entries(capabilities).map(([name, { needs, cure }]): Check => {
+    const why = [...lacking].find(([one]) => one === name)?.[1];
+    const found = name === 'link-quality' ? `by ${degrader}${how}` : needs;
+    if (why === undefined) return { name, status: 'ok', found };
+    const disables = `scenario with a fault that needs ${name}: it is skipped`;
+    return { name, status: 'missing', found: why, disables, cure };
+  });
+}
+
+/** A missing image is not a problem, because the first run builds it. */
+async function imageChecks(docker: Docker, base: ImageRef | undefined): Promise<readonly Check[]> {
+  const folder = join(packageFolder, 'images');
+  const ok = (name: string, found: string): Check => ({ name, status: 'ok', found });
+  if (base === undefined) return [ok('images', 'none yet; the first run pulls or builds them')];
+  const names = readdirSync(folder).filter((name) => existsSync(join(folder, name, 'Dockerfile')));
+  const checks = names.map(async (name) => {
+    const tag = imageTag(name, folder, base);
+    const present = (await findImage(docker, tag)) !== undefined;
+    return ok(`image ${name}`, present ? tag : 'not built yet; the first run builds it');
+  });
+  return [ok('base image', base.tag), ...(await Promise.all(checks))];
+}
+
+function print(checks: readonly Check[], lacking: number): void {
+  const width = Math.max(...checks.map(({ name }) => name.length));
+  for (const check of checks) {
+    const { name, status, found, disables, cure } = check;
+    const mark = isScarce(check) ? '!' : status === 'ok' ? '✔' : '✘';
+    console.log(`${mark} ${name.padEnd(width)}  ${found}`);
+    if (disables !== undefined) console.log(`  ${' '.repeat(width)}  without it: no ${disables}`);
+    if (cure !== undefined) console.log(`  ${' '.repeat(width)}  fix: ${cure}`);
+  }
+  const scarce = checks.filter(isScarce).map(({ name }) => name);
+  const there =
+    scarce.length === 0
+      ? 'All checks passed'
+      : `Nothing is missing, but this host is short of ${scarce.join(' and ')}: see the fix above`;
+  const next = `${there}. Next: npx blackstart run galera-kill`;
+  console.log(lacking === 0 ? `\n${next}` : `\n${lacking} missing; see the fixes above.`);
+}
+
+const isScarce = ({ status, cure }: Check): boolean => status === 'ok' && cure !== undefined;

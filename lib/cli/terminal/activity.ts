@@ -1,0 +1,74 @@
+import ora from 'ora';
+import { type Progress, withDetail } from '../../core/async/progress.ts';
+import { ask, type Confirm } from './prompt.ts';
+
+/** Shows progress: a spinner line on a terminal, otherwise one line for each activity. */
+export interface Activity extends Disposable {
+  readonly progress: Progress;
+  /** Prints a permanent line, also on a terminal. */
+  readonly warn: (words: string) => void;
+  /** Updates the lines below the spinner. Absent without a terminal. */
+  readonly board?: (lines: readonly string[]) => void;
+  /** Undefined if there is no terminal to prompt on. */
+  readonly confirm: Confirm | undefined;
+}
+
+/** Starts showing activities on standard error, with the seconds elapsed since this call. */
+export function showActivity(): Activity {
+  const { isTTY, columns } = process.stderr;
+  return isTTY === true && columns > 0 ? movingLine() : plainLines();
+}
+
+/** Prints one line for each new activity, without progress details. */
+export function plainLines(): Activity {
+  const stamp = stampsFromNow();
+  let last = '';
+  const progress = (activity: string) => {
+    if (activity !== last) console.error(`${stamp()}  ${activity}`);
+    last = activity;
+  };
+  return { progress, warn: progress, confirm: undefined, [Symbol.dispose]: () => undefined };
+}
+
+function movingLine(): Activity {
+  const stamp = stampsFromNow();
+  const spinner = ora({ stream: process.stderr, discardStdin: false }).start('starting');
+  let current = 'starting';
+  const draw = () => {
+    spinner.text = `${stamp()}  ${current}`;
+  };
+  const timer = setInterval(draw, 200);
+  const progress = (activity: string, detail?: string) => {
+    current = withDetail(activity, detail);
+    draw();
+  };
+  const askAtRest: Confirm = async (question, commands) => {
+    spinner.stop();
+    const agreed = await ask(question, commands);
+    spinner.start();
+    return agreed;
+  };
+  return {
+    progress,
+    warn: (words) => {
+      spinner.stop();
+      console.error(`${stamp()}  ${words}`);
+      spinner.start();
+    },
+    board: (lines) => {
+      // Lines that do not fit on the screen could not be redrawn.
+      const fitting = lines.slice(-Math.max(1, process.stderr.rows - 4));
+      spinner.suffixText = fitting.map((line) => `\n  ${line}`).join('');
+    },
+    confirm: process.stdin.isTTY === true ? askAtRest : undefined,
+    [Symbol.dispose]: () => {
+      clearInterval(timer);
+      spinner.stop();
+    },
+  };
+}
+
+function stampsFromNow(): () => string {
+  const startedAt = performance.now();
+  return () => `${((performance.now() - startedAt) / 1_000).toFixed(1).padStart(6)} s`;
+}

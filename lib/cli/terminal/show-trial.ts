@@ -1,0 +1,73 @@
+import { monotonicClock } from '../../core/async/clock.ts';
+import type { Progress } from '../../core/async/progress.ts';
+import type { Header, Recorder } from '../../core/history/history.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { shortLine } from '../../core/text/short-line.ts';
+import type { Place } from '../../live/state.ts';
+import { plainLines } from './activity.ts';
+import { useColour } from './colour.ts';
+import { isAttended, mayRedraw } from './detect.ts';
+import { liveView } from './live-view.ts';
+import { ask, type Confirm } from './prompt.ts';
+import { screenOf } from './screen.ts';
+
+/** Shows a running trial on standard error. */
+export interface ShownTrial extends AsyncDisposable {
+  readonly progress: Progress;
+  readonly confirm: Confirm | undefined;
+  /** Shows an important notice immediately. */
+  readonly note: (words: string) => void;
+  /** Undefined if only activities are shown. */
+  readonly watch: ((header: Header) => Recorder) | undefined;
+}
+
+export interface ShowTrialOptions {
+  readonly place: Place;
+  /** `plain` forces plain lines even on a terminal. */
+  readonly as: 'live' | 'plain';
+}
+
+/** Shows the live view on a terminal that supports redrawing, and plain lines otherwise. */
+export function showTrial(scenario: Named, { place, as }: ShowTrialOptions): ShownTrial {
+  const terminal = process.stderr;
+  const isLive = as === 'live' && mayRedraw(terminal, process.env);
+  return isLive ? live(scenario, place) : plain(scenario, place);
+}
+
+type Named = Pick<Scenario, 'name' | 'title'>;
+
+function plain({ name, title }: Named, { trial, trials }: Place): ShownTrial {
+  const { progress } = plainLines();
+  progress(`${name}: ${shortLine(title)}${trials > 1 ? `, trial ${trial} of ${trials}` : ''}`);
+  return {
+    progress,
+    confirm: canAsk() ? ask : undefined,
+    note: (words) => console.error(`\n${words}`),
+    watch: undefined,
+    [Symbol.asyncDispose]: async () => undefined,
+  };
+}
+
+function live({ name, title }: Named, place: Place): ShownTrial {
+  const view = liveView({
+    screen: screenOf(process.stderr),
+    clock: monotonicClock,
+    colour: useColour(process.stderr),
+    scenario: name,
+    title,
+    place,
+  });
+  return {
+    progress: view.progress,
+    confirm: canAsk()
+      ? (question, commands) => view.aside(() => ask(question, commands))
+      : undefined,
+    note: view.note,
+    watch: view.watch,
+    [Symbol.asyncDispose]: () => view[Symbol.asyncDispose](),
+  };
+}
+
+/** A prompt needs a user who can see it and type an answer. */
+const canAsk = (): boolean =>
+  process.stdin.isTTY === true && isAttended(process.stderr, process.env);

@@ -1,0 +1,54 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { eventually, type PollResult } from '../../core/async/eventually.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import { packageFolder } from '../../core/package-folder.ts';
+
+/** The command line as a child process, for tests that interrupt or kill it. */
+export interface SpawnedBlackstart {
+  readonly child: ChildProcess;
+  /** Its exit code (null if a signal ended it) and its output on both streams. */
+  readonly ended: Promise<{ readonly code: number | null; readonly output: string }>;
+  /** Waits until the output contains this text. Rejects if the process exits first. */
+  says(words: string): Promise<void>;
+}
+
+/**
+ * The original environment, saved because connecting to Docker sets DOCKER_HOST for testcontainers.
+ */
+const environment = { ...process.env };
+
+const OUTPUT_WITHIN_MS = 120_000;
+const ENDS_WITHIN_MS = 300_000;
+
+/** Starts the command line; one that hangs is killed after five minutes. */
+export function spawnBlackstart(
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): SpawnedBlackstart {
+  const child = spawn(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...args], {
+    env: { ...environment, NO_COLOR: '1', ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    timeout: ENDS_WITHIN_MS,
+    killSignal: 'SIGKILL',
+  });
+  const said: string[] = [];
+  child.stdout.on('data', (text) => said.push(String(text)));
+  child.stderr.on('data', (text) => said.push(String(text)));
+  const ended = once(child, 'exit').then(([code]) => ({ code, output: said.join('') }));
+  const poll = async (words: string): Promise<PollResult<true>> => {
+    const output = said.join('');
+    if (output.includes(words)) return { done: true };
+    if (child.exitCode === null && child.signalCode === null) return { state: output };
+    throw new HarnessError('ENDED', `blackstart ended without '${words}': ${output}`, { hint: '' });
+  };
+  const says = async (words: string) => {
+    await eventually(`blackstart prints '${words}'`, () => poll(words), {
+      clock: monotonicClock,
+      withinMs: OUTPUT_WITHIN_MS,
+    });
+  };
+  return { child, ended, says };
+}

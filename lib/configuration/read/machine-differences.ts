@@ -1,0 +1,96 @@
+import type { ParsedSetting } from '../../core/product/parsed-setting.ts';
+import { valueWithoutSecrets } from '../../core/text/secrets.ts';
+import { shortLine } from '../../core/text/short-line.ts';
+import { lineLocation } from '../line-location.ts';
+import { knownNamesOf } from '../warnings/known-settings.ts';
+import type { FoundCaveat } from '../warnings/warnings.ts';
+import type { LayerFile } from './layer.ts';
+
+/** A line that not all machines have. */
+export interface MachineDifference {
+  readonly file: LayerFile;
+  readonly setting: ParsedSetting;
+  /** The consequence of the difference, if known. */
+  readonly harm: string | undefined;
+}
+
+/** One machine's copy of a file, and the warnings for that copy alone. */
+export interface OnMachine {
+  readonly file: LayerFile;
+  readonly caveats: readonly FoundCaveat[];
+}
+
+/** The settings that differ between machines, except per-machine settings and typos. */
+export function differencesIn(machines: readonly OnMachine[]): readonly MachineDifference[] {
+  if (machines.length < 2) return [];
+  const slips = typosIn(machines);
+  const said = machines.map(({ file }) => ({ file, settings: sharedSettingsIn(file) }));
+  const words = said.map(({ settings }) => new Set(settings.map(wordsOf)));
+  const names = said.map(({ settings }) => new Set(settings.map(nameOf)));
+  const slipped = new Set(
+    said.flatMap(({ file, settings }) =>
+      settings.filter(({ line }) => slips.has(lineLocation(file, line))).map(nameOf),
+    ),
+  );
+  const isSaidByAll = (one: ParsedSetting) => names.every((all) => all.has(nameOf(one)));
+  const countOf = (one: ParsedSetting) => words.filter((all) => all.has(wordsOf(one))).length;
+  return said.flatMap(({ file, settings }) =>
+    settings
+      .filter((one) => countOf(one) < machines.length && !slipped.has(nameOf(one)))
+      // A setting that is misspelled on one machine would otherwise be reported as missing there.
+      .filter((one) => slips.size === 0 || isSaidByAll(one))
+      // If a majority agrees, report only the minority.
+      .filter((one) => !isSaidByAll(one) || countOf(one) <= machines.length / 2)
+      .map((setting) => ({ file, setting, harm: file.kind.whenNodesDiffer?.(setting) })),
+  );
+}
+
+const nameOf = ({ section, name }: ParsedSetting): string => `${section}: ${name}`;
+const wordsOf = (setting: ParsedSetting): string => `${nameOf(setting)} ${setting.value}`;
+
+/** The lines that cause a warning on only some machines. */
+function typosIn(machines: readonly OnMachine[]): ReadonlySet<string> {
+  const caveats = machines.map((one) => one.caveats);
+  const isOfAll = (words: string) => caveats.every((all) => all.some((one) => one.words === words));
+  return new Set(
+    caveats
+      .flat()
+      .filter(({ words }) => !isOfAll(words))
+      .flatMap(({ where }) => where.split(', ')),
+  );
+}
+
+/** The settings that should be equal on all machines. Unknown settings are reported separately. */
+function sharedSettingsIn({ kind, name, text }: LayerFile): readonly ParsedSetting[] {
+  const { names } = kind;
+  const isKnown = names === undefined ? () => true : knownNamesOf(kind, names).isKnown;
+  const isOwned = (setting: ParsedSetting) => {
+    const owned = kind.owned(setting);
+    return owned !== undefined && owned.isLimit !== true;
+  };
+  const isOfMachine = kind.ofMachine ?? isOwned;
+  return kind
+    .read(new Map([[name, text]]))
+    .settings.filter((one) => !isOfMachine(one) || kind.whenNodesDiffer?.(one) !== undefined)
+    .filter(isKnown);
+}
+
+/** One error for each known consequence, with its lines, then one for the remaining differences. */
+export const mismatchErrors = (
+  differences: readonly MachineDifference[],
+): readonly { readonly message: string; readonly hint: string }[] =>
+  [...Map.groupBy(differences, ({ harm }) => harm)]
+    .toSorted(([one], [other]) => Number(one === undefined) - Number(other === undefined))
+    .map(([harm, same]) => ({
+      message: `${harm ?? MISMATCH_MESSAGE}:\n  ${[...new Set(same.map(lineOf))].join('\n  ')}`,
+      hint: harm === undefined ? MISMATCH_HINT : 'Use the same value on all machines.',
+    }));
+
+const MISMATCH_MESSAGE =
+  'expected one configuration for all machines, found lines that not all of them have';
+const MISMATCH_HINT = 'All machines of a run use the same files. Provide the files of one machine.';
+
+function lineOf({ file, setting: { line, written, name, value } }: MachineDifference): string {
+  const shown = valueWithoutSecrets({ [name]: value }).value[name] ?? '';
+  return `${lineLocation(file, line)}: ${shortLine(`${written} ${shown}`).trim()}`;
+}

@@ -1,0 +1,16 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { packageFolder } from '../../core/package-folder.ts';
+import { controlPlane } from '../../systems/control-plane/topology.ts';
+import { filesOf, ownFiles } from '../files.ts';
+import { filesPage } from './files-page.ts';
+
+test('docs/gate-files.md matches how deployed files are read', async () => {
+  const own = ownFiles({
+    ...{ name: 's', title: 's', topology: controlPlane({ storage: 'ceph' }) },
+    ...{ workloads: [], schedule: [], expect: [] },
+  });
+  const page = filesPage((system) => filesOf(own, system));
+  expect(page, 'a name that no system knows').not.toContain('| unknown |');
+  await expect(page).toMatchFileSnapshot(join(packageFolder, 'docs', 'gate-files.md'));
+});

@@ -1,0 +1,61 @@
+import leven from 'leven';
+import type { Caveat } from '../../core/product/caveat.ts';
+import type { KnownNames } from '../../core/product/known-names.ts';
+import type { ParsedSetting } from '../../core/product/parsed-setting.ts';
+import { withoutSecrets } from '../../core/text/secrets.ts';
+import type { KnownFile } from '../file-kinds.ts';
+import { productNameOf } from '../product-name.ts';
+import { knownNamesOf, nearest } from './known-settings.ts';
+
+/**
+ * Warnings about unknown settings. They are checked before translation, so a typo does not pass as
+ * host-specific.
+ */
+export function unknownNamesIn(
+  kind: KnownFile,
+  settings: readonly ParsedSetting[],
+): readonly Caveat[] {
+  const { names } = kind;
+  if (names === undefined) return [];
+  const { told, isKnown, isIgnored } = knownNamesOf(kind, names);
+  const product = productNameOf(kind);
+  return settings
+    .filter((setting) => !isKnown(setting))
+    .map((setting) => {
+      const { near, isSlip } = guessAt(setting, names, told);
+      // The setting exists, but in another section.
+      const isAstray = near === setting.name;
+      const meant = isAstray ? undefined : near;
+      const ending = meant === undefined ? '' : `; did you mean ${meant}?`;
+      const said = `the tested version of ${product} has no setting ${withoutSecrets(setting.written).text}${isAstray ? ' in this section' : ''}`;
+      const about = { setting, ...(meant !== undefined && { meant }) };
+      return isIgnored(setting)
+        ? { ...about, words: `${said}, and ignores it${ending}`, dependsOnValue: true }
+        : {
+            ...about,
+            ...(isSlip ? { isSlip } : { mayBeOfOtherVersion: true }),
+            words: `${said}, and does not start with it${ending}`,
+            stops: true,
+          };
+    });
+}
+
+/**
+ * The most wrong letters in a typo. With more it may be a real name: MySQL's log_error_verbosity is
+ * not a typo of log_slow_verbosity.
+ */
+const MAX_TYPO_LETTERS = 2;
+
+interface Guess {
+  readonly near: string | undefined;
+  readonly isSlip: boolean;
+}
+
+function guessAt(setting: ParsedSetting, names: KnownNames, reported: ReadonlySet<string>): Guess {
+  const { name } = setting;
+  if (names.ofOtherVersions?.includes(name)) return { near: undefined, isSlip: false };
+  const meant = names.meant?.(setting);
+  if (meant !== undefined) return { near: meant, isSlip: true };
+  const near = nearest(name, [...reported, ...(names.more ?? [])]);
+  return { near, isSlip: near !== undefined && leven(name, near) <= MAX_TYPO_LETTERS };
+}

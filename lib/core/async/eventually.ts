@@ -1,0 +1,81 @@
+import { HarnessError, messageOf } from '../errors/errors.ts';
+import type { Clock } from './clock.ts';
+
+export interface EventuallyOptions {
+  readonly clock: Clock;
+  readonly withinMs: number;
+  /** The interval between polls. The first poll is immediate. */
+  readonly everyMs?: number;
+  /**
+   * The interval grows to a twentieth of the time waited, up to this value, so that polling does
+   * not slow down a long start-up.
+   */
+  readonly slowsToMs?: number;
+  readonly signal?: AbortSignal | undefined;
+  /**
+   * Whether this host is overloaded now. If so, the timeout runs more slowly: see
+   * `BUSY_TIME_WEIGHT`.
+   */
+  readonly isHostBusy?: (() => boolean) | undefined;
+  /** The hint of the timeout error: where to find out more. */
+  readonly hint?: string;
+}
+
+/**
+ * The weight of time on an overloaded host. A wait therefore lasts at most four times its timeout.
+ */
+const BUSY_TIME_WEIGHT = 0.25;
+
+/** The result of one poll: the awaited value, or a description of the current state. */
+export type PollResult<T> = { readonly done: T } | { readonly state: string };
+
+/**
+ * Polls until a condition holds. On timeout, the error says what was awaited and what the last
+ * state was.
+ *
+ * An error from a poll counts as a state, because the server may not be reachable yet. A
+ * HarnessError ends the wait at once: it means that waiting cannot help.
+ */
+export async function eventually<T>(
+  what: string,
+  poll: () => Promise<PollResult<T>>,
+  {
+    clock,
+    withinMs,
+    everyMs = 50,
+    slowsToMs = everyMs,
+    signal,
+    isHostBusy = () => false,
+    hint,
+  }: EventuallyOptions,
+): Promise<T> {
+  const startedAt = clock.now();
+  let countedMs = 0;
+  let countedAt = startedAt;
+  let state = 'not polled yet';
+  for (;;) {
+    signal?.throwIfAborted();
+    const found = await poll().catch((error: unknown) => {
+      if (error instanceof HarnessError) throw error;
+      return { state: messageOf(error) };
+    });
+    if ('done' in found) return found.done;
+    state = found.state;
+    const now = clock.now();
+    countedMs += (now - countedAt) * (isHostBusy() ? BUSY_TIME_WEIGHT : 1);
+    countedAt = now;
+    if (countedMs >= withinMs) break;
+    await clock.sleep(Math.max(everyMs, Math.min(slowsToMs, (now - startedAt) / 20)), signal);
+  }
+  throw new HarnessError(
+    'TIMEOUT',
+    `${what}: not within ${secondsOf(Math.max(withinMs, countedAt - startedAt))} s; last state: ${state}`,
+    {
+      hint: hint ?? 'See the service logs in the folder of this run.',
+      facts: { what, withinMs, state },
+    },
+  );
+}
+
+/** Rounds to whole seconds above 10 s. */
+const secondsOf = (ms: number): number => (ms > 10_000 ? Math.round(ms / 1_000) : ms / 1_000);

@@ -1,0 +1,66 @@
+import type { TickSource } from '../product/periodic-timer.ts';
+
+/** The delay, throughput limit and errors that are injected into a disk. */
+export interface DiskBehaviour {
+  /** Every read, write and flush takes at least this much longer. */
+  readonly delayMs: number;
+  /** Undefined is unlimited. */
+  readonly kibPerSecond: number | undefined;
+  /** Which requests fail with EIO. */
+  readonly error: 'none' | 'read' | 'write' | 'all';
+}
+
+export const workingDisk: DiskBehaviour = { delayMs: 0, kibPerSecond: undefined, error: 'none' };
+
+/** What happens to unflushed writes in a drive's cache when the power is cut. */
+export interface CacheLossPolicy {
+  /**
+   * The probability that a cached sector write reaches the disk: 0 loses all of them, 100 loses
+   * none.
+   */
+  readonly keptPercent: number;
+  readonly seed: number;
+}
+
+/** How much of a drive's cache a power cut lost, in sectors of 4 KiB. */
+export interface CacheLoss {
+  readonly heldSectors: number;
+  readonly lostSectors: number;
+}
+
+export const nothingCached: CacheLoss = { heldSectors: 0, lostSectors: 0 };
+
+/** The outcome of a disk probe that timed out. */
+export const NO_ANSWER = 'no answer';
+
+/** The result of a test read or write on a file system. */
+export interface DiskProbeResult {
+  /** `ok`, or the name of the error: ENOSPC, EROFS, EIO ... */
+  readonly outcome: string;
+  readonly tookMs: number;
+}
+
+/** The disk of one machine. */
+export interface MachineDisk {
+  /**
+   * Ticks for each flush that the drive completes. Absent if the machine has no drive of its own.
+   */
+  readonly flushes?: TickSource;
+  /** Changes how the disk behaves. Available only if the run requested `faulty-disks`. */
+  turn(dials: DiskBehaviour): Promise<void>;
+  /** Uses up all free space. */
+  fill(): Promise<void>;
+  /** Frees the space that `fill` used. Does nothing if the disk was not filled. */
+  drain(): Promise<void>;
+  /** Triggers a file system error that makes it read-only, as with errors=remount-ro. */
+  failFileSystem(): Promise<void>;
+  /** Writes a file of `kib` KiB, flushes it through all caches, and removes it. */
+  tryWrite(options?: { readonly kib?: number }): Promise<DiskProbeResult>;
+  /**
+   * Like `tryWrite`, with several sequential writes and no flush, so it does not wait for this
+   * host's disk.
+   */
+  tryWrites(options: { readonly kib: number; readonly writes: number }): Promise<DiskProbeResult>;
+  /** Reads a small file from the disk, bypassing all caches. Waits at most `withinMs`. */
+  tryRead(options?: { readonly withinMs: number }): Promise<DiskProbeResult>;
+}

@@ -1,0 +1,85 @@
+import type { Instant } from '../history/instant.ts';
+
+/** The harness and its clients, as a peer of the machines. */
+export const CLIENTS = 'clients';
+
+/** How a link degrades its packets. Fractions are 0 to 1. */
+export interface LinkQuality {
+  readonly delayMs: number;
+  /** The delay varies uniformly by up to this much around `delayMs`. */
+  readonly jitterMs: number;
+  readonly loss: number;
+  readonly duplicate: number;
+  /** The fraction of packets that are not delayed and so overtake the others. */
+  readonly reorder: number;
+  /** The fraction of packets with one flipped bit. */
+  readonly corrupt: number;
+  /** Undefined is unlimited. */
+  readonly kbitPerSecond: number | undefined;
+}
+
+/**
+ * A rule for a machine's network traffic. `from` and `to` are peer names, and may include CLIENTS.
+ * The rules of one machine are cumulative.
+ */
+export type NetworkRule =
+  /** Every frame in and out is dropped, ARP included. */
+  | { readonly kind: 'silence' }
+  /** Frames from and to these peers are dropped. With `arp: 'passes'`, only IP packets are. */
+  | {
+      readonly kind: 'drop';
+      readonly from: readonly string[];
+      readonly to: readonly string[];
+      readonly arp?: 'passes';
+    }
+  /** Every TCP segment from and to this port of the machine is answered with RST. */
+  | { readonly kind: 'reset'; readonly port: number }
+  /** Degrades the link from the machine to these peers. */
+  | { readonly kind: 'quality'; readonly to: readonly string[]; readonly quality: LinkQuality };
+
+/** The network of one machine. */
+export interface MachineNetwork {
+  /** Applies a rule under a unique name, optionally not before a given clock time. */
+  impose(name: string, rule: NetworkRule, options?: ImposeOptions): Promise<Instant>;
+  /** Removes a rule. Does nothing if there is none of that name. */
+  lift(name: string): Promise<Instant>;
+  /** Whether the kernel's packet filter lists a rule of that name. It does not list one that only degrades a link. */
+  hasRule(name: string): Promise<boolean>;
+}
+
+export interface ImposeOptions {
+  /** Lets a fault take effect on several machines at the same time. */
+  readonly notBefore?: number | undefined;
+}
+
+/** A received test datagram. */
+export interface Receipt {
+  /** Address of the sender. */
+  readonly from: string;
+  /** Its position among the datagrams with the same token, from 0. */
+  readonly sequence: number;
+  readonly sentAt: number;
+  readonly receivedAt: number;
+  readonly intact: boolean;
+}
+
+export interface Datagrams {
+  readonly token: number;
+  readonly count: number;
+  readonly gapMs: number;
+  readonly bytes: number;
+}
+
+/** A point in the network that sends and receives test datagrams, to prove network faults. */
+export interface NetworkObserver {
+  readonly name: string;
+  readonly address: string;
+  /** Whether both share a network. Absent if all machines are in one network. */
+  readonly meets?: (other: Pick<NetworkObserver, 'name'>) => boolean;
+  /** Resolves when it can send and receive. Absent if it always can. */
+  readonly ready?: () => Promise<void>;
+  /** Resolves when the last datagram has been sent. Only the receiver knows whether any arrived. */
+  send(to: NetworkObserver, datagrams: Datagrams): Promise<void>;
+  /** The datagrams with this token that arrived since the last call. */
+  heard(token: number): Promise<readonly Receipt[]>;
+}

@@ -1,0 +1,71 @@
+import type { Clock } from '../async/clock.ts';
+import type { Progress } from '../async/progress.ts';
+import type { HarnessError } from '../errors/errors.ts';
+import type { CpuUse } from '../history/history.ts';
+import type { Journal } from '../history/journal.ts';
+import type { Topology } from '../model/topology.ts';
+import type { Capability } from './capability.ts';
+import type { Machine } from './machine.ts';
+import type { NetworkObserver } from './network.ts';
+
+export interface LogLine {
+  readonly machine: string;
+  readonly service: string;
+  readonly line: string;
+}
+
+export interface ProvisionOptions {
+  readonly run: string;
+  readonly progress: Progress;
+  readonly signal?: AbortSignal | undefined;
+  /** The capabilities that the faults of the run need. Machines are built with only these. */
+  readonly needs: ReadonlySet<Capability>;
+  /** Called for every line that any service writes. */
+  readonly onLog: (line: LogLine) => void;
+}
+
+/** Machines that exist: powered, addressed, their services not yet started. */
+export interface Cluster extends AsyncDisposable {
+  readonly machines: readonly Machine[];
+  /** The network position of the harness and its clients. */
+  readonly clients: NetworkObserver;
+  /** Records faults before they are injected. */
+  readonly journal: Journal;
+  /** Set for an attached cluster. Only fault targets are touched, so there is no final restart. */
+  readonly borrowed?: true;
+  /**
+   * Whether clusters of other runs are running on the same host now. Absent if that is impossible.
+   */
+  readonly hasNeighbours?: () => Promise<boolean>;
+}
+
+/** Load metrics of the host that runs the harness, since the last sample. */
+export interface Vitals {
+  /** Longest event-loop delay, ms. */
+  readonly loopDelayMaxMs: number;
+  /** Null if the kernel does not report it. */
+  readonly cpuStealPercent: number | null;
+  readonly cpuPressurePercent: number | null;
+  /** How long the measuring thread ran on a CPU, and how long it waited for one, in ms. */
+  readonly computedMs: number | null;
+  readonly waitedMs: number | null;
+  /** The longest wait for a flush of the host's disk, if machines store their data on it. */
+  readonly diskWaitMaxMs?: number | null;
+  readonly processors: CpuUse | null;
+}
+
+/** Provides machines: Docker, or an in-memory simulation. */
+export interface Platform {
+  readonly clock: Clock;
+  /** Versions and digests of what will run, for the header. */
+  readonly versions: Readonly<Record<string, string>>;
+  vitals(): Vitals;
+  /**
+   * Whether processes on this host wait for a CPU nearly all the time. Absent if that cannot be
+   * measured.
+   */
+  readonly isBusy?: () => boolean;
+  /** Returns an error if the platform itself has failed. */
+  diagnose(): Promise<HarnessError | undefined>;
+  provision(topology: Topology, options: ProvisionOptions): Promise<Cluster>;
+}

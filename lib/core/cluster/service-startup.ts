@@ -1,0 +1,76 @@
+import type { Clock } from '../async/clock.ts';
+import { eventually, type PollResult } from '../async/eventually.ts';
+import { HarnessError } from '../errors/errors.ts';
+import type { Service, ServiceState } from './service.ts';
+
+/** Words that products log when they exit with an error. */
+const ERROR_LINE =
+  /\b(error|fatal|alert|emerg|panic|abort\w*|invalid|unknown|unexpected|fail\w*|bad)\b/i;
+
+const WARNING = /(# |\[)warn(ing)?\b/i;
+
+/** The name of a service's log file in the run folder. */
+export const logName = ({ machine, name }: Pick<Service, 'machine' | 'name'>): string =>
+  `${machine}-${name}.log`;
+
+/**
+ * Rejects if a service has exited, so that no wait continues. The error quotes the product's own
+ * error, which is usually about a rejected configuration file.
+ */
+export async function assertRunning(service: Service): Promise<void> {
+  const { running, exitCode } = await service.state();
+  if (running) return;
+  throw new HarnessError(
+    'SERVICE_ENDED',
+    `${service.machine}/${service.name} ${await describeExit(service, exitCode)}`,
+    { hint: `See the end of ${logName(service)} in the folder of this run.` },
+  );
+}
+
+const LISTENS_WITHIN_MS = 60_000;
+
+/**
+ * Waits up to a minute for a started service to accept connections, so that the next step of a
+ * rolling fault does not begin while it is still starting. It also resolves if the service exits or
+ * never listens: that is a result, which the run records later.
+ */
+export async function awaitStartup(
+  service: Service,
+  { clock, signal }: { readonly clock: Clock; readonly signal?: AbortSignal | undefined },
+): Promise<void> {
+  const poll = async (): Promise<PollResult<true>> => {
+    const { running } = await service.state();
+    const isOver = !running || service.port === undefined || (await service.reach()) === 'accepts';
+    return isOver ? { done: true } : { state: 'it does not listen' };
+  };
+  const patience = { clock, signal, withinMs: LISTENS_WITHIN_MS, everyMs: 100 };
+  await eventually(`${service.machine}/${service.name} listens`, poll, patience).catch(
+    (error: unknown) => {
+      if (!(error instanceof HarnessError) || error.code !== 'TIMEOUT') throw error;
+    },
+  );
+}
+
+/** `ended with code 1: Bad file format`. */
+export async function describeExit(
+  service: Service,
+  exitCode: ServiceState['exitCode'],
+): Promise<string> {
+  const line = errorLineIn(await service.lastLines());
+  return `ended with code ${exitCode}${line === undefined ? '' : `: ${line}`}`;
+}
+
+/**
+ * The first error among the last log lines, with the next two lines, which often give the position
+ * in a file. Errors are preferred to warnings, which do not end a process.
+ */
+export function errorLineIn(lines: readonly string[]): string | undefined {
+  const said = lines
+    .map((line) => line.trim())
+    .filter((line) => line !== '')
+    .slice(-20);
+  const complaints = said.filter((line) => ERROR_LINE.test(line));
+  const fatal = complaints.find((line) => !WARNING.test(line)) ?? complaints[0];
+  const first = fatal === undefined ? -1 : said.indexOf(fatal);
+  return first === -1 ? said.at(-1) : said.slice(first, first + 3).join(' / ');
+}

@@ -1,0 +1,109 @@
+import type { Fact } from '../history/history.ts';
+import type { Instant } from '../history/instant.ts';
+
+/** The current state of a service according to its platform, not according to the product. */
+export interface ServiceState {
+  readonly running: boolean;
+  /** The pid of the main process in the platform's numbering. 0 if it is not running. */
+  readonly pid: number;
+  /** Undefined until it has exited once. 137 is SIGKILL. */
+  readonly exitCode: number | undefined;
+  /** Whether the kernel's OOM killer ended it. */
+  readonly outOfMemory: boolean;
+  /** When its process was last started, in ms of wall time; absent if it never was. */
+  readonly startedAt?: number;
+  /** When its process ended, in ms of wall time; absent while it runs. */
+  readonly endedAt?: number;
+  /** Further details from the platform, for display. */
+  readonly told?: Readonly<Record<string, Fact>>;
+}
+
+/** The result of a connection attempt from outside the machine. */
+export type ConnectResult = 'accepts' | 'refuses' | 'silent';
+
+/** The result of a command in a container. */
+export interface ExecResult {
+  readonly exitCode: number;
+  /** Standard output and standard error, interleaved. */
+  readonly output: string;
+}
+
+/** The resource limits of a service. Undefined means no limit. */
+export interface Limits {
+  /** In CPUs: 0.1 is a tenth of one. */
+  readonly cpus?: number | undefined;
+  readonly memoryMiB?: number | undefined;
+}
+
+/** One product process on one machine, with the actions that a fault or a system can take on it. */
+export interface Service {
+  readonly name: string;
+  readonly system: string;
+  readonly machine: string;
+  /** The client port. Undefined if none is known. */
+  readonly port: number | undefined;
+  /**
+   * Set if its IP address disappears when it stops. Connections then time out instead of being
+   * refused.
+   */
+  readonly takesAddress?: true;
+  /** Starts it. On a machine without power, it starts when the power is back. */
+  start(): Promise<void>;
+  /** Sends SIGTERM and waits. Rejects if it has not exited within `withinMs`. */
+  stop(options: { readonly withinMs: number }): Promise<void>;
+  /** SIGKILL: the process dies at once, the kernel closes its sockets, the page cache survives. */
+  kill(): Promise<void>;
+  /** Freezes all its processes. Connections stay open, but nothing responds. */
+  pause(): Promise<void>;
+  /** Unfreezes it. Does nothing if it is not paused. */
+  resume(): Promise<void>;
+  limit(limits: Limits): Promise<void>;
+  /** The limit that the kernel enforces now. Undefined if there is none. */
+  memoryLimitMiB(): Promise<number | undefined>;
+  /** Runs a busy loop next to its process for `forMs`, and returns how many CPUs the loop got. */
+  cpuShare(options: { readonly forMs: number }): Promise<number>;
+  state(): Promise<ServiceState>;
+  /**
+   * The last 100 lines of its output at most. If it has exited, they include its very last line.
+   */
+  lastLines(): Promise<readonly string[]>;
+  /** Runs a command next to its process. Rejects if the service is not running. */
+  exec(command: readonly string[]): Promise<ExecResult>;
+  /** Tries to connect from outside the machine, by default to the client port. */
+  reach(port?: number): Promise<ConnectResult>;
+  /** Asks the kernel whether one of its processes exists. Absent if the platform cannot do that. */
+  readonly hasProcess?: (pid: number) => boolean;
+  /**
+   * Watches from outside the machine for the instant at which its process dies, if that is
+   * observable.
+   */
+  watchDeath(): Promise<DeathWatch>;
+  /**
+   * Starts a process next to it that sends a heartbeat every few milliseconds while it is
+   * scheduled.
+   */
+  watchPulse(): Promise<PulseWatch>;
+}
+
+/** An open connection to a service: the kernel closes it at the instant the process dies. */
+export interface DeathWatch extends AsyncDisposable {
+  /** The clock time of the death. Undefined if it was not seen within `withinMs`. */
+  seen(options: { readonly withinMs: number }): Promise<number | undefined>;
+}
+
+/** A heartbeat from a process inside a service's container. */
+export interface PulseWatch extends AsyncDisposable {
+  /** The source of the heartbeat, if it is not such a process. */
+  readonly reportedBy?: string;
+  /** The time of the last heartbeat. The uncertainty covers the time until the next one was due. */
+  last(): Instant;
+}
+
+/** The code of the error with which `stop` rejects if the process ignored SIGTERM and was killed. */
+export const KILLED_AT_STOP = 'STOP';
+
+/**
+ * The code of the error with which `limit` rejects if cgroups v1 refuse a limit below the current
+ * memory use.
+ */
+export const MEMORY_IN_USE = 'MEMORY_IN_USE';

@@ -1,0 +1,124 @@
+import type { ZodType } from 'zod';
+import type { Clock } from '../async/clock.ts';
+import type { Random } from '../async/random.ts';
+import type { Capability } from '../cluster/capability.ts';
+import type { Machine } from '../cluster/machine.ts';
+import type { NetworkObserver } from '../cluster/network.ts';
+import type { Service } from '../cluster/service.ts';
+import type { Fact, Proof } from '../history/history.ts';
+import type { Instant } from '../history/instant.ts';
+import type { Recipe } from '../schema/recipe.ts';
+import type { ReportedState } from './target-reference.ts';
+
+/** A fault as plain data in a schedule: its kind and settings. */
+export interface FaultSpec {
+  readonly kind: string;
+  readonly settings: Readonly<Record<string, Fact>>;
+  /** The time from the injection to the heal. */
+  readonly lastsMs: number;
+}
+
+/**
+ * The duration of a fault that has none set. It lasts until it is healed explicitly, or for one
+ * day.
+ */
+export const UNTIL_HEALED_MS = 24 * 3_600_000;
+
+/** What healing a fault may access. The heal may run in a later process than the injection. */
+export interface HealContext {
+  readonly clock: Clock;
+  /** Unique to this injection. It names the rules and other resources that the fault creates. */
+  readonly id: string;
+  /** The targets. */
+  readonly machines: readonly Machine[];
+  /** The machines that are not targets. */
+  readonly others: readonly Machine[];
+  /** The targeted services on the target machines. By default, all of them. */
+  readonly services: readonly Service[];
+}
+
+/** What injecting a fault may access. */
+export interface FaultContext extends HealContext {
+  /** The network position of the clients. */
+  readonly clients: NetworkObserver;
+  /** For faults that target the peer that a machine reports. */
+  readonly reportedState: ReportedState;
+  /** Randomness for this injection only, derived from the seed of the run. */
+  readonly random: Random;
+}
+
+/** A fault that has been injected. With several targets, `at` is the time of the first. */
+export interface ActiveFault extends Instant {
+  /**
+   * Proves that the fault is in effect, by observing it independently of the code that injected it.
+   */
+  prove(): Promise<readonly Proof[]>;
+  /**
+   * That it is over, by what the harness controls: the process was started, the power is on, the rule is gone.
+   * Whether the product serves again is a result, and no part of this proof.
+   */
+  proveHealed(): Promise<readonly Proof[]>;
+}
+
+/**
+ * One kind of fault, with settings S. It knows about machines and services, but not about products.
+ */
+export interface Fault<S = unknown> {
+  readonly kind: string;
+  /** How suites and scenario files create it. */
+  readonly builder: { readonly recipe: Recipe<FaultSpec> };
+  /** What it affects. A machine fault affects every service on the machine. */
+  readonly affects: 'machines' | 'services';
+  readonly needs: readonly Capability[];
+  /** Set if it affects only the data that services keep on disk. */
+  readonly needsData?: true;
+  /** Further capabilities that some settings need. */
+  readonly alsoNeeds?: (settings: S) => readonly Capability[];
+  readonly settings: ZodType<S>;
+  inject(context: FaultContext, settings: S): Promise<ActiveFault>;
+  /**
+   * Heals the fault, knowing only its targets. It is registered before the injection, and may run
+   * more than once or in another process. It must be correct after a partial injection.
+   */
+  heal(context: HealContext, settings: S): Promise<void>;
+}
+
+/** A fault with validated settings, so that one schedule can hold faults of different kinds. */
+export interface ConfiguredFault {
+  readonly kind: string;
+  readonly affects: Fault['affects'];
+  readonly needs: readonly Capability[];
+  inject(context: FaultContext): Promise<ActiveFault>;
+  heal(context: HealContext): Promise<void>;
+}
+
+/** A fault without its settings type, for the list of all faults. */
+export interface AnyFault {
+  readonly kind: string;
+  readonly recipe: Recipe<FaultSpec>;
+  readonly needs: readonly Capability[];
+  readonly needsData?: true | undefined;
+  /** Validates the settings. Throws a ZodError if they are invalid. */
+  bind(settings: FaultSpec['settings']): ConfiguredFault;
+}
+
+/** Defines a fault together with the schema of its settings. */
+export function fault<S>(definition: Fault<S>): AnyFault {
+  const { kind, needs, needsData, affects, builder } = definition;
+  return {
+    kind,
+    recipe: builder.recipe,
+    needs,
+    needsData,
+    bind: (raw) => {
+      const settings = definition.settings.parse(raw);
+      return {
+        kind,
+        affects,
+        needs: [...needs, ...(definition.alsoNeeds?.(settings) ?? [])],
+        inject: (context) => definition.inject(context, settings),
+        heal: (context) => definition.heal(context, settings),
+      };
+    },
+  };
+}

@@ -1,0 +1,68 @@
+import type { Assertion } from '../history/history.ts';
+import type { Injection } from './schedule.ts';
+import type { Topology } from './topology.ts';
+import type { Workload } from './workload.ts';
+
+/** How long the phases take. All in milliseconds. */
+export interface Timing {
+  /** How long all operations must succeed before the first fault. */
+  readonly steadyMs: number;
+  /**
+   * The cluster must reach a steady state within this time, or the verdict is unknown. A cluster
+   * that keeps improving gets three times as long.
+   */
+  readonly steadyWithinMs: number;
+  /** The stability window W. A cluster has recovered once it stays healthy for this long. */
+  readonly stabilityMs: number;
+  /**
+   * How long to wait for recovery after the last fault is healed. If it is not given, the wait also outlasts every
+   * limit on a recovery time.
+   */
+  readonly recoverWithinMs: number;
+  /**
+   * The interval between status checks of a machine. It is the time resolution for roles,
+   * redundancy and split brain.
+   */
+  readonly observeEveryMs: number;
+}
+
+export const defaultTiming: Timing = {
+  steadyMs: 3_000,
+  steadyWithinMs: 30_000,
+  stabilityMs: 3_000,
+  recoverWithinMs: 60_000,
+  observeEveryMs: 100,
+};
+
+/**
+ * A test: a topology, workloads, faults and assertions. It has everything needed to repeat a run.
+ */
+export interface Scenario {
+  readonly name: string;
+  /** One sentence: what happens. */
+  readonly title: string;
+  readonly topology: Topology;
+  readonly workloads: readonly Workload[];
+  readonly schedule: readonly Injection[];
+  readonly expect: readonly Assertion[];
+  readonly timing?: Partial<Timing>;
+  /**
+   * The scenario file that it was read from, unless it is from a suite. The replay command names
+   * this file.
+   */
+  readonly file?: string;
+}
+
+/**
+ * The timing of a scenario, with its defaults. A recording that ended before a limit on recovery was reached
+ * could not fail a cluster that stays down.
+ */
+export function timingOf({ timing, expect }: Pick<Scenario, 'timing' | 'expect'>): Timing {
+  const { stabilityMs = defaultTiming.stabilityMs } = timing ?? {};
+  const pastLimits = expect
+    .filter(({ measure }) => measure.startsWith('rto.') || measure === 'longest-outage')
+    .map(({ atMost }) => atMost + 2 * stabilityMs)
+    .filter(Number.isFinite);
+  const recoverWithinMs = Math.max(defaultTiming.recoverWithinMs, ...pastLimits);
+  return { ...defaultTiming, recoverWithinMs, ...timing };
+}

@@ -1,0 +1,144 @@
+import type { Clock } from '../async/clock.ts';
+import type { Progress } from '../async/progress.ts';
+import type { Host, Machine } from '../cluster/machine.ts';
+import type { Fact, Json, OperationError } from '../history/history.ts';
+import type { Fencing, FencingContext } from './fencing.ts';
+
+/** The state that one machine reports. */
+export interface Observation {
+  readonly reachable: boolean;
+  /** `unknown` if Blackstart has no way to ask the product for its role. */
+  readonly role: 'primary' | 'replica' | 'none' | 'unknown';
+  /**
+   * The members of its cluster as it reports them, including itself. Split brain means that two
+   * machines report the primary role at the same time, with no member in common.
+   */
+  readonly members: readonly string[];
+  /**
+   * Whether it responds to requests addressed to it through another system, such as a message
+   * broker. Null if that cannot be determined now. Absent if it is not checked.
+   */
+  readonly answers?: boolean | null;
+  /** The exclusive resources that it owns, such as virtual IPs. Absent if the role implies them. */
+  readonly holds?: readonly string[];
+  readonly state: Readonly<Record<string, Fact>>;
+}
+
+/** Polls one machine through the product's own protocol, over a dedicated connection. */
+export interface Watcher extends AsyncDisposable {
+  /** Never rejects. A machine that does not respond is reported as unreachable. */
+  observe(): Promise<Observation>;
+}
+
+export interface Redundancy {
+  readonly full: boolean;
+  readonly detail: string;
+  /**
+   * False if redundancy cannot be determined. `full` then means only that the state is as it was at
+   * first. Never recorded.
+   */
+  readonly known?: false;
+}
+
+/** One operation of a workload's data model, with its argument. */
+export interface Operation {
+  readonly f: string;
+  readonly value: Json;
+}
+
+/** `fail` means that the operation certainly did not happen. Any uncertain outcome is `info`. */
+export type Outcome =
+  | { readonly type: 'ok'; readonly machine: string; readonly value?: Json }
+  | {
+      readonly type: 'fail' | 'info';
+      readonly error: OperationError;
+      readonly machine?: string;
+      readonly value?: Json;
+    };
+
+/** A client with its own connection, which reconnects as real clients do. */
+export interface Client extends AsyncDisposable {
+  /**
+   * Never rejects. It settles at the latest after the queueing timeout plus the response timeout.
+   */
+  invoke(operation: Operation): Promise<Outcome>;
+}
+
+export interface WorkloadClientOptions {
+  readonly clock: Clock;
+  readonly lane: number;
+  /** The timeout for queueing, and again for the response. */
+  readonly timeoutMs: number;
+  readonly settings: WorkloadSettings;
+}
+
+/** The `settings` of a workload, which its data model needs. */
+export type WorkloadSettings = Readonly<Record<string, Fact>>;
+
+/** How a system implements one data model. */
+export interface DataModel {
+  /**
+   * Why it cannot run a workload with these settings, as a sentence. Absent if it supports all
+   * settings.
+   */
+  readonly refuses?: (settings: WorkloadSettings) => string | undefined;
+  /**
+   * Whether a machine stores the written data, and so gets a final read. By default, every machine
+   * does.
+   */
+  readonly keeps?: (machine: string) => boolean;
+  /** Measures that cannot find anything, given how it stores data, each with the reason. */
+  readonly notApplicable?: Readonly<Record<string, string>>;
+  /**
+   * Set if its clients disconnect when their load stops, because they may be using all connections
+   * that a server allows.
+   */
+  readonly disconnectsAfterLoad?: true;
+  /** Creates what the operations need (a table, a queue), once, on the formed cluster. */
+  prepare(machines: readonly Machine[], settings: WorkloadSettings): Promise<void>;
+  open(machines: readonly Machine[], options: WorkloadClientOptions): Client;
+  /**
+   * Reads all data from this machine itself, after it has caught up with its peers. Absent if the
+   * data model stores nothing for a final read.
+   */
+  readonly readAll?: (machine: Machine) => Promise<readonly Json[]>;
+}
+
+export interface FormOptions {
+  readonly clock: Clock;
+  readonly progress: Progress;
+  readonly signal?: AbortSignal | undefined;
+  /** Whether this host is overloaded. If so, the cluster gets more time to form. */
+  readonly isHostBusy?: (() => boolean) | undefined;
+}
+
+/** How to run one product: form a cluster, poll the state of its nodes, and send it operations. */
+export interface System {
+  readonly name: string;
+  /**
+   * The systems that must be running before it is formed, and that are stopped after it. By
+   * default, all systems before it in the topology.
+   */
+  readonly after?: readonly string[];
+  /** Starts every service that is not running and waits until redundancy is full. */
+  form(machines: readonly Machine[], options: FormOptions): Promise<void>;
+  /** Stops every service cleanly, in the order that lets `form` start them again. */
+  stop(machines: readonly Machine[], options: FormOptions): Promise<void>;
+  /**
+   * Polls one machine. `all` is the machines of the system, to name its peers. The last argument is
+   * all machines of a run under load.
+   */
+  watch(machine: Machine, all: readonly Machine[], allHosts?: readonly Host[]): Watcher;
+  /** The minimum poll interval in ms, for a system that has no roles and is expensive to poll. */
+  readonly minPollIntervalMs?: number;
+  /** Derives its redundancy from the states that its machines report. */
+  redundancy(observations: ReadonlyMap<string, Observation>): Redundancy;
+  /**
+   * Replaces `redundancy` in a run without a workload on this system, if that needs objects that a
+   * workload creates.
+   */
+  readonly redundancyWithoutLoad?: System['redundancy'];
+  /** For a power switch: executes the fencing requests of machines while the cluster is running. */
+  readonly fencing?: (context: FencingContext) => Fencing;
+  readonly vocabularies: Readonly<Record<string, DataModel>>;
+}

@@ -1,0 +1,92 @@
+import type { Capability } from '../cluster/capability.ts';
+import type { Host } from '../cluster/machine.ts';
+import type { Fact } from '../history/history.ts';
+import type { System } from './system.ts';
+
+/** The plan for a service's container: what to run on one machine, and with which files. */
+export interface ServicePlan {
+  readonly name: string;
+  readonly system: string;
+  /** A folder under images/, or the path of a user's image folder. */
+  readonly image: string;
+  readonly port: number;
+  /**
+   * Environment variables with values that only the harness knows, such as addresses. `all` is the
+   * machines of the topology that defined the service, even if they are shared with others.
+   */
+  readonly environment: (self: Host, all: readonly Host[]) => Readonly<Record<string, string>>;
+  /**
+   * The user's configuration, if any. Every file of a folder is copied unchanged into the
+   * container.
+   */
+  readonly config?: ServiceConfig;
+  /** Linux capabilities beyond Docker's default, for example NET_ADMIN to own a virtual IP. */
+  readonly capabilities?: readonly string[];
+  /**
+   * Set if it drops a SIGTERM that it cannot act on yet. The signal is then repeated until it
+   * exits.
+   */
+  readonly forgetsSigterm?: true;
+  /**
+   * Set if it shares its machine's PID namespace, for checks that find a process by name (`killall
+   * -0`, `pidof`).
+   */
+  readonly seesProcesses?: true;
+  /** The sysctl(8) settings of its machine. Only those of the network namespace are possible. */
+  readonly sysctls?: Readonly<Record<string, string>>;
+  /** Folders that are stored on the machine's disk. They start with the content from the image. */
+  readonly data: readonly string[];
+  /**
+   * A folder that is shared by all services that set this, like a disk array. A power cut loses
+   * nothing in it.
+   */
+  readonly sharedFolder?: string;
+  /**
+   * Set if it may mount FUSE file systems. It gets no block device, and /proc/sys stays read-only.
+   */
+  readonly mountsFuse?: true;
+  /** The size of /dev/shm, if Docker's default of 64 MiB is too small. */
+  readonly sharedMemoryMiB?: number;
+  /** Command-line arguments with values that only the harness knows. They override any file. */
+  readonly arguments: (self: Host, all: readonly Host[]) => readonly string[];
+  /** Its maximum memory use, for the preflight check. */
+  readonly memoryMiB: number;
+}
+
+export interface ServiceConfig {
+  readonly folder: string;
+  /** Folders that are layered on top in order. Their files are added, or replace earlier ones. */
+  readonly overlays?: readonly string[];
+  readonly target: string;
+  /** For files that several systems share: their name in profiles and `--config`. */
+  readonly of?: string;
+  /** For a product without a parser: the paths that it reads, as a pattern and in words. */
+  readonly reads?: { readonly paths: RegExp; readonly inWords: string };
+}
+
+/** The name of a service's files in profiles and `--config`. */
+export const configuredAs = ({ system, config }: ServicePlan): string => config?.of ?? system;
+
+export interface MachinePlan {
+  readonly name: string;
+  /** More host names under which all machines can resolve it. */
+  readonly aliases?: readonly string[];
+  /**
+   * Set if it is on a separate management network in production, like a power switch. A fault
+   * affects it, or the path to it, only if the target names it.
+   */
+  readonly outOfBand?: true;
+  /** `off` mounts its ext4 with nobarrier, so its drive's cache is never flushed. */
+  readonly barriers?: 'on' | 'off';
+  readonly services: readonly ServicePlan[];
+}
+
+/** Systems placed on machines. */
+export interface Topology {
+  readonly name: string;
+  readonly settings: Readonly<Record<string, Fact>>;
+  readonly machines: readonly MachinePlan[];
+  /** The capabilities that its machines need regardless of faults. */
+  readonly needs?: readonly Capability[];
+  readonly systems: readonly System[];
+}

@@ -1,0 +1,91 @@
+import type { DownService, History } from '../history/history.ts';
+import { formatMs } from '../text/duration.ts';
+import { shortList } from '../text/short-list.ts';
+
+/** A service that did not come back, as a history records it. */
+export interface DownNode extends DownService {
+  /** What it did not come back from: the faults, or the final restart of all services. */
+  readonly after: 'faults' | 'restart';
+  /** When the run stopped waiting for it. */
+  readonly untilMs: number;
+  /** Position of the event that records it. */
+  readonly evidence: number;
+}
+
+/** Every service that did not come back. One that was down both before and after the final restart is listed once. */
+export function downNodesIn(
+  { events }: History,
+  counts: (node: DownNode) => boolean = () => true,
+): readonly DownNode[] {
+  const all = [...events.recorded('phase'), ...events.recorded('end')]
+    .flatMap(({ event: { type, t, down = [] }, position }) =>
+      down.map((one): DownNode => {
+        const after = type === 'phase' ? 'faults' : 'restart';
+        return { ...one, after, untilMs: t, evidence: position };
+      }),
+    )
+    .filter((node) => counts(node) && !cameBackLate(node, events));
+  return all.filter((one) => all.find((other) => nameOf(other) === nameOf(one)) === one);
+}
+
+/** The time from which a node should have been back. It may be down while a fault lasts. */
+export const dueFrom = ({ sinceMs }: DownNode, { events }: History): number =>
+  Math.max(sinceMs, ...events.of('healed').map(({ t }) => t));
+
+/** In percent of one CPU. A process that waits for a CPU gets more, unless fifty others compete with it for each. */
+const IDLE_PERCENT = 2;
+
+/**
+ * Whether a node used almost no CPU while the run waited for it. If so, a CPU shortage is not what
+ * kept it down.
+ */
+export function wasIdle(node: DownNode, history: History): boolean {
+  if (node.state === 'exited') return true;
+  const from = dueFrom(node, history);
+  const samples = history.events.of('harness').filter(({ t }) => t > from && t <= node.untilMs);
+  const used = samples.flatMap(({ processors }) =>
+    processors ? (processors.servicesPercent[nameOf(node)] ?? 0) : [],
+  );
+  if (used.length * 2 <= samples.length) return false;
+  return used.reduce((sum, percent) => sum + percent, 0) / used.length < IDLE_PERCENT;
+}
+
+/**
+ * Whether a node that was still recovering when the wait ended, as in a state transfer, had its role again before
+ * the final restart. It was slow, which the limits on recovery times judge.
+ */
+function cameBackLate(node: DownNode, events: History['events']): boolean {
+  if (node.after === 'restart' || node.state === 'exited') return false;
+  const readAt = events.of('final-read').findLast(({ pass }) => pass === 'live')?.t ?? node.untilMs;
+  const own = events.of('observation').filter(({ machine }) => machine === node.machine);
+  const systemsDownAt = (time: number): readonly string[] => {
+    const latest = new Map(own.filter(({ t }) => t <= time).map((one) => [one.system, one]));
+    return [...latest.values()]
+      .filter(({ reachable, role }) => !reachable || role === 'none')
+      .map(({ system }) => system);
+  };
+  return systemsDownAt(node.untilMs).length > 0 && systemsDownAt(readAt).length === 0;
+}
+
+/** `galera-1/mariadb is down since 12.3 s into the run: it exited with code 1`. */
+export function describeDown(node: DownNode): string {
+  const when = node.after === 'restart' ? ' after the final restart' : '';
+  return `${nameOf(node)} is down since ${formatMs(node.sinceMs)} into the run: ${howDown(node)}${when}`;
+}
+
+/** `down: galera-1/mariadb since 12.3 s, galera-2/mariadb since 27.1 s`. */
+export const summarizeDown = (nodes: readonly DownNode[]): string =>
+  `down: ${shortList(nodes.map((node) => `${nameOf(node)} since ${formatMs(node.sinceMs)}`))}`;
+
+const nameOf = ({ machine, service }: DownService): string => `${machine}/${service}`;
+
+function howDown({ state, exitCode }: DownService): string {
+  switch (state) {
+    case 'exited':
+      return `it exited with code ${exitCode}`;
+    case 'silent':
+      return 'it is running but does not respond';
+    case 'no-primary':
+      return 'it responds, but no node is primary';
+  }
+}

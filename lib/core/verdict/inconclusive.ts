@@ -1,0 +1,227 @@
+import type { EventOf, History, WorkloadFacts } from '../history/history.ts';
+import { type BusyHost, busyHostIn } from './host-overload.ts';
+import type { Subject } from './measure.ts';
+
+/** A reason why a run is inconclusive. */
+export interface InconclusiveReason {
+  /** A sentence. */
+  readonly because: string;
+  /** `host` if an overloaded host is the only cause. */
+  readonly about: 'host' | 'run';
+  /** What the user can do about an overloaded host. */
+  readonly hint?: string;
+  /**
+   * The fault that was not injected, or not everywhere, because an earlier one had left the cluster down. That rules out
+   * a pass, and excuses no other fault's failure.
+   */
+  readonly notInjected?: Pick<Subject, 'blow' | 'step'>;
+}
+
+/**
+ * The reasons why a run is inconclusive, as sentences. A run can pass only if there are none.
+ *
+ * A reason is never about the system under test. It says that the harness has too little evidence.
+ * Short harness stalls and host overload affect only individual findings: see lib/core/verdict/stall-effects.ts.
+ */
+export const inconclusiveReasonsOf = (history: History): readonly string[] =>
+  inconclusiveReasonsWithCause(history).map(({ because }) => because);
+
+/** The same reasons, each with its cause. */
+export function inconclusiveReasonsWithCause(history: History): readonly InconclusiveReason[] {
+  // A skipped run needs no reason other than the one for skipping it.
+  if (history.events.of('end').some(({ outcome }) => outcome === 'skipped')) return [];
+  return [
+    ...incompleteness(history).map(runReason),
+    ...definitionErrors(history).map(runReason),
+    ...unsteadiness(history),
+    ...unprovenFaults(history),
+    ...unprovenFences(history),
+  ];
+}
+
+const runReason = (because: string): InconclusiveReason => ({ because, about: 'run' });
+
+const hostReason = (busy: BusyHost, because: string): InconclusiveReason => ({
+  because: `${busy.because}. So ${because}`,
+  about: 'host',
+  hint: busy.hint,
+});
+
+function incompleteness({ events, damage }: History): string[] {
+  if (damage !== undefined) return [`the history is damaged: ${damage}`];
+  if (events.of('end').length > 0) return [];
+  return ['the history is truncated: it has no end event'];
+}
+
+function unsteadiness(history: History): InconclusiveReason[] {
+  const checks = history.events.of('steadiness');
+  const first = checks.find(({ index }) => index === undefined);
+  const never = runReason('the cluster never reached a steady state before the first fault');
+  return [
+    ...(first === undefined ? [never] : []),
+    ...checks.filter(({ steady }) => !steady).map((check) => unsteady(history, check)),
+  ];
+}
+
+/**
+ * The reason for a wait for the steady state that timed out. Host overload during the wait is named
+ * first.
+ */
+function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveReason {
+  const { index, detail } = check;
+  const because =
+    index === undefined
+      ? `the cluster was not steady before the fault: ${detail}`
+      : `fault ${index + 1} was not injected, because the cluster had not recovered from the earlier faults: ${detail}`;
+  const wait = { from: waitedFrom(history, check), until: check.t };
+  const busy = busyHostIn(history, wait);
+  const withheld = index === undefined ? {} : { notInjected: { blow: index } };
+  if (busy === undefined) return { ...runReason(because), ...withheld };
+  if (allWorkedIn(history, wait)) return hostReason(busy, because);
+  return { ...hostReason(busy, because), about: 'run', ...withheld };
+}
+
+/** When the wait began: at the start of the load, or at the latest injection or heal. */
+function waitedFrom({ events }: History, { t, index }: EventOf<'steadiness'>): number {
+  const begun =
+    index === undefined
+      ? events.of('phase').filter(({ phase }) => phase === 'steady')
+      : [...events.of('injected'), ...events.of('healed')];
+  return Math.max(0, ...begun.filter((event) => event.t <= t).map((event) => event.t));
+}
+
+/**
+ * Whether every workload had a successful operation, and every system had full redundancy, at some
+ * time during a wait. An overloaded host makes that less frequent. If it never happens, the cluster
+ * is broken regardless of the host.
+ */
+function allWorkedIn(
+  { header, events }: History,
+  { from, until }: { readonly from: number; readonly until: number },
+): boolean {
+  const checks = events.of('redundancy').filter(({ t }) => t >= from && t <= until);
+  const systems = new Set(header.workloads.map(({ system }) => system));
+  for (const { system } of checks) systems.add(system);
+  const wereWhole = [...systems].every((system) =>
+    checks.some((check) => check.system === system && check.full),
+  );
+  return wereWhole && header.workloads.every(({ name }) => wasAnswered(events, name, from, until));
+}
+
+function wasAnswered(
+  events: History['events'],
+  name: string,
+  from: number,
+  until: number,
+): boolean {
+  for (const { outcome, settledAt } of events.operations(name)) {
+    if (outcome === 'ok' && settledAt >= from && settledAt <= until) return true;
+  }
+  return false;
+}
+
+function unprovenFaults(history: History): InconclusiveReason[] {
+  const { header, events } = history;
+  const injections = events.of('blow');
+  const injected = events.of('injected');
+  const healed = events.of('healed');
+  const withheld = events.of('steadiness').filter(({ steady }) => !steady);
+  // If the cluster was never steady, no fault is injected. Report that once, not twice for each
+  // fault.
+  const noneFell = withheld.some(({ index }) => index === undefined) && injections.length === 0;
+  if (noneFell && injected.length === 0) return [];
+  return header.schedule.flatMap(({ fault, target }, index) => {
+    if (withheld.some((wait) => wait.index === index)) return [];
+    const named = `fault ${index + 1} (${fault} at ${target})`;
+    const steps = [injected, healed, injections].flatMap((all) =>
+      all.filter((event) => event.index === index).map(({ step }) => step),
+    );
+    const met = steps.length === 0 ? [undefined] : [...new Set(steps)];
+    return met.flatMap((step) => {
+      const injection = step === undefined ? named : `${named}, step ${step + 1},`;
+      const own = (event: Pick<Proven, 'index' | 'step'>) =>
+        event.index === index && event.step === step;
+      const [from, until] = [injections.find(own)?.t, healed.find(own)?.t];
+      const busy = () =>
+        from === undefined || until === undefined
+          ? undefined
+          : busyHostIn(history, { from, until });
+      const ofFault = proofFailures(`${injection} injection not proven`, injected.find(own), busy);
+      const ofHealing = proofFailures(`${injection} healing not proven`, healed.find(own));
+      const down = targetsDown(injections.find(own), injected.find(own), injected);
+      if (down === undefined) return [...ofFault, ...ofHealing];
+      const notInjected = step === undefined ? { blow: index } : { blow: index, step };
+      const mark = (reason: InconclusiveReason): InconclusiveReason => ({ ...reason, notInjected });
+      // If nothing at all was done, there was nothing to heal.
+      return [
+        ...ofFault.map(mark),
+        ...(until === undefined && down === 'all' ? ofHealing.map(mark) : ofHealing),
+      ];
+    });
+  });
+}
+
+/** Whether `all` or `some` targets of a fault were down when it was due, after an earlier fault that is proven. */
+function targetsDown(
+  fault: EventOf<'blow'> | undefined,
+  injection: EventOf<'injected'> | undefined,
+  injections: readonly EventOf<'injected'>[],
+): 'all' | 'some' | undefined {
+  if (fault === undefined) return undefined;
+  if (!injections.some(({ t, proofs }) => t < fault.t && proofs.every(({ holds }) => holds)))
+    return;
+  if (fault.machines.length === 0) return 'all';
+  const proofs = injection?.proofs ?? [];
+  const failed = proofs.filter(({ holds }) => !holds);
+  if (failed.length === 0 || failed.some(({ alreadyDown }) => alreadyDown !== true)) return;
+  return failed.length === proofs.length ? 'all' : 'some';
+}
+
+const unprovenFences = ({ events }: History): InconclusiveReason[] =>
+  events
+    .of('fence')
+    .flatMap((fence) =>
+      proofFailures(`switching ${fence.machine} ${fence.power} not proven`, fence),
+    );
+
+type Proven = EventOf<'injected'> | EventOf<'healed'>;
+
+/**
+ * `busy` reports host overload during the fault. Overload explains only proofs that failed for
+ * being too slow.
+ */
+function proofFailures(
+  complaint: string,
+  event: Pick<Proven, 'proofs'> | undefined,
+  busy: () => BusyHost | undefined = () => undefined,
+): InconclusiveReason[] {
+  if (event === undefined) return [runReason(`${complaint}: it did not happen`)];
+  if (event.proofs.length === 0) return [runReason(`${complaint}: no check was recorded`)];
+  return event.proofs
+    .filter(({ holds }) => !holds)
+    .map(({ claim, observed, tooSlow }) => {
+      const because = `${complaint}: expected that ${claim}, observed: ${observed}`;
+      const host = tooSlow === true ? busy() : undefined;
+      return host === undefined ? runReason(because) : hostReason(host, because);
+    });
+}
+
+/**
+ * Reports operations that failed because of a mistake in the product definition, not in the system.
+ * Their outcome is unknown. Returns one sentence per workload, with the first mistake.
+ */
+const definitionErrors = ({ header, events }: History): readonly string[] =>
+  header.workloads.flatMap((workload) => mistakesIn(workload, events));
+
+function mistakesIn({ name }: WorkloadFacts, events: History['events']): readonly string[] {
+  let first: string | undefined;
+  let count = 0;
+  for (const { error } of events.operations(name)) {
+    if (error?.code !== 'USAGE') continue;
+    first ??= error.message;
+    count += 1;
+  }
+  if (first === undefined) return [];
+  const operations = count === 1 ? 'one operation' : `${count} operations`;
+  return [`${first}. So the outcome of ${operations} of ${name} is unknown`];
+}

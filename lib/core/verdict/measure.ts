@@ -1,0 +1,83 @@
+import type { History } from '../history/history.ts';
+
+/** What a finding is about: one fault, workload or system. Empty for the whole run. */
+export interface Subject {
+  readonly blow?: number;
+  /** For a fault that targets machines one after another. */
+  readonly step?: number;
+  readonly workload?: string;
+  readonly system?: string;
+  /** For a measure that reports each machine separately. */
+  readonly machine?: string;
+}
+
+interface FindingBase {
+  readonly subject: Subject;
+  /** The positions in `history.events` that support the finding. */
+  readonly evidence: readonly number[];
+  /** A sentence that adds context to the number. */
+  readonly note: string;
+  /** Why nothing else could have been found. An assertion on such a finding can't fail, and is not counted. */
+  readonly notApplicable?: string;
+}
+
+/** A measured value and its resolution, both in the measure's unit. */
+export interface Known extends FindingBase {
+  readonly status: 'known';
+  readonly value: number;
+  readonly resolution: number;
+}
+
+/**
+ * The recording ended first, so the value is greater than `atLeast`. It never counts as 0 and is
+ * never dropped.
+ */
+export interface Censored extends FindingBase {
+  readonly status: 'censored';
+  readonly atLeast: number;
+  readonly resolution: number;
+}
+
+/** The evidence is missing. Nothing turns this into a number. */
+export interface Unknown extends FindingBase {
+  readonly status: 'unknown';
+  readonly reason: string;
+}
+
+export type Finding = Known | Censored | Unknown;
+
+/**
+ * A pure function from a history to findings.
+ *
+ * A slow harness or an unproven fault can create or hide `timing` values. A `safety` value above 0
+ * is evidence by itself, whatever else went wrong.
+ */
+export interface Measure {
+  readonly name: string;
+  readonly unit: 'ms' | 'count' | 'percent';
+  readonly kind: 'timing' | 'safety';
+  /**
+   * The effect of a harness stall, if it has only one.
+   * - `blur`: durations are off by up to the length of the stall.
+   * - `blur-until-recovered`: the same, but only for stalls before the duration ended.
+   * - `pause`: the gap between polls grows by the length of the stall.
+   * - `none`: the counted events wait for the harness, so none is missed.
+   */
+  readonly stalls?: 'blur' | 'blur-until-recovered' | 'pause' | 'none';
+  /**
+   * The baseline that it compares the time after a fault with. An overloaded host during the
+   * baseline makes the limit too lenient.
+   */
+  readonly against?: 'before';
+  /**
+   * Why a slow host may explain its finding, in a sentence. It replaces the general rule of
+   * lib/core/verdict/stall-effects.ts.
+   */
+  readonly excuse?: (history: History) => string | undefined;
+  /** A finding above 0 fails a scenario that asserts nothing about this measure. */
+  readonly implied?: true;
+  /** One sentence that says what it measures. */
+  readonly meaning: string;
+  /** Returns one finding per subject. No findings at all means unknown. */
+  readonly of: (history: History) => readonly Finding[];
+}

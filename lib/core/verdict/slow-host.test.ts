@@ -1,0 +1,211 @@
+import { describe, expect, test } from 'vitest';
+import { rto } from '../../measures/assertions.ts';
+import { measures } from '../../measures/index.ts';
+import {
+  faultAt,
+  finalReadEvents,
+  goodProbes,
+  type LiteralProbe,
+  literalHistory,
+  probeEvents,
+} from '../../measures/testing/literal-history.ts';
+import type { Assertion, EventOf, HistoryEvent } from '../history/history.ts';
+import { reportOf } from './report.ts';
+import { heldUpByHost } from './slow-host.ts';
+
+const nothingLost: Assertion = { measure: 'lost-writes', atMost: 0 };
+const END = 30_000;
+const INJECTION = 5_000;
+
+const looks = (seen: Partial<EventOf<'harness'>>): HistoryEvent[] =>
+  Array.from({ length: END / 1_000 }, (_, second) => ({
+    t: second * 1_000,
+    type: 'harness',
+    loopDelayMaxMs: 1,
+    latenessMaxMs: 1,
+    cpuStealPercent: 0,
+    cpuPressurePercent: 10,
+    ...seen,
+  }));
+
+const slowHost = looks({ cpuPressurePercent: 97 });
+const calmHost = looks({});
+const lateHarness = looks({ loopDelayMaxMs: 400 });
+
+const steadiness = (steady: boolean): HistoryEvent => ({
+  t: 4_000,
+  type: 'steadiness',
+  steady,
+  detail: 'as it was',
+});
+const full: HistoryEvent = { t: 1_500, type: 'redundancy', system: 'toy', full: true, detail: '' };
+const proof = { claim: 'a lives', vantage: 'b', observed: 'it does', holds: true };
+const begun: HistoryEvent = {
+  ...{ t: INJECTION, type: 'blow', index: 0, fault: 'kill' },
+  ...{ settings: {}, target: 'machine 1', machines: ['a'] },
+};
+const healed: HistoryEvent = { t: INJECTION + 1_000, type: 'healed', index: 0, proofs: [proof] };
+const end: HistoryEvent = { t: END, type: 'end', outcome: 'complete' };
+
+/** Operations succeed except for the given time after the fault. */
+const awayFor = (ms: number): readonly LiteralProbe[] => [
+  ...goodProbes(0, INJECTION),
+  ...Array.from({ length: Math.min(END - INJECTION, ms) / 100 }, (_, index) => ({
+    due: INJECTION + index * 100,
+    after: 5,
+    type: 'fail' as const,
+  })),
+  ...goodProbes(Math.min(END, INJECTION + ms), END - 100),
+];
+
+interface Run {
+  readonly host: readonly HistoryEvent[];
+  readonly awayMs: number;
+  readonly expected?: Assertion;
+  readonly lost?: number;
+  readonly blow?: HistoryEvent;
+}
+
+function harmed({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow }: Run) {
+  const probes = awayFor(awayMs);
+  const written = probes.flatMap(({ type = 'ok' }, id) =>
+    type === 'ok' && id !== lost ? [id] : [],
+  );
+  const reads = finalReadEvents({ a: written, b: written, c: written }).map((read) => ({
+    ...read,
+    t: END,
+  }));
+  const harm = [begun, blow ?? faultAt(INJECTION), healed];
+  const events = [steadiness(true), full, ...harm, ...probeEvents(probes)];
+  const history = literalHistory([...events, ...host, ...reads, end]);
+  return reportOf(history, measures, [expected, nothingLost]);
+}
+
+/** A cluster that was never steady, so that no fault was injected. */
+function neverSteady(host: readonly HistoryEvent[], seen: readonly HistoryEvent[]) {
+  const history = literalHistory([...seen, ...host, steadiness(false), end]);
+  return reportOf(history, measures, [rto.all.atMost(2_000), nothingLost]);
+}
+
+const unproven = (more: object) =>
+  ({ ...faultAt(INJECTION), proofs: [{ ...proof, holds: false, ...more }] }) as HistoryEvent;
+const ignored = unproven({});
+const measuredTooSlow = unproven({ tooSlow: true });
+
+const answered = probeEvents(goodProbes(0, 1_000));
+
+describe('a slow host is the only reason for an unknown result', () => {
+  test.each([
+    ['if it was too slow for a recovery in time', harmed({ host: slowHost, awayMs: 3_000 })],
+    ['if the harness was late', harmed({ host: lateHarness, awayMs: 3_000 })],
+    [
+      'if a fault was observed, but was too slow',
+      harmed({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
+    ],
+    ['if the cluster was not steady on it', neverSteady(slowHost, [full, ...answered])],
+  ])('%s', (_, report) => {
+    expect(report.verdict.kind).toBe('unknown');
+    expect(heldUpByHost(report)).toBe(report.verdict.because);
+  });
+});
+
+describe('a slow host hides no failure', () => {
+  test.each([
+    ['lost data', harmed({ host: slowHost, awayMs: 1_000, lost: 7 }), 'fail'],
+    [
+      'lost data, with a late harness',
+      harmed({ host: lateHarness, awayMs: 1_000, lost: 7 }),
+      'fail',
+    ],
+    ['a recovery that never came', harmed({ host: slowHost, awayMs: END }), 'unknown'],
+    [
+      'a fault that was not proven',
+      harmed({ host: slowHost, awayMs: 1_000, blow: ignored }),
+      'unknown',
+    ],
+    [
+      'a fault that was too slow on an idle host',
+      harmed({ host: calmHost, awayMs: 1_000, blow: measuredTooSlow }),
+      'unknown',
+    ],
+    [
+      'a fault that was too slow, on a host that was slow at other times',
+      harmed({ host: slowHost.filter(({ t }) => t > 20_000), awayMs: 0, blow: measuredTooSlow }),
+      'unknown',
+    ],
+    [
+      'lost data after a fault that was too slow',
+      harmed({ host: slowHost, awayMs: 1_000, lost: 7, blow: measuredTooSlow }),
+      'fail',
+    ],
+    ['a system that was never fully redundant', neverSteady(slowHost, answered), 'unknown'],
+    ['a workload that was never answered', neverSteady(slowHost, [full]), 'unknown'],
+    ['an unsteady cluster on an idle host', neverSteady(calmHost, [full, ...answered]), 'unknown'],
+    ['a late recovery on an idle host', harmed({ host: calmHost, awayMs: 3_000 }), 'fail'],
+    [
+      'a measure that finds nothing',
+      harmed({ host: slowHost, awayMs: 1_000, expected: { measure: 'two-primaries', atMost: 0 } }),
+      'unknown',
+    ],
+  ])('%s', (_, report, kind) => {
+    expect(report.verdict.kind).toBe(kind);
+    expect(heldUpByHost(report)).toBeUndefined();
+  });
+});
+
+test('a cluster that did not form in time on a slow host is an error that names the host and is never ignored', () => {
+  const error = { code: 'TIMEOUT', message: 'not synced within 60 s', hint: 'See the log.' };
+  const broke: HistoryEvent = { t: END, type: 'end', outcome: 'error', error };
+  const of = (host: readonly HistoryEvent[]) =>
+    reportOf(literalHistory([...host, broke]), measures, [nothingLost]);
+  expect(of(slowHost).verdict).toMatchObject({
+    kind: 'error',
+    because: expect.stringMatching(/^this host was slow.* So this took too long: not synced/),
+    hint: expect.stringMatching(/^Stop other programs .* See the log\.$/),
+  });
+  expect(heldUpByHost(of(slowHost))).toBeUndefined();
+  expect(of(calmHost).verdict).toMatchObject({ because: error.message, hint: error.hint });
+});
+
+test('if two measures must fail, a slow host may hide one of the failures, but nothing else', () => {
+  const both = { awayMs: 3_000, lost: 7 };
+  const late = harmed({ host: slowHost, ...both });
+  expect(late.verdict.kind).toBe('fail');
+  expect(heldUpByHost(late, ['lost-writes', 'rto.all'])).toContain('this host was slow');
+  expect(heldUpByHost(late, ['lost-writes', 'phantoms'])).toBeUndefined();
+  expect(heldUpByHost(late, ['lost-writes'])).toBeUndefined();
+  expect(heldUpByHost(late, ['rto.all'])).toBeUndefined();
+  const soon = harmed({ host: slowHost, ...both, awayMs: 1_000 });
+  expect(heldUpByHost(soon, ['lost-writes', 'rto.all'])).toBeUndefined();
+  const calm = harmed({ host: calmHost, ...both });
+  expect(heldUpByHost(calm, ['lost-writes', 'rto.all'])).toBeUndefined();
+});
+
+test('an expected failure does not count if the slow host kept its fault from being proven', () => {
+  const lost = { host: slowHost, awayMs: 1_000, lost: 7 };
+  expect(heldUpByHost(harmed({ ...lost, blow: measuredTooSlow }), ['lost-writes'])).toMatch(
+    /^this host was slow.* So fault 1 .* injection not proven/,
+  );
+  expect(heldUpByHost(harmed({ ...lost, blow: ignored }), ['lost-writes'])).toBeUndefined();
+});
+
+test('a run that passes on a slow host passes', () => {
+  const report = harmed({ host: slowHost, awayMs: 1_000 });
+  expect(report.verdict.kind).toBe('pass');
+  expect(heldUpByHost(report)).toBeUndefined();
+});
+
+test('the verdict first says how slow the host was, and what to do', () => {
+  for (const { verdict } of [
+    harmed({ host: slowHost, awayMs: 3_000 }),
+    harmed({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
+    neverSteady(slowHost, [full, ...answered]),
+    neverSteady(slowHost, []),
+  ]) {
+    expect(verdict.because).toMatch(
+      /^this host was slow: programs waited for a CPU during 97 % of 10 s/,
+    );
+    expect(verdict.hint).toContain('run it again');
+  }
+  expect(neverSteady(calmHost, []).verdict).not.toHaveProperty('hint');
+});

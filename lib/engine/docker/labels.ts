@@ -1,0 +1,40 @@
+import { monotonicClock } from '../../core/async/clock.ts';
+import { thisProcess } from './owner.ts';
+
+/**
+ * The Docker labels on everything that Blackstart creates. Nothing without `run` is ever touched.
+ */
+export const labels = {
+  run: 'org.blackstart.run',
+  owner: 'org.blackstart.owner',
+  machine: 'org.blackstart.machine',
+  service: 'org.blackstart.service',
+  keep: 'org.blackstart.keep',
+  /** The user's Compose project that one of our helper containers belongs to. */
+  project: 'org.blackstart.project',
+} as const;
+
+export interface RunLabels {
+  readonly run: string;
+  /** See `thisProcess`. */
+  readonly owner: string;
+  /** Whether it is left running for inspection, until `blackstart clean`. */
+  readonly keep: 'yes' | 'no';
+}
+
+/** The labels of everything that belongs to a run. */
+export function runLabels({ run, owner, keep }: RunLabels): Record<string, string> {
+  return {
+    [labels.run]: run,
+    [labels.owner]: owner,
+    ...(keep === 'yes' ? { [labels.keep]: 'yes' } : {}),
+  };
+}
+
+/**
+ * A run name and labels for a helper container outside any run, so that the next clean-up finds it.
+ */
+export function helperRun(purpose: string): { run: string; labels: Record<string, string> } {
+  const run = `${purpose}-${process.pid}-${Math.round(monotonicClock.now()).toString(36)}`;
+  return { run, labels: runLabels({ run, owner: thisProcess(), keep: 'no' }) };
+}

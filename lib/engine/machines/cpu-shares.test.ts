@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { HARDWARE_SHARES, serviceShares } from './cpu-shares.ts';
+
+const PROGRAM = 1_024;
+/** The kernel's maximum: MAX_SHARES in kernel/sched/sched.h. */
+const MOST = 2 ** 18;
+
+test('a service has priority over other programs only if the harness has priority over it', () => {
+  expect(serviceShares({ yields: false, isHarnessFirst: true })).toBeGreaterThan(PROGRAM);
+  expect(serviceShares({ yields: false, isHarnessFirst: false })).toBe(PROGRAM);
+});
+
+test.each([true, false])(
+  'hardware has far more shares than a service, and a service far more than one that yields (harness first: %s)',
+  (isHarnessFirst) => {
+    const usual = serviceShares({ yields: false, isHarnessFirst });
+    expect(HARDWARE_SHARES).toBeGreaterThan(10 * usual);
+    expect(HARDWARE_SHARES).toBeLessThanOrEqual(MOST);
+    expect(usual).toBeGreaterThan(10 * serviceShares({ yields: true, isHarnessFirst }));
+  },
+);

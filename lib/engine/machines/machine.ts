@@ -1,0 +1,273 @@
+import type Docker from 'dockerode';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import type { Capability } from '../../core/cluster/capability.ts';
+import type { Host, Machine } from '../../core/cluster/machine.ts';
+import type { LogLine } from '../../core/cluster/platform.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import { firstInstant } from '../../core/history/instant.ts';
+import type { MachinePlan } from '../../core/model/topology.ts';
+import { dockerDisk, type PoweredDisk } from '../disks/disk.ts';
+import { missingData } from '../disks/missing-data.ts';
+import { noDisk } from '../disks/no-disk.ts';
+import type { DiskStore } from '../disks/store.ts';
+import { serviceContainerName } from '../docker/container-names.ts';
+import { labels } from '../docker/labels.ts';
+import type { Network } from '../network/create.ts';
+import { type LinkDegrader, machineNetwork } from '../network/machine-network.ts';
+import type { Addresses } from '../network/nft-rules.ts';
+import { agentObserver, PROBE_PORT } from '../network/observer.ts';
+import { watchPackets } from '../network/watch-packets.ts';
+import { type Agent, startAgent } from './agent.ts';
+import { FAKE_CLOCK_FOLDER, fakeClockEnvironment, setSkew } from './clock-skew.ts';
+import { type KnownHost, startNetnsContainer } from './netns-container.ts';
+import { type DockerService, dockerService } from './service.ts';
+import { bindsOf } from './shared-folder.ts';
+
+export interface DockerMachineOptions {
+  readonly docker: Docker;
+  readonly plan: MachinePlan;
+  readonly self: Host;
+  readonly hosts: readonly KnownHost[];
+  readonly addresses: Addresses;
+  readonly network: Network;
+  /** The disk store for its disk; undefined if the run has no fault that needs disks. */
+  readonly diskStore: Promise<DiskStore> | undefined;
+  /** The volume of the folder that machines share, if there is one. */
+  readonly shared?: string | undefined;
+  readonly degrader: LinkDegrader;
+  readonly needs: ReadonlySet<Capability>;
+  /** Tag of an image by its folder. */
+  readonly imageOf: (name: string) => string;
+  /** The name prefix of its containers and volumes, which includes the run. */
+  readonly name: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly onLog: (line: LogLine) => void;
+  readonly onContainer: (service: string, id: string) => void;
+}
+
+const SILENCE = 'power';
+const STOP_WITHIN_MS = 30_000;
+
+/**
+ * A machine as containers: one for its network namespace, one for its disk, and one per service.
+ */
+export async function dockerMachine(
+  options: DockerMachineOptions,
+): Promise<Machine & AsyncDisposable> {
+  const { self, addresses, degrader } = options;
+  const marked = { ...options.labels, [labels.machine]: self.name };
+  const [{ netns, agent, clock }, disk] = await allAfterSettled([
+    networkOf(options, marked),
+    diskOf(options, marked),
+  ]);
+  const services = servicesOf(options, { netns, disk, marked, clock });
+  const network = machineNetwork({ agent, machine: self.name, addresses, degrader });
+  // The services that can add IP addresses to the machine.
+  const givers = new Set(
+    options.plan.services
+      .filter(({ capabilities = [] }) => capabilities.includes('NET_ADMIN'))
+      .map(({ name }) => name),
+  );
+  const off = async (kill: (service: DockerService) => Promise<void>) => {
+    // Kill these first, so that the machine loses its addresses at once. On a busy host, killing
+    // all other services takes longer than another machine needs to take the addresses over.
+    await allAfterSettled(services.filter(({ name }) => givers.has(name)).map(kill));
+    await removeAddedAddresses(agent, self);
+    await allAfterSettled(services.filter(({ name }) => !givers.has(name)).map(kill));
+    await disk.cut();
+  };
+  const killOf = (service: DockerService) => service.cutPower();
+  let powered = true;
+  return {
+    ...self,
+    ...(options.plan.outOfBand ? { outOfBand: true } : {}),
+    services,
+    network,
+    disk,
+    vantage: agentObserver(self.name, self.address, agent),
+    powerOff: async ({ cache, ...when } = {}) => {
+      powered = false;
+      const silence = await network.impose(SILENCE, { kind: 'silence' }, when);
+      const cacheLoss = await disk.snapshot(cache);
+      await off(killOf);
+      return { ...silence, cacheLoss };
+    },
+    shutDown: async () => {
+      powered = false;
+      const ran = services.filter((service) => service.wasStarted());
+      const from = monotonicClock.now();
+      await allAfterSettled(ran.map((service) => service.shutDown({ withinMs: STOP_WITHIN_MS })));
+      const silence = await network.impose(SILENCE, { kind: 'silence' });
+      await disk.sync();
+      await off(killOf);
+      return firstInstant([{ at: from, uncertaintyMs: 0 }, silence]);
+    },
+    powerOn: async () => {
+      if (powered) return;
+      await disk.mount();
+      await destroyConnections(agent, self.name);
+      await network.lift(SILENCE);
+      for (const service of services) await service.restorePower();
+      powered = true;
+    },
+    packets: (filter) => watchPackets(options.docker, netns, filter),
+    sync: () => disk.sync(),
+    missingData: () => missingData(options.plan.services, services, disk),
+    giveWay: async (yes) => {
+      await allAfterSettled(services.map((service) => service.giveWay(yes)));
+    },
+    skew: (skew) => {
+      if (!options.needs.has('skewable-clock'))
+        throw missingCapabilityError(self.name, 'skewable-clock');
+      return setSkew(agent, skew);
+    },
+    [Symbol.asyncDispose]: async () => {
+      agent[Symbol.dispose]();
+    },
+  };
+}
+
+/** The TCP states in which the kernel may still send packets on a connection. See ss(8). */
+const SENDING_STATES = [
+  'established',
+  'fin-wait-1',
+  'close-wait',
+  'last-ack',
+  'closing',
+  'syn-sent',
+];
+
+/**
+ * Destroys the connections of the processes that lost power. Unlike on a real machine, the kernel
+ * has survived them, and would send FIN as soon as the network is back.
+ */
+async function destroyConnections(agent: Agent, machine: string): Promise<void> {
+  await agent.exec(['ss', '--kill', '--tcp', '--all']);
+  const states = SENDING_STATES.flatMap((state) => ['state', state]);
+  const { exitCode, output } = await agent.exec(['ss', '-Htn', ...states]);
+  const left = output.trim();
+  if (exitCode === 0 && left === '') return;
+  throw new HarnessError(
+    'POWER',
+    `${machine}: expected no connection from before its power cut, found: ${left || `code ${exitCode}`}`,
+    {
+      hint: 'The kernel needs CONFIG_INET_DIAG_DESTROY. Without it, the machine would close its old connections after the power cut.',
+    },
+  );
+}
+
+/**
+ * Removes the addresses that services added to the machine, such as a virtual IP. Its network
+ * namespace survives the power cut and would keep them.
+ */
+async function removeAddedAddresses(agent: Agent, { address }: Host): Promise<void> {
+  const { output } = await agent.exec(['ip', '-o', '-4', 'address', 'show', 'dev', 'eth0']);
+  const held = [...output.matchAll(/ inet (\S+)/g)].map(([, found = '']) => found);
+  for (const other of held.filter((one) => !one.startsWith(`${address}/`))) {
+    await agent.exec(['ip', 'address', 'del', other, 'dev', 'eth0']);
+  }
+}
+
+export const missingCapabilityError = (machine: string, capability: Capability): HarnessError =>
+  new HarnessError('CAPABILITY', `${machine} was created without the capability ${capability}`, {
+    hint: 'A fault must list the capabilities that it uses in `needs`.',
+  });
+
+/** Starts the machine's network container and the agent in it. */
+async function networkOf(
+  options: DockerMachineOptions,
+  marked: Readonly<Record<string, string>>,
+): Promise<{ netns: Docker.Container; agent: Agent; clock: FakeClock }> {
+  const { docker, network, plan, self, hosts, imageOf, name, degrader } = options;
+  const clock = await fakeClock(options, marked);
+  const netns = await startNetnsContainer({
+    docker,
+    network,
+    self,
+    hosts,
+    image: imageOf('machine'),
+    name,
+    labels: marked,
+    binds: [...clock.binds, ...bindsOf(options.shared, '/shared')],
+    sysctls: Object.assign({}, ...plan.services.map(({ sysctls }) => sysctls)),
+    devices: degrader === 'wire' ? ['/dev/net/tun'] : [],
+  });
+  const agent = await startAgent(docker, netns, { hearingPort: PROBE_PORT });
+  return { netns, agent, clock };
+}
+
+async function diskOf(
+  options: DockerMachineOptions,
+  marked: Readonly<Record<string, string>>,
+): Promise<PoweredDisk> {
+  const { docker, plan, self, diskStore, imageOf, name } = options;
+  if (diskStore === undefined) return noDisk(self.name);
+  const folders = plan.services.flatMap(({ data }) => data).length;
+  return dockerDisk({
+    docker,
+    diskStore: await diskStore,
+    machine: self.name,
+    image: imageOf('machine'),
+    name,
+    labels: marked,
+    folders,
+    barriers: plan.barriers ?? 'on',
+  });
+}
+
+interface FakeClock {
+  readonly binds: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+/** Creates a volume that Docker fills with the clock skew library from the machine image. */
+async function fakeClock(
+  { docker, needs, name }: DockerMachineOptions,
+  marked: Readonly<Record<string, string>>,
+): Promise<FakeClock> {
+  if (!needs.has('skewable-clock')) return { binds: [], environment: {} };
+  const Name = `${name}-skew`;
+  await docker.createVolume({ Name, Labels: { ...marked } });
+  return { binds: [`${Name}:${FAKE_CLOCK_FOLDER}`], environment: fakeClockEnvironment };
+}
+
+interface Parts {
+  readonly netns: Docker.Container;
+  readonly disk: PoweredDisk;
+  readonly marked: Readonly<Record<string, string>>;
+  readonly clock: FakeClock;
+}
+
+function servicesOf(
+  { docker, plan, self, hosts, imageOf, name, shared, onLog, onContainer }: DockerMachineOptions,
+  { netns, disk, marked, clock }: Parts,
+): readonly DockerService[] {
+  const volumes = [...disk.volumes];
+  return plan.services.map((service) =>
+    dockerService({
+      docker,
+      clock: monotonicClock,
+      plan: {
+        ...service,
+        environment: (...where) => ({ ...service.environment(...where), ...clock.environment }),
+      },
+      self,
+      hosts,
+      netns,
+      image: imageOf(service.image),
+      containerName: serviceContainerName(name, service.name),
+      labels: { ...marked, [labels.service]: service.name },
+      binds: [
+        ...clock.binds,
+        ...bindsOf(shared, service.sharedFolder),
+        ...service.data.flatMap((folder) => {
+          const volume = volumes.shift();
+          return volume === undefined ? [] : [`${volume}:${folder}`];
+        }),
+      ],
+      onLog,
+      onContainer: (id) => onContainer(service.name, id),
+    }),
+  );
+}

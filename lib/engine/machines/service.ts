@@ -1,0 +1,253 @@
+import type Docker from 'dockerode';
+import { GenericContainer } from 'testcontainers';
+import type { Clock } from '../../core/async/clock.ts';
+import { within, withTimeout } from '../../core/async/within.ts';
+import { configFiles } from '../../core/cluster/copied-files.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { LogLine } from '../../core/cluster/platform.ts';
+import { KILLED_AT_STOP, type Service, type ServiceState } from '../../core/cluster/service.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
+import { serviceStateOf } from '../docker/container-state.ts';
+import { exec } from '../docker/exec.ts';
+import { PauseLock } from '../docker/pause-lock.ts';
+import { pauseWithRetry, unlessAlready, unlessEnded } from '../docker/refusals.ts';
+import { type Following, followLogs } from '../docker/service-logs.ts';
+import { reach, watchDeath } from '../network/tcp.ts';
+import { cgroupParent } from './cgroup-parent.ts';
+import { cpuShare, watchPulse } from './heartbeat.ts';
+import { giveWay, limit, memoryLimitMiB, sharesOf } from './limits.ts';
+
+export interface DockerServiceOptions {
+  readonly docker: Docker;
+  readonly clock: Clock;
+  readonly plan: ServicePlan;
+  readonly self: Host;
+  readonly hosts: readonly Host[];
+  readonly image: string;
+  /** The container whose network namespace it joins. */
+  readonly netns: Docker.Container;
+  readonly containerName: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** `<volume>:<folder>`. */
+  readonly binds: readonly string[];
+  readonly onLog: (line: LogLine) => void;
+  /** Called with the id of its container once that is created. */
+  readonly onContainer: (id: string) => void;
+}
+
+/** A service that loses power together with its machine. */
+export interface DockerService extends Service {
+  wasStarted(): boolean;
+  /**
+   * The folders that are not on the machine's disk: the container's root file system and the
+   * anonymous volumes of its image. Empty while the container is stopped or paused.
+   */
+  foldersOffDisk(): Promise<readonly string[]>;
+  /** Lowers or restores its CPU shares. This also applies if it is started later. */
+  giveWay(yes: boolean): Promise<void>;
+  /**
+   * Resolves when all its processes are gone. If it was running, `restorePower` starts it again.
+   */
+  cutPower(): Promise<void>;
+  /** Sends SIGTERM, then SIGKILL after the timeout, as an operating system does at shutdown. */
+  shutDown(options: { readonly withinMs: number }): Promise<void>;
+  /** Starts it if it was running when the power was cut, or if a start was requested since. */
+  restorePower(): Promise<void>;
+}
+
+const REACH_WITHIN_MS = 1_000;
+const GONE_WITHIN_MS = 30_000;
+const LOGS_WITHIN_MS = 2_000;
+const FUSE = '/dev/fuse';
+const LAST_LINES = 100;
+const REPEAT_SIGTERM_AFTER_MS = 1_000;
+
+/** A service in its own container, which is created at the first start and reused afterwards. */
+export function dockerService(options: DockerServiceOptions): DockerService {
+  const { docker, clock, plan, self, onLog } = options;
+  const endpoint = { address: self.address, port: plan.port };
+  let container: Docker.Container | undefined;
+  let power: 'on' | 'off' = 'on';
+  let runsWithPower = false;
+  let yields = false;
+  const pauseLock = new PauseLock();
+  const lines: string[] = [];
+  let logs: Following | undefined;
+  const created = (): Docker.Container => {
+    if (container !== undefined) return container;
+    throw new RangeError(`${self.name}/${plan.name} has not been started yet`);
+  };
+  const isRunning = async (): Promise<boolean> =>
+    container !== undefined && (await container.inspect()).State.Running;
+  const losePower = async (): Promise<boolean> => {
+    power = 'off';
+    const runs = await isRunning();
+    runsWithPower ||= runs;
+    return runs;
+  };
+  const start = async (): Promise<void> => {
+    if (power === 'off') {
+      runsWithPower = true;
+      return;
+    }
+    const since = clock.wallTime() / 1_000;
+    if (container === undefined) {
+      container = await create(options, sharesOf(yields));
+      options.onContainer(container.id);
+    } else {
+      await container.start().catch(unlessAlready);
+    }
+    const onLine = (line: string) => {
+      lines.push(line);
+      if (lines.length > LAST_LINES) lines.shift();
+      onLog({ machine: self.name, service: plan.name, line });
+    };
+    logs = await followLogs({ docker, container, since, onLine });
+  };
+  return {
+    name: plan.name,
+    system: plan.system,
+    machine: self.name,
+    port: plan.port,
+    start,
+    stop: async ({ withinMs }) => {
+      const stopped = created()
+        .stop({ t: Math.ceil(withinMs / 1_000) })
+        .catch(unlessAlready);
+      await (plan.forgetsSigterm === true
+        ? repeatSigtermUntil(stopped, created(), clock)
+        : stopped);
+      const { State: state } = await created().inspect();
+      if (state.ExitCode !== 137) return;
+      throw new HarnessError(
+        KILLED_AT_STOP,
+        `${self.name}/${plan.name}: expected to end within ${withinMs / 1_000} s of SIGTERM, had to be killed`,
+        { hint: `See the end of ${self.name}-${plan.name}.log in the folder of this run.` },
+      );
+    },
+    kill: async () => {
+      await created().kill({ signal: 'SIGKILL' }).catch(unlessEnded);
+    },
+    pause: async () => {
+      await pauseLock.close(() => pauseWithRetry(created(), clock));
+    },
+    resume: async () => {
+      const { State: state } = await created().inspect();
+      if (state.Paused) await created().unpause();
+    },
+    limit: (limits) => limit(docker, created(), limits),
+    memoryLimitMiB: () => pauseLock.enter(() => memoryLimitMiB(docker, created())),
+    cpuShare: (how) => pauseLock.enter(() => cpuShare(docker, created(), how)),
+    state: async () =>
+      container === undefined ? neverStarted : serviceStateOf(await container.inspect()),
+    lastLines: async () => {
+      if (logs !== undefined && !(await isRunning())) {
+        await within(clock, LOGS_WITHIN_MS, logs.ended);
+      }
+      return [...lines];
+    },
+    exec: (command) => pauseLock.enter(() => exec(docker, created(), command)),
+    reach: (port = plan.port) =>
+      reach({ address: self.address, port }, { withinMs: REACH_WITHIN_MS }),
+    watchDeath: () => watchDeath(endpoint, clock, { withinMs: REACH_WITHIN_MS }),
+    watchPulse: () => pauseLock.enter(() => watchPulse(docker, created(), clock)),
+    wasStarted: () => container !== undefined,
+    foldersOffDisk: async () => {
+      if (container === undefined) return [];
+      const { State: state, Mounts: mounts } = await container.inspect();
+      if (!state.Running || state.Paused) return [];
+      const unnamed = mounts.filter(({ Name: name = '' }) => /^[0-9a-f]{64}$/.test(name));
+      return ['/', ...unnamed.map(({ Destination: folder }) => folder)];
+    },
+    giveWay: async (yes) => {
+      if (yields === yes) return;
+      yields = yes;
+      if (container !== undefined) await giveWay(container, yes);
+    },
+    cutPower: async () => {
+      if (!(await losePower())) return;
+      await created().kill({ signal: 'SIGKILL' }).catch(unlessEnded);
+      const gone = created().wait();
+      await withTimeout(clock, gone, GONE_WITHIN_MS, `${self.name}/${plan.name} to exit`);
+    },
+    shutDown: async ({ withinMs }) => {
+      if (!(await losePower())) return;
+      await created()
+        .stop({ t: Math.ceil(withinMs / 1_000) })
+        .catch(unlessAlready);
+    },
+    restorePower: async () => {
+      power = 'on';
+      if (!runsWithPower) return;
+      await start();
+      runsWithPower = false;
+    },
+  };
+}
+
+async function repeatSigtermUntil(
+  stopped: Promise<void>,
+  container: Docker.Container,
+  clock: Clock,
+): Promise<void> {
+  while ((await within(clock, REPEAT_SIGTERM_AFTER_MS, stopped)) === 'late') {
+    await container.kill({ signal: 'SIGTERM' }).catch(unlessEnded);
+  }
+}
+
+const neverStarted: ServiceState = {
+  running: false,
+  pid: 0,
+  exitCode: undefined,
+  outOfMemory: false,
+};
+
+/** testcontainers has no options for CPU shares, devices or the PID namespace. */
+class ServiceContainer extends GenericContainer {
+  withProcessesOf(machine: Docker.Container): this {
+    this.hostConfig.PidMode = `container:${machine.id}`;
+    return this;
+  }
+
+  withFuse(): this {
+    this.hostConfig.Devices = [
+      { PathOnHost: FUSE, PathInContainer: FUSE, CgroupPermissions: 'rwm' },
+    ];
+    // Docker's default AppArmor profile forbids all mounts.
+    this.hostConfig.SecurityOpt = ['apparmor=unconfined'];
+    return this.withAddedCapabilities('SYS_ADMIN');
+  }
+
+  withShares(shares: number, of: string | undefined): this {
+    this.hostConfig.CpuShares = shares;
+    if (of !== undefined) this.hostConfig.CgroupParent = of;
+    return this;
+  }
+}
+
+async function create(options: DockerServiceOptions, shares: number): Promise<Docker.Container> {
+  const { docker, plan, self, hosts, image, netns, containerName, labels, binds } = options;
+  const volumes = binds.map((bind) => {
+    const [source = '', target = ''] = bind.split(':');
+    return { source, target };
+  });
+  const service = new ServiceContainer(image);
+  if (plan.seesProcesses === true) service.withProcessesOf(netns);
+  if (plan.mountsFuse === true) service.withFuse();
+  if (plan.sharedMemoryMiB !== undefined)
+    service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
+  const started = await service
+    .withShares(shares, await cgroupParent(docker))
+    .withName(containerName)
+    .withLabels({ ...labels })
+    .withEnvironment({ ...plan.environment(self, hosts) })
+    .withAddedCapabilities(...(plan.capabilities ?? []))
+    .withNetworkMode(`container:${netns.id}`)
+    .withCommand([...plan.arguments(self, hosts)])
+    .withBindMounts(volumes)
+    .withCopyFilesToContainer([...configFiles(plan.config)])
+    .withAutoCleanup(false)
+    .start();
+  return docker.getContainer(started.getId());
+}

@@ -1,0 +1,155 @@
+import type { LinkQuality, MachineNetwork, NetworkRule } from '../../core/cluster/network.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import type { Instant } from '../../core/history/instant.ts';
+import type { Agent } from '../machines/agent.ts';
+import {
+  type Addresses,
+  addressesOf,
+  nftCommands,
+  type RuleTable,
+  tableOf,
+  USUAL_DEVICES,
+} from './nft-rules.ts';
+
+/** The tool that degrades links: the kernel's netem, or our `wire` program on a TAP device. */
+export type LinkDegrader = 'netem' | 'wire' | 'none';
+
+export interface MachineNetworkOptions {
+  readonly agent: Agent;
+  readonly machine: string;
+  readonly addresses: Addresses;
+  readonly degrader: LinkDegrader;
+  /** The machine's network interfaces. */
+  readonly devices?: readonly string[];
+}
+
+/** Controls a machine's network through its agent. Each rule has its own nftables table. */
+export function machineNetwork(options: MachineNetworkOptions): MachineNetwork {
+  const { agent, machine, addresses, degrader, devices = USUAL_DEVICES } = options;
+  const imposed = new Map<string, { readonly table: RuleTable; readonly rule: NetworkRule }>();
+  let links = 0;
+  return {
+    impose: async (name, rule, { notBefore } = {}) => {
+      const table = tableOf(name, rule);
+      imposed.set(name, { table, rule });
+      if (rule.kind !== 'quality') {
+        return agent.nft(nftCommands(table, rule, addresses, { devices }), { notBefore });
+      }
+      if (degrader === 'netem') return imposeNetem(agent, rule, addresses, devices);
+      if (degrader === 'none') throw cannotDegrade(machine);
+      const via = new Map<string, string>();
+      for (const device of devices) {
+        links += 1;
+        const tap = `bslink${links}`;
+        const words = ['wire', '--out', device, '--tap', tap, ...wireWords(rule.quality)];
+        await agent.spawn(wireName(name, device), words);
+        via.set(device, tap);
+      }
+      return agent.nft(nftCommands(table, rule, addresses, { devices, via }), { notBefore });
+    },
+    lift: async (name) => {
+      const found = imposed.get(name);
+      if (found === undefined) return agent.nft('list tables');
+      const { table, rule } = found;
+      const lifted =
+        rule.kind === 'quality' && degrader === 'netem'
+          ? await liftNetem(agent, devices)
+          : // Add it first, so that the delete succeeds even if the fault never created it.
+            await agent.nft(
+              `add table ${table.family} ${table.name}; delete table ${table.family} ${table.name}`,
+            );
+      if (rule.kind === 'quality') {
+        for (const device of devices) await agent.end(wireName(name, device));
+      }
+      imposed.delete(name);
+      return lifted;
+    },
+    hasRule: async (name) => {
+      const tables = await run(agent, ['nft', 'list', 'tables']);
+      return tables.split(/\s+/).includes(tableOf(name, { kind: 'reset' }).name);
+    },
+  };
+}
+
+const wireName = (rule: string, device: string): string => `${rule}_${device}`;
+
+const cannotDegrade = (machine: string): HarnessError =>
+  new HarnessError('CAPABILITY', `the links of ${machine} can't be degraded on this kernel`, {
+    hint: 'Run `blackstart doctor`: it names what the kernel lacks.',
+  });
+
+/** The options of wire.c, which have the same meaning as those of netem. */
+function wireWords(quality: LinkQuality): readonly string[] {
+  const { delayMs, jitterMs, loss, duplicate, reorder, corrupt, kbitPerSecond } = quality;
+  const words = [
+    ['--delay-us', Math.round(delayMs * 1_000)],
+    ['--jitter-us', Math.round(jitterMs * 1_000)],
+    ['--loss', loss],
+    ['--duplicate', duplicate],
+    ['--reorder', reorder],
+    ['--corrupt', corrupt],
+    ['--rate-kbit', kbitPerSecond ?? 0],
+  ] as const;
+  return words.flatMap(([option, value]) => (value === 0 ? [] : [option, String(value)]));
+}
+
+/**
+ * Adds tc-netem(8) on a separate band, with a filter for each peer. Other traffic is not affected.
+ */
+async function imposeNetem(
+  agent: Agent,
+  { to, quality }: Extract<NetworkRule, { kind: 'quality' }>,
+  addresses: Addresses,
+  devices: readonly string[],
+): Promise<Instant> {
+  const tc = (text: string) => run(agent, ['tc', ...text.split(' ')]);
+  const all = to.flatMap((name) => addressesOf(name, addresses));
+  for (const device of devices) {
+    const bands = 'bands 4 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0';
+    await tc(`qdisc add dev ${device} root handle 1: prio ${bands}`);
+    await tc(`qdisc add dev ${device} parent 1:4 handle ${NETEM}: netem ${netemWords(quality)}`);
+    for (const address of all) {
+      await tc(`filter add dev ${device} ${filterWords(address)} flowid 1:4`);
+    }
+  }
+  return agent.nft('list tables');
+}
+
+/** The handle of our netem qdisc. A qdisc with this handle is assumed to be ours. */
+export const NETEM = '40';
+
+/** All filters of one priority must have the same protocol. */
+const filterWords = (address: string): string =>
+  address.includes(':')
+    ? `protocol ipv6 parent 1: prio 2 u32 match ip6 dst ${address}/128`
+    : `protocol ip parent 1: prio 1 u32 match ip dst ${address}/32`;
+
+async function liftNetem(agent: Agent, devices: readonly string[]): Promise<Instant> {
+  for (const device of devices) {
+    await agent.exec(['tc', 'qdisc', 'del', 'dev', device, 'root']);
+  }
+  return agent.nft('list tables');
+}
+
+/** The link quality in the syntax of tc-netem(8). */
+export function netemWords(quality: LinkQuality): string {
+  const { delayMs, jitterMs, loss, duplicate, reorder, corrupt, kbitPerSecond } = quality;
+  const percent = (part: number) => `${Number((part * 100).toFixed(4))}%`;
+  return [
+    'limit 10000',
+    ...(delayMs > 0 ? [`delay ${delayMs}ms${jitterMs > 0 ? ` ${jitterMs}ms` : ''}`] : []),
+    ...(loss > 0 ? [`loss random ${percent(loss)}`] : []),
+    ...(duplicate > 0 ? [`duplicate ${percent(duplicate)}`] : []),
+    ...(reorder > 0 ? [`reorder ${percent(reorder)}`] : []),
+    ...(corrupt > 0 ? [`corrupt ${percent(corrupt)}`] : []),
+    ...(kbitPerSecond === undefined ? [] : [`rate ${kbitPerSecond}kbit`]),
+  ].join(' ');
+}
+
+async function run(agent: Agent, words: readonly string[]): Promise<string> {
+  const { exitCode, output } = await agent.exec(words);
+  if (exitCode === 0) return output;
+  throw new HarnessError('NETWORK', `${words.join(' ')}: ${output.trim()}`, {
+    hint: 'Run `blackstart doctor`.',
+  });
+}

@@ -1,0 +1,94 @@
+import type Docker from 'dockerode';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { withTimeout } from '../../core/async/within.ts';
+import type { Capability } from '../../core/cluster/capability.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import { removeRun } from '../cleanup/leftovers.ts';
+import { diskStorePrivileges } from '../disks/store.ts';
+import { exec } from '../docker/exec.ts';
+import { helperRun } from '../docker/labels.ts';
+import { withoutNetwork } from '../docker/no-network.ts';
+import type { LinkDegrader } from '../network/machine-network.ts';
+
+/** What the Docker host's kernel supports, with the reason for each missing capability. */
+export interface Capabilities {
+  readonly lacking: ReadonlyMap<Capability, string>;
+  readonly degrader: LinkDegrader;
+  /** The result of each check, in order. */
+  readonly trials: readonly Trial[];
+}
+
+export interface Trial {
+  readonly name: string;
+  /** Undefined if the check passed. */
+  readonly missing: string | undefined;
+}
+
+const PROBE_WITHIN_MS = 60_000;
+
+/** Checks all capabilities in a separate container (images/machine/probe). Takes about a second. */
+export async function probeCapabilities(
+  docker: Docker,
+  image: string,
+  { without = '' }: { readonly without?: string | undefined } = {},
+): Promise<Capabilities> {
+  const { run, labels } = helperRun('probe');
+  await using cleanUp = new AsyncDisposableStack();
+  cleanUp.defer(() => removeRun(docker, run));
+  const container = await docker.createContainer({
+    name: `blackstart-${run}`,
+    Image: image,
+    Labels: labels,
+    ...withoutNetwork(diskStorePrivileges),
+  });
+  await container.start();
+  const { output } = await withTimeout(
+    monotonicClock,
+    exec(docker, container, ['probe', run]),
+    PROBE_WITHIN_MS,
+    'the check of the kernel capabilities',
+  );
+  return capabilitiesOf(parseTrials(output), without.split(','));
+}
+
+/** Parses the probe's output. Throws unless there is exactly one line for each check. */
+export function parseTrials(output: string): readonly Trial[] {
+  const trials = output
+    .trim()
+    .split('\n')
+    .flatMap((line) => {
+      const [, name, missing] = line.match(/^([a-z-]+) (?:ok|missing: (.*))$/) ?? [];
+      return name === undefined ? [] : [{ name, missing }];
+    });
+  if (trials.length === TRIALS.length) return trials;
+  throw new HarnessError(
+    'PROBE',
+    `the probe did not report the capabilities of this kernel: ${output}`,
+    {
+      hint: 'Run `docker run --rm <image of the machine> probe x` to see why.',
+    },
+  );
+}
+
+const TRIALS = ['network-rules', 'netem', 'wire', 'disks', 'faulty-disks', 'skewable-clock'];
+
+/** `without` disables capabilities, to test the behaviour on a kernel that lacks them. */
+export function capabilitiesOf(trials: readonly Trial[], without: readonly string[]): Capabilities {
+  const missing = (name: string): string | undefined => {
+    if (without.includes(name)) return 'disabled by BLACKSTART_WITHOUT';
+    const trial = trials.find((one) => one.name === name);
+    return trial === undefined ? 'not tried' : trial.missing;
+  };
+  const lacking = new Map<Capability, string>();
+  const plain = ['network-rules', 'disks', 'faulty-disks', 'skewable-clock'] as const;
+  for (const name of plain) {
+    const why = missing(name);
+    if (why !== undefined) lacking.set(name, why);
+  }
+  const degrader =
+    missing('netem') === undefined ? 'netem' : missing('wire') === undefined ? 'wire' : 'none';
+  if (degrader === 'none' || missing('link-quality') === 'disabled by BLACKSTART_WITHOUT') {
+    lacking.set('link-quality', `netem: ${missing('netem')}; wire: ${missing('wire')}`);
+  }
+  return { lacking, degrader, trials };
+}

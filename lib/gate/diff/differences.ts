@@ -1,0 +1,60 @@
+import type { Difference, DifferenceStatus } from '../../configuration/compare/difference.ts';
+import { systemsOf } from '../../configuration/files.ts';
+import type { Layer } from '../../configuration/read/layer.ts';
+import { withAccepted } from './accept.ts';
+import type { Arms, ArmsOptions } from './arms.ts';
+import { fileDifferences } from './file-differences.ts';
+import { newRisks } from './new-risks.ts';
+import { orderDifferences, settingDifferences } from './setting-differences.ts';
+import { unparsedLines } from './unparsed-lines.ts';
+import { type WrittenPair, writtenInFolders, writtenOnScenario } from './user-files.ts';
+
+/** Differences that need attention come first. */
+const ORDER: readonly DifferenceStatus[] = [
+  'not judged',
+  'accepted',
+  'exercised',
+  'harmless',
+  'same meaning',
+];
+
+/**
+ * Every difference between the candidate and the baseline, and how it is judged with these scenarios.
+ * A difference is `not judged` unless there is a reason for another status.
+ */
+export function differencesOf(
+  arms: readonly Arms[],
+  { baseline, candidate, accept = [] }: ArmsOptions,
+): readonly Difference[] {
+  const folder = baseline.kind === 'folder' ? baseline.layer : undefined;
+  const inFiles =
+    folder === undefined
+      ? fromScenarios(candidate, arms)
+      : writtenInFolders(candidate, folder).flatMap((pair) => differencesIn(pair, arms));
+  const known = new Map(
+    folder?.files.map(({ system, name, text }) => [`${system}/${name}`, text]) ??
+      arms.flatMap(({ files }) => [...files.baseline]),
+  );
+  const all = [
+    ...inFiles,
+    ...fileDifferences({ candidate, baseline: folder, known }, inFiles),
+    ...newRisks(candidate, folder),
+  ];
+  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]
+    .map((one) => withAccepted(one, accept))
+    .toSorted((one, other) => ORDER.indexOf(one.status) - ORDER.indexOf(other.status));
+}
+
+/** Without a baseline folder, the candidate is compared with the files of each scenario. */
+function fromScenarios(candidate: Layer, arms: readonly Arms[]): readonly Difference[] {
+  return arms.flatMap(({ files: { baseline: own } }) => {
+    const files = candidate.files.filter(({ system }) => systemsOf(own).includes(system));
+    return differencesIn(writtenOnScenario({ ...candidate, files }, own), arms);
+  });
+}
+
+const differencesIn = (pair: WrittenPair, arms: readonly Arms[]): readonly Difference[] => [
+  ...settingDifferences(pair, arms),
+  ...orderDifferences(pair, arms),
+  ...unparsedLines(pair),
+];

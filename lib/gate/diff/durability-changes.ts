@@ -1,0 +1,54 @@
+import {
+  type DurabilitySetting,
+  NOTHING_LOST,
+  UNKNOWN_LOSS,
+} from '../../core/product/durability.ts';
+import { durabilityOf } from '../../predictions/durability.ts';
+import type { FolderOf } from '../../predictions/predict-fault.ts';
+import type { Arm } from './arms.ts';
+
+/** A changed setting that determines which writes can be lost. */
+export interface DurabilityChange {
+  readonly system: string;
+  readonly knob: string;
+  readonly before: DurabilitySetting;
+  readonly after: DurabilitySetting;
+}
+
+/**
+ * The durability settings that the candidate changes. Recovery times do not reveal such a change,
+ * and data loss is the most costly regression.
+ */
+export function durabilityChanges(
+  systems: readonly string[],
+  folders: Readonly<Record<Arm, FolderOf>>,
+): readonly DurabilityChange[] {
+  return systems.flatMap((system) => {
+    const after = durabilityOf(system, folders.candidate(system));
+    return durabilityOf(system, folders.baseline(system)).flatMap((before, index) => {
+      const late = after[index];
+      if (late === undefined || late.value === before.value) return [];
+      return [{ system, knob: before.knob, before, after: late }];
+    });
+  });
+}
+
+/** Whether the data loss needs a network partition. */
+export const needsPartition = ({ after }: DurabilityChange): boolean =>
+  /partition|cut off/.test(after.loses);
+
+/**
+ * Whether the candidate can lose more: from nothing to some, from some to all, or the same plus
+ * more. Other changes cannot be ranked.
+ */
+export function losesMore({ before, after }: DurabilityChange): boolean {
+  if (after.loses.startsWith(`${before.loses}, and `)) return true;
+  const [was, is] = [rankOf(before.loses), rankOf(after.loses)];
+  return was !== undefined && is !== undefined && is > was;
+}
+
+function rankOf(loses: string): number | undefined {
+  if (loses === UNKNOWN_LOSS) return undefined;
+  if (loses.startsWith(NOTHING_LOST)) return 0;
+  return /^all\b/.test(loses) ? 2 : 1;
+}

@@ -1,0 +1,25 @@
+import { type Difference, differenceWords } from '../../configuration/compare/difference.ts';
+import { shortList } from '../../core/text/short-list.ts';
+
+/** The differences that prevent a pass. */
+export const notJudged = (differences: readonly Difference[]): readonly Difference[] =>
+  differences.filter(({ status }) => status === 'not judged');
+
+/** Why these differences prevent a pass; undefined if they do not. */
+export function describeNotJudged(differences: readonly Difference[]): string | undefined {
+  const [first, ...more] = notJudged(differences);
+  if (first === undefined) return undefined;
+  return more.length === 0
+    ? `a difference is not judged: ${differenceWords(first)}`
+    : `${more.length + 1} differences are not judged; the first is ${differenceWords(first)}`;
+}
+
+/** A suffix for the verdict that lists what the user accepted; empty if nothing was accepted. */
+export function describeAccepted(differences: readonly Difference[]): string {
+  const names = differences
+    .filter(({ status }) => status === 'accepted')
+    .map(({ file, setting }) => (setting === undefined ? file : `${setting} in ${file}`));
+  return names.length === 0
+    ? ''
+    : `; accepted without a run: ${shortList([...new Set(names)], 20)}`;
+}

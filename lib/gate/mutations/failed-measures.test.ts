@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import type { GateTrial } from '../run/trial.ts';
+import { simulatedPlan } from '../testing/simulated-gate.ts';
+import { judgeGate } from '../verdict/judge.ts';
+import { failedMeasures } from './failed-measures.ts';
+
+const trial = (changes: Partial<GateTrial>): GateTrial => ({
+  ...{ scenario: 'a-blow', arm: 'baseline', pair: 0, seed: 1 },
+  ...{ verdict: 'pass', because: '', steady: 'yes', error: undefined },
+  ...{ claims: [], findings: [], samples: [], replay: '' },
+  ...changes,
+});
+const claim = (name: string, kind: 'safety' | 'timing', verdict: 'pass' | 'fail') => ({
+  measure: { name, unit: 'ms', kind } as const,
+  ...{ subject: {}, atMost: 0, verdict, because: '' },
+});
+const plan = simulatedPlan({ scenarios: { 'a-blow': [] } });
+const fourTimes = (both: readonly GateTrial[]) =>
+  [0, 1, 2, 3].flatMap((pair) => both.map((one) => ({ ...one, pair })));
+const against = (trials: readonly GateTrial[]) =>
+  failedMeasures(judgeGate({ plan, trials }), trials);
+
+test('every assertion that the candidate fails is listed, not only the first', () => {
+  const claims = (verdict: 'pass' | 'fail') => [
+    claim('two-primaries', 'safety', verdict),
+    claim('divergence', 'safety', verdict),
+  ];
+  const trials = [
+    trial({ claims: claims('pass') }),
+    trial({ arm: 'candidate', claims: claims('fail') }),
+  ];
+  expect(against(fourTimes(trials))).toEqual(['two-primaries', 'divergence']);
+});
+
+test('a product that rejects its files is listed as not starting', () => {
+  const error = { code: 'SERVICE_ENDED', message: 'a-1/db ended with code 7' };
+  const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error })];
+  expect(against(trials)).toEqual(['does not start']);
+});
+
+test('a cluster that did not form in four runs is listed as not forming', () => {
+  const error = { code: 'TIMEOUT', message: 'not within 60 s' };
+  const late = trial({ arm: 'candidate', verdict: 'error', error });
+  expect(against(fourTimes([trial({}), late]))).toEqual(['does not form']);
+});
+
+test('nothing is listed for a candidate that did not fail', () => {
+  const trials = [
+    trial({}),
+    trial({ arm: 'candidate', claims: [claim('rto.all', 'timing', 'fail')] }),
+  ];
+  expect(against(trials)).toEqual([]);
+});

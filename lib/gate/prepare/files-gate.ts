@@ -1,0 +1,119 @@
+import { resolve } from 'node:path';
+import { systemsOf } from '../../configuration/files.ts';
+import type { Layer } from '../../configuration/read/layer.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { FolderOf } from '../../predictions/predict-fault.ts';
+import { newRunId } from '../../runner/run-id.ts';
+import { type Arm, type Arms, compareFiles } from '../diff/arms.ts';
+import { type Baseline, describeBaseline } from '../diff/baseline.ts';
+import { durabilityChanges } from '../diff/durability-changes.ts';
+import { newCaveats } from '../diff/new-caveats.ts';
+import { describeNotJudged } from '../diff/summary.ts';
+import type { GatePlan } from '../plan/plan.ts';
+import { isLonger, planSampling } from '../plan/sampling.ts';
+import { writeAddedFault, writeScenarioFiles } from '../plan/write-scenarios.ts';
+import type { GatePreview } from '../report/report.ts';
+import { hiddenLosses, hiddenSlowdowns, hiddenStartFailures } from './blind-spots.ts';
+
+export interface PrepareGateOptions
+  extends Omit<GatePlan, 'scenarios' | 'sampling' | 'outOfSight' | 'hasSlip'> {
+  readonly scenarios: readonly Scenario[];
+  readonly baseline: Baseline;
+  readonly candidate: Layer;
+  /** The patterns of `--accept`. */
+  readonly accept?: readonly string[] | undefined;
+  readonly budgetMs: number | undefined;
+  /** The folder in which the gate creates its own folder. */
+  readonly reports: string;
+  /** The command that repeats this gate. */
+  readonly again: string;
+}
+
+/** A gate that is ready to start, with everything that is known without a run. */
+export interface PreparedGate {
+  readonly outlook: GatePreview;
+  readonly arms: readonly Arms[];
+  /** The folders with each arm's files, by scenario name. */
+  readonly folders: ReadonlyMap<string, Readonly<Record<Arm, FolderOf>>>;
+  /** The gate's own folder. */
+  readonly folder: string;
+  readonly baseline: Baseline;
+  /** The systems for which the baseline or the candidate has files. */
+  readonly systems: readonly string[];
+}
+
+/** Compares the two configurations, writes their files to disk, and predicts recovery times. */
+export function prepareGate(options: PrepareGateOptions): PreparedGate {
+  const { baseline, candidate, budgetMs, again, reports, pairs, seed, margin } = options;
+  const { arms: changed, differences } = compareFiles(options.scenarios, options);
+  const startedAt = new Date();
+  const id = newRunId(startedAt);
+  const folder = resolve(reports, `gate-${id}`);
+  const chosen = changed.map((one) => writeScenarioFiles(one, `${folder}/files`));
+  const durability = distinct(
+    chosen.flatMap(({ files, folders }) => durabilityChanges(systemsOf(files.candidate), folders)),
+  );
+  const fitted =
+    baseline.kind === 'folder'
+      ? writeAddedFault(chosen, { margin, durability }, `${folder}/files`)
+      : [];
+  const arms = [...fitted, ...chosen];
+  const caveats = newCaveats(candidate, baseline.kind === 'folder' ? baseline.layer : undefined);
+  const settings = distinct(arms.flatMap((one) => one.settings));
+  const notJudged = describeNotJudged(differences);
+  const outOfSight = [
+    ...hiddenStartFailures(caveats),
+    ...arms.flatMap(({ times }) => hiddenSlowdowns(times, margin)),
+    ...hiddenLosses(durability, settings),
+    ...(notJudged === undefined ? [] : [notJudged]),
+  ];
+  const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
+  const predictions = arms.flatMap(({ times }) => times);
+  // A user who has made a timer longer wants to know whether that is within the margin, so noise
+  // gets no extra allowance then.
+  const { scatter: _, ...strictly } = margin;
+  const outlook: GatePreview = {
+    ...{ id, startedAt: startedAt.toISOString(), budgetMs, again },
+    plan: {
+      ...planSampling(arms, durability),
+      pairs,
+      seed,
+      margin: predictions.some(isLonger) ? strictly : margin,
+      outOfSight,
+      ...(caveats.some(({ isSlip }) => isSlip) && { hasSlip: true }),
+    },
+    baseline: describeBaseline(baseline),
+    candidate: candidate.folder,
+    changes: distinct(arms.flatMap(({ changes }) => changes)),
+    settings,
+    differences,
+    caveats,
+    translations: distinct(arms.flatMap(({ translations }) => translations)),
+    notRead: distinct(layers.flatMap(({ passedOver }) => passedOver)),
+    kept: distinct(arms.flatMap(({ kept }) => kept)),
+    gone: distinct(arms.flatMap(({ gone }) => gone)),
+    predictions,
+    notForetold: arms.flatMap((one) => one.notForetold),
+    durability,
+    added: fitted.map(({ scenario: { name, title } }) => `${name}: ${title}`),
+  };
+  const folders = new Map(arms.map((one) => [one.scenario.name, one.folders]));
+  return {
+    outlook,
+    arms,
+    folders,
+    folder,
+    baseline,
+    systems: configuredSystems(baseline, candidate),
+  };
+}
+
+const configuredSystems = (baseline: Baseline, candidate: Layer): readonly string[] => {
+  const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
+  return distinct(layers.flatMap(({ files }) => files.map(({ system }) => system)));
+};
+
+/** Removes duplicates: several scenarios may have the same difference. */
+const distinct = <T>(all: readonly T[]): readonly T[] => [
+  ...new Map(all.map((one) => [JSON.stringify(one), one])).values(),
+];

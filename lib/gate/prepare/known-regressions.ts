@@ -1,0 +1,29 @@
+import { canPredict } from '../diff/can-predict.ts';
+import { losesMore } from '../diff/durability-changes.ts';
+import { syntaxLines } from '../diff/syntax/result.ts';
+import { formatCaveat, formatDurabilityChange } from '../report/format.ts';
+import type { GatePreview } from '../report/report.ts';
+
+/**
+ * Regressions that are certain before any run: a product that does not start or cannot be reached,
+ * and a new risk of losing acknowledged writes. Recovery times are left to the runs.
+ */
+export const knownRegressions = ({
+  caveats,
+  durability,
+}: Pick<GatePreview, 'caveats' | 'durability'>): readonly string[] => [
+  ...caveats.filter((one) => one.stops && !one.mayBeOfOtherVersion).map(formatCaveat),
+  ...(canPredict(caveats) ? durability.filter(losesMore).map(formatDurabilityChange) : []),
+];
+
+/**
+ * Problems that may affect only the product version that is tested here, and not the user's
+ * version.
+ */
+export const versionSpecificProblems = ({
+  caveats,
+  syntax = [],
+}: Pick<GatePreview, 'caveats' | 'syntax'>): readonly string[] => [
+  ...caveats.filter((one) => one.mayBeOfOtherVersion).map(formatCaveat),
+  ...syntaxLines(syntax.filter(({ isNew }) => isNew)),
+];

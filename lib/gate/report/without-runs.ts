@@ -1,0 +1,70 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { differenceLine } from '../../configuration/compare/difference.ts';
+import { documentOf } from '../../reporters/html/document.ts';
+import { html } from '../../reporters/html/markup.ts';
+import { escapeMarkdown } from '../../reporters/text/escape-markdown.ts';
+import { type SyntaxCheck, syntaxLines } from '../diff/syntax/result.ts';
+import type { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
+import { gateSymbols } from './format.ts';
+import { GATE_VERSION, gateExitCodes } from './json.ts';
+import { type GateFiles, gateFiles } from './write.ts';
+
+/** The report of a gate that ended without a run, in every output format. */
+export type FilesVerdict = Readonly<Record<'console' | 'json' | 'markdown' | 'html', string>>;
+
+/**
+ * Formats a verdict without a run. Its message is one sentence, followed by one line for each
+ * finding.
+ */
+export function filesVerdict(
+  { verdict, message, differences }: VerdictWithoutRuns,
+  syntax: readonly SyntaxCheck[] = [],
+): FilesVerdict {
+  const [sentence = '', ...findings] = message.split('\n').map((line) => line.trim());
+  const listed = differences.map(differenceLine);
+  // The message already lists the rejected files.
+  const checked = syntaxLines(syntax.filter(({ status }) => status !== 'refused'));
+  const lines = [...findings, ...listed, ...checked];
+  const title = `${gateSymbols[verdict]} ${verdict}`;
+  const value = {
+    ...{ format: 'blackstart-gate', version: GATE_VERSION },
+    ...{ verdict, because: message, exitCode: gateExitCodes[verdict], differences, syntax },
+  };
+  return {
+    console: [
+      'differences:',
+      ...listed.map((line) => `  ${line}`),
+      ...checked,
+      `${verdict}: ${message}`,
+    ].join('\n'),
+    json: JSON.stringify(value, null, 2),
+    markdown: [
+      `### ${title}: ${BY_FILES}\n\n${escapeMarkdown(sentence)}\n`,
+      ...lines.map((line) => `- ${escapeMarkdown(line)}`),
+    ].join('\n'),
+    html: documentOf({
+      title: `${title}: ${BY_FILES}`,
+      style: readFileSync(`${import.meta.dirname}/style.css`, 'utf8'),
+      body: html`<header class="${verdict}">
+<h1><b>${title}</b> ${BY_FILES}</h1>
+<p>${sentence}</p>
+<ul>${lines.map((line) => html`<li>${line}</li>`)}</ul>
+</header>`,
+    }),
+  };
+}
+
+const BY_FILES = 'decided from the files, without a run';
+
+/**
+ * Writes the reports to the same paths as a gate with runs does, so that a pipeline always finds
+ * them.
+ */
+export function writeFilesVerdict(reports: FilesVerdict, folder: string): Omit<GateFiles, 'patch'> {
+  const files = gateFiles(folder);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(files.html, reports.html);
+  writeFileSync(files.json, `${reports.json}\n`);
+  writeFileSync(files.summary, `${reports.markdown}\n`);
+  return files;
+}

@@ -1,0 +1,67 @@
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { Injection } from '../../core/model/schedule.ts';
+import { periodicTimersFor, periodicTimersOf } from '../../predictions/periodic-timers.ts';
+import { prepareRun } from '../../runner/prepare-run.ts';
+import { recordRun } from '../../runner/record-run.ts';
+import { watchCapacity } from '../../runner/recording/watch-capacity.ts';
+import { reportRun } from '../../runner/report-run.ts';
+import { type RunOptions, runScenario } from '../../runner/run-scenario.ts';
+import { namedScenarios } from '../../runner/scenarios/from-arguments.ts';
+import { savedScenarioPath, saveScenario } from '../../runner/scenarios/save.ts';
+import { sampledTrialOf } from './sampled-trial.ts';
+import { samplerOf } from './sampler.ts';
+import { type GateTrial, gateTrialOf, type TrialKey } from './trial.ts';
+import type { TrialControl } from './trial-control.ts';
+import type { TrialRequest } from './trial-messages.ts';
+
+/** Executes one run of a gate on real containers. */
+export async function executeTrial(
+  { key, scenario: named, suites, profile, config, reports }: TrialRequest,
+  guide: TrialControl,
+  signal: AbortSignal,
+): Promise<GateTrial> {
+  const [scenario] = await namedScenarios([named], suites);
+  if (scenario === undefined) throw new RangeError(`${named} is not a scenario`);
+  const options = { seed: key.seed, suites, profile, config, reports, signal };
+  const runOptions = { ...options, progress: (activity: string) => guide.onActivity(activity) };
+  if (guide.repeats) return takeSamples(scenario, { key, guide }, runOptions);
+  const watch = () => watchCapacity(scenario.topology, guide.onRoom);
+  const { report, folder } = await runScenario(scenario, { ...runOptions, watch });
+  return gateTrialOf(report, key, folder);
+}
+
+async function takeSamples(
+  wanted: Scenario,
+  { key, guide }: { readonly key: TrialKey; readonly guide: TrialControl },
+  options: RunOptions,
+): Promise<GateTrial> {
+  const prepared = await prepareRun(wanted, options);
+  const { topology } = prepared.scenario;
+  const timersOf = (injection: Injection) =>
+    injection.tick === undefined
+      ? periodicTimersFor(injection, topology)
+      : periodicTimersOf(topology);
+  const { scenario, watch, inject, taken } = samplerOf(prepared.scenario, { key, guide, timersOf });
+  const folder = await recordRun(
+    { ...prepared, scenario },
+    {
+      ...{ ...options, inject },
+      watch: (header) => {
+        const watchers = [watch(header), watchCapacity(topology, guide.onRoom)];
+        return {
+          record: (event) => {
+            for (const watcher of watchers) watcher.record(event);
+          },
+        };
+      },
+    },
+  );
+  const { report } = await reportRun(folder, options);
+  if (taken.length > 0) {
+    // `replay` and `advise` match the faults of this file with those of the history.
+    const schedule = taken.map(({ blow }) => blow);
+    const asRun = { ...wanted, schedule, expect: report.history.header.expect };
+    saveScenario(savedScenarioPath(folder), asRun, ['The faults as the gate injected them.']);
+  }
+  return sampledTrialOf(report, { key, folder, samples: taken.map(({ sample }) => sample) });
+}

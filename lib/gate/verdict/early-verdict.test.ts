@@ -1,0 +1,189 @@
+import { describe, expect, test } from 'vitest';
+import type { GateTrial } from '../run/trial.ts';
+import { simulatedPlan } from '../testing/simulated-gate.ts';
+import { judgeGate } from './judge.ts';
+
+const plan = simulatedPlan({ scenarios: { 'a-fault': [{ costs: () => ({ rtoMs: 0 }) }] } });
+
+/** The verdict, if these runs decide it without any sample. */
+function fewRuns(trials: readonly GateTrial[]) {
+  const judgement = judgeGate({ plan, trials });
+  return judgement.isSure ? judgement : undefined;
+}
+
+const trial = (changes: Partial<GateTrial>): GateTrial => ({
+  ...{ scenario: 'a-fault', arm: 'baseline', pair: 0, seed: 1 },
+  ...{ verdict: 'pass', because: 'all 1 expectations hold', steady: 'yes', error: undefined },
+  ...{ claims: [], findings: [], samples: [], replay: 'npx blackstart run a-fault --seed 1' },
+  ...changes,
+});
+const refused = {
+  code: 'SERVICE_ENDED',
+  message: "a-1/db ended with code 7: wrong value for 'x'",
+};
+const otherVersion = {
+  code: 'SERVICE_ENDED',
+  message: "a-1/db ended with code 7: unknown variable 'wsrep_replicate_myisam=1'",
+};
+const late = { code: 'TIMEOUT', message: 'three nodes: not within 60 s; last state: 2 of 3' };
+
+const fourPairs = (candidate: Partial<GateTrial>, baseline: Partial<GateTrial> = {}) =>
+  [0, 1, 2, 3].flatMap((pair) => [
+    trial({ ...baseline, pair }),
+    trial({ ...candidate, arm: 'candidate', pair }),
+  ]);
+
+test('runs that pass decide nothing by themselves', () => {
+  expect(fewRuns([trial({}), trial({ arm: 'candidate' })])).toBeUndefined();
+});
+
+test('a candidate that does not start because of a misspelt setting fails', () => {
+  const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error: otherVersion })];
+  const kindOf = (more: object) => judgeGate({ plan: { ...plan, ...more }, trials }).kind;
+  expect([kindOf({ hasSlip: true }), kindOf({})]).toEqual(['fail', 'unknown']);
+});
+
+test.each<[string, readonly GateTrial[], string, string]>([
+  [
+    'a candidate whose files the product refuses',
+    [trial({}), trial({ arm: 'candidate', verdict: 'error', error: refused })],
+    'fail',
+    "a-fault: under the candidate a-1/db ended with code 7: wrong value for 'x'",
+  ],
+  [
+    'a candidate with a setting that the product does not have',
+    [trial({}), trial({ arm: 'candidate', verdict: 'error', error: otherVersion })],
+    'unknown',
+    "the tested version has no setting 'wsrep_replicate_myisam': it belongs to another version",
+  ],
+  [
+    'a baseline whose files the product refuses',
+    [trial({ verdict: 'error', error: refused })],
+    'unknown',
+    'the baseline itself does not run: a-fault: a-1/db ended',
+  ],
+  [
+    'a candidate that did not form in four runs, while the baseline did',
+    fourPairs({ verdict: 'error', error: late }),
+    'fail',
+    'a-fault: the cluster did not form in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: three nodes: not within 60 s',
+  ],
+  [
+    'a candidate that was not steady in four runs, while the baseline was',
+    fourPairs({ verdict: 'unknown', steady: 'no', because: 'publishers wait' }),
+    'fail',
+    'a-fault: the cluster was not steady before the first fault in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: publishers wait',
+  ],
+  [
+    'a baseline that is not steady',
+    [trial({ verdict: 'unknown', steady: 'no', because: 'the cluster was not steady' })],
+    'unknown',
+    'the baseline is not steady before the first fault: a-fault: the cluster was not steady',
+  ],
+  [
+    'a Docker daemon that failed',
+    [trial({ verdict: 'error', error: { code: 'ENGINE_GONE', message: 'Docker is gone' } })],
+    'error',
+    'a-fault, baseline, pair 1: Docker is gone',
+  ],
+  [
+    'a host that lacks something',
+    [
+      trial({
+        verdict: 'skipped',
+        because: 'this host lacks loop devices',
+        error: { code: 'CAPABILITY', message: 'this host lacks loop devices' },
+      }),
+    ],
+    'unknown',
+    "a-fault can't be run here: this host lacks loop devices",
+  ],
+])('%s', (_, trials, kind, because) => {
+  const found = fewRuns(trials);
+  expect(found?.kind).toBe(kind);
+  expect(found?.because).toContain(because);
+});
+
+test('a slow host does not count against a candidate', () => {
+  expect(fewRuns(fourPairs({ verdict: 'unknown', steady: 'slow host' }))).toBeUndefined();
+});
+
+test('a candidate whose cluster failed to form once is run again, and does not pass', () => {
+  const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error: late })];
+  expect(fewRuns(trials)).toBeUndefined();
+  expect(judgeGate({ plan, trials })).toMatchObject({
+    ...{
+      kind: 'unknown',
+      isSure: false,
+      needs: expect.arrayContaining([expect.objectContaining({ takes: 'new cluster' })]),
+    },
+    because: expect.stringContaining('a-fault: the cluster did not form in 1 of 1 runs'),
+  });
+});
+
+describe('a time limit', () => {
+  const claim = (verdict: 'pass' | 'fail') => ({
+    measure: { name: 'rto.all', unit: 'ms', kind: 'timing' } as const,
+    ...{ subject: { blow: 0, workload: 'set' }, atMost: 8_250, verdict },
+    because: 'rto.all is 14.20 s, expected at most 8.25 s',
+  });
+  const trials = fourPairs(
+    { verdict: 'fail', claims: [claim('fail')] },
+    { claims: [claim('pass')] },
+  );
+
+  test('that only the candidate exceeds, in three pairs, is inconclusive', () => {
+    expect(fewRuns(trials.slice(0, 6))).toBeUndefined();
+  });
+
+  test('that only the candidate exceeds, in four pairs, fails it with those runs as evidence', () => {
+    expect(fewRuns(trials)).toMatchObject({
+      kind: 'fail',
+      because:
+        'a-fault: an assertion fails in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: set, fault 1: rto.all is 14.20 s, expected at most 8.25 s',
+    });
+    expect(fewRuns(trials)?.evidence).toHaveLength(4);
+  });
+});
+
+describe('a loss without an assertion', () => {
+  const lost = (value: number) => ({
+    measure: { name: 'lost-writes', unit: 'count', kind: 'safety' } as const,
+    subject: { workload: 'set' },
+    finding: {
+      status: 'known' as const,
+      subject: { workload: 'set' },
+      evidence: [],
+      note: 'the newest 3, from 17 on',
+      value,
+      resolution: 0,
+    },
+    span: { atLeast: value, atMost: value },
+    caution: '',
+  });
+
+  const runs = (baseline: readonly number[], candidate: readonly number[]) => [
+    ...baseline.map((value, pair) => trial({ pair, findings: [lost(value)] })),
+    ...candidate.map((value, pair) => trial({ arm: 'candidate', pair, findings: [lost(value)] })),
+  ];
+
+  test('fails, naming what was lost, if the baseline lost nothing in four runs', () => {
+    expect(fewRuns(runs([0], [3]))).toBeUndefined();
+    expect(fewRuns(runs([0, 0, 0, 0], [3, 1, 1, 1]))?.because).toBe(
+      'a-fault: set: acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 3 in the first (the newest 3, from 17 on)',
+    );
+  });
+
+  test('fails if it is more than ten times the largest of the baseline, in four runs', () => {
+    expect(fewRuns(runs([1, 2, 1, 1], [1_077, 23, 77, 80]))?.because).toContain(
+      'a-fault: set: more than 20 acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 1,077 in the first',
+    );
+    expect(fewRuns(runs([1, 2], [77, 23]))).toBeUndefined();
+    expect(fewRuns(runs([1, 8, 1, 1], [77, 80, 77, 80]))).toBeUndefined();
+  });
+
+  test('does not fail if the baseline lost some as well, or its data was not read', () => {
+    expect(fewRuns(runs([0, 0, 0, 1], [3, 3, 3, 3]))).toBeUndefined();
+    expect(fewRuns(fourPairs({ findings: [lost(3)] }))).toBeUndefined();
+  });
+});

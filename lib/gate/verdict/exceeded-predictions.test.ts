@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import type { PredictedTime } from '../plan/predicted-times.ts';
+import type { Outcome } from '../run/outcome.ts';
+import { exceededPredictions } from './exceeded-predictions.ts';
+
+const subject = { blow: 0, workload: 'set' };
+const trial = (arm: Outcome['arm'], pair: number, atLeast: number, atMost: number): Outcome => ({
+  ...{ scenario: 'a-fault', arm, pair, claims: [] },
+  findings: [
+    {
+      measure: { name: 'rto.all', unit: 'ms', kind: 'timing' },
+      subject,
+      finding: { status: 'known', subject, evidence: [], note: '', value: atLeast, resolution: 0 },
+      span: { atLeast, atMost },
+      caution: '',
+    },
+  ],
+});
+const predicted = (maxMs: number) => ({ minMs: 0, maxMs, parts: [] });
+const time: PredictedTime = {
+  ...{ scenario: 'a-fault', blow: 0, workload: 'set' },
+  of: { baseline: predicted(8_250), candidate: predicted(5_250) },
+};
+
+test('a run that certainly exceeded its prediction is a finding for its own arm', () => {
+  const trials = [
+    trial('baseline', 0, 8_000, 8_100),
+    trial('candidate', 0, 6_000, 6_100),
+    trial('candidate', 1, 7_000, 7_100),
+    // This one may be within the prediction: a slow host made it longer by an unknown amount.
+    trial('candidate', 2, 0, 9_000),
+  ];
+  expect(exceededPredictions([time], trials)).toEqual([
+    {
+      ...{ scenario: 'a-fault', arm: 'candidate', blow: 0, workload: 'set' },
+      ...{ predictedMaxMs: 5_250, measuredMs: 7_000, pairs: [0, 1] },
+    },
+  ]);
+});
+
+test('a time without a prediction gives no finding', () => {
+  const unread = { ...time, of: { ...time.of, candidate: { why: 'no duration' } } };
+  expect(exceededPredictions([unread], [trial('candidate', 0, 60_000, 60_000)])).toEqual([]);
+});

@@ -1,0 +1,105 @@
+import type { GatePlan } from '../plan/plan.ts';
+import type { Sample } from '../run/outcome.ts';
+import type { GateTrial } from '../run/trial.ts';
+import { blocksPass, type Comparison, compare } from './comparison.ts';
+import { conclude, type Found } from './conclude.ts';
+import { splitIfDependent } from './dependence.ts';
+import { earlyVerdict } from './early-verdict.ts';
+import { type Group, groupsOf, nameOf, paired } from './groups.ts';
+import type { GateJudgement, Need } from './judgement.ts';
+import { missingEvidenceIn } from './missing-evidence.ts';
+import { rateOf } from './rate.ts';
+import { isLoss, regressionsIn, takesOf } from './regressions.ts';
+import { comparedSeries, countedSeries } from './series.ts';
+import { withUnrecoveredBaseline } from './unrecovered-baseline.ts';
+import { violationsOfBaseline } from './violations.ts';
+
+/** What a gate has measured so far. */
+export interface GateRuns {
+  readonly plan: GatePlan;
+  readonly trials: readonly GateTrial[];
+  /** The samples of clusters that are still running. */
+  readonly live?: readonly Sample[];
+}
+
+/** Folds all runs and samples into one verdict. It is a pure function, and may be called after every sample. */
+export function judgeGate({ plan, trials, live = [] }: GateRuns): GateJudgement {
+  const groups = plan.sampling.flatMap((scenario) => groupsOf(scenario, trials, live));
+  const found = findingsOf(groups, plan, trials);
+  const few = earlyVerdict(trials, plan, found.regressions);
+  const { isSure, ...conclusion } = few ? { ...few, isSure: true } : conclude(found, plan, trials);
+  const needs = [
+    ...found.regressions,
+    ...found.unshown.filter(({ takes }) => takes !== 'nothing'),
+    ...found.comparisons.filter(blocksPass).map(needOf),
+  ];
+  const losses = baselineLosses(groups);
+  // Nothing passes before the final read.
+  const isRead = live.length === 0 || conclusion.kind !== 'pass';
+  const judgement = withUnrecoveredBaseline(
+    { ...found, ...conclusion, isSure: isSure && isRead, needs: isSure ? [] : needs },
+    trials,
+  );
+  return losses === undefined
+    ? judgement
+    : { ...judgement, because: `${judgement.because}. ${losses}` };
+}
+
+function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly GateTrial[]): Found {
+  const ofFaults = groups.filter(({ fault }) => fault !== undefined);
+  const counted = groups.filter(({ fault }) => fault === undefined).flatMap(countedSeries);
+  return {
+    comparisons: groups.flatMap((group) => {
+      const series = comparedSeries(group).flatMap((one) => splitIfDependent(one, plan.margin));
+      const comparisons = sharesOf(group, ofFaults) * series.length;
+      return series.map((one) => compare(one, { ...plan, comparisons, planned: plan.pairs }));
+    }),
+    regressions: groups.flatMap(regressionsIn),
+    rates: counted.map((one) => rateOf(one, counted.length)),
+    unshown: groups.flatMap((group) =>
+      missingEvidenceIn(
+        group,
+        trials.filter(({ scenario }) => scenario === group.scenario),
+      ),
+    ),
+    faults: groups.flatMap((group) =>
+      violationsOfBaseline(group.outcomes).map(({ words }) => `${nameOf(group)}: ${words}`),
+    ),
+    pairs: Math.min(
+      plan.pairs,
+      ...ofFaults.map(({ outcomes }) => paired<GateTrial | Sample>(outcomes).length / 2),
+    ),
+  };
+}
+
+/**
+ * The faults share the allowed rate of false failures. The first fault that is predicted to be
+ * slower gets half of it.
+ */
+function sharesOf(group: Group, ofFaults: readonly Group[]): number {
+  const atRisk = ofFaults.find(({ fault }) => fault?.risk === 'slower');
+  if (atRisk === undefined || ofFaults.length === 1) return Math.max(1, ofFaults.length);
+  return group === atRisk ? 2 : 2 * (ofFaults.length - 1);
+}
+
+function needOf({ scenario, fault, measure, part, leansWorse, awaitsBaseline }: Comparison): Need {
+  const takes = fault === undefined || part === 'first' ? 'new cluster' : takesOf(measure.name);
+  return { scenario, fault: fault?.index, takes, isUrgent: leansWorse, awaitsBaseline };
+}
+
+/** A sentence about the acknowledged writes that the baseline loses; undefined if it lost none. */
+function baselineLosses(groups: readonly Group[]): string | undefined {
+  const losing = groups.flatMap((group) => {
+    const lost = group.outcomes.flatMap(({ arm, findings }) => {
+      const spans =
+        arm === 'baseline' ? findings.filter(isLoss).flatMap(({ span }) => span ?? []) : [];
+      return spans.length === 0 ? [] : [spans.reduce((sum, { atLeast }) => sum + atLeast, 0)];
+    });
+    const count = lost.filter((writes) => writes > 0).length;
+    if (count === 0) return [];
+    const unit = group.fault === undefined ? 'run' : 'sample';
+    return `in ${count} of ${lost.length} ${unit}s of ${nameOf(group)} (up to ${Math.max(...lost).toLocaleString('en')} in a ${unit})`;
+  });
+  if (losing.length === 0) return undefined;
+  return `The baseline loses acknowledged writes without the change: ${losing.join(', ')}`;
+}

@@ -1,0 +1,57 @@
+import type { GateTrial } from '../run/trial.ts';
+import type { Comparison } from './comparison.ts';
+import type { MissingEvidence } from './missing-evidence.ts';
+import type { Rate } from './rate.ts';
+import type { Regression } from './regressions.ts';
+
+export type GateVerdict = 'pass' | 'fail' | 'unknown' | 'error';
+
+/** The gate's judgement of the candidate, from all runs and samples so far. */
+export interface GateJudgement {
+  readonly kind: GateVerdict;
+  /** Why, in a sentence. */
+  readonly because: string;
+  /** What the user should do next. */
+  readonly next: string;
+  /** Whether further samples can't change it. */
+  readonly isSure: boolean;
+  /** The runs that decide the verdict, if individual runs do. */
+  readonly evidence: readonly Evidence[];
+  readonly comparisons: readonly Comparison[];
+  readonly regressions: readonly Regression[];
+  readonly rates: readonly Rate[];
+  /** Assertions that were not seen to hold often enough under the candidate. */
+  readonly unshown: readonly MissingEvidence[];
+  /** The assertions that the baseline itself fails, in sentences. */
+  readonly faults: readonly string[];
+  /** The questions that are still undecided. */
+  readonly needs: readonly Need[];
+  /** The number of pairs of samples of the least sampled fault. */
+  readonly pairs: number;
+  /** How many pairs would probably decide an inconclusive time. */
+  readonly enough?: number | undefined;
+}
+
+/** An undecided question, and what is needed to decide it. */
+export interface Need {
+  readonly scenario: string;
+  /** Undefined if it is about whole runs. */
+  readonly fault?: number | undefined;
+  readonly takes: 'sample' | 'final read' | 'new cluster' | 'nothing';
+  /** Whether the candidate was worse in most pairs so far. */
+  readonly isUrgent: boolean;
+  /**
+   * Whether only the baseline should continue, because another sample of the candidate would take
+   * far longer.
+   */
+  readonly awaitsBaseline?: boolean;
+}
+
+/** A run that supports the verdict. */
+export interface Evidence {
+  readonly trial: GateTrial;
+  readonly words: string;
+}
+
+/** The verdict and what to do about it. */
+export type Conclusion = Pick<GateJudgement, 'kind' | 'because' | 'next' | 'evidence'>;

@@ -1,0 +1,89 @@
+import { MIN_SAMPLES, type PlannedScenario } from '../plan/plan.ts';
+import type { AssertionResult, Outcome, Sample } from '../run/outcome.ts';
+import type { GateTrial } from '../run/trial.ts';
+import { assertionIn, keyOf, subjectPrefix } from './assertions.ts';
+import { type Group, nameOf, ofArm, paired } from './groups.ts';
+import type { Need } from './judgement.ts';
+import { takesOf } from './regressions.ts';
+import { unrecoveredRuns } from './unrecovered-runs.ts';
+import { violationsOfBaseline } from './violations.ts';
+
+/** An assertion that was not seen to hold often enough under the candidate. */
+export interface MissingEvidence extends Need {
+  /** A sentence. */
+  readonly why: string;
+}
+
+/**
+ * The evidence that one group still lacks for a pass. Every assertion about a fault or about its run must hold in three proven samples
+ * of that fault, unless the baseline fails it too.
+ *
+ * @param runs the finished runs of its scenario
+ */
+export function missingEvidenceIn(
+  group: Group,
+  runs: readonly GateTrial[],
+): readonly MissingEvidence[] {
+  const unshown = (why: string, takes: Need['takes']): MissingEvidence => ({
+    ...{ scenario: group.scenario, fault: group.fault?.index, takes, isUrgent: false },
+    why: `${nameOf(group)} ${why}`,
+  });
+  if (group.fault === undefined) {
+    const why = whyRunsFallShort(runs, group.planned);
+    return why === undefined
+      ? []
+      : [unshown(why, why === NO_ASSERTION ? 'nothing' : 'new cluster')];
+  }
+  const taken = ofArm(paired(group.outcomes), 'candidate');
+  const proven = taken.filter(({ isProven }) => isProven);
+  if (proven.length < MIN_SAMPLES) {
+    const of =
+      proven.length < taken.length
+        ? ` (out of ${taken.length}; in the others the fault was not proven)`
+        : '';
+    const why = `had ${samplesOf(proven)}${of}, but at least ${MIN_SAMPLES} are needed`;
+    return [unshown(why, 'sample')];
+  }
+  const runOf = ({ run }: Sample): readonly Outcome[] =>
+    ofArm(runs, 'candidate').filter(({ pair }) => pair === run);
+  const seen = proven.map((sample) => [sample, ...runOf(sample)]);
+  const excused = [...violationsOfBaseline(group.outcomes), ...violationsOfBaseline(runs)];
+  const claims = new Map(
+    seen.flat().flatMap((one) => one.claims.map((claim) => [keyOf(claim), claim])),
+  );
+  return [...claims.values()].flatMap((claim) => {
+    const results = seen.map((both) => both.flatMap((one) => assertionIn(one, claim) ?? [])[0]);
+    const mayFail = excused.some((one) => keyOf(one.claim) === keyOf(claim));
+    const isShown = (result: AssertionResult | undefined): boolean =>
+      result === undefined || result.verdict === 'pass' || (mayFail && result.verdict === 'fail');
+    const held = results.filter(isShown).length;
+    if (held >= MIN_SAMPLES) return [];
+    const why = results.find((result) => !isShown(result))?.because;
+    const words = `${subjectPrefix(claim)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
+    return [
+      unshown(words, claim.subject.blow === undefined ? 'sample' : takesOf(claim.measure.name)),
+    ];
+  });
+}
+
+const NO_ASSERTION = 'has no assertion that could be checked';
+
+function whyRunsFallShort(
+  runs: readonly GateTrial[],
+  { faults }: PlannedScenario,
+): string | undefined {
+  const unrecovered = unrecoveredRuns(runs);
+  if (unrecovered !== undefined) return `may be worse: ${unrecovered.words}`;
+  const samples = runs.flatMap((run) => run.samples);
+  if (faults.length > 0) {
+    const isEmpty = [...runs, ...samples].every(({ claims }) => claims.length === 0);
+    return isEmpty && samples.length > 0 ? NO_ASSERTION : undefined;
+  }
+  const passed = ofArm(runs, 'candidate').filter(({ verdict }) => verdict === 'pass').length;
+  return passed < MIN_SAMPLES
+    ? `passed ${passed} times, but at least ${MIN_SAMPLES} passes are needed`
+    : undefined;
+}
+
+const samplesOf = ({ length }: readonly Sample[]): string =>
+  `${length} ${length === 1 ? 'sample' : 'samples'} of the candidate`;

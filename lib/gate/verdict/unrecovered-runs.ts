@@ -1,0 +1,64 @@
+// A node may stay down at random under both configurations. Such runs are counted here, and do not
+// show that any assertion holds. A candidate that leaves a node down in every second run must not
+// pass because of its other runs.
+import { describeDown, downNodesIn } from '../../core/verdict/down-nodes.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import type { Arm } from '../diff/arms.ts';
+import type { GateTrial } from '../run/trial.ts';
+
+/**
+ * Describes what did not recover in time after a fault. Undefined if all recovered, or if a fault
+ * or its healing is not proven.
+ */
+export function notRecoveredIn({ history, verdict }: Report): string | undefined {
+  const { events } = history;
+  const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
+  if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
+  const isDown = verdict.judgements.some((one) => one.measure.implied && one.verdict !== 'pass');
+  const down = isDown ? downNodesIn(history).map(describeDown) : [];
+  const unwell = events
+    .of('steadiness')
+    .flatMap(({ index, steady, detail }) =>
+      steady || index === undefined ? [] : `before fault ${index + 1}: ${detail}`,
+    );
+  return [...down, ...unwell][0];
+}
+
+/**
+ * The runs of one scenario that did not fully recover, if the candidate has more of them than the
+ * baseline.
+ */
+export interface UnrecoveredRuns {
+  readonly runs: readonly GateTrial[];
+  readonly words: string;
+  /**
+   * Whether this result would occur at random in less than 1 of 200 gates, at any rate that both
+   * arms share.
+   */
+  readonly isSure: boolean;
+}
+
+/** Four of four against none of four: p⁴ (1 − p)⁴ is 1 / 256 at most. */
+const SURE_AFTER = 4;
+
+/** @param trials the runs of one scenario */
+export function unrecoveredRuns(trials: readonly GateTrial[]): UnrecoveredRuns | undefined {
+  const of = (arm: Arm) => {
+    const all = trials.filter((trial) => trial.arm === arm);
+    return { all: all.length, away: all.filter((trial) => trial.unrecovered !== undefined) };
+  };
+  const [before, after] = [of('baseline'), of('candidate')];
+  // A slow host may be the cause, so such a run counts neither for nor against the candidate.
+  const countOnHealthyHost = (runs: readonly GateTrial[]) =>
+    runs.filter((run) => !run.onSlowHost).length;
+  if (after.away.length <= countOnHealthyHost(before.away)) return undefined;
+  const slow = [...before.away, ...after.away].some((run) => run.onSlowHost);
+  return {
+    runs: after.away,
+    words: `the cluster did not fully recover in ${after.away.length} of ${after.all} runs of the candidate, and in ${before.away.length} of ${before.all} of the baseline (${after.away[0]?.unrecovered})${slow ? '; this host was slow in some of them' : ''}`,
+    isSure:
+      countOnHealthyHost(after.away) === after.all &&
+      before.away.length === 0 &&
+      Math.min(before.all, after.all) >= SURE_AFTER,
+  };
+}

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import {
+  historyOfLoad,
+  type LiteralOperation,
+  operationEvents,
+} from '../testing/literal-history.ts';
+import { refusedTokens } from './refused-tokens.ts';
+
+const show = { f: 'show', value: null };
+const shown = (refused: boolean, ageMs: number) => ({ ...show, answer: { refused, ageMs } });
+const measure = (...all: LiteralOperation[]) =>
+  refusedTokens.of(historyOfLoad('held-tokens', operationEvents(all)));
+
+test('rejected tokens count, and errors do not', () => {
+  expect(
+    measure(shown(false, 5_000), shown(true, 7_000), shown(true, 6_000), { ...show, type: 'fail' }),
+  ).toMatchObject([
+    {
+      status: 'known',
+      value: 2,
+      note: 'of 3 token validations; the newest rejected token was 6.00 s old',
+    },
+  ]);
+});
+
+test('the result is unknown if the run ends before a token is old enough', () => {
+  expect(measure(show, show)).toMatchObject([{ status: 'unknown' }]);
+});

@@ -1,8 +1,0 @@
-import { countingMeasure } from './counting.ts';
-
-/** Counts the objects with contents that were never written to them, including damaged objects. */
-export const corruptObjects = countingMeasure('corrupt', {
-  name: 'corrupt-objects',
-  kind: 'safety',
-  meaning: 'objects that were read with contents that were never written to them',
-});

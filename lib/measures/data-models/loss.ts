@@ -1,0 +1,68 @@
+import { type LossShape, lossShape } from '../../checkers/loss-shape.ts';
+import type { Probe } from '../history/probes.ts';
+import type { Count } from './checks.ts';
+
+/** A final read, or several that count as one, that must contain every acknowledged write. */
+export interface Place {
+  /** Its name in the note. */
+  readonly name: string;
+  /** Positions of the reads. */
+  readonly evidence: readonly number[];
+  readonly lacks: (write: Probe) => boolean;
+}
+
+/**
+ * Counts the acknowledged writes that at least one place lacks. The note names the places and the
+ * shape of the loss.
+ */
+export function lossAmong(acknowledged: readonly Probe[], places: readonly Place[]): Count {
+  const writes = acknowledged.toSorted((one, other) => one.settledAt - other.settledAt);
+  const lost = writes.filter((write) => places.some((place) => place.lacks(write)));
+  const everywhere = lost.filter((write) => places.every((place) => place.lacks(write)));
+  const perPlace = places
+    .map((place) => ({ place, count: lost.filter((write) => place.lacks(write)).length }))
+    .filter(({ count }) => count > 0);
+  return {
+    value: lost.length,
+    evidence: [
+      ...lost.map(({ settled }) => settled),
+      ...perPlace.flatMap(({ place }) => place.evidence),
+    ],
+    note: [
+      `of ${writes.length} acknowledged`,
+      ...(lost.length === 0
+        ? []
+        : [
+            `lost: ${shapeOf(lost, writes)}`,
+            `missing: ${perPlace.map(({ place, count }) => `${count} from ${place.name}`).join(', ')}`,
+            `missing everywhere: ${everywhere.length}`,
+          ]),
+    ].join('; '),
+    gone: lost,
+  };
+}
+
+/** Why no write could have been lost, given the writes that the workload attempted. */
+export const whyNeverLost = (tried: readonly unknown[]): string | undefined =>
+  tried.length === 0 ? 'the workload writes nothing' : undefined;
+
+/**
+ * Describes which writes were lost, in acknowledgement order. It distinguishes a lost tail from
+ * gaps.
+ */
+function shapeOf(lost: readonly Probe[], acknowledged: readonly Probe[]): string {
+  const gone = new Set(lost);
+  const isGone = (write: Probe) => gone.has(write);
+  const first = acknowledged.findIndex(isGone);
+  const last = acknowledged.findLastIndex(isGone);
+  return shapeLabels[lossShape({ count: lost.length, first, last }, acknowledged.length)];
+}
+
+const shapeLabels: Readonly<Record<LossShape, string>> = {
+  none: 'none',
+  prefix: 'the oldest writes',
+  middle: 'consecutive writes in the middle',
+  suffix: 'the newest writes',
+  scattered: 'non-consecutive writes',
+  all: 'all writes',
+};

@@ -1,0 +1,8 @@
+import { countingMeasure } from '../data-models/counting-measure.ts';
+
+/** Counts the objects with contents that were never written to them, including damaged objects. */
+export const corruptObjects = countingMeasure('corrupt', {
+  name: 'corrupt-objects',
+  kind: 'safety',
+  meaning: 'objects that were read with contents that were never written to them',
+});

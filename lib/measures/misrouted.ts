@@ -1,8 +1,0 @@
-import { countingMeasure } from './counting.ts';
-
-/** Counts the requests that reached the wrong backend. */
-export const misrouted = countingMeasure('misrouted', {
-  name: 'misrouted',
-  kind: 'safety',
-  meaning: 'requests served by a backend that was not allowed to serve them',
-});

@@ -1,8 +1,0 @@
-import { countingMeasure } from './counting.ts';
-
-/** Counts the reads that missed a write which was acknowledged before they began. */
-export const staleReads = countingMeasure('staleReads', {
-  name: 'stale-reads',
-  kind: 'safety',
-  meaning: 'reads that missed a write which was acknowledged before they began',
-});

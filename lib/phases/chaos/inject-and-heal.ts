@@ -1,0 +1,299 @@
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { Clock } from '../../core/async/clock.ts';
+import type { Progress } from '../../core/async/progress.ts';
+import { type Random, seededRandom } from '../../core/async/random.ts';
+import type { UndoStack } from '../../core/async/undo.ts';
+import type { Capability } from '../../core/cluster/capability.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Cluster } from '../../core/cluster/platform.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import { awaitStartup } from '../../core/cluster/service-startup.ts';
+import { HarnessError, messageOf } from '../../core/errors/errors.ts';
+import type { Proof, Recorder } from '../../core/history/history.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { FaultContext } from '../../core/model/fault.ts';
+import { scopeOf } from '../../core/model/fault-scope.ts';
+import type { Fencing } from '../../core/model/fencing.ts';
+import type { AfterTick } from '../../core/model/schedule.ts';
+import {
+  type Candidates,
+  describeTarget,
+  machinesFor,
+  resolveTarget,
+  type Target,
+} from '../../core/model/target.ts';
+import { reportedStateIn } from '../../core/model/target-reference.ts';
+import type { SystemTimer } from '../../core/product/periodic-timer.ts';
+import { awaitTick, type TickWatch } from './await-tick.ts';
+import type { CheckedFault } from './check-schedule.ts';
+
+export interface InjectAndHealOptions {
+  readonly run: string;
+  readonly seed: number;
+  readonly clock: Clock;
+  readonly timeline: Timeline;
+  readonly recorder: Recorder;
+  readonly progress: Progress;
+  readonly random: Random;
+  readonly cluster: Cluster;
+  /** Returns the latest observations of each system's machines. */
+  readonly observations: () => Candidates['observations'];
+  readonly fencing?: Fencing | undefined;
+  /** The timers that faults wait for. */
+  readonly timers?: readonly SystemTimer[] | undefined;
+  readonly undo: UndoStack;
+  readonly signal?: AbortSignal | undefined;
+  /** Ends the fault early. It is healed and proven to be over, as at its planned end. */
+  readonly cure?: AbortSignal | undefined;
+  /** If given, a timer that was not seen to tick is reported here, and does not make the fault unproven. */
+  readonly onMissedTick?: (() => void) | undefined;
+}
+
+/** The names of the target machines, grouped by step. Empty if no machine matches. */
+export type Steps = readonly (readonly string[])[];
+
+/** Resolves a target with the current observations. */
+export const resolveTargetNow = (
+  target: Target,
+  {
+    cluster,
+    observations,
+    random,
+  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'random'>,
+): Steps =>
+  resolveTarget(target, {
+    machines: machinesFor(target, cluster.machines),
+    observations: observations(),
+    random,
+  });
+
+/** Runs one scheduled fault, from its first injection to the proof that its last step is healed. */
+export async function injectAndHeal(
+  checked: CheckedFault,
+  index: number,
+  steps: Steps,
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { clock, cure } = options;
+  const { order } = checked.blow.target;
+  if (order.order === 'together') {
+    const [chosen = []] = steps;
+    return injectStep(checked, { index, step: undefined, chosen }, options);
+  }
+  if (steps.length === 0)
+    return injectStep(checked, { index, step: undefined, chosen: [] }, options);
+  const under: Promise<void>[] = [];
+  const startedAt = clock.now();
+  for (const [step, chosen] of steps.entries()) {
+    if (cure?.aborted === true) break;
+    const hitting = injectStep(checked, { index, step, chosen }, options);
+    if (order.order === 'rolling') await hitting;
+    else if (order.order === 'staggered') {
+      hitting.catch(() => 'thrown by Promise.all below');
+      under.push(hitting);
+      if (step + 1 < steps.length) {
+        await untilHealDue(startedAt + (step + 1) * order.everyMs - clock.now(), options);
+      }
+    }
+  }
+  await Promise.all(under);
+}
+
+/** Sleeps for `ms`, or until the fault is ended early. */
+async function untilHealDue(
+  ms: number,
+  { clock, signal, cure }: Pick<InjectAndHealOptions, 'clock' | 'signal' | 'cure'>,
+): Promise<void> {
+  if (cure === undefined) return clock.sleep(ms, signal);
+  const either = AbortSignal.any([cure, ...(signal === undefined ? [] : [signal])]);
+  await clock.sleep(ms, either).catch((error: unknown) => {
+    if (signal?.aborted === true || !cure.aborted) throw error;
+  });
+}
+
+interface InjectionStep {
+  readonly index: number;
+  /** Undefined if all machines are targeted at once. */
+  readonly step: number | undefined;
+  /** Names of the machines. */
+  readonly chosen: readonly string[];
+}
+
+/** Runs one step of a fault, from its journal entry to the proof that it is healed. */
+async function injectStep(
+  { blow, fault }: CheckedFault,
+  { index, step, chosen }: InjectionStep,
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { run, seed, clock, timeline, recorder, progress, cluster, observations, undo } = options;
+  const { target, fault: spec } = blow;
+  const place = step === undefined ? { index } : { index, step };
+  const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
+  const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
+  const scope = scopeOf(fault, target);
+  const found = contextOf(target, chosen, { id, random, clock, cluster, observations });
+  const all =
+    scope.service === undefined
+      ? { ...found, services: found.machines.flatMap(({ services }) => services) }
+      : found;
+  const meant = all.services.map(nameOf);
+  await using ticking = blow.tick && (await untilTick({ ...blow.tick, ...scope }, all, options));
+  recorder.record({
+    t: timeline.now(),
+    type: 'blow',
+    ...place,
+    fault: spec.kind,
+    settings: { ...spec.settings },
+    target: describeTarget(target),
+    machines: all.machines.map(({ name }) => name),
+    ...(scope.service === undefined ? {} : { services: meant }),
+    ...(scope.note === undefined ? {} : { note: scope.note }),
+  });
+  if (all.machines.length === 0) return;
+  const idle = fault.affects === 'services' ? await stoppedAmong(all.services) : [];
+  const context = { ...all, services: all.services.filter((service) => !idle.includes(service)) };
+  if (context.services.length === 0 && idle.length > 0) {
+    const proofs = idle.map(alreadyDownProof);
+    recorder.record({ t: timeline.now(), type: 'injected', ...place, uncertaintyMs: 0, proofs });
+    return;
+  }
+  const whom = (scope.service === undefined ? chosen : meant).join(', ');
+  progress(`${spec.kind} at ${whom}`);
+  await cluster.journal.begin({ id, fault: spec, machines: chosen, services: meant });
+  const heal = undo.defer(`${spec.kind} at ${whom}`, async () => {
+    await fault.heal(context);
+    await cluster.journal.finish(id);
+  });
+  const missing = await proofsOrFailure(() => missingDataOf(context.machines, fault.needs));
+  const injectedAt = clock.wallTime();
+  const harm = await fault.inject(context).catch(async (error: unknown) => {
+    // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
+    // fault must be healed now. If that fails, it is retried and reported at the end.
+    if (options.cure !== undefined) {
+      const proofs = [failedProof('the fault had been injected', error)];
+      await heal().catch((cause: unknown) =>
+        proofs.push(failedProof('the partial fault was healed', cause)),
+      );
+      recorder.record({ t: timeline.now(), type: 'healed', ...place, proofs });
+    }
+    throw error;
+  });
+  const ofHarm = await proofsOrFailure(() => harm.prove());
+  const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(harm)) ?? {};
+  const onMissedTick = ofTick.every(({ holds }) => holds) ? undefined : options.onMissedTick;
+  onMissedTick?.();
+  recorder.record({
+    t: timeline.at(harm.at),
+    type: 'injected',
+    ...place,
+    uncertaintyMs: harm.uncertaintyMs,
+    ...(harm.orderedAt === undefined ? {} : { orderedAt: timeline.at(harm.orderedAt) }),
+    ...moment,
+    proofs: [...idle.map(alreadyDownProof), ...missing, ...ofHarm, ...(onMissedTick ? [] : ofTick)],
+  });
+  await untilHealDue(harm.at + spec.lastsMs - clock.now(), options);
+  await heal();
+  const healedAt = timeline.now();
+  progress(`${spec.kind} at ${whom} healed`);
+  const prove = () => proofsOrFailure(() => harm.proveHealed());
+  const proofs = [...(await (options.fencing?.undisturbed(prove) ?? prove()))];
+  recorder.record({ t: healedAt, type: 'healed', ...place, proofs });
+  await allAfterSettled(
+    context.services.map(async (service) => {
+      const { startedAt = Number.NEGATIVE_INFINITY } = await service.state();
+      if (startedAt >= injectedAt) await awaitStartup(service, options);
+    }),
+  );
+}
+
+function untilTick(
+  { of, afterMs, service }: AfterTick & Pick<Target, 'service'>,
+  { machines, others }: FaultContext,
+  options: InjectAndHealOptions,
+): Promise<TickWatch> {
+  const timer = options.timers?.find(({ name }) => name === of);
+  if (timer === undefined) throw new RangeError(`no timer is called ${of}`);
+  options.progress(`waiting for ${timer.tick}`);
+  const said = options.observations().get(timer.system);
+  const isOwn = ({ name }: Machine) => said?.has(name);
+  const primaries = [...machines, ...others].filter(
+    ({ name }) => said?.get(name)?.role === 'primary',
+  );
+  const met = { struck: machines.filter(isOwn), others: others.filter(isOwn), primaries, service };
+  return awaitTick({ ...options, timer, met, afterMs });
+}
+
+const failedProof = (claim: string, error: unknown): Proof => ({
+  ...{ claim, vantage: 'harness', observed: messageOf(error), holds: false },
+});
+
+const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
+
+/**
+ * The services that are not running, after another fault or their own failure. A fault cannot
+ * affect them.
+ */
+async function stoppedAmong(services: readonly Service[]): Promise<readonly Service[]> {
+  const states = await Promise.all(services.map((service) => service.state()));
+  return services.filter((_, index) => states[index]?.running === false);
+}
+
+/** A fault on disks without data has no effect, and must not count as survived. */
+async function missingDataOf(
+  machines: readonly Machine[],
+  needs: readonly Capability[],
+): Promise<readonly Proof[]> {
+  if (!needs.some((one) => one === 'disks' || one === 'faulty-disks')) return [];
+  return (
+    await allAfterSettled(machines.map(async (machine) => machine.missingData?.() ?? []))
+  ).flat();
+}
+
+const alreadyDownProof = (service: Service): Proof => ({
+  claim: `${nameOf(service)} was running when the fault was due`,
+  vantage: 'engine',
+  observed: 'it was not running',
+  holds: false,
+  alreadyDown: true,
+});
+
+/** The context of a fault. A chosen machine that lacks the targeted service is not a target. */
+function contextOf(
+  { service }: Target,
+  chosen: readonly string[],
+  {
+    id,
+    random,
+    clock,
+    cluster,
+    observations,
+  }: Pick<FaultContext, 'id' | 'random'> &
+    Pick<InjectAndHealOptions, 'clock' | 'cluster' | 'observations'>,
+): FaultContext {
+  const servicesOn = (machine: Machine) =>
+    machine.services.filter(({ name }) => service === undefined || name === service);
+  const isTarget = (machine: Machine) =>
+    chosen.includes(machine.name) && servicesOn(machine).length > 0;
+  const machines = cluster.machines.filter(isTarget);
+  return {
+    id,
+    random,
+    clock,
+    machines,
+    others: cluster.machines.filter((machine) => !isTarget(machine)),
+    services: machines.flatMap(servicesOn),
+    clients: cluster.clients,
+    reportedState: reportedStateIn(observations()),
+  };
+}
+
+/** Turns an error while checking into a failed proof, so that it does not fail the harness. */
+async function proofsOrFailure(prove: () => Promise<readonly Proof[]>): Promise<readonly Proof[]> {
+  return prove().catch((error: unknown) => {
+    if (error instanceof HarnessError) throw error;
+    const observed = `the check failed: ${messageOf(error)}`;
+    return [
+      { claim: 'the fault has its intended effect', vantage: 'harness', observed, holds: false },
+    ];
+  });
+}

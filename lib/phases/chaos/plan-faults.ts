@@ -1,0 +1,133 @@
+import { type Random, seededRandom } from '../../core/async/random.ts';
+import type { Injection } from '../../core/model/schedule.ts';
+import type { Observation } from '../../core/model/system.ts';
+import {
+  machinesFor,
+  type Observations,
+  resolveTarget,
+  type Target,
+} from '../../core/model/target.ts';
+import type { Topology } from '../../core/model/topology.ts';
+
+/** The machines that a fault will target, as far as that is known before the run. */
+export type PlannedTargets =
+  /** These machines, in any case. */
+  | { readonly by: 'name'; readonly machines: readonly string[] }
+  /** These machines. They depend only on the seed, not on events before the fault. */
+  | { readonly by: 'seed'; readonly machines: readonly string[] }
+  /** The machine that reports the role at the injection. */
+  | { readonly by: 'role'; readonly among: readonly string[] }
+  /** It depends on the seed and on the order of the injections, which is not known. */
+  | { readonly by: 'seed-and-order'; readonly among: readonly string[] };
+
+/** A scheduled fault, and what is known about it before a run. */
+export interface PlannedFault {
+  readonly blow: Injection;
+  /** Determined by the seed. */
+  readonly jitterMs: number;
+  readonly whom: PlannedTargets;
+}
+
+/** What a run with this seed would do. */
+export function planFaults(
+  { schedule, topology }: { readonly schedule: readonly Injection[]; readonly topology: Topology },
+  seed: number,
+): readonly PlannedFault[] {
+  const random = seededRandom(seed, 'schedule');
+  const jitters = jittersOf(schedule, random);
+  const isOrdered = hasKnownOrder(schedule, jitters);
+  const chosen = new Map<Injection, readonly string[]>();
+  for (const injection of inOrder(schedule, jitters)) {
+    chosen.set(injection, choose(injection.target, topology, random));
+  }
+  return schedule.map((injection, index) => ({
+    blow: injection,
+    jitterMs: jitters[index] ?? 0,
+    whom: planTargets(injection.target, topology, chosen.get(injection) ?? [], isOrdered),
+  }));
+}
+
+/** Faults that are due closer together than this may be injected in either order. */
+const APART_MS = 50;
+
+/**
+ * Whether targets are chosen in a known order: first for the faults at fixed times, then for the
+ * others.
+ */
+function hasKnownOrder(schedule: readonly Injection[], jitters: readonly number[]): boolean {
+  const first = schedule.findIndex(({ when }) => 'recoveredWithinMs' in when);
+  const isMixed = first >= 0 && schedule.slice(first).some(({ when }) => 'atMs' in when);
+  const times = schedule
+    .flatMap(({ when }, index) => ('atMs' in when ? [when.atMs + (jitters[index] ?? 0)] : []))
+    .toSorted((one, other) => one - other);
+  const isTight = times.some((time, index) => time - (times[index - 1] ?? -APART_MS) < APART_MS);
+  return !isMixed && !isTight;
+}
+
+const inOrder = (
+  schedule: readonly Injection[],
+  jitters: readonly number[],
+): readonly Injection[] =>
+  schedule
+    .map((injection, index) => {
+      const { when } = injection;
+      const due = 'atMs' in when ? when.atMs + (jitters[index] ?? 0) : Number.POSITIVE_INFINITY;
+      return { blow: injection, due, index };
+    })
+    .toSorted((one, other) =>
+      one.due === other.due ? one.index - other.index : one.due - other.due,
+    )
+    .map(({ blow }) => blow);
+
+/**
+ * Chooses as the run will, assuming that some machine has the wanted role. Which one has it does
+ * not affect later choices.
+ */
+function choose(target: Target, topology: Topology, random: Random): readonly string[] {
+  const { selection } = target;
+  const wanted = selection.select === 'role' && selection.role !== 'any' ? selection.role : 'none';
+  const observations = new Map(
+    topology.systems.map(({ name }) => [name, observed(machinesOf(topology, name), wanted)]),
+  );
+  const machines = machinesFor(target, topology.machines);
+  return resolveTarget(target, { machines, observations, random }).flat();
+}
+
+const observed = (machines: readonly string[], role: Observation['role']): Observations =>
+  new Map(machines.map((name) => [name, { reachable: true, role, members: [name], state: {} }]));
+
+const machinesOf = ({ machines }: Topology, system: string): readonly string[] =>
+  machines
+    .filter(({ services }) => services.some((service) => service.system === system))
+    .map(({ name }) => name);
+
+function planTargets(
+  target: Target,
+  topology: Topology,
+  chosen: readonly string[],
+  isOrdered: boolean,
+): PlannedTargets {
+  const { selection, system } = target;
+  const candidates = machinesFor(target, topology.machines);
+  const among = system === undefined ? candidates : machinesOf(topology, system);
+  switch (selection.select) {
+    case 'named':
+      if (selection.names.some((name) => !candidates.includes(name))) return { by: 'role', among };
+      return { by: 'name', machines: chosen };
+    case 'machine':
+    case 'all':
+      return { by: 'name', machines: chosen };
+    case 'primaries':
+    case 'replicas':
+      return { by: 'role', among };
+    case 'role':
+      if (selection.role !== 'any') return { by: 'role', among };
+  }
+  return isOrdered ? { by: 'seed', machines: chosen } : { by: 'seed-and-order', among };
+}
+
+/**
+ * The delay that is added to each fault. These are the first values that are drawn from the seed.
+ */
+export const jittersOf = (schedule: readonly Injection[], random: Random): readonly number[] =>
+  schedule.map(({ jitterMs }) => jitterMs * random.next());

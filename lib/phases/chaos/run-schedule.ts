@@ -1,0 +1,69 @@
+import type { Health } from '../health.ts';
+import type { CheckedFault } from './check-schedule.ts';
+import { type InjectAndHealOptions, injectAndHeal, resolveTargetNow } from './inject-and-heal.ts';
+import { jittersOf } from './plan-faults.ts';
+
+export interface RunScheduleOptions extends InjectAndHealOptions {
+  /** Waits until the cluster is as healthy as it was before the first fault. */
+  readonly recovered: (withinMs: number, signal: AbortSignal) => Promise<Health>;
+}
+
+/**
+ * Runs a schedule. Each fault is injected when it is due, proven, healed after its duration, and
+ * proven to be healed. Faults may overlap. Resolves when all are healed. If one causes a harness
+ * failure, it waits for the others, so that none is still acting during the cleanup.
+ */
+export async function runSchedule(
+  schedule: readonly CheckedFault[],
+  options: RunScheduleOptions,
+): Promise<void> {
+  const { clock, random } = options;
+  const startedAt = clock.now();
+  const failing = new AbortController();
+  const signal = AbortSignal.any([failing.signal, ...(options.signal ? [options.signal] : [])]);
+  const jitters = jittersOf(
+    schedule.map(({ blow }) => blow),
+    random,
+  );
+  const struck: Promise<void>[] = [];
+  let lost: Health | undefined;
+  const isRecovered = async (index: number, withinMs: number): Promise<boolean> => {
+    options.progress(`waiting for the cluster to recover before fault ${index + 1}`);
+    // If the cluster did not recover before one fault, later faults do not wait for it again.
+    const health = lost ?? (await options.recovered(withinMs, signal));
+    if (!health.steady) lost = health;
+    options.recorder.record({ t: options.timeline.now(), type: 'steadiness', index, ...health });
+    return health.steady;
+  };
+  for (const [index, checked] of schedule.entries()) {
+    const { when } = checked.blow;
+    const jitterMs = jitters[index] ?? 0;
+    const earlier = [...struck];
+    const due = async (): Promise<boolean> => {
+      if ('recoveredWithinMs' in when) {
+        await Promise.all(earlier);
+        if (!(await isRecovered(index, when.recoveredWithinMs))) return false;
+        await clock.sleep(jitterMs, signal);
+      } else {
+        await clock.sleep(startedAt + when.atMs + jitterMs - clock.now(), signal);
+      }
+      return true;
+    };
+    const striking = due().then((isDue) =>
+      isDue
+        ? injectAndHeal(checked, index, resolveTargetNow(checked.blow.target, options), {
+            ...options,
+            signal,
+          })
+        : undefined,
+    );
+    struck.push(
+      striking.catch((error: unknown) => {
+        failing.abort(error);
+        throw error;
+      }),
+    );
+  }
+  const results = await Promise.allSettled(struck);
+  if (results.some(({ status }) => status === 'rejected')) throw failing.signal.reason;
+}

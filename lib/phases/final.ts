@@ -1,0 +1,104 @@
+import { allAfterSettled } from '../core/async/all-after-settled.ts';
+import type { Clock } from '../core/async/clock.ts';
+import type { Progress } from '../core/async/progress.ts';
+import { HarnessError, messageOf } from '../core/errors/errors.ts';
+import { HARNESS_LOG_SERVICE } from '../core/history/harness-log.ts';
+import type { DownService, EventOf, Recorder } from '../core/history/history.ts';
+import type { Timeline } from '../core/history/timeline.ts';
+import { type DownCheckOptions, downAmong, type RunningServices } from './down-services.ts';
+import type { Loads, PlacedSystem } from './load/loads.ts';
+import { inStartOrder, inStopOrder } from './start-order.ts';
+
+export interface FinalOptions extends Loads {
+  readonly clock: Clock;
+  readonly timeline: Timeline;
+  readonly recorder: Recorder;
+  readonly progress: Progress;
+  readonly signal?: AbortSignal | undefined;
+  readonly isHostBusy?: (() => boolean) | undefined;
+}
+
+/**
+ * Reads the data of every node directly. It reads all workloads from one node before the next,
+ * because making a node the one that responds can take seconds. A failed read is recorded.
+ */
+export async function readEveryNode(
+  pass: EventOf<'final-read'>['pass'],
+  { loads, timeline, recorder, progress, signal }: FinalOptions,
+): Promise<void> {
+  progress(`reading every node (${pass})`);
+  for (const machine of new Set(loads.flatMap(({ machines }) => machines))) {
+    for (const { workload, vocabulary, machines } of loads) {
+      const { readAll, keeps = () => true } = vocabulary;
+      if (readAll === undefined || !machines.includes(machine) || !keeps(machine.name)) continue;
+      signal?.throwIfAborted();
+      const read = await readAll(machine).then(
+        (elements) => ({ elements: [...elements] }),
+        (error: unknown) => ({ error: { code: 'UNREADABLE', message: messageOf(error) } }),
+      );
+      recorder.record({
+        t: timeline.now(),
+        type: 'final-read',
+        workload: workload.name,
+        machine: machine.name,
+        pass,
+        ...read,
+      });
+    }
+  }
+}
+
+/**
+ * Stops all systems in reverse order and starts them again, so that data that was only in memory is
+ * gone. Everything is down before anything starts, because a node cannot join a group in which only
+ * an arbitrator is left. Resolves to the expected services that were started and did not come back.
+ */
+export async function restartEverything(
+  roll: RunningServices,
+  options: FinalOptions & DownCheckOptions,
+): Promise<readonly DownService[]> {
+  const { systems, progress, clock, signal, isHostBusy } = options;
+  progress('restarting every service once');
+  const how = { clock, progress, signal, isHostBusy };
+  await inStopOrder(systems, (placed) =>
+    placed.system
+      .stop(placed.machines, how)
+      .catch((error: unknown) => note(placed, 'did not end cleanly', error, options)),
+  );
+  const stoppedAt = clock.wallTime();
+  const down: DownService[] = [];
+  await inStartOrder(systems, (placed) =>
+    placed.system.form(placed.machines, how).catch(async (error: unknown) => {
+      note(placed, 'did not come back from a clean restart', error, options);
+      const found = await downAmong(await startedSince(stoppedAt, placed, roll), options);
+      // Unless the wait timed out, a running process may still have been starting.
+      const isOverdue = error instanceof HarnessError && error.code === 'TIMEOUT';
+      down.push(...found.filter(({ state }) => isOverdue || state === 'exited'));
+    }),
+  );
+  return down;
+}
+
+/** Forming ends at the first node that fails. The nodes after it were never started, and are not to blame. */
+async function startedSince(
+  wallTime: number,
+  { system }: PlacedSystem,
+  roll: RunningServices,
+): Promise<RunningServices> {
+  const own = [...roll].filter(([service]) => service.system === system.name);
+  const now = await allAfterSettled(own.map(([service]) => service.state()));
+  return new Map(own.filter((_, index) => (now[index]?.startedAt ?? 0) >= wallTime));
+}
+
+/** Records a failure among the log lines of the system's first machine. */
+function note(
+  { system, machines }: PlacedSystem,
+  what: string,
+  error: unknown,
+  { timeline, recorder, signal }: FinalOptions,
+): void {
+  signal?.throwIfAborted();
+  const line = `${system.name} ${what}: ${messageOf(error)}`;
+  const where = { machine: machines[0]?.name ?? system.name, service: HARNESS_LOG_SERVICE };
+  recorder.record({ t: timeline.now(), type: 'log', ...where, line });
+}

@@ -1,0 +1,81 @@
+import { createReadStream } from 'node:fs';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Header, History, HistoryEvent, Recorder } from '../../core/history/history.ts';
+import { HistoryParser } from '../../core/history/parse.ts';
+import { openAppendedFile } from './appended-file.ts';
+import { withBufferedWrites } from './buffered-writes.ts';
+
+/** A recorder that writes to a file. An event is buffered for at most 100 ms. */
+export interface HistoryFile extends Recorder, AsyncDisposable {}
+
+/** Events after which the file is synced, because the measures cannot do without them. */
+const synced: ReadonlySet<HistoryEvent['type']> = new Set(['phase', 'injected', 'healed', 'end']);
+
+/** Creates a history file. If the harness is killed, only the last few events are lost. */
+export function createHistoryFile(path: string, header: Header): HistoryFile {
+  const opened = openAppendedFile(path, { flags: 'wx' });
+  opened.append(lineOf(header));
+  const file = withBufferedWrites(opened);
+  const syncing = new Set<Promise<void>>();
+  let closed = false;
+  return {
+    record: (event) => {
+      // A last log line may still arrive when the run is over and its containers are gone.
+      if (closed) return;
+      if (!synced.has(event.type)) return file.append(lineOf(event));
+      const sync = file.appendAndSync(lineOf(event));
+      syncing.add(sync);
+      // A failure is thrown when the file is closed.
+      sync.then(
+        () => syncing.delete(sync),
+        () => undefined,
+      );
+    },
+    [Symbol.asyncDispose]: async () => {
+      await using _ = file;
+      closed = true;
+      await Promise.all(syncing);
+    },
+  };
+}
+
+const lineOf = (line: Header | HistoryEvent): string => `${JSON.stringify(line)}\n`;
+
+/** How much of a file is read, and parsed, at a time. */
+const CHUNK_BYTES = 2 ** 20;
+const LINE_END = 0x0a;
+
+/** Reads a history file in chunks. See `HistoryParser` for damaged files. */
+export async function readHistoryFile(path: string): Promise<History> {
+  const parser = new HistoryParser(path);
+  for await (const text of wholeLines(path)) parser.push(text);
+  return parser.finish();
+}
+
+/** Yields chunks that end at a line end. The last chunk ends at the end of the file. */
+async function* wholeLines(path: string): AsyncGenerator<string> {
+  let begun: Buffer[] = [];
+  for await (const chunk of chunksOf(path)) {
+    const end = chunk.lastIndexOf(LINE_END);
+    if (end === -1) {
+      begun.push(chunk);
+      continue;
+    }
+    yield Buffer.concat([...begun, chunk.subarray(0, end)]).toString('utf8');
+    begun = [chunk.subarray(end + 1)];
+  }
+  const last = Buffer.concat(begun);
+  if (last.length > 0) yield last.toString('utf8');
+}
+
+async function* chunksOf(path: string): AsyncGenerator<Buffer> {
+  const stream = createReadStream(path, { highWaterMark: CHUNK_BYTES });
+  try {
+    for await (const chunk of stream) yield chunk;
+  } catch (cause) {
+    throw new UsageError(`${path}: expected a readable history file, found none`, {
+      hint: 'Use the history.jsonl of a run. `ls reports` shows all runs.',
+      cause,
+    });
+  }
+}

@@ -1,0 +1,266 @@
+import { allAfterSettled } from '../core/async/all-after-settled.ts';
+import type { Progress } from '../core/async/progress.ts';
+import { seededRandom } from '../core/async/random.ts';
+import { UndoStack } from '../core/async/undo.ts';
+import type { Capability } from '../core/cluster/capability.ts';
+import type { LogLine, Platform } from '../core/cluster/platform.ts';
+import { HarnessError, messageOf } from '../core/errors/errors.ts';
+import type {
+  DownService,
+  EffectiveSettings,
+  EventOf,
+  Phase,
+  Recorder,
+} from '../core/history/history.ts';
+import { startTimeline, type Timeline } from '../core/history/timeline.ts';
+import type { AnyFault } from '../core/model/fault.ts';
+import { type Scenario, timingOf } from '../core/model/scenario.ts';
+import type { Workload } from '../core/model/workload.ts';
+import type { SystemTimer } from '../core/product/periodic-timer.ts';
+import { phaseMarkersIn, type RecoveryPath } from '../core/product/recovery.ts';
+import { capabilitiesFor, checkSchedule } from './chaos/check-schedule.ts';
+import { runSchedule } from './chaos/run-schedule.ts';
+import { downAmong, runningServicesOf } from './down-services.ts';
+import { readEveryNode, restartEverything } from './final.ts';
+import { awaitHealthy, healthyForMs, steadyAtMostMs } from './health.ts';
+import { startLoadController } from './load/controller.ts';
+import { asLoaded, loadsOf, type PlacedSystem } from './load/loads.ts';
+import { createLoadPreparer } from './load/prepare.ts';
+import { startObserver } from './observer.ts';
+import { startSelfMonitor } from './self-monitor.ts';
+import type { Injector, InteractiveDriver } from './stage.ts';
+import { inStartOrder } from './start-order.ts';
+
+export interface RunPhasesOptions {
+  readonly run: string;
+  readonly seed: number;
+  readonly platform: Platform;
+  readonly faults: readonly AnyFault[];
+  readonly recorder: Recorder;
+  readonly progress: Progress;
+  readonly signal?: AbortSignal | undefined;
+  /**
+   * Replaces the scenario's schedule with faults that are requested while the cluster is running.
+   */
+  readonly act?: InteractiveDriver | undefined;
+  /** Also replaces the schedule: chooses the faults for a steady cluster. */
+  readonly inject?: Injector | undefined;
+  /** The capabilities that machines must have. By default, those that the schedule needs. */
+  readonly needs?: ReadonlySet<Capability> | undefined;
+  /**
+   * Workloads that are prepared but start only on request. Some systems have full redundancy only
+   * after that preparation.
+   */
+  readonly idle?: readonly Workload[] | undefined;
+  /**
+   * Queries the settings in effect, after all systems have formed and before the load starts. Never
+   * rejects.
+   */
+  readonly askSettings?: AskSettings | undefined;
+  /** The recovery paths of the topology's products. Log lines that end their phases are marked. */
+  readonly ways?: readonly RecoveryPath[] | undefined;
+  /** The timers that scheduled faults wait for. */
+  readonly timers?: readonly SystemTimer[] | undefined;
+}
+
+export type AskSettings = (
+  systems: readonly PlacedSystem[],
+) => Promise<readonly EffectiveSettings[]>;
+
+/**
+ * Runs the six phases of a scenario (form, steady, chaos, heal, settle, final) and records the
+ * events. On a harness failure or an abort, it undoes everything, records the end, and rejects with
+ * the error or the signal's reason.
+ */
+export async function runPhases(scenario: Scenario, options: RunPhasesOptions): Promise<void> {
+  const timeline = startTimeline(options.platform.clock);
+  options.platform.vitals();
+  try {
+    const down = await sixPhases(scenario, timeline, options);
+    const details = down.length === 0 ? {} : { down: [...down] };
+    options.recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete', ...details });
+  } catch (thrown) {
+    const outcome = options.signal?.aborted === true ? 'interrupted' : 'error';
+    const ailment = outcome === 'error' ? await options.platform.diagnose() : undefined;
+    const error = describe(ailment ?? thrown);
+    if (outcome === 'error') {
+      // Sampling starts with the load, so only this sample can show that the host was too slow for
+      // the cluster to form.
+      const vitals = options.platform.vitals();
+      options.recorder.record({ t: timeline.now(), type: 'harness', latenessMaxMs: 0, ...vitals });
+    }
+    options.recorder.record({ t: timeline.now(), type: 'end', outcome, error });
+    throw thrown;
+  }
+}
+
+/** Resolves to the services that did not come back from the final restart. */
+async function sixPhases(
+  scenario: Scenario,
+  timeline: Timeline,
+  {
+    run,
+    seed,
+    platform,
+    faults,
+    recorder,
+    progress,
+    signal,
+    act,
+    inject,
+    needs,
+    idle = [],
+    askSettings = async () => [],
+    ways = [],
+    timers,
+  }: RunPhasesOptions,
+): Promise<readonly DownService[]> {
+  const { clock } = platform;
+  const { topology, workloads } = scenario;
+  const timing = timingOf(scenario);
+  const forMs = healthyForMs(timing);
+  const enter = (phase: Phase, activity: string, details: PhaseDetails = {}): void => {
+    signal?.throwIfAborted();
+    recorder.record({ t: timeline.now(), type: 'phase', phase, ...details });
+    progress(activity);
+  };
+
+  const checked = checkSchedule(scenario, faults);
+  enter('form', `forming ${topology.name}`);
+  await using cleanUp = new AsyncDisposableStack();
+  const onLog = (log: LogLine): void => {
+    const signs = phaseMarkersIn(log.line, ways);
+    recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
+  };
+  const cluster = cleanUp.use(
+    await platform.provision(topology, {
+      ...{ run, progress, signal, onLog },
+      needs: needs ?? capabilitiesFor(checked, topology),
+    }),
+  );
+  const fencing = cleanUp.use(
+    topology.systems
+      .find((system) => system.fencing !== undefined)
+      ?.fencing?.({ clock, timeline, recorder, progress, ...cluster }),
+  );
+  const { machines } = fencing ?? cluster;
+  // A cluster that is not being measured must not take CPU from one that is.
+  const giveWay = async (): Promise<void> => {
+    if ((await cluster.hasNeighbours?.()) !== true) return;
+    await allAfterSettled(machines.map((machine) => machine.giveWay(true)));
+  };
+  await giveWay();
+  const undo = new UndoStack();
+  cleanUp.defer(() => undo.unwind());
+  const { systems, loads } = loadsOf(workloads, topology.systems, machines);
+  await inStartOrder(systems, ({ system, machines: placed }, failing) =>
+    system.form(placed, {
+      clock,
+      progress,
+      isHostBusy: platform.isBusy,
+      signal: AbortSignal.any([failing, ...(signal === undefined ? [] : [signal])]),
+    }),
+  );
+  const preparing = createLoadPreparer();
+  for (const load of loads) await preparing.now(load);
+  for (const load of loadsOf(idle, topology.systems, machines).loads) await preparing.ahead(load);
+  const [settings] = await Promise.all([
+    askSettings(systems),
+    // Otherwise the data from forming would still be in the page cache when the power is cut.
+    ...machines.map((machine) => machine.sync()),
+  ]);
+  await allAfterSettled(machines.map((machine) => machine.giveWay(false)));
+  const roll = await runningServicesOf(machines);
+  const everyMs = timing.observeEveryMs;
+  const watching = { clock, timeline, recorder, everyMs, allMachines: machines };
+  const observers = systems.map((placed) =>
+    cleanUp.use(startObserver({ ...watching, ...asLoaded(placed, [...workloads, ...idle]) })),
+  );
+
+  const details = settings.length === 0 ? {} : { settings: [...settings] };
+  enter('steady', 'waiting for the cluster to be steady under load', details);
+  const loading = cleanUp.use(startLoadController({ clock, timeline, recorder }));
+  loading.begin(...loads);
+  const { operators } = loading;
+  cleanUp.use(startSelfMonitor({ platform, timeline, recorder, operators }));
+  const witnesses = { clock, operators, observers };
+  const steady = await awaitHealthy(
+    { ...witnesses, signal },
+    {
+      ...{ forMs: timing.steadyMs, withinMs: timing.steadyWithinMs },
+      // An interactive cluster is handed over in any case, so the user need not wait longer.
+      atMostMs: act === undefined ? steadyAtMostMs(timing) : timing.steadyWithinMs,
+    },
+  );
+  recorder.record({ t: timeline.now(), type: 'steadiness', ...steady });
+  // No fault will be injected, so there is nothing to heal and no data loss to check.
+  if (!steady.steady && act === undefined) return [];
+
+  enter('chaos', act === undefined ? 'injecting faults' : 'the cluster is running');
+  const striking = {
+    ...{ run, seed, clock, timeline, recorder, progress, fencing, timers, undo, signal },
+    cluster: { ...cluster, machines },
+    random: seededRandom(seed, 'schedule'),
+    observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
+  };
+  let calmForMs = 0;
+  if (act !== undefined) {
+    calmForMs = await act({
+      ...{ steady, striking, loading },
+      prepare: async (workload) => {
+        const [load] = loadsOf([workload], topology.systems, machines).loads;
+        if (load === undefined) throw new RangeError(`${workload.name} has no load`);
+        await preparing.now(load);
+        return load;
+      },
+    });
+  } else if (inject !== undefined) {
+    calmForMs = await inject({ ...striking, operators, observers });
+  } else {
+    const recovered = (withinMs: number, until: AbortSignal) =>
+      awaitHealthy({ ...witnesses, signal: until }, { forMs, withinMs });
+    await runSchedule(checked, { ...striking, recovered });
+  }
+
+  enter('heal', 'healing the remaining faults');
+  await undo.unwind();
+
+  enter('settle', 'waiting for the cluster to recover');
+  const withinMs = Math.max(0, timing.recoverWithinMs - calmForMs);
+  const settle = () => awaitHealthy({ ...witnesses, signal }, { forMs, withinMs });
+  const calling = { clock, timeline, observers, fencing };
+  const settled = await settle();
+  let down = await downAmong(roll, calling);
+  if (settled.steady && down.length > 0) {
+    // It went down so recently that clients and observers have not noticed yet.
+    await clock.sleep(forMs, signal);
+    await settle();
+    down = await downAmong(roll, calling);
+  }
+
+  enter('final', 'stopping the load and reading every node', { down: [...down] });
+  for (const operator of operators) await operator.stop();
+  await fencing?.restore();
+  await giveWay();
+  const settling = {
+    ...{ clock, timeline, recorder, progress, signal, systems, loads: loading.loads },
+    // If no service came back, the cluster gets no extra time on a busy host.
+    isHostBusy: down.length < roll.size ? platform.isBusy : undefined,
+  };
+  await readEveryNode('live', settling);
+  // Without final reads, a restart would show nothing.
+  const isRead = settling.loads.some(({ vocabulary }) => vocabulary.readAll !== undefined);
+  if (cluster.borrowed === true || !isRead) return [];
+  const notRestarted = await restartEverything(roll, { ...settling, ...calling });
+  await readEveryNode('restarted', settling);
+  return notRestarted;
+}
+
+type PhaseDetails = Pick<EventOf<'phase'>, 'settings' | 'down'>;
+
+function describe(thrown: unknown): { code: string; message: string; hint: string } {
+  const message = messageOf(thrown);
+  return thrown instanceof HarnessError
+    ? { code: thrown.code, message, hint: thrown.hint }
+    : { code: 'UNEXPECTED', message, hint: 'This is a bug in Blackstart; please report it.' };
+}

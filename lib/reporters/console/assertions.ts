@@ -1,0 +1,42 @@
+import Table from 'cli-table3';
+import { formatValue } from '../../core/verdict/format-value.ts';
+import type { Finding, Measure } from '../../core/verdict/measure.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import type { VerdictKind } from '../../core/verdict/verdict.ts';
+import { formatFinding, formatSubject } from '../text/format.ts';
+
+/** One row for each assertion and finding. A run without assertions lists its main measurements. */
+export function assertionsTable(report: Report, mark: (kind: VerdictKind) => string): string {
+  const { judgements } = report.verdict;
+  // The column is wide enough for the longest word, such as `cinder-scheduler,`, and its padding.
+  const words = judgements.flatMap(({ finding }) => formatSubject(finding.subject).split(' '));
+  const subjectWidth = Math.min(22, Math.max(16, ...words.map(({ length }) => length + 2)));
+  const table = new Table({
+    head: ['', 'measure', 'subject', 'value', 'limit'],
+    style: { head: [], border: [], compact: true },
+    wordWrap: true,
+    colWidths: [11, 17, subjectWidth, 52 - subjectWidth, 18],
+  });
+  for (const { measure, finding, expectation, verdict } of judgements) {
+    const { atMost } = expectation;
+    const limit = atMost === 0 ? 'none allowed' : formatValue(measure, atMost);
+    table.push([mark(verdict), ...findingCells(measure, finding), limit]);
+  }
+  if (judgements.length === 0) table.push(...measurementRows(report));
+  return table.toString();
+}
+
+const findingCells = (measure: Measure, finding: Finding): string[] => [
+  measure.name,
+  formatSubject(finding.subject),
+  [formatFinding(measure, finding), finding.note].filter((words) => words !== '').join('; '),
+];
+
+const TIMES = ['rto.all', 'rto.redundancy'];
+
+const measurementRows = ({ measurements }: Report): string[][] =>
+  measurements
+    .filter(({ measure: { kind, name } }) => kind === 'safety' || TIMES.includes(name))
+    .flatMap(({ measure, findings }) =>
+      findings.map((finding) => ['', ...findingCells(measure, finding), '–']),
+    );

@@ -1,0 +1,59 @@
+import Table from 'cli-table3';
+import type { VerdictKind } from '../../core/verdict/verdict.ts';
+import { worstOf } from '../facts/findings.ts';
+import type { Results } from '../results-schema.ts';
+import { formatFinding, symbols } from '../text/format.ts';
+
+/** The columns of a scenario. Each shows the worst of all its runs, faults and workloads. */
+const columns: readonly (readonly [measure: string, title: string])[] = [
+  ['rto.all', 'RTO'],
+  ['rto.redundancy', 'full redundancy'],
+  ['lost-writes', 'lost writes'],
+];
+
+/** Several runs at a glance: one row for each scenario, with its verdicts and its worst results. */
+export function matrixReport(runs: readonly Results[]): string {
+  const table = new Table({
+    head: ['', 'scenario', 'topology', ...columns.map(([, title]) => title)],
+    style: { head: [], border: [], compact: true },
+    wordWrap: true,
+  });
+  const scenarios = Map.groupBy(runs, ({ scenario }) => scenario);
+  table.push(...[...scenarios.values()].map(rowOf));
+  const failed = runs.filter(({ verdict }) => verdict !== 'pass');
+  return [
+    table.toString(),
+    ...failed.map(
+      (run) => `${symbols[run.verdict]} ${run.scenario}: ${run.because}\n  again:  ${run.replay}`,
+    ),
+    `${runs.length} ${runs.length === 1 ? 'run' : 'runs'}: ${countsOf(runs)}`,
+  ].join('\n');
+}
+
+function rowOf(runs: readonly Results[]): string[] {
+  const names = (of: (run: Results) => string) => [...new Set(runs.map(of))].join(', ');
+  return [
+    countsOf(runs),
+    names(({ scenario }) => scenario),
+    names(({ topology }) => topology.name),
+    ...columns.map(([measure]) => worstCell(runs, measure)),
+  ];
+}
+
+/** `✓ 9 pass, ✕ 1 fail`. */
+function countsOf(runs: readonly Results[]): string {
+  const verdicts = Map.groupBy(runs, ({ verdict }): VerdictKind => verdict);
+  return [...verdicts].map(([kind, all]) => `${symbols[kind]} ${all.length} ${kind}`).join(', ');
+}
+
+/** The value is marked if any of the runs was inconclusive. */
+function worstCell(runs: readonly Results[], name: string): string {
+  const found = runs.flatMap(({ measurements }) =>
+    measurements.filter(({ measure }) => measure === name),
+  );
+  const worst = worstOf(found.filter(({ notApplicable }) => notApplicable === undefined));
+  if (worst === undefined) return '';
+  if (worst.status === 'unknown') return 'unknown';
+  const isInconclusive = runs.some(({ doubts }) => doubts.length > 0);
+  return `${formatFinding(worst, worst)}${isInconclusive ? ' (inconclusive)' : ''}`;
+}

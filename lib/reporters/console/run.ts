@@ -1,0 +1,131 @@
+import { styleText } from 'node:util';
+import { shortLine } from '../../core/text/short-line.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import type { Judgement, VerdictKind } from '../../core/verdict/verdict.ts';
+import { faultNotes } from '../facts/faults.ts';
+import { finalRestartProblems } from '../facts/final-restart.ts';
+import { ignoredSettings } from '../facts/ignored-settings.ts';
+import { logsAround } from '../facts/logs-around.ts';
+import { describeEvent } from '../text/describe-event.ts';
+import { downLines } from '../text/down-nodes.ts';
+import { evidenceLines } from '../text/evidence.ts';
+import { formatNotApplicable, formatSubject, formatTime, symbols } from '../text/format.ts';
+import { summaryOf } from '../text/summary.ts';
+import { assertionsTable } from './assertions.ts';
+import { outageLines } from './outages.ts';
+import { servicesTable } from './services.ts';
+
+const colours = {
+  pass: 'green',
+  fail: 'red',
+  unknown: 'yellow',
+  skipped: 'cyan',
+  error: 'magenta',
+} as const;
+
+export interface ConsoleOptions {
+  readonly colour: 'yes' | 'no';
+  /** Adds every assertion, and the phases of every outage. */
+  readonly verbose?: boolean | undefined;
+}
+
+/** A run for the terminal: the verdict, one row for each service, and then the reasons. */
+export function consoleReport(report: Report, { colour, verbose }: ConsoleOptions): string {
+  const { history, verdict } = report;
+  const { header } = history;
+  const mark = (kind: VerdictKind): string => {
+    const text = `${symbols[kind]} ${kind}`;
+    if (colour === 'no') return text;
+    return styleText([colours[kind], 'bold'], text, { validateStream: false });
+  };
+  const wasJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
+  // If no fault was injected, every row would repeat that and hide the reason.
+  const hasResults = wasJudged && (verdict.kind !== 'unknown' || !endedUnsteady(report));
+  const inconclusive = wasJudged ? verdict.doubts.filter((one) => one !== verdict.because) : [];
+  return [
+    `${mark(verdict.kind)}: ${verdict.because}`,
+    `${shortLine(header.title)}  (${header.scenario}, seed ${header.seed})`,
+    ...(hasResults ? results(report, { mark, verbose: verbose === true }) : []),
+    ...faultNotes(history).map((note) => `  note: ${note}`),
+    ...downLines(history).map((line) => `  ${line}`),
+    ...inconclusive.map((reason) => `  inconclusive: ${reason}`),
+    ...firstOf('settings', ignoredSettings(history)),
+    ...firstOf('restart', finalRestartProblems(history)),
+    ...(wasJudged ? verdict.judgements.flatMap((judgement) => evidence(report, judgement)) : []),
+    ...(verdict.hint === undefined ? [] : [`  next:   ${verdict.hint}`]),
+    `  again:  ${header.replay}`,
+  ].join('\n');
+}
+
+const endedUnsteady = ({ history: { events } }: Report): boolean =>
+  events.of('steadiness').some(({ steady }) => !steady) &&
+  !events.of('phase').some(({ phase }) => phase === 'chaos');
+
+interface ResultOptions {
+  readonly mark: (kind: VerdictKind) => string;
+  readonly verbose: boolean;
+}
+
+function results(report: Report, { mark, verbose }: ResultOptions): readonly string[] {
+  const { judgements, notApplicable = [] } = report.verdict;
+  const services = servicesTable(report, mark);
+  // Without services or assertions, only the full table shows what was measured.
+  const isFull = verbose || services === undefined || judgements.length === 0;
+  const open = judgements.filter(({ verdict }) => verdict !== 'pass');
+  const isSlow = open.some(({ measure }) => measure.name === 'rto.all');
+  return [
+    ...(services === undefined ? [] : [services, summaryOf(report)]),
+    ...(isFull ? [assertionsTable(report, mark)] : openLines(open, mark)),
+    ...(verbose || isSlow ? outageLines(report) : []),
+    ...(verbose ? notApplicable.map((one) => `  not applicable: ${formatNotApplicable(one)}`) : []),
+  ];
+}
+
+const OPEN_SHOWN = 10;
+
+/** The assertions that did not pass, failures first. */
+function openLines(open: readonly Judgement[], mark: ResultOptions['mark']): readonly string[] {
+  const lines = open
+    .toSorted((one, other) => Number(other.verdict === 'fail') - Number(one.verdict === 'fail'))
+    .map(({ verdict, finding, because }) => {
+      const subject = formatSubject(finding.subject);
+      const note = finding.status === 'unknown' || finding.note === '' ? '' : `; ${finding.note}`;
+      return `  ${mark(verdict)}${subject === '' ? '' : ` (${subject})`}: ${because}${note}`;
+    });
+  const more = lines.length - OPEN_SHOWN;
+  if (more <= 0) return lines;
+  return [...lines.slice(0, OPEN_SHOWN), `  ${more} more with --verbose, or in the report`];
+}
+
+const firstOf = (title: string, [first, ...more]: readonly string[]): readonly string[] =>
+  first === undefined
+    ? []
+    : [
+        `  ${title}: ${shortened(first)}${more.length === 0 ? '' : `; ${more.length} more in the report`}`,
+      ];
+
+const LOG_LINES = 8;
+const LINE_LENGTH = 200;
+
+/** The events that prove a failed assertion, and the service logs near the last of them. */
+function evidence({ history }: Report, { measure, finding, verdict }: Judgement): string[] {
+  // The nodes that are down are listed above, with their own log lines.
+  if (verdict !== 'fail' || measure.implied) return [];
+  const { events } = history;
+  const last = Math.max(...finding.evidence.map((position) => events.at(position)?.t ?? 0));
+  const { lines, leftOut } = logsAround(events.of('log'), [last], {
+    most: LOG_LINES,
+    alike: 'one',
+  });
+  return [
+    `  evidence: ${[measure.name, formatSubject(finding.subject)].filter((words) => words !== '').join(' of ')}`,
+    ...evidenceLines(history, finding.evidence),
+    ...lines.map((event) => `${formatTime(event.t)}  ${describeEvent(event, events)}`),
+    ...(leftOut > 0
+      ? [`${leftOut.toLocaleString('en')} more log lines within a second of the last event`]
+      : []),
+  ].map((text, index) => `${index === 0 ? '' : '    '}${shortened(text)}`);
+}
+
+const shortened = (text: string): string =>
+  text.length > LINE_LENGTH ? `${text.slice(0, LINE_LENGTH)} ...` : text;

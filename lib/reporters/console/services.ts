@@ -1,0 +1,54 @@
+import Table from 'cli-table3';
+import { shortLine } from '../../core/text/short-line.ts';
+import { formatValue } from '../../core/verdict/format-value.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import type { VerdictKind } from '../../core/verdict/verdict.ts';
+import {
+  judgementsOf,
+  KEY_MEASURES,
+  type ServiceCell,
+  type ServiceRow,
+  servicesOf,
+} from '../facts/services.ts';
+import { formatFinding } from '../text/format.ts';
+
+/** One row for each service with its RTO, limit, RPO and lost writes; undefined if none was measured. */
+export function servicesTable(
+  report: Report,
+  mark: (kind: VerdictKind) => string,
+): string | undefined {
+  const rows = servicesOf(report, KEY_MEASURES);
+  if (rows.every(({ cells }) => cells.every((cell) => cell === undefined))) return undefined;
+  const table = new Table({
+    head: ['', 'service', 'RTO', 'limit', 'RPO', 'lost writes'],
+    style: { head: [], border: [], compact: true },
+  });
+  for (const row of rows) {
+    const { workload, system, cells } = row;
+    const [rto, rpo, lost] = cells;
+    const verdict = verdictOf(report, row);
+    table.push([
+      verdict === undefined ? '' : mark(verdict),
+      shortLine(workload === system ? workload : `${workload} (${system})`),
+      cellText(rto),
+      rto?.limit === undefined ? NONE : formatValue(rto.measure, rto.limit),
+      cellText(rpo),
+      cellText(lost),
+    ]);
+  }
+  return table.toString();
+}
+
+const NONE = '–';
+
+/** Covers every assertion of the service, so that a row never passes beside a failure. */
+function verdictOf(report: Report, row: ServiceRow): VerdictKind | undefined {
+  const verdicts = judgementsOf(report, row).map(({ verdict }) => verdict);
+  if (report.verdict.doubts.length > 0) verdicts.push('unknown');
+  return (['fail', 'unknown', 'pass'] as const).find((kind) => verdicts.includes(kind));
+}
+
+function cellText(cell: ServiceCell | undefined): string {
+  if (cell === undefined || cell.worst.notApplicable !== undefined) return NONE;
+  return cell.worst.status === 'unknown' ? 'unknown' : formatFinding(cell.measure, cell.worst);
+}

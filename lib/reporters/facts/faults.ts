@@ -1,0 +1,84 @@
+import type { EventOf, Fact, History, Proof } from '../../core/history/history.ts';
+import { formatMs } from '../../core/text/duration.ts';
+import { faultWords } from '../text/wording.ts';
+
+/** A scheduled fault, with everything that the history records about it. */
+export interface FaultFacts {
+  readonly index: number;
+  readonly step: number | undefined;
+  /** `2`, or `2.1` for the first machine of a rolling fault. */
+  readonly number: string;
+  readonly fault: string;
+  readonly target: string;
+  readonly settings: Readonly<Record<string, Fact>>;
+  /** Empty if the fault was not injected. */
+  readonly machines: readonly string[];
+  /** Says that the fault affected more than the service that its target names. */
+  readonly note: string | undefined;
+  /** `kill galera-1, healed after 10.09 s`. */
+  readonly label: string;
+  /** When the fault took effect; undefined if it was not injected. */
+  readonly from: number | undefined;
+  /** When the fault was healed; undefined if that was not observed. */
+  readonly to: number | undefined;
+  /** The planned time from injection to the start of healing. */
+  readonly lastsMs: number;
+  readonly injectedProofs: readonly Proof[];
+  readonly healedProofs: readonly Proof[];
+}
+
+/**
+ * Every scheduled fault in order, injected or not. A rolling fault has one entry for each machine.
+ */
+export function faultsOf({ header, events }: History): readonly FaultFacts[] {
+  const all = [...events.of('blow'), ...events.of('injected'), ...events.of('healed')];
+  return header.schedule.flatMap((planned, index) => {
+    const own = all.filter((event) => event.index === index);
+    const steps = own.length === 0 ? [undefined] : [...new Set(own.map(({ step }) => step))];
+    return steps.map((step) =>
+      factsOf(
+        planned,
+        { index, step },
+        own.filter((event) => event.step === step),
+      ),
+    );
+  });
+}
+
+/** The notes on a run's faults, each once. */
+export const faultNotes = ({ events }: History): readonly string[] => [
+  ...new Set(events.of('blow').flatMap(({ note }) => note ?? [])),
+];
+
+function factsOf(
+  { fault, target, settings, lastsMs }: History['header']['schedule'][number],
+  { index, step }: Pick<FaultFacts, 'index' | 'step'>,
+  own: readonly (EventOf<'blow'> | EventOf<'injected'> | EventOf<'healed'>)[],
+): FaultFacts {
+  const injection = own.find((event) => event.type === 'blow');
+  const injected = own.find((event) => event.type === 'injected');
+  const healed = own.find((event) => event.type === 'healed');
+  const machines = injection?.machines ?? [];
+  const lasted =
+    injected && healed
+      ? `, healed after ${formatMs(healed.t - injected.t)}`
+      : injected
+        ? ''
+        : ', not proven';
+  return {
+    index,
+    step,
+    number: step === undefined ? `${index + 1}` : `${index + 1}.${step + 1}`,
+    fault,
+    target,
+    settings,
+    machines,
+    note: injection?.note,
+    label: `${faultWords(fault).noun} ${machines.join(', ') || target}${lasted}`,
+    from: injected?.t,
+    to: healed?.t,
+    lastsMs,
+    injectedProofs: injected?.proofs ?? [],
+    healedProofs: healed?.proofs ?? [],
+  };
+}

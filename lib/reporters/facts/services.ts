@@ -1,0 +1,81 @@
+import type { WorkloadFacts } from '../../core/history/history.ts';
+import type { Finding, Measure } from '../../core/verdict/measure.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import type { Judgement } from '../../core/verdict/verdict.ts';
+import { asJudged, limitOf, shownFinding, worstOf } from './findings.ts';
+
+/** The findings of one measure for one service, over all faults. */
+export interface ServiceCell {
+  readonly measure: Measure;
+  /** The finding that is shown: see `shownFinding`. */
+  readonly worst: Finding;
+  readonly findings: number;
+  /** The number of unknown findings, and the worst of the others. */
+  readonly unknown: number;
+  readonly worstSeen: Finding | undefined;
+  /** The tightest limit that the worst finding is checked against. */
+  readonly limit: number | undefined;
+  /**
+   * The worst verdict of its findings; undefined if there is no assertion and the run is
+   * conclusive.
+   */
+  readonly verdict: Judgement['verdict'] | undefined;
+}
+
+/** A service as its users see it: a workload and the system that serves it. */
+export interface ServiceRow {
+  readonly workload: string;
+  readonly system: string;
+  /** One for each requested measure; undefined if that measure has no finding for this service. */
+  readonly cells: readonly (ServiceCell | undefined)[];
+}
+
+/** One row for each workload, with the findings of these measures for it or for its system. */
+export function servicesOf(report: Report, measures: readonly string[]): readonly ServiceRow[] {
+  return report.history.header.workloads.map((workload) => ({
+    workload: workload.name,
+    system: workload.system,
+    cells: measures.map((name) => cellOf(report, name, workload)),
+  }));
+}
+
+/** The measures that every report shows first. */
+export const KEY_MEASURES: readonly string[] = ['rto.all', 'rpo', 'lost-writes'];
+
+/** The judgements of a service: those of its workload, of its system, and of the whole run. */
+export const judgementsOf = (
+  { verdict }: Report,
+  { workload, system }: ServiceRow,
+): readonly Judgement[] =>
+  verdict.judgements.filter(({ finding: { subject } }) =>
+    subject.workload === undefined
+      ? (subject.system ?? system) === system
+      : subject.workload === workload,
+  );
+
+function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceCell | undefined {
+  const measurement = report.measurements.find(({ measure }) => measure.name === name);
+  const findings = measurement?.findings.filter(({ subject }) => isOf(subject, workload)) ?? [];
+  const worst = shownFinding(report, name, findings);
+  if (measurement === undefined || worst === undefined) return undefined;
+  const { measure } = measurement;
+  const verdicts = report.verdict.judgements
+    .filter((one) => one.measure.name === name && isOf(one.finding.subject, workload))
+    .map(({ verdict }) => verdict);
+  return {
+    measure,
+    worst: asJudged(report, measure, worst),
+    findings: findings.length,
+    unknown: findings.filter(({ status }) => status === 'unknown').length,
+    worstSeen: worstOf(findings.filter(({ status }) => status !== 'unknown')),
+    limit: limitOf(report, name, worst),
+    verdict:
+      (['fail', 'unknown', 'pass'] as const).find((kind) => verdicts.includes(kind)) ??
+      (report.verdict.doubts.length > 0 && worst.notApplicable === undefined
+        ? 'unknown'
+        : undefined),
+  };
+}
+
+const isOf = (subject: Finding['subject'], { name, system }: WorkloadFacts): boolean =>
+  subject.workload === undefined ? subject.system === system : subject.workload === name;

@@ -1,0 +1,79 @@
+import { formatValue } from '../../../core/verdict/format-value.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+import type { Report } from '../../../core/verdict/report.ts';
+import type { Judgement } from '../../../core/verdict/verdict.ts';
+import { formatFinding, formatNotApplicable, formatSubject } from '../../text/format.ts';
+import { type Html, html } from '../markup.ts';
+import { verdictWord } from '../verdict-words.ts';
+
+/** All assertions. Those that did not pass are visible, and the rest are folded. */
+export function assertions(report: Report): Html {
+  const { judgements, notApplicable = [] } = report.verdict;
+  const bad = judgements.filter(({ verdict }) => verdict !== 'pass');
+  const held = judgements.filter(({ verdict }) => verdict === 'pass');
+  return html`<section id="verdict"><h2>Assertions</h2>
+${judgements.length + notApplicable.length === 0 ? html`<p class="empty">The scenario has no assertions.</p>` : undefined}
+${bad.length > 0 ? judgementTable(bad) : undefined}
+${held.length > 0 ? html`<details><summary>${held.length} ${held.length === 1 ? 'assertion holds' : 'assertions hold'}</summary>${judgementTable(held)}</details>` : undefined}${notApplicable.length > 0 ? html`<details><summary>${notApplicable.length} not applicable, and not counted</summary><ul>${notApplicable.map((one) => html`<li>${formatNotApplicable(one)}</li>`)}</ul></details>` : undefined}
+${otherMeasures(report)}
+</section>`;
+}
+
+/** One row for each judgement, with its verdict, value and limit. */
+function judgementTable(judgements: readonly Judgement[]): Html {
+  return html`<table class="judgements">
+<thead><tr><th>Verdict</th><th>Measure</th><th>Subject</th><th>Value</th><th>Limit</th></tr></thead>
+<tbody>${judgements.map((judgement, i) => row(judgement, judgements[i - 1]))}</tbody>
+</table>`;
+}
+
+function row(judgement: Judgement, above: Judgement | undefined): Html {
+  const { measure, finding, expectation, verdict } = judgement;
+  const { atMost } = expectation;
+  return html`<tr class="${verdict}">
+<td>${verdictWord(verdict)}</td>
+${measureCells(measure, finding, above?.measure)}
+<td data-head="limit" class="number">${atMost === 0 ? 'none' : `≤ ${formatValue(measure, atMost)}`}${bar(judgement)}</td>
+</tr>`;
+}
+
+/** A measure is explained once, in the first of its rows. */
+function measureCells(measure: Measure, finding: Finding, above: Measure | undefined): Html {
+  const isSaid = measure.name === above?.name;
+  return html`<td><b class="name">${measure.name}</b>${isSaid ? undefined : html`<span class="meaning">${measure.meaning}</span>`}</td>
+<td data-head="subject" class="subject">${formatSubject(finding.subject) || 'the run'}</td>
+<td data-head="value" class="number">${found(measure, finding)}</td>`;
+}
+
+function found(measure: Measure, finding: Finding): Html {
+  const isUnknown = finding.status === 'unknown';
+  const number = isUnknown ? 'unknown' : formatFinding(measure, finding);
+  const words = [isUnknown ? finding.reason : '', finding.note].filter((text) => text !== '');
+  return html`<b>${number}</b>${words.map((text) => html`<span class="meaning">${text}</span>`)}`;
+}
+
+/** A duration as a bar, with a line across it at the limit. */
+function bar({ measure, finding, expectation: { atMost }, verdict }: Judgement): Html | undefined {
+  if (measure.unit !== 'ms' || atMost === 0 || finding.status === 'unknown') return undefined;
+  const value = finding.status === 'known' ? finding.value : finding.atLeast;
+  const full = Math.max(atMost * 1.25, value * 1.08);
+  const share = (ms: number) => `${((ms / full) * 100).toFixed(2)}%`;
+  return html`<span class="bar ${verdict} ${finding.status}" role="img" aria-label="${Math.round((value / atMost) * 100)} % of the limit"><i class="found" style="width:${share(value)}"></i><s style="left:${share(atMost)}"></s></span>`;
+}
+
+/** The measures without an assertion. */
+function otherMeasures({ measurements, verdict }: Report): Html | undefined {
+  const expected = new Set(
+    [...verdict.judgements, ...(verdict.notApplicable ?? [])].map(({ measure }) => measure.name),
+  );
+  const others = measurements.filter(
+    ({ measure, findings }) => !expected.has(measure.name) && findings.length > 0,
+  );
+  if (others.length === 0) return undefined;
+  const count = others.reduce((sum, { findings }) => sum + findings.length, 0);
+  return html`<details class="rest"><summary>${count} more ${count === 1 ? 'measurement' : 'measurements'} without an assertion</summary>
+<table class="judgements others">
+<thead><tr><th>Measure</th><th>Subject</th><th>Value</th></tr></thead>
+<tbody>${others.map(({ measure, findings }) => findings.map((finding, i) => html`<tr>${measureCells(measure, finding, i > 0 ? measure : undefined)}</tr>`))}</tbody>
+</table></details>`;
+}

@@ -1,0 +1,51 @@
+import type { History } from '../../../core/history/history.ts';
+import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
+import { fencesOf } from '../../facts/fences.ts';
+import { faultWords } from '../../text/wording.ts';
+import type { Span } from './spans.ts';
+
+/** A machine with the faults that hit it. Outside the spans it had power and no fault. */
+export interface PowerRow {
+  readonly machine: string;
+  readonly spans: readonly Span[];
+}
+
+/** Faults that cut a machine's power. */
+const POWER: Readonly<Record<string, string>> = { 'power-cycle': 'no power', reboot: 'reboots' };
+
+/** One row for each machine, in the order of the topology. */
+export function powerRows(history: History): readonly PowerRow[] {
+  const injections = faultsOf(history);
+  return history.header.topology.machines.map((machine) => ({
+    machine,
+    spans: [
+      ...injections
+        .filter(({ machines }) => machines.includes(machine))
+        .flatMap((injection) => spansOf(injection, history.events.endMs)),
+      ...fencesOf(history)
+        .filter((fence) => fence.machine === machine)
+        .map(
+          ({ by, from, to = history.events.endMs }): Span => ({
+            from,
+            to,
+            look: 'blow',
+            label: `fenced by ${by}`,
+          }),
+        ),
+    ],
+  }));
+}
+
+/** One span for the fault until healing starts, and one for the healing. */
+function spansOf({ fault, from, to, lastsMs }: FaultFacts, endMs: number): readonly Span[] {
+  if (from === undefined) return [];
+  const label = POWER[fault] ?? faultWords(fault).noun;
+  const until = to ?? endMs;
+  const healsFrom = Math.min(from + lastsMs, until);
+  const active = { from, to: healsFrom, look: 'blow', label } as const;
+  if (until - healsFrom < 1) return [active];
+  return [
+    active,
+    { from: healsFrom, to: until, look: 'cure', label: fault in POWER ? 'starts' : 'heals' },
+  ];
+}

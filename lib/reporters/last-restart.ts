@@ -1,9 +1,0 @@
-import type { History } from '../core/history.ts';
-import { HARNESS_LOG_SERVICE } from '../core/own-lines.ts';
-
-/** The problems of the final restart of all services, each as a sentence without a full stop. */
-export const finalRestartProblems = ({ events }: History): readonly string[] =>
-  events
-    .of('log')
-    .filter(({ service }) => service === HARNESS_LOG_SERVICE)
-    .map(({ line }) => line);

@@ -1,0 +1,64 @@
+import type { Completion, EventOf, Events, HistoryEvent } from '../../core/history/history.ts';
+import { formatMs } from '../../core/text/duration.ts';
+
+/** An event as one line of text. */
+export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocation'>): string {
+  switch (event.type) {
+    case 'phase':
+      return `phase ${event.phase} begins`;
+    case 'invoke':
+      return `${operation(event)} is sent, due at ${formatMs(event.due)}`;
+    case 'ok':
+    case 'fail':
+    case 'info':
+      return completion(event, events.invocation(event.workload, event.id));
+    case 'blow':
+      return `fault ${event.index + 1}: ${event.fault} targets ${event.target} (${event.machines.join(', ')})`;
+    case 'ordered':
+      return `fault ${event.index + 1} is requested: ${event.blow.fault} on ${event.blow.target}`;
+    case 'load':
+      return `${event.workload}: the load ${event.stage}`;
+    case 'injected':
+      return `fault ${event.index + 1} is in effect, ± ${formatMs(event.uncertaintyMs)}`;
+    case 'healed':
+      return `fault ${event.index + 1} is healed`;
+    case 'fence':
+      return `${event.machine}, fenced by ${event.by}, is switched ${event.power}`;
+    case 'observation':
+      return `${event.system} on ${event.machine}: ${event.reachable ? `role ${event.role}, members ${event.members.join(', ') || 'none'}, ${JSON.stringify(event.state)}` : 'unreachable'}`;
+    case 'redundancy':
+      return `${event.system}: redundancy ${event.full ? 'full' : 'reduced'}, ${event.detail}`;
+    case 'steadiness':
+      return `${event.index === undefined ? '' : `before fault ${event.index + 1}: `}${event.steady ? 'steady' : 'not steady'}: ${event.detail}`;
+    case 'log':
+      return `${event.machine}/${event.service}: ${event.line}`;
+    case 'harness':
+      return `harness: operations started up to ${formatMs(event.latenessMaxMs)} late, event-loop delay ${formatMs(event.loopDelayMaxMs)}`;
+    case 'final-read':
+      return finalRead(event);
+    case 'end':
+      return `the run ends: ${event.outcome}`;
+  }
+}
+
+const operation = ({ workload, id, lane, f, value }: EventOf<'invoke'>): string =>
+  `${workload} #${id}, client ${lane}, ${f} ${JSON.stringify(value)}`;
+
+const meanings = { ok: 'ok', fail: 'failed', info: 'outcome unknown' } as const;
+
+function completion(
+  { type, t, workload, id, machine, error }: Completion,
+  invoked: EventOf<'invoke'> | undefined,
+): string {
+  const name = invoked ? operation(invoked) : `${workload} #${id}`;
+  const after = invoked ? ` ${formatMs(t - invoked.due)} after it was due` : '';
+  const by = machine === undefined ? '' : `, answered by ${machine}`;
+  const why = error === undefined ? '' : `: ${error.code} ${error.message}`;
+  return `${name}: ${meanings[type]}${after}${by}${why}`;
+}
+
+function finalRead({ workload, machine, pass, elements, error }: EventOf<'final-read'>): string {
+  const what = `final read of ${workload} on ${machine} (${pass})`;
+  if (error !== undefined) return `${what} failed: ${error.code} ${error.message}`;
+  return `${what}: ${(elements?.length ?? 0).toLocaleString('en')} elements`;
+}

@@ -1,0 +1,173 @@
+import { withProfile } from '../config-files/profiles.ts';
+import type { Configs } from '../config-files/with-config.ts';
+import { withOperatorsFiles } from '../configuration/apply/user-files.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Assertion, Header } from '../core/history/history.ts';
+import { scopeOf } from '../core/model/fault-scope.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Injection } from '../core/model/schedule.ts';
+import type { Topology } from '../core/model/topology.ts';
+import { formatMs } from '../core/text/duration.ts';
+import type { Environment } from '../engine/docker/endpoint.ts';
+import { needsOf } from '../engine/setup/preflight.ts';
+import { faults } from '../faults/index.ts';
+import { capabilitiesFor, checkSchedule } from '../phases/chaos/check-schedule.ts';
+import { type PlannedTargets, planFaults } from '../phases/chaos/plan-faults.ts';
+import { type PhaseSpans, phaseSpans } from '../phases/durations.ts';
+import { checkWorkloads } from '../phases/load/data-model.ts';
+import { headerOf } from '../phases/recording/header.ts';
+import { awaitedTimers } from '../predictions/periodic-timers.ts';
+import { type FaultPrediction, predictionsOf } from '../predictions/system-predictions.ts';
+import { type CapabilityStatus, checkCapabilities } from './preflight/capabilities.ts';
+import { checkDiskFaults } from './preflight/check-disk-faults.ts';
+import { checkFinalReads } from './preflight/check-final-reads.ts';
+import { type EarlierRuns, earlierRuns } from './reports/earlier-runs.ts';
+import { newSeed } from './run-id.ts';
+
+/** The plan for one fault. */
+export interface FaultPlan {
+  /** The number in reports, from 1. */
+  readonly number: number;
+  readonly blow: Header['schedule'][number];
+  /** The seeded delay that is added to its time, in ms. */
+  readonly jitterMs: number;
+  readonly whom: PlannedTargets;
+  /** Says that the fault affects more than the service that its target names. */
+  readonly note: string | undefined;
+  /** The limits on recovery times that apply to it. */
+  readonly expected: readonly Assertion[];
+  readonly predicted: readonly FaultPrediction[];
+  /** The value that prevented a prediction, with its location. If set, nothing is predicted. */
+  readonly unread?: string;
+}
+
+/** What a run would do, as far as that is known in advance. */
+export interface RunPlan {
+  readonly header: Header;
+  readonly blows: readonly FaultPlan[];
+  /** Why the run would be rejected. Undefined if it would start. */
+  readonly refused: string | undefined;
+  /** The maximum memory that all its machines need. */
+  readonly memoryMiB: number;
+  readonly host: readonly CapabilityStatus[];
+  readonly spans: PhaseSpans;
+  readonly earlier: EarlierRuns;
+}
+
+export interface PlanOptions {
+  readonly seed?: number | undefined;
+  readonly suites?: string | undefined;
+  readonly config?: Configs | undefined;
+  readonly profile?: string | undefined;
+  readonly reports?: string;
+  readonly env?: Environment;
+}
+
+/** Makes all checks that a run makes before it starts, and starts nothing. */
+export async function planRun(
+  wanted: Scenario,
+  {
+    seed = newSeed(),
+    suites,
+    config = {},
+    profile,
+    reports = 'reports',
+    env = process.env,
+  }: PlanOptions = {},
+): Promise<RunPlan> {
+  const profiled = profile === undefined ? wanted : withProfile(wanted, profile);
+  const scenario = withOperatorsFiles(profiled, config);
+  const { topology, schedule } = scenario;
+  checkDiskFaults(scenario);
+  awaitedTimers(scenario);
+  const checked = checkSchedule(scenario, faults);
+  const needs = capabilitiesFor(checked, topology);
+  const scopes = checked.map(({ fault, blow }) => scopeOf(fault, blow.target));
+  const header = headerOf(scenario, {
+    ...{ run: 'plan', seed, startedAt: 0, versions: {} },
+    ...{ suites, config, profile },
+  });
+  const planned = planFaults(scenario, seed);
+  return {
+    header,
+    blows: header.schedule.map((injection, index) => ({
+      number: index + 1,
+      blow: injection,
+      jitterMs: planned[index]?.jitterMs ?? 0,
+      whom: planned[index]?.whom ?? { by: 'name', machines: [] },
+      note: scopes[index]?.note,
+      expected: header.expect.filter((one) => isRecovery(one) && isAbout(one, index)),
+      ...predictedOf(schedule[index], topology),
+    })),
+    refused: refusalOf(scenario),
+    memoryMiB: needsOf(topology).memoryMiB,
+    host: await checkCapabilities(needs, env),
+    spans: phaseSpans(
+      scenario,
+      planned.map(({ jitterMs }) => jitterMs),
+    ),
+    earlier: await earlierRuns(reports, { scenario: scenario.name, topology: topology.name }),
+  };
+}
+
+/** An unsupported workload or final read is reported without hiding the rest of the plan. */
+function refusalOf(scenario: Scenario): string | undefined {
+  try {
+    checkWorkloads(scenario);
+    checkFinalReads(scenario);
+    return undefined;
+  } catch (error) {
+    if (error instanceof UsageError) return error.message;
+    throw error;
+  }
+}
+
+/** An invalid setting prevents only the prediction. The rest of the plan is still valid. */
+function predictedOf(
+  injection: Injection | undefined,
+  topology: Topology,
+): Pick<FaultPlan, 'predicted' | 'unread'> {
+  try {
+    return { predicted: injection === undefined ? [] : predictionsOf(injection, topology) };
+  } catch (error) {
+    if (error instanceof UsageError) return { predicted: [], unread: error.message };
+    throw error;
+  }
+}
+
+const isRecovery = ({ measure }: Assertion): boolean =>
+  measure.startsWith('rto.') || measure === 'longest-outage';
+
+const isAbout = ({ blow }: Assertion, index: number): boolean =>
+  blow === undefined || blow === index;
+
+/** The estimated duration of a run, and what the estimate is based on. */
+export interface Estimate {
+  readonly leastMs: number;
+  readonly mostMs: number;
+  readonly because: string;
+}
+
+/** Estimates from the scenario, and from earlier runs on this host if there are any. */
+export function estimateOf({ spans, earlier }: Pick<RunPlan, 'spans' | 'earlier'>): Estimate {
+  const own = [spans.steady, spans.chaos, spans.settle];
+  const { around, same } = earlier;
+  const aroundMs = around === undefined ? 0 : around.formMs + around.finalMs;
+  const sum = (end: 'leastMs' | 'mostMs') =>
+    own.reduce((total, span) => total + span[end], 0) + aroundMs;
+  return {
+    leastMs: sum('leastMs'),
+    mostMs: sum('mostMs'),
+    because: [
+      ...(same === undefined
+        ? []
+        : [`${runs(same.runs)} on this host took ${formatMs(same.medianMs)} (median)`]),
+      'the minimum assumes immediate recovery, and the maximum that every wait times out',
+      around === undefined
+        ? 'forming and the final reads are not included, because no run on this host has measured them yet'
+        : `forming ${formatMs(around.formMs)} and final reads ${formatMs(around.finalMs)}, the median of ${runs(around.runs)} of this topology on this host`,
+    ].join('; '),
+  };
+}
+
+const runs = (count: number): string => (count === 1 ? 'one run' : `${count} runs`);

@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import { HarnessError } from '../../core/errors/errors.ts';
+import { packageFolder } from '../../core/package-folder.ts';
+import type { Sandbox } from '../../core/product/syntax-checker.ts';
+import { connectDocker, ping } from '../../engine/docker/client.ts';
+import { type Environment, resolveEndpoint } from '../../engine/docker/endpoint.ts';
+import { runInSandbox } from '../../engine/docker/sandbox.ts';
+import { findBaseImage } from '../../engine/images/base-image.ts';
+import { imageTag } from '../../engine/images/build.ts';
+import { findImage } from '../../engine/images/find.ts';
+import { type SetUpOptions, setUp } from '../../engine/setup/set-up.ts';
+
+const IMAGES = join(packageFolder, 'images');
+
+/** Runs jobs only if Docker answers and has the image. It installs, starts and builds nothing. */
+export const sandboxIfReady =
+  (env: Environment): Sandbox =>
+  async ({ image, ...job }) => {
+    const docker = connectDocker(resolveEndpoint(env));
+    if (!(await ping(docker)).answers) return { notRun: NO_DOCKER };
+    const base = await findBaseImage(docker, env);
+    const found = base && (await findImage(docker, imageTag(image, IMAGES, base)));
+    return found === undefined
+      ? { notRun: `the image ${image} is not built. Next: npx blackstart prepare` }
+      : runInSandbox(docker, { ...job, tag: found.tag });
+  };
+
+/** Gets Docker and the image first, as a run does. Jobs must come one at a time. */
+export function sandboxWithSetUp(options: Omit<SetUpOptions, 'images' | 'folder'>): Sandbox {
+  const ready = new Set<string>();
+  let hasDocker = true;
+  return async (job) => {
+    options.signal?.throwIfAborted();
+    if (hasDocker && !ready.has(job.image)) {
+      try {
+        await setUp({ ...options, images: [job.image], folder: IMAGES });
+        ready.add(job.image);
+      } catch (error) {
+        if (!(error instanceof HarnessError && error.code === 'NO_ENGINE')) throw error;
+        hasDocker = false;
+      }
+    }
+    return hasDocker ? sandboxIfReady(options.env)(job) : { notRun: NO_DOCKER };
+  };
+}
+
+const NO_DOCKER = 'Docker does not answer. Next: npx blackstart doctor';

@@ -1,0 +1,171 @@
+import { withProfile } from '../config-files/profiles.ts';
+import type { Configs } from '../config-files/with-config.ts';
+import { translatedIn, withOperatorsFiles } from '../configuration/apply/user-files.ts';
+import type { Progress } from '../core/async/progress.ts';
+import type { AttachedProject } from '../core/cluster/attached-project.ts';
+import { capabilities as allCapabilities, type Capability } from '../core/cluster/capability.ts';
+import { HarnessError } from '../core/errors/errors.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Topology } from '../core/model/topology.ts';
+import { removeAbandonedRuns } from '../engine/cleanup/leftovers.ts';
+import { type DiskStoreMedium, diskStoreMedium } from '../engine/disks/store.ts';
+import type { Environment } from '../engine/docker/endpoint.ts';
+import { measureHost } from '../engine/host/capacity.ts';
+import { type Capabilities, probeCapabilities } from '../engine/setup/capabilities.ts';
+import type { Confirm } from '../engine/setup/ensure-docker.ts';
+import { assess, gatherFacts, needsOf } from '../engine/setup/preflight.ts';
+import type { Ready } from '../engine/setup/set-up.ts';
+import { faults } from '../faults/index.ts';
+import { capabilitiesFor, checkSchedule } from '../phases/chaos/check-schedule.ts';
+import { checkWorkloads } from '../phases/load/data-model.ts';
+import { awaitedTimers } from '../predictions/periodic-timers.ts';
+import { checkDiskFaults } from './preflight/check-disk-faults.ts';
+import { checkFinalReads } from './preflight/check-final-reads.ts';
+import { CPU_SHORTAGE_REMEDY, hasKnownNeeds, shortageOf } from './preflight/cpu-needs.ts';
+import { setUpFor } from './preflight/set-up-docker.ts';
+import { healAttached } from './recording/heal-attached.ts';
+import { journalFolder, removeDeadJournals } from './recording/journal-file.ts';
+
+export interface PrepareOptions {
+  /** Folders of configuration files by system, on top of those that the scenario names. */
+  readonly config?: Configs | undefined;
+  /** A folder of fixtures/profiles. It replaces the scenario's own profile, if there is one. */
+  readonly profile?: string | undefined;
+  readonly env?: Environment;
+  readonly progress?: Progress;
+  /** Receives warnings that the user must see before the verdict. The default is `progress`. */
+  readonly note?: Progress;
+  /** Asks the user before Docker is installed. Undefined if the session is not interactive. */
+  readonly confirm?: Confirm | undefined;
+  readonly signal?: AbortSignal | undefined;
+  /** The user's running project that the topology was built from. No machines are created then. */
+  readonly attached?: AttachedProject | undefined;
+  /**
+   * For an interactive cluster, whose faults are not known in advance: the capabilities to provide
+   * if this host has them. By default, the schedule determines them, and a host that lacks one
+   * skips the run.
+   */
+  readonly offer?: ReadonlySet<Capability> | undefined;
+}
+
+/** A run that is ready to start. Nothing has been started or recorded yet. */
+export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'attached'> {
+  readonly config: Configs;
+  /** The scenario as it was requested. */
+  readonly wanted: Scenario;
+  /** The scenario with the profile and the user's configuration applied. */
+  readonly scenario: Scenario;
+  readonly ready: Omit<Ready, 'base'>;
+  readonly medium: DiskStoreMedium;
+  /** The capabilities that the machines should have. `offered` lists those that this host lacks. */
+  readonly needs: ReadonlySet<Capability>;
+  readonly offered: Capabilities;
+  /** Why this host cannot run it. Undefined if it can. */
+  readonly skipped: Skipped | undefined;
+}
+
+/**
+ * Checks for usage errors first. Then it sets up Docker and the images, and removes leftovers of
+ * earlier runs.
+ */
+export async function prepareRun(
+  wanted: Scenario,
+  {
+    config = {},
+    profile,
+    env = process.env,
+    progress = () => undefined,
+    note = progress,
+    confirm,
+    signal,
+    attached,
+    offer,
+  }: PrepareOptions = {},
+): Promise<PreparedRun> {
+  const profiled = profile === undefined ? wanted : withProfile(wanted, profile);
+  const scenario = withOperatorsFiles(profiled, config);
+  for (const line of translatedIn(scenario.topology.settings)) note(line);
+  checkWorkloads(scenario);
+  checkFinalReads(scenario);
+  checkDiskFaults(scenario);
+  awaitedTimers(scenario);
+  const needs = offer ?? capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
+  const medium = diskStoreMedium(env);
+  const ready = await prepare(scenario, { env, progress, confirm, signal, attached });
+  signal?.throwIfAborted();
+  const offered = await hostCapabilities(ready, needs, env);
+  const skipped = offer === undefined ? reasonToSkip(needs, offered) : undefined;
+  const isOurs = attached === undefined && skipped === undefined;
+  if (isOurs) await warnOfCpuShortage(scenario.topology, note);
+  return { wanted, scenario, config, profile, attached, ready, medium, needs, offered, skipped };
+}
+
+interface SetupOptions {
+  readonly env: Environment;
+  readonly progress: Progress;
+  readonly confirm: Confirm | undefined;
+  readonly signal: AbortSignal | undefined;
+  readonly attached: AttachedProject | undefined;
+}
+
+async function prepare({ topology }: Scenario, surroundings: SetupOptions): Promise<Ready> {
+  const { env, progress, attached } = surroundings;
+  const ready = await setUpFor(attached === undefined ? [topology] : [], surroundings);
+  progress('checking for leftovers of earlier runs');
+  await healAttached(ready.docker, journalFolder(env));
+  await removeAbandonedRuns(ready.docker, { kept: 'leave' });
+  removeDeadJournals(journalFolder(env));
+  const checks = assess(await gatherFacts(ready.docker), needsOf(topology));
+  const lacking = checks.filter(({ status }) => status === 'missing');
+  if (lacking.length === 0) return ready;
+  throw new HarnessError(
+    'PREFLIGHT',
+    `this host can't run ${topology.name}: ${lacking.map(({ name, found }) => `${name}: ${found}`).join('; ')}`,
+    { hint: lacking.map(({ cure }) => cure).join('\n    '), facts: { lacking } },
+  );
+}
+
+const everything: Capabilities = { lacking: new Map(), degrader: 'none', trials: [] };
+
+/** Tests the capabilities only if the scenario needs any. */
+async function hostCapabilities(
+  { docker, images }: Ready,
+  needs: ReadonlySet<Capability>,
+  env: Environment,
+): Promise<Capabilities> {
+  if (needs.size === 0) return everything;
+  const without = env['BLACKSTART_WITHOUT'];
+  return probeCapabilities(docker, images.get('machine') ?? '', { without });
+}
+
+interface Skipped {
+  readonly code: string;
+  readonly message: string;
+  readonly hint: string;
+}
+
+/**
+ * The needed capabilities that the Docker host lacks, with remedies. Undefined if it lacks none.
+ */
+function reasonToSkip(
+  needs: ReadonlySet<Capability>,
+  { lacking }: Capabilities,
+): Skipped | undefined {
+  const wanted = [...needs].filter((name) => lacking.has(name));
+  if (wanted.length === 0) return undefined;
+  const why = wanted.map((name) => `${allCapabilities[name].needs} (${lacking.get(name)})`);
+  return {
+    code: 'CAPABILITY',
+    message: `this Docker host lacks ${why.join('; ')}`,
+    hint: wanted.map((name) => allCapabilities[name].cure).join(' '),
+  };
+}
+
+/** Warns the user if the host has too little CPU for a topology. The run continues. */
+async function warnOfCpuShortage(topology: Topology, note: Progress): Promise<void> {
+  if (!hasKnownNeeds(topology)) return;
+  const work = await measureHost();
+  const shortage = work === undefined ? undefined : shortageOf(work, topology);
+  if (shortage !== undefined)
+    note(`${shortage}; the run continues, but its verdict may be unknown. ${CPU_SHORTAGE_REMEDY}`);
+}

@@ -1,0 +1,87 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { configFiles } from '../../core/cluster/copied-files.ts';
+import { imageName } from '../../core/cluster/image-name.ts';
+import { defaultTiming, type Scenario } from '../../core/model/scenario.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { packageFolder } from '../../core/package-folder.ts';
+import { headerOf } from '../../phases/recording/header.ts';
+import { plannedServices } from '../preflight/planned-services.ts';
+
+/** Cached, because a process keeps running the code that it loaded even if the files change. */
+let code: string | undefined;
+
+/**
+ * Versions for the parts of a run that no image covers: Blackstart's code, and the scenario with
+ * all configuration files and arguments of its services. Two runs are trials of the same setup only
+ * if these are equal.
+ */
+export function setupVersions(scenario: Scenario): Readonly<Record<string, string>> {
+  const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
+  code ??= codeDigest();
+  return { blackstart: `${version} ${code}`, configuration: configurationDigest(scenario) };
+}
+
+/** Folders that affect neither a run nor its measurements. */
+const NOT_IN_DIGEST: readonly string[] = [
+  'cli',
+  'gate',
+  'live',
+  'reporters',
+  'simulation',
+  'vitest',
+];
+
+function codeDigest(): string {
+  const lib = join(packageFolder, 'lib');
+  const files = filesIn(lib)
+    .filter((path) => !NOT_IN_DIGEST.includes(relative(lib, path).split('/')[0] ?? ''))
+    .filter((path) => /(?<!\.test|\.d)\.[jt]s$/.test(path));
+  return digest(files.map((path) => [relative(lib, path), readFileSync(path, 'utf8')]));
+}
+
+/**
+ * A digest of everything that determines the cluster and its faults, except the seed and the
+ * addresses. An unreadable file is reported by the run that needs it, not here.
+ */
+function configurationDigest(scenario: Scenario): string {
+  const { workloads, schedule, stabilityMs, expect, topology } = headerOf(scenario, {
+    ...{ run: '', seed: 0, startedAt: 0, versions: {} },
+  });
+  const asked = { workloads, schedule, stabilityMs, expect, topology };
+  try {
+    const timing = { ...defaultTiming, ...scenario.timing };
+    return digest([asked, timing, servicesOf(scenario.topology)]);
+  } catch {
+    return 'unknown';
+  }
+}
+
+const servicesOf = (topology: Topology): readonly unknown[] =>
+  plannedServices(topology).map(({ service, self, hosts }) => {
+    const { name, image, sysctls, capabilities, config } = service;
+    return [
+      ...[self, name, imageName(image), sysctls, capabilities],
+      service.environment(self, hosts),
+      service.arguments(self, hosts),
+      configFiles(config).map(({ source, target }) => [target, readFileSync(source, 'base64')]),
+    ];
+  });
+
+const filesIn = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name))
+    .toSorted();
+
+const digest = (value: unknown): string =>
+  createHash('sha256').update(JSON.stringify(value, withSortedKeys)).digest('hex').slice(0, 12);
+
+/** Sorts keys, because an equivalent scenario file and suite list them in different orders. */
+const withSortedKeys = (_: string, value: unknown): unknown =>
+  typeof value !== 'object' || value === null || Array.isArray(value)
+    ? value
+    : Object.fromEntries(
+        Object.entries(value).toSorted(([one], [other]) => (one < other ? -1 : 1)),
+      );

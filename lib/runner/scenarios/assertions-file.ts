@@ -1,0 +1,29 @@
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { readText } from '../../config-files/read.ts';
+import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import { type Assertion, assertionSchema } from '../../core/history/history.ts';
+
+const hint =
+  'The file must be a list in JSON or YAML, for example [{ "measure": "rto.all", "atMost": 8000 }]. Time limits are in ms.';
+
+/** Reads assertions from a file, to check a stored history against them instead of its own. */
+export function readAssertions(path: string): readonly Assertion[] {
+  const checked = z.array(assertionSchema.strict()).min(1).safeParse(parseFile(path));
+  if (checked.success) return checked.data;
+  const wrong = checked.error.issues.map(
+    ({ path: where, message }) => `${where.join('.') || 'the file'}: ${message}`,
+  );
+  throw new UsageError(`${path}: expected a list of assertions; ${wrong.join('; ')}`, { hint });
+}
+
+function parseFile(path: string): unknown {
+  try {
+    return parse(readText(path));
+  } catch (cause) {
+    throw new UsageError(`${path}: expected a file with assertions: ${messageOf(cause)}`, {
+      hint,
+      cause,
+    });
+  }
+}

@@ -1,0 +1,45 @@
+import { type DurabilitySetting, NOTHING_LOST } from '../../../core/product/durability.ts';
+import type { ConfigTexts, ParsedSetting } from '../../../core/product/parsed-setting.ts';
+import { cacheLosses } from './client-cache.ts';
+import { isValidValue } from './option-types.ts';
+import { readCephConf } from './parse.ts';
+import { effectiveMinSize } from './pool-sizes.ts';
+
+/**
+ * The data that may be lost with these settings. New pools get their sizes from the monitors'
+ * defaults.
+ */
+export function cephLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
+  const { settings } = readCephConf(texts);
+  const size = numberOf(settings, 'osd_pool_default_size') ?? 3;
+  const least = numberOf(settings, 'osd_pool_default_min_size') ?? 0;
+  const minSize = effectiveMinSize(size, least);
+  return [
+    {
+      ...{ system: 'ceph', knob: 'osd_pool_default_min_size', value: `${minSize}` },
+      loses:
+        minSize === 1
+          ? 'writes that only one copy received while the others were down, if that copy is lost too'
+          : `${NOTHING_LOST}, unless ${minSize} copies are lost`,
+    },
+    {
+      ...{ system: 'ceph', knob: 'osd_pool_default_size', value: `${size}` },
+      loses:
+        size === 1
+          ? 'all data on a disk, if that disk is lost: there is no other copy'
+          : `${NOTHING_LOST}, unless all ${size} copies are lost`,
+    },
+    ...cacheLosses(settings),
+  ];
+}
+
+/** The value that monitors use: [mon] overrides [global]. */
+function numberOf(settings: readonly ParsedSetting[], name: string): number | undefined {
+  const [value] = ['mon', 'global'].flatMap(
+    (section) =>
+      settings.findLast(
+        (one) => one.section === section && one.name === name && isValidValue(name, one.value),
+      )?.value ?? [],
+  );
+  return value === undefined ? undefined : Number(value);
+}

@@ -1,0 +1,64 @@
+import { z } from 'zod';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { connectJsonLines, type JsonConnection } from './json-lines-connection.ts';
+
+/** An error that a gateway reports. The code is the product's or the gateway's own. */
+export class GatewayError extends Error {
+  readonly code: string;
+
+  constructor(code: string, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+const errorSchema = z.object({ error: z.string(), message: z.string() });
+
+/** A request to a gateway. The `do` field names the action. */
+export type GatewayRequest = Readonly<Record<string, unknown>>;
+
+/**
+ * Sends a request to a gateway and parses the response. A gateway is a program that translates
+ * between JSON Lines and a product's client library. An error response is thrown as a GatewayError.
+ */
+export async function requestGateway<T>(
+  conversation: JsonConnection,
+  question: GatewayRequest,
+  answer: z.ZodType<T>,
+): Promise<T> {
+  const said = await conversation.ask(question);
+  const refusal = errorSchema.safeParse(said);
+  if (refusal.success) throw new GatewayError(refusal.data.error, refusal.data.message);
+  return answer.parse(said);
+}
+
+export interface RequestOnceOptions {
+  readonly port: number;
+  readonly withinMs: number;
+}
+
+/**
+ * Sends one request on a new connection. Connecting and the response are each limited to
+ * `withinMs`.
+ */
+export async function requestOnce<T>(
+  host: Host,
+  question: GatewayRequest,
+  answer: z.ZodType<T>,
+  { port, withinMs }: RequestOnceOptions,
+): Promise<T> {
+  const conversation = await connectJsonLines(host, port, withinMs);
+  try {
+    const found = await within(
+      monotonicClock,
+      withinMs,
+      requestGateway(conversation, question, answer),
+    );
+    if (found !== 'late') return found.value;
+    throw new Error(`${host.name}: '${question['do']}' not answered within ${withinMs} ms`);
+  } finally {
+    conversation.close();
+  }
+}

@@ -1,0 +1,26 @@
+import type { Host } from '../../core/cluster/machine.ts';
+import * as lines from './line-connection.ts';
+
+/** A JSON Lines connection: each request and each response is one line of JSON. */
+export interface JsonConnection {
+  readonly closed: boolean;
+  /** Only one request may be in flight. Rejects if the connection closes. */
+  ask(question: unknown): Promise<unknown>;
+  close(): void;
+}
+
+/** Connects, or rejects after `withinMs`. */
+export async function connectJsonLines(
+  host: Host,
+  port: number,
+  withinMs: number,
+): Promise<JsonConnection> {
+  const conversation = await lines.connectLines(host, port, withinMs);
+  return {
+    get closed() {
+      return conversation.closed;
+    },
+    ask: (question) => conversation.ask<unknown>(JSON.stringify(question), JSON.parse),
+    close: () => conversation.close(),
+  };
+}

@@ -1,0 +1,145 @@
+import { profileLayers } from '../../config-files/profiles.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import { after, beside, together } from '../../core/model/combine-topologies.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { withRetries } from '../../core/model/with-tcp-retries.ts';
+import { fixtureFolder } from '../../core/package-folder.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { ceph } from '../ceph/topology.ts';
+import { virtualAddress } from '../edge/names.ts';
+import { edge } from '../edge/topology.ts';
+import { galera } from '../galera/topology.ts';
+import { API_PORT } from '../keystone/names.ts';
+import { keystone } from '../keystone/topology.ts';
+import { MEMCACHED_PORT } from '../memcached/names.ts';
+import { memcached } from '../memcached/topology.ts';
+import { OPENSTACK, openstack } from '../openstack/topology.ts';
+import { rabbitmq } from '../rabbitmq/topology.ts';
+import { redisSentinel } from '../redis/topology.ts';
+import { infrastructure } from './infrastructure.ts';
+import { type ControlPlaneOptions, optionsSchema } from './options.ts';
+
+export type { ControlPlaneOptions };
+
+/**
+ * The control plane of a cloud: controllers that each run MariaDB with Galera, RabbitMQ, Redis with
+ * Sentinel, memcached, Keystone, HAProxy and keepalived. Users connect to the `business` virtual
+ * IP, at layer 7. Services connect to the `database` virtual IP, which sends all traffic to one
+ * Galera node at a time.
+ */
+export const controlPlane = recipe({
+  word: 'control-plane',
+  options: optionsSchema,
+  make: controllersTogether,
+});
+
+function controllersTogether({
+  controllers = 3,
+  storage = 'none',
+  services = 'keystone',
+  profile,
+  overlays = {},
+  database = 'virtual-address',
+  preempt = false,
+  instanceHa = 'none',
+  synRetries,
+  tcpRetries2,
+  ...rotation
+}: ControlPlaneOptions): Topology {
+  assertControllers(controllers);
+  if (instanceHa !== 'none' && services !== 'all') {
+    throw new UsageError(
+      `controlPlane instanceHa: ${instanceHa} needs Nova, but only Keystone is enabled`,
+      {
+        hint: "Add services: 'all'.",
+      },
+    );
+  }
+  const layers = (system: string): readonly string[] => [
+    ...profileLayers(profile, system),
+    ...(overlays[system] ?? []),
+  ];
+  const cloud =
+    services === 'all'
+      ? [
+          openstack({
+            controllers,
+            overlays: layers(OPENSTACK),
+            ground: infrastructure,
+            instanceHa,
+          }),
+        ]
+      : [];
+  const controllersAlone = together(
+    { name: 'control-plane', machine: 'controller' },
+    after(
+      [],
+      galera({
+        overlays: layers('galera'),
+        clustercheck: 'yes',
+        ...(database === 'virtual-address' ? { through: databaseAddress } : {}),
+      }),
+    ),
+    after([], rabbitmq({ overlays: layers('rabbitmq') })),
+    after([], redisSentinel({ overlays: layers('redis') })),
+    after([], memcached({ overlays: layers('memcached') })),
+    after(
+      ['galera', 'memcached'],
+      keystone({
+        ...rotation,
+        overlays: layers('keystone'),
+        database: (self) => virtualAddress(self, 'database'),
+        memcached: (_, all) => all.map(({ address }) => `${address}:${MEMCACHED_PORT}`),
+        endpoints: (machines) => machines.slice(0, 1).map(identityAt),
+      }),
+    ),
+    // Starts together with Keystone: HAProxy checks Keystone's nodes, and Keystone reaches the
+    // database through HAProxy. It must start after Galera. If HAProxy sees the database nodes come
+    // up one by one, it cuts sessions when the first node comes up.
+    after(
+      ['galera'],
+      edge({
+        addresses: ['business', 'database'],
+        preempt,
+        overlays: [
+          fixtureFolder('control-plane'),
+          ...cloud.flatMap(({ proxies }) => proxies.folders),
+          ...layers('edge'),
+        ],
+        later: cloud.flatMap(({ proxies }) => proxies.names),
+      }),
+    ),
+    ...cloud.map(({ onControllers }) => onControllers),
+  );
+  const settings = { ...controllersAlone.settings, ...(profile === undefined ? {} : { profile }) };
+  const plane = { ...controllersAlone, settings };
+  const others = [
+    ...cloud.map(({ elsewhere }) => elsewhere),
+    ...(storage === 'none' ? [] : [after([], ceph())]),
+  ];
+  const whole =
+    others.length === 0
+      ? plane
+      : beside(cloud.length === 0 ? plane.name : OPENSTACK, plane, ...others);
+  return withRetries(whole, { tcp_syn_retries: synRetries, tcp_retries2: tcpRetries2 });
+}
+
+/** Where users log in. */
+const identityAt = (machine: Host): string => `${virtualAddress(machine)}:${API_PORT}`;
+
+/** Every HAProxy listens on this virtual IP. The one on the VRRP master gets the connections. */
+const databaseAddress = {
+  name: 'database address',
+  address: ([first]: readonly Host[]) => {
+    if (first === undefined) throw new RangeError('the control plane has no machine');
+    return virtualAddress(first, 'database');
+  },
+};
+
+function assertControllers(controllers: number): void {
+  if (controllers === 3) return;
+  throw new UsageError(`controlPlane controllers: expected 3, found ${controllers}`, {
+    hint: 'The RabbitMQ images and the load balancer configuration are built for three controllers.',
+  });
+}

@@ -1,0 +1,107 @@
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { z } from 'zod';
+import { UsageError } from '../../core/errors/errors.ts';
+import { packageFolder } from '../../core/package-folder.ts';
+import { keysAt } from '../../core/schema/keys.ts';
+import { nearest } from '../../core/text/suggest.ts';
+import { dataModels } from '../../workloads/data-models.ts';
+import type { ProductDefinition } from './definition.ts';
+
+const action = z.custom<unknown>((value) => typeof value === 'function', {
+  error: ({ input }) =>
+    `expected a function, found ${input === undefined ? 'nothing' : typeof input}`,
+});
+
+const found = (expected: string) => ({
+  error: ({ input }: { readonly input?: unknown }) =>
+    `expected ${expected}, found ${input === undefined ? 'nothing' : JSON.stringify(input)}`,
+});
+
+const place = z.union([z.string(), z.instanceof(URL)], found('a path or a URL'));
+
+const pathOf = (where: string | URL): string =>
+  where instanceof URL ? fileURLToPath(where) : resolve(where);
+
+const clientSchema = z.strictObject({
+  execute: action,
+  prepare: action.optional(),
+  readAll: action.optional(),
+});
+
+const dataModelError = ({
+  code,
+  keys,
+}: {
+  readonly code: string;
+  readonly keys?: unknown;
+}): string =>
+  code !== 'unrecognized_keys'
+    ? 'expected an object with a client for each data model'
+    : `expected a data model (${dataModels.join(', ')}), found ${String(keys)}`;
+
+const schema = z.strictObject({
+  name: z
+    .string()
+    .regex(/^[a-z][a-z0-9-]*$/, found("a name of lower-case letters, digits and '-'")),
+  image: place.refine((where) => existsSync(join(pathOf(where), 'Dockerfile')), {
+    error: ({ input }) => `expected a folder with a Dockerfile, found none in ${String(input)}`,
+  }),
+  port: z.int(found('a port')).min(1, found('a port')).max(65_535, found('a port')),
+  nodes: z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9], found('a number from 1 to 9')).optional(),
+  config: z
+    .strictObject({
+      folder: place.refine((where) => existsSync(pathOf(where)), {
+        error: ({ input }) => `expected a folder, found nothing at ${String(input)}`,
+      }),
+      target: z.string(),
+    })
+    .optional(),
+  data: z
+    .array(z.string().regex(/^\/[^:]+$/, found('the absolute path of a folder in the image')))
+    .readonly()
+    .optional(),
+  arguments: action.optional(),
+  environment: action.optional(),
+  memoryMiB: z.number(found('a number')).positive(found('more than 0')).optional(),
+  look: action,
+  redundancy: action.optional(),
+  vocabularies: z.strictObject(
+    Object.fromEntries(dataModels.map((word) => [word, clientSchema.optional()])),
+    { error: dataModelError },
+  ),
+  failover: action.optional(),
+  survives: z
+    .strictObject({
+      workloads: z.array(z.looseObject({}), found('a list of workloads')).nonempty(),
+      expect: z.array(z.looseObject({}), found('a list of assertions')),
+      faults: z.array(z.string(), found('names of faults')).optional(),
+    })
+    .optional(),
+});
+
+/**
+ * Validates a definition at run time, because the commands do not check types. Reports all errors
+ * at once.
+ */
+export function checkDefinition(definition: ProductDefinition): void {
+  const { success, error } = schema.safeParse(definition);
+  if (success) return;
+  const problems = error.issues.map((issue) => {
+    const { path, message } = issue;
+    return `${path.length === 0 ? '' : `${path.join('.')}: `}${message}${suggestionFor(issue)}`;
+  });
+  const name = typeof definition.name === 'string' ? ` ${definition.name}` : '';
+  throw new UsageError(`product${name}: ${problems.join(`\nproduct${name}: `)}`, {
+    hint: `See ${join(packageFolder, 'examples', 'etcd')} for a documented example.`,
+  });
+}
+
+/** Suggests valid keys for unknown ones. */
+function suggestionFor(issue: z.core.$ZodIssue): string {
+  if (issue.code !== 'unrecognized_keys') return '';
+  const known = keysAt(schema, issue.path.map(String));
+  const meant = issue.keys.flatMap((key) => nearest(key, known) ?? []);
+  return meant.length === 0 ? '' : `; did you mean ${meant.join(', ')}?`;
+}

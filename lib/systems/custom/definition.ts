@@ -1,0 +1,157 @@
+import type { Host } from '../../core/cluster/machine.ts';
+import type { Assertion, Json } from '../../core/history/history.ts';
+import type { Observation, Operation, Outcome, System } from '../../core/model/system.ts';
+import type { Workload } from '../../core/model/workload.ts';
+import type { DataModelName } from '../../workloads/data-models.ts';
+
+/**
+ * The status that one node reports. `{}` is enough for a node without roles. Throw if the node does
+ * not respond.
+ */
+export interface NodeStatus {
+  /**
+   * `primary` is the leader, or the node that accepts writes. The default is `none`.
+   * `role('primary')` targets it.
+   */
+  readonly role?: Observation['role'];
+  /**
+   * The machine names in this node's group, including its own: `['etcd-1', 'etcd-2']`. Do not use
+   * addresses or the product's IDs. The default is the node alone. Two simultaneous primaries are a
+   * split brain if their groups share no member.
+   *
+   * If any node lists another, every node must list all, or the cluster never counts as complete.
+   * If not all nodes see each other, such as standbys that know only their primary, the definition
+   * needs its own `redundancy`.
+   */
+  readonly members?: readonly string[];
+  /** Other facts for reports, such as a term or a log position. */
+  readonly state?: Observation['state'];
+}
+
+/**
+ * The result of one operation, as the node reported it. `fail` means that it certainly did not
+ * happen: `{ type: 'fail', error: { code: 'NOT_LEADER', message: 'not the leader' } }`. `info` has
+ * the same fields and means that it may or may not have happened, as does a thrown error.
+ */
+export type Answer =
+  | { readonly type: 'ok'; readonly value?: Json }
+  | Pick<Extract<Outcome, { type: 'fail' | 'info' }>, 'type' | 'error' | 'value'>;
+
+/** The client for one data model of the workloads, such as `register` or `set`. */
+export interface DataModelClient {
+  /**
+   * Runs one operation on one node. A thrown error means that it may have happened, unless the
+   * connection was refused. Return `fail` if the product reports that it did nothing.
+   *
+   * Each client starts at a different node and stays there while results are `ok`. After any other
+   * result, or a timeout, its next operation goes to the next node. So if a read-only standby
+   * returns `fail`, the clients find the primary. `signal` aborts when the client stops waiting.
+   */
+  execute(operation: Operation, node: Host, signal: AbortSignal): Promise<Answer>;
+  /**
+   * Creates what the operations need, such as a table. It runs once for each workload, on empty
+   * nodes, after the cluster has formed and before the first operation. It does not run again after
+   * a fault. If it throws, the run ends.
+   */
+  readonly prepare?: (nodes: readonly Host[]) => Promise<void>;
+  /**
+   * Reads all data on one node; for `set`, the numbers in it. It runs at the end, before and after
+   * a restart of everything. Without it, only the operations' own reads can show data loss, so a
+   * run that expects `nothingLost` is rejected.
+   */
+  readonly readAll?: (node: Host) => Promise<readonly Json[]>;
+}
+
+/**
+ * Returns the last value of a setting in the product's files, or undefined if they do not set it. A
+ * line is read as `name = value`, `name: value` or `name value`, and quotes around the value are
+ * removed. `#` begins a comment; after a value it must follow whitespace. Sections and nested
+ * values are not supported: `[server]` is read as a name.
+ */
+export type SettingOf = (name: string) => string | undefined;
+
+/** How long clients wait, and the setting that determines it. */
+export interface Wait {
+  readonly minMs: number;
+  readonly maxMs: number;
+  readonly knob: string;
+}
+
+/** What must hold while a search injects faults into one machine at a time. */
+export interface Survival {
+  /** The load during the faults. */
+  readonly workloads: readonly Workload[];
+  readonly expect: readonly Assertion[];
+  /**
+   * The faults to use. The default is `kill`, `stop`, `pause`, `power-cycle`, `reboot`, `partition`
+   * and `unplug`.
+   */
+  readonly faults?: readonly string[];
+}
+
+/** A custom product: what Blackstart needs to start it, send it load and poll its status. */
+export interface ProductDefinition {
+  /**
+   * Its name in topologies, workloads and reports. Its machines have this name followed by a
+   * number.
+   */
+  readonly name: string;
+  /**
+   * The folder with its Dockerfile, which gets the build argument `BASE`: a Debian 12 image. The
+   * process must exit within 20 s of SIGTERM, or of the Dockerfile's `STOPSIGNAL`. A shell does not
+   * forward signals, so let it `exec` the program.
+   */
+  readonly image: string | URL;
+  /**
+   * The TCP port on which a running node accepts connections from other machines. Faults use it to
+   * verify that the node died and came back. `look` and `execute` may use any port.
+   */
+  readonly port: number;
+  /** The number of machines, each with one node. The default is 3. */
+  readonly nodes?: number;
+  /** The folder with its configuration files, and their path in the container. */
+  readonly config?: { readonly folder: string | URL; readonly target: string };
+  /**
+   * The folders on the machine's disk, which loses unflushed writes in a power cut. They must exist
+   * in the image, because a machine gets its own disk only for power and disk faults.
+   *
+   * List every folder that holds data. Writes elsewhere survive a power cut. So the fault is not
+   * verified, and the run is `unknown`, if files outside `data` were written in the 3 s before it,
+   * or if nothing was ever written to `data`. Files in /run, /tmp, /var/tmp, /var/log and
+   * /var/cache do not count as data. A stateless product needs no `data`.
+   */
+  readonly data?: readonly string[];
+  /**
+   * Arguments and environment variables for values that only the harness knows, such as the
+   * addresses of peers.
+   */
+  readonly arguments?: (self: Host, all: readonly Host[]) => readonly string[];
+  readonly environment?: (self: Host, all: readonly Host[]) => Readonly<Record<string, string>>;
+  /** The most memory that a node needs. The default is 256. */
+  readonly memoryMiB?: number;
+  /**
+   * Polls a node for its role, its members and other facts for reports, ten times a second. If it
+   * throws or takes longer than 500 ms, the node counts as unreachable. While the cluster forms, a
+   * TypeError that persists for 10 s is treated as a bug in `look`. If a node may not have a value
+   * yet, throw an Error or omit the value.
+   */
+  readonly look: (node: Host, all: readonly Host[], signal: AbortSignal) => Promise<NodeStatus>;
+  /**
+   * Whether the cluster is healthy, given the result of `look` for each machine. The cluster has
+   * formed, or recovered, when this is full. By default, all nodes must respond; exactly one must
+   * be primary, if nodes have roles; and each must list all as `members`, if any lists others.
+   * Write your own if that does not fit, as with standbys that do not see each other.
+   */
+  readonly redundancy?: System['redundancy'];
+  /** The client for each data model: `{ register: ... }` for `register({ on: 'etcd' })`. */
+  readonly vocabularies: Readonly<Partial<Record<DataModelName, DataModelClient>>>;
+  /**
+   * Predicts how long clients wait when the primary is lost. Without it there are no predictions.
+   */
+  readonly failover?: (setting: SettingOf) => Wait;
+  /**
+   * What the product should survive. `blackstart explore` requires it, and searches for schedules
+   * that violate it.
+   */
+  readonly survives?: Survival;
+}

@@ -1,0 +1,134 @@
+import type { ZodType } from 'zod';
+import { HarnessError } from '../../core/errors/errors.ts';
+import { userLocationOf } from '../../core/user-files/source-location.ts';
+import type { DataModelClient, ProductDefinition } from './definition.ts';
+import { reasonOf } from './error-reason.ts';
+import {
+  type DefinitionFunction,
+  definitionError,
+  invalidResultError,
+  prepareError,
+} from './errors.ts';
+import { resultSchemas, validated } from './result-schemas.ts';
+import { isMisreading } from './startup-checks.ts';
+
+/**
+ * Wraps a definition's functions, so that their errors name the product, the function and the
+ * location in the user's file.
+ */
+export function withErrorContext(definition: ProductDefinition): ProductDefinition {
+  const { name: product, look, redundancy, failover, vocabularies } = definition;
+  const definedAt = userLocationOf(new Error(product));
+  const part = (name: string): DefinitionFunction => ({ product, name, definedAt });
+  return {
+    ...definition,
+    ...(definition.arguments && {
+      arguments: wrapLocal(part('arguments'), resultSchemas.arguments, definition.arguments),
+    }),
+    ...(definition.environment && {
+      environment: wrapLocal(
+        part('environment'),
+        resultSchemas.environment,
+        definition.environment,
+      ),
+    }),
+    look: checkingMembers(part('look'), wrapRemote(part('look'), resultSchemas.look, look)),
+    ...(redundancy && {
+      redundancy: wrapLocal(part('redundancy'), resultSchemas.redundancy, redundancy),
+    }),
+    ...(failover && { failover: wrapLocal(part('failover'), resultSchemas.failover, failover) }),
+    vocabularies: Object.fromEntries(
+      Object.entries(vocabularies).map(([word, own]) => [
+        word,
+        clientWithErrorContext(own, (name) => part(`vocabularies.${word}.${name}`)),
+      ]),
+    ),
+  };
+}
+
+const clientWithErrorContext = (
+  { execute, prepare, readAll }: DataModelClient,
+  part: (name: string) => DefinitionFunction,
+): DataModelClient => ({
+  execute: wrapRemote(part('execute'), resultSchemas.execute, execute),
+  ...(prepare && { prepare: wrapPrepare(part('prepare'), prepare) }),
+  ...(readAll && { readAll: wrapReadAll(part('readAll'), readAll) }),
+});
+
+/** Wraps a function that contacts no node. Anything that it throws is a bug in the definition. */
+const wrapLocal =
+  <Told extends readonly unknown[], Answer>(
+    part: DefinitionFunction,
+    expected: ZodType,
+    compute: (...args: Told) => Answer,
+  ) =>
+  (...args: Told): Answer => {
+    try {
+      return validated(part, expected, compute(...args));
+    } catch (thrown) {
+      throw definitionError(part, thrown);
+    }
+  };
+
+/**
+ * Wraps a function that contacts a node. The node may be down, so only a ReferenceError or an
+ * invalid result counts as a bug.
+ */
+const wrapRemote =
+  <Told extends readonly unknown[], Answer>(
+    part: DefinitionFunction,
+    expected: ZodType,
+    ask: (...args: Told) => Promise<Answer>,
+  ) =>
+  async (...args: Told): Promise<Answer> => {
+    try {
+      return validated(part, expected, await ask(...args));
+    } catch (thrown) {
+      throw thrown instanceof ReferenceError ? definitionError(part, thrown) : thrown;
+    }
+  };
+
+/** Checks that the reported members are machine names, because they are compared between nodes. */
+const checkingMembers =
+  (part: DefinitionFunction, look: ProductDefinition['look']): ProductDefinition['look'] =>
+  async (node, all, signal) => {
+    const said = await look(node, all, signal);
+    const names = all.map(({ name }) => name);
+    const stranger = said.members?.find((one) => !names.includes(one));
+    if (stranger === undefined) return said;
+    throw invalidResultError(part, [
+      `'${stranger}' among members (expected names of machines: ${names.join(', ')})`,
+    ]);
+  };
+
+/**
+ * Wraps `readAll`. Its error is recorded and read after the run, so the message must be complete.
+ */
+const wrapReadAll =
+  (
+    part: DefinitionFunction,
+    readAll: NonNullable<DataModelClient['readAll']>,
+  ): NonNullable<DataModelClient['readAll']> =>
+  async (node) => {
+    try {
+      return await wrapRemote(part, resultSchemas.readAll, readAll)(node);
+    } catch (thrown) {
+      if (thrown instanceof HarnessError) throw thrown;
+      if (isMisreading(thrown)) throw definitionError(part, thrown);
+      throw new Error(reasonOf(thrown).message, { cause: thrown });
+    }
+  };
+
+/** Wraps `prepare`, which must succeed before any operation is sent. */
+const wrapPrepare =
+  <Told extends readonly unknown[]>(
+    part: DefinitionFunction,
+    make: (...args: Told) => Promise<void>,
+  ) =>
+  async (...args: Told): Promise<void> => {
+    try {
+      await make(...args);
+    } catch (thrown) {
+      throw prepareError(part, thrown);
+    }
+  };

@@ -1,0 +1,97 @@
+import { sequenceIn } from './sequences.ts';
+
+/** A line after substitution, and the number of the original line. */
+export interface PlainLine {
+  readonly text: string;
+  /** From 1. */
+  readonly line: number;
+}
+
+/** $NAME=text, preceded only by whitespace. */
+const DEFINITION = /^\s*\$(\w+)=\s*(.*)$/s;
+
+/** The limit on substitutions in one line. Definitions can refer to each other many times. */
+const MAX_SUBSTITUTIONS = 1_000;
+
+/**
+ * Returns a function that expands definitions. Call it with the texts in keepalived's read order. A
+ * name is expanded when it is used, so a definition may refer to later ones (keepalived.conf(5),
+ * "Parameter substitution"). Undefined names, such as the harness's per-machine values, are left
+ * unchanged.
+ */
+export function definitionExpander(): (text: string) => readonly PlainLine[] {
+  const known = new Map<string, string>();
+  return (text) =>
+    linesOf(text).flatMap(({ text: said, line }) => {
+      const [, name, value = ''] = DEFINITION.exec(withoutComment(said)) ?? [];
+      // Line numbers are unchanged.
+      if (name === undefined) return linesAt(line, said, known);
+      known.set(name, value);
+      return said.split('\n').map((_, index) => ({ text: '', line: line + index }));
+    });
+}
+
+/** The maximum nesting of ~SEQ. Definitions could otherwise nest it without end. */
+const MAX_SEQUENCE_DEPTH = 2;
+
+/** Expands a line. A multi-line definition or a ~SEQ gives several lines. */
+function linesAt(
+  line: number,
+  said: string,
+  known: ReadonlyMap<string, string>,
+  rows = 0,
+): readonly PlainLine[] {
+  const sequence = rows < MAX_SEQUENCE_DEPTH ? sequenceIn(withoutComment(said)) : undefined;
+  if (sequence === undefined) {
+    return expanded(said, known)
+      .split('\n')
+      .flatMap((text) =>
+        rows < MAX_SEQUENCE_DEPTH && text !== said && sequenceIn(text) !== undefined
+          ? linesAt(line, text, known, rows + 1)
+          : [{ text, line }],
+      );
+  }
+  const { name, values, text } = sequence;
+  const lines = values.flatMap((value) =>
+    linesAt(line, text, new Map([...known, [name, value]]), rows + 1),
+  );
+  return lines.length === 0 ? [{ text: '', line }] : lines;
+}
+
+/** The lines of a text; a backslash at the end of a definition's line joins the next. */
+function linesOf(text: string): readonly PlainLine[] {
+  const joined: { text: string; line: number }[] = [];
+  let isOpen = false;
+  for (const [index, line] of text.split('\n').entries()) {
+    const last = joined.at(-1);
+    const more = /^(.*?)\s*\\$/.exec(line)?.[1];
+    const joins = isOpen ? last : undefined;
+    isOpen = more !== undefined && (isOpen || DEFINITION.test(line));
+    const said = isOpen ? (more ?? '') : line;
+    if (joins !== undefined) joins.text += `\n${said}`;
+    else joined.push({ text: said, line: index + 1 });
+  }
+  return joined;
+}
+
+/** Removes comments. A comment begins with ! or # outside quotes. */
+export const withoutComment = (text: string): string =>
+  text
+    .split('\n')
+    .map((line) => (/^(?:"[^"]*"|\\.|[^"!#\\])*/.exec(line)?.[0] ?? '').trim())
+    .join('\n');
+
+/** `${NAME}`, or `$NAME` followed by a separator. */
+const REFERENCE = /\$(?:\{(\w+)\}|(\w+)(?=[\s,)]|$))/g;
+
+function expanded(text: string, known: ReadonlyMap<string, string>): string {
+  let left = MAX_SUBSTITUTIONS;
+  const within = (part: string, names: readonly string[]): string =>
+    part.replaceAll(REFERENCE, (whole, inBraces, alone) => {
+      const name: string = inBraces ?? alone;
+      const value = names.includes(name) ? undefined : known.get(name);
+      left -= 1;
+      return value === undefined || left < 0 ? whole : within(value, [...names, name]);
+    });
+  return within(text, []);
+}

@@ -1,0 +1,146 @@
+import { readdirSync } from 'node:fs';
+import { relative } from 'node:path';
+import { z } from 'zod';
+import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import type { System } from '../../core/model/system.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { retriesOptions, withRetries } from '../../core/model/with-tcp-retries.ts';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { folder, folders } from '../../core/schema/folder.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { edgeRequests } from './clients/requests.ts';
+import { formEdge, stopEdge } from './form.ts';
+import { EDGE, FILES } from './names.ts';
+import { edgePlans } from './plan.ts';
+import { edgeRedundancy } from './redundancy.ts';
+import { watchEdge } from './watch.ts';
+
+const optionsSchema = z.strictObject({
+  machines: z
+    .int()
+    .exactOptional()
+    .describe(
+      '2 or 3 machines, each with keepalived, HAProxy and nginx. 2 needs a config folder with two servers.',
+    ),
+  balance: z.enum(['http', 'tcp']).exactOptional().describe('Layer 7 or layer 4.'),
+  preempt: z
+    .boolean()
+    .exactOptional()
+    .describe('Whether the first machine takes the virtual IP back when it returns.'),
+  addresses: z
+    .array(z.enum(['business', 'database']))
+    .readonly()
+    .exactOptional()
+    .describe('The virtual IPs, each with a VRRP instance. The default is business only.'),
+  config: folder.optional().describe('Folder with keepalived.conf, haproxy.cfg and nginx.conf.'),
+  overlays: folders.exactOptional().describe('Folders whose files override those of config.'),
+  ...retriesOptions.shape,
+});
+
+/** Options that scenario files cannot set. */
+interface InternalOptions {
+  /**
+   * HAProxy backends whose servers start after the load balancer. Its startup does not wait for
+   * them.
+   */
+  readonly later: readonly string[];
+}
+
+export type EdgeOptions = z.output<typeof optionsSchema> & Partial<InternalOptions>;
+
+const SERVERS_OF_FIXTURES = 3;
+
+/**
+ * A virtual IP on one of the machines, with HAProxy listening on it and a stateless backend
+ * service.
+ */
+export const edge = recipe({
+  word: 'edge',
+  options: optionsSchema,
+  make: ({ synRetries, tcpRetries2, ...options }: EdgeOptions) =>
+    withRetries(edgeMachines(options), { tcp_syn_retries: synRetries, tcp_retries2: tcpRetries2 }),
+});
+
+function edgeMachines({
+  machines = SERVERS_OF_FIXTURES,
+  balance = 'http',
+  preempt = true,
+  addresses = ['business'],
+  config,
+  overlays = [],
+  later = [],
+}: EdgeOptions): Topology {
+  assertMachines(machines, config);
+  const files = config ?? fixtureFolder(EDGE);
+  assertFiles(files);
+  const watch: System['watch'] = (machine, all) => watchEdge(machine, all, addresses);
+  const atFirst: System['watch'] = (machine, all) => watchEdge(machine, all, addresses, later);
+  const redundancy: System['redundancy'] = (seen) => edgeRedundancy(seen, addresses);
+  const layers = [...(balance === 'tcp' ? [fixtureFolder('variants/edge-tcp')] : []), ...overlays];
+  return {
+    name: EDGE,
+    settings: {
+      machines,
+      balance,
+      preempt,
+      ...(addresses.length === 1 ? {} : { addresses: addresses.join(' ') }),
+      config: [files, ...layers].map(fromHere).join(' + '),
+    },
+    machines: Array.from({ length: machines }, (_, index) => ({
+      name: `${EDGE}-${index + 1}`,
+      services: edgePlans({
+        config: files,
+        overlays: layers,
+        number: index + 1,
+        preempt,
+        addresses,
+      }),
+    })),
+    systems: [
+      {
+        name: EDGE,
+        form: (placed, options) => formEdge(placed, { watch: atFirst, redundancy }, options),
+        stop: stopEdge,
+        watch,
+        redundancy,
+        vocabularies: { requests: edgeRequests },
+      },
+    ],
+  };
+}
+
+/** The path relative to the project's folder. */
+const fromHere = (path: string): string => relative(packageFolder, path);
+
+function assertMachines(machines: number, config: string | undefined): void {
+  if (!Number.isInteger(machines) || machines < 2 || machines > 3) {
+    throw new UsageError(`edge machines: expected 2 or 3, found ${machines}`, {
+      hint: 'A single machine cannot fail over, and a control plane’s load balancer has at most 3.',
+    });
+  }
+  if (machines === SERVERS_OF_FIXTURES || config !== undefined) return;
+  throw new UsageError(
+    `edge machines: expected ${SERVERS_OF_FIXTURES} with fixtures/edge, found ${machines}`,
+    { hint: 'Give a `config` folder whose haproxy.cfg names that many servers.' },
+  );
+}
+
+function assertFiles(path: string): void {
+  const missing = FILES.filter((name) => !listFolder(path).includes(name));
+  if (missing.length === 0) return;
+  throw new UsageError(
+    `edge config: expected ${FILES.join(', ')} in ${path}, missing: ${missing.join(', ')}`,
+    { hint: 'fixtures/edge is an example; a folder of `overlays` needs only what differs.' },
+  );
+}
+
+function listFolder(path: string): readonly string[] {
+  try {
+    return readdirSync(path);
+  } catch (cause) {
+    throw new UsageError(`edge config: expected a folder of files, ${messageOf(cause)}`, {
+      hint: 'fixtures/edge is an example.',
+      cause,
+    });
+  }
+}

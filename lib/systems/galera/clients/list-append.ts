@@ -1,0 +1,71 @@
+import { z } from 'zod';
+import type { Json } from '../../../core/history/history.ts';
+import type { DataModel, WorkloadSettings } from '../../../core/model/system.ts';
+import type { Sql } from '../../clients/mariadb.ts';
+import { type ClientProxy, onFirst, openClient } from './session.ts';
+import { inTransaction } from './transaction.ts';
+
+const transactionSchema = z.array(
+  z.union([
+    z.tuple([z.literal('append'), z.int(), z.int()]),
+    z.tuple([z.literal('r'), z.int(), z.null()]),
+  ]),
+);
+
+type MicroOperation = z.infer<typeof transactionSchema>[number];
+
+/** Maps a workload's isolation level to the level that a session requests from MariaDB. */
+const levels: Readonly<Record<string, string>> = {
+  'read-uncommitted': 'READ UNCOMMITTED',
+  'read-committed': 'READ COMMITTED',
+  'repeatable-read': 'REPEATABLE READ',
+  'snapshot-isolation': 'REPEATABLE READ',
+  serializable: 'SERIALIZABLE',
+  'strict-serializable': 'SERIALIZABLE',
+};
+
+/**
+ * The `list-append` data model: lists stored as text in a table. An append is a single statement
+ * that creates the list if it does not exist.
+ */
+export const galeraListAppend = (through?: ClientProxy): DataModel => ({
+  prepare: (machines) =>
+    onFirst(machines, async (sql) => {
+      await sql.query('CREATE TABLE lists (k INT NOT NULL PRIMARY KEY, v TEXT NOT NULL)');
+    }),
+  disconnectsAfterLoad: true,
+  open: (machines, options) =>
+    openClient(machines, options, {
+      through,
+      greet: [`SET SESSION TRANSACTION ISOLATION LEVEL ${levelOf(options.settings)}`],
+      carry: (sql, { value }) =>
+        inTransaction(sql, async () => {
+          const done: Json[] = [];
+          for (const operation of transactionSchema.parse(value)) {
+            done.push(await execute(sql, operation));
+          }
+          return done;
+        }),
+    }),
+});
+
+/** Runs one micro-operation and returns it. A read includes the values that it read. */
+async function execute(sql: Sql, [verb, key, element]: MicroOperation): Promise<Json> {
+  if (verb === 'r') return [verb, key, await read(sql, key)];
+  await append(sql, key, element);
+  return [verb, key, element];
+}
+
+const levelOf = ({ isolation = 'serializable' }: WorkloadSettings): string =>
+  levels[String(isolation)] ?? 'SERIALIZABLE';
+
+const append = (sql: Sql, key: number, element: number) =>
+  sql.query(
+    "INSERT INTO lists (k, v) VALUES (?, ?) ON DUPLICATE KEY UPDATE v = CONCAT(v, ',', VALUES(v))",
+    [key, String(element)],
+  );
+
+async function read(sql: Sql, key: number): Promise<number[]> {
+  const [row] = await sql.query('SELECT v FROM lists WHERE k = ?', [key]);
+  return row === undefined ? [] : String(row[0]).split(',').map(Number);
+}

@@ -1,0 +1,51 @@
+import { type DurabilitySetting, NOTHING_LOST } from '../../../core/product/durability.ts';
+import { lastOf, type ParsedSetting } from '../../../core/product/parsed-setting.ts';
+
+/** Both options let a node continue without quorum: gcomm/src/pc_proto.cpp, handle_trans. */
+const WITHOUT_MAJORITY = ['pc.ignore_quorum', 'pc.ignore_sb'];
+
+/**
+ * Which acknowledged commits may be lost. The result is reported under the well-known setting
+ * innodb_flush_log_at_trx_commit, together with the other settings that affect the loss.
+ *
+ * @param settings the server's settings and the provider options
+ */
+export function commitLosses(settings: readonly ParsedSetting[]): DurabilitySetting {
+  const said = (name: string, unset: string) => lastOf(settings, name)?.value ?? unset;
+  const commit = effectiveFlushMode(said('innodb_flush_log_at_trx_commit', '1'));
+  // 3 is the numeric form of NOSYNC. With it, commits do not flush the log (trx0trx.cc) and
+  // checkpoints do not flush the tables (buf0flu.cc).
+  const isNeverFlushed = /^(NOSYNC|3)$/.test(said('innodb_flush_method', 'O_DIRECT'));
+  const isFlushedLater = isNeverFlushed || !/^[13]$/.test(commit);
+  // The thread that flushes the log runs once a second.
+  const everySeconds = Math.max(1, Number(said('innodb_flush_log_at_timeout', '1')));
+  const mayTearPages = said('innodb_doublewrite', '1') === '0';
+  const withoutMajority = WITHOUT_MAJORITY.filter((name) => said(name, 'no') === 'yes');
+  const beside = [
+    isFlushedLater && everySeconds > 1 && `innodb_flush_log_at_timeout ${everySeconds}`,
+    isNeverFlushed && 'innodb_flush_method nosync',
+    mayTearPages && 'innodb_doublewrite 0',
+    ...withoutMajority.map((name) => `${name} yes`),
+  ];
+  const byPower = [
+    isFlushedLater && `${everySeconds > 1 ? `${everySeconds} s` : 'a second'} of writes`,
+    isNeverFlushed && 'table data that the kernel has not written yet',
+    mayTearPages && 'half-written table pages',
+  ];
+  const orKilled = commit === '0' ? ', or all processes are killed' : '';
+  const lost = [
+    byPower.some(Boolean) && `${listed(byPower)} when all machines lose power${orKilled}`,
+    withoutMajority.length > 0 &&
+      'the writes of one side of a network split, because both sides keep accepting writes',
+  ];
+  return {
+    ...{ system: 'galera', knob: 'innodb_flush_log_at_trx_commit' },
+    value: beside.some(Boolean) ? `${commit} with ${listed(beside)}` : commit,
+    loses: listed(lost) || NOTHING_LOST,
+  };
+}
+
+/** MariaDB treats values above 3 as 3, with a warning. */
+const effectiveFlushMode = (commit: string): string => (Number(commit) > 3 ? '3' : commit);
+
+const listed = (parts: readonly (string | false)[]): string => parts.filter(Boolean).join(' and ');

@@ -1,0 +1,103 @@
+import { volatileFolderCaveats } from '../../../config-files/volatile-folders.ts';
+import { type FileKind, hostSpecificNames } from '../../../core/product/file-kind.ts';
+import { lastOf } from '../../../core/product/parsed-setting.ts';
+import { removedProvider } from './checks/removed-provider.ts';
+import { conflictsWithRunning } from './checks/running-cluster.ts';
+import { unreadGroups } from './checks/unread-groups.ts';
+import { folderOrder, folderPrefix } from './included-folders.ts';
+import { galeraNames } from './known-names.ts';
+import { galeraListeners } from './listeners.ts';
+import { galeraRisks } from './risks.ts';
+import { readGaleraServer } from './server-settings.ts';
+import { tooLargeForRun } from './size-limits.ts';
+import { translateOptions } from './translate.ts';
+import { untestedGaleraSettings } from './untested-settings.ts';
+import { galeraValues } from './valid-values.ts';
+import { mariadbChecker } from './validate.ts';
+import { galeraCaveats } from './warnings.ts';
+
+/** The paths of option files on Debian and other distributions. */
+const DEPLOYED =
+  /^(?:mysql\/|mariadb\/)?(?:((?:conf|mariadb\.conf|mysql\.conf|my\.cnf)\.d)\/)?([^/]+\.cnf)$/;
+
+const DATA_DIRECTORIES = [
+  'datadir',
+  'innodb_data_home_dir',
+  'innodb_log_group_home_dir',
+  'innodb_undo_directory',
+];
+
+const hostSpecific = hostSpecificNames(
+  ...['bind_address', '(?:extra_)?port', 'socket', 'datadir', 'log_error', 'wsrep_cluster_address'],
+  // The names that identify a cluster and its nodes, to each other and to others.
+  ...['wsrep_cluster_name', 'server_id', 'report_(?:host|port|user|password)', 'wsrep_sst_donor'],
+  ...['wsrep_allowlist', 'proxy_protocol_networks'],
+  // Paths of programs and non-data files, which differ between distributions.
+  ...['character_sets_dir', 'lc_messages_dir', 'secure_file_priv', 'gcache\\.dir'],
+  ...['innodb_tmpdir', 'slave_load_tmpdir', 'log_basename'],
+  ...['basedir', 'plugin_dir', 'tmpdir', 'pid_file', 'wsrep_provider', 'user', 'wsrep_sst_auth'],
+  '(?:general|slow_query)_log_file',
+  '(?:socket\\.)?ssl(?:_(?:ca|capath|cert|key|crl|crlpath|password_file))?',
+  // The layout of the seed data that every machine starts with, then scripts and files that exist
+  // only on the original hosts.
+  'innodb_(?:page_size|data_file_path|undo_(?:directory|tablespaces)|data_home_dir|log_group_home_dir|log_files_in_group)',
+  ...[
+    'skip_name_resolve',
+    'require_secure_transport',
+    'init_file',
+    'wsrep_notify_cmd',
+    'wsrep_sst_receive_address',
+  ],
+  'wsrep_node_(?:name|address|incoming_address)',
+  ...['gmcast\\.listen_addr', 'ist\\.recv_(?:addr|bind)', 'base_(?:host|port|dir)'],
+);
+
+const MUST_MATCH = new Map([
+  ['wsrep_cluster_name', 'a node cannot join a cluster with a different name'],
+  [
+    'pc.weight',
+    'if one node has half of the total weight or more, the others lose quorum when it fails',
+  ],
+]);
+
+export const galeraFiles: readonly FileKind[] = [
+  {
+    program: 'galera',
+    checker: mariadbChecker,
+    harmless: ['log_error', 'general_log_file', 'slow_query_log_file', 'pid_file'],
+    read: readGaleraServer,
+    values: galeraValues,
+    untestable: untestedGaleraSettings,
+    names: galeraNames,
+    caveats: (settings, texts, beside) => [
+      ...galeraCaveats(settings),
+      ...removedProvider(settings, texts, beside),
+      ...unreadGroups(texts),
+      ...conflictsWithRunning(settings, beside.before),
+      ...DATA_DIRECTORIES.flatMap((name) =>
+        volatileFolderCaveats('galera', lastOf(settings, name)),
+      ),
+    ],
+    listeners: galeraListeners,
+    risks: galeraRisks,
+    takesProxyHeader: (settings) => Boolean(lastOf(settings, 'proxy_protocol_networks')?.value),
+    port: (settings) => lastOf(settings, 'port')?.value ?? '3306',
+    inFolder: /^[^/]+\.cnf$/,
+    alone: /^[^/]+\.cnf$/,
+    homes: ['mysql', 'mariadb', 'my.cnf.d', 'mariadb.conf.d'],
+    deployed: (path) => {
+      const [, folder, name] = DEPLOYED.exec(path) ?? [];
+      // Files in an included folder are read after the file that includes them.
+      return folder === undefined ? name : `${folderPrefix(folder)}${name}`;
+    },
+    whenNodesDiffer: ({ name }) => MUST_MATCH.get(name),
+    signature: /^\s*(\[(mysqld|mariadbd?|galera)\b|(loose[-_])?(innodb|wsrep)[-_])/m,
+    readInOrder: /\.cnf$/,
+    readOrderOf: folderOrder,
+    isWhole: (_, text) => /^\s*(?:loose[-_])?wsrep[-_]provider\s*=/m.test(text),
+    translate: translateOptions,
+    settingsAreLines: true,
+    settingsAreComplete: true,
+    owned: (setting) => tooLargeForRun(setting) ?? hostSpecific(setting),
+  },
+];

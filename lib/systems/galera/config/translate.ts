@@ -1,0 +1,63 @@
+import type { ChangedLine, TranslatedFile } from '../../../core/product/file-kind.ts';
+import { isIgnoredOption } from './options/ignored.ts';
+import { isForServer, readOptionFiles } from './parse.ts';
+
+/** Host-specific options of programs other than the server: logins, addresses and certificates. */
+const HOST_SPECIFIC =
+  /^(user|password|host|port|socket|ssl(_\w+)?|encrypt|t(key|cert|ca)|sockopt|encrypt_(key|algo))$/;
+
+/**
+ * Logs that are part of the data. They stay enabled, but their path is moved into the data
+ * directory.
+ */
+const LOGS = /^(log_bin|relay_log)(_index)?$/;
+
+/**
+ * Options of earlier versions with which 10.11 does not start: `mariadbd --no-defaults --<name>=1
+ * --help --verbose`.
+ */
+export const REMOVED_OPTIONS: ReadonlySet<string> = new Set([
+  ...[
+    'wsrep_replicate_myisam',
+    'innodb_checksums',
+    'innodb_support_xa',
+    'innodb_api_enable_binlog',
+  ],
+  ...['innodb_file_format_check', 'innodb_file_format_max', 'innodb_instrument_semaphores'],
+  ...['innodb_additional_mem_pool_size', 'innodb_use_sys_malloc', 'innodb_mirrored_log_groups'],
+]);
+
+/**
+ * Adapts an option file for a run. Removes the host-specific options of other programs that read
+ * the file (such as mariabackup), includes of files on the original host, and options that this
+ * version no longer has.
+ */
+export function translateOptions(text: string): TranslatedFile {
+  const { settings } = readOptionFiles(new Map([['my.cnf', text]]));
+  const lines = text.split('\n');
+  const changed: readonly ChangedLine[] = [
+    ...settings.flatMap((setting) => {
+      const { line, section, written, name, value } = setting;
+      if (!isForServer(section)) {
+        return HOST_SPECIFIC.test(name) ? [{ line, key: `[${section}] ${written}`, value }] : [];
+      }
+      if (LOGS.test(name) && value.includes('/')) {
+        return [{ line, key: written, value, becomes: `${written} = ${value.split('/').at(-1)}` }];
+      }
+      if (REMOVED_OPTIONS.has(name)) {
+        const becomes = 'left out: MariaDB 10.11 has no such setting';
+        return [{ line, key: written, value, becomes }];
+      }
+      const becomes = 'left out: it has no effect in MariaDB 10.11';
+      return isIgnoredOption(setting) ? [{ line, key: written, value, becomes }] : [];
+    }),
+    ...lines.flatMap((line, index) => {
+      const [, key = '', value = ''] = /^\s*!\s*(include(?:dir)?)\s+(.*?)\s*$/.exec(line) ?? [];
+      return key === '' ? [] : [{ line: index + 1, key, value }];
+    }),
+  ].toSorted((one, other) => one.line - other.line);
+  for (const { line, becomes = '' } of changed) {
+    lines[line - 1] = becomes.startsWith('left out') ? '' : becomes;
+  }
+  return { text: lines.join('\n'), changed, missing: [] };
+}

@@ -1,0 +1,56 @@
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { silent } from '../../core/async/progress.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { dockerPlatform } from '../../engine/docker-platform.ts';
+import { type Ready, setUp } from '../../engine/setup/set-up.ts';
+import { galera } from './topology.ts';
+
+let ready: Ready;
+
+beforeAll(async () => {
+  ready = await setUp({
+    images: ['machine', 'galera'],
+    folder: join(packageFolder, 'images'),
+    env: process.env,
+    progress: silent,
+  });
+});
+
+/** Each node assumes that no other node has its data, so the joiners need a state transfer. */
+function strangers(overlays: readonly string[]): Topology {
+  const topology = galera({ nodes: 3, overlays });
+  const machines = topology.machines.map((machine) => ({
+    ...machine,
+    services: machine.services.map((service) => ({
+      ...service,
+      environment: (self: Host, all: readonly Host[]) => ({
+        ...service.environment(self, all),
+        GALERA_NODES: '1',
+      }),
+    })),
+  }));
+  return { ...topology, machines };
+}
+
+test.each([
+  ['rsync', []],
+  ['mariabackup', [fixtureFolder('variants/galera-mariabackup')]],
+])('joiners get their data from a donor with %s', async (method, overlays) => {
+  const lines: string[] = [];
+  const topology = strangers(overlays);
+  await using cluster = await dockerPlatform({ ...ready, keep: 'no' }).provision(topology, {
+    run: `test-transfer-${process.pid}`,
+    progress: silent,
+    needs: new Set(),
+    onLog: ({ line }) => lines.push(line),
+  });
+  const [system] = topology.systems;
+  await system?.form(cluster.machines, { clock: monotonicClock, progress: silent });
+  const transfers = lines.filter((line) => line.includes(`Running: 'wsrep_sst_${method} --role`));
+  const joiners = transfers.filter((line) => line.includes("'joiner'"));
+  expect(joiners.length, transfers.join('\n')).toBeGreaterThanOrEqual(2);
+});

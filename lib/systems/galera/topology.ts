@@ -1,0 +1,120 @@
+import { relative } from 'node:path';
+import { z } from 'zod';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { System } from '../../core/model/system.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { folder, folders } from '../../core/schema/folder.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { arbitrator, arbitratorPlan } from './arbitrator.ts';
+import { galeraBank } from './clients/bank.ts';
+import { galeraListAppend } from './clients/list-append.ts';
+import type { ClientProxy } from './clients/session.ts';
+import { galeraSet } from './clients/set.ts';
+import { clustercheckPlan } from './clustercheck.ts';
+import { ARBITRATOR, GALERA } from './constants.ts';
+import { formGalera, stopGalera } from './form.ts';
+import { mariadbPlan } from './plan.ts';
+import { galeraRedundancy, watchGalera } from './watch.ts';
+
+const optionsSchema = z.strictObject({
+  nodes: z
+    .int()
+    .exactOptional()
+    .describe(
+      'The number of machines, each with one MariaDB: 3, 5 or 7. An even number is allowed if arbitrators is set.',
+    ),
+  arbitrators: z
+    .int()
+    .optional()
+    .describe('The number of machines that run garbd, which votes but stores no data.'),
+  config: folder.optional().describe("Folder with the operator's *.cnf files."),
+  overlays: folders.exactOptional().describe('Folders whose files are added on top of config.'),
+  clustercheck: z
+    .enum(['yes', 'no'])
+    .exactOptional()
+    .describe(
+      'yes: each machine serves an HTTP health check that shows a proxy whether its node is synced.',
+    ),
+});
+
+/** Options that are available only in code, not in a scenario file. */
+interface CodeOnlyOptions {
+  /** A proxy between clients and nodes. By default clients connect directly to the nodes. */
+  readonly through: ClientProxy;
+}
+
+export type GaleraOptions = z.output<typeof optionsSchema> & Partial<CodeOnlyOptions>;
+
+/** A MariaDB Galera cluster: every node accepts writes, and a majority forms the quorum. */
+export const galera = recipe({ word: 'galera', options: optionsSchema, make: galeraCluster });
+
+function galeraCluster({
+  nodes = 3,
+  arbitrators,
+  config,
+  overlays = [],
+  through,
+  clustercheck = 'no',
+}: GaleraOptions): Topology {
+  assertVoters(nodes, arbitrators);
+  const files = config ?? fixtureFolder(GALERA);
+  const names = numbered(GALERA, nodes);
+  const voters = numbered(ARBITRATOR, arbitrators ?? 0);
+  const system: System = {
+    name: GALERA,
+    form: formGalera,
+    stop: stopGalera,
+    watch: watchGalera,
+    redundancy: galeraRedundancy(nodes + voters.length),
+    vocabularies: {
+      set: galeraSet(through),
+      bank: galeraBank(through),
+      'list-append': galeraListAppend(through),
+    },
+  };
+  return {
+    name: GALERA,
+    settings: {
+      nodes,
+      ...(arbitrators === undefined ? {} : { arbitrators }),
+      config: [config ?? 'fixtures/galera', ...overlays.map(relativeToPackage)].join(' + '),
+      ...(through === undefined ? {} : { through: through.name }),
+    },
+    machines: [
+      ...names.map((name, index) => ({
+        name,
+        services: [
+          mariadbPlan({ config: files, overlays, number: index + 1, nodes }),
+          ...(clustercheck === 'yes' ? [clustercheckPlan] : []),
+        ],
+      })),
+      ...voters.map((name) => arbitratorPlan(name, nodes)),
+    ],
+    systems: voters.length > 0 ? [system, arbitrator] : [system],
+  };
+}
+
+/** A path relative to the project folder. */
+const relativeToPackage = (path: string): string => relative(packageFolder, path);
+
+const numbered = (name: string, count: number): readonly string[] =>
+  Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);
+
+function assertVoters(nodes: number, arbitrators: number | undefined): void {
+  if (arbitrators === undefined && ![3, 5, 7].includes(nodes)) {
+    throw new UsageError(`galera nodes: expected 3, 5 or 7, found ${nodes}`, {
+      hint: 'An even number of nodes has no majority if it splits in half. To test that, set arbitrators to 0 or 1.',
+    });
+  }
+  if (!Number.isInteger(nodes) || nodes < 2 || nodes > 7) {
+    throw new UsageError(`galera nodes: expected 2 to 7, found ${nodes}`, {
+      hint: 'A control plane does not have more than 7 nodes.',
+    });
+  }
+  if (arbitrators !== undefined && ![0, 1].includes(arbitrators)) {
+    throw new UsageError(`galera arbitrators: expected 0 or 1, found ${arbitrators}`, {
+      hint: 'One arbitrator makes an even number of voters odd. More do not help.',
+    });
+  }
+}

@@ -1,0 +1,7 @@
+import type { Endpoint } from '../../clients/http-connection.ts';
+
+/** Parses `host` or `host:port` into an endpoint. */
+export function endpointAt(address: string, port: number, name = address): Endpoint {
+  const [host = '', own] = address.split(':');
+  return { name, address: host, port: own === undefined ? port : Number(own) };
+}

@@ -1,0 +1,96 @@
+import { relative } from 'node:path';
+import { z } from 'zod';
+import type { Host } from '../../core/cluster/machine.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { folder, folders } from '../../core/schema/folder.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { keystoneHeldTokens } from './clients/held-tokens.ts';
+import { keystoneProjects } from './clients/projects.ts';
+import { keystoneTokens } from './clients/tokens.ts';
+import { formKeystone, stopKeystone } from './form.ts';
+import { keyRotationOptions } from './key-rotation.ts';
+import { KEYSTONE } from './names.ts';
+import { keystonePlan } from './plan.ts';
+import { keystoneRedundancy } from './redundancy.ts';
+import { watchKeystone } from './watch.ts';
+
+const optionsSchema = z.strictObject({
+  nodes: z.int().exactOptional().describe('The number of machines that run Keystone.'),
+  config: folder.optional().describe('Folder with keystone.conf and uwsgi.ini.'),
+  overlays: folders.exactOptional().describe('Folders whose files override those in config.'),
+  ...keyRotationOptions.shape,
+});
+
+/** Options that a scenario file cannot express. */
+interface CodeOnlyOptions {
+  /**
+   * The database address for a machine's Keystone, as `host` or `host:port`. Default: the same
+   * machine.
+   */
+  readonly database: (self: Host, all: readonly Host[]) => string;
+  /** The memcached servers, as `host:port`. Default: none, which disables the cache. */
+  readonly memcached: (self: Host, all: readonly Host[]) => readonly string[];
+  /** The endpoints that clients try in order, as `host` or `host:port`. Default: every machine. */
+  readonly endpoints: (machines: readonly Host[]) => readonly string[];
+  /** The database replica for a machine's final read. Default: the one on that machine. */
+  readonly copy: (self: Host) => string;
+}
+
+export type KeystoneOptions = z.output<typeof optionsSchema> & Partial<CodeOnlyOptions>;
+
+/**
+ * OpenStack's identity service: any number of identical nodes that keep all state in one database.
+ * The database is a separate system, on the same machines or on others.
+ */
+export const keystone = recipe({ word: 'keystone', options: optionsSchema, make: keystones });
+
+function keystones({
+  nodes = 3,
+  config,
+  overlays = [],
+  database = ({ address }) => address,
+  memcached = () => [],
+  endpoints = (machines) => machines.map(({ address }) => address),
+  copy = ({ address }) => address,
+  ...rotation
+}: KeystoneOptions): Topology {
+  assertNodes(nodes);
+  const files = config ?? fixtureFolder(KEYSTONE);
+  return {
+    name: KEYSTONE,
+    settings: { nodes, ...rotation, config: [files, ...overlays].map(fromHere).join(' + ') },
+    machines: Array.from({ length: nodes }, (_, index) => ({
+      name: `${KEYSTONE}-${index + 1}`,
+      services: [
+        keystonePlan({ config: files, overlays, database, memcached, number: index + 1, rotation }),
+      ],
+    })),
+    systems: [
+      {
+        name: KEYSTONE,
+        form: formKeystone,
+        stop: stopKeystone,
+        watch: watchKeystone,
+        minPollIntervalMs: 1_000,
+        redundancy: keystoneRedundancy,
+        vocabularies: {
+          set: keystoneProjects({ endpoints, copy }),
+          'held-tokens': keystoneHeldTokens(endpoints),
+          requests: keystoneTokens({ endpoints }),
+        },
+      },
+    ],
+  };
+}
+
+/** The path relative to the project folder. */
+const fromHere = (path: string): string => relative(packageFolder, path);
+
+function assertNodes(nodes: number): void {
+  if (Number.isInteger(nodes) && nodes >= 1 && nodes <= 7) return;
+  throw new UsageError(`keystone nodes: expected 1 to 7, found ${nodes}`, {
+    hint: 'Keystone nodes are independent, so two are enough to survive the loss of one.',
+  });
+}

@@ -1,0 +1,49 @@
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { within } from '../../../core/async/within.ts';
+import type { Host } from '../../../core/cluster/machine.ts';
+import { connectLines, type LineConnection } from '../../clients/line-connection.ts';
+import { MEMCACHED_PORT } from '../names.ts';
+
+/** A client's connections, one to each host, opened on demand. */
+export interface Connections {
+  /**
+   * Runs `talk` on the connection to a host. Throws if connecting or `talk` exceeds the socket
+   * timeout. The connection is then closed, so a late response is discarded.
+   */
+  use<T>(host: Host, talk: (connection: LineConnection) => Promise<T>): Promise<T>;
+  close(): void;
+}
+
+export function openConnections(socketTimeoutMs: number): Connections {
+  const open = new Map<string, LineConnection>();
+
+  const drop = ({ name }: Host): void => {
+    open.get(name)?.close();
+    open.delete(name);
+  };
+  const connectionTo = async (host: Host): Promise<LineConnection> => {
+    const known = open.get(host.name);
+    if (known !== undefined && !known.closed) return known;
+    const made = await connectLines(host, MEMCACHED_PORT, socketTimeoutMs);
+    open.set(host.name, made);
+    return made;
+  };
+
+  return {
+    use: async (host, talk) => {
+      try {
+        const connection = await connectionTo(host);
+        const answer = await within(monotonicClock, socketTimeoutMs, talk(connection));
+        if (answer !== 'late') return answer.value;
+        throw new Error(`${host.name}: no response within ${socketTimeoutMs} ms`);
+      } catch (thrown) {
+        drop(host);
+        throw thrown;
+      }
+    },
+    close: () => {
+      for (const connection of open.values()) connection.close();
+      open.clear();
+    },
+  };
+}

@@ -1,0 +1,76 @@
+import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
+
+/** How a client handles an unresponsive host. See lib/systems/memcached/clients/settings.ts. */
+export interface MemcachedClientFacts {
+  readonly retryAttempts: number;
+  readonly retryTimeoutMs: number;
+  readonly socketTimeoutMs: number;
+}
+
+export interface MemcachedLoss {
+  /**
+   * `refuses`: the process is dead, but its kernel is running. `silent`: the machine has no power
+   * or no link, or the process hangs.
+   */
+  readonly host: 'refuses' | 'silent';
+  /**
+   * The longest time between two requests of a client to the lost host. It depends on the rate and
+   * the keys.
+   */
+  readonly askedEveryMs: number;
+}
+
+/** The predicted outage, and the cost of later retries. */
+export interface MemcachedPrediction extends Prediction {
+  /**
+   * The extra outage from each later retry of a host that is still down. That happens every one to
+   * two times `deadTimeoutMs`.
+   */
+  readonly againMs: number;
+}
+
+/**
+ * Predicts how long the keys of a lost host have no cache: until every client has removed the host.
+ * A client fails once, and again after each `retryTimeoutMs`. If it retries at all, it then fails
+ * one last time (lib/systems/memcached/clients/dead-hosts.ts). There is no limit for a client that keeps dead
+ * hosts.
+ */
+export function predictMemcachedLoss(
+  { retryAttempts, retryTimeoutMs, socketTimeoutMs }: MemcachedClientFacts,
+  { host, askedEveryMs }: MemcachedLoss,
+): MemcachedPrediction {
+  const failures = retryAttempts === 0 ? 1 : retryAttempts + 2;
+  const failureMs = host === 'silent' ? socketTimeoutMs : 0;
+  const waitsMs = retryAttempts * retryTimeoutMs;
+  const parts: readonly PredictedPart[] = [
+    {
+      part: 'detected',
+      knob: `socket timeout x ${failures}`,
+      minMs: failures * failureMs,
+      maxMs: failures * failureMs,
+    },
+    {
+      part: 'decided',
+      knob: `retry_timeout x retry_attempts (${retryAttempts})`,
+      minMs: waitsMs,
+      maxMs: waitsMs,
+    },
+    {
+      part: 'decided',
+      knob: `request rate of a client: ${failures} requests to the host`,
+      minMs: 0,
+      maxMs: failures * askedEveryMs,
+    },
+    { part: 'clients back', knob: 'the next request', minMs: 0, maxMs: askedEveryMs },
+  ];
+  return {
+    minMs: parts.reduce((sum, { minMs }) => sum + minMs, 0),
+    maxMs: parts.reduce((sum, { maxMs }) => sum + maxMs, 0),
+    parts,
+    againMs: againMs(retryAttempts, retryTimeoutMs, askedEveryMs + failureMs),
+  };
+}
+
+/** Earlier failures are still counted, which saves one wait. */
+const againMs = (retryAttempts: number, retryTimeoutMs: number, failureMs: number): number =>
+  (retryAttempts + 1) * failureMs + Math.max(0, retryAttempts - 1) * retryTimeoutMs;

@@ -1,0 +1,75 @@
+import { relative } from 'node:path';
+import { z } from 'zod';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { folder, folders } from '../../core/schema/folder.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { memcachedCache } from './clients/cache.ts';
+import { differences, hashClient, type MemcachedClient } from './clients/settings.ts';
+import { formMemcached, stopMemcached } from './form.ts';
+import { MEMCACHED } from './names.ts';
+import { memcachedPlan } from './plan.ts';
+import { memcachedRedundancy } from './redundancy.ts';
+import { watchMemcached } from './watch.ts';
+
+const optionsSchema = z.strictObject({
+  nodes: z.int().exactOptional().describe('The number of servers, each on its own machine.'),
+  config: folder.optional().describe("Folder with the operator's memcached.conf."),
+  overlays: folders.exactOptional().describe('Folders whose files override those in config.'),
+  client: differences
+    .exactOptional()
+    .describe("Client settings that differ from the defaults of pymemcache's HashClient."),
+});
+
+export type MemcachedOptions = z.output<typeof optionsSchema>;
+
+/** memcached: independent servers, and clients that choose a server by key. */
+export const memcached = recipe({ word: 'memcached', options: optionsSchema, make: servers });
+
+function servers({ nodes = 3, config, overlays = [], client }: MemcachedOptions): Topology {
+  assertNodes(nodes);
+  const clients = { ...hashClient, ...client };
+  assertClient(clients);
+  const plan = memcachedPlan({ config: config ?? fixtureFolder(MEMCACHED), overlays });
+  return {
+    name: MEMCACHED,
+    settings: {
+      nodes,
+      config: [config ?? 'fixtures/memcached', ...overlays.map(fromHere)].join(' + '),
+      ...clients,
+    },
+    machines: Array.from({ length: nodes }, (_, index) => ({
+      name: `${MEMCACHED}-${index + 1}`,
+      services: [plan],
+    })),
+    systems: [
+      {
+        name: MEMCACHED,
+        form: formMemcached,
+        stop: stopMemcached,
+        watch: watchMemcached,
+        redundancy: memcachedRedundancy,
+        vocabularies: { cache: memcachedCache(clients) },
+      },
+    ],
+  };
+}
+
+const fromHere = (path: string): string => relative(packageFolder, path);
+
+function assertNodes(nodes: number): void {
+  if (Number.isInteger(nodes) && nodes >= 1 && nodes <= 7) return;
+  throw new UsageError(`memcached nodes: expected a whole number from 1 to 7, found ${nodes}`, {
+    hint: 'A control plane has three: one on each controller.',
+  });
+}
+
+function assertClient({ hashing, allDead, ...numbers }: MemcachedClient): void {
+  for (const [name, value] of Object.entries(numbers)) {
+    if (Number.isFinite(value) && value >= 0) continue;
+    throw new UsageError(`memcached client: expected ${name} to be 0 or more, found ${value}`, {
+      hint: 'All but retryAttempts are milliseconds.',
+    });
+  }
+}

@@ -1,0 +1,63 @@
+import type { z } from 'zod';
+import { codeOf, messageOf } from '../../../core/errors/errors.ts';
+import type { Json } from '../../../core/history/history.ts';
+import type { HttpRequest, HttpResponse } from '../../clients/http.ts';
+import { connectHttp } from '../../clients/http-connection.ts';
+import type { Daemon } from '../daemons.ts';
+import { RequestError, requestErrorOf } from '../errors.ts';
+
+const CONNECT_WITHIN_MS = 1_000;
+
+/** The first version of Nova's API in which a server may have no network. */
+const NOVA_VERSION = { 'x-openstack-nova-api-version': '2.37' };
+
+/** A client of the APIs. Every unsuccessful request throws a `Refusal`. */
+export interface User {
+  get<T>(api: Daemon, path: string, answer: z.ZodType<T>): Promise<T>;
+  post<T>(api: Daemon, path: string, body: Json, answer: z.ZodType<T>): Promise<T>;
+  ask(api: Daemon, request: HttpRequest): Promise<HttpResponse>;
+}
+
+export interface UserOptions {
+  readonly address: string;
+  readonly logIn: () => Promise<string>;
+  /** The timeout for each response. */
+  readonly withinMs: number;
+}
+
+/**
+ * Logs in at the first request, and again after its token was rejected. Each request uses a new
+ * connection.
+ */
+export function openUser({ address, logIn, withinMs }: UserOptions): User {
+  let token: string | undefined;
+  const ask: User['ask'] = async (api, request) => {
+    token ??= await logIn().catch(notSent);
+    const headers = { ...request.headers, ...NOVA_VERSION, 'x-auth-token': token };
+    const connection = await connectHttp({ ...api, address }, CONNECT_WITHIN_MS).catch(notSent);
+    const answer = await connection
+      .ask({ ...request, headers }, withinMs)
+      .catch(notAnswered)
+      .finally(connection.destroy);
+    if (answer.status === 401) token = undefined;
+    if (answer.status >= 300) throw requestErrorOf(api.name, answer);
+    return answer;
+  };
+  return {
+    ask,
+    get: async (api, path, answer) => answer.parse(JSON.parse((await ask(api, { path })).body)),
+    post: async (api, path, body, answer) => {
+      const headers = { 'content-type': 'application/json' };
+      const said = await ask(api, { path, method: 'POST', headers, body: JSON.stringify(body) });
+      return answer.parse(JSON.parse(said.body));
+    },
+  };
+}
+
+function notSent(thrown: unknown): never {
+  throw new RequestError('fail', 'NOT_SENT', `not sent: ${messageOf(thrown)}`);
+}
+
+function notAnswered(thrown: unknown): never {
+  throw new RequestError('info', codeOf(thrown), messageOf(thrown));
+}

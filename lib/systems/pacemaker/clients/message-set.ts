@@ -1,0 +1,98 @@
+import { type ConfirmChannel, connect } from 'amqplib';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { withTimeout } from '../../../core/async/within.ts';
+import type { Host } from '../../../core/cluster/machine.ts';
+import { codeOf, messageOf } from '../../../core/errors/errors.ts';
+import type { DataModel } from '../../../core/model/system.ts';
+import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
+import { virtualIp } from '../names.ts';
+import { BACK_OFF_MS } from './requests.ts';
+
+const QUEUE = 'elements';
+const WORK_WITHIN_MS = 30_000;
+
+/**
+ * A set stored as persistent messages in a durable queue at the first virtual IP. They are
+ * confirmed, and never consumed.
+ */
+export const messageSet: DataModel = {
+  notApplicable: { divergence: 'every final read goes to the one active broker' },
+  prepare: async (machines) => {
+    await elementsAt(virtualIp(machines));
+  },
+  open: (machines, { clock, timeoutMs }) =>
+    openFailoverClient({
+      clock,
+      timeoutMs,
+      backOffMs: BACK_OFF_MS,
+      machines: [virtualIp(machines)],
+      connect: openSession,
+    }),
+  readAll: (machine) => elementsAt(virtualIp([machine])),
+};
+
+async function openSession(host: Host, withinMs: number): Promise<Session> {
+  const ending = new AbortController();
+  const channel = await openChannel(host, ending, withinMs);
+  return {
+    get broken() {
+      return ending.signal.aborted;
+    },
+    destroy: () => ending.abort(),
+    execute: async ({ f, value }) => {
+      try {
+        if (f === 'read') return { type: 'ok', machine: host.name, value: await peek(channel) };
+        channel.sendToQueue(QUEUE, Buffer.from(`${value}`), { persistent: true });
+        await channel.waitForConfirms();
+        return { type: 'ok', machine: host.name };
+      } catch (thrown) {
+        ending.abort();
+        return { type: 'info', error: { code: codeOf(thrown), message: messageOf(thrown) } };
+      }
+    },
+  };
+}
+
+async function elementsAt(host: Host): Promise<number[]> {
+  const ending = new AbortController();
+  const channel = await openChannel(host, ending, WORK_WITHIN_MS);
+  return withTimeout(monotonicClock, peek(channel), WORK_WITHIN_MS, 'all messages').finally(() =>
+    ending.abort(),
+  );
+}
+
+/** Every client declares its queue, as services do. A lost queue is therefore recreated empty. */
+async function openChannel(
+  { address }: Host,
+  ending: AbortController,
+  withinMs: number,
+): Promise<ConfirmChannel> {
+  const end = (): void => ending.abort();
+  const open = async (): Promise<ConfirmChannel> => {
+    const socket = { signal: ending.signal, noDelay: true };
+    const connection = await connect(`amqp://blackstart:blackstart@${address}`, socket);
+    connection.on('error', end).on('close', end);
+    const channel = await connection.createConfirmChannel();
+    channel.on('error', end);
+    await channel.assertQueue(QUEUE, { durable: true });
+    return channel;
+  };
+  return withTimeout(monotonicClock, open(), withinMs, 'a channel').catch((error: unknown) => {
+    end();
+    throw error;
+  });
+}
+
+/** Gets every message, and then requeues all of them. */
+async function peek(channel: ConfirmChannel): Promise<number[]> {
+  const elements: number[] = [];
+  for (
+    let message = await channel.get(QUEUE);
+    message !== false;
+    message = await channel.get(QUEUE)
+  ) {
+    elements.push(Number(message.content));
+  }
+  await channel.recover();
+  return elements;
+}

@@ -1,0 +1,98 @@
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { withTimeout } from '../../../core/async/within.ts';
+import type { Host } from '../../../core/cluster/machine.ts';
+import type { DataModel } from '../../../core/model/system.ts';
+import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
+import { connectSql, type Sql } from '../../clients/mariadb.ts';
+import { classify } from '../../clients/mariadb-errors.ts';
+import { virtualIp } from '../names.ts';
+import { BACK_OFF_MS, CONNECT_WITHIN_MS } from './requests.ts';
+
+const UNIQUE = 'the primary key rejects a second copy of an element';
+const CATCH_UP_SECONDS = 10;
+const WORK_WITHIN_MS = 20_000;
+
+/**
+ * A set stored in a table of the MariaDB at the first virtual IP. There is one copy, which serves
+ * the final read of every node.
+ */
+export const sharedSet: DataModel = {
+  notApplicable: { duplicates: UNIQUE, divergence: 'all nodes share one database' },
+  prepare: async (machines) => {
+    await on(virtualIp(machines), (sql) =>
+      sql.query('CREATE TABLE elements (element BIGINT NOT NULL PRIMARY KEY)'),
+    );
+  },
+  open: (machines, { clock, timeoutMs }) =>
+    openFailoverClient({
+      clock,
+      timeoutMs,
+      backOffMs: BACK_OFF_MS,
+      machines: [virtualIp(machines)],
+      connect: openSession,
+    }),
+  readAll: (machine) => on(virtualIp([machine]), elementsIn),
+};
+
+/**
+ * The same set with a replica on each node. Each replica is read after it has had time to catch up.
+ */
+export const replicatedSet: DataModel = {
+  ...sharedSet,
+  notApplicable: { duplicates: UNIQUE },
+  readAll: async (machine) => {
+    const position = await on(virtualIp([machine]), (sql) => variableOf(sql, '@@gtid_binlog_pos'));
+    return on(machine, async (sql) => {
+      if ((await variableOf(sql, '@@gtid_binlog_pos')) !== position) {
+        await sql.query('SELECT MASTER_GTID_WAIT(?, ?)', [position, CATCH_UP_SECONDS]);
+      }
+      return elementsIn(sql);
+    });
+  },
+};
+
+async function openSession(host: Host): Promise<Session> {
+  const sql = await connectSql(host, CONNECT_WITHIN_MS);
+  const named = withTimeout(
+    monotonicClock,
+    variableOf(sql, '@@hostname'),
+    CONNECT_WITHIN_MS,
+    'its name',
+  );
+  const machine = await named.catch((error: unknown) => {
+    sql.destroy();
+    throw error;
+  });
+  return {
+    get broken() {
+      return sql.lost;
+    },
+    destroy: sql.destroy,
+    execute: async ({ f, value }) => {
+      try {
+        if (f === 'read') return { type: 'ok', machine, value: await elementsIn(sql) };
+        await sql.query('INSERT INTO elements (element) VALUES (?)', [Number(value)]);
+        return { type: 'ok', machine };
+      } catch (thrown) {
+        const { type, error } = classify(thrown);
+        return { type, error, machine };
+      }
+    },
+  };
+}
+
+async function on<T>(host: Host, work: (sql: Sql) => Promise<T>): Promise<T> {
+  const sql = await connectSql(host, WORK_WITHIN_MS);
+  return withTimeout(
+    monotonicClock,
+    work(sql),
+    WORK_WITHIN_MS,
+    `the MariaDB at ${host.name}`,
+  ).finally(sql.destroy);
+}
+
+const variableOf = async (sql: Sql, variable: `@@${string}`): Promise<string> =>
+  String((await sql.query(`SELECT ${variable}`))[0]?.[0]);
+
+const elementsIn = async (sql: Sql): Promise<number[]> =>
+  (await sql.query('SELECT element FROM elements')).map(([element]) => Number(element));

@@ -1,0 +1,16 @@
+import { type DurabilitySetting, NOTHING_LOST } from '../../core/product/durability.ts';
+import { type ConfigTexts, lastOf } from '../../core/product/parsed-setting.ts';
+import { readCib } from './config/parse-cib.ts';
+import { FALSE } from './config/values.ts';
+import { PACEMAKER } from './names.ts';
+
+const knob = 'stonith-enabled';
+
+/** Without fencing a silent node counts as stopped: pacemaker-schedulerd(7). */
+export function pacemakerLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
+  const fences = !FALSE.test(lastOf(readCib(texts).settings, knob)?.value ?? '');
+  const loses = fences
+    ? NOTHING_LOST
+    : 'writes made while two nodes both run the service during a partition';
+  return [{ system: PACEMAKER, knob, value: `${fences}`, loses }];
+}

@@ -1,0 +1,79 @@
+import type { Socket } from 'node:net';
+import amqplib, { type ChannelModel, type ConfirmChannel } from 'amqplib';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { within } from '../../../core/async/within.ts';
+import type { Host } from '../../../core/cluster/machine.ts';
+import { AMQP_PORT, account } from '../constants.ts';
+
+/** The AMQP heartbeat timeout in seconds: oslo.messaging's heartbeat_timeout_threshold. */
+const HEARTBEAT_S = 60;
+
+/** One connection to one node with one channel in confirm mode. */
+export interface Amqp {
+  readonly channel: ConfirmChannel;
+  /**
+   * Why the node or the network closed the connection or channel; undefined while both are open.
+   */
+  readonly lost: Error | undefined;
+  /** Closes gracefully, so that unacknowledged messages are requeued at once. */
+  close(): Promise<void>;
+  /** Closes the socket at once, even during an operation. */
+  destroy(): void;
+}
+
+/** Connects, logs in and opens the channel. Rejects if that takes longer than `withinMs`. */
+export async function connectAmqp(host: Host, withinMs: number): Promise<Amqp> {
+  let abandoned = false;
+  const opening = open(host, withinMs).then((amqp) => {
+    if (abandoned) amqp.destroy();
+    return amqp;
+  });
+  const found = await within(monotonicClock, withinMs, opening);
+  if (found !== 'late') return found.value;
+  abandoned = true;
+  opening.catch(() => 'the caller has already timed out');
+  throw new Error(`${host.name}: no channel within ${withinMs} ms`);
+}
+
+async function open({ address }: Host, timeoutMs: number): Promise<Amqp> {
+  const model = await amqplib.connect(
+    {
+      hostname: address,
+      port: AMQP_PORT,
+      username: account.user,
+      password: account.password,
+      heartbeat: HEARTBEAT_S,
+    },
+    { timeout: timeoutMs, noDelay: true },
+  );
+  let lost: Error | undefined;
+  const lose = (error?: Error): void => {
+    lost ??= error ?? new Error('the connection was closed');
+  };
+  model.on('error', lose);
+  model.on('close', lose);
+  const channel = await model.createConfirmChannel().catch((error: unknown) => {
+    socketOf(model).destroy();
+    throw error;
+  });
+  channel.on('error', lose);
+  channel.on('close', lose);
+  return {
+    channel,
+    get lost() {
+      return lost;
+    },
+    close: () => model.close(),
+    destroy: () => socketOf(model).destroy(),
+  };
+}
+
+/**
+ * The underlying socket. The driver has no other way to drop a connection to an unresponsive peer.
+ */
+function socketOf(model: ChannelModel): Socket {
+  const connection: { readonly stream?: Socket } = model.connection as object;
+  if (connection.stream === undefined)
+    throw new TypeError('expected amqplib to have its socket in connection.stream');
+  return connection.stream;
+}

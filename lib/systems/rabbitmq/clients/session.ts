@@ -1,0 +1,100 @@
+import type { GetMessage } from 'amqplib';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { Json } from '../../../core/history/history.ts';
+import type { Operation, Outcome } from '../../../core/model/system.ts';
+import type { Session } from '../../clients/failover-client.ts';
+import { QUEUE } from '../constants.ts';
+import { classify, Refused, Returned } from '../errors.ts';
+import { type Amqp, connectAmqp } from './amqp.ts';
+
+/** How many messages a consumer fetches before it acknowledges them. */
+const BATCH = 10;
+
+/** A publisher and consumer on one connection. A failed operation closes it, as in kombu. */
+export async function openSession(machine: Machine, withinMs: number, kib = 0): Promise<Session> {
+  const amqp = await connectAmqp(machine, withinMs);
+  return {
+    get broken() {
+      return amqp.lost !== undefined;
+    },
+    destroy: amqp.destroy,
+    execute: (operation) => execute(amqp, machine, operation, kib),
+  };
+}
+
+async function execute(
+  amqp: Amqp,
+  machine: Machine,
+  { f, value }: Operation,
+  kib: number,
+): Promise<Outcome> {
+  if (f === 'receive') return receive(amqp, machine);
+  return send(amqp, Number(value), kib).then(
+    () => ({ type: 'ok', machine: machine.name }),
+    (thrown: unknown) => ({ ...classify(reasonOf(thrown, amqp)), machine: machine.name }),
+  );
+}
+
+/**
+ * When a channel closes, a pending operation gets only a generic error. The reason is on the
+ * channel.
+ */
+const reasonOf = (thrown: unknown, { lost }: Amqp): unknown =>
+  lost !== undefined && 'code' in lost ? lost : thrown;
+
+/**
+ * Publishes a persistent, mandatory message. It is confirmed by every queue that received it, or
+ * returned if none did.
+ */
+function send({ channel }: Amqp, value: number, kib: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const returned = () => reject(new Returned(`no queue received message ${value}`));
+    channel.once('return', returned);
+    channel.publish(
+      '',
+      QUEUE,
+      Buffer.from(`${value}`.padEnd(kib * 1_024)),
+      { persistent: true, mandatory: true },
+      (error: unknown) => {
+        channel.off('return', returned);
+        if (error === null || error === undefined) resolve();
+        else reject(refusalOf(error, value));
+      },
+    );
+  });
+}
+
+/** The driver uses the same error type for a nack and for a closed channel. */
+const refusalOf = (error: unknown, value: number): unknown =>
+  error instanceof Error && error.message === 'message nacked'
+    ? new Refused(`the broker nacked message ${value}`)
+    : error;
+
+/**
+ * Fetches up to one batch of messages and acknowledges them together. The result is empty if the
+ * queue is. After an earlier error the messages were definitely not acknowledged, and are requeued.
+ */
+async function receive(amqp: Amqp, { name: machine }: Machine): Promise<Outcome> {
+  const messages: GetMessage[] = [];
+  try {
+    while (messages.length < BATCH) {
+      const message = await amqp.channel.get(QUEUE, { noAck: false });
+      if (message === false) break;
+      messages.push(message);
+    }
+    const last = messages.at(-1);
+    if (last !== undefined) amqp.channel.ack(last, true);
+    return { type: 'ok', machine, value: messages.map(deliveryOf) };
+  } catch (thrown) {
+    const { error } = classify(reasonOf(thrown, amqp));
+    return { type: 'fail', error, machine, value: messages.map(deliveryOf) };
+  }
+}
+
+const deliveryOf = (message: GetMessage): Json => ({
+  value: numberIn(message),
+  redelivered: message.fields.redelivered,
+});
+
+/** The number that a message carries. */
+export const numberIn = ({ content }: Pick<GetMessage, 'content'>): number => Number(content);

@@ -1,0 +1,47 @@
+import type { FileKind } from '../../../core/product/file-kind.ts';
+import { environmentFile } from './environment/file-kind.ts';
+import { owned } from './host-specific.ts';
+import { rabbitmqNames } from './known-names.ts';
+import { rabbitmqListeners } from './listeners.ts';
+import { LEFT_OUT, readRabbitmqFiles } from './parse.ts';
+import { translateNodes } from './translate-nodes.ts';
+import { translateTerms } from './translate-terms.ts';
+import { untestedRabbitmqSettings } from './untested-settings.ts';
+import { rabbitmqValues } from './valid-values.ts';
+import { rabbitmqChecker } from './validate.ts';
+import { rabbitmqCaveats } from './warnings.ts';
+
+const rabbitmq: FileKind = {
+  program: 'rabbitmq',
+  checker: rabbitmqChecker,
+  harmless: ['log.dir', 'log.file'],
+  read: readRabbitmqFiles,
+  values: rabbitmqValues,
+  untestable: untestedRabbitmqSettings,
+  names: rabbitmqNames,
+  caveats: rabbitmqCaveats,
+  listeners: rabbitmqListeners,
+  inFolder: /^((?!rabbitmq(?:-env|admin)\.)[^/]+\.conf|(rabbitmq|advanced)\.config)$/,
+  alone: /^((?!rabbitmq-env\.)rabbitmq([-_.][^/]*)?\.conf|(rabbitmq|advanced)\.config)$/,
+  deployed: (path, all) => {
+    const [, folder = '', name] = /^(rabbitmq\/)?conf\.d\/([^/]+\.conf)$/.exec(path) ?? [];
+    if (name === undefined) return undefined;
+    const isIts = folder !== '' || all.some((one) => /^(rabbitmq|advanced)\.conf/.test(one));
+    return isIts ? `zz-${name}` : undefined;
+  },
+  signature:
+    /\{\s*rabbit\s*,|^\s*(cluster_partition_handling|net_ticktime|listeners\.|vm_memory_high_watermark|disk_free_limit|cluster_formation\.|queue_master_locator|collect_statistics_interval)\b/m,
+  readInOrder: /\.conf$/,
+  isWhole: (name) => /^rabbitmq\.conf(ig)?$/.test(name),
+  translate: (text, own, given) => {
+    const nodes = translateNodes(text, { own, given, owned });
+    const terms = translateTerms(nodes.text, owned);
+    return { ...terms, changed: [...nodes.changed, ...terms.changed] };
+  },
+  ofHarness: new RegExp(`\\{${LEFT_OUT}, true\\},?`, 'g'),
+  settingsAreLines: true,
+  settingsAreComplete: true,
+  owned,
+};
+
+export const rabbitmqFiles: readonly FileKind[] = [rabbitmq, environmentFile];

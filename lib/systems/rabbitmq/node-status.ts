@@ -1,0 +1,110 @@
+import { z } from 'zod';
+import type { Host } from '../../core/cluster/machine.ts';
+import { nodeName, QUEUE } from './constants.ts';
+import { managementRequest } from './management.ts';
+
+/** The queue's state as one node reports it. */
+export interface QueueStatus {
+  /** The machine that has the queue's leader. */
+  readonly leader: string;
+  /** The online machines that have a copy, including the leader. */
+  readonly copies: readonly string[];
+  /** The machines whose copy is fully synchronised. */
+  readonly synchronised: readonly string[];
+  /** The number of members of a quorum queue; 0 for other queue types. */
+  readonly voters: number;
+  /** Whether a mirror takes over when the leader's node fails, without a majority vote. */
+  readonly isMirrored: boolean;
+}
+
+/** The cluster's state as one node reports it. */
+export interface ClusterStatus {
+  readonly running: readonly string[];
+  /** Machines that some node reports as partitioned, and has not merged with since. */
+  readonly partitioned: readonly string[];
+}
+
+/** Options for a status request. */
+export interface StatusOptions {
+  /** The cluster's machines in node order, used to map node names to machine names. */
+  readonly all: readonly Host[];
+  readonly withinMs: number;
+}
+
+const queueSchema = z.object({
+  state: z.string(),
+  node: z.string().optional(),
+  /** Only for mirrored queues. */
+  slave_nodes: z.array(z.string()).optional(),
+  synchronised_slave_nodes: z.array(z.string()).default([]),
+  leader: z.string().optional(),
+  members: z.array(z.string()).default([]),
+  online: z.array(z.string()).default([]),
+});
+
+const nodesSchema = z.array(
+  z.object({
+    name: z.string(),
+    running: z.boolean(),
+    partitions: z.array(z.string()).default([]),
+  }),
+);
+
+/**
+ * Reads the queue's current state from this node's own tables, without statistics, which takes 1
+ * ms. Undefined if the queue does not exist (yet). For a quorum queue the node contacts the other
+ * members, which takes 2 s if one does not respond.
+ */
+export async function fetchQueueStatus(
+  host: Host,
+  { all, withinMs }: StatusOptions,
+): Promise<QueueStatus | undefined> {
+  const machineOf = (node: string) => machineOfNode(node, all);
+  const found = await managementRequest(host, `queues/%2f/${QUEUE}?disable_stats=true`, {
+    withinMs,
+  });
+  if (found === undefined) return undefined;
+  const queue = queueSchema.parse(found);
+  if (queue.leader !== undefined) {
+    const online = queue.online.map(machineOf);
+    return {
+      leader: machineOf(queue.leader),
+      copies: online,
+      synchronised: online,
+      voters: queue.members.length,
+      isMirrored: false,
+    };
+  }
+  const leader = machineOf(queue.node ?? '');
+  const synchronised = queue.synchronised_slave_nodes.map(machineOf);
+  return {
+    leader,
+    copies: [leader, ...(queue.slave_nodes ?? []).map(machineOf)],
+    synchronised: [leader, ...synchronised],
+    voters: 0,
+    isMirrored: queue.slave_nodes !== undefined,
+  };
+}
+
+/**
+ * Reads the cluster's state from this node. The node contacts the others, and may wait for an
+ * unresponsive one.
+ */
+export async function fetchClusterStatus(
+  host: Host,
+  { all, withinMs }: StatusOptions,
+): Promise<ClusterStatus> {
+  const machineOf = (node: string) => machineOfNode(node, all);
+  const found = await managementRequest(host, 'nodes?columns=name,running,partitions', {
+    withinMs,
+  });
+  const nodes = nodesSchema.parse(found);
+  return {
+    running: nodes.filter(({ running }) => running).map(({ name }) => machineOf(name)),
+    partitioned: [...new Set(nodes.flatMap(({ partitions }) => partitions.map(machineOf)))],
+  };
+}
+
+/** Node names are based on the node's number (port.ts), not on the machine's name. */
+const machineOfNode = (node: string, all: readonly Host[]): string =>
+  all.find((_, index) => node === nodeName(index + 1))?.name ?? node;

@@ -1,0 +1,105 @@
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type {
+  Client,
+  Operation,
+  Outcome,
+  WorkloadClientOptions,
+} from '../../../core/model/system.ts';
+import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
+import { type Connection, connectRedis, connectServer } from '../connection.ts';
+import { MASTER, REDIS_PORT, SENTINEL, SENTINEL_PORT } from '../constants.ts';
+import { classify } from '../errors.ts';
+
+/**
+ * How clients find the primary. `sentinel`: they query the sentinels on every connect, and keep
+ * that connection while it works, as most drivers do. `direct`: they try the servers in order, and
+ * move to the next one when they are rejected.
+ */
+export type ClientMode = 'sentinel' | 'direct';
+
+/** Runs one operation of a data model. Rejects with the driver's errors. */
+export type Execute = (
+  connection: Connection,
+  operation: Operation,
+) => Promise<Pick<Outcome, 'value'>>;
+
+const BACK_OFF_MS = 100;
+
+/** The timeout for a sentinel, and for the primary that it reports. */
+const SILENT_MS = 400;
+
+/** Opens a client of the Redis group. */
+export const openClient = (
+  machines: readonly Machine[],
+  { clock, lane, timeoutMs }: WorkloadClientOptions,
+  { mode, execute }: { readonly mode: ClientMode; readonly execute: Execute },
+): Client =>
+  openFailoverClient({
+    clock,
+    timeoutMs,
+    machines: mode === 'direct' ? machines : rotate(machines.filter(hasSentinel), lane),
+    backOffMs: BACK_OFF_MS,
+    connect: async (machine, withinMs) => {
+      const connection =
+        mode === 'direct'
+          ? await connectServer(machine.address, REDIS_PORT, withinMs)
+          : await connectThroughSentinels(machine, machines, withinMs);
+      return session(connection, nameOf(connection.address, machines), execute);
+    },
+  });
+
+/** Queries this machine's sentinel first, then the others. */
+const connectThroughSentinels = (
+  first: Machine,
+  machines: readonly Machine[],
+  withinMs: number,
+): Promise<Connection> => {
+  const asked = machines.filter(hasSentinel);
+  return connectRedis(
+    {
+      name: MASTER,
+      sentinels: rotate(asked, asked.indexOf(first)).map(({ address }) => ({
+        host: address,
+        port: SENTINEL_PORT,
+      })),
+      sentinelRetryStrategy: () => null,
+      sentinelCommandTimeout: SILENT_MS,
+      connectTimeout: SILENT_MS,
+    },
+    withinMs,
+  );
+};
+
+export const hasSentinel = ({ services }: Machine): boolean =>
+  services.some(({ name }) => name === SENTINEL);
+
+function session(connection: Connection, machine: string, execute: Execute): Session {
+  let serves = true;
+  return {
+    get broken() {
+      return connection.lost || !serves;
+    },
+    destroy: connection.destroy,
+    execute: async (operation): Promise<Outcome> => {
+      try {
+        return { type: 'ok', machine, ...(await execute(connection, operation)) };
+      } catch (thrown) {
+        const { type, error, serves: stillServes } = classify(thrown);
+        serves = stillServes;
+        return { type, error, machine };
+      }
+    },
+  };
+}
+
+function nameOf(address: string, machines: readonly Machine[]): string {
+  const found = machines.find((machine) => machine.address === address);
+  if (found === undefined) throw new RangeError(`no machine has the address ${address}`);
+  return found.name;
+}
+
+/** Each client prefers a different sentinel. */
+const rotate = <T>(items: readonly T[], by: number): readonly T[] => {
+  const start = by % items.length;
+  return [...items.slice(start), ...items.slice(0, start)];
+};

@@ -1,0 +1,40 @@
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { DataModel } from '../../../core/model/system.ts';
+import { type Connection, connectServer, texts } from '../connection.ts';
+import { REDIS_PORT } from '../constants.ts';
+import { awaitCaughtUp } from './caught-up.ts';
+import { type ClientMode, openClient } from './session.ts';
+
+const KEY = 'elements';
+const READ_WITHIN_MS = 10_000;
+
+/**
+ * The `set` data model, stored as a list: add is RPUSH, read is one LRANGE. A Redis set would hide
+ * an element that is written twice; a list shows it.
+ */
+export const redisSet = (mode: ClientMode): DataModel => ({
+  prepare: async () => undefined,
+  open: (machines, options) =>
+    openClient(machines, options, {
+      mode,
+      execute: async (connection, { f, value }) => {
+        if (f === 'read') return { value: [...(await readElements(connection))] };
+        await connection.call('RPUSH', KEY, Number(value));
+        return {};
+      },
+    }),
+  readAll,
+});
+
+async function readAll({ name, address }: Machine): Promise<readonly number[]> {
+  const connection = await connectServer(address, REDIS_PORT, READ_WITHIN_MS);
+  try {
+    await awaitCaughtUp(name, connection);
+    return await readElements(connection);
+  } finally {
+    connection.destroy();
+  }
+}
+
+const readElements = async (connection: Connection): Promise<readonly number[]> =>
+  texts(await connection.call('LRANGE', KEY, 0, -1)).map(Number);

@@ -1,0 +1,151 @@
+import { matchesGlob } from 'node:path';
+import { readWithIncludes } from '../../../config-files/includes.ts';
+import { INCLUDED } from '../../../core/product/file-kind.ts';
+import type {
+  ConfigTexts,
+  ParsedConfig,
+  ParsedSetting,
+  ParseProblem,
+} from '../../../core/product/parsed-setting.ts';
+import { argumentCountError, type Line } from './argument-count.ts';
+import { directives } from './directives.ts';
+import { withoutEmpty } from './empty-settings.ts';
+import { normalizeValue } from './normalize.ts';
+import { splitLine } from './split-line.ts';
+
+/** Parses redis.conf and then redis-*.conf (the order of images/redis), as src/config.c does. */
+export const readServerFiles = (texts: ConfigTexts): ParsedConfig => readProgram('redis', texts);
+
+/**
+ * Parses sentinel.conf and sentinel-*.conf. The settings of each primary are in a section with its
+ * name.
+ */
+export const readSentinelFiles = (texts: ConfigTexts): ParsedConfig =>
+  readProgram('sentinel', texts);
+
+function readProgram(program: 'redis' | 'sentinel', texts: ConfigTexts): ParsedConfig {
+  const further = [...texts.keys()]
+    .filter((name) => name.startsWith(`${program}-`) && name.endsWith('.conf'))
+    .toSorted();
+  const main = [`${program}.conf`, ...further].filter((name) => texts.has(name));
+  // An included file may also be parsed on its own.
+  const files = main.length > 0 ? main : [...texts.keys()].filter(isIncluded);
+  const notUnderstood: ParseProblem[] = [];
+  const settings = readWithIncludes<ParsedSetting>(files, texts.keys(), (file, include) =>
+    (texts.get(file) ?? '').split('\n').flatMap((text, index) => {
+      const place = { file, line: index + 1 };
+      const line = text.trim();
+      if (line === '' || line.startsWith('#')) return [];
+      const words = splitLine(line);
+      if (words === undefined) {
+        notUnderstood.push({
+          ...place,
+          why: 'an unterminated quote, or no space after a closing quote',
+        });
+        return [];
+      }
+      const said = directiveIn(words);
+      const why = argumentCountError(said);
+      if (why !== undefined) {
+        notUnderstood.push({ ...place, why });
+        return [];
+      }
+      if (said.name === 'include') {
+        return said.words.filter((path) => isGiven(path, texts)).flatMap(include);
+      }
+      return meaningsOf(said).map((meaning) => ({ ...place, ...meaning }));
+    }),
+  );
+  return { settings: withoutEmpty(settings), notUnderstood };
+}
+
+const isIncluded = (name: string): boolean => name.startsWith(`${INCLUDED}/`);
+
+/** A translated include path matches only files below `included/`. */
+function isGiven(path: string, texts: ConfigTexts): boolean {
+  const inner = path.split(`/${INCLUDED}/`)[1];
+  return (
+    inner === undefined ||
+    [...texts.keys()].some((name) => matchesGlob(name, `${INCLUDED}/${inner}`))
+  );
+}
+
+function directiveIn([first = '', ...rest]: readonly string[]): Line {
+  const name = canonicalName(first);
+  const [option = '', ...ofOption] = rest;
+  if (name === 'sentinel') {
+    const written = `${first} ${option}`;
+    return { name: `sentinel ${canonicalName(option)}`, written, words: ofOption };
+  }
+  // If a directive takes several arguments, a single quoted string may contain all of them.
+  const isAll = rest.length === 1 && (directives.get(name)?.count ?? '1') !== '1';
+  const words = isAll ? option.split(' ').filter((word) => word !== '') : rest;
+  return { name, written: first, words };
+}
+
+type Meaning = Omit<ParsedSetting, 'file' | 'line'>;
+
+/**
+ * Directives that add to their earlier occurrences. For some, the first argument says which entry
+ * they set.
+ */
+const CUMULATIVE: Readonly<Record<string, 'by its first word' | 'all'>> = {
+  save: 'all',
+  loadmodule: 'all',
+  user: 'by its first word',
+  'rename-command': 'by its first word',
+  'client-output-buffer-limit': 'by its first word',
+};
+
+/** A directive that takes groups of arguments gives one setting per group. */
+function meaningsOf(line: Line): readonly Meaning[] {
+  const { name, words } = line;
+  if (name.startsWith('sentinel ')) return [sentinelMeaning(line)];
+  const [, group] = /^(\d)\*$/.exec(directives.get(name)?.count ?? '') ?? [];
+  const size = group === undefined ? words.length : Number(group);
+  if (words.length <= size) return [meaningOf(line)];
+  return words.flatMap((_, index) =>
+    index % size === 0 ? [meaningOf({ ...line, words: words.slice(index, index + size) })] : [],
+  );
+}
+
+function meaningOf({ name, written, words }: Line): Meaning {
+  const adding = CUMULATIVE[name];
+  if (adding === 'by its first word') {
+    const [first = '', ...rest] = words;
+    // The client class `slave` is the old name of `replica`. SLAVEOF, however, is a separate
+    // command.
+    const lower = first.toLowerCase();
+    const of = name === 'client-output-buffer-limit' ? lower.replace('slave', 'replica') : lower;
+    return { section: '', written, name: `${name} ${of}`, value: normalizeValue(rest, name) };
+  }
+  const adds = adding === 'all' && { adds: true as const };
+  return { section: '', written, name, value: normalizeValue(words, name), ...adds };
+}
+
+/** Settings of the sentinel itself, not of a monitored primary. */
+const SENTINEL_OWN =
+  /^sentinel (myid|announce-.*|current-epoch|deny-scripts-reconfig|sentinel-(user|pass)|resolve-hostnames)$/;
+
+const CUMULATIVE_PER_MASTER = /^sentinel (known-replica|known-sentinel|rename-command)$/;
+
+function sentinelMeaning({ name, written, words }: Line): Meaning {
+  if (SENTINEL_OWN.test(name))
+    return { section: '', written, name, value: normalizeValue(words, name) };
+  const [section = '', ...rest] = words;
+  const adds = CUMULATIVE_PER_MASTER.test(name) && { adds: true as const };
+  return { section, written, name, value: normalizeValue(rest, name), ...adds };
+}
+
+/**
+ * Resolves any letter case, and the names of earlier versions (src/config.c, createSizeTConfig and
+ * the macros near it).
+ */
+function canonicalName(written: string): string {
+  const name = written.toLowerCase();
+  if (directives.has(name)) return name;
+  return name
+    .replace('slave', 'replica')
+    .replace('ziplist', 'listpack')
+    .replace(/^lua-time-limit$/, 'busy-reply-threshold');
+}

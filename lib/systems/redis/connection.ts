@@ -1,0 +1,75 @@
+import { type RedisOptions as DriverOptions, Redis } from 'ioredis';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+
+type RedisOptions = Omit<DriverOptions, 'replyMapping'>;
+
+/**
+ * Driver options that send each command exactly once: no offline queue, no reconnects and no
+ * resends. Any of these would hide an outage or write twice.
+ */
+const plain = {
+  lazyConnect: true,
+  retryStrategy: () => null,
+  enableOfflineQueue: false,
+  maxRetriesPerRequest: 0,
+  autoResendUnfulfilledCommands: false,
+  autoResubscribe: false,
+  disconnectTimeout: 100,
+  disableClientInfo: true,
+  protocol: 2,
+} as const satisfies RedisOptions;
+
+/** A connection to one server or sentinel. It rejects with the driver's errors. */
+export interface Connection {
+  /** Sends a command and returns the raw reply: strings, numbers or arrays. */
+  call(command: string, ...values: readonly (string | number)[]): Promise<unknown>;
+  /** Address of the server at the other end. */
+  readonly address: string;
+  readonly lost: boolean;
+  destroy(): void;
+}
+
+/** Connects, or rejects after `withinMs`. */
+export async function connectRedis(options: RedisOptions, withinMs: number): Promise<Connection> {
+  const redis = new Redis({ connectTimeout: withinMs, ...plain, ...options });
+  redis.on('error', () => 'pending commands get the error');
+  const connected = await within(monotonicClock, withinMs, redis.connect()).catch(
+    (error: unknown) => {
+      redis.disconnect();
+      throw error;
+    },
+  );
+  if (connected === 'late') {
+    redis.disconnect();
+    throw new Error(`no connection within ${withinMs} ms`);
+  }
+  return {
+    call: (command, ...values) => redis.call(command, ...values),
+    address: redis.stream.remoteAddress ?? '',
+    get lost() {
+      return redis.status !== 'ready';
+    },
+    destroy: () => redis.disconnect(),
+  };
+}
+
+/** Connects directly to one server, whatever its role. Waits for a server that is still loading. */
+export const connectServer = (address: string, port: number, withinMs: number) =>
+  connectRedis({ host: address, port }, withinMs);
+
+/** Connects to a server or sentinel without a ready check. */
+export const connectWatcher = (address: string, port: number, withinMs: number) =>
+  connectRedis({ host: address, port, enableReadyCheck: false }, withinMs);
+
+/** A reply as a string. Throws if it has another type. */
+export function text(answer: unknown): string {
+  if (typeof answer === 'string') return answer;
+  throw new TypeError(`expected text, found ${JSON.stringify(answer)}`);
+}
+
+/** A reply as an array of strings. Throws if it has another type. */
+export function texts(answer: unknown): readonly string[] {
+  if (Array.isArray(answer)) return answer.map(text);
+  throw new TypeError(`expected a list, found ${JSON.stringify(answer)}`);
+}

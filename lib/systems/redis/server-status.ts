@@ -1,0 +1,93 @@
+import type { Host } from '../../core/cluster/machine.ts';
+import type { Fact } from '../../core/history/history.ts';
+import type { Observation } from '../../core/model/system.ts';
+import { type Connection, text } from './connection.ts';
+import { type Facts, nameAt, parseInfo, replicasIn } from './info.ts';
+
+/**
+ * A replica acknowledges every second. With a larger lag than this it no longer counts as a member.
+ */
+const MEMBER_LAG_SECONDS = 2;
+
+/** The status that a server reports. */
+export interface ServerStatus {
+  readonly info: Facts;
+  /** min-replicas-to-write: 0 requires no replica; undefined if it could not be read. */
+  readonly replicasWanted: number | undefined;
+}
+
+export async function fetchServerStatus(connection: Connection): Promise<ServerStatus> {
+  const [info, replicasWanted] = await Promise.all([
+    connection.call('INFO', 'replication', 'persistence'),
+    fetchMinReplicas(connection),
+  ]);
+  return { info: parseInfo(text(info)), replicasWanted };
+}
+
+/** Undefined if CONFIG was renamed or is forbidden. */
+async function fetchMinReplicas(connection: Connection): Promise<number | undefined> {
+  try {
+    const setting = await connection.call('CONFIG', 'GET', 'min-replicas-to-write');
+    return Array.isArray(setting) ? Number(setting[1] ?? 0) : 0;
+  } catch (error) {
+    if (error instanceof Error && error.name === 'ReplyError') return undefined;
+    throw error;
+  }
+}
+
+/** The observation of a machine whose server does not respond. */
+export const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
+
+/**
+ * Converts a server's status to an observation. A server is primary if it reports the role master
+ * and would acknowledge a write now. It is not while it is loading, cannot persist, or has too few
+ * replicas. A primary acts on behalf of the replicas that are connected to it.
+ */
+export function observationOf(
+  { info, replicasWanted }: ServerStatus,
+  machine: Host,
+  all: readonly Host[],
+): Observation {
+  const master = info['role'] === 'master';
+  const heard = replicasIn(info).filter(
+    ({ online, lagSeconds }) => online && lagSeconds <= MEMBER_LAG_SECONDS,
+  );
+  const members = all.filter(
+    ({ name, address }) =>
+      name === machine.name || heard.some((replica) => replica.address === address),
+  );
+  const acknowledges =
+    info['loading'] === '0' &&
+    info['aof_last_write_status'] !== 'err' &&
+    hasReplicas(info, replicasWanted);
+  const primary = master && acknowledges;
+  return {
+    reachable: true,
+    role: primary ? 'primary' : master ? 'none' : 'replica',
+    members: primary ? members.map(({ name }) => name) : [machine.name],
+    state: master ? primaryState(info, heard.length) : replicaState(info, all),
+  };
+}
+
+/**
+ * Whether the server has enough replicas to accept writes. It counts good replicas only if both
+ * min-replicas-to-write and min-replicas-max-lag are above 0. If the required number could not be
+ * read, it is at least one.
+ */
+function hasReplicas(info: Facts, wanted = 1): boolean {
+  const good = info['min_slaves_good_slaves'];
+  return good === undefined || Number(good) >= wanted;
+}
+
+const primaryState = (info: Facts, replicas: number): Readonly<Record<string, Fact>> => ({
+  role: 'master',
+  replicas,
+  offset: Number(info['master_repl_offset']),
+});
+
+const replicaState = (info: Facts, all: readonly Host[]): Readonly<Record<string, Fact>> => ({
+  role: 'slave',
+  of: nameAt(info['master_host'], all),
+  link: info['master_sync_in_progress'] === '1' ? 'sync' : (info['master_link_status'] ?? ''),
+  offset: Number(info['slave_repl_offset']),
+});

@@ -1,0 +1,103 @@
+import { relative } from 'node:path';
+import { z } from 'zod';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { folder, folders } from '../../core/schema/folder.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { redisRegister } from './clients/register.ts';
+import { redisSet } from './clients/set.ts';
+import { REDIS } from './constants.ts';
+import { formRedis, stopRedis } from './form.ts';
+import { sentinelPlan, serverPlan } from './plan.ts';
+import { redisRedundancy } from './redundancy.ts';
+import { watchRedis } from './watch.ts';
+
+const optionsSchema = z.strictObject({
+  replicas: z.int().exactOptional().describe('The number of replicas, each on its own machine.'),
+  sentinels: z
+    .int()
+    .exactOptional()
+    .describe('The number of machines that also run a sentinel, starting with the first.'),
+  quorum: z.int().optional().describe("Overrides the quorum in the operator's sentinel.conf."),
+  config: folder.optional().describe("Folder with the operator's redis.conf and sentinel.conf."),
+  overlays: folders.exactOptional().describe('Folders whose files are added on top of config.'),
+  rejoin: z
+    .enum(['as-it-was', 'ask-sentinels'])
+    .exactOptional()
+    .describe(
+      'How a restarted server chooses its role: from its own configuration file, or by first querying the sentinels of the other machines.',
+    ),
+  clients: z
+    .enum(['sentinel', 'direct'])
+    .exactOptional()
+    .describe(
+      'How clients find the primary: sentinel queries the sentinels; direct tries the servers in order.',
+    ),
+});
+
+export type RedisSentinelOptions = z.output<typeof optionsSchema>;
+
+/**
+ * Redis with Sentinel: one primary accepts writes, replicas follow it, and sentinels handle
+ * failover.
+ */
+export const redisSentinel = recipe({
+  word: 'redis-sentinel',
+  options: optionsSchema,
+  make: redisGroup,
+});
+
+function redisGroup({
+  replicas = 2,
+  sentinels = 3,
+  quorum,
+  config,
+  overlays = [],
+  rejoin = 'as-it-was',
+  clients = 'sentinel',
+}: RedisSentinelOptions): Topology {
+  const servers = replicas + 1;
+  assertCount('replicas', replicas, 1, 6);
+  assertCount('sentinels', sentinels, 1, servers);
+  if (quorum !== undefined) assertCount('quorum', quorum, 1, sentinels);
+  const files = config ?? fixtureFolder(REDIS);
+  const group = { config: files, overlays, sentinels, quorum, rejoin };
+  return {
+    name: REDIS,
+    settings: {
+      replicas,
+      sentinels,
+      quorum: quorum ?? 'as configured',
+      config: [config ?? 'fixtures/redis', ...overlays.map(relativeToPackage)].join(' + '),
+      rejoin,
+      clients,
+    },
+    machines: Array.from({ length: servers }, (_, index) => ({
+      name: `${REDIS}-${index + 1}`,
+      services: [serverPlan(group), ...(index < sentinels ? [sentinelPlan(group)] : [])],
+    })),
+    systems: [
+      {
+        name: REDIS,
+        form: formRedis,
+        stop: stopRedis,
+        watch: watchRedis,
+        redundancy: redisRedundancy,
+        vocabularies: { set: redisSet(clients), register: redisRegister(clients) },
+      },
+    ],
+  };
+}
+
+const relativeToPackage = (path: string): string => relative(packageFolder, path);
+
+function assertCount(name: string, value: number, least: number, most: number): void {
+  if (Number.isInteger(value) && value >= least && value <= most) return;
+  throw new UsageError(
+    `redis ${name}: expected a whole number from ${least} to ${most}, found ${value}`,
+    {
+      hint: 'Each sentinel needs a machine with a server, and the quorum cannot exceed the number of sentinels.',
+    },
+  );
+}

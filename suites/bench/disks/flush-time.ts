@@ -1,0 +1,32 @@
+import { removeRun } from '../../../lib/engine/cleanup/leftovers.ts';
+import { dockerDisk } from '../../../lib/engine/disks/disk.ts';
+import { type DiskStoreOptions, startDiskStore } from '../../../lib/engine/disks/store.ts';
+import { exec } from '../../../lib/engine/docker/exec.ts';
+import { helperRun } from '../../../lib/engine/docker/labels.ts';
+import type { Ready } from '../../../lib/engine/setup/set-up.ts';
+import { elapsed, type Timing, timed } from '../timing.ts';
+
+const FLUSHES = 1_000;
+const write = ['dd', 'if=/dev/zero', 'of=/disk/flushed', 'bs=4K', `count=${FLUSHES}`, 'oflag=sync'];
+
+/**
+ * The time to write and flush 4 KiB on a machine's disk, with a drive cache (`faulty`) or without.
+ */
+export async function flushTime(
+  { docker, images }: Ready,
+  disks: DiskStoreOptions['disks'],
+): Promise<Timing> {
+  const { run, labels } = helperRun('bench');
+  const common = { docker, image: images.get('machine') ?? '', labels };
+  await using made = new AsyncDisposableStack();
+  made.defer(() => removeRun(docker, run));
+  const diskStore = made.use(await startDiskStore({ ...common, run, medium: 'memory', disks }));
+  const name = `blackstart-${run}-bench`;
+  await dockerDisk({ ...common, diskStore, machine: 'bench', name, folders: 0, barriers: 'on' });
+  const flushAll = async (): Promise<void> => {
+    const { exitCode, output } = await exec(docker, docker.getContainer(`${name}-keeper`), write);
+    if (exitCode !== 0) throw new Error(`${write.join(' ')}: ${output.trim()}`);
+  };
+  // Without `await`, the resources would be disposed of too early.
+  return await timed(5, async () => (await elapsed(flushAll)) / FLUSHES);
+}

@@ -1,0 +1,88 @@
+import { monotonicClock } from '../../../lib/core/async/clock.ts';
+import { seededRandom } from '../../../lib/core/async/random.ts';
+import type { Cluster } from '../../../lib/core/cluster/platform.ts';
+import { awaitStartup } from '../../../lib/core/cluster/service-startup.ts';
+import { messageOf } from '../../../lib/core/errors/errors.ts';
+import type { Proof } from '../../../lib/core/history/history.ts';
+import type { AnyFault, ConfiguredFault, FaultContext } from '../../../lib/core/model/fault.ts';
+import { helperRun } from '../../../lib/engine/docker/labels.ts';
+import { repeated, type Timing, timingOf } from '../timing.ts';
+import { watchCommands } from './command-watch.ts';
+import type { FaultTrial } from './fault-trials.ts';
+
+export interface FaultLatency {
+  readonly kind: string;
+  /** From the fault's first command to a machine until the injection time that it reports. */
+  readonly fromOrder: Timing;
+  /** The uncertainty that the fault reports for that time. */
+  readonly uncertainty: Timing;
+  /** From the call of the fault, including its checks before the injection. */
+  readonly fromCall: Timing;
+  /** The failed verifications of all rounds. */
+  readonly unproven: readonly Proof[];
+  /** The errors of failed rounds. These rounds are not in the timings. */
+  readonly failed: readonly string[];
+}
+
+/** Injects a fault into the second machine as a run does, heals it and verifies both steps. */
+export async function faultLatency(
+  fault: AnyFault,
+  { settings, repeats }: FaultTrial,
+  cluster: Cluster,
+): Promise<FaultLatency> {
+  const bound = fault.bind(settings);
+  const results = await repeated(repeats, () => once(bound, cluster));
+  const rounds = results.filter((result) => typeof result !== 'string');
+  return {
+    kind: fault.kind,
+    fromOrder: timingOf(rounds.map(({ fromOrderMs }) => fromOrderMs)),
+    uncertainty: timingOf(rounds.map(({ uncertaintyMs }) => uncertaintyMs)),
+    fromCall: timingOf(rounds.map(({ fromCallMs }) => fromCallMs)),
+    unproven: rounds.flatMap(({ unproven }) => unproven),
+    failed: results.filter((result) => typeof result === 'string'),
+  };
+}
+
+interface Round {
+  readonly fromOrderMs: number;
+  readonly uncertaintyMs: number;
+  readonly fromCallMs: number;
+  readonly unproven: readonly Proof[];
+}
+
+/** Injects and heals the fault once. Returns the error message if the injection fails. */
+async function once(fault: ConfiguredFault, cluster: Cluster): Promise<Round | string> {
+  const orders = watchCommands(cluster.machines, monotonicClock);
+  const context = contextOf(orders.machines, cluster);
+  await using cure = new AsyncDisposableStack();
+  cure.defer(() => fault.heal(context));
+  const calledAt = monotonicClock.now();
+  const harm = await fault.inject(context).catch(messageOf);
+  if (typeof harm === 'string') return harm;
+  const orderedAt = orders.orderedAt();
+  if (orderedAt === undefined) throw new RangeError(`${fault.kind} sent no command to any machine`);
+  const proofs = [...(await harm.prove())];
+  await cure.disposeAsync();
+  proofs.push(...(await harm.proveHealed()));
+  for (const service of context.services) await awaitStartup(service, context);
+  return {
+    fromOrderMs: harm.at - orderedAt,
+    uncertaintyMs: harm.uncertaintyMs,
+    fromCallMs: harm.at - calledAt,
+    unproven: proofs.filter(({ holds }) => !holds),
+  };
+}
+
+function contextOf(all: FaultContext['machines'], { clients }: Cluster): FaultContext {
+  const machines = all.slice(1, 2);
+  return {
+    id: helperRun('bench').run,
+    clock: monotonicClock,
+    machines,
+    others: all.filter((machine) => !machines.includes(machine)),
+    services: machines.flatMap(({ services }) => services),
+    clients,
+    reportedState: () => ({}),
+    random: seededRandom(1, 'bench'),
+  };
+}

@@ -1,0 +1,317 @@
+import {
+  type Assertion,
+  afterRecovery,
+  all,
+  at,
+  cache,
+  chaos,
+  controlPlane,
+  type EdgeLoss,
+  fixtureFolder,
+  hashClient,
+  kill,
+  machine,
+  milliseconds,
+  noPhantoms,
+  nothingDiverged,
+  nothingLost,
+  ofFault,
+  ofWorkload,
+  partition,
+  powerCycle,
+  predictEdgeLoss,
+  predictGaleraLoss,
+  predictGaleraSilence,
+  predictKeystoneSilence,
+  predictMemcachedLoss,
+  predictRabbitmqKill,
+  predictRabbitmqSilence,
+  predictRedisLoss,
+  projects,
+  queue,
+  requests,
+  role,
+  rto,
+  seconds,
+  service,
+  set,
+  tokens,
+  twoPrimaries,
+} from '../../lib/index.ts';
+
+/** Eighteen services are polled. Polling every 100 ms would take a tenth of two CPUs. */
+const timing = {
+  steadyMs: seconds(2),
+  stabilityMs: seconds(3),
+  recoverWithinMs: seconds(60),
+  observeEveryMs: 250,
+};
+
+/**
+ * The combined load on a control plane: 153 operations per second, at rates that line up. Keystone
+ * gets few operations and few clients. A new project makes it recompute all role assignments, which
+ * takes 200 ms on a slow CPU, and there are only two CPUs.
+ */
+const everything = [
+  set({ name: 'database', ratePerSecond: 50 }),
+  queue({ name: 'messages', ratePerSecond: 25, deadlineMs: seconds(2) }),
+  set({ name: 'coordination', on: 'redis', ratePerSecond: 25 }),
+  cache({ ratePerSecond: 25, lanes: 3 }),
+  requests({ name: 'web', ratePerSecond: 25, lanes: 5 }),
+  projects({ ratePerSecond: 1, lanes: 1 }),
+  tokens({ ratePerSecond: 2, lanes: 2 }),
+];
+
+const edgeFolders = [fixtureFolder('edge'), fixtureFolder('control-plane')];
+
+const loss = (what: EdgeLoss): number => predictEdgeLoss(what, { folders: edgeFolders }).maxMs;
+
+/** The VRRP master goes silent. VRRP and HAProxy each detect that independently. */
+const masterLossMs = loss('holder-silent');
+
+/** The database is behind the load balancer, so the slower of the two counts. */
+const database = Math.max(masterLossMs, predictGaleraSilence().maxMs);
+
+/**
+ * A cache client sends a request every 120 ms, and rarely skips one of three hosts eight times in a
+ * row.
+ */
+const REQUEST_GAP_MS = milliseconds(1_000);
+
+/**
+ * The allowed downtime of each service when a controller goes silent, predicted from its
+ * configuration.
+ */
+const predicted = {
+  database,
+  messages: predictRabbitmqSilence().maxMs,
+  coordination: predictRedisLoss().maxMs,
+  cache: predictMemcachedLoss(hashClient, { host: 'silent', askedEveryMs: REQUEST_GAP_MS }).maxMs,
+  web: masterLossMs,
+};
+
+/** The allowed downtime for logins. The hardened profile gives Keystone's queries a timeout. */
+const logins = predictKeystoneSilence({ databaseMs: database, addressMs: masterLossMs }, [
+  fixtureFolder('keystone'),
+  fixtureFolder('profiles/hardened/keystone'),
+]).maxMs;
+
+/**
+ * Asserts that each service recovers within its limit. The cost of a controller's return is
+ * reported but has no limit, because no setting determines how much CPU time it takes to start all
+ * services at once.
+ */
+const inTime = (limits: Readonly<Record<string, number>>): readonly Assertion[] =>
+  Object.entries(limits).map(([name, maxMs]) => ofWorkload(name, rto.all.atMost(maxMs)));
+
+const soundData = [nothingLost, noPhantoms, nothingDiverged];
+
+/**
+ * Cuts the power of the controller that has the virtual IPs, the database writer and the leaders.
+ */
+export const controlPlanePower = chaos('control-plane-power', {
+  title: 'The controller that owns the virtual IPs of a control plane loses power for 20 s',
+  topology: controlPlane({ profile: 'hardened' }),
+  workloads: everything,
+  schedule: [at(0, powerCycle({ offFor: seconds(20) }), role('primary', { of: 'edge' }))],
+  expect: [
+    ...inTime({ ...predicted, projects: logins, tokens: logins }),
+    ...soundData,
+    twoPrimaries.never,
+  ],
+  timing,
+});
+
+const { cache: firstLossOfCache, ...ofEachController } = predicted;
+
+/**
+ * Each controller fails in turn, after the previous one has recovered. Cache clients skip a lost
+ * host for a minute (dead_timeout), so by the third loss they have no host left.
+ */
+export const controlPlaneRolling = chaos('control-plane-rolling', {
+  title: 'Each controller of a control plane loses power for 8 s, one after another',
+  topology: controlPlane({ profile: 'hardened' }),
+  workloads: everything,
+  schedule: [1, 2, 3].map((number) =>
+    afterRecovery(powerCycle({ offFor: seconds(8) }), machine(number)),
+  ),
+  expect: [
+    ...inTime(ofEachController),
+    ofFault(1, ofWorkload('cache', rto.all.atMost(firstLossOfCache))),
+    ...soundData,
+    twoPrimaries.never,
+  ],
+  timing,
+});
+
+const killed = (name: string, of: string) => service(name, role('primary', { of }));
+
+/**
+ * Kills one process at a time, on the node where it matters most. keepalived is left out: when it
+ * is killed, its virtual IP stays configured, which causes split brain (see edge-kill).
+ */
+export const controlPlaneKills = chaos('control-plane-kills', {
+  title: 'Each service of a control plane is killed in turn on its active node',
+  topology: controlPlane({ profile: 'hardened' }),
+  workloads: everything,
+  schedule: [
+    at(0, kill({ downFor: seconds(4) }), service('mariadb', role('primary', { of: 'edge' }))),
+    afterRecovery(kill({ downFor: seconds(4) }), killed('rabbitmq', 'rabbitmq')),
+    afterRecovery(kill({ downFor: seconds(12) }), killed('redis', 'redis')),
+    afterRecovery(kill({ downFor: seconds(4) }), killed('haproxy', 'edge')),
+    afterRecovery(kill({ downFor: seconds(4) }), killed('nginx', 'edge')),
+  ],
+  expect: [
+    ofFault(
+      1,
+      ofWorkload(
+        'database',
+        rto.all.atMost(Math.max(loss('backend-killed'), predictGaleraLoss().maxMs)),
+      ),
+    ),
+    ofFault(2, ofWorkload('messages', rto.all.atMost(predictRabbitmqKill().maxMs))),
+    ofFault(3, ofWorkload('coordination', rto.all.atMost(predictRedisLoss().maxMs))),
+    ofFault(4, ofWorkload('web', rto.all.atMost(loss('haproxy-killed')))),
+    ofFault(5, ofWorkload('web', rto.all.atMost(loss('backend-killed')))),
+    ...soundData,
+    twoPrimaries.never,
+  ],
+  timing,
+});
+
+/**
+ * Expected to fail, by split brain only. An isolated controller has no quorum in the database or
+ * the broker, but takes both virtual IPs, because VRRP has no quorum.
+ */
+export const controlPlaneIsolated = chaos('control-plane-isolated', {
+  title:
+    'A controller of a control plane is partitioned from its peers, but not from clients, for 15 s',
+  topology: controlPlane({ profile: 'hardened' }),
+  workloads: everything,
+  schedule: [at(0, partition({ lasts: seconds(15) }), machine(3))],
+  expect: [...soundData, twoPrimaries.never],
+  timing,
+});
+
+/**
+ * The opposite case: clients cannot reach the VRRP master, but its peers can. The virtual IPs do
+ * not move.
+ */
+export const controlPlaneUnreachable = chaos('control-plane-unreachable', {
+  title:
+    'Clients, but not peers, are partitioned from the controller that owns the virtual IPs for 15 s',
+  topology: controlPlane({ profile: 'hardened' }),
+  workloads: everything,
+  schedule: [
+    at(
+      0,
+      partition({ lasts: seconds(15), shape: 'custom', cuts: 'clients <> controller-1' }),
+      machine(1),
+    ),
+  ],
+  expect: [...soundData, twoPrimaries.never],
+  timing,
+});
+
+/**
+ * Expected to fail, by split brain only. The network between the controllers fails, and each takes
+ * the virtual IPs, because VRRP has no quorum. Requests that need a quorum are not served, and
+ * nothing is lost.
+ */
+export const controlPlaneManagement = chaos('control-plane-management', {
+  title:
+    'All controllers of a control plane are partitioned from each other for 30 s, but not from clients',
+  topology: controlPlane({ profile: 'hardened' }),
+  workloads: everything,
+  schedule: [at(0, partition({ lasts: seconds(30), shape: 'apart' }), all({ of: 'edge' }))],
+  expect: [...soundData, twoPrimaries.never],
+  timing,
+});
+
+/**
+ * After all cache hosts were dead, clients do not retry for a minute (pymemcache's dead_timeout).
+ * The cache workload would only make the run longer.
+ */
+const withoutCache = everything.filter(({ vocabulary }) => vocabulary !== 'cache');
+
+/** The time of the second power cut. The database accepts writes about 25 s after the first. */
+const AGAIN_AFTER_MS = seconds(35);
+
+/**
+ * The last controller, which has the Redis primary, returns well before two sentinels have missed
+ * it for 5 s. With a 4 s interval it would return just as they replace it, and the result would be
+ * random. See docs/systems/control-plane.md.
+ */
+const fullPowerCut = [
+  powerCycle({ offFor: seconds(5), backEveryMs: seconds(2), backIn: 'reverse' }),
+  all({ of: 'edge' }),
+] as const;
+
+/**
+ * Black start: all controllers lose power at once, and return one after another. No acknowledged
+ * write is lost. The downtime of each service is reported, but cannot be predicted from the
+ * configuration.
+ */
+export const controlPlaneBlackStart = chaos('control-plane-black-start', {
+  title:
+    'All controllers of a control plane lose power at once, and come back one by one in reverse order',
+  topology: controlPlane({ profile: 'hardened' }),
+  workloads: withoutCache,
+  schedule: [at(0, ...fullPowerCut)],
+  expect: soundData,
+  timing,
+});
+
+/**
+ * The black start for the gate, where one lost write fails a candidate. The Redis primary returns
+ * before two sentinels do, so they never replace it, however slow the host is.
+ */
+export const controlPlaneAllPower = chaos('control-plane-all-power', {
+  ...controlPlaneBlackStart,
+  title: 'All controllers of a control plane lose power at once, and come back one by one in order',
+  schedule: [
+    at(0, powerCycle({ offFor: seconds(5), backEveryMs: seconds(2) }), all({ of: 'edge' })),
+  ],
+});
+
+/**
+ * For the gate. Only the first power cut hits the Redis primary, and a cache that Keystone still
+ * uses. Their recovery times have no limit here, because each sample would need a new control
+ * plane.
+ */
+export const controlPlaneGate = chaos('control-plane-gate', {
+  ...controlPlaneAllPower,
+  title:
+    'The controller with the virtual IPs loses power, the active HAProxy is killed, and all controllers lose power',
+  schedule: [
+    ...controlPlanePower.schedule,
+    afterRecovery(kill({ downFor: seconds(6) }), killed('haproxy', 'edge')),
+    ...controlPlaneAllPower.schedule.map(({ fault, target }) => afterRecovery(fault, target)),
+  ],
+  expect: [
+    ...inTime({ database, web: masterLossMs }).map((limit) => ofFault(1, limit)),
+    ...inTime({ web: loss('haproxy-killed') }).map((limit) => ofFault(2, limit)),
+    ...soundData,
+  ],
+});
+
+/**
+ * Expected to fail: acknowledged rows are lost. The black start with Kolla-Ansible's configuration
+ * and a database that flushes once a second. The power is cut twice, because a node that has just
+ * flushed would save all rows. The second cut has a fixed time, because Redis may not have
+ * recovered by then.
+ */
+export const controlPlaneKollaBlackStart = chaos('control-plane-kolla-black-start', {
+  ...controlPlaneBlackStart,
+  title:
+    'All controllers of a Kolla-Ansible control plane that flushes once a second lose power at once, twice',
+  topology: controlPlane({
+    profile: 'kolla',
+    overlays: { galera: [fixtureFolder('variants/galera-flush-0')] },
+  }),
+  schedule: [at(0, ...fullPowerCut), at(AGAIN_AFTER_MS, ...fullPowerCut)],
+  // A high rate, so that some write has been acknowledged since the last flush of any node.
+  workloads: [...withoutCache.slice(1), set({ name: 'database', ratePerSecond: 200 })],
+  // Its Redis never recovers. Everything else recovers about 10 s after the last controller.
+  timing: { ...timing, recoverWithinMs: seconds(30) },
+});

@@ -1,0 +1,30 @@
+import {
+  at,
+  chaos,
+  controlPlane,
+  guests,
+  named,
+  partition,
+  restart,
+  seconds,
+  service,
+  twoCopies,
+} from '../../lib/index.ts';
+
+const host = named('compute-1');
+
+/**
+ * Expected to fail. Nova trusts a report that a host is down, while the host's guests keep running.
+ */
+export const openstackUnfenced = chaos('openstack-unfenced', {
+  title:
+    'A compute host is partitioned and evacuated, comes back, and has its nova-compute restarted',
+  topology: controlPlane({ services: 'all', profile: 'hardened', instanceHa: 'evacuate' }),
+  workloads: [guests({ name: 'local' }), guests({ name: 'volume', disk: 'volume' })],
+  schedule: [
+    at(0, partition({ lasts: seconds(25) }), host),
+    at(seconds(35), restart(), service('nova-compute', host)),
+  ],
+  expect: [twoCopies.never],
+  timing: { steadyWithinMs: seconds(60), observeEveryMs: 500 },
+});

@@ -1,0 +1,42 @@
+import { expect } from 'vitest';
+import type { Report } from '../../lib/index.ts';
+import { fails, passes, test } from '../support/scenario-test.ts';
+import {
+  messagingDeaf,
+  messagingDurable,
+  messagingMirrored,
+  messagingNotMissed,
+  messagingSynRetries,
+} from './basic.ts';
+
+/** The measure's note on when the first server was unresponsive, and what ended that. */
+const deafnessIn = ({ measurements }: Report): string | undefined =>
+  measurements
+    .find(({ measure }) => measure.name === 'deaf')
+    ?.findings.find(({ subject }) => subject.machine === 'rpc-1')?.note;
+
+test(
+  'a server that is silently partitioned from its broker node stays unresponsive until it is restarted',
+  fails(messagingDeaf, ['deaf']),
+  (report) => expect(deafnessIn(report)).toContain('the server recovered when it was restarted'),
+);
+
+test(
+  'a server whose kernel abandons a connection attempt after 3 s moves to another node',
+  passes(messagingSynRetries),
+);
+
+test(
+  'with the default net_ticktime, the server then waits until the cluster detects the powered-off node',
+  fails(messagingNotMissed, ['rto.servers']),
+);
+
+test(
+  'a server whose durable queue is on one node is unavailable while that node is down',
+  fails(messagingDurable, ['rto.servers']),
+);
+
+test(
+  'a server with a mirrored queue recovers within seconds, after a kill and after a reset',
+  passes(messagingMirrored),
+);

@@ -1,0 +1,34 @@
+import { expect } from 'vitest';
+import type { Report } from '../../lib/index.ts';
+import { fails, firstValue, test } from '../support/scenario-test.ts';
+import { pacemakerMountedTwice, pacemakerThaws } from './unfenced.ts';
+
+const failed = ({ verdict }: Report) => verdict.judgements.filter((one) => one.verdict === 'fail');
+
+const expectMountedTwice = (report: Report) =>
+  expect(failed(report).map(({ finding }) => finding.note)).toContainEqual(
+    expect.stringMatching(/active on two machines: .*the shared disk/),
+  );
+
+/**
+ * The order of the last writes decides whether rows are lost, the disk is damaged, or both. One of
+ * them is enough.
+ */
+function showsOneKindOfDamage(report: Report): boolean {
+  expect(report.verdict.doubts).toEqual([]);
+  return ['lost-writes', 'damaged-disks'].filter((name) => firstValue(report, name)).length === 1;
+}
+
+test(
+  'without fencing, a partition mounts the disk twice and destroys its data',
+  fails(pacemakerMountedTwice, ['two-primaries', 'lost-writes', 'damaged-disks'], {
+    unless: showsOneKindOfDamage,
+  }),
+  expectMountedTwice,
+);
+
+test(
+  'a paused node that was not fenced resumes with a disk that another node has mounted',
+  fails(pacemakerThaws, ['two-primaries']),
+  expectMountedTwice,
+);

@@ -1,0 +1,112 @@
+import {
+  afterRecovery,
+  at,
+  availability,
+  chaos,
+  diskError,
+  diskFull,
+  fixtureFolder,
+  none,
+  nothingLost,
+  predictRabbitmqSilence,
+  queue,
+  rabbitmq,
+  role,
+  rto,
+  seconds,
+} from '../../lib/index.ts';
+import {
+  limitedByDuration,
+  lossyLink,
+  stall,
+  starved,
+  timing,
+  wrongClock,
+} from '../support/grey-failures.ts';
+import { messages, soundData } from '../support/rabbitmq.ts';
+
+const mirrored = { topology: rabbitmq(), workloads: [messages], timing };
+const replica = role('replica');
+
+const stalls = limitedByDuration([[stall(10), replica]]);
+
+export const rabbitmqStall = chaos('rabbitmq-stall', {
+  ...mirrored,
+  ...stalls,
+  title: 'The disk of one mirror of a queue stalls for 10 s',
+  expect: [...stalls.expect, ...soundData],
+});
+
+const greyFailures = limitedByDuration([
+  [stall(1), replica],
+  [lossyLink, role('primary')],
+  [wrongClock, role('primary')],
+  [starved, replica],
+]);
+
+export const rabbitmqHalfIll = chaos('rabbitmq-half-ill', {
+  ...mirrored,
+  ...greyFailures,
+  title:
+    'Nodes of a mirrored queue have a short disk stall, a lossy link, a wrong clock and CPU starvation',
+  expect: [...greyFailures.expect, ...soundData],
+});
+
+const longStall = {
+  workloads: [messages],
+  schedule: [at(0, stall(60), replica)],
+  expect: [rto.all.atMost(predictRabbitmqSilence().maxMs), ...soundData],
+  timing,
+};
+
+/** Expected to fail: a message is confirmed only when every mirror has it on disk. */
+export const rabbitmqLongStall = chaos('rabbitmq-long-stall', {
+  ...longStall,
+  title: 'The disk of one mirror of a queue stalls for 60 s',
+  topology: rabbitmq(),
+});
+
+export const rabbitmqQuorumStall = chaos('rabbitmq-quorum-stall', {
+  ...longStall,
+  title: 'The disk of one follower of a quorum queue stalls for 60 s',
+  topology: rabbitmq({ queue: 'quorum' }),
+});
+
+export const rabbitmqDiskFails = chaos('rabbitmq-disk-fails', {
+  ...mirrored,
+  title: 'The disk of one mirror of a queue is full, and later fails',
+  schedule: [diskFull({ lasts: seconds(15) }), diskError({ lasts: seconds(8) })].map((fault) =>
+    afterRecovery(fault, replica),
+  ),
+  expect: soundData,
+});
+
+const littleMemory = fixtureFolder('variants/rabbitmq-little-memory');
+
+const largeMessages = {
+  workloads: [queue({ ratePerSecond: 20, kib: 512 })],
+  schedule: [at(0, none({ lasts: seconds(40) }), replica)],
+  expect: [availability.atLeast(99), nothingLost],
+  timing: { ...timing, recoverWithinMs: seconds(5) },
+};
+
+/**
+ * Expected to fail. Consumed messages stay in memory with the log, and each memory alarm blocks all
+ * publishers.
+ */
+export const rabbitmqMemoryMark = chaos('rabbitmq-memory-mark', {
+  ...largeMessages,
+  title:
+    'Large messages pass through a quorum queue whose log may exceed the memory high watermark',
+  topology: rabbitmq({ queue: 'quorum', overlays: [littleMemory] }),
+});
+
+export const rabbitmqSmallLog = chaos('rabbitmq-small-log', {
+  ...largeMessages,
+  title:
+    'Large messages pass through a quorum queue whose log stays far below the memory high watermark',
+  topology: rabbitmq({
+    queue: 'quorum',
+    overlays: [littleMemory, fixtureFolder('variants/rabbitmq-small-wal')],
+  }),
+});

@@ -1,0 +1,142 @@
+import {
+  afterRecovery,
+  all,
+  at,
+  chaos,
+  fixtureFolder,
+  ofFault,
+  partition,
+  pause,
+  predictRabbitmqKill,
+  predictRabbitmqPause,
+  predictRabbitmqQuorumSilence,
+  predictRabbitmqReturn,
+  predictRabbitmqSilence,
+  queue,
+  rabbitmq,
+  role,
+  rto,
+  seconds,
+} from '../../lib/index.ts';
+import { load, messages, soundData, timing } from '../support/rabbitmq.ts';
+
+const killed = predictRabbitmqKill();
+const silent = predictRabbitmqSilence();
+const elected = predictRabbitmqQuorumSilence(fixtureFolder('rabbitmq'));
+
+/**
+ * Longer than a leader failover may take, so a cluster that waits for the partition to end fails.
+ */
+const cutFor = (replacedMs: number): number => replacedMs + seconds(1);
+export const CUT_MS = cutFor(silent.maxMs);
+/** By then, a node that cannot be sure of a majority has paused itself. */
+export const PAUSED_MS = predictRabbitmqPause().maxMs;
+/** A few seconds longer, to see which nodes serve after that. */
+const BRIDGE_MS = PAUSED_MS + seconds(4);
+const returned = predictRabbitmqReturn({ cutMs: BRIDGE_MS });
+
+/**
+ * With three nodes, the smaller half is one node: at first the leader, on which the queue was
+ * declared. A one-way partition acts like a two-way one, because TCP needs replies. In a bridge,
+ * every node reaches a majority.
+ */
+const cuts = (replacedMs: number) => ({
+  workloads: [messages],
+  schedule: [
+    at(seconds(1), partition({ lasts: cutFor(replacedMs), shape: 'halves' }), all()),
+    afterRecovery(partition({ lasts: cutFor(replacedMs), direction: 'in' }), role('primary')),
+    afterRecovery(
+      partition({ lasts: cutFor(replacedMs), clients: 'with-targets' }),
+      role('primary'),
+    ),
+    afterRecovery(partition({ lasts: BRIDGE_MS, shape: 'bridge' }), all()),
+  ],
+  timing,
+});
+
+/**
+ * With pause_minority one side serves. Clients that reach only the other side wait for the
+ * partition to end.
+ */
+const oneSideServes = (replacedMs: number) => [
+  ofFault(1, rto.all.atMost(replacedMs)),
+  ofFault(2, rto.all.atMost(replacedMs)),
+  ofFault(3, rto.all.atMost(cutFor(replacedMs) + killed.maxMs)),
+  ofFault(4, rto.redundancy.atMost(BRIDGE_MS + returned.maxMs)),
+  ...soundData,
+];
+
+/** The middle node of a bridge continues alone, which is enough for a mirrored queue. */
+export const rabbitmqMirroredCuts = chaos('rabbitmq-mirrored-cuts', {
+  ...cuts(silent.maxMs),
+  title:
+    'The nodes of a mirrored queue are partitioned into halves, in one direction, together with clients, and as a bridge',
+  topology: rabbitmq(),
+  expect: [...oneSideServes(silent.maxMs), ofFault(4, rto.all.atMost(silent.maxMs))],
+});
+
+/**
+ * A quorum queue needs one of the two nodes that pause, so it is down from their pause until they
+ * return.
+ */
+export const rabbitmqQuorumCuts = chaos('rabbitmq-quorum-cuts', {
+  ...cuts(elected.maxMs),
+  title:
+    'The nodes of a quorum queue are partitioned into halves, in one direction, together with clients, and as a bridge',
+  topology: rabbitmq({ queue: 'quorum' }),
+  expect: oneSideServes(elected.maxMs),
+});
+
+/** Longer than it takes to detect and replace a silent leader. */
+const FROZEN_MS = seconds(12);
+
+/**
+ * The leader's side first waits for a connection to the other (net_setuptime, 7 s). After that,
+ * both sides accept writes.
+ */
+const SPLIT_MS = seconds(18);
+
+/**
+ * Publishers that keep waiting for their confirm, as oslo.messaging does until it misses a
+ * heartbeat. They stay on their side of a partition.
+ */
+const patient = queue({ ...load, receiveEvery: 1_000, timeoutMs: FROZEN_MS + seconds(2) });
+
+const isCutOff = {
+  workloads: [patient],
+  schedule: [at(seconds(1), partition({ lasts: SPLIT_MS }), role('primary'))],
+  // A split cluster stays split. This is long enough to see that.
+  timing: { ...timing, recoverWithinMs: seconds(5) },
+  expect: soundData,
+};
+
+/** Expected to fail: both sides keep serving, and the messages of one side are lost in the end. */
+export const rabbitmqIgnore = chaos('rabbitmq-ignore', {
+  ...isCutOff,
+  title:
+    'The leader of a mirrored queue is partitioned for 18 s, with cluster_partition_handling = ignore',
+  topology: rabbitmq({ partitionHandling: 'ignore' }),
+});
+
+/**
+ * Expected to fail: both sides keep serving until the partition ends, and then one side is
+ * discarded.
+ */
+export const rabbitmqAutoheal = chaos('rabbitmq-autoheal', {
+  ...isCutOff,
+  title:
+    'The leader of a mirrored queue is partitioned for 18 s, with cluster_partition_handling = autoheal',
+  topology: rabbitmq({ partitionHandling: 'autoheal' }),
+  timing: { ...timing, recoverWithinMs: seconds(15) },
+});
+
+/**
+ * Expected to fail: pause_minority does not detect that a leader was frozen for longer than
+ * net_ticktime.
+ */
+export const rabbitmqFrozen = chaos('rabbitmq-frozen', {
+  ...isCutOff,
+  title: 'The leader of a mirrored queue is frozen for longer than net_ticktime',
+  topology: rabbitmq(),
+  schedule: [at(seconds(1), pause({ lasts: FROZEN_MS }), role('primary'))],
+});

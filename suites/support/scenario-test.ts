@@ -1,0 +1,109 @@
+import { dirname } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test as register, type TestContext } from 'vitest';
+import {
+  consoleReport,
+  heldUpByHost,
+  type Report,
+  runScenario,
+  type Scenario,
+} from '../../lib/index.ts';
+import { outageLogs } from './outage-logs.ts';
+
+/**
+ * The expected result of a scenario, as data. The control matrix uses it too (suites/support/controls.ts).
+ */
+export interface ExpectedResult {
+  readonly scenario: Scenario;
+  /** The exact set of measures that must fail. If it is empty, every assertion must pass. */
+  readonly failsBy: readonly string[];
+  readonly unless?: Exception;
+}
+
+/**
+ * Handles a run with a known random variation. Returns true if it has judged or skipped the run
+ * itself.
+ */
+type Exception = (report: Report, context: TestContext) => boolean;
+
+/** Expects every assertion to pass, with a conclusive run. */
+export const passes = (
+  scenario: Scenario,
+  more: Pick<ExpectedResult, 'unless'> = {},
+): ExpectedResult => ({
+  ...{ scenario, failsBy: [] },
+  ...more,
+});
+
+/** Expects a known bad configuration to fail on exactly these measures, with a conclusive run. */
+export const fails = (
+  scenario: Scenario,
+  failsBy: readonly [string, ...string[]],
+  more: Pick<ExpectedResult, 'unless'> = {},
+): ExpectedResult => ({ scenario, failsBy, ...more });
+
+const expectedResults: ExpectedResult[] = [];
+let registersTests = true;
+
+/**
+ * Loads suite test files without running them, and returns the expected results of all files loaded
+ * so far. Afterwards, no suite that this process loads registers a test.
+ */
+export async function readExpectedResults(
+  files: readonly string[],
+): Promise<readonly ExpectedResult[]> {
+  registersTests = false;
+  for (const file of files) await import(pathToFileURL(file).href);
+  return expectedResults;
+}
+
+/**
+ * Registers a suite test: its name, the expected result, and optional further checks on the report.
+ */
+export function test(
+  sentence: string,
+  expected: ExpectedResult,
+  check?: (report: Report) => void,
+): void {
+  expectedResults.push(expected);
+  if (!registersTests) return;
+  register(sentence, async (context) => {
+    const report = await runOrSkip(expected, context);
+    if (expected.unless?.(report, context) !== true) expectVerdict(report, expected.failsBy);
+    check?.(report);
+  });
+}
+
+/**
+ * Runs the scenario of a test. If only the load on this host prevents the expected result, the test
+ * is skipped, with a note that `npm test` counts.
+ */
+async function runOrSkip(
+  { scenario, failsBy }: ExpectedResult,
+  context: TestContext,
+): Promise<Report> {
+  // The command that repeats the run must name a subfolder, as `blackstart run` does not search them.
+  const folder = dirname(context.task.file.name);
+  const { report } = await runScenario(scenario, {
+    progress: console.error,
+    ...(folder === 'suites/smoke' && { suites: folder }),
+  });
+  const why = heldUpByHost(report, failsBy);
+  if (why !== undefined) context.skip(`not shown: ${scenario.name}: ${why}`);
+  return report;
+}
+
+function expectVerdict(report: Report, failsBy: readonly string[]): void {
+  const words = consoleReport(report, { colour: 'no' }) + outageLogs(report);
+  const { kind, doubts, judgements } = report.verdict;
+  expect(kind, words).toBe(failsBy.length === 0 ? 'pass' : 'fail');
+  expect(doubts, words).toEqual([]);
+  const failed = judgements.filter(({ verdict }) => verdict === 'fail');
+  expect(new Set(failed.map(({ measure }) => measure.name)), words).toEqual(new Set(failsBy));
+}
+
+/** The first value of a measure. Undefined if it is not known. */
+export function firstValue({ measurements }: Report, name: string): number | undefined {
+  const found = measurements.find(({ measure }) => measure.name === name)?.findings[0];
+  return found?.status === 'known' ? found.value : undefined;
+}
